@@ -1631,10 +1631,6 @@
         <translation>%1 من %2 من قواعد البيانات مفقودة، أو غير مرئية للمستخدم %3 الذي لا يستطيع إنشاءها: %4</translation>
     </message>
     <message>
-        <source>Ask an administrator to run the SQL of das-setup databases, and then: GRANT ALL PRIVILEGES ON %1 TO %2</source>
-        <translation>اطلب من أحد المسؤولين تنفيذ عبارات SQL الناتجة عن das-setup databases، ثم: GRANT ALL PRIVILEGES ON %1 TO %2</translation>
-    </message>
-    <message>
         <source>%1 of %2 databases are missing: %3</source>
         <translation>%1 من %2 من قواعد البيانات مفقودة: %3</translation>
     </message>
@@ -2121,10 +2117,6 @@
     <message>
         <source>error</source>
         <translation>خطأ</translation>
-    </message>
-    <message>
-        <source>not tested</source>
-        <translation>لم تُختبر</translation>
     </message>
     <message>
         <source>Switch to Custom</source>
@@ -4226,10 +4218,6 @@
         <translation>تقتصر أسماء المستخدمين على الأحرف اللاتينية. لتغيير ذلك، أضف characterEncoding=UTF-8 إلى عنوان JDBC URL</translation>
     </message>
     <message>
-        <source>The databases are missing. das-setup creates them with the correct character set</source>
-        <translation>قواعد البيانات مفقودة. ينشئها das-setup بمجموعة الأحرف الصحيحة</translation>
-    </message>
-    <message>
         <source>The repository already contains files. They replace folders of the same names on a new node</source>
         <translation>يحتوي المستودع على ملفات بالفعل. ستحل محل المجلدات التي لها الأسماء نفسها على أي عقدة جديدة</translation>
     </message>
@@ -4754,10 +4742,6 @@
         <translation>لا يستطيع %1 القراءة والكتابة في %2 من أصل %3 من جداول %4</translation>
     </message>
     <message>
-        <source>Ask an administrator to run the SQL of das-setup databases, or ALTER ROLE %1 CREATEDB</source>
-        <translation>اطلب من أحد المسؤولين تنفيذ عبارات SQL الناتجة عن das-setup databases، أو ALTER ROLE %1 CREATEDB</translation>
-    </message>
-    <message>
         <source>%1 cannot store all letters of user names</source>
         <translation>لا تستطيع %1 تخزين كل أحرف أسماء المستخدمين</translation>
     </message>
@@ -4888,10 +4872,6 @@
     <message>
         <source>Add this user to db_owner there</source>
         <translation>أضف هذا المستخدم إلى db_owner هناك</translation>
-    </message>
-    <message>
-        <source>Ask an administrator to run the SQL of das-setup databases</source>
-        <translation>اطلب من أحد المسؤولين تنفيذ عبارات SQL الناتجة عن das-setup databases</translation>
     </message>
     <message>
         <source>The users can create tables in every database</source>
@@ -5990,43 +5970,8 @@
         <translation>أمس</translation>
     </message>
     <message>
-        <source>exists</source>
-        <translation>موجودة</translation>
-    </message>
-    <message>
-        <source>empty</source>
-        <translation>فارغة</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n tables</source>
-        <translation>
-            <numerusform>لا جداول</numerusform>
-            <numerusform>جدول واحد</numerusform>
-            <numerusform>جدولان</numerusform>
-            <numerusform>%n جداول</numerusform>
-            <numerusform>%n جدولًا</numerusform>
-            <numerusform>%n جدول</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>test outdated</source>
-        <translation>اختبار قديم</translation>
-    </message>
-    <message>
-        <source>testing</source>
-        <translation>قيد الاختبار</translation>
-    </message>
-    <message>
-        <source>missing</source>
-        <translation>مفقودة</translation>
-    </message>
-    <message>
         <source>%1 of %2 missing</source>
         <translation>%1 من %2 مفقودة</translation>
-    </message>
-    <message>
-        <source>all exist</source>
-        <translation>كلها موجودة</translation>
     </message>
     <message numerus="yes">
         <source>%n errors</source>
@@ -6109,50 +6054,6 @@
     <message>
         <source>column %1</source>
         <translation>العمود %1</translation>
-    </message>
-    <message>
-        <source>passed</source>
-        <comment>a test</comment>
-        <translation>ناجح</translation>
-    </message>
-    <message>
-        <source>failed</source>
-        <translation>فاشل</translation>
-    </message>
-    <message>
-        <source>skipped</source>
-        <translation>متخطّى</translation>
-    </message>
-    <message>
-        <source>not tested: stopped</source>
-        <translation>لم يُختبر: تم الإيقاف</translation>
-    </message>
-    <message>
-        <source>waiting</source>
-        <translation>في الانتظار</translation>
-    </message>
-    <message numerus="yes">
-        <source>Create %n databases...</source>
-        <translation>
-            <numerusform>إنشاء قواعد البيانات...</numerusform>
-            <numerusform>إنشاء قاعدة بيانات...</numerusform>
-            <numerusform>إنشاء قاعدتي بيانات...</numerusform>
-            <numerusform>إنشاء %n قواعد بيانات...</numerusform>
-            <numerusform>إنشاء %n قاعدة بيانات...</numerusform>
-            <numerusform>إنشاء %n قاعدة بيانات...</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Copy setting</source>
-        <translation>نسخ الإعداد</translation>
-    </message>
-    <message>
-        <source>%1 %2</source>
-        <translation>%1 %2</translation>
-    </message>
-    <message>
-        <source>%1 similar</source>
-        <translation>%1 مماثلة</translation>
     </message>
     <message>
         <source>%1 is not a valid product pack</source>
@@ -6483,14 +6384,6 @@
         <translation>%1 خادم مستقل بلا عنوان؛ أنشئ رزمة، أو شغّل `das-setup deploy --local` على مضيفه</translation>
     </message>
     <message>
-        <source>%1: `das-setup deploy --local` would write &quot;%2&quot;</source>
-        <translation>%1: ستُكتب القيمة &quot;%2&quot; عند استخدام `das-setup deploy --local`</translation>
-    </message>
-    <message>
-        <source>%1: `das-setup deploy --local` would change &quot;%2&quot; to &quot;%3&quot;</source>
-        <translation>%1: ستتغير القيمة &quot;%2&quot; إلى &quot;%3&quot; عند استخدام `das-setup deploy --local`</translation>
-    </message>
-    <message>
         <source>An import signs in to at most %1 members</source>
         <translation>تسجّل عملية الاستيراد الدخول إلى %1 من الأعضاء على الأكثر</translation>
     </message>
@@ -6597,10 +6490,6 @@
     <message>
         <source>The host refused the connection to the SSH port</source>
         <translation>رفض المضيف الاتصال بمنفذ SSH</translation>
-    </message>
-    <message>
-        <source>Start its SSH server, or set the port as ssh.port in the plan or in your SSH configuration</source>
-        <translation>شغّل خادم SSH عليه، أو عيّن المنفذ في ssh.port بالخطة أو في تكوين SSH لديك</translation>
     </message>
     <message>
         <source>The connection to the host timed out</source>
@@ -8423,10 +8312,6 @@
         <translation>إضافة prepareThreshold=0</translation>
     </message>
     <message>
-        <source>Enter their IP addresses under Host names (plan key &quot;hosts&quot;)</source>
-        <translation>أدخل عناوين IP الخاصة بها ضمن أسماء المضيفات (مفتاح الخطة &quot;hosts&quot;)</translation>
-    </message>
-    <message>
         <source>Correct the address under Host names, or in /etc/hosts on this computer</source>
         <translation>صحّح العنوان ضمن أسماء المضيفات، أو في /etc/hosts على هذا الحاسوب</translation>
     </message>
@@ -8453,10 +8338,6 @@
     <message>
         <source>Reinstall MariaDB Connector/C, or the portable download of DAS Setup. Details: %1</source>
         <translation>أعد تثبيت MariaDB Connector/C، أو النسخة المحمولة من DAS Setup. التفاصيل: %1</translation>
-    </message>
-    <message>
-        <source>Let the stores use InnoDB: set eventStore/innoDb to true in the plan</source>
-        <translation>اجعل المخازن تستخدم InnoDB: اضبط eventStore/innoDb على true في الخطة</translation>
     </message>
     <message>
         <source>Group replication refuses writes to the MyISAM tables of the stores</source>
@@ -8553,10 +8434,6 @@
     <message>
         <source>The pooler refuses the parameter extra_float_digits, which drivers before 42.7.5 send when they connect</source>
         <translation>يرفض مجمّع الاتصالات المعامل extra_float_digits، الذي ترسله برامج التشغيل الأقدم من 42.7.5 عند الاتصال</translation>
-    </message>
-    <message>
-        <source>Check the spelling, or enter its IP address under Host names (plan key &quot;hosts&quot;)</source>
-        <translation>تحقق من الإملاء، أو أدخل عنوان IP الخاص به ضمن أسماء المضيفات (مفتاح الخطة &quot;hosts&quot;)</translation>
     </message>
     <message>
         <source>Install FreeTDS and the Qt SQL driver QODBC (on Debian: tdsodbc and libqt6sql6-odbc). The portable download cannot use them, and signs in only with Java and the JDBC driver of the plan</source>
@@ -8782,10 +8659,6 @@
         <translation>تُبقي الخطة على كلمة مرور المسؤول الافتراضية، admin</translation>
     </message>
     <message>
-        <source>Anyone can sign in to the management console, unless you supply admin.password with every deployment.</source>
-        <translation>يستطيع أي شخص تسجيل الدخول إلى وحدة تحكم الإدارة، ما لم تقدّم admin.password مع كل عملية نشر.</translation>
-    </message>
-    <message>
         <source>user-mgt.xml contains the default administrator password, admin, on %1</source>
         <translation>يحتوي user-mgt.xml على كلمة مرور المسؤول الافتراضية، admin، على %1</translation>
     </message>
@@ -8864,10 +8737,6 @@
     <message>
         <source>Request a new certificate with the same key, using keytool -certreq</source>
         <translation>اطلب شهادة جديدة بالمفتاح نفسه، باستخدام keytool -certreq</translation>
-    </message>
-    <message>
-        <source>Create tables...</source>
-        <translation>إنشاء الجداول...</translation>
     </message>
     <message>
         <source>administrator</source>
@@ -10907,14 +10776,6 @@
         <translation>لا يقبل أي مضيف في القائمة الكتابة: %1</translation>
     </message>
     <message>
-        <source>If it is a nameservice, enter its NameNodes for failover (eventStore/nameNodes)</source>
-        <translation>إن كان nameservice فأدخل خوادم NameNode لتجاوز الفشل (eventStore/nameNodes)</translation>
-    </message>
-    <message>
-        <source>Enter both NameNodes for failover (eventStore/nameNodes), and make one of them active</source>
-        <translation>أدخل خادمي NameNode لتجاوز الفشل (eventStore/nameNodes) وفعّل أحدهما</translation>
-    </message>
-    <message>
         <source>A standby NameNode; %1 is active</source>
         <translation>خادم NameNode احتياطي؛ %1 هو النشط</translation>
     </message>
@@ -10995,14 +10856,6 @@
         <translation>اختر ملفًا آخر، أو أزل هذا الملف من الخطة</translation>
     </message>
     <message>
-        <source>%1 can create them with `das-setup databases --create`</source>
-        <translation>يستطيع %1 إنشاءها باستخدام `das-setup databases --create`</translation>
-    </message>
-    <message>
-        <source>Run `das-setup databases --create --tables`, which creates the tables with invisible keys</source>
-        <translation>شغّل `das-setup databases --create --tables` لإنشاء الجداول بمفاتيح غير مرئية</translation>
-    </message>
-    <message>
         <source>%1 has all privileges on the tested databases. Not tested: %2</source>
         <translation>يملك %1 كل الامتيازات على قواعد البيانات المختبَرة. لم تُختبر: %2</translation>
     </message>
@@ -11037,14 +10890,6 @@
     <message>
         <source>This plan lacks a change that a deployment has made. If that is not intended, get the current plan, or import it from the nodes.</source>
         <translation>ينقص هذه الخطة تغيير أجرته إحدى عمليات النشر. إن لم يكن ذلك مقصودًا، فاحصل على الخطة الحالية، أو استوردها من العقد.</translation>
-    </message>
-    <message>
-        <source>A deployment over SSH and `das-setup databases --create --tables` still create the tables. By hand, run %1 after SET SESSION sql_mode=&apos;&apos;</source>
-        <translation>ما زال النشر عبر SSH والأمر `das-setup databases --create --tables` ينشئان الجداول. لإنشائها يدويًا، شغّل %1 بعد تنفيذ SET SESSION sql_mode=&apos;&apos;</translation>
-    </message>
-    <message>
-        <source>A deployment over SSH and `das-setup databases --create --tables` still create the tables. By hand, run %1</source>
-        <translation>ما زال النشر عبر SSH والأمر `das-setup databases --create --tables` ينشئان الجداول. لإنشائها يدويًا، شغّل %1</translation>
     </message>
     <message>
         <source>The keystore is not on this computer</source>
@@ -11786,24 +11631,640 @@
         <source>Continue with START-HERE.txt in each changed folder. The runbook is %1</source>
         <translation>تابع مع START-HERE.txt في كل مجلد تغيّر. دليل التشغيل هو %1</translation>
     </message>
+    <message>
+        <source>Create them with `das-setup databases --create`</source>
+        <translation>أنشئها باستخدام `das-setup databases --create`</translation>
+    </message>
+    <message>
+        <source>Run `das-setup databases --create --tables`</source>
+        <translation>شغّل `das-setup databases --create --tables`</translation>
+    </message>
+    <message>
+        <source>Set eventStore/innoDb to true in the plan</source>
+        <translation>اضبط eventStore/innoDb على true في الخطة</translation>
+    </message>
+    <message>
+        <source>`das-setup databases` prints that SQL</source>
+        <translation>يطبع `das-setup databases` عبارات SQL هذه</translation>
+    </message>
+    <message>
+        <source>%1 is a standalone server without an address; create a bundle, or deploy into its folder on its host</source>
+        <translation>%1 خادم مستقل بلا عنوان؛ أنشئ رزمة، أو انشر في مجلده على مضيفه</translation>
+    </message>
+    <message>
+        <source>A deployment over SSH does not support Secure Vault, which asks for the keystore password on each host. If the nodes have a vault, create bundles, or deploy into the folder on each host.</source>
+        <translation>لا يدعم النشر عبر SSH ميزة Secure Vault، التي تطلب كلمة مرور مخزن المفاتيح على كل مضيف. إذا كان لدى العقد Secure Vault، فأنشئ رزمًا، أو انشر في المجلد على كل مضيف.</translation>
+    </message>
+    <message>
+        <source>Firewall administrator</source>
+        <translation>مسؤول جدار الحماية</translation>
+    </message>
+    <message>
+        <source>Opens the ports of the nodes and the services.</source>
+        <translation>يفتح منافذ العقد والخدمات.</translation>
+    </message>
+    <message>
+        <source>Database administrator</source>
+        <translation>مسؤول قواعد البيانات</translation>
+    </message>
+    <message>
+        <source>Creates the databases and their tables.</source>
+        <translation>ينشئ قواعد البيانات وجداولها.</translation>
+    </message>
+    <message>
+        <source>Starts HBase.</source>
+        <translation>يشغّل HBase.</translation>
+    </message>
+    <message>
+        <source>Creates the index folder in HDFS.</source>
+        <translation>ينشئ مجلد الفهرس في HDFS.</translation>
+    </message>
+    <message>
+        <source>Hadoop administrator</source>
+        <translation>مسؤول Hadoop</translation>
+    </message>
+    <message>
+        <source>Subversion administrator</source>
+        <translation>مسؤول Subversion</translation>
+    </message>
+    <message>
+        <source>Provides an empty folder in a repository.</source>
+        <translation>يوفّر مجلدًا فارغًا في مستودع.</translation>
+    </message>
+    <message>
+        <source>Starts alone, and waits for the first commit to Subversion.</source>
+        <translation>يبدأ وحده، وينتظر الإيداع الأول في Subversion.</translation>
+    </message>
+    <message>
+        <source>Starts first.</source>
+        <translation>يبدأ أولًا.</translation>
+    </message>
+    <message>
+        <source>Start together, %1 first.</source>
+        <translation>يبدؤون معًا، و%1 أولًا.</translation>
+    </message>
+    <message>
+        <source>Starts when the nodes above are running.</source>
+        <translation>يبدأ عندما تكون العقد أعلاه قيد التشغيل.</translation>
+    </message>
+    <message>
+        <source>Start together when the nodes above are running.</source>
+        <translation>يبدؤون معًا عندما تكون العقد أعلاه قيد التشغيل.</translation>
+    </message>
+    <message>
+        <source>Administrators of the existing nodes</source>
+        <translation>مسؤولو العقد الموجودة</translation>
+    </message>
+    <message>
+        <source>Change and restart one node at a time.</source>
+        <translation>يغيّرون العقد ويعيدون تشغيلها واحدة تلو الأخرى.</translation>
+    </message>
+    <message>
+        <source>Administrator of %1</source>
+        <translation>مسؤول %1</translation>
+    </message>
+    <message>
+        <source>Administrators of %1</source>
+        <translation>مسؤولو %1</translation>
+    </message>
+    <message>
+        <source>Owners of the publishers</source>
+        <translation>مالكو الناشرين</translation>
+    </message>
+    <message>
+        <source>Enter the receiver URL.</source>
+        <translation>يُدخلون عنوان URL للمستقبِل.</translation>
+    </message>
+    <message>
+        <source>Trust the certificate, and enter the receiver URL.</source>
+        <translation>يثقون بالشهادة، ويُدخلون عنوان URL للمستقبِل.</translation>
+    </message>
+    <message>
+        <source>Operator of the playbook</source>
+        <translation>مشغّل ملف playbook</translation>
+    </message>
+    <message>
+        <source>Installs and starts all nodes.</source>
+        <translation>يثبّت كل العقد ويشغّلها.</translation>
+    </message>
+    <message>
+        <source>%1 has a key of its own, which the plan&apos;s keystore would replace. To confirm that, select the check box that replaces the key</source>
+        <translation>لدى %1 مفتاح خاص بها، وسيحل مخزن مفاتيح الخطة محله. لتأكيد ذلك، حدد خانة اختيار استبدال المفتاح</translation>
+    </message>
+    <message>
+        <source>%1 needs the passwords and keystores of %2; deploy over SSH</source>
+        <translation>تحتاج %1 إلى كلمات مرور %2 ومخازن مفاتيحها؛ انشر عبر SSH</translation>
+    </message>
+    <message>
+        <source>Enter the keystore password on the Security page</source>
+        <translation>أدخل كلمة مرور مخزن المفاتيح في صفحة الأمان</translation>
+    </message>
+    <message>
+        <source>A keystore in the PKCS12 format cannot be read without its password; convert it on the Security page</source>
+        <translation>لا يمكن قراءة مخزن مفاتيح بتنسيق PKCS12 دون كلمة مروره؛ حوّله في صفحة الأمان</translation>
+    </message>
+    <message>
+        <source>Enter the password of %1 on the Databases page</source>
+        <translation>أدخل كلمة مرور %1 في صفحة قواعد البيانات</translation>
+    </message>
+    <message>
+        <source>Give the cluster its own key pair on the Security page</source>
+        <translation>امنح العنقود زوج مفاتيح خاصًا به في صفحة الأمان</translation>
+    </message>
+    <message>
+        <source>With the keystore in the plan, click Renew certificate on the Security page</source>
+        <translation>مع وجود مخزن المفاتيح في الخطة، انقر على &quot;تجديد الشهادة&quot; في صفحة الأمان</translation>
+    </message>
+    <message>
+        <source>%1: %2 needs passwords that its snapshot lacks; deploy into its folder on its host</source>
+        <translation>%1: يحتاج %2 إلى كلمات مرور ليست في اللقطة؛ انشر في مجلد العقدة على مضيفها</translation>
+    </message>
+    <message>
+        <source>It keeps its Secure Vault, which the plan does not mention. Import the cluster again</source>
+        <translation>تحتفظ العقدة بميزة Secure Vault التي لا تذكرها الخطة. استورد العنقود من جديد</translation>
+    </message>
+    <message>
+        <source>%1 has missed a change of the key or the certificate, and needs the keystore. Copy it to this computer, then deploy again</source>
+        <translation>فات %1 تغييرٌ في المفتاح أو الشهادة، وتحتاج إلى مخزن المفاتيح. انسخه إلى هذا الحاسوب ثم انشر مجددًا</translation>
+    </message>
+    <message>
+        <source>Download or choose its jar on the Review page</source>
+        <translation>نزّل ملف jar الخاص به أو اختره في صفحة المراجعة</translation>
+    </message>
+    <message>
+        <source>The plan replaces the local registries with the shared one. A server that has run without the shared registry then deletes its dashboards and settings, and no undo restores them.</source>
+        <translation>تُحلّ الخطة سجل الموارد المشترك محل السجلات المحلية. عندئذ يحذف الخادم الذي سبق أن عمل دون سجل الموارد المشترك لوحات معلوماته وإعداداته، ولا يستعيدها أي تراجع.</translation>
+    </message>
+    <message>
+        <source>The nodes would lose their key, and get another one. Publishers that trust only the current certificate could no longer connect.</source>
+        <translation>ستفقد العقد مفتاحها وتحصل على مفتاح آخر. لن يتمكن الناشرون الذين يثقون بالشهادة الحالية وحدها من الاتصال بعد ذلك.</translation>
+    </message>
+    <message>
+        <source>This undoes the first deployment. The servers that it has added stop, and lose the passwords and the key that DAS Setup wrote.</source>
+        <translation>يتراجع هذا عن عملية النشر الأولى. تتوقف الخوادم التي أضافتها، وتفقد كلمات المرور والمفتاح التي كتبها DAS Setup.</translation>
+    </message>
+    <message>
+        <source>%1 was not restarted, because %2 has to take over in the meantime and is not known to be running. Start that node first, or stop and start all servers</source>
+        <translation>لم تتم إعادة تشغيل %1، لأن على %2 أن تحل محلها في هذه الأثناء ولا يُعرف إن كانت قيد التشغيل. شغّل تلك العقدة أولًا، أو أوقف كل الخوادم ثم شغّلها</translation>
+    </message>
+    <message>
+        <source>%1: a deployment would write &quot;%2&quot;</source>
+        <translation>%1: ستكتب عملية النشر القيمة &quot;%2&quot;</translation>
+    </message>
+    <message>
+        <source>%1: a deployment would change &quot;%2&quot; to &quot;%3&quot;</source>
+        <translation>%1: ستغيّر عملية النشر القيمة &quot;%2&quot; إلى &quot;%3&quot;</translation>
+    </message>
+    <message>
+        <source>DAS Setup does not turn Secure Vault on. Deploy without it, run WSO2&apos;s ciphertool.sh on each node, and then import the cluster</source>
+        <translation>لا يفعّل DAS Setup ميزة Secure Vault. انشر من دونها، وشغّل ciphertool.sh من WSO2 على كل عقدة، ثم استورد العنقود</translation>
+    </message>
+    <message>
+        <source>Download %1</source>
+        <translation>نزّل %1</translation>
+    </message>
+    <message>
+        <source>Download them</source>
+        <translation>نزّلها</translation>
+    </message>
+    <message>
+        <source>With the keystore in the plan, click Convert to JKS on the Security page</source>
+        <translation>مع وجود مخزن المفاتيح في الخطة، انقر على &quot;تحويل إلى JKS&quot; في صفحة الأمان</translation>
+    </message>
+    <message>
+        <source>Generate a password</source>
+        <translation>توليد كلمة مرور</translation>
+    </message>
+    <message>
+        <source>Anyone can sign in to the management console, unless you supply another password with every deployment.</source>
+        <translation>يستطيع أي شخص تسجيل الدخول إلى وحدة تحكم الإدارة، ما لم تقدّم كلمة مرور أخرى مع كل عملية نشر.</translation>
+    </message>
+    <message>
+        <source>Enter their IP addresses under Host names</source>
+        <translation>أدخل عناوين IP الخاصة بها ضمن أسماء المضيفات</translation>
+    </message>
+    <message>
+        <source>If it is a nameservice, enter its NameNodes for failover</source>
+        <translation>إن كان nameservice فأدخل خوادم NameNode لتجاوز الفشل</translation>
+    </message>
+    <message>
+        <source>Enter both NameNodes for failover, and make one of them active</source>
+        <translation>أدخل خادمي NameNode لتجاوز الفشل وفعّل أحدهما</translation>
+    </message>
+    <message>
+        <source>Ask an administrator to run the SQL that creates the databases, and then: GRANT ALL PRIVILEGES ON %1 TO %2</source>
+        <translation>اطلب من أحد المسؤولين تنفيذ عبارات SQL التي تنشئ قواعد البيانات، ثم: GRANT ALL PRIVILEGES ON %1 TO %2</translation>
+    </message>
+    <message>
+        <source>DAS Setup can still create the tables. By hand, run %1 after SET SESSION sql_mode=&apos;&apos;</source>
+        <translation>لا يزال بإمكان DAS Setup إنشاء الجداول. يدويًا، شغّل %1 بعد SET SESSION sql_mode=&apos;&apos;</translation>
+    </message>
+    <message>
+        <source>DAS Setup can still create the tables. By hand, run %1</source>
+        <translation>لا يزال بإمكان DAS Setup إنشاء الجداول. يدويًا، شغّل %1</translation>
+    </message>
+    <message>
+        <source>The databases are missing. DAS Setup creates them with the correct character set</source>
+        <translation>قواعد البيانات مفقودة. ينشئها DAS Setup بمجموعة الأحرف الصحيحة</translation>
+    </message>
+    <message>
+        <source>Let the stores use InnoDB</source>
+        <translation>اجعل المخازن تستخدم InnoDB</translation>
+    </message>
+    <message>
+        <source>Let DAS Setup create the tables, which adds invisible keys</source>
+        <translation>دع DAS Setup ينشئ الجداول، فيضيف مفاتيح غير مرئية</translation>
+    </message>
+    <message>
+        <source>Ask an administrator to run the SQL that creates the databases, or ALTER ROLE %1 CREATEDB</source>
+        <translation>اطلب من أحد المسؤولين تنفيذ عبارات SQL التي تنشئ قواعد البيانات، أو ALTER ROLE %1 CREATEDB</translation>
+    </message>
+    <message>
+        <source>Check the spelling, or enter its IP address under Host names</source>
+        <translation>تحقق من الإملاء، أو أدخل عنوان IP الخاص به ضمن أسماء المضيفات</translation>
+    </message>
+    <message>
+        <source>Ask an administrator to run the SQL that creates the databases</source>
+        <translation>اطلب من أحد المسؤولين تنفيذ عبارات SQL التي تنشئ قواعد البيانات</translation>
+    </message>
+    <message>
+        <source>Start its SSH server, or set the SSH port in the plan or in your SSH configuration</source>
+        <translation>شغّل خادم SSH عليه، أو عيّن منفذ SSH في الخطة أو في تكوين SSH لديك</translation>
+    </message>
+    <message>
+        <source>Enter the SSH user, which is empty. If %1 is the right user: %2</source>
+        <translation>أدخل مستخدم SSH، فهو فارغ. إذا كان %1 هو المستخدم الصحيح: %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1: %n servers have the same issue</source>
+        <translation>
+            <numerusform>%1: لا خوادم لديها المشكلة نفسها</numerusform>
+            <numerusform>%1: خادم واحد لديه المشكلة نفسها</numerusform>
+            <numerusform>%1: خادمان لديهما المشكلة نفسها</numerusform>
+            <numerusform>%1: %n خوادم لديها المشكلة نفسها</numerusform>
+            <numerusform>%1: %n خادمًا لديها المشكلة نفسها</numerusform>
+            <numerusform>%1: %n خادم لديها المشكلة نفسها</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The user can sign in and create the databases</source>
+        <translation>يمكن للمستخدم تسجيل الدخول وإنشاء قواعد البيانات</translation>
+    </message>
+    <message>
+        <source>The server allows %1 connections, but %2 are needed</source>
+        <translation>عدد الاتصالات التي يسمح بها الخادم %1، لكن المطلوب %2</translation>
+    </message>
+    <message>
+        <source>Set max_connections to %1 on %2.</source>
+        <translation>اضبط max_connections على %1 في %2.</translation>
+    </message>
+    <message>
+        <source>%1: test passed</source>
+        <translation>%1: نجح الاختبار</translation>
+    </message>
+    <message>
+        <source>%1: testing</source>
+        <translation>%1: جارٍ الاختبار</translation>
+    </message>
+    <message>
+        <source>%1: not tested</source>
+        <translation>%1: لم يُختبر</translation>
+    </message>
+    <message>
+        <source>Exists</source>
+        <translation>موجودة</translation>
+    </message>
+    <message>
+        <source>Exists, without tables</source>
+        <translation>موجودة، بلا جداول</translation>
+    </message>
+    <message numerus="yes">
+        <source>Exists, with %n tables</source>
+        <translation>
+            <numerusform>موجودة، بلا جداول</numerusform>
+            <numerusform>موجودة، وفيها جدول واحد</numerusform>
+            <numerusform>موجودة، وفيها جدولان</numerusform>
+            <numerusform>موجودة، وفيها %n جداول</numerusform>
+            <numerusform>موجودة، وفيها %n جدولًا</numerusform>
+            <numerusform>موجودة، وفيها %n جدول</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Being created</source>
+        <translation>جارٍ الإنشاء</translation>
+    </message>
+    <message>
+        <source>Does not exist yet</source>
+        <translation>غير موجودة بعد</translation>
+    </message>
+    <message>
+        <source>All exist</source>
+        <translation>كلها موجودة</translation>
+    </message>
+    <message numerus="yes">
+        <source>The deployment prepares %n databases</source>
+        <translation>
+            <numerusform>يجهّز النشر %n قاعدة بيانات</numerusform>
+            <numerusform>يجهّز النشر قاعدة بيانات واحدة</numerusform>
+            <numerusform>يجهّز النشر قاعدتي بيانات</numerusform>
+            <numerusform>يجهّز النشر %n قواعد بيانات</numerusform>
+            <numerusform>يجهّز النشر %n قاعدة بيانات</numerusform>
+            <numerusform>يجهّز النشر %n قاعدة بيانات</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n databases are not ready</source>
+        <translation>
+            <numerusform>%n قاعدة بيانات غير جاهزة</numerusform>
+            <numerusform>قاعدة بيانات واحدة غير جاهزة</numerusform>
+            <numerusform>قاعدتا بيانات غير جاهزتين</numerusform>
+            <numerusform>%n قواعد بيانات غير جاهزة</numerusform>
+            <numerusform>%n قاعدة بيانات غير جاهزة</numerusform>
+            <numerusform>%n قاعدة بيانات غير جاهزة</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The servers do not start without them and their tables.</source>
+        <translation>لا تبدأ الخوادم من دونها ومن دون جداولها.</translation>
+    </message>
+    <message>
+        <source>Go to %1</source>
+        <translation>انتقال إلى %1</translation>
+    </message>
+    <message>
+        <source>%1 accepts the password</source>
+        <translation>يقبل %1 كلمة المرور</translation>
+    </message>
+    <message>
+        <source>All databases exist.</source>
+        <translation>كل قواعد البيانات موجودة.</translation>
+    </message>
+    <message>
+        <source>The databases were not checked.</source>
+        <translation>لم تُفحص قواعد البيانات.</translation>
+    </message>
+    <message>
+        <source>The test of %1 failed</source>
+        <translation>فشل اختبار %1</translation>
+    </message>
+    <message>
+        <source>%1 was not tested</source>
+        <translation>لم يُختبر %1</translation>
+    </message>
+    <message>
+        <source>Show</source>
+        <translation>عرض</translation>
+    </message>
+    <message>
+        <source>Testing %1...</source>
+        <translation>جارٍ اختبار %1...</translation>
+    </message>
+    <message>
+        <source>Host check</source>
+        <translation>فحص المضيف</translation>
+    </message>
+    <message>
+        <source>Shows whether the host is ready for a deployment over SSH.</source>
+        <translation>يبيّن هل المضيف جاهز للنشر عبر SSH.</translation>
+    </message>
+    <message>
+        <source>Java is not suitable</source>
+        <translation>Java غير مناسب</translation>
+    </message>
+    <message>
+        <source>Folder is not writable</source>
+        <translation>المجلد غير قابل للكتابة</translation>
+    </message>
+    <message>
+        <source>Server would run as root</source>
+        <translation>سيعمل الخادم بصفة root</translation>
+    </message>
+    <message>
+        <source>A name does not resolve</source>
+        <translation>تعذّر تحليل اسم</translation>
+    </message>
+    <message>
+        <source>A suitable JDK is in %1.</source>
+        <translation>يوجد JDK مناسب في %1.</translation>
+    </message>
+    <message>
+        <source>Install a suitable JDK, and enter its folder.</source>
+        <translation>ثبّت JDK مناسبًا، وأدخل مجلده.</translation>
+    </message>
+    <message>
+        <source>User does not exist</source>
+        <translation>المستخدم غير موجود</translation>
+    </message>
+    <message>
+        <source>Folder has another owner</source>
+        <translation>للمجلد مالك آخر</translation>
+    </message>
+    <message>
+        <source>Enter the user who runs the servers. Otherwise %1 will belong to root.</source>
+        <translation>أدخل المستخدم الذي يشغّل الخوادم. وإلا فسيكون %1 ملكًا للمستخدم root.</translation>
+    </message>
+    <message>
+        <source>Limit of open files is low</source>
+        <translation>حد الملفات المفتوحة منخفض</translation>
+    </message>
+    <message>
+        <source>Disk space is low</source>
+        <translation>مساحة القرص منخفضة</translation>
+    </message>
+    <message>
+        <source>Memory is low</source>
+        <translation>الذاكرة منخفضة</translation>
+    </message>
+    <message>
+        <source>Clock is not synchronized</source>
+        <translation>الساعة غير متزامنة</translation>
+    </message>
+    <message>
+        <source>Address does not match</source>
+        <translation>العنوان غير مطابق</translation>
+    </message>
+    <message>
+        <source>Enter an address of the host itself. It does not have %1.</source>
+        <translation>أدخل عنوانًا للمضيف نفسه. ليس لديه العنوان %1.</translation>
+    </message>
+    <message>
+        <source>A connection fails</source>
+        <translation>يفشل أحد الاتصالات</translation>
+    </message>
+    <message>
+        <source>Hosts file is not writable</source>
+        <translation>ملف hosts غير قابل للكتابة</translation>
+    </message>
+    <message>
+        <source>Make %1 writable, so that the deployment can add the names of the cluster.</source>
+        <translation>اجعل %1 قابلًا للكتابة، لتتمكن عملية النشر من إضافة أسماء العنقود.</translation>
+    </message>
+    <message>
+        <source>Service is disabled</source>
+        <translation>الخدمة معطّلة</translation>
+    </message>
+    <message>
+        <source>The deployment enables %1.</source>
+        <translation>تفعّل عملية النشر %1.</translation>
+    </message>
+    <message>
+        <source>Event ports will stay open</source>
+        <translation>ستبقى منافذ الأحداث مفتوحة</translation>
+    </message>
+    <message>
+        <source>%1 will no longer close the event ports while the server starts.</source>
+        <translation>لن يغلق %1 بعد الآن منافذ الأحداث أثناء بدء الخادم.</translation>
+    </message>
+    <message>
+        <source>Server would end at logout</source>
+        <translation>سيتوقف الخادم عند الخروج</translation>
+    </message>
+    <message>
+        <source>Enter the user who runs the servers, or add %1 to KillExcludeUsers in logind.conf.</source>
+        <translation>أدخل المستخدم الذي يشغّل الخوادم، أو أضف %1 إلى KillExcludeUsers في logind.conf.</translation>
+    </message>
+    <message>
+        <source>Not ready</source>
+        <translation>غير جاهز</translation>
+    </message>
+    <message>
+        <source>Needs attention</source>
+        <translation>يحتاج إلى انتباه</translation>
+    </message>
+    <message>
+        <source>Host key is unknown</source>
+        <translation>مفتاح المضيف غير معروف</translation>
+    </message>
+    <message>
+        <source>Cannot sign in</source>
+        <translation>تعذّر تسجيل الدخول</translation>
+    </message>
+    <message>
+        <source>Click Review and deploy on a page with settings, which compares the nodes&apos; files with the plan</source>
+        <translation>انقر على «المراجعة والنشر» في إحدى صفحات الإعدادات لمقارنة ملفات العقد بالخطة</translation>
+    </message>
+    <message>
+        <source>Deploy the cluster again. Its review names any line that you must add yourself</source>
+        <translation>انشر العنقود مرة أخرى. تذكر المراجعة أي سطر عليك إضافته بنفسك</translation>
+    </message>
+    <message>
+        <source>Test the connection on the Databases page, which names the cause</source>
+        <translation>اختبر الاتصال في صفحة قواعد البيانات، فهي تذكر السبب</translation>
+    </message>
+    <message>
+        <source>Test the connection on the Databases page. If it passes after a switchover of the database, restart the server</source>
+        <translation>اختبر الاتصال في صفحة قواعد البيانات. إذا نجح بعد تبديل قاعدة البيانات، فأعد تشغيل الخادم</translation>
+    </message>
+    <message>
+        <source>Create the database on the Databases page</source>
+        <translation>أنشئ قاعدة البيانات في صفحة قواعد البيانات</translation>
+    </message>
+    <message>
+        <source>Drop the database, then create it on the Databases page, which adds the keys</source>
+        <translation>احذف قاعدة البيانات، ثم أنشئها في صفحة قواعد البيانات، فتُضاف المفاتيح</translation>
+    </message>
+    <message>
+        <source>Check names, ports and firewalls. Check hosts on the Nodes page tests the connection from each node</source>
+        <translation>تحقق من الأسماء والمنافذ وجدران الحماية. يختبر «فحص المضيفات» في صفحة العقد الاتصال من كل عقدة</translation>
+    </message>
+    <message>
+        <source>Test the connection on the Synchronizer page, which checks the user&apos;s permissions</source>
+        <translation>اختبر الاتصال في صفحة المُزامِن، فهي تفحص أذونات المستخدم</translation>
+    </message>
+    <message>
+        <source>Free the node&apos;s cluster port, deploy again, and restart the node</source>
+        <translation>حرّر منفذ العنقود للعقدة، وانشر مرة أخرى، ثم أعد تشغيل العقدة</translation>
+    </message>
+    <message>
+        <source>Open the cluster port in both directions, and deploy again. If the parts do not merge, restart the smaller one</source>
+        <translation>افتح منفذ العنقود في الاتجاهين، وانشر مرة أخرى. إذا لم تندمج الأجزاء، فأعد تشغيل الأصغر</translation>
+    </message>
+    <message>
+        <source>Restart the server</source>
+        <translation>أعد تشغيل الخادم</translation>
+    </message>
+    <message>
+        <source>Start the node, or check where log4j.properties sends the log</source>
+        <translation>شغّل العقدة، أو تحقق من المكان الذي يرسل إليه log4j.properties السجل</translation>
+    </message>
+    <message>
+        <source>Renew or replace the certificate on the Security page, then deploy</source>
+        <translation>جدّد الشهادة أو استبدلها في صفحة الأمان، ثم انشر</translation>
+    </message>
+    <message>
+        <source>Copy the keystore to this computer</source>
+        <translation>انسخ مخزن المفاتيح إلى هذا الحاسوب</translation>
+    </message>
+    <message>
+        <source>Check their addresses, and review the cluster when they respond</source>
+        <translation>تحقق من عناوينها، وراجع العنقود عندما تستجيب</translation>
+    </message>
+    <message>
+        <source>Enter the days to keep events on the Event store page</source>
+        <translation>أدخل أيام الاحتفاظ بالأحداث في صفحة مخزن الأحداث</translation>
+    </message>
+    <message>
+        <source>Use this jump host</source>
+        <translation>استخدام مضيف القفز هذا</translation>
+    </message>
+    <message>
+        <source>Use this SSH user</source>
+        <translation>استخدام مستخدم SSH هذا</translation>
+    </message>
+    <message>
+        <source>Give the cluster its own key pair</source>
+        <translation>امنح العنقود زوج مفاتيح خاصًا به</translation>
+    </message>
+    <message>
+        <source>Choose the whole installation folder</source>
+        <translation>اختر مجلد التثبيت بأكمله</translation>
+    </message>
+    <message>
+        <source>Nothing is left to do. The test found all of them.</source>
+        <translation>لم يبق شيء. وجدها الاختبار كلها.</translation>
+    </message>
 </context>
 <context>
-    <name>das::AllIssues</name>
+    <name>das::AccessPanel</name>
     <message>
-        <source>Plan issues</source>
-        <translation>مشكلات الخطة</translation>
+        <source>Host check</source>
+        <translation>فحص المضيف</translation>
+    </message>
+    <message>
+        <source>from your SSH configuration</source>
+        <translation>من تكوين SSH لديك</translation>
+    </message>
+    <message>
+        <source>owner of the folder</source>
+        <translation>مالك المجلد</translation>
+    </message>
+    <message>
+        <source>the Java of that user</source>
+        <translation>Java الخاص بذلك المستخدم</translation>
+    </message>
+    <message>
+        <source>Chec&amp;k hosts</source>
+        <translation>فحص المضيفات(&amp;K)</translation>
+    </message>
+    <message>
+        <source>More options</source>
+        <translation>خيارات إضافية</translation>
+    </message>
+    <message>
+        <source>Key file, jump host, SSH port</source>
+        <translation>ملف المفتاح، مضيف القفز، منفذ SSH</translation>
+    </message>
+    <message>
+        <source>Not set</source>
+        <translation>غير معيَّن</translation>
+    </message>
+    <message>
+        <source>Checked at %1</source>
+        <translation>فُحص في %1</translation>
     </message>
 </context>
 <context>
     <name>das::BundlesTarget</name>
-    <message>
-        <source>Bundles</source>
-        <translation>الرزم</translation>
-    </message>
-    <message>
-        <source>Bundle</source>
-        <translation>الرزمة</translation>
-    </message>
     <message>
         <source>Folder for the bundles</source>
         <translation>مجلد الرزم</translation>
@@ -11811,10 +12272,6 @@
     <message>
         <source>Node bund&amp;les</source>
         <translation>رزم العقد(&amp;L)</translation>
-    </message>
-    <message>
-        <source>Bundles contain passwords. Share them only over a secure channel.</source>
-        <translation>تحتوي الرزم على كلمات مرور. لا تشاركها إلا عبر قناة آمنة.</translation>
     </message>
     <message>
         <source>The bundles were not created</source>
@@ -11839,28 +12296,6 @@
             <numerusform>إنشاء %n رزمة(&amp;C)</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>%n bundles and the cluster folder will be created</source>
-        <translation>
-            <numerusform>سيُنشأ مجلد العنقود دون رزم</numerusform>
-            <numerusform>ستُنشأ رزمة واحدة ومجلد العنقود</numerusform>
-            <numerusform>ستُنشأ رزمتان ومجلد العنقود</numerusform>
-            <numerusform>ستُنشأ %n رزم ومجلد العنقود</numerusform>
-            <numerusform>ستُنشأ %n رزمة ومجلد العنقود</numerusform>
-            <numerusform>ستُنشأ %n رزمة ومجلد العنقود</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n bundles created</source>
-        <translation>
-            <numerusform>لم تُنشأ أي رزمة</numerusform>
-            <numerusform>أُنشئت رزمة واحدة</numerusform>
-            <numerusform>أُنشئت رزمتان</numerusform>
-            <numerusform>أُنشئت %n رزم</numerusform>
-            <numerusform>أُنشئت %n رزمة</numerusform>
-            <numerusform>أُنشئت %n رزمة</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Include the whole product (%1 each)</source>
         <translation>تضمين المنتج كاملًا (%1 لكل رزمة)</translation>
@@ -11868,22 +12303,6 @@
     <message>
         <source>Include the whole product (requires the pack&apos;s zip)</source>
         <translation>تضمين المنتج كاملًا (يتطلب ملف zip للحزمة)</translation>
-    </message>
-    <message>
-        <source>new</source>
-        <translation>جديدة</translation>
-    </message>
-    <message>
-        <source>replaces the one from %1</source>
-        <translation>تحل محل رزمة %1</translation>
-    </message>
-    <message>
-        <source>Creates one zip per node, for someone else to install.</source>
-        <translation>ينشئ ملف zip لكل عقدة، ليثبّته شخص آخر.</translation>
-    </message>
-    <message>
-        <source>Size</source>
-        <translation>الحجم</translation>
     </message>
     <message>
         <source>Choose a product pack</source>
@@ -11930,24 +12349,12 @@
         <translation>تُنشأ الملفات هنا، على هذا الحاسوب، ولا تُنسخ إلى العقد.</translation>
     </message>
     <message>
-        <source>&amp;Folder</source>
-        <translation>المجلد(&amp;F)</translation>
-    </message>
-    <message>
         <source>Stopped. Nothing was created</source>
         <translation>تم الإيقاف. لم يُنشأ شيء</translation>
     </message>
     <message>
         <source>The folder has not changed.</source>
         <translation>لم يتغير المجلد.</translation>
-    </message>
-    <message>
-        <source>The bundles (%1) contain passwords. Share them only over a secure channel.</source>
-        <translation>تحتوي الرزم (%1) على كلمات مرور. لا تشاركها إلا عبر قناة آمنة.</translation>
-    </message>
-    <message>
-        <source>Open &amp;runbook</source>
-        <translation>فتح دليل التشغيل(&amp;R)</translation>
     </message>
     <message>
         <source>Replace the administrator password of deployed nodes</source>
@@ -11958,16 +12365,8 @@
         <translation>دون هذا الخيار، تحتفظ العقدة التي سبق النشر عليها بكلمة مرور المسؤول.</translation>
     </message>
     <message>
-        <source>Show</source>
-        <translation>عرض</translation>
-    </message>
-    <message>
         <source>Choose...</source>
         <translation>اختيار...</translation>
-    </message>
-    <message>
-        <source>Next, give each zip to the administrator of its node. The runbook lists the steps in order.</source>
-        <translation>بعد ذلك، سلّم كل ملف zip إلى مسؤول عقدته. يسرد دليل التشغيل الخطوات بالترتيب.</translation>
     </message>
     <message>
         <source>Replace the key and the certificate of deployed nodes</source>
@@ -11977,62 +12376,100 @@
         <source>A node that was deployed before keeps its key and its old certificate.</source>
         <translation>تحتفظ العقدة التي سبق النشر عليها بمفتاحها وشهادتها القديمة.</translation>
     </message>
-</context>
-<context>
-    <name>das::ChangeSummary</name>
+    <message>
+        <source>One zip for each administrator.</source>
+        <translation>ملف zip لكل مسؤول.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Create %n bundles for %1?</source>
+        <translation>
+            <numerusform>هل تريد إنشاء %n رزمة للعنقود %1؟</numerusform>
+            <numerusform>هل تريد إنشاء رزمة واحدة للعنقود %1؟</numerusform>
+            <numerusform>هل تريد إنشاء رزمتين للعنقود %1؟</numerusform>
+            <numerusform>هل تريد إنشاء %n رزم للعنقود %1؟</numerusform>
+            <numerusform>هل تريد إنشاء %n رزمة للعنقود %1؟</numerusform>
+            <numerusform>هل تريد إنشاء %n رزمة للعنقود %1؟</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Each bundle checks its own host.</source>
+        <translation>تفحص كل رزمة مضيفها.</translation>
+    </message>
     <message>
         <source>Go to %1</source>
         <translation>انتقال إلى %1</translation>
     </message>
-    <message>
-        <source>The changes cannot be computed yet</source>
-        <translation>لا يمكن حساب التغييرات بعد</translation>
-    </message>
-    <message>
-        <source>Comparing the files...</source>
-        <translation>جارٍ مقارنة الملفات...</translation>
-    </message>
-    <message>
-        <source>Keep old &amp;password</source>
-        <translation>إبقاء كلمة المرور القديمة(&amp;P)</translation>
-    </message>
-    <message>
-        <source>Change &amp;password...</source>
-        <translation>تغيير كلمة المرور(&amp;P)...</translation>
-    </message>
     <message numerus="yes">
-        <source>%n nodes were not compared, because the product pack is missing.</source>
+        <source>%n bundles of %1 will be replaced</source>
         <translation>
-            <numerusform>لا توجد عقد تعذرت مقارنتها بسبب فقدان حزمة المنتج.</numerusform>
-            <numerusform>لم تُقارن عقدة واحدة، لأن حزمة المنتج مفقودة.</numerusform>
-            <numerusform>لم تُقارن عقدتان، لأن حزمة المنتج مفقودة.</numerusform>
-            <numerusform>لم تُقارن %n عقد، لأن حزمة المنتج مفقودة.</numerusform>
-            <numerusform>لم تُقارن %n عقدة، لأن حزمة المنتج مفقودة.</numerusform>
-            <numerusform>لم تُقارن %n عقدة، لأن حزمة المنتج مفقودة.</numerusform>
+            <numerusform>ستُستبدل %n رزمة بتاريخ %1</numerusform>
+            <numerusform>ستُستبدل رزمة واحدة بتاريخ %1</numerusform>
+            <numerusform>ستُستبدل رزمتان بتاريخ %1</numerusform>
+            <numerusform>ستُستبدل %n رزم بتاريخ %1</numerusform>
+            <numerusform>ستُستبدل %n رزمة بتاريخ %1</numerusform>
+            <numerusform>ستُستبدل %n رزمة بتاريخ %1</numerusform>
         </translation>
     </message>
     <message>
-        <source>The nodes get the new %1 password.</source>
-        <translation>تحصل العقد على كلمة مرور %1 الجديدة.</translation>
+        <source>&amp;Folder for the bundles</source>
+        <translation>مجلد الرزم(&amp;F)</translation>
     </message>
     <message>
-        <source>The nodes keep their passwords.</source>
-        <translation>تحتفظ العقد بكلمات مرورها.</translation>
+        <source>They are in %1. The zips contain passwords, so send them over a secure channel.</source>
+        <translation>تجدها في %1. تحتوي ملفات zip على كلمات مرور، لذا أرسلها عبر قناة آمنة.</translation>
     </message>
     <message numerus="yes">
-        <source>Deploy asks for %n passwords.</source>
+        <source>%n bundles are ready to hand over</source>
         <translation>
-            <numerusform>لا يطلب النشر أي كلمة مرور.</numerusform>
-            <numerusform>يطلب النشر كلمة مرور واحدة.</numerusform>
-            <numerusform>يطلب النشر كلمتي مرور.</numerusform>
-            <numerusform>يطلب النشر %n كلمات مرور.</numerusform>
-            <numerusform>يطلب النشر %n كلمة مرور.</numerusform>
-            <numerusform>يطلب النشر %n كلمة مرور.</numerusform>
+            <numerusform>%n رزمة جاهزة للتسليم</numerusform>
+            <numerusform>رزمة واحدة جاهزة للتسليم</numerusform>
+            <numerusform>رزمتان جاهزتان للتسليم</numerusform>
+            <numerusform>%n رزم جاهزة للتسليم</numerusform>
+            <numerusform>%n رزمة جاهزة للتسليم</numerusform>
+            <numerusform>%n رزمة جاهزة للتسليم</numerusform>
         </translation>
     </message>
+</context>
+<context>
+    <name>das::ChangeSummary</name>
     <message>
-        <source>Compared with the nodes at %1.</source>
-        <translation>تمت المقارنة بالعقد في %1.</translation>
+        <source>All servers stop, and then start in this order.</source>
+        <translation>تتوقف كل الخوادم، ثم تبدأ بهذا الترتيب.</translation>
+    </message>
+    <message>
+        <source>The servers start in this order.</source>
+        <translation>تبدأ الخوادم بهذا الترتيب.</translation>
+    </message>
+    <message>
+        <source>The nodes change one at a time, in this order. If one does not join again, it gets its old files back and the deployment stops.</source>
+        <translation>تتغير العقد واحدة تلو الأخرى بهذا الترتيب. إذا لم تنضم إحداها من جديد، تُعاد إليها ملفاتها القديمة ويتوقف النشر.</translation>
+    </message>
+    <message>
+        <source>Changes</source>
+        <translation>التغييرات</translation>
+    </message>
+    <message>
+        <source>What will happen</source>
+        <translation>ما سيحدث</translation>
+    </message>
+    <message>
+        <source>change of the event ports</source>
+        <translation>تغيير منافذ الأحداث</translation>
+    </message>
+    <message>
+        <source>What may be lost</source>
+        <translation>ما قد يُفقد</translation>
+    </message>
+    <message numerus="yes">
+        <source>Events older than %n days will be deleted every night. An undo does not bring them back.</source>
+        <translation>
+            <numerusform>ستُحذف كل ليلة الأحداث الأقدم من %n يوم. ولا يعيدها التراجع.</numerusform>
+            <numerusform>ستُحذف كل ليلة الأحداث الأقدم من يوم واحد. ولا يعيدها التراجع.</numerusform>
+            <numerusform>ستُحذف كل ليلة الأحداث الأقدم من يومين. ولا يعيدها التراجع.</numerusform>
+            <numerusform>ستُحذف كل ليلة الأحداث الأقدم من %n أيام. ولا يعيدها التراجع.</numerusform>
+            <numerusform>ستُحذف كل ليلة الأحداث الأقدم من %n يومًا. ولا يعيدها التراجع.</numerusform>
+            <numerusform>ستُحذف كل ليلة الأحداث الأقدم من %n يوم. ولا يعيدها التراجع.</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -12168,6 +12605,17 @@ before: %2</source>
     </message>
 </context>
 <context>
+    <name>das::CheckList</name>
+    <message>
+        <source>Warning: %1</source>
+        <translation>تحذير: %1</translation>
+    </message>
+    <message>
+        <source>Error: %1</source>
+        <translation>خطأ: %1</translation>
+    </message>
+</context>
+<context>
     <name>das::ClusterKeys</name>
     <message>
         <source>Preparing the key pair...</source>
@@ -12289,8 +12737,12 @@ before: %2</source>
         <translation>إلغاء بعد هذه الخطوة</translation>
     </message>
     <message>
-        <source>While this page is open, DAS Setup asks each node for its state every few seconds. It uses the SSH settings of the Nodes page, and changes nothing. Select a node with the mouse or the arrow keys to see its issues, to read its log, or to start it. F8 selects the next node with an issue.</source>
-        <translation>ما دامت هذه الصفحة مفتوحة، يسأل DAS Setup كل عقدة عن حالتها كل بضع ثوانٍ. يستخدم إعدادات SSH في صفحة العقد ولا يغيّر شيئًا. حدد عقدة بالفأرة أو بمفاتيح الأسهم لرؤية مشكلاتها أو قراءة سجلها أو تشغيلها. يحدد F8 العقدة التالية التي بها مشكلة.</translation>
+        <source>While this page is open, DAS Setup asks each node for its state every few seconds. It uses the SSH settings of the Nodes page, and changes nothing.</source>
+        <translation>ما دامت هذه الصفحة مفتوحة، يسأل DAS Setup كل عقدة عن حالتها كل بضع ثوانٍ. يستخدم إعدادات SSH في صفحة العقد ولا يغيّر شيئًا.</translation>
+    </message>
+    <message>
+        <source>Select a node with the mouse or the arrow keys to see its issues, to read its log, or to start it. F8 selects the next node with an issue.</source>
+        <translation>حدد عقدة بالفأرة أو بمفاتيح الأسهم لرؤية مشكلاتها أو قراءة سجلها أو تشغيلها. يحدد F8 العقدة التالية التي بها مشكلة.</translation>
     </message>
 </context>
 <context>
@@ -12436,10 +12888,6 @@ before: %2</source>
         <translation>إعادة الاختبار(&amp;I)</translation>
     </message>
     <message>
-        <source>Nothing to test</source>
-        <translation>لا شيء لاختباره</translation>
-    </message>
-    <message>
         <source>Enter the password to test the connection.</source>
         <translation>أدخل كلمة المرور لاختبار الاتصال.</translation>
     </message>
@@ -12448,43 +12896,70 @@ before: %2</source>
         <translation>لم يُختبر</translation>
     </message>
     <message>
-        <source>Passed with warnings.</source>
-        <translation>نجح مع تحذيرات.</translation>
-    </message>
-    <message>
-        <source>Some tests were skipped.</source>
-        <translation>تم تخطي بعض الاختبارات.</translation>
-    </message>
-    <message>
-        <source>All tests passed.</source>
-        <translation>نجحت كل الاختبارات.</translation>
-    </message>
-    <message>
         <source>Copied: %1</source>
         <translation>تم النسخ: %1</translation>
     </message>
     <message>
-        <source>The test failed.</source>
-        <translation>فشل الاختبار.</translation>
+        <source>Connection</source>
+        <translation>الاتصال</translation>
+    </message>
+    <message>
+        <source>Stopped at %1</source>
+        <translation>أُوقف في %1</translation>
+    </message>
+    <message>
+        <source>Tested at %1</source>
+        <translation>اختُبر في %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 (and %n more)</source>
+        <translation>
+            <numerusform>%1 (و%n أخرى)</numerusform>
+            <numerusform>%1 (وواحدة أخرى)</numerusform>
+            <numerusform>%1 (واثنتان أخريان)</numerusform>
+            <numerusform>%1 (و%n أخرى)</numerusform>
+            <numerusform>%1 (و%n أخرى)</numerusform>
+            <numerusform>%1 (و%n أخرى)</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Go to field</source>
+        <translation>الانتقال إلى الحقل</translation>
+    </message>
+    <message>
+        <source>Why?</source>
+        <translation>لماذا؟</translation>
+    </message>
+    <message>
+        <source>Copy setting</source>
+        <translation>نسخ الإعداد</translation>
+    </message>
+    <message>
+        <source>Create tables...</source>
+        <translation>إنشاء الجداول...</translation>
+    </message>
+    <message>
+        <source>The test changes nothing on the server.</source>
+        <translation>لا يغيّر الاختبار شيئًا على الخادم.</translation>
+    </message>
+    <message>
+        <source>Enter the server to test the connection.</source>
+        <translation>أدخل الخادم لاختبار الاتصال.</translation>
+    </message>
+    <message>
+        <source>The values have changed since the last test.</source>
+        <translation>تغيّرت القيم منذ آخر اختبار.</translation>
     </message>
 </context>
 <context>
-    <name>das::ConnectionResults</name>
+    <name>das::DatabaseCreation</name>
     <message>
-        <source>%1, %2: %3</source>
-        <comment>title, word, what was found</comment>
-        <translation>%1، %2: %3</translation>
-    </message>
-</context>
-<context>
-    <name>das::ConnectionTests</name>
-    <message>
-        <source>Outdated test result: %1</source>
-        <translation>نتيجة اختبار قديمة: %1</translation>
+        <source>Creating the databases...</source>
+        <translation>جارٍ إنشاء قواعد البيانات...</translation>
     </message>
     <message>
-        <source>Test the connection again</source>
-        <translation>اختبر الاتصال مرة أخرى</translation>
+        <source>Creating the tables of %1...</source>
+        <translation>جارٍ إنشاء جداول %1...</translation>
     </message>
 </context>
 <context>
@@ -12504,10 +12979,6 @@ before: %2</source>
     <message>
         <source>H2 file on each node</source>
         <translation>ملف H2 على كل عقدة</translation>
-    </message>
-    <message>
-        <source>no setup needed</source>
-        <translation>لا يلزم إعداد</translation>
     </message>
     <message>
         <source>Purpose</source>
@@ -12550,16 +13021,20 @@ before: %2</source>
         <translation>كما في الأعلى</translation>
     </message>
     <message>
-        <source>Local registry (one per node)</source>
-        <translation>سجل الموارد المحلي (لكل عقدة)</translation>
-    </message>
-    <message>
         <source>one per node</source>
         <translation>واحدة لكل عقدة</translation>
     </message>
     <message>
         <source>move of a database</source>
         <translation>نقل قاعدة بيانات</translation>
+    </message>
+    <message>
+        <source>Needs no setup</source>
+        <translation>لا تحتاج إلى إعداد</translation>
+    </message>
+    <message>
+        <source>Local registry of each node</source>
+        <translation>سجل الموارد المحلي لكل عقدة</translation>
     </message>
 </context>
 <context>
@@ -12590,14 +13065,6 @@ before: %2</source>
     <message>
         <source>Cancel</source>
         <translation>إلغاء</translation>
-    </message>
-    <message>
-        <source>Creating the databases. You can keep working.</source>
-        <translation>جارٍ إنشاء قواعد البيانات. يمكنك متابعة العمل.</translation>
-    </message>
-    <message>
-        <source>Database servers and databases of the cluster.</source>
-        <translation>خوادم قواعد البيانات وقواعد بيانات العنقود.</translation>
     </message>
     <message>
         <source>Connections</source>
@@ -12696,10 +13163,6 @@ before: %2</source>
             <numerusform>إنشاء %n قاعدة بيانات(&amp;C)...</numerusform>
         </translation>
     </message>
-    <message>
-        <source>The test changes nothing.</source>
-        <translation>الاختبار لا يغيّر شيئًا.</translation>
-    </message>
     <message numerus="yes">
         <source>%n databases created.</source>
         <translation>
@@ -12710,10 +13173,6 @@ before: %2</source>
             <numerusform>أُنشئت %n قاعدة بيانات.</numerusform>
             <numerusform>أُنشئت %n قاعدة بيانات.</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>Most clusters need only one database server. Enter its host, user and password, then test the connection. The table lists the databases. &quot;Create&quot; adds the missing databases and their tables. If the databases are on several servers, add connections. Passwords are not saved in the plan, but you can save them in the keyring. Tests change nothing.</source>
-        <translation>تكتفي معظم العناقيد بخادم قاعدة بيانات واحد. أدخل مضيفه ومستخدمه وكلمة مروره، ثم اختبر الاتصال. يسرد الجدول قواعد البيانات. يضيف الزر &quot;إنشاء&quot; قواعد البيانات المفقودة وجداولها. إذا كانت قواعد البيانات على عدة خوادم، فأضف اتصالات. لا تُحفظ كلمات المرور في الخطة، لكن يمكنك حفظها في حلقة المفاتيح. الاختبارات لا تغيّر شيئًا.</translation>
     </message>
     <message>
         <source>Each node has its own registry database, such as %1. Change the names on the Nodes page.</source>
@@ -12735,28 +13194,67 @@ before: %2</source>
         <source>Missing databases are created, and empty databases get the tables from the product pack. Tables without a primary key get an invisible one. Nothing else changes on the server.</source>
         <translation>تُنشأ قواعد البيانات المفقودة، وتأخذ قواعد البيانات الفارغة الجداول من حزمة المنتج. يضاف مفتاح أساسي غير مرئي إلى الجداول التي بلا مفتاح أساسي. لا يتغير أي شيء آخر على الخادم.</translation>
     </message>
+    <message>
+        <source>The server that all nodes share.</source>
+        <translation>الخادم الذي تتشاركه كل العقد.</translation>
+    </message>
+    <message>
+        <source>Most clusters need only one database server. Enter its host, user and password. The connection is tested when you leave the password field, and the test changes nothing.
+
+The table lists the databases. &quot;Create&quot; adds the missing databases and their tables.
+
+If the databases are on several servers, add connections under &quot;More options&quot;.</source>
+        <translation>تكتفي معظم العناقيد بخادم قاعدة بيانات واحد. أدخل مضيفه ومستخدمه وكلمة مروره. يُختبر الاتصال عند مغادرة حقل كلمة المرور، ولا يغيّر الاختبار شيئًا.
+
+يسرد الجدول قواعد البيانات. يضيف الزر &quot;إنشاء&quot; قواعد البيانات المفقودة وجداولها.
+
+إذا كانت قواعد البيانات على عدة خوادم، فأضف اتصالات ضمن &quot;خيارات إضافية&quot;.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n databases</source>
+        <translation>
+            <numerusform>لا قواعد بيانات</numerusform>
+            <numerusform>قاعدة بيانات واحدة</numerusform>
+            <numerusform>قاعدتا بيانات</numerusform>
+            <numerusform>%n قواعد بيانات</numerusform>
+            <numerusform>%n قاعدة بيانات</numerusform>
+            <numerusform>%n قاعدة بيانات</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Create them now, or let a deployment over SSH do it.</source>
+        <translation>أنشئها الآن، أو دع النشر عبر SSH يفعل ذلك.</translation>
+    </message>
+    <message>
+        <source>&amp;Create databases...</source>
+        <translation>إنشاء قواعد البيانات(&amp;C)...</translation>
+    </message>
+    <message>
+        <source>The tables were not created</source>
+        <translation>لم تُنشأ الجداول</translation>
+    </message>
+    <message>
+        <source>The databases are not complete</source>
+        <translation>قواعد البيانات غير مكتملة</translation>
+    </message>
 </context>
 <context>
     <name>das::DeployModel</name>
     <message>
-        <source>waiting</source>
-        <translation>في الانتظار</translation>
-    </message>
-    <message>
-        <source>in progress</source>
-        <translation>قيد التنفيذ</translation>
-    </message>
-    <message>
-        <source>done</source>
-        <translation>تم</translation>
-    </message>
-    <message>
-        <source>skipped</source>
-        <translation>تم التخطي</translation>
-    </message>
-    <message>
         <source>State</source>
         <translation>الحالة</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>العقدة</translation>
+    </message>
+    <message>
+        <source>Files</source>
+        <translation>الملفات</translation>
+    </message>
+    <message>
+        <source>Folder on this computer</source>
+        <translation>المجلد على هذا الحاسوب</translation>
     </message>
 </context>
 <context>
@@ -12774,66 +13272,12 @@ before: %2</source>
         <translation>النشر قيد التنفيذ</translation>
     </message>
     <message>
-        <source>Enter the %1 password</source>
-        <translation>أدخل كلمة مرور %1</translation>
-    </message>
-    <message>
-        <source>S&amp;ubversion password</source>
-        <translation>كلمة مرور Subversion(&amp;U)</translation>
-    </message>
-    <message numerus="yes">
-        <source>Fix %n errors in the plan</source>
-        <translation>
-            <numerusform>لا أخطاء في الخطة</numerusform>
-            <numerusform>أصلح خطأً واحدًا في الخطة</numerusform>
-            <numerusform>أصلح خطأين في الخطة</numerusform>
-            <numerusform>أصلح %n أخطاء في الخطة</numerusform>
-            <numerusform>أصلح %n خطأً في الخطة</numerusform>
-            <numerusform>أصلح %n خطأ في الخطة</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Fix %n errors in the plan to deploy it</source>
-        <translation>
-            <numerusform>لا أخطاء تمنع نشر الخطة</numerusform>
-            <numerusform>أصلح خطأً واحدًا في الخطة لنشرها</numerusform>
-            <numerusform>أصلح خطأين في الخطة لنشرها</numerusform>
-            <numerusform>أصلح %n أخطاء في الخطة لنشرها</numerusform>
-            <numerusform>أصلح %n خطأً في الخطة لنشرها</numerusform>
-            <numerusform>أصلح %n خطأ في الخطة لنشرها</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>Comparing the files...</source>
         <translation>جارٍ مقارنة الملفات...</translation>
     </message>
     <message>
-        <source>Enter or generate the administrator password</source>
-        <translation>أدخل كلمة مرور المسؤول أو ولّدها</translation>
-    </message>
-    <message>
-        <source>Enter the keystore password</source>
-        <translation>أدخل كلمة مرور مخزن المفاتيح</translation>
-    </message>
-    <message>
         <source>The generated passwords are not saved, so nothing was deployed</source>
         <translation>لم تُحفظ كلمات المرور المولَّدة، لذا لم يُنشر شيء</translation>
-    </message>
-    <message>
-        <source>Administrator password</source>
-        <translation>كلمة مرور المسؤول</translation>
-    </message>
-    <message>
-        <source>Keystore password</source>
-        <translation>كلمة مرور مخزن المفاتيح</translation>
-    </message>
-    <message>
-        <source>%1 password</source>
-        <translation>كلمة مرور %1</translation>
-    </message>
-    <message>
-        <source>Done</source>
-        <translation>تم</translation>
     </message>
     <message>
         <source>Comparing</source>
@@ -12855,63 +13299,83 @@ before: %2</source>
         <translation>تغييرات معلّقة</translation>
     </message>
     <message>
-        <source>Downloading the jars...</source>
-        <translation>جارٍ تنزيل ملفات jar...</translation>
-    </message>
-    <message>
-        <source>Testing the connections...</source>
-        <translation>جارٍ اختبار الاتصالات...</translation>
-    </message>
-    <message>
         <source>Check what the next deployment will change.</source>
         <translation>راجع ما ستغيّره عملية النشر التالية.</translation>
-    </message>
-    <message>
-        <source>The drawing shows the plan, and its arrows show the flow of events. Select a card with the mouse or the arrow keys to see its issues. To change its values, press Enter or double-click. Test all tests the connections to all services and changes nothing. Export creates an SVG or PNG picture, or an HTML report.</source>
-        <translation>يعرض الرسم الخطة، وتبيّن أسهمه مسار الأحداث. حدد بطاقة بالفأرة أو بمفاتيح الأسهم لرؤية مشكلاتها. لتغيير قيمها، اضغط Enter أو انقر نقرًا مزدوجًا. يختبر الزر &quot;اختبار الكل&quot; الاتصالات بكل الخدمات ولا يغيّر شيئًا. وينشئ الزر &quot;تصدير&quot; صورة SVG أو PNG، أو تقرير HTML.</translation>
-    </message>
-    <message>
-        <source>Show changes lists every line that will change, with the reason. Press F8 for the next change, Shift+F8 for the previous one, and Ctrl+F to search. Nodes keep their passwords unless you choose Change password.</source>
-        <translation>يسرد الزر &quot;عرض التغييرات&quot; كل سطر سيتغير، مع السبب. اضغط F8 للتغيير التالي، وShift+F8 للسابق، وCtrl+F للبحث. تحتفظ العقد بكلمات مرورها ما لم تختر &quot;تغيير كلمة المرور&quot;.</translation>
-    </message>
-    <message>
-        <source>Over SSH, the page first checks the hosts and compares them with the plan, which changes nothing. DAS Setup then configures all nodes or none, and starts them in order. You can stop and resume at any time.</source>
-        <translation>عبر SSH، تفحص الصفحة المضيفات أولًا وتقارنها بالخطة دون تغيير شيء. ثم يهيّئ DAS Setup كل العقد أو لا يهيّئ أيًا منها، ويشغّلها بالترتيب. يمكنك الإيقاف والاستئناف في أي وقت.</translation>
     </message>
     <message>
         <source>Show &amp;cluster</source>
         <translation>عرض العنقود(&amp;C)</translation>
     </message>
     <message>
-        <source>Show</source>
-        <translation>عرض</translation>
+        <source>Return to the revie&amp;w</source>
+        <translation>العودة إلى المراجعة(&amp;W)</translation>
     </message>
     <message>
-        <source>Result</source>
-        <translation>النتيجة</translation>
-    </message>
-    <message numerus="yes">
-        <source>Deploy %n changes?</source>
-        <translation>
-            <numerusform>هل تريد نشر التغييرات (%n)؟</numerusform>
-            <numerusform>هل تريد نشر التغييرات (%n)؟</numerusform>
-            <numerusform>هل تريد نشر التغييرات (%n)؟</numerusform>
-            <numerusform>هل تريد نشر التغييرات (%n)؟</numerusform>
-            <numerusform>هل تريد نشر التغييرات (%n)؟</numerusform>
-            <numerusform>هل تريد نشر التغييرات (%n)؟</numerusform>
-        </translation>
+        <source>Done at %1</source>
+        <translation>اكتمل في %1</translation>
     </message>
     <message>
-        <source>Into DAS_HOME folders, DAS Setup writes directly on this computer. Press Enter in a row to choose its folder. DAS Setup keeps a backup. Either all nodes change or none. A node bundle is a zip with the changed files, and a script that installs or restores them. The cluster folder contains the runbook and the SQL. Bundles contain passwords, so only you can read them.</source>
-        <translation>مع الخيار &quot;في مجلدات DAS_HOME&quot;، يكتب DAS Setup مباشرة على هذا الحاسوب. اضغط Enter في أحد الصفوف لاختيار مجلده. يحتفظ DAS Setup بنسخة احتياطية. إما أن تتغير كل العقد أو لا يتغير أي منها. رزمة العقدة ملف zip فيه الملفات المتغيرة، وبرنامج نصي يثبّتها أو يستعيدها. يحتوي مجلد العنقود على دليل التشغيل وعبارات SQL. تحتوي الرزم على كلمات مرور، لذا لا يستطيع غيرك قراءتها.</translation>
+        <source>Fix this first: %1</source>
+        <translation>أصلح هذا أولًا: %1</translation>
     </message>
-</context>
-<context>
-    <name>das::DeployPanel</name>
+    <message>
+        <source>The drawing shows the plan, and its arrows show the flow of events. Select a card to see its ports, and press Enter to change its values.</source>
+        <translation>يعرض الرسم الخطة، وتبيّن أسهمه مسار الأحداث. حدد بطاقة لرؤية منافذها، واضغط Enter لتغيير قيمها.</translation>
+    </message>
+    <message>
+        <source>The list &quot;Will the nodes start?&quot; shows what was tested and what is still missing. Testing changes nothing.</source>
+        <translation>تعرض القائمة &quot;هل ستبدأ العقد؟&quot; ما اختُبر وما لا يزال ناقصًا. لا يغيّر الاختبار شيئًا.</translation>
+    </message>
+    <message>
+        <source>The changed files show every line that will change, with the reason. Press F8 for the next change, Shift+F8 for the previous one, and Ctrl+F to search.</source>
+        <translation>تعرض الملفات المتغيرة كل سطر سيتغير، مع السبب. اضغط F8 للتغيير التالي، وShift+F8 للسابق، وCtrl+F للبحث.</translation>
+    </message>
+    <message>
+        <source>Over SSH, DAS Setup configures all nodes or none, and starts them in order. You can stop and resume at any time.</source>
+        <translation>عبر SSH، يهيّئ DAS Setup كل العقد أو لا يهيّئ أيًا منها، ويشغّلها بالترتيب. يمكنك الإيقاف والاستئناف في أي وقت.</translation>
+    </message>
+    <message>
+        <source>Into DAS_HOME folders, DAS Setup writes directly on this computer, and keeps a backup. Either all nodes change or none.</source>
+        <translation>مع الخيار &quot;في مجلدات DAS_HOME&quot;، يكتب DAS Setup مباشرة على هذا الحاسوب، ويحتفظ بنسخة احتياطية. إما أن تتغير كل العقد أو لا يتغير أي منها.</translation>
+    </message>
+    <message>
+        <source>A node bundle is a zip with the changed files and the instructions for its node. Bundles contain passwords, so only you can read them.</source>
+        <translation>رزمة العقدة ملف zip فيه الملفات المتغيرة والتعليمات الخاصة بعقدتها. تحتوي الرزم على كلمات مرور، لذا لا يستطيع غيرك قراءتها.</translation>
+    </message>
     <message>
         <source>&amp;Open folder</source>
         <translation>فتح المجلد(&amp;O)</translation>
     </message>
+    <message>
+        <source>Cancel</source>
+        <translation>إلغاء</translation>
+    </message>
+    <message>
+        <source>Deploy the changes to %1?</source>
+        <translation>هل تريد نشر التغييرات على %1؟</translation>
+    </message>
+    <message numerus="yes">
+        <source>Deploy %n changes to %1?</source>
+        <translation>
+            <numerusform>هل تريد نشر %n تغيير على %1؟</numerusform>
+            <numerusform>هل تريد نشر تغيير واحد على %1؟</numerusform>
+            <numerusform>هل تريد نشر تغييرين على %1؟</numerusform>
+            <numerusform>هل تريد نشر %n تغييرات على %1؟</numerusform>
+            <numerusform>هل تريد نشر %n تغييرًا على %1؟</numerusform>
+            <numerusform>هل تريد نشر %n تغيير على %1؟</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Nothing has been written yet.</source>
+        <translation>لم يُكتب شيء بعد.</translation>
+    </message>
+    <message>
+        <source>Compared with the nodes at %1. Nothing has been changed yet.</source>
+        <translation>تمت المقارنة بالعقد في %1. لم يتغير شيء بعد.</translation>
+    </message>
+</context>
+<context>
+    <name>das::DeployPanel</name>
     <message>
         <source>&amp;Stop</source>
         <translation>إيقاف(&amp;S)</translation>
@@ -12928,12 +13392,12 @@ before: %2</source>
         <translation>حدد &quot;%1&quot; للمتابعة</translation>
     </message>
     <message>
-        <source>Before you deploy</source>
-        <translation>قبل النشر</translation>
+        <source>The summary names the nodes and files.</source>
+        <translation>يذكر الملخص العقد والملفات.</translation>
     </message>
     <message>
-        <source>The summary above names the nodes and files.</source>
-        <translation>يذكر الملخص أعلاه العقد والملفات.</translation>
+        <source>This deployment needs your consent</source>
+        <translation>يحتاج هذا النشر إلى موافقتك</translation>
     </message>
 </context>
 <context>
@@ -12943,8 +13407,20 @@ before: %2</source>
         <translation>إذا أوقفت العملية، فلن تبقى ملفات غير مكتملة.</translation>
     </message>
     <message>
-        <source>%1: %2</source>
-        <translation>%1: %2</translation>
+        <source>The hosts were not checked</source>
+        <translation>لم تُفحص المضيفات</translation>
+    </message>
+    <message>
+        <source>Go to %1</source>
+        <translation>انتقال إلى %1</translation>
+    </message>
+    <message>
+        <source>Who gets what, in this order</source>
+        <translation>من يستلم ماذا، بهذا الترتيب</translation>
+    </message>
+    <message>
+        <source>Open &amp;runbook</source>
+        <translation>فتح دليل التشغيل(&amp;R)</translation>
     </message>
 </context>
 <context>
@@ -13013,10 +13489,6 @@ before: %2</source>
         <translation>انشر العناصر البرمجية على هذه العقدة. وتكون عادةً مستقبِلًا.</translation>
     </message>
     <message>
-        <source>Nothing was committed.</source>
-        <translation>لم يودَع شيء.</translation>
-    </message>
-    <message>
         <source>change of the deployment synchronizer</source>
         <translation>تغيير مُزامِن النشر</translation>
     </message>
@@ -13060,40 +13532,9 @@ before: %2</source>
         <source>The Review page downloads them. Without a network, choose them here.</source>
         <translation>تنزّلها صفحة المراجعة. إن لم تتوفر شبكة، فاخترها هنا.</translation>
     </message>
-</context>
-<context>
-    <name>das::DiagramToolBar</name>
     <message>
-        <source>S&amp;top test</source>
-        <translation>إيقاف الاختبار(&amp;T)</translation>
-    </message>
-    <message>
-        <source>&amp;Test all</source>
-        <translation>اختبار الكل(&amp;T)</translation>
-    </message>
-    <message>
-        <source>Test the connections of the whole plan (Ctrl+T)</source>
-        <translation>اختبار اتصالات الخطة كلها (Ctrl+T)</translation>
-    </message>
-    <message>
-        <source>&amp;SVG, for web pages and editors...</source>
-        <translation>SVG، لصفحات الويب والمحررات(&amp;S)...</translation>
-    </message>
-    <message>
-        <source>&amp;PNG, for documents and mail...</source>
-        <translation>PNG، للمستندات والبريد(&amp;P)...</translation>
-    </message>
-    <message>
-        <source>Includes all nodes and databases</source>
-        <translation>يشمل كل العقد وقواعد البيانات</translation>
-    </message>
-    <message>
-        <source>&amp;Report as HTML...</source>
-        <translation>تقرير بتنسيق HTML(&amp;R)...</translation>
-    </message>
-    <message>
-        <source>E&amp;xport...</source>
-        <translation>تصدير(&amp;X)...</translation>
+        <source>Tenant folders, client libraries</source>
+        <translation>مجلدات المستأجرين، مكتبات العميل</translation>
     </message>
 </context>
 <context>
@@ -13191,10 +13632,6 @@ before: %2</source>
         <translation>تغيير نصاب ZooKeeper</translation>
     </message>
     <message>
-        <source>Nothing was changed.</source>
-        <translation>لم يتغير شيء.</translation>
-    </message>
-    <message>
         <source>change of the event store</source>
         <translation>تغيير مخزن الأحداث</translation>
     </message>
@@ -13219,12 +13656,16 @@ before: %2</source>
         <translation>غير معيَّن</translation>
     </message>
     <message>
-        <source>If you enter a number, the servers permanently delete older events and Spark results every night.</source>
-        <translation>إذا أدخلت رقمًا، تحذف الخوادم كل ليلة الأحداث ونتائج Spark الأقدم نهائيًا.</translation>
-    </message>
-    <message>
         <source>optional: host:port, host:port</source>
         <translation>اختياري: host:port, host:port</translation>
+    </message>
+    <message>
+        <source>If set, older events and Spark results are permanently deleted every night.</source>
+        <translation>عند تعيينه، تُحذف الأحداث ونتائج Spark الأقدم نهائيًا كل ليلة.</translation>
+    </message>
+    <message>
+        <source>ZooKeeper port, HBase master</source>
+        <translation>منفذ ZooKeeper، خادم HBase الرئيسي</translation>
     </message>
 </context>
 <context>
@@ -13274,6 +13715,10 @@ before: %2</source>
         <source>Advanced</source>
         <translation>متقدم</translation>
     </message>
+    <message>
+        <source>More options</source>
+        <translation>خيارات إضافية</translation>
+    </message>
 </context>
 <context>
     <name>das::FormRow</name>
@@ -13307,6 +13752,25 @@ before: %2</source>
     <message>
         <source>No password is saved for this plan. Enter the one that the cluster has, or generate one for a new cluster.</source>
         <translation>لا توجد كلمة مرور محفوظة لهذه الخطة. أدخل كلمة مرور العنقود الحالية، أو ولّد واحدة لعنقود جديد.</translation>
+    </message>
+</context>
+<context>
+    <name>das::HelpPanel</name>
+    <message>
+        <source>User&apos;s guide</source>
+        <translation>دليل المستخدم</translation>
+    </message>
+    <message>
+        <source>Help</source>
+        <translation>مساعدة</translation>
+    </message>
+    <message>
+        <source>Back</source>
+        <translation>رجوع</translation>
+    </message>
+    <message>
+        <source>Close help</source>
+        <translation>إغلاق المساعدة</translation>
     </message>
 </context>
 <context>
@@ -13472,8 +13936,8 @@ before: %2</source>
         <translation>إزالة(&amp;R)</translation>
     </message>
     <message>
-        <source>Enter an address for each name that the nodes cannot resolve through DNS.</source>
-        <translation>أدخل عنوانًا لكل اسم لا تستطيع العقد تحليله عبر DNS.</translation>
+        <source>Enter the addresses that DNS lacks, or a range: %1</source>
+        <translation>أدخل العناوين غير الموجودة في DNS، أو نطاقًا: ⁦%1⁩</translation>
     </message>
 </context>
 <context>
@@ -13573,44 +14037,6 @@ before: %2</source>
     <message>
         <source>Issues</source>
         <translation>المشكلات</translation>
-    </message>
-</context>
-<context>
-    <name>das::JarDownloadBox</name>
-    <message>
-        <source>Save these jars in your Downloads folder</source>
-        <translation>احفظ ملفات jar هذه في مجلد التنزيلات لديك</translation>
-    </message>
-    <message>
-        <source>&amp;Open in browser</source>
-        <translation>فتح في المتصفح(&amp;O)</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>إلغاء</translation>
-    </message>
-    <message>
-        <source>download of jars</source>
-        <translation>تنزيل ملفات jar</translation>
-    </message>
-    <message>
-        <source>Downloads the missing JDBC drivers and SVN client libraries.</source>
-        <translation>ينزّل برامج تشغيل JDBC ومكتبات عميل SVN المفقودة.</translation>
-    </message>
-    <message>
-        <source>Downloading jars: %1 of %2</source>
-        <translation>جارٍ تنزيل ملفات jar: %1 من %2</translation>
-    </message>
-    <message numerus="yes">
-        <source>Download %n missing jars first</source>
-        <translation>
-            <numerusform>تنزيل ملفات jar الناقصة أولًا (%n)</numerusform>
-            <numerusform>تنزيل ملفات jar الناقصة أولًا (%n)</numerusform>
-            <numerusform>تنزيل ملفات jar الناقصة أولًا (%n)</numerusform>
-            <numerusform>تنزيل ملفات jar الناقصة أولًا (%n)</numerusform>
-            <numerusform>تنزيل ملفات jar الناقصة أولًا (%n)</numerusform>
-            <numerusform>تنزيل ملفات jar الناقصة أولًا (%n)</numerusform>
-        </translation>
     </message>
 </context>
 <context>
@@ -13748,28 +14174,12 @@ before: %2</source>
         <translation>ستتغير</translation>
     </message>
     <message>
-        <source>Node</source>
-        <translation>العقدة</translation>
-    </message>
-    <message>
         <source>Nodes</source>
         <translation>العقد</translation>
     </message>
     <message>
         <source>Reading the installation folders</source>
         <translation>جارٍ قراءة مجلدات التثبيت</translation>
-    </message>
-    <message>
-        <source>%1 cannot be changed</source>
-        <translation>يتعذر تغيير %1</translation>
-    </message>
-    <message>
-        <source>Chec&amp;k again</source>
-        <translation>إعادة الفحص(&amp;K)</translation>
-    </message>
-    <message>
-        <source>A backup is kept in das-setup-backup of each installation folder.</source>
-        <translation>تُحفظ نسخة احتياطية في das-setup-backup داخل كل مجلد تثبيت.</translation>
     </message>
     <message>
         <source>&amp;Deploy</source>
@@ -13784,17 +14194,6 @@ before: %2</source>
             <numerusform>يتعذر تغيير %n عقد</numerusform>
             <numerusform>يتعذر تغيير %n عقدة</numerusform>
             <numerusform>يتعذر تغيير %n عقدة</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes will be changed</source>
-        <translation>
-            <numerusform>لن تتغير أي عقدة</numerusform>
-            <numerusform>ستتغير عقدة واحدة</numerusform>
-            <numerusform>ستتغير عقدتان</numerusform>
-            <numerusform>ستتغير %n عقد</numerusform>
-            <numerusform>ستتغير %n عقدة</numerusform>
-            <numerusform>ستتغير %n عقدة</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -13821,50 +14220,8 @@ before: %2</source>
         <translation>سيُفك الضغط</translation>
     </message>
     <message>
-        <source>Files</source>
-        <translation>الملفات</translation>
-    </message>
-    <message>
-        <source>Folder on this computer</source>
-        <translation>المجلد على هذا الحاسوب</translation>
-    </message>
-    <message>
         <source>Choose the folders</source>
         <translation>اختر المجلدات</translation>
-    </message>
-    <message>
-        <source>Choose a parent folder for all nodes, or a folder in each row. The paths on the hosts stay as they are in the plan.</source>
-        <translation>اختر مجلدًا أبًا لكل العقد، أو مجلدًا في كل صف. تبقى المسارات على المضيفات كما هي في الخطة.</translation>
-    </message>
-    <message numerus="yes">
-        <source>The product pack is unpacked into %n folders first.</source>
-        <translation>
-            <numerusform>لن يُفك ضغط حزمة المنتج في أي مجلد.</numerusform>
-            <numerusform>يُفك ضغط حزمة المنتج أولًا في مجلد واحد.</numerusform>
-            <numerusform>يُفك ضغط حزمة المنتج أولًا في مجلدين.</numerusform>
-            <numerusform>يُفك ضغط حزمة المنتج أولًا في %n مجلدات.</numerusform>
-            <numerusform>يُفك ضغط حزمة المنتج أولًا في %n مجلدًا.</numerusform>
-            <numerusform>يُفك ضغط حزمة المنتج أولًا في %n مجلد.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The chosen folders match the plan.</source>
-        <translation>المجلدات المختارة مطابقة للخطة.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes have no folder and are skipped.</source>
-        <translation>
-            <numerusform>لا توجد عقد بلا مجلد.</numerusform>
-            <numerusform>عقدة واحدة بلا مجلد وسيتم تخطيها.</numerusform>
-            <numerusform>عقدتان بلا مجلد وسيتم تخطيهما.</numerusform>
-            <numerusform>%n عقد بلا مجلد وسيتم تخطيها.</numerusform>
-            <numerusform>%n عقدة بلا مجلد وسيتم تخطيها.</numerusform>
-            <numerusform>%n عقدة بلا مجلد وسيتم تخطيها.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>No pending changes</source>
-        <translation>لا تغييرات معلّقة</translation>
     </message>
     <message>
         <source>Each node uses the folder with its name in it. Missing folders are unpacked from the product pack.</source>
@@ -13893,10 +14250,6 @@ before: %2</source>
     <message>
         <source>moves from %1</source>
         <translation>تنتقل من %1</translation>
-    </message>
-    <message>
-        <source>Changes installation folders on this computer.</source>
-        <translation>يغيّر مجلدات التثبيت على هذا الحاسوب.</translation>
     </message>
     <message>
         <source>A node that moves takes its settings, node ID, index and applications along. Its old folder remains for undo.</source>
@@ -13934,10 +14287,6 @@ before: %2</source>
         <translation>لا يمكن حساب التغييرات بعد</translation>
     </message>
     <message>
-        <source>Choose parent &amp;folder...</source>
-        <translation>اختيار المجلد الأصل(&amp;F)...</translation>
-    </message>
-    <message>
         <source>Show the folder of each node</source>
         <translation>عرض مجلد كل عقدة</translation>
     </message>
@@ -13950,8 +14299,58 @@ before: %2</source>
         <translation>اختر حزمة المنتج، فهي لازمة لملء هذا المجلد</translation>
     </message>
     <message>
-        <source>Open &amp;runbook</source>
-        <translation>فتح دليل التشغيل(&amp;R)</translation>
+        <source>Write to folders on this computer.</source>
+        <translation>الكتابة في مجلدات على هذا الحاسوب.</translation>
+    </message>
+    <message>
+        <source>Write the installation folders of %1?</source>
+        <translation>هل تريد كتابة مجلدات تثبيت %1؟</translation>
+    </message>
+    <message>
+        <source>Choose their parent folder below. The paths on the hosts stay as they are in the plan.</source>
+        <translation>اختر مجلدها الأب أدناه. تبقى المسارات على المضيفات كما هي في الخطة.</translation>
+    </message>
+    <message>
+        <source>Each folder has a script that checks its host.</source>
+        <translation>في كل مجلد برنامج نصي يفحص مضيفه.</translation>
+    </message>
+    <message>
+        <source>Cannot change %1</source>
+        <translation>يتعذر تغيير %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes have no folder and are skipped</source>
+        <translation>
+            <numerusform>لا توجد عقد بلا مجلد</numerusform>
+            <numerusform>عقدة واحدة بلا مجلد وسيتم تخطيها</numerusform>
+            <numerusform>عقدتان بلا مجلد وسيتم تخطيهما</numerusform>
+            <numerusform>%n عقد بلا مجلد وسيتم تخطيها</numerusform>
+            <numerusform>%n عقدة بلا مجلد وسيتم تخطيها</numerusform>
+            <numerusform>%n عقدة بلا مجلد وسيتم تخطيها</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The product pack is unpacked into %n folders first</source>
+        <translation>
+            <numerusform>يُفك ضغط حزمة المنتج أولًا في %n مجلد</numerusform>
+            <numerusform>يُفك ضغط حزمة المنتج أولًا في مجلد واحد</numerusform>
+            <numerusform>يُفك ضغط حزمة المنتج أولًا في مجلدين</numerusform>
+            <numerusform>يُفك ضغط حزمة المنتج أولًا في %n مجلدات</numerusform>
+            <numerusform>يُفك ضغط حزمة المنتج أولًا في %n مجلدًا</numerusform>
+            <numerusform>يُفك ضغط حزمة المنتج أولًا في %n مجلد</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Show the folders</source>
+        <translation>عرض المجلدات</translation>
+    </message>
+    <message>
+        <source>Ch&amp;oose...</source>
+        <translation>اختيار(&amp;O)...</translation>
+    </message>
+    <message>
+        <source>Parent &amp;folder of the installation folders</source>
+        <translation>المجلد الأب لمجلدات التثبيت(&amp;F)</translation>
     </message>
 </context>
 <context>
@@ -13983,6 +14382,68 @@ before: %2</source>
     <message>
         <source>New lines appear as the server writes them.</source>
         <translation>تظهر الأسطر الجديدة عندما يكتبها الخادم.</translation>
+    </message>
+</context>
+<context>
+    <name>das::MissingJars</name>
+    <message numerus="yes">
+        <source>%n jars are missing</source>
+        <translation>
+            <numerusform>ينقص %n ملف jar</numerusform>
+            <numerusform>ينقص ملف jar واحد</numerusform>
+            <numerusform>ينقص ملفا jar</numerusform>
+            <numerusform>ينقص %n ملفات jar</numerusform>
+            <numerusform>ينقص %n ملف jar</numerusform>
+            <numerusform>ينقص %n ملف jar</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Downloading the jars: %1 %</source>
+        <translation>جارٍ تنزيل ملفات jar: %1 %</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>إلغاء</translation>
+    </message>
+    <message>
+        <source>No jar is missing</source>
+        <translation>لا ينقص أي ملف jar</translation>
+    </message>
+    <message>
+        <source>Without the database driver, the servers do not start.</source>
+        <translation>لا تبدأ الخوادم من دون برنامج تشغيل قاعدة البيانات.</translation>
+    </message>
+    <message>
+        <source>Without them, the nodes do not share their applications.</source>
+        <translation>من دونها، لا تتشارك العقد تطبيقاتها.</translation>
+    </message>
+    <message>
+        <source>Download</source>
+        <translation>تنزيل</translation>
+    </message>
+    <message>
+        <source>Choose files...</source>
+        <translation>اختيار الملفات...</translation>
+    </message>
+    <message>
+        <source>Maven, which downloads them, is not installed</source>
+        <translation>Maven، الذي ينزّلها، غير مثبّت</translation>
+    </message>
+    <message>
+        <source>Open download pages</source>
+        <translation>فتح صفحات التنزيل</translation>
+    </message>
+    <message>
+        <source>Choose the missing jars</source>
+        <translation>اختيار ملفات jar الناقصة</translation>
+    </message>
+    <message>
+        <source>Jar files (*.jar)</source>
+        <translation>ملفات jar (*.jar)</translation>
+    </message>
+    <message>
+        <source>addition of jars</source>
+        <translation>إضافة ملفات jar</translation>
     </message>
 </context>
 <context>
@@ -14102,103 +14563,58 @@ before: %2</source>
 <context>
     <name>das::NodeCheck</name>
     <message>
-        <source>Checks the requirements and connections of each node. Nothing is changed.</source>
-        <translation>يفحص متطلبات كل عقدة واتصالاتها. لا يتغير شيء.</translation>
-    </message>
-    <message>
-        <source>Chec&amp;k again</source>
-        <translation>إعادة الفحص(&amp;K)</translation>
-    </message>
-    <message>
-        <source>Nodes not checked yet</source>
-        <translation>لم تُفحص العقد بعد</translation>
-    </message>
-    <message>
-        <source>Chec&amp;k hosts</source>
-        <translation>فحص المضيفات(&amp;K)</translation>
-    </message>
-    <message>
-        <source>Checking the nodes</source>
-        <translation>جارٍ فحص العقد</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n unknown host keys</source>
-        <translation>
-            <numerusform>لا مفاتيح مضيفات غير معروفة</numerusform>
-            <numerusform>مفتاح مضيف واحد غير معروف</numerusform>
-            <numerusform>مفتاحا مضيف غير معروفين</numerusform>
-            <numerusform>%n مفاتيح مضيفات غير معروفة</numerusform>
-            <numerusform>%n مفتاح مضيف غير معروف</numerusform>
-            <numerusform>%n مفتاح مضيف غير معروف</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>Compare the fingerprints with those of the hosts.</source>
         <translation>قارن البصمات ببصمات المضيفات.</translation>
-    </message>
-    <message>
-        <source>T&amp;rust</source>
-        <translation>وثوق(&amp;R)</translation>
-    </message>
-    <message numerus="yes">
-        <source>Cannot sign in to %n nodes</source>
-        <translation>
-            <numerusform>لا عقد يتعذر تسجيل الدخول إليها</numerusform>
-            <numerusform>يتعذر تسجيل الدخول إلى عقدة واحدة</numerusform>
-            <numerusform>يتعذر تسجيل الدخول إلى عقدتين</numerusform>
-            <numerusform>يتعذر تسجيل الدخول إلى %n عقد</numerusform>
-            <numerusform>يتعذر تسجيل الدخول إلى %n عقدة</numerusform>
-            <numerusform>يتعذر تسجيل الدخول إلى %n عقدة</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes would start with a Java that does not fit</source>
-        <translation>
-            <numerusform>لن تبدأ أي عقدة بإصدار Java غير مناسب</numerusform>
-            <numerusform>ستبدأ عقدة واحدة بإصدار Java غير مناسب</numerusform>
-            <numerusform>ستبدأ عقدتان بإصدار Java غير مناسب</numerusform>
-            <numerusform>ستبدأ %n عقد بإصدار Java غير مناسب</numerusform>
-            <numerusform>ستبدأ %n عقدة بإصدار Java غير مناسب</numerusform>
-            <numerusform>ستبدأ %n عقدة بإصدار Java غير مناسب</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>A suitable JDK was found on each of their hosts, such as %1.</source>
-        <translation>عُثر على JDK مناسب على كل مضيف من مضيفاتها، مثل %1.</translation>
-    </message>
-    <message>
-        <source>Use that JD&amp;K</source>
-        <translation>استخدام JDK هذا(&amp;K)</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes have issues</source>
-        <translation>
-            <numerusform>لا مشكلات في العقد</numerusform>
-            <numerusform>توجد مشكلات في عقدة واحدة</numerusform>
-            <numerusform>توجد مشكلات في عقدتين</numerusform>
-            <numerusform>توجد مشكلات في %n عقد</numerusform>
-            <numerusform>توجد مشكلات في %n عقدة</numerusform>
-            <numerusform>توجد مشكلات في %n عقدة</numerusform>
-        </translation>
     </message>
     <message>
         <source>The nodes could not be checked</source>
         <translation>تعذر فحص العقد</translation>
     </message>
-    <message numerus="yes">
-        <source>%n nodes are ready</source>
-        <translation>
-            <numerusform>لا عقد جاهزة</numerusform>
-            <numerusform>عقدة واحدة جاهزة</numerusform>
-            <numerusform>عقدتان جاهزتان</numerusform>
-            <numerusform>%n عقد جاهزة</numerusform>
-            <numerusform>%n عقدة جاهزة</numerusform>
-            <numerusform>%n عقدة جاهزة</numerusform>
-        </translation>
-    </message>
     <message>
         <source>change of the Java folder</source>
         <translation>تغيير مجلد Java</translation>
+    </message>
+    <message>
+        <source>Trust the keys</source>
+        <translation>الوثوق بالمفاتيح</translation>
+    </message>
+    <message>
+        <source>Use that JDK</source>
+        <translation>استخدام JDK هذا</translation>
+    </message>
+    <message>
+        <source>Edit &quot;%1&quot;</source>
+        <translation>تحرير &quot;%1&quot;</translation>
+    </message>
+    <message numerus="yes">
+        <source>All %n hosts</source>
+        <translation>
+            <numerusform>لا مضيفات</numerusform>
+            <numerusform>المضيف</numerusform>
+            <numerusform>المضيفان</numerusform>
+            <numerusform>كل المضيفات (%n)</numerusform>
+            <numerusform>كل المضيفات (%n)</numerusform>
+            <numerusform>كل المضيفات (%n)</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Checking the hosts</source>
+        <translation>فحص المضيفات</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n hosts are ready</source>
+        <translation>
+            <numerusform>لا مضيفات جاهزة</numerusform>
+            <numerusform>مضيف واحد جاهز</numerusform>
+            <numerusform>مضيفان جاهزان</numerusform>
+            <numerusform>%n مضيفات جاهزة</numerusform>
+            <numerusform>%n مضيفًا جاهزًا</numerusform>
+            <numerusform>%n مضيف جاهز</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The hosts were not checked</source>
+        <translation>لم تُفحص المضيفات</translation>
     </message>
 </context>
 <context>
@@ -14222,6 +14638,10 @@ before: %2</source>
         <source>%1 of %2</source>
         <translation>%1 للعقدة %2</translation>
     </message>
+    <message>
+        <source>Not checked</source>
+        <translation>لم يُفحص</translation>
+    </message>
 </context>
 <context>
     <name>das::NodesPage</name>
@@ -14239,10 +14659,6 @@ before: %2</source>
             <numerusform>%n عقدة</numerusform>
             <numerusform>%n عقدة</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>The table has one row per server. Enter addresses that all nodes can reach, not localhost. The cluster port is Hazelcast&apos;s; nodes on one host need different ones. The port offset is added to the server&apos;s ports, such as HTTPS 9443. The installation folder (DAS_HOME) contains the unpacked product pack. To change several nodes at once, select their rows and type. You can also paste rows from a spreadsheet.</source>
-        <translation>في الجدول صف لكل خادم. أدخل عناوين تستطيع كل العقد الوصول إليها، لا localhost. منفذ العنقود هو منفذ Hazelcast؛ وتحتاج العقد التي على مضيف واحد إلى منافذ مختلفة. تضاف إزاحة المنافذ إلى منافذ الخادم، مثل HTTPS 9443. يحتوي مجلد التثبيت (DAS_HOME) على حزمة المنتج بعد فك ضغطها. لتغيير عدة عقد دفعة واحدة، حدد صفوفها واكتب. يمكنك أيضًا لصق صفوف من جدول بيانات.</translation>
     </message>
     <message numerus="yes">
         <source>of %n analyzers</source>
@@ -14304,36 +14720,66 @@ before: %2</source>
         <translation>تحرير الصفوف</translation>
     </message>
     <message>
-        <source>Show names and folders</source>
-        <translation>عرض الأسماء والمجلدات</translation>
-    </message>
-    <message>
-        <source>Show roles and ports</source>
-        <translation>عرض الأدوار والمنافذ</translation>
-    </message>
-    <message>
         <source>Access</source>
         <translation>الوصول</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n hosts are not ready</source>
+        <translation>
+            <numerusform>لا مضيفات غير جاهزة</numerusform>
+            <numerusform>مضيف واحد غير جاهز</numerusform>
+            <numerusform>مضيفان غير جاهزين</numerusform>
+            <numerusform>%n مضيفات غير جاهزة</numerusform>
+            <numerusform>%n مضيفًا غير جاهز</numerusform>
+            <numerusform>%n مضيف غير جاهز</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n hosts have warnings</source>
+        <translation>
+            <numerusform>لا مضيفات بها تحذيرات</numerusform>
+            <numerusform>مضيف واحد به تحذيرات</numerusform>
+            <numerusform>مضيفان بهما تحذيرات</numerusform>
+            <numerusform>%n مضيفات بها تحذيرات</numerusform>
+            <numerusform>%n مضيفًا بها تحذيرات</numerusform>
+            <numerusform>%n مضيف بها تحذيرات</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The table has one row for each server. Enter addresses that all nodes can reach, not localhost. The installation folder (DAS_HOME) contains the unpacked product pack.</source>
+        <translation>في الجدول صف لكل خادم. أدخل عناوين تستطيع كل العقد الوصول إليها، لا localhost. يحتوي مجلد التثبيت (DAS_HOME) على حزمة المنتج بعد فك ضغطها.</translation>
+    </message>
+    <message>
+        <source>To change several nodes at once, select their rows and type. You can also paste rows from a spreadsheet.</source>
+        <translation>لتغيير عدة عقد دفعة واحدة، حدد صفوفها واكتب. يمكنك أيضًا لصق صفوف من جدول بيانات.</translation>
+    </message>
+    <message>
+        <source>Nodes on one host need different cluster ports and port offsets. The offset is added to the server&apos;s ports, such as HTTPS 9443.</source>
+        <translation>تحتاج العقد التي على مضيف واحد إلى منافذ عنقود وإزاحات منافذ مختلفة. تضاف الإزاحة إلى منافذ الخادم، مثل HTTPS 9443.</translation>
+    </message>
+    <message>
+        <source>Check hosts signs in over SSH and checks Java, folders, ports and connections. It changes nothing.</source>
+        <translation>يسجّل «فحص المضيفات» الدخول عبر SSH ويفحص Java والمجلدات والمنافذ والاتصالات. ولا يغيّر شيئًا.</translation>
+    </message>
+    <message>
+        <source>Show ports and names</source>
+        <translation>عرض المنافذ والأسماء</translation>
+    </message>
+    <message>
+        <source>Show roles and folders</source>
+        <translation>عرض الأدوار والمجلدات</translation>
+    </message>
+    <message>
+        <source>Checking...</source>
+        <translation>جارٍ الفحص...</translation>
+    </message>
+    <message>
+        <source>Ready</source>
+        <translation>جاهز</translation>
     </message>
     <message>
         <source>Bundles and folders on this computer need none of these settings.</source>
         <translation>اتركه فارغًا إذا أردت رزمًا أو مجلدات على هذا الحاسوب فقط.</translation>
-    </message>
-    <message>
-        <source>from your SSH configuration</source>
-        <translation>من تكوين SSH لديك</translation>
-    </message>
-    <message>
-        <source>owner of the folder</source>
-        <translation>مالك المجلد</translation>
-    </message>
-    <message>
-        <source>the Java of that user</source>
-        <translation>Java الخاص بذلك المستخدم</translation>
-    </message>
-    <message>
-        <source>Not set</source>
-        <translation>غير معيَّن</translation>
     </message>
 </context>
 <context>
@@ -14632,39 +15078,20 @@ before: %2</source>
             <numerusform>التغييرات التي لم تُنشر بعد: %n.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>The nodes differ from this plan in %n settings.</source>
+        <translation>
+            <numerusform>تختلف العقد عن هذه الخطة في %n إعداد.</numerusform>
+            <numerusform>تختلف العقد عن هذه الخطة في إعداد واحد.</numerusform>
+            <numerusform>تختلف العقد عن هذه الخطة في إعدادين.</numerusform>
+            <numerusform>تختلف العقد عن هذه الخطة في %n إعدادات.</numerusform>
+            <numerusform>تختلف العقد عن هذه الخطة في %n إعدادًا.</numerusform>
+            <numerusform>تختلف العقد عن هذه الخطة في %n إعداد.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>das::PlanDrawing</name>
-    <message>
-        <source>Nothing was changed.</source>
-        <translation>لم يتغير شيء.</translation>
-    </message>
-    <message>
-        <source>%1 to %2</source>
-        <translation>%1 إلى %2</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n connections</source>
-        <translation>
-            <numerusform>لا اتصالات</numerusform>
-            <numerusform>اتصال واحد</numerusform>
-            <numerusform>اتصالان</numerusform>
-            <numerusform>%n اتصالات</numerusform>
-            <numerusform>%n اتصالًا</numerusform>
-            <numerusform>%n اتصال</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n services</source>
-        <translation>
-            <numerusform>%n خدمة</numerusform>
-            <numerusform>خدمة واحدة</numerusform>
-            <numerusform>خدمتين</numerusform>
-            <numerusform>%n خدمات</numerusform>
-            <numerusform>%n خدمة</numerusform>
-            <numerusform>%n خدمة</numerusform>
-        </translation>
-    </message>
     <message>
         <source>&amp;Go to node</source>
         <translation>انتقال إلى العقدة(&amp;G)</translation>
@@ -14694,10 +15121,6 @@ before: %2</source>
         <translation>ملف %1 (*.%2)</translation>
     </message>
     <message>
-        <source>Exporting</source>
-        <translation>جارٍ التصدير</translation>
-    </message>
-    <message>
         <source>Exported as %1</source>
         <translation>تم التصدير باسم %1</translation>
     </message>
@@ -14714,8 +15137,24 @@ before: %2</source>
         <translation>يتيح لوحات المعلومات على المنفذ 443. لا يختبره DAS Setup.</translation>
     </message>
     <message>
-        <source>Not tested without the password: %1.</source>
-        <translation>لم يُختبر لغياب كلمة المرور: %1.</translation>
+        <source>E&amp;xport drawing...</source>
+        <translation>تصدير الرسم(&amp;X)...</translation>
+    </message>
+    <message>
+        <source>&amp;SVG, for web pages and editors...</source>
+        <translation>SVG، لصفحات الويب والمحررات(&amp;S)...</translation>
+    </message>
+    <message>
+        <source>&amp;PNG, for documents and mail...</source>
+        <translation>PNG، للمستندات والبريد(&amp;P)...</translation>
+    </message>
+    <message>
+        <source>Includes all nodes and databases</source>
+        <translation>يشمل كل العقد وقواعد البيانات</translation>
+    </message>
+    <message>
+        <source>&amp;Report as HTML...</source>
+        <translation>تقرير بتنسيق HTML(&amp;R)...</translation>
     </message>
 </context>
 <context>
@@ -14729,20 +15168,12 @@ before: %2</source>
         <translation>يتعذر فتح الخطة</translation>
     </message>
     <message>
-        <source>Open plan</source>
-        <translation>فتح خطة</translation>
-    </message>
-    <message>
         <source>Cannot save the plan</source>
         <translation>يتعذر حفظ الخطة</translation>
     </message>
     <message>
         <source>Save plan</source>
         <translation>حفظ الخطة</translation>
-    </message>
-    <message>
-        <source>A new plan</source>
-        <translation>خطة جديدة</translation>
     </message>
     <message>
         <source>%1 has unsaved changes</source>
@@ -14776,13 +15207,17 @@ before: %2</source>
         <source>Saving overwrites these changes. To keep both versions, use &quot;Save plan as&quot;.</source>
         <translation>سيكتب الحفظ فوق هذه التغييرات. للاحتفاظ بالنسختين، استخدم &quot;حفظ الخطة باسم&quot;.</translation>
     </message>
+    <message>
+        <source>Open cluster</source>
+        <translation>فتح عنقود</translation>
+    </message>
+    <message>
+        <source>A new cluster</source>
+        <translation>عنقود جديد</translation>
+    </message>
 </context>
 <context>
     <name>das::PlanSession</name>
-    <message>
-        <source>New plan</source>
-        <translation>خطة جديدة</translation>
-    </message>
     <message>
         <source>domain named after the plan</source>
         <translation>تسمية النطاق باسم الخطة</translation>
@@ -14792,24 +15227,12 @@ before: %2</source>
         <translation>تغيير اسم العنقود</translation>
     </message>
     <message>
-        <source>Give the cluster its own key pair</source>
-        <translation>امنح العنقود زوج مفاتيح خاصًا به</translation>
-    </message>
-    <message>
         <source>change to full paths</source>
         <translation>التغيير إلى المسارات الكاملة</translation>
     </message>
     <message>
-        <source>With the keystore in the plan, click Renew certificate on the Security page</source>
-        <translation>مع وجود مخزن المفاتيح في الخطة، انقر على &quot;تجديد الشهادة&quot; في صفحة الأمان</translation>
-    </message>
-    <message>
-        <source>With the keystore in the plan, click Convert to JKS on the Security page</source>
-        <translation>مع وجود مخزن المفاتيح في الخطة، انقر على &quot;تحويل إلى JKS&quot; في صفحة الأمان</translation>
-    </message>
-    <message>
-        <source>Generate a password</source>
-        <translation>توليد كلمة مرور</translation>
+        <source>New cluster</source>
+        <translation>عنقود جديد</translation>
     </message>
 </context>
 <context>
@@ -14916,24 +15339,9 @@ before: %2</source>
         <source>choice of the pattern</source>
         <translation>اختيار النمط</translation>
     </message>
-    <message numerus="yes">
-        <source>This plan was imported from %n installation folders: %1.</source>
-        <translation>
-            <numerusform>استُوردت هذه الخطة من %n مجلد تثبيت: %1.</numerusform>
-            <numerusform>استُوردت هذه الخطة من مجلد تثبيت واحد: %1.</numerusform>
-            <numerusform>استُوردت هذه الخطة من مجلدي تثبيت: %1.</numerusform>
-            <numerusform>استُوردت هذه الخطة من %n مجلدات تثبيت: %1.</numerusform>
-            <numerusform>استُوردت هذه الخطة من %n مجلد تثبيت: %1.</numerusform>
-            <numerusform>استُوردت هذه الخطة من %n مجلد تثبيت: %1.</numerusform>
-        </translation>
-    </message>
     <message>
         <source>%1 does not support this deployment pattern.</source>
         <translation>لا يدعم %1 نمط النشر هذا.</translation>
-    </message>
-    <message>
-        <source>Choose the product pack: the zip that you downloaded from WSO2, or the folder it was unpacked to. DAS Setup only reads it. The version in bin/version.txt determines which files change. Do not use a pack that has been started: all nodes would share its node ID. You can plan without a pack, but not create bundles.</source>
-        <translation>اختر حزمة المنتج: ملف zip الذي نزّلته من WSO2، أو المجلد الذي فُك ضغطه فيه. يكتفي DAS Setup بقراءتها. يحدد الإصدار في bin/version.txt الملفات التي تتغير. لا تستخدم حزمة سبق تشغيلها: فستتشارك كل العقد معرّف العقدة الخاص بها. يمكنك التخطيط دون حزمة، لكن لا يمكنك إنشاء الرزم.</translation>
     </message>
     <message>
         <source>Enter a name for the cluster</source>
@@ -14958,6 +15366,25 @@ before: %2</source>
     <message>
         <source>If the network between them fails, both become active.</source>
         <translation>إذا انقطعت الشبكة بينهما أصبحتا نشطتين معًا.</translation>
+    </message>
+    <message>
+        <source>Choose the product pack: the zip that you downloaded from WSO2, or the folder it was unpacked to. DAS Setup only reads it. The version in bin/version.txt determines which files change.</source>
+        <translation>اختر حزمة المنتج: ملف zip الذي نزّلته من WSO2، أو المجلد الذي فُك ضغطه فيه. يكتفي DAS Setup بقراءتها. يحدد الإصدار في bin/version.txt الملفات التي تتغير.</translation>
+    </message>
+    <message>
+        <source>Do not use a pack that has been started: all nodes would share its node ID. You can plan without a pack, but not create bundles.</source>
+        <translation>لا تستخدم حزمة سبق تشغيلها: فستتشارك كل العقد معرّف العقدة الخاص بها. يمكنك التخطيط دون حزمة، لكن لا يمكنك إنشاء الرزم.</translation>
+    </message>
+    <message numerus="yes">
+        <source>This cluster was imported from %n installation folders: %1.</source>
+        <translation>
+            <numerusform>استُورد هذا العنقود من %n مجلد تثبيت: %1.</numerusform>
+            <numerusform>استُورد هذا العنقود من مجلد تثبيت واحد: %1.</numerusform>
+            <numerusform>استُورد هذا العنقود من مجلدي تثبيت: %1.</numerusform>
+            <numerusform>استُورد هذا العنقود من %n مجلدات تثبيت: %1.</numerusform>
+            <numerusform>استُورد هذا العنقود من %n مجلد تثبيت: %1.</numerusform>
+            <numerusform>استُورد هذا العنقود من %n مجلد تثبيت: %1.</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -15081,11 +15508,144 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::RememberPasswordCheckBox</name>
+    <name>das::ReadinessPanel</name>
     <message>
-        <source>Save in &amp;keyring</source>
-        <translation>حفظ في حلقة المفاتيح(&amp;K)</translation>
+        <source>Administrator password</source>
+        <translation>كلمة مرور المسؤول</translation>
     </message>
+    <message>
+        <source>Keystore password</source>
+        <translation>كلمة مرور مخزن المفاتيح</translation>
+    </message>
+    <message>
+        <source>%1 password</source>
+        <translation>كلمة مرور %1</translation>
+    </message>
+    <message>
+        <source>Enter or generate the administrator password</source>
+        <translation>أدخل كلمة مرور المسؤول أو ولّدها</translation>
+    </message>
+    <message>
+        <source>Enter the keystore password</source>
+        <translation>أدخل كلمة مرور مخزن المفاتيح</translation>
+    </message>
+    <message>
+        <source>Enter the %1 password</source>
+        <translation>أدخل كلمة مرور %1</translation>
+    </message>
+    <message>
+        <source>Will the nodes start?</source>
+        <translation>هل ستبدأ العقد؟</translation>
+    </message>
+    <message>
+        <source>Test the connections of the whole plan (Ctrl+T)</source>
+        <translation>اختبار اتصالات الخطة كلها (Ctrl+T)</translation>
+    </message>
+    <message>
+        <source>Downloading the jars...</source>
+        <translation>جارٍ تنزيل ملفات jar...</translation>
+    </message>
+    <message>
+        <source>Testing the connections...</source>
+        <translation>جارٍ اختبار الاتصالات...</translation>
+    </message>
+    <message>
+        <source>Enter its password</source>
+        <translation>إدخال كلمة مروره</translation>
+    </message>
+    <message>
+        <source>The nodes keep another %1 password than the one on this computer</source>
+        <translation>تحتفظ العقد بكلمة مرور %1 غير التي على هذا الحاسوب</translation>
+    </message>
+    <message>
+        <source>The server accepts yours, so it may refuse theirs.</source>
+        <translation>يقبل الخادم كلمة مرورك، لذا قد يرفض كلمة مرور العقد.</translation>
+    </message>
+    <message>
+        <source>Give the nodes this password</source>
+        <translation>منح العقد كلمة المرور هذه</translation>
+    </message>
+    <message>
+        <source>The nodes get the new %1 password</source>
+        <translation>تحصل العقد على كلمة مرور %1 الجديدة</translation>
+    </message>
+    <message>
+        <source>Keep old &amp;password</source>
+        <translation>إبقاء كلمة المرور القديمة(&amp;P)</translation>
+    </message>
+    <message>
+        <source>The nodes keep their passwords</source>
+        <translation>تحتفظ العقد بكلمات مرورها</translation>
+    </message>
+    <message>
+        <source>Change &amp;password...</source>
+        <translation>تغيير كلمة المرور(&amp;P)...</translation>
+    </message>
+    <message>
+        <source>This plan lacks a deployed change</source>
+        <translation>ينقص هذه الخطة تغيير منشور</translation>
+    </message>
+    <message>
+        <source>Deploying it would revert that change. Last deployment: %1.</source>
+        <translation>سيؤدي نشرها إلى إلغاء ذلك التغيير. آخر نشر: %1.</translation>
+    </message>
+    <message>
+        <source>Take over the change</source>
+        <translation>اعتماد التغيير</translation>
+    </message>
+    <message>
+        <source>change of the last deployment</source>
+        <translation>تغيير آخر نشر</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes were not compared, because the product pack is missing</source>
+        <translation>
+            <numerusform>لم تُقارن %n عقدة، لأن حزمة المنتج مفقودة</numerusform>
+            <numerusform>لم تُقارن عقدة واحدة، لأن حزمة المنتج مفقودة</numerusform>
+            <numerusform>لم تُقارن عقدتان، لأن حزمة المنتج مفقودة</numerusform>
+            <numerusform>لم تُقارن %n عقد، لأن حزمة المنتج مفقودة</numerusform>
+            <numerusform>لم تُقارن %n عقدة، لأن حزمة المنتج مفقودة</numerusform>
+            <numerusform>لم تُقارن %n عقدة، لأن حزمة المنتج مفقودة</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Apply fix</source>
+        <translation>تطبيق الإصلاح</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more rows follow when those above are resolved</source>
+        <translation>
+            <numerusform>يظهر %n صف آخر بعد حل ما ورد أعلاه</numerusform>
+            <numerusform>يظهر صف واحد آخر بعد حل ما ورد أعلاه</numerusform>
+            <numerusform>يظهر صفان آخران بعد حل ما ورد أعلاه</numerusform>
+            <numerusform>يظهر %n صفوف أخرى بعد حل ما ورد أعلاه</numerusform>
+            <numerusform>يظهر %n صفًا آخر بعد حل ما ورد أعلاه</numerusform>
+            <numerusform>يظهر %n صف آخر بعد حل ما ورد أعلاه</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Testing %1 of %2</source>
+        <translation>جارٍ اختبار %1 من %2</translation>
+    </message>
+    <message>
+        <source>Tested at %1</source>
+        <translation>اختُبر في %1</translation>
+    </message>
+    <message>
+        <source>S&amp;top test</source>
+        <translation>إيقاف الاختبار(&amp;T)</translation>
+    </message>
+    <message>
+        <source>&amp;Test again</source>
+        <translation>إعادة الاختبار(&amp;T)</translation>
+    </message>
+    <message>
+        <source>&amp;Test all</source>
+        <translation>اختبار الكل(&amp;T)</translation>
+    </message>
+</context>
+<context>
+    <name>das::RememberPasswordCheckBox</name>
     <message>
         <source>Saved for this user and server.</source>
         <translation>محفوظة لهذا المستخدم وهذا الخادم.</translation>
@@ -15101,6 +15661,37 @@ before: %2</source>
     <message>
         <source>Passwords are not stored in the plan.</source>
         <translation>لا تُخزَّن كلمات المرور في الخطة.</translation>
+    </message>
+    <message>
+        <source>Save the password in the &amp;keyring</source>
+        <translation>حفظ كلمة المرور في حلقة المفاتيح(&amp;K)</translation>
+    </message>
+</context>
+<context>
+    <name>das::ResultView</name>
+    <message>
+        <source>Issues</source>
+        <translation>المشكلات</translation>
+    </message>
+    <message>
+        <source>Copy &amp;password</source>
+        <translation>نسخ كلمة المرور(&amp;P)</translation>
+    </message>
+    <message>
+        <source>Copied</source>
+        <translation>تم النسخ</translation>
+    </message>
+    <message>
+        <source>What you keep</source>
+        <translation>ما تحتفظ به</translation>
+    </message>
+    <message>
+        <source>Administrator password: %1</source>
+        <translation>كلمة مرور المسؤول: %1</translation>
+    </message>
+    <message>
+        <source>The cluster&apos;s key is in %1. Back up that folder.</source>
+        <translation>مفتاح العنقود في %1. احتفظ بنسخة احتياطية من ذلك المجلد.</translation>
     </message>
 </context>
 <context>
@@ -15167,12 +15758,27 @@ before: %2</source>
 <context>
     <name>das::ReviewView</name>
     <message>
-        <source>&amp;Show drawing</source>
-        <translation>عرض الرسم(&amp;S)</translation>
+        <source>Hide the changed file&amp;s</source>
+        <translation>إخفاء الملفات المتغيرة(&amp;S)</translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Show the %n changed files</source>
+        <translation>
+            <numerusform>عرض الملفات المتغيرة(&amp;S)</numerusform>
+            <numerusform>عرض الملف المتغير(&amp;S)</numerusform>
+            <numerusform>عرض الملفين المتغيرين(&amp;S)</numerusform>
+            <numerusform>عرض %n ملفات متغيرة(&amp;S)</numerusform>
+            <numerusform>عرض %n ملفًا متغيرًا(&amp;S)</numerusform>
+            <numerusform>عرض %n ملف متغير(&amp;S)</numerusform>
+        </translation>
     </message>
     <message>
-        <source>&amp;Show changes</source>
-        <translation>عرض التغييرات(&amp;S)</translation>
+        <source>Show summary</source>
+        <translation>عرض الملخص</translation>
+    </message>
+    <message>
+        <source>Show drawing</source>
+        <translation>عرض الرسم</translation>
     </message>
 </context>
 <context>
@@ -15325,6 +15931,10 @@ before: %2</source>
         <source>The deployment can download the JDBC driver</source>
         <translation>يمكن تنزيل مشغّل JDBC عند النشر</translation>
     </message>
+    <message>
+        <source>Driver, URL, separate users, another server</source>
+        <translation>برنامج التشغيل، URL، مستخدمون منفصلون، خادم آخر</translation>
+    </message>
 </context>
 <context>
     <name>das::SetupWizard</name>
@@ -15335,18 +15945,6 @@ before: %2</source>
     <message>
         <source>Sets up clusters of WSO2 DAS and EI Analytics.</source>
         <translation>يُعدّ عناقيد WSO2 DAS وEI Analytics.</translation>
-    </message>
-    <message>
-        <source>&amp;New plan</source>
-        <translation>خطة جديدة(&amp;N)</translation>
-    </message>
-    <message>
-        <source>&amp;Open plan...</source>
-        <translation>فتح خطة(&amp;O)...</translation>
-    </message>
-    <message>
-        <source>Open &amp;recent plan</source>
-        <translation>فتح خطة حديثة(&amp;R)</translation>
     </message>
     <message>
         <source>Save plan &amp;as...</source>
@@ -15404,28 +16002,37 @@ before: %2</source>
         <source>%1 - DAS Setup</source>
         <translation>%1 - DAS Setup</translation>
     </message>
-    <message numerus="yes">
-        <source>%n nodes</source>
-        <translation>
-            <numerusform>لا عقد</numerusform>
-            <numerusform>عقدة واحدة</numerusform>
-            <numerusform>عقدتان</numerusform>
-            <numerusform>%n عقد</numerusform>
-            <numerusform>%n عقدة</numerusform>
-            <numerusform>%n عقدة</numerusform>
-        </translation>
+    <message>
+        <source>Stop after this node?</source>
+        <translation>هل تريد التوقف بعد هذه العقدة؟</translation>
+    </message>
+    <message>
+        <source>DAS Setup finishes the current step, and then closes. Running servers keep running.</source>
+        <translation>ينهي DAS Setup الخطوة الحالية، ثم يُغلق. تواصل الخوادم العاملة عملها.</translation>
+    </message>
+    <message>
+        <source>&amp;Stop and close</source>
+        <translation>إيقاف وإغلاق(&amp;S)</translation>
+    </message>
+    <message>
+        <source>&amp;Continue</source>
+        <translation>متابعة(&amp;C)</translation>
+    </message>
+    <message>
+        <source>&amp;New cluster</source>
+        <translation>عنقود جديد(&amp;N)</translation>
+    </message>
+    <message>
+        <source>&amp;Open cluster...</source>
+        <translation>فتح عنقود(&amp;O)...</translation>
+    </message>
+    <message>
+        <source>Open &amp;recent cluster</source>
+        <translation>فتح عنقود حديث(&amp;R)</translation>
     </message>
 </context>
 <context>
     <name>das::SidePanel</name>
-    <message>
-        <source>Plan %1</source>
-        <translation>الخطة %1</translation>
-    </message>
-    <message>
-        <source>errors: %1, warnings: %2, hints: %3</source>
-        <translation>الأخطاء: %1، التحذيرات: %2، التلميحات: %3</translation>
-    </message>
     <message>
         <source>All clusters</source>
         <translation>كل العناقيد</translation>
@@ -15435,8 +16042,8 @@ before: %2</source>
         <translation>مساعدة</translation>
     </message>
     <message>
-        <source>Plan issues</source>
-        <translation>مشكلات الخطة</translation>
+        <source>Cluster %1</source>
+        <translation>العنقود %1</translation>
     </message>
 </context>
 <context>
@@ -15471,10 +16078,6 @@ before: %2</source>
     <message>
         <source>This plan cannot be deployed over SSH</source>
         <translation>لا يمكن نشر هذه الخطة عبر SSH</translation>
-    </message>
-    <message>
-        <source>Chec&amp;k again</source>
-        <translation>إعادة الفحص(&amp;K)</translation>
     </message>
     <message numerus="yes">
         <source>&amp;Deploy to %n nodes</source>
@@ -15523,10 +16126,6 @@ before: %2</source>
         <translation>عرض السجل(&amp;G)</translation>
     </message>
     <message>
-        <source>Configures the nodes and starts their servers.</source>
-        <translation>يكوّن العقد ويشغّل خوادمها.</translation>
-    </message>
-    <message>
         <source>The sample pack contains no server to start.</source>
         <translation>لا تحتوي الحزمة النموذجية على خادم يمكن تشغيله.</translation>
     </message>
@@ -15551,20 +16150,74 @@ before: %2</source>
         <translation>تم تخطي فحص المضيفات</translation>
     </message>
     <message>
-        <source>Next, send a test event on the Cluster page.</source>
-        <translation>بعد ذلك، أرسل حدث اختبار من صفحة العنقود.</translation>
-    </message>
-    <message>
-        <source>change of the event ports</source>
-        <translation>تغيير منافذ الأحداث</translation>
-    </message>
-    <message>
         <source>Give up the removed nodes that cannot be reached</source>
         <translation>التخلي عن العقد المُزالة التي يتعذر الوصول إليها</translation>
     </message>
     <message>
         <source>Select this if their hosts are gone for good. Otherwise, each deployment tries to remove them.</source>
         <translation>حدد هذا إذا زال مضيفوها نهائيًا. وإلا فستحاول كل عملية نشر إزالتها.</translation>
+    </message>
+    <message>
+        <source>Configure and start the nodes.</source>
+        <translation>تهيئة العقد وتشغيلها.</translation>
+    </message>
+    <message>
+        <source>The hosts are not ready</source>
+        <translation>المضيفات غير جاهزة</translation>
+    </message>
+    <message>
+        <source>Checking the hosts</source>
+        <translation>فحص المضيفات</translation>
+    </message>
+    <message numerus="yes">
+        <source>Deploy %1 to %n nodes?</source>
+        <translation>
+            <numerusform>هل تريد نشر %1 على %n عقدة؟</numerusform>
+            <numerusform>هل تريد نشر %1 على عقدة واحدة؟</numerusform>
+            <numerusform>هل تريد نشر %1 على عقدتين؟</numerusform>
+            <numerusform>هل تريد نشر %1 على %n عقد؟</numerusform>
+            <numerusform>هل تريد نشر %1 على %n عقدة؟</numerusform>
+            <numerusform>هل تريد نشر %1 على %n عقدة؟</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>These nodes are skipped: %1</source>
+        <translation>سيتم تخطي هذه العقد: %1</translation>
+    </message>
+    <message>
+        <source>Missing names of the cluster are added to /etc/hosts.</source>
+        <translation>تُضاف أسماء العنقود الناقصة إلى /etc/hosts.</translation>
+    </message>
+    <message>
+        <source>Each server becomes a systemd service.</source>
+        <translation>يصبح كل خادم خدمة systemd.</translation>
+    </message>
+    <message>
+        <source>The hosts are changed where they allow it</source>
+        <translation>تُغيَّر المضيفات حيثما تسمح بذلك</translation>
+    </message>
+    <message>
+        <source>What was done, and what comes next</source>
+        <translation>ما تم إنجازه، وما يليه</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes have the settings of the plan</source>
+        <translation>
+            <numerusform>لدى %n عقدة إعدادات الخطة</numerusform>
+            <numerusform>لدى عقدة واحدة إعدادات الخطة</numerusform>
+            <numerusform>لدى عقدتين إعدادات الخطة</numerusform>
+            <numerusform>لدى %n عقد إعدادات الخطة</numerusform>
+            <numerusform>لدى %n عقدة إعدادات الخطة</numerusform>
+            <numerusform>لدى %n عقدة إعدادات الخطة</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Read the issues and their remedies on the Cluster page</source>
+        <translation>اقرأ المشكلات وحلولها في صفحة العنقود</translation>
+    </message>
+    <message>
+        <source>Send a test event on the Cluster page</source>
+        <translation>أرسل حدث اختبار من صفحة العنقود</translation>
     </message>
 </context>
 <context>
@@ -15610,12 +16263,12 @@ before: %2</source>
         <translation>عناقيدك</translation>
     </message>
     <message>
-        <source>&amp;Return to the open plan</source>
-        <translation>العودة إلى الخطة المفتوحة(&amp;R)</translation>
+        <source>&amp;Return to the open cluster</source>
+        <translation>العودة إلى العنقود المفتوح(&amp;R)</translation>
     </message>
     <message>
-        <source>&amp;Open a plan file...</source>
-        <translation>فتح ملف خطة(&amp;O)...</translation>
+        <source>&amp;Open a saved cluster...</source>
+        <translation>فتح عنقود محفوظ(&amp;O)...</translation>
     </message>
 </context>
 <context>
@@ -15645,10 +16298,6 @@ before: %2</source>
     <message>
         <source>Event store</source>
         <translation>مخزن الأحداث</translation>
-    </message>
-    <message>
-        <source>the %1 page</source>
-        <translation>صفحة %1</translation>
     </message>
     <message>
         <source>Product</source>
@@ -15696,10 +16345,6 @@ before: %2</source>
         <source>&amp;Back</source>
         <translation>رجوع(&amp;B)</translation>
     </message>
-    <message>
-        <source>&amp;Next</source>
-        <translation>التالي(&amp;N)</translation>
-    </message>
     <message numerus="yes">
         <source>Fix %n errors to continue</source>
         <translation>
@@ -15712,8 +16357,8 @@ before: %2</source>
         </translation>
     </message>
     <message>
-        <source>Review pla&amp;n</source>
-        <translation>مراجعة الخطة(&amp;N)</translation>
+        <source>&amp;Next: %1</source>
+        <translation>التالي(&amp;N): %1</translation>
     </message>
 </context>
 <context>
@@ -15721,6 +16366,10 @@ before: %2</source>
     <message>
         <source>Incomplete</source>
         <translation>غير مكتملة</translation>
+    </message>
+    <message>
+        <source>Settings</source>
+        <translation>الإعدادات</translation>
     </message>
 </context>
 <context>

@@ -1627,10 +1627,6 @@
         <translation>%1 von %2 Datenbanken fehlen oder sind für %3 nicht sichtbar, und dieser Benutzer kann sie nicht erstellen: %4</translation>
     </message>
     <message>
-        <source>Ask an administrator to run the SQL of das-setup databases, and then: GRANT ALL PRIVILEGES ON %1 TO %2</source>
-        <translation>Bitten Sie einen Administrator, das SQL (siehe das-setup databases) auszuführen und danach: GRANT ALL PRIVILEGES ON %1 TO %2</translation>
-    </message>
-    <message>
         <source>%1 of %2 databases are missing: %3</source>
         <translation>%1 von %2 Datenbanken fehlen: %3</translation>
     </message>
@@ -2117,10 +2113,6 @@
     <message>
         <source>error</source>
         <translation>Fehler</translation>
-    </message>
-    <message>
-        <source>not tested</source>
-        <translation>nicht getestet</translation>
     </message>
     <message>
         <source>Switch to Custom</source>
@@ -4218,10 +4210,6 @@
         <translation>Benutzernamen können nur lateinische Buchstaben enthalten. Um dies zu ändern, fügen Sie der JDBC-URL characterEncoding=UTF-8 hinzu</translation>
     </message>
     <message>
-        <source>The databases are missing. das-setup creates them with the correct character set</source>
-        <translation>Die Datenbanken fehlen. das-setup erstellt sie mit dem richtigen Zeichensatz</translation>
-    </message>
-    <message>
         <source>The repository already contains files. They replace folders of the same names on a new node</source>
         <translation>Das Repository enthält bereits Dateien. Sie ersetzen auf einem neuen Knoten gleichnamige Ordner</translation>
     </message>
@@ -4746,10 +4734,6 @@
         <translation>%1 kann %2 der %3 Tabellen in %4 nicht lesen und schreiben</translation>
     </message>
     <message>
-        <source>Ask an administrator to run the SQL of das-setup databases, or ALTER ROLE %1 CREATEDB</source>
-        <translation>Bitten Sie einen Administrator, das SQL (siehe das-setup databases) oder ALTER ROLE %1 CREATEDB auszuführen</translation>
-    </message>
-    <message>
         <source>%1 cannot store all letters of user names</source>
         <translation>%1 kann nicht alle Buchstaben von Benutzernamen speichern</translation>
     </message>
@@ -4880,10 +4864,6 @@
     <message>
         <source>Add this user to db_owner there</source>
         <translation>Fügen Sie diesen Benutzer dort zu db_owner hinzu</translation>
-    </message>
-    <message>
-        <source>Ask an administrator to run the SQL of das-setup databases</source>
-        <translation>Bitten Sie einen Administrator, das SQL auszuführen (siehe das-setup databases)</translation>
     </message>
     <message>
         <source>The users can create tables in every database</source>
@@ -5966,39 +5946,8 @@
         <translation>gestern</translation>
     </message>
     <message>
-        <source>exists</source>
-        <translation>vorhanden</translation>
-    </message>
-    <message>
-        <source>empty</source>
-        <translation>leer</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n tables</source>
-        <translation>
-            <numerusform>%n Tabelle</numerusform>
-            <numerusform>%n Tabellen</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>test outdated</source>
-        <translation>Test veraltet</translation>
-    </message>
-    <message>
-        <source>testing</source>
-        <translation>Test läuft</translation>
-    </message>
-    <message>
-        <source>missing</source>
-        <translation>fehlt</translation>
-    </message>
-    <message>
         <source>%1 of %2 missing</source>
         <translation>%1 von %2 fehlen</translation>
-    </message>
-    <message>
-        <source>all exist</source>
-        <translation>alle vorhanden</translation>
     </message>
     <message numerus="yes">
         <source>%n errors</source>
@@ -6073,46 +6022,6 @@
     <message>
         <source>column %1</source>
         <translation>Spalte %1</translation>
-    </message>
-    <message>
-        <source>passed</source>
-        <comment>a test</comment>
-        <translation>bestanden</translation>
-    </message>
-    <message>
-        <source>failed</source>
-        <translation>fehlgeschlagen</translation>
-    </message>
-    <message>
-        <source>skipped</source>
-        <translation>übersprungen</translation>
-    </message>
-    <message>
-        <source>not tested: stopped</source>
-        <translation>nicht getestet: gestoppt</translation>
-    </message>
-    <message>
-        <source>waiting</source>
-        <translation>wartet</translation>
-    </message>
-    <message numerus="yes">
-        <source>Create %n databases...</source>
-        <translation>
-            <numerusform>%n Datenbank erstellen...</numerusform>
-            <numerusform>%n Datenbanken erstellen...</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Copy setting</source>
-        <translation>Einstellung kopieren</translation>
-    </message>
-    <message>
-        <source>%1 %2</source>
-        <translation>%1 %2</translation>
-    </message>
-    <message>
-        <source>%1 similar</source>
-        <translation>%1 ähnliche</translation>
     </message>
     <message>
         <source>%1 is not a valid product pack</source>
@@ -6443,14 +6352,6 @@
         <translation>%1 ist ein eigenständiger Server ohne Adresse; erstellen Sie ein Bundle oder führen Sie `das-setup deploy --local` auf seinem Host aus</translation>
     </message>
     <message>
-        <source>%1: `das-setup deploy --local` would write &quot;%2&quot;</source>
-        <translation>%1: `das-setup deploy --local` würde „%2“ schreiben</translation>
-    </message>
-    <message>
-        <source>%1: `das-setup deploy --local` would change &quot;%2&quot; to &quot;%3&quot;</source>
-        <translation>%1: `das-setup deploy --local` würde „%2“ in „%3“ ändern</translation>
-    </message>
-    <message>
         <source>An import signs in to at most %1 members</source>
         <translation>Ein Import meldet sich bei höchstens %1 Mitgliedern an</translation>
     </message>
@@ -6557,10 +6458,6 @@
     <message>
         <source>The host refused the connection to the SSH port</source>
         <translation>Der Host hat die Verbindung zum SSH-Port abgelehnt</translation>
-    </message>
-    <message>
-        <source>Start its SSH server, or set the port as ssh.port in the plan or in your SSH configuration</source>
-        <translation>Starten Sie seinen SSH-Server oder legen Sie den Port als ssh.port im Plan oder in Ihrer SSH-Konfiguration fest</translation>
     </message>
     <message>
         <source>The connection to the host timed out</source>
@@ -8347,10 +8244,6 @@
         <translation>prepareThreshold=0 hinzufügen</translation>
     </message>
     <message>
-        <source>Enter their IP addresses under Host names (plan key &quot;hosts&quot;)</source>
-        <translation>Geben Sie deren IP-Adressen unter „Hostnamen“ ein (Planschlüssel &quot;hosts&quot;)</translation>
-    </message>
-    <message>
         <source>Correct the address under Host names, or in /etc/hosts on this computer</source>
         <translation>Korrigieren Sie die Adresse unter „Hostnamen“ oder in /etc/hosts auf diesem Computer</translation>
     </message>
@@ -8377,10 +8270,6 @@
     <message>
         <source>Reinstall MariaDB Connector/C, or the portable download of DAS Setup. Details: %1</source>
         <translation>Installieren Sie MariaDB Connector/C oder die portable Version von DAS Setup neu. Details: %1</translation>
-    </message>
-    <message>
-        <source>Let the stores use InnoDB: set eventStore/innoDb to true in the plan</source>
-        <translation>Stellen Sie die Speicher auf InnoDB um: Setzen Sie eventStore/innoDb im Plan auf true</translation>
     </message>
     <message>
         <source>Group replication refuses writes to the MyISAM tables of the stores</source>
@@ -8477,10 +8366,6 @@
     <message>
         <source>The pooler refuses the parameter extra_float_digits, which drivers before 42.7.5 send when they connect</source>
         <translation>Der Pooler lehnt den Parameter extra_float_digits ab, den Treiber vor 42.7.5 beim Verbindungsaufbau senden</translation>
-    </message>
-    <message>
-        <source>Check the spelling, or enter its IP address under Host names (plan key &quot;hosts&quot;)</source>
-        <translation>Prüfen Sie die Schreibweise oder geben Sie die IP-Adresse unter „Hostnamen“ ein (Planschlüssel &quot;hosts&quot;)</translation>
     </message>
     <message>
         <source>Install FreeTDS and the Qt SQL driver QODBC (on Debian: tdsodbc and libqt6sql6-odbc). The portable download cannot use them, and signs in only with Java and the JDBC driver of the plan</source>
@@ -8702,10 +8587,6 @@
         <translation>Der Plan behält das Standardpasswort des Administrators bei: admin</translation>
     </message>
     <message>
-        <source>Anyone can sign in to the management console, unless you supply admin.password with every deployment.</source>
-        <translation>Jeder kann sich an der Managementkonsole anmelden, sofern Sie nicht bei jeder Bereitstellung admin.password angeben.</translation>
-    </message>
-    <message>
         <source>user-mgt.xml contains the default administrator password, admin, on %1</source>
         <translation>user-mgt.xml enthält auf %1 das Standardpasswort des Administrators: admin</translation>
     </message>
@@ -8784,10 +8665,6 @@
     <message>
         <source>Request a new certificate with the same key, using keytool -certreq</source>
         <translation>Beantragen Sie mit keytool -certreq ein neues Zertifikat mit demselben Schlüssel</translation>
-    </message>
-    <message>
-        <source>Create tables...</source>
-        <translation>Tabellen erstellen...</translation>
     </message>
     <message>
         <source>administrator</source>
@@ -10755,14 +10632,6 @@
         <translation>Kein Host der Liste nimmt Schreibzugriffe an: %1</translation>
     </message>
     <message>
-        <source>If it is a nameservice, enter its NameNodes for failover (eventStore/nameNodes)</source>
-        <translation>Ist es ein Nameservice, geben Sie seine NameNodes für den Failover ein (eventStore/nameNodes)</translation>
-    </message>
-    <message>
-        <source>Enter both NameNodes for failover (eventStore/nameNodes), and make one of them active</source>
-        <translation>Geben Sie beide NameNodes für den Failover ein (eventStore/nameNodes), und aktivieren Sie einen davon</translation>
-    </message>
-    <message>
         <source>A standby NameNode; %1 is active</source>
         <translation>Ein Standby-NameNode; %1 ist aktiv</translation>
     </message>
@@ -10843,14 +10712,6 @@
         <translation>Wählen Sie eine andere Datei oder entfernen Sie diese aus dem Plan</translation>
     </message>
     <message>
-        <source>%1 can create them with `das-setup databases --create`</source>
-        <translation>%1 kann sie mit `das-setup databases --create` erstellen</translation>
-    </message>
-    <message>
-        <source>Run `das-setup databases --create --tables`, which creates the tables with invisible keys</source>
-        <translation>Führen Sie `das-setup databases --create --tables` aus, um die Tabellen mit unsichtbaren Schlüsseln zu erstellen</translation>
-    </message>
-    <message>
         <source>%1 has all privileges on the tested databases. Not tested: %2</source>
         <translation>%1 hat alle Rechte für die getesteten Datenbanken. Nicht getestet: %2</translation>
     </message>
@@ -10885,14 +10746,6 @@
     <message>
         <source>This plan lacks a change that a deployment has made. If that is not intended, get the current plan, or import it from the nodes.</source>
         <translation>Diesem Plan fehlt eine Änderung, die eine Bereitstellung vorgenommen hat. Falls das nicht beabsichtigt ist, besorgen Sie sich den aktuellen Plan oder importieren Sie ihn von den Knoten.</translation>
-    </message>
-    <message>
-        <source>A deployment over SSH and `das-setup databases --create --tables` still create the tables. By hand, run %1 after SET SESSION sql_mode=&apos;&apos;</source>
-        <translation>Eine Bereitstellung über SSH und `das-setup databases --create --tables` legen die Tabellen trotzdem an. Von Hand führen Sie %1 nach SET SESSION sql_mode=&apos;&apos; aus</translation>
-    </message>
-    <message>
-        <source>A deployment over SSH and `das-setup databases --create --tables` still create the tables. By hand, run %1</source>
-        <translation>Eine Bereitstellung über SSH und `das-setup databases --create --tables` legen die Tabellen trotzdem an. Von Hand führen Sie %1 aus</translation>
     </message>
     <message>
         <source>The keystore is not on this computer</source>
@@ -11634,24 +11487,624 @@
         <source>Continue with START-HERE.txt in each changed folder. The runbook is %1</source>
         <translation>Fahren Sie mit START-HERE.txt in jedem geänderten Ordner fort. Das Runbook ist %1</translation>
     </message>
+    <message>
+        <source>Create them with `das-setup databases --create`</source>
+        <translation>Erstellen Sie sie mit `das-setup databases --create`</translation>
+    </message>
+    <message>
+        <source>Run `das-setup databases --create --tables`</source>
+        <translation>Führen Sie `das-setup databases --create --tables` aus</translation>
+    </message>
+    <message>
+        <source>Set eventStore/innoDb to true in the plan</source>
+        <translation>Setzen Sie eventStore/innoDb im Plan auf true</translation>
+    </message>
+    <message>
+        <source>`das-setup databases` prints that SQL</source>
+        <translation>`das-setup databases` gibt dieses SQL aus</translation>
+    </message>
+    <message>
+        <source>%1 is a standalone server without an address; create a bundle, or deploy into its folder on its host</source>
+        <translation>%1 ist ein eigenständiger Server ohne Adresse; erstellen Sie ein Bundle oder stellen Sie auf seinem Host in seinen Ordner bereit</translation>
+    </message>
+    <message>
+        <source>A deployment over SSH does not support Secure Vault, which asks for the keystore password on each host. If the nodes have a vault, create bundles, or deploy into the folder on each host.</source>
+        <translation>Eine Bereitstellung über SSH unterstützt Secure Vault nicht, da es auf jedem Host das Keystore-Passwort abfragt. Wenn die Knoten Secure Vault haben, erstellen Sie Bundles oder stellen Sie auf jedem Host in den Ordner bereit.</translation>
+    </message>
+    <message>
+        <source>Firewall administrator</source>
+        <translation>Firewall-Administrator</translation>
+    </message>
+    <message>
+        <source>Opens the ports of the nodes and the services.</source>
+        <translation>Öffnet die Ports der Knoten und der Dienste.</translation>
+    </message>
+    <message>
+        <source>Database administrator</source>
+        <translation>Datenbankadministrator</translation>
+    </message>
+    <message>
+        <source>Creates the databases and their tables.</source>
+        <translation>Erstellt die Datenbanken und ihre Tabellen.</translation>
+    </message>
+    <message>
+        <source>Starts HBase.</source>
+        <translation>Startet HBase.</translation>
+    </message>
+    <message>
+        <source>Creates the index folder in HDFS.</source>
+        <translation>Erstellt den Indexordner in HDFS.</translation>
+    </message>
+    <message>
+        <source>Hadoop administrator</source>
+        <translation>Hadoop-Administrator</translation>
+    </message>
+    <message>
+        <source>Subversion administrator</source>
+        <translation>Subversion-Administrator</translation>
+    </message>
+    <message>
+        <source>Provides an empty folder in a repository.</source>
+        <translation>Stellt einen leeren Ordner in einem Repository zur Verfügung.</translation>
+    </message>
+    <message>
+        <source>Starts alone, and waits for the first commit to Subversion.</source>
+        <translation>Startet allein und wartet auf den ersten Commit in Subversion.</translation>
+    </message>
+    <message>
+        <source>Starts first.</source>
+        <translation>Startet zuerst.</translation>
+    </message>
+    <message>
+        <source>Start together, %1 first.</source>
+        <translation>Starten gemeinsam, %1 zuerst.</translation>
+    </message>
+    <message>
+        <source>Starts when the nodes above are running.</source>
+        <translation>Startet, sobald die Knoten darüber laufen.</translation>
+    </message>
+    <message>
+        <source>Start together when the nodes above are running.</source>
+        <translation>Starten gemeinsam, sobald die Knoten darüber laufen.</translation>
+    </message>
+    <message>
+        <source>Administrators of the existing nodes</source>
+        <translation>Administratoren der vorhandenen Knoten</translation>
+    </message>
+    <message>
+        <source>Change and restart one node at a time.</source>
+        <translation>Ändern die Knoten einzeln nacheinander und starten sie neu.</translation>
+    </message>
+    <message>
+        <source>Administrator of %1</source>
+        <translation>Administrator von %1</translation>
+    </message>
+    <message>
+        <source>Administrators of %1</source>
+        <translation>Administratoren von %1</translation>
+    </message>
+    <message>
+        <source>Owners of the publishers</source>
+        <translation>Verantwortliche der Publisher</translation>
+    </message>
+    <message>
+        <source>Enter the receiver URL.</source>
+        <translation>Tragen die Receiver-URL ein.</translation>
+    </message>
+    <message>
+        <source>Trust the certificate, and enter the receiver URL.</source>
+        <translation>Vertrauen dem Zertifikat und tragen die Receiver-URL ein.</translation>
+    </message>
+    <message>
+        <source>Operator of the playbook</source>
+        <translation>Operator des Playbooks</translation>
+    </message>
+    <message>
+        <source>Installs and starts all nodes.</source>
+        <translation>Installiert und startet alle Knoten.</translation>
+    </message>
+    <message>
+        <source>%1 has a key of its own, which the plan&apos;s keystore would replace. To confirm that, select the check box that replaces the key</source>
+        <translation>%1 hat einen eigenen Schlüssel, den der Keystore des Plans ersetzen würde. Um das zu bestätigen, aktivieren Sie das Kontrollkästchen zum Ersetzen des Schlüssels</translation>
+    </message>
+    <message>
+        <source>%1 needs the passwords and keystores of %2; deploy over SSH</source>
+        <translation>%1 benötigt die Passwörter und Keystores von %2; stellen Sie über SSH bereit</translation>
+    </message>
+    <message>
+        <source>Enter the keystore password on the Security page</source>
+        <translation>Geben Sie das Keystore-Passwort auf der Seite „Sicherheit“ ein</translation>
+    </message>
+    <message>
+        <source>A keystore in the PKCS12 format cannot be read without its password; convert it on the Security page</source>
+        <translation>Ein Keystore im PKCS12-Format kann ohne sein Passwort nicht gelesen werden; konvertieren Sie ihn auf der Seite „Sicherheit“</translation>
+    </message>
+    <message>
+        <source>Enter the password of %1 on the Databases page</source>
+        <translation>Geben Sie das Passwort von %1 auf der Seite „Datenbanken“ ein</translation>
+    </message>
+    <message>
+        <source>Give the cluster its own key pair on the Security page</source>
+        <translation>Geben Sie dem Cluster auf der Seite „Sicherheit“ ein eigenes Schlüsselpaar</translation>
+    </message>
+    <message>
+        <source>With the keystore in the plan, click Renew certificate on the Security page</source>
+        <translation>Klicken Sie mit dem Keystore im Plan auf der Seite „Sicherheit“ auf „Zertifikat erneuern“</translation>
+    </message>
+    <message>
+        <source>%1: %2 needs passwords that its snapshot lacks; deploy into its folder on its host</source>
+        <translation>%1: %2 benötigt Passwörter, die im Snapshot fehlen; stellen Sie auf dem Host des Knotens in seinen Ordner bereit</translation>
+    </message>
+    <message>
+        <source>It keeps its Secure Vault, which the plan does not mention. Import the cluster again</source>
+        <translation>Der Knoten behält sein Secure Vault, das der Plan nicht nennt. Importieren Sie den Cluster erneut</translation>
+    </message>
+    <message>
+        <source>%1 has missed a change of the key or the certificate, and needs the keystore. Copy it to this computer, then deploy again</source>
+        <translation>%1 hat eine Änderung des Schlüssels oder des Zertifikats verpasst und braucht den Keystore. Kopieren Sie ihn auf diesen Computer und stellen Sie dann erneut bereit</translation>
+    </message>
+    <message>
+        <source>Download or choose its jar on the Review page</source>
+        <translation>Laden Sie die JAR-Datei auf der Seite „Überprüfung“ herunter oder wählen Sie sie dort</translation>
+    </message>
+    <message>
+        <source>The plan replaces the local registries with the shared one. A server that has run without the shared registry then deletes its dashboards and settings, and no undo restores them.</source>
+        <translation>Der Plan ersetzt die lokalen Registrys durch die gemeinsame. Ein Server, der schon ohne die gemeinsame Registry gelaufen ist, löscht dann seine Dashboards und Einstellungen, und kein Rückgängigmachen stellt sie wieder her.</translation>
+    </message>
+    <message>
+        <source>The nodes would lose their key, and get another one. Publishers that trust only the current certificate could no longer connect.</source>
+        <translation>Die Knoten würden ihren Schlüssel verlieren und einen anderen erhalten. Publisher, die nur dem aktuellen Zertifikat vertrauen, könnten sich nicht mehr verbinden.</translation>
+    </message>
+    <message>
+        <source>This undoes the first deployment. The servers that it has added stop, and lose the passwords and the key that DAS Setup wrote.</source>
+        <translation>Dies macht die erste Bereitstellung rückgängig. Die Server, die sie hinzugefügt hat, werden gestoppt und verlieren die Passwörter und den Schlüssel, die DAS Setup geschrieben hat.</translation>
+    </message>
+    <message>
+        <source>%1 was not restarted, because %2 has to take over in the meantime and is not known to be running. Start that node first, or stop and start all servers</source>
+        <translation>%1 wurde nicht neu gestartet, da %2 währenddessen übernehmen muss und nicht bekannt ist, ob dieser Knoten läuft. Starten Sie ihn zuerst oder stoppen und starten Sie alle Server</translation>
+    </message>
+    <message>
+        <source>%1: a deployment would write &quot;%2&quot;</source>
+        <translation>%1: Eine Bereitstellung würde „%2“ schreiben</translation>
+    </message>
+    <message>
+        <source>%1: a deployment would change &quot;%2&quot; to &quot;%3&quot;</source>
+        <translation>%1: Eine Bereitstellung würde „%2“ in „%3“ ändern</translation>
+    </message>
+    <message>
+        <source>DAS Setup does not turn Secure Vault on. Deploy without it, run WSO2&apos;s ciphertool.sh on each node, and then import the cluster</source>
+        <translation>DAS Setup aktiviert Secure Vault nicht. Stellen Sie ohne Secure Vault bereit, führen Sie auf jedem Knoten ciphertool.sh von WSO2 aus und importieren Sie dann den Cluster</translation>
+    </message>
+    <message>
+        <source>Download %1</source>
+        <translation>Laden Sie %1 herunter</translation>
+    </message>
+    <message>
+        <source>Download them</source>
+        <translation>Laden Sie sie herunter</translation>
+    </message>
+    <message>
+        <source>With the keystore in the plan, click Convert to JKS on the Security page</source>
+        <translation>Klicken Sie mit dem Keystore im Plan auf der Seite „Sicherheit“ auf „In JKS konvertieren“</translation>
+    </message>
+    <message>
+        <source>Generate a password</source>
+        <translation>Passwort generieren</translation>
+    </message>
+    <message>
+        <source>Anyone can sign in to the management console, unless you supply another password with every deployment.</source>
+        <translation>Jeder kann sich an der Managementkonsole anmelden, sofern Sie nicht bei jeder Bereitstellung ein anderes Passwort angeben.</translation>
+    </message>
+    <message>
+        <source>Enter their IP addresses under Host names</source>
+        <translation>Geben Sie deren IP-Adressen unter „Hostnamen“ ein</translation>
+    </message>
+    <message>
+        <source>If it is a nameservice, enter its NameNodes for failover</source>
+        <translation>Ist es ein Nameservice, geben Sie seine NameNodes für den Failover ein</translation>
+    </message>
+    <message>
+        <source>Enter both NameNodes for failover, and make one of them active</source>
+        <translation>Geben Sie beide NameNodes für den Failover ein, und aktivieren Sie einen davon</translation>
+    </message>
+    <message>
+        <source>Ask an administrator to run the SQL that creates the databases, and then: GRANT ALL PRIVILEGES ON %1 TO %2</source>
+        <translation>Bitten Sie einen Administrator, das SQL zum Erstellen der Datenbanken auszuführen, und danach: GRANT ALL PRIVILEGES ON %1 TO %2</translation>
+    </message>
+    <message>
+        <source>DAS Setup can still create the tables. By hand, run %1 after SET SESSION sql_mode=&apos;&apos;</source>
+        <translation>DAS Setup kann die Tabellen trotzdem erstellen. Von Hand führen Sie %1 nach SET SESSION sql_mode=&apos;&apos; aus</translation>
+    </message>
+    <message>
+        <source>DAS Setup can still create the tables. By hand, run %1</source>
+        <translation>DAS Setup kann die Tabellen trotzdem erstellen. Von Hand führen Sie %1 aus</translation>
+    </message>
+    <message>
+        <source>The databases are missing. DAS Setup creates them with the correct character set</source>
+        <translation>Die Datenbanken fehlen. DAS Setup erstellt sie mit dem richtigen Zeichensatz</translation>
+    </message>
+    <message>
+        <source>Let the stores use InnoDB</source>
+        <translation>Lassen Sie die Speicher InnoDB verwenden</translation>
+    </message>
+    <message>
+        <source>Let DAS Setup create the tables, which adds invisible keys</source>
+        <translation>Lassen Sie DAS Setup die Tabellen erstellen. Dabei erhalten sie unsichtbare Schlüssel</translation>
+    </message>
+    <message>
+        <source>Ask an administrator to run the SQL that creates the databases, or ALTER ROLE %1 CREATEDB</source>
+        <translation>Bitten Sie einen Administrator, das SQL zum Erstellen der Datenbanken oder ALTER ROLE %1 CREATEDB auszuführen</translation>
+    </message>
+    <message>
+        <source>Check the spelling, or enter its IP address under Host names</source>
+        <translation>Prüfen Sie die Schreibweise oder geben Sie die IP-Adresse unter „Hostnamen“ ein</translation>
+    </message>
+    <message>
+        <source>Ask an administrator to run the SQL that creates the databases</source>
+        <translation>Bitten Sie einen Administrator, das SQL zum Erstellen der Datenbanken auszuführen</translation>
+    </message>
+    <message>
+        <source>Start its SSH server, or set the SSH port in the plan or in your SSH configuration</source>
+        <translation>Starten Sie seinen SSH-Server oder legen Sie den SSH-Port im Plan oder in Ihrer SSH-Konfiguration fest</translation>
+    </message>
+    <message>
+        <source>Enter the SSH user, which is empty. If %1 is the right user: %2</source>
+        <translation>Geben Sie den SSH-Benutzer ein, der noch fehlt. Falls %1 der richtige Benutzer ist: %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1: %n servers have the same issue</source>
+        <translation>
+            <numerusform>%1: %n Server hat dasselbe Problem</numerusform>
+            <numerusform>%1: %n Server haben dasselbe Problem</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The user can sign in and create the databases</source>
+        <translation>Der Benutzer kann sich anmelden und die Datenbanken erstellen</translation>
+    </message>
+    <message>
+        <source>The server allows %1 connections, but %2 are needed</source>
+        <translation>Der Server erlaubt %1 Verbindungen, benötigt werden aber %2</translation>
+    </message>
+    <message>
+        <source>Set max_connections to %1 on %2.</source>
+        <translation>Setzen Sie max_connections auf %1 (Server %2).</translation>
+    </message>
+    <message>
+        <source>%1: test passed</source>
+        <translation>%1: Test bestanden</translation>
+    </message>
+    <message>
+        <source>%1: testing</source>
+        <translation>%1: Test läuft</translation>
+    </message>
+    <message>
+        <source>%1: not tested</source>
+        <translation>%1: nicht getestet</translation>
+    </message>
+    <message>
+        <source>Exists</source>
+        <translation>Vorhanden</translation>
+    </message>
+    <message>
+        <source>Exists, without tables</source>
+        <translation>Vorhanden, ohne Tabellen</translation>
+    </message>
+    <message numerus="yes">
+        <source>Exists, with %n tables</source>
+        <translation>
+            <numerusform>Vorhanden, %n Tabelle</numerusform>
+            <numerusform>Vorhanden, %n Tabellen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Being created</source>
+        <translation>Wird erstellt</translation>
+    </message>
+    <message>
+        <source>Does not exist yet</source>
+        <translation>Noch nicht vorhanden</translation>
+    </message>
+    <message>
+        <source>All exist</source>
+        <translation>Alle vorhanden</translation>
+    </message>
+    <message numerus="yes">
+        <source>The deployment prepares %n databases</source>
+        <translation>
+            <numerusform>Die Bereitstellung bereitet %n Datenbank vor</numerusform>
+            <numerusform>Die Bereitstellung bereitet %n Datenbanken vor</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n databases are not ready</source>
+        <translation>
+            <numerusform>%n Datenbank ist nicht bereit</numerusform>
+            <numerusform>%n Datenbanken sind nicht bereit</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The servers do not start without them and their tables.</source>
+        <translation>Ohne sie und ihre Tabellen starten die Server nicht.</translation>
+    </message>
+    <message>
+        <source>Go to %1</source>
+        <translation>Zur Seite „%1“</translation>
+    </message>
+    <message>
+        <source>%1 accepts the password</source>
+        <translation>%1 akzeptiert das Passwort</translation>
+    </message>
+    <message>
+        <source>All databases exist.</source>
+        <translation>Alle Datenbanken sind vorhanden.</translation>
+    </message>
+    <message>
+        <source>The databases were not checked.</source>
+        <translation>Die Datenbanken wurden nicht geprüft.</translation>
+    </message>
+    <message>
+        <source>The test of %1 failed</source>
+        <translation>Der Test von %1 ist fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>%1 was not tested</source>
+        <translation>%1 wurde nicht getestet</translation>
+    </message>
+    <message>
+        <source>Show</source>
+        <translation>Anzeigen</translation>
+    </message>
+    <message>
+        <source>Testing %1...</source>
+        <translation>%1 wird getestet...</translation>
+    </message>
+    <message>
+        <source>Host check</source>
+        <translation>Host-Prüfung</translation>
+    </message>
+    <message>
+        <source>Shows whether the host is ready for a deployment over SSH.</source>
+        <translation>Zeigt, ob der Host für eine Bereitstellung über SSH bereit ist.</translation>
+    </message>
+    <message>
+        <source>Java is not suitable</source>
+        <translation>Java ist ungeeignet</translation>
+    </message>
+    <message>
+        <source>Folder is not writable</source>
+        <translation>Ordner nicht beschreibbar</translation>
+    </message>
+    <message>
+        <source>Server would run as root</source>
+        <translation>Server liefe als root</translation>
+    </message>
+    <message>
+        <source>A name does not resolve</source>
+        <translation>Name nicht auflösbar</translation>
+    </message>
+    <message>
+        <source>A suitable JDK is in %1.</source>
+        <translation>Ein geeignetes JDK liegt in %1.</translation>
+    </message>
+    <message>
+        <source>Install a suitable JDK, and enter its folder.</source>
+        <translation>Installieren Sie ein geeignetes JDK und geben Sie seinen Ordner ein.</translation>
+    </message>
+    <message>
+        <source>User does not exist</source>
+        <translation>Benutzer existiert nicht</translation>
+    </message>
+    <message>
+        <source>Folder has another owner</source>
+        <translation>Ordner hat anderen Besitzer</translation>
+    </message>
+    <message>
+        <source>Enter the user who runs the servers. Otherwise %1 will belong to root.</source>
+        <translation>Geben Sie den Benutzer ein, der die Server ausführt. Sonst wird %1 root gehören.</translation>
+    </message>
+    <message>
+        <source>Limit of open files is low</source>
+        <translation>Dateilimit ist niedrig</translation>
+    </message>
+    <message>
+        <source>Disk space is low</source>
+        <translation>Wenig Speicherplatz</translation>
+    </message>
+    <message>
+        <source>Memory is low</source>
+        <translation>Wenig Arbeitsspeicher</translation>
+    </message>
+    <message>
+        <source>Clock is not synchronized</source>
+        <translation>Uhr nicht synchronisiert</translation>
+    </message>
+    <message>
+        <source>Address does not match</source>
+        <translation>Adresse passt nicht</translation>
+    </message>
+    <message>
+        <source>Enter an address of the host itself. It does not have %1.</source>
+        <translation>Geben Sie eine Adresse des Hosts selbst ein. %1 gehört ihm nicht.</translation>
+    </message>
+    <message>
+        <source>A connection fails</source>
+        <translation>Verbindung schlägt fehl</translation>
+    </message>
+    <message>
+        <source>Hosts file is not writable</source>
+        <translation>Hosts-Datei nicht beschreibbar</translation>
+    </message>
+    <message>
+        <source>Make %1 writable, so that the deployment can add the names of the cluster.</source>
+        <translation>Machen Sie %1 beschreibbar, damit die Bereitstellung die Namen des Clusters eintragen kann.</translation>
+    </message>
+    <message>
+        <source>Service is disabled</source>
+        <translation>Dienst ist deaktiviert</translation>
+    </message>
+    <message>
+        <source>The deployment enables %1.</source>
+        <translation>Die Bereitstellung aktiviert %1.</translation>
+    </message>
+    <message>
+        <source>Event ports will stay open</source>
+        <translation>Ereignisports bleiben offen</translation>
+    </message>
+    <message>
+        <source>%1 will no longer close the event ports while the server starts.</source>
+        <translation>%1 schließt die Ereignisports nicht mehr, während der Server startet.</translation>
+    </message>
+    <message>
+        <source>Server would end at logout</source>
+        <translation>Server endet beim Abmelden</translation>
+    </message>
+    <message>
+        <source>Enter the user who runs the servers, or add %1 to KillExcludeUsers in logind.conf.</source>
+        <translation>Geben Sie den Benutzer ein, der die Server ausführt, oder tragen Sie %1 unter KillExcludeUsers in logind.conf ein.</translation>
+    </message>
+    <message>
+        <source>Not ready</source>
+        <translation>Nicht bereit</translation>
+    </message>
+    <message>
+        <source>Needs attention</source>
+        <translation>Bitte prüfen</translation>
+    </message>
+    <message>
+        <source>Host key is unknown</source>
+        <translation>Hostschlüssel unbekannt</translation>
+    </message>
+    <message>
+        <source>Cannot sign in</source>
+        <translation>Anmeldung nicht möglich</translation>
+    </message>
+    <message>
+        <source>Click Review and deploy on a page with settings, which compares the nodes&apos; files with the plan</source>
+        <translation>Klicken Sie auf einer Seite mit Einstellungen auf „Prüfen, bereitstellen“, um die Dateien der Knoten mit dem Plan zu vergleichen</translation>
+    </message>
+    <message>
+        <source>Deploy the cluster again. Its review names any line that you must add yourself</source>
+        <translation>Stellen Sie den Cluster erneut bereit. Die Prüfung nennt jede Zeile, die Sie selbst hinzufügen müssen</translation>
+    </message>
+    <message>
+        <source>Test the connection on the Databases page, which names the cause</source>
+        <translation>Testen Sie die Verbindung auf der Seite Datenbanken, die die Ursache nennt</translation>
+    </message>
+    <message>
+        <source>Test the connection on the Databases page. If it passes after a switchover of the database, restart the server</source>
+        <translation>Testen Sie die Verbindung auf der Seite Datenbanken. Besteht der Test nach einer Umschaltung der Datenbank, starten Sie den Server neu</translation>
+    </message>
+    <message>
+        <source>Create the database on the Databases page</source>
+        <translation>Erstellen Sie die Datenbank auf der Seite Datenbanken</translation>
+    </message>
+    <message>
+        <source>Drop the database, then create it on the Databases page, which adds the keys</source>
+        <translation>Löschen Sie die Datenbank und erstellen Sie sie auf der Seite Datenbanken neu, wobei die Schlüssel hinzugefügt werden</translation>
+    </message>
+    <message>
+        <source>Check names, ports and firewalls. Check hosts on the Nodes page tests the connection from each node</source>
+        <translation>Prüfen Sie Namen, Ports und Firewalls. „Hosts prüfen“ auf der Seite Knoten testet die Verbindung von jedem Knoten aus</translation>
+    </message>
+    <message>
+        <source>Test the connection on the Synchronizer page, which checks the user&apos;s permissions</source>
+        <translation>Testen Sie die Verbindung auf der Seite Synchronizer, die die Berechtigungen des Benutzers prüft</translation>
+    </message>
+    <message>
+        <source>Free the node&apos;s cluster port, deploy again, and restart the node</source>
+        <translation>Geben Sie den Cluster-Port des Knotens frei, stellen Sie erneut bereit und starten Sie den Knoten neu</translation>
+    </message>
+    <message>
+        <source>Open the cluster port in both directions, and deploy again. If the parts do not merge, restart the smaller one</source>
+        <translation>Öffnen Sie den Cluster-Port in beide Richtungen und stellen Sie erneut bereit. Vereinigen sich die Teile nicht, starten Sie den kleineren neu</translation>
+    </message>
+    <message>
+        <source>Restart the server</source>
+        <translation>Starten Sie den Server neu</translation>
+    </message>
+    <message>
+        <source>Start the node, or check where log4j.properties sends the log</source>
+        <translation>Starten Sie den Knoten oder prüfen Sie, wohin log4j.properties das Log schreibt</translation>
+    </message>
+    <message>
+        <source>Renew or replace the certificate on the Security page, then deploy</source>
+        <translation>Erneuern oder ersetzen Sie das Zertifikat auf der Seite Sicherheit und stellen Sie dann bereit</translation>
+    </message>
+    <message>
+        <source>Copy the keystore to this computer</source>
+        <translation>Kopieren Sie den Keystore auf diesen Computer</translation>
+    </message>
+    <message>
+        <source>Check their addresses, and review the cluster when they respond</source>
+        <translation>Prüfen Sie ihre Adressen und prüfen Sie den Cluster, sobald sie antworten</translation>
+    </message>
+    <message>
+        <source>Enter the days to keep events on the Event store page</source>
+        <translation>Geben Sie auf der Seite Ereignisspeicher ein, wie viele Tage Ereignisse aufbewahrt werden</translation>
+    </message>
+    <message>
+        <source>Use this jump host</source>
+        <translation>Diesen Jump-Host verwenden</translation>
+    </message>
+    <message>
+        <source>Use this SSH user</source>
+        <translation>Diesen SSH-Benutzer verwenden</translation>
+    </message>
+    <message>
+        <source>Give the cluster its own key pair</source>
+        <translation>Eigenes Schlüsselpaar für den Cluster verwenden</translation>
+    </message>
+    <message>
+        <source>Choose the whole installation folder</source>
+        <translation>Wählen Sie den ganzen Installationsordner</translation>
+    </message>
+    <message>
+        <source>Nothing is left to do. The test found all of them.</source>
+        <translation>Es ist nichts mehr zu tun. Der Test hat alle gefunden.</translation>
+    </message>
 </context>
 <context>
-    <name>das::AllIssues</name>
+    <name>das::AccessPanel</name>
     <message>
-        <source>Plan issues</source>
-        <translation>Planprobleme</translation>
+        <source>Host check</source>
+        <translation>Host-Prüfung</translation>
+    </message>
+    <message>
+        <source>from your SSH configuration</source>
+        <translation>aus Ihrer SSH-Konfiguration</translation>
+    </message>
+    <message>
+        <source>owner of the folder</source>
+        <translation>Eigentümer des Ordners</translation>
+    </message>
+    <message>
+        <source>the Java of that user</source>
+        <translation>das Java dieses Benutzers</translation>
+    </message>
+    <message>
+        <source>Chec&amp;k hosts</source>
+        <translation>Hosts p&amp;rüfen</translation>
+    </message>
+    <message>
+        <source>More options</source>
+        <translation>Weitere Optionen</translation>
+    </message>
+    <message>
+        <source>Key file, jump host, SSH port</source>
+        <translation>Schlüsseldatei, Jump-Host, SSH-Port</translation>
+    </message>
+    <message>
+        <source>Not set</source>
+        <translation>Nicht festgelegt</translation>
+    </message>
+    <message>
+        <source>Checked at %1</source>
+        <translation>Geprüft um %1</translation>
     </message>
 </context>
 <context>
     <name>das::BundlesTarget</name>
-    <message>
-        <source>Bundles</source>
-        <translation>Bundles</translation>
-    </message>
-    <message>
-        <source>Bundle</source>
-        <translation>Bundle</translation>
-    </message>
     <message>
         <source>Folder for the bundles</source>
         <translation>Ordner für die Bundles</translation>
@@ -11659,10 +12112,6 @@
     <message>
         <source>Node bund&amp;les</source>
         <translation>Knoten-Bundle&amp;s</translation>
-    </message>
-    <message>
-        <source>Bundles contain passwords. Share them only over a secure channel.</source>
-        <translation>Bundles enthalten Passwörter. Geben Sie sie nur über einen sicheren Kanal weiter.</translation>
     </message>
     <message>
         <source>The bundles were not created</source>
@@ -11683,20 +12132,6 @@
             <numerusform>%n Bundles &amp;erstellen</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>%n bundles and the cluster folder will be created</source>
-        <translation>
-            <numerusform>%n Bundle und der Clusterordner werden erstellt</numerusform>
-            <numerusform>%n Bundles und der Clusterordner werden erstellt</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n bundles created</source>
-        <translation>
-            <numerusform>%n Bundle erstellt</numerusform>
-            <numerusform>%n Bundles erstellt</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Include the whole product (%1 each)</source>
         <translation>Gesamtes Produkt aufnehmen (je %1)</translation>
@@ -11704,22 +12139,6 @@
     <message>
         <source>Include the whole product (requires the pack&apos;s zip)</source>
         <translation>Gesamtes Produkt aufnehmen (erfordert das Paket als ZIP-Datei)</translation>
-    </message>
-    <message>
-        <source>new</source>
-        <translation>neu</translation>
-    </message>
-    <message>
-        <source>replaces the one from %1</source>
-        <translation>ersetzt Stand %1</translation>
-    </message>
-    <message>
-        <source>Creates one zip per node, for someone else to install.</source>
-        <translation>Erstellt eine ZIP-Datei pro Knoten, die jemand anderes installiert.</translation>
-    </message>
-    <message>
-        <source>Size</source>
-        <translation>Größe</translation>
     </message>
     <message>
         <source>Choose a product pack</source>
@@ -11766,24 +12185,12 @@
         <translation>Die Dateien werden hier auf diesem Computer erstellt. Sie werden nicht auf die Knoten kopiert.</translation>
     </message>
     <message>
-        <source>&amp;Folder</source>
-        <translation>&amp;Ordner</translation>
-    </message>
-    <message>
         <source>Stopped. Nothing was created</source>
         <translation>Angehalten. Es wurde nichts erstellt</translation>
     </message>
     <message>
         <source>The folder has not changed.</source>
         <translation>Der Ordner ist unverändert.</translation>
-    </message>
-    <message>
-        <source>The bundles (%1) contain passwords. Share them only over a secure channel.</source>
-        <translation>Die Bundles (%1) enthalten Passwörter. Geben Sie sie nur über einen sicheren Kanal weiter.</translation>
-    </message>
-    <message>
-        <source>Open &amp;runbook</source>
-        <translation>&amp;Runbook öffnen</translation>
     </message>
     <message>
         <source>Replace the administrator password of deployed nodes</source>
@@ -11794,16 +12201,8 @@
         <translation>Andernfalls behält ein bereits bereitgestellter Knoten sein Administratorpasswort.</translation>
     </message>
     <message>
-        <source>Show</source>
-        <translation>Anzeigen</translation>
-    </message>
-    <message>
         <source>Choose...</source>
         <translation>Wählen...</translation>
-    </message>
-    <message>
-        <source>Next, give each zip to the administrator of its node. The runbook lists the steps in order.</source>
-        <translation>Geben Sie nun jede ZIP-Datei dem Administrator ihres Knotens. Das Runbook nennt die Schritte der Reihe nach.</translation>
     </message>
     <message>
         <source>Replace the key and the certificate of deployed nodes</source>
@@ -11813,54 +12212,84 @@
         <source>A node that was deployed before keeps its key and its old certificate.</source>
         <translation>Ein bereits bereitgestellter Knoten behält seinen Schlüssel und sein altes Zertifikat.</translation>
     </message>
-</context>
-<context>
-    <name>das::ChangeSummary</name>
+    <message>
+        <source>One zip for each administrator.</source>
+        <translation>Eine ZIP-Datei pro Administrator.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Create %n bundles for %1?</source>
+        <translation>
+            <numerusform>%n Bundle für %1 erstellen?</numerusform>
+            <numerusform>%n Bundles für %1 erstellen?</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Each bundle checks its own host.</source>
+        <translation>Jedes Bundle prüft seinen eigenen Host.</translation>
+    </message>
     <message>
         <source>Go to %1</source>
         <translation>Zur Seite „%1“</translation>
     </message>
-    <message>
-        <source>The changes cannot be computed yet</source>
-        <translation>Die Änderungen können noch nicht berechnet werden</translation>
-    </message>
-    <message>
-        <source>Comparing the files...</source>
-        <translation>Dateien werden verglichen...</translation>
-    </message>
-    <message>
-        <source>Keep old &amp;password</source>
-        <translation>Altes Passwort &amp;behalten</translation>
-    </message>
-    <message>
-        <source>Change &amp;password...</source>
-        <translation>Passwo&amp;rt ändern...</translation>
-    </message>
     <message numerus="yes">
-        <source>%n nodes were not compared, because the product pack is missing.</source>
+        <source>%n bundles of %1 will be replaced</source>
         <translation>
-            <numerusform>%n Knoten wurde nicht verglichen, da das Produktpaket fehlt.</numerusform>
-            <numerusform>%n Knoten wurden nicht verglichen, da das Produktpaket fehlt.</numerusform>
+            <numerusform>%n Bundle vom %1 wird ersetzt</numerusform>
+            <numerusform>%n Bundles vom %1 werden ersetzt</numerusform>
         </translation>
     </message>
     <message>
-        <source>The nodes get the new %1 password.</source>
-        <translation>Die Knoten erhalten das neue %1-Passwort.</translation>
+        <source>&amp;Folder for the bundles</source>
+        <translation>&amp;Ordner für die Bundles</translation>
     </message>
     <message>
-        <source>The nodes keep their passwords.</source>
-        <translation>Die Knoten behalten ihre Passwörter.</translation>
+        <source>They are in %1. The zips contain passwords, so send them over a secure channel.</source>
+        <translation>Sie liegen in %1. Die ZIP-Dateien enthalten Passwörter; senden Sie sie daher über einen sicheren Kanal.</translation>
     </message>
     <message numerus="yes">
-        <source>Deploy asks for %n passwords.</source>
+        <source>%n bundles are ready to hand over</source>
         <translation>
-            <numerusform>Die Bereitstellung fragt %n Passwort ab.</numerusform>
-            <numerusform>Die Bereitstellung fragt %n Passwörter ab.</numerusform>
+            <numerusform>%n Bundle ist bereit zur Übergabe</numerusform>
+            <numerusform>%n Bundles sind bereit zur Übergabe</numerusform>
         </translation>
     </message>
+</context>
+<context>
+    <name>das::ChangeSummary</name>
     <message>
-        <source>Compared with the nodes at %1.</source>
-        <translation>Um %1 mit den Knoten verglichen.</translation>
+        <source>All servers stop, and then start in this order.</source>
+        <translation>Alle Server werden gestoppt und starten dann in dieser Reihenfolge.</translation>
+    </message>
+    <message>
+        <source>The servers start in this order.</source>
+        <translation>Die Server starten in dieser Reihenfolge.</translation>
+    </message>
+    <message>
+        <source>The nodes change one at a time, in this order. If one does not join again, it gets its old files back and the deployment stops.</source>
+        <translation>Die Knoten werden einzeln in dieser Reihenfolge geändert. Tritt einer nicht wieder bei, erhält er seine alten Dateien zurück, und die Bereitstellung stoppt.</translation>
+    </message>
+    <message>
+        <source>Changes</source>
+        <translation>Änderungen</translation>
+    </message>
+    <message>
+        <source>What will happen</source>
+        <translation>Was geschehen wird</translation>
+    </message>
+    <message>
+        <source>change of the event ports</source>
+        <translation>Änderung der Ereignis-Ports</translation>
+    </message>
+    <message>
+        <source>What may be lost</source>
+        <translation>Was verloren gehen kann</translation>
+    </message>
+    <message numerus="yes">
+        <source>Events older than %n days will be deleted every night. An undo does not bring them back.</source>
+        <translation>
+            <numerusform>Ereignisse, die älter als %n Tag sind, werden jede Nacht gelöscht. Rückgängigmachen bringt sie nicht zurück.</numerusform>
+            <numerusform>Ereignisse, die älter als %n Tage sind, werden jede Nacht gelöscht. Rückgängigmachen bringt sie nicht zurück.</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -11981,6 +12410,17 @@ vorher: %2</translation>
     <message>
         <source>Change %1 of %2</source>
         <translation>Änderung %1 von %2</translation>
+    </message>
+</context>
+<context>
+    <name>das::CheckList</name>
+    <message>
+        <source>Warning: %1</source>
+        <translation>Warnung: %1</translation>
+    </message>
+    <message>
+        <source>Error: %1</source>
+        <translation>Fehler: %1</translation>
     </message>
 </context>
 <context>
@@ -12105,8 +12545,12 @@ vorher: %2</translation>
         <translation>Nach diesem Schritt abbrechen</translation>
     </message>
     <message>
-        <source>While this page is open, DAS Setup asks each node for its state every few seconds. It uses the SSH settings of the Nodes page, and changes nothing. Select a node with the mouse or the arrow keys to see its issues, to read its log, or to start it. F8 selects the next node with an issue.</source>
-        <translation>Solange diese Seite offen ist, fragt DAS Setup alle paar Sekunden jeden Knoten nach seinem Zustand. Es verwendet die SSH-Einstellungen der Seite Knoten und ändert nichts. Wählen Sie einen Knoten mit der Maus oder den Pfeiltasten, um seine Probleme zu sehen, sein Log zu lesen oder ihn zu starten. F8 wählt den nächsten Knoten mit einem Problem.</translation>
+        <source>While this page is open, DAS Setup asks each node for its state every few seconds. It uses the SSH settings of the Nodes page, and changes nothing.</source>
+        <translation>Solange diese Seite offen ist, fragt DAS Setup alle paar Sekunden jeden Knoten nach seinem Zustand. Es verwendet die SSH-Einstellungen der Seite Knoten und ändert nichts.</translation>
+    </message>
+    <message>
+        <source>Select a node with the mouse or the arrow keys to see its issues, to read its log, or to start it. F8 selects the next node with an issue.</source>
+        <translation>Wählen Sie einen Knoten mit der Maus oder den Pfeiltasten, um seine Probleme zu sehen, sein Log zu lesen oder ihn zu starten. F8 wählt den nächsten Knoten mit einem Problem.</translation>
     </message>
 </context>
 <context>
@@ -12248,10 +12692,6 @@ vorher: %2</translation>
         <translation>Erne&amp;ut testen</translation>
     </message>
     <message>
-        <source>Nothing to test</source>
-        <translation>Nichts zu testen</translation>
-    </message>
-    <message>
         <source>Enter the password to test the connection.</source>
         <translation>Geben Sie das Passwort ein, um die Verbindung zu testen.</translation>
     </message>
@@ -12260,43 +12700,66 @@ vorher: %2</translation>
         <translation>Nicht getestet</translation>
     </message>
     <message>
-        <source>Passed with warnings.</source>
-        <translation>Mit Warnungen bestanden.</translation>
-    </message>
-    <message>
-        <source>Some tests were skipped.</source>
-        <translation>Einige Tests wurden übersprungen.</translation>
-    </message>
-    <message>
-        <source>All tests passed.</source>
-        <translation>Alle Tests bestanden.</translation>
-    </message>
-    <message>
         <source>Copied: %1</source>
         <translation>Kopiert: %1</translation>
     </message>
     <message>
-        <source>The test failed.</source>
-        <translation>Der Test ist fehlgeschlagen.</translation>
+        <source>Connection</source>
+        <translation>Verbindung</translation>
+    </message>
+    <message>
+        <source>Stopped at %1</source>
+        <translation>Um %1 gestoppt</translation>
+    </message>
+    <message>
+        <source>Tested at %1</source>
+        <translation>Um %1 getestet</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 (and %n more)</source>
+        <translation>
+            <numerusform>%1 (und %n weiteres)</numerusform>
+            <numerusform>%1 (und %n weitere)</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Go to field</source>
+        <translation>Zum Feld</translation>
+    </message>
+    <message>
+        <source>Why?</source>
+        <translation>Warum?</translation>
+    </message>
+    <message>
+        <source>Copy setting</source>
+        <translation>Einstellung kopieren</translation>
+    </message>
+    <message>
+        <source>Create tables...</source>
+        <translation>Tabellen erstellen...</translation>
+    </message>
+    <message>
+        <source>The test changes nothing on the server.</source>
+        <translation>Der Test ändert nichts auf dem Server.</translation>
+    </message>
+    <message>
+        <source>Enter the server to test the connection.</source>
+        <translation>Geben Sie den Server ein, um die Verbindung zu testen.</translation>
+    </message>
+    <message>
+        <source>The values have changed since the last test.</source>
+        <translation>Die Werte haben sich seit dem letzten Test geändert.</translation>
     </message>
 </context>
 <context>
-    <name>das::ConnectionResults</name>
+    <name>das::DatabaseCreation</name>
     <message>
-        <source>%1, %2: %3</source>
-        <comment>title, word, what was found</comment>
-        <translation>%1, %2: %3</translation>
-    </message>
-</context>
-<context>
-    <name>das::ConnectionTests</name>
-    <message>
-        <source>Outdated test result: %1</source>
-        <translation>Veraltetes Testergebnis: %1</translation>
+        <source>Creating the databases...</source>
+        <translation>Datenbanken werden erstellt...</translation>
     </message>
     <message>
-        <source>Test the connection again</source>
-        <translation>Testen Sie die Verbindung erneut</translation>
+        <source>Creating the tables of %1...</source>
+        <translation>Tabellen von %1 werden erstellt...</translation>
     </message>
 </context>
 <context>
@@ -12316,10 +12779,6 @@ vorher: %2</translation>
     <message>
         <source>H2 file on each node</source>
         <translation>H2-Datei auf jedem Knoten</translation>
-    </message>
-    <message>
-        <source>no setup needed</source>
-        <translation>keine Einrichtung nötig</translation>
     </message>
     <message>
         <source>Purpose</source>
@@ -12362,16 +12821,20 @@ vorher: %2</translation>
         <translation>wie oben</translation>
     </message>
     <message>
-        <source>Local registry (one per node)</source>
-        <translation>Lokale Registry (eine pro Knoten)</translation>
-    </message>
-    <message>
         <source>one per node</source>
         <translation>eine pro Knoten</translation>
     </message>
     <message>
         <source>move of a database</source>
         <translation>Verschieben einer Datenbank</translation>
+    </message>
+    <message>
+        <source>Needs no setup</source>
+        <translation>Keine Einrichtung nötig</translation>
+    </message>
+    <message>
+        <source>Local registry of each node</source>
+        <translation>Lokale Registry jedes Knotens</translation>
     </message>
 </context>
 <context>
@@ -12398,14 +12861,6 @@ vorher: %2</translation>
     <message>
         <source>Cancel</source>
         <translation>Abbrechen</translation>
-    </message>
-    <message>
-        <source>Creating the databases. You can keep working.</source>
-        <translation>Die Datenbanken werden erstellt. Sie können weiterarbeiten.</translation>
-    </message>
-    <message>
-        <source>Database servers and databases of the cluster.</source>
-        <translation>Datenbankserver und Datenbanken des Clusters.</translation>
     </message>
     <message>
         <source>Connections</source>
@@ -12492,20 +12947,12 @@ vorher: %2</translation>
             <numerusform>%n Datenbanken &amp;erstellen...</numerusform>
         </translation>
     </message>
-    <message>
-        <source>The test changes nothing.</source>
-        <translation>Der Test ändert nichts.</translation>
-    </message>
     <message numerus="yes">
         <source>%n databases created.</source>
         <translation>
             <numerusform>%n Datenbank erstellt.</numerusform>
             <numerusform>%n Datenbanken erstellt.</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>Most clusters need only one database server. Enter its host, user and password, then test the connection. The table lists the databases. &quot;Create&quot; adds the missing databases and their tables. If the databases are on several servers, add connections. Passwords are not saved in the plan, but you can save them in the keyring. Tests change nothing.</source>
-        <translation>Die meisten Cluster benötigen nur einen Datenbankserver. Geben Sie dessen Host, Benutzer und Passwort ein und testen Sie dann die Verbindung. Die Tabelle listet die Datenbanken auf. „Erstellen“ legt die fehlenden Datenbanken und ihre Tabellen an. Liegen die Datenbanken auf mehreren Servern, fügen Sie Verbindungen hinzu. Passwörter werden nicht im Plan gespeichert, Sie können sie aber im Schlüsselbund speichern. Tests ändern nichts.</translation>
     </message>
     <message>
         <source>Each node has its own registry database, such as %1. Change the names on the Nodes page.</source>
@@ -12527,28 +12974,63 @@ vorher: %2</translation>
         <source>Missing databases are created, and empty databases get the tables from the product pack. Tables without a primary key get an invisible one. Nothing else changes on the server.</source>
         <translation>Fehlende Datenbanken werden erstellt, und leere Datenbanken erhalten die Tabellen aus dem Produktpaket. Tabellen ohne Primärschlüssel erhalten einen unsichtbaren. Sonst ändert sich auf dem Server nichts.</translation>
     </message>
+    <message>
+        <source>The server that all nodes share.</source>
+        <translation>Der Server, den alle Knoten gemeinsam nutzen.</translation>
+    </message>
+    <message>
+        <source>Most clusters need only one database server. Enter its host, user and password. The connection is tested when you leave the password field, and the test changes nothing.
+
+The table lists the databases. &quot;Create&quot; adds the missing databases and their tables.
+
+If the databases are on several servers, add connections under &quot;More options&quot;.</source>
+        <translation>Die meisten Cluster benötigen nur einen Datenbankserver. Geben Sie dessen Host, Benutzer und Passwort ein. Die Verbindung wird getestet, wenn Sie das Passwortfeld verlassen. Der Test ändert nichts.
+
+Die Tabelle listet die Datenbanken auf. „Erstellen“ legt die fehlenden Datenbanken und ihre Tabellen an.
+
+Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optionen“ Verbindungen hinzu.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n databases</source>
+        <translation>
+            <numerusform>%n Datenbank</numerusform>
+            <numerusform>%n Datenbanken</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Create them now, or let a deployment over SSH do it.</source>
+        <translation>Jetzt erstellen oder bei der Bereitstellung über SSH.</translation>
+    </message>
+    <message>
+        <source>&amp;Create databases...</source>
+        <translation>Datenbanken &amp;erstellen...</translation>
+    </message>
+    <message>
+        <source>The tables were not created</source>
+        <translation>Die Tabellen wurden nicht erstellt</translation>
+    </message>
+    <message>
+        <source>The databases are not complete</source>
+        <translation>Die Datenbanken sind unvollständig</translation>
+    </message>
 </context>
 <context>
     <name>das::DeployModel</name>
     <message>
-        <source>waiting</source>
-        <translation>wartet</translation>
-    </message>
-    <message>
-        <source>in progress</source>
-        <translation>in Arbeit</translation>
-    </message>
-    <message>
-        <source>done</source>
-        <translation>fertig</translation>
-    </message>
-    <message>
-        <source>skipped</source>
-        <translation>übersprungen</translation>
-    </message>
-    <message>
         <source>State</source>
         <translation>Zustand</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>Knoten</translation>
+    </message>
+    <message>
+        <source>Files</source>
+        <translation>Dateien</translation>
+    </message>
+    <message>
+        <source>Folder on this computer</source>
+        <translation>Ordner auf diesem Computer</translation>
     </message>
 </context>
 <context>
@@ -12566,58 +13048,12 @@ vorher: %2</translation>
         <translation>Bereitstellung läuft</translation>
     </message>
     <message>
-        <source>Enter the %1 password</source>
-        <translation>Geben Sie das %1-Passwort ein</translation>
-    </message>
-    <message>
-        <source>S&amp;ubversion password</source>
-        <translation>Sub&amp;version-Passwort</translation>
-    </message>
-    <message numerus="yes">
-        <source>Fix %n errors in the plan</source>
-        <translation>
-            <numerusform>Beheben Sie %n Fehler im Plan</numerusform>
-            <numerusform>Beheben Sie %n Fehler im Plan</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Fix %n errors in the plan to deploy it</source>
-        <translation>
-            <numerusform>Beheben Sie %n Fehler im Plan, um ihn bereitzustellen</numerusform>
-            <numerusform>Beheben Sie %n Fehler im Plan, um ihn bereitzustellen</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>Comparing the files...</source>
         <translation>Dateien werden verglichen...</translation>
     </message>
     <message>
-        <source>Enter or generate the administrator password</source>
-        <translation>Geben Sie das Administratorpasswort ein oder generieren Sie eines</translation>
-    </message>
-    <message>
-        <source>Enter the keystore password</source>
-        <translation>Geben Sie das Keystore-Passwort ein</translation>
-    </message>
-    <message>
         <source>The generated passwords are not saved, so nothing was deployed</source>
         <translation>Die generierten Passwörter sind nicht gespeichert, daher wurde nichts bereitgestellt</translation>
-    </message>
-    <message>
-        <source>Administrator password</source>
-        <translation>Administratorpasswort</translation>
-    </message>
-    <message>
-        <source>Keystore password</source>
-        <translation>Keystore-Passwort</translation>
-    </message>
-    <message>
-        <source>%1 password</source>
-        <translation>%1-Passwort</translation>
-    </message>
-    <message>
-        <source>Done</source>
-        <translation>Fertig</translation>
     </message>
     <message>
         <source>Comparing</source>
@@ -12635,59 +13071,79 @@ vorher: %2</translation>
         <translation>Offene Änderungen</translation>
     </message>
     <message>
-        <source>Downloading the jars...</source>
-        <translation>JAR-Dateien werden heruntergeladen...</translation>
-    </message>
-    <message>
-        <source>Testing the connections...</source>
-        <translation>Verbindungen werden getestet...</translation>
-    </message>
-    <message>
         <source>Check what the next deployment will change.</source>
         <translation>Prüfen Sie, was die nächste Bereitstellung ändern wird.</translation>
-    </message>
-    <message>
-        <source>The drawing shows the plan, and its arrows show the flow of events. Select a card with the mouse or the arrow keys to see its issues. To change its values, press Enter or double-click. Test all tests the connections to all services and changes nothing. Export creates an SVG or PNG picture, or an HTML report.</source>
-        <translation>Das Diagramm zeigt den Plan, seine Pfeile zeigen den Fluss der Ereignisse. Wählen Sie eine Karte mit der Maus oder den Pfeiltasten aus, um ihre Probleme zu sehen. Um ihre Werte zu ändern, drücken Sie die Eingabetaste oder doppelklicken Sie. „Alle testen“ testet die Verbindungen zu allen Diensten und ändert nichts. „Exportieren“ erstellt ein SVG- oder PNG-Bild oder einen HTML-Bericht.</translation>
-    </message>
-    <message>
-        <source>Show changes lists every line that will change, with the reason. Press F8 for the next change, Shift+F8 for the previous one, and Ctrl+F to search. Nodes keep their passwords unless you choose Change password.</source>
-        <translation>„Änderungen anzeigen“ listet jede Zeile, die sich ändern wird, mit Begründung auf. Drücken Sie F8 für die nächste Änderung, Umschalt+F8 für die vorherige und Strg+F zum Suchen. Die Knoten behalten ihre Passwörter, sofern Sie nicht „Passwort ändern“ wählen.</translation>
-    </message>
-    <message>
-        <source>Over SSH, the page first checks the hosts and compares them with the plan, which changes nothing. DAS Setup then configures all nodes or none, and starts them in order. You can stop and resume at any time.</source>
-        <translation>Über SSH prüft die Seite zuerst die Hosts und vergleicht sie mit dem Plan, ohne etwas zu ändern. DAS Setup konfiguriert dann alle Knoten oder keinen und startet sie der Reihe nach. Sie können jederzeit anhalten und fortsetzen.</translation>
     </message>
     <message>
         <source>Show &amp;cluster</source>
         <translation>&amp;Cluster anzeigen</translation>
     </message>
     <message>
-        <source>Show</source>
-        <translation>Anzeigen</translation>
+        <source>Return to the revie&amp;w</source>
+        <translation>Zurück zur Überprü&amp;fung</translation>
     </message>
     <message>
-        <source>Result</source>
-        <translation>Ergebnis</translation>
-    </message>
-    <message numerus="yes">
-        <source>Deploy %n changes?</source>
-        <translation>
-            <numerusform>%n Änderung bereitstellen?</numerusform>
-            <numerusform>%n Änderungen bereitstellen?</numerusform>
-        </translation>
+        <source>Done at %1</source>
+        <translation>Um %1 abgeschlossen</translation>
     </message>
     <message>
-        <source>Into DAS_HOME folders, DAS Setup writes directly on this computer. Press Enter in a row to choose its folder. DAS Setup keeps a backup. Either all nodes change or none. A node bundle is a zip with the changed files, and a script that installs or restores them. The cluster folder contains the runbook and the SQL. Bundles contain passwords, so only you can read them.</source>
-        <translation>Bei „In DAS_HOME-Ordner“ schreibt DAS Setup direkt auf diesem Computer. Drücken Sie in einer Zeile die Eingabetaste, um deren Ordner zu wählen. DAS Setup legt eine Sicherung an. Entweder werden alle Knoten geändert oder keiner. Ein Knoten-Bundle ist eine ZIP-Datei mit den geänderten Dateien und einem Skript, das sie installiert oder wiederherstellt. Der Clusterordner enthält das Runbook und das SQL. Bundles enthalten Passwörter und sind daher nur für Sie lesbar.</translation>
+        <source>Fix this first: %1</source>
+        <translation>Beheben Sie zuerst dies: %1</translation>
     </message>
-</context>
-<context>
-    <name>das::DeployPanel</name>
+    <message>
+        <source>The drawing shows the plan, and its arrows show the flow of events. Select a card to see its ports, and press Enter to change its values.</source>
+        <translation>Das Diagramm zeigt den Plan, seine Pfeile zeigen den Fluss der Ereignisse. Wählen Sie eine Karte aus, um ihre Ports zu sehen, und drücken Sie die Eingabetaste, um ihre Werte zu ändern.</translation>
+    </message>
+    <message>
+        <source>The list &quot;Will the nodes start?&quot; shows what was tested and what is still missing. Testing changes nothing.</source>
+        <translation>Die Liste „Werden die Knoten starten?“ zeigt, was getestet wurde und was noch fehlt. Das Testen ändert nichts.</translation>
+    </message>
+    <message>
+        <source>The changed files show every line that will change, with the reason. Press F8 for the next change, Shift+F8 for the previous one, and Ctrl+F to search.</source>
+        <translation>Die geänderten Dateien zeigen jede Zeile, die sich ändern wird, mit Begründung. Drücken Sie F8 für die nächste Änderung, Umschalt+F8 für die vorherige und Strg+F zum Suchen.</translation>
+    </message>
+    <message>
+        <source>Over SSH, DAS Setup configures all nodes or none, and starts them in order. You can stop and resume at any time.</source>
+        <translation>Über SSH konfiguriert DAS Setup alle Knoten oder keinen und startet sie der Reihe nach. Sie können jederzeit anhalten und fortsetzen.</translation>
+    </message>
+    <message>
+        <source>Into DAS_HOME folders, DAS Setup writes directly on this computer, and keeps a backup. Either all nodes change or none.</source>
+        <translation>Bei „In DAS_HOME-Ordner“ schreibt DAS Setup direkt auf diesem Computer und legt eine Sicherung an. Entweder werden alle Knoten geändert oder keiner.</translation>
+    </message>
+    <message>
+        <source>A node bundle is a zip with the changed files and the instructions for its node. Bundles contain passwords, so only you can read them.</source>
+        <translation>Ein Knoten-Bundle ist eine ZIP-Datei mit den geänderten Dateien und der Anleitung für seinen Knoten. Bundles enthalten Passwörter und sind daher nur für Sie lesbar.</translation>
+    </message>
     <message>
         <source>&amp;Open folder</source>
         <translation>Ord&amp;ner öffnen</translation>
     </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
+    </message>
+    <message>
+        <source>Deploy the changes to %1?</source>
+        <translation>Die Änderungen auf %1 bereitstellen?</translation>
+    </message>
+    <message numerus="yes">
+        <source>Deploy %n changes to %1?</source>
+        <translation>
+            <numerusform>%n Änderung auf %1 bereitstellen?</numerusform>
+            <numerusform>%n Änderungen auf %1 bereitstellen?</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Nothing has been written yet.</source>
+        <translation>Es wurde noch nichts geschrieben.</translation>
+    </message>
+    <message>
+        <source>Compared with the nodes at %1. Nothing has been changed yet.</source>
+        <translation>Um %1 mit den Knoten verglichen. Es wurde noch nichts geändert.</translation>
+    </message>
+</context>
+<context>
+    <name>das::DeployPanel</name>
     <message>
         <source>&amp;Stop</source>
         <translation>&amp;Anhalten</translation>
@@ -12704,12 +13160,12 @@ vorher: %2</translation>
         <translation>Wählen Sie „%1“ aus, um fortzufahren</translation>
     </message>
     <message>
-        <source>Before you deploy</source>
-        <translation>Vor der Bereitstellung</translation>
+        <source>The summary names the nodes and files.</source>
+        <translation>Die Zusammenfassung nennt die Knoten und Dateien.</translation>
     </message>
     <message>
-        <source>The summary above names the nodes and files.</source>
-        <translation>Die Zusammenfassung oben nennt die Knoten und Dateien.</translation>
+        <source>This deployment needs your consent</source>
+        <translation>Diese Bereitstellung braucht Ihre Zustimmung</translation>
     </message>
 </context>
 <context>
@@ -12719,8 +13175,20 @@ vorher: %2</translation>
         <translation>Wenn Sie anhalten, bleiben keine unvollständigen Dateien zurück.</translation>
     </message>
     <message>
-        <source>%1: %2</source>
-        <translation>%1: %2</translation>
+        <source>The hosts were not checked</source>
+        <translation>Die Hosts wurden nicht geprüft</translation>
+    </message>
+    <message>
+        <source>Go to %1</source>
+        <translation>Zur Seite „%1“</translation>
+    </message>
+    <message>
+        <source>Who gets what, in this order</source>
+        <translation>Wer was erhält, in dieser Reihenfolge</translation>
+    </message>
+    <message>
+        <source>Open &amp;runbook</source>
+        <translation>&amp;Runbook öffnen</translation>
     </message>
 </context>
 <context>
@@ -12789,10 +13257,6 @@ vorher: %2</translation>
         <translation>Stellen Sie Artefakte auf diesem Knoten bereit. In der Regel ist es ein Receiver.</translation>
     </message>
     <message>
-        <source>Nothing was committed.</source>
-        <translation>Es wurde nichts committet.</translation>
-    </message>
-    <message>
         <source>change of the deployment synchronizer</source>
         <translation>Änderung des Deployment Synchronizers</translation>
     </message>
@@ -12836,40 +13300,9 @@ vorher: %2</translation>
         <source>The Review page downloads them. Without a network, choose them here.</source>
         <translation>Die Seite „Überprüfung“ lädt sie herunter. Ohne Netzwerk wählen Sie sie hier.</translation>
     </message>
-</context>
-<context>
-    <name>das::DiagramToolBar</name>
     <message>
-        <source>S&amp;top test</source>
-        <translation>&amp;Test stoppen</translation>
-    </message>
-    <message>
-        <source>&amp;Test all</source>
-        <translation>&amp;Alle testen</translation>
-    </message>
-    <message>
-        <source>Test the connections of the whole plan (Ctrl+T)</source>
-        <translation>Die Verbindungen des gesamten Plans testen (Strg+T)</translation>
-    </message>
-    <message>
-        <source>&amp;SVG, for web pages and editors...</source>
-        <translation>&amp;SVG, für Webseiten und Editoren...</translation>
-    </message>
-    <message>
-        <source>&amp;PNG, for documents and mail...</source>
-        <translation>&amp;PNG, für Dokumente und E-Mails...</translation>
-    </message>
-    <message>
-        <source>Includes all nodes and databases</source>
-        <translation>Enthält alle Knoten und Datenbanken</translation>
-    </message>
-    <message>
-        <source>&amp;Report as HTML...</source>
-        <translation>&amp;Bericht als HTML...</translation>
-    </message>
-    <message>
-        <source>E&amp;xport...</source>
-        <translation>E&amp;xportieren...</translation>
+        <source>Tenant folders, client libraries</source>
+        <translation>Mandantenordner, Bibliotheken</translation>
     </message>
 </context>
 <context>
@@ -12963,10 +13396,6 @@ vorher: %2</translation>
         <translation>Änderung des ZooKeeper-Quorums</translation>
     </message>
     <message>
-        <source>Nothing was changed.</source>
-        <translation>Es wurde nichts geändert.</translation>
-    </message>
-    <message>
         <source>change of the event store</source>
         <translation>Änderung des Ereignisspeichers</translation>
     </message>
@@ -12991,12 +13420,16 @@ vorher: %2</translation>
         <translation>Nicht festgelegt</translation>
     </message>
     <message>
-        <source>If you enter a number, the servers permanently delete older events and Spark results every night.</source>
-        <translation>Wenn Sie eine Zahl eingeben, löschen die Server jede Nacht ältere Ereignisse und Spark-Ergebnisse endgültig.</translation>
-    </message>
-    <message>
         <source>optional: host:port, host:port</source>
         <translation>optional: Host:Port, Host:Port</translation>
+    </message>
+    <message>
+        <source>If set, older events and Spark results are permanently deleted every night.</source>
+        <translation>Falls gesetzt, werden ältere Ereignisse und Spark-Ergebnisse jede Nacht endgültig gelöscht.</translation>
+    </message>
+    <message>
+        <source>ZooKeeper port, HBase master</source>
+        <translation>ZooKeeper-Port, HBase-Master</translation>
     </message>
 </context>
 <context>
@@ -13042,6 +13475,10 @@ vorher: %2</translation>
         <source>Advanced</source>
         <translation>Erweitert</translation>
     </message>
+    <message>
+        <source>More options</source>
+        <translation>Weitere Optionen</translation>
+    </message>
 </context>
 <context>
     <name>das::FormRow</name>
@@ -13075,6 +13512,25 @@ vorher: %2</translation>
     <message>
         <source>No password is saved for this plan. Enter the one that the cluster has, or generate one for a new cluster.</source>
         <translation>Für diesen Plan ist kein Passwort gespeichert. Geben Sie das bestehende Passwort des Clusters ein oder generieren Sie eines für einen neuen Cluster.</translation>
+    </message>
+</context>
+<context>
+    <name>das::HelpPanel</name>
+    <message>
+        <source>User&apos;s guide</source>
+        <translation>Benutzerhandbuch</translation>
+    </message>
+    <message>
+        <source>Help</source>
+        <translation>Hilfe</translation>
+    </message>
+    <message>
+        <source>Back</source>
+        <translation>Zurück</translation>
+    </message>
+    <message>
+        <source>Close help</source>
+        <translation>Hilfe schließen</translation>
     </message>
 </context>
 <context>
@@ -13232,8 +13688,8 @@ vorher: %2</translation>
         <translation>En&amp;tfernen</translation>
     </message>
     <message>
-        <source>Enter an address for each name that the nodes cannot resolve through DNS.</source>
-        <translation>Geben Sie für jeden Namen eine Adresse ein, den die Knoten nicht über DNS auflösen können.</translation>
+        <source>Enter the addresses that DNS lacks, or a range: %1</source>
+        <translation>Adressen, die im DNS fehlen, oder ein Bereich: %1</translation>
     </message>
 </context>
 <context>
@@ -13321,40 +13777,6 @@ vorher: %2</translation>
     <message>
         <source>Issues</source>
         <translation>Probleme</translation>
-    </message>
-</context>
-<context>
-    <name>das::JarDownloadBox</name>
-    <message>
-        <source>Save these jars in your Downloads folder</source>
-        <translation>Speichern Sie diese JAR-Dateien in Ihrem Download-Ordner</translation>
-    </message>
-    <message>
-        <source>&amp;Open in browser</source>
-        <translation>&amp;Im Browser öffnen</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>Abbrechen</translation>
-    </message>
-    <message>
-        <source>download of jars</source>
-        <translation>Herunterladen von JAR-Dateien</translation>
-    </message>
-    <message>
-        <source>Downloads the missing JDBC drivers and SVN client libraries.</source>
-        <translation>Lädt die fehlenden JDBC-Treiber und SVN-Clientbibliotheken herunter.</translation>
-    </message>
-    <message>
-        <source>Downloading jars: %1 of %2</source>
-        <translation>JAR-Dateien werden heruntergeladen: %1 von %2</translation>
-    </message>
-    <message numerus="yes">
-        <source>Download %n missing jars first</source>
-        <translation>
-            <numerusform>Zuerst %n fehlende JAR-Datei herunterladen</numerusform>
-            <numerusform>Zuerst %n fehlende JAR-Dateien herunterladen</numerusform>
-        </translation>
     </message>
 </context>
 <context>
@@ -13484,28 +13906,12 @@ vorher: %2</translation>
         <translation>wird geändert</translation>
     </message>
     <message>
-        <source>Node</source>
-        <translation>Knoten</translation>
-    </message>
-    <message>
         <source>Nodes</source>
         <translation>Knoten</translation>
     </message>
     <message>
         <source>Reading the installation folders</source>
         <translation>Installationsordner werden gelesen</translation>
-    </message>
-    <message>
-        <source>%1 cannot be changed</source>
-        <translation>%1 kann nicht geändert werden</translation>
-    </message>
-    <message>
-        <source>Chec&amp;k again</source>
-        <translation>Erneut prü&amp;fen</translation>
-    </message>
-    <message>
-        <source>A backup is kept in das-setup-backup of each installation folder.</source>
-        <translation>In jedem Installationsordner wird unter das-setup-backup eine Sicherung aufbewahrt.</translation>
     </message>
     <message>
         <source>&amp;Deploy</source>
@@ -13516,13 +13922,6 @@ vorher: %2</translation>
         <translation>
             <numerusform>%n Knoten kann nicht geändert werden</numerusform>
             <numerusform>%n Knoten können nicht geändert werden</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes will be changed</source>
-        <translation>
-            <numerusform>%n Knoten wird geändert</numerusform>
-            <numerusform>%n Knoten werden geändert</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -13545,42 +13944,8 @@ vorher: %2</translation>
         <translation>wird entpackt</translation>
     </message>
     <message>
-        <source>Files</source>
-        <translation>Dateien</translation>
-    </message>
-    <message>
-        <source>Folder on this computer</source>
-        <translation>Ordner auf diesem Computer</translation>
-    </message>
-    <message>
         <source>Choose the folders</source>
         <translation>Wählen Sie die Ordner</translation>
-    </message>
-    <message>
-        <source>Choose a parent folder for all nodes, or a folder in each row. The paths on the hosts stay as they are in the plan.</source>
-        <translation>Wählen Sie einen übergeordneten Ordner für alle Knoten oder in jeder Zeile einen Ordner. Die Pfade auf den Hosts bleiben wie im Plan angegeben.</translation>
-    </message>
-    <message numerus="yes">
-        <source>The product pack is unpacked into %n folders first.</source>
-        <translation>
-            <numerusform>Das Produktpaket wird zuerst in %n Ordner entpackt.</numerusform>
-            <numerusform>Das Produktpaket wird zuerst in %n Ordner entpackt.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The chosen folders match the plan.</source>
-        <translation>Die gewählten Ordner entsprechen dem Plan.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes have no folder and are skipped.</source>
-        <translation>
-            <numerusform>%n Knoten hat keinen Ordner und wird übersprungen.</numerusform>
-            <numerusform>%n Knoten haben keinen Ordner und werden übersprungen.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>No pending changes</source>
-        <translation>Keine offenen Änderungen</translation>
     </message>
     <message>
         <source>Each node uses the folder with its name in it. Missing folders are unpacked from the product pack.</source>
@@ -13609,10 +13974,6 @@ vorher: %2</translation>
     <message>
         <source>moves from %1</source>
         <translation>wird von %1 verschoben</translation>
-    </message>
-    <message>
-        <source>Changes installation folders on this computer.</source>
-        <translation>Ändert Installationsordner auf diesem Computer.</translation>
     </message>
     <message>
         <source>A node that moves takes its settings, node ID, index and applications along. Its old folder remains for undo.</source>
@@ -13646,10 +14007,6 @@ vorher: %2</translation>
         <translation>Die Änderungen können noch nicht berechnet werden</translation>
     </message>
     <message>
-        <source>Choose parent &amp;folder...</source>
-        <translation>Übergeordneten &amp;Ordner wählen...</translation>
-    </message>
-    <message>
         <source>Show the folder of each node</source>
         <translation>Ordner jedes Knotens anzeigen</translation>
     </message>
@@ -13662,8 +14019,50 @@ vorher: %2</translation>
         <translation>Wählen Sie das Produktpaket; es wird benötigt, um diesen Ordner zu füllen</translation>
     </message>
     <message>
-        <source>Open &amp;runbook</source>
-        <translation>&amp;Runbook öffnen</translation>
+        <source>Write to folders on this computer.</source>
+        <translation>Ordner auf diesem Computer.</translation>
+    </message>
+    <message>
+        <source>Write the installation folders of %1?</source>
+        <translation>Die Installationsordner von %1 schreiben?</translation>
+    </message>
+    <message>
+        <source>Choose their parent folder below. The paths on the hosts stay as they are in the plan.</source>
+        <translation>Wählen Sie unten ihren übergeordneten Ordner. Die Pfade auf den Hosts bleiben wie im Plan angegeben.</translation>
+    </message>
+    <message>
+        <source>Each folder has a script that checks its host.</source>
+        <translation>Jeder Ordner enthält ein Skript, das seinen Host prüft.</translation>
+    </message>
+    <message>
+        <source>Cannot change %1</source>
+        <translation>Ändern von %1 nicht möglich</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes have no folder and are skipped</source>
+        <translation>
+            <numerusform>%n Knoten hat keinen Ordner und wird übersprungen</numerusform>
+            <numerusform>%n Knoten haben keinen Ordner und werden übersprungen</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The product pack is unpacked into %n folders first</source>
+        <translation>
+            <numerusform>Das Produktpaket wird zuerst in %n Ordner entpackt</numerusform>
+            <numerusform>Das Produktpaket wird zuerst in %n Ordner entpackt</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Show the folders</source>
+        <translation>Ordner anzeigen</translation>
+    </message>
+    <message>
+        <source>Ch&amp;oose...</source>
+        <translation>&amp;Wählen...</translation>
+    </message>
+    <message>
+        <source>Parent &amp;folder of the installation folders</source>
+        <translation>Übergeordneter &amp;Ordner der Installationsordner</translation>
     </message>
 </context>
 <context>
@@ -13695,6 +14094,64 @@ vorher: %2</translation>
     <message>
         <source>New lines appear as the server writes them.</source>
         <translation>Neue Zeilen erscheinen, sobald der Server sie schreibt.</translation>
+    </message>
+</context>
+<context>
+    <name>das::MissingJars</name>
+    <message numerus="yes">
+        <source>%n jars are missing</source>
+        <translation>
+            <numerusform>%n JAR-Datei fehlt</numerusform>
+            <numerusform>%n JAR-Dateien fehlen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Downloading the jars: %1 %</source>
+        <translation>JAR-Dateien werden heruntergeladen: %1 %</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
+    </message>
+    <message>
+        <source>No jar is missing</source>
+        <translation>Es fehlt keine JAR-Datei</translation>
+    </message>
+    <message>
+        <source>Without the database driver, the servers do not start.</source>
+        <translation>Ohne den Datenbanktreiber starten die Server nicht.</translation>
+    </message>
+    <message>
+        <source>Without them, the nodes do not share their applications.</source>
+        <translation>Ohne sie teilen die Knoten ihre Anwendungen nicht.</translation>
+    </message>
+    <message>
+        <source>Download</source>
+        <translation>Herunterladen</translation>
+    </message>
+    <message>
+        <source>Choose files...</source>
+        <translation>Dateien wählen...</translation>
+    </message>
+    <message>
+        <source>Maven, which downloads them, is not installed</source>
+        <translation>Maven, das sie herunterlädt, ist nicht installiert</translation>
+    </message>
+    <message>
+        <source>Open download pages</source>
+        <translation>Downloadseiten öffnen</translation>
+    </message>
+    <message>
+        <source>Choose the missing jars</source>
+        <translation>Fehlende JAR-Dateien wählen</translation>
+    </message>
+    <message>
+        <source>Jar files (*.jar)</source>
+        <translation>JAR-Dateien (*.jar)</translation>
+    </message>
+    <message>
+        <source>addition of jars</source>
+        <translation>Hinzufügen von JAR-Dateien</translation>
     </message>
 </context>
 <context>
@@ -13794,83 +14251,50 @@ vorher: %2</translation>
 <context>
     <name>das::NodeCheck</name>
     <message>
-        <source>Checks the requirements and connections of each node. Nothing is changed.</source>
-        <translation>Prüft die Voraussetzungen und Verbindungen jedes Knotens. Es wird nichts geändert.</translation>
-    </message>
-    <message>
-        <source>Chec&amp;k again</source>
-        <translation>Erneut prü&amp;fen</translation>
-    </message>
-    <message>
-        <source>Nodes not checked yet</source>
-        <translation>Knoten noch nicht geprüft</translation>
-    </message>
-    <message>
-        <source>Chec&amp;k hosts</source>
-        <translation>Hosts p&amp;rüfen</translation>
-    </message>
-    <message>
-        <source>Checking the nodes</source>
-        <translation>Knoten werden geprüft</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n unknown host keys</source>
-        <translation>
-            <numerusform>%n unbekannter Hostschlüssel</numerusform>
-            <numerusform>%n unbekannte Hostschlüssel</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>Compare the fingerprints with those of the hosts.</source>
         <translation>Vergleichen Sie die Fingerabdrücke mit denen der Hosts.</translation>
-    </message>
-    <message>
-        <source>T&amp;rust</source>
-        <translation>&amp;Vertrauen</translation>
-    </message>
-    <message numerus="yes">
-        <source>Cannot sign in to %n nodes</source>
-        <translation>
-            <numerusform>Anmeldung bei %n Knoten nicht möglich</numerusform>
-            <numerusform>Anmeldung bei %n Knoten nicht möglich</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes would start with a Java that does not fit</source>
-        <translation>
-            <numerusform>%n Knoten würde mit einem ungeeigneten Java starten</numerusform>
-            <numerusform>%n Knoten würden mit einem ungeeigneten Java starten</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>A suitable JDK was found on each of their hosts, such as %1.</source>
-        <translation>Auf jedem ihrer Hosts wurde ein geeignetes JDK gefunden, etwa %1.</translation>
-    </message>
-    <message>
-        <source>Use that JD&amp;K</source>
-        <translation>&amp;Dieses JDK verwenden</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes have issues</source>
-        <translation>
-            <numerusform>%n Knoten hat Probleme</numerusform>
-            <numerusform>%n Knoten haben Probleme</numerusform>
-        </translation>
     </message>
     <message>
         <source>The nodes could not be checked</source>
         <translation>Die Knoten konnten nicht geprüft werden</translation>
     </message>
-    <message numerus="yes">
-        <source>%n nodes are ready</source>
-        <translation>
-            <numerusform>%n Knoten ist bereit</numerusform>
-            <numerusform>%n Knoten sind bereit</numerusform>
-        </translation>
-    </message>
     <message>
         <source>change of the Java folder</source>
         <translation>Änderung des Java-Ordners</translation>
+    </message>
+    <message>
+        <source>Trust the keys</source>
+        <translation>Schlüsseln vertrauen</translation>
+    </message>
+    <message>
+        <source>Use that JDK</source>
+        <translation>Dieses JDK verwenden</translation>
+    </message>
+    <message>
+        <source>Edit &quot;%1&quot;</source>
+        <translation>„%1“ bearbeiten</translation>
+    </message>
+    <message numerus="yes">
+        <source>All %n hosts</source>
+        <translation>
+            <numerusform>%n Host</numerusform>
+            <numerusform>Alle %n Hosts</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Checking the hosts</source>
+        <translation>Hosts werden geprüft</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n hosts are ready</source>
+        <translation>
+            <numerusform>%n Host ist bereit</numerusform>
+            <numerusform>%n Hosts sind bereit</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The hosts were not checked</source>
+        <translation>Die Hosts wurden nicht geprüft</translation>
     </message>
 </context>
 <context>
@@ -13894,6 +14318,10 @@ vorher: %2</translation>
         <source>%1 of %2</source>
         <translation>%1 von %2</translation>
     </message>
+    <message>
+        <source>Not checked</source>
+        <translation>Nicht geprüft</translation>
+    </message>
 </context>
 <context>
     <name>das::NodesPage</name>
@@ -13907,10 +14335,6 @@ vorher: %2</translation>
             <numerusform>%n Knoten</numerusform>
             <numerusform>%n Knoten</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>The table has one row per server. Enter addresses that all nodes can reach, not localhost. The cluster port is Hazelcast&apos;s; nodes on one host need different ones. The port offset is added to the server&apos;s ports, such as HTTPS 9443. The installation folder (DAS_HOME) contains the unpacked product pack. To change several nodes at once, select their rows and type. You can also paste rows from a spreadsheet.</source>
-        <translation>Die Tabelle enthält eine Zeile pro Server. Geben Sie Adressen ein, die alle Knoten erreichen können, nicht localhost. Der Cluster-Port ist der von Hazelcast; Knoten auf demselben Host benötigen unterschiedliche. Der Port-Offset wird zu den Ports des Servers addiert, etwa zu HTTPS 9443. Der Installationsordner (DAS_HOME) enthält das entpackte Produktpaket. Um mehrere Knoten gleichzeitig zu ändern, wählen Sie deren Zeilen aus und beginnen Sie mit der Eingabe. Sie können auch Zeilen aus einer Tabellenkalkulation einfügen.</translation>
     </message>
     <message numerus="yes">
         <source>of %n analyzers</source>
@@ -13968,36 +14392,58 @@ vorher: %2</translation>
         <translation>Zeilen bearbeiten</translation>
     </message>
     <message>
-        <source>Show names and folders</source>
-        <translation>Namen und Ordner anzeigen</translation>
-    </message>
-    <message>
-        <source>Show roles and ports</source>
-        <translation>Rollen und Ports anzeigen</translation>
-    </message>
-    <message>
         <source>Access</source>
         <translation>Zugang</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n hosts are not ready</source>
+        <translation>
+            <numerusform>%n Host nicht bereit</numerusform>
+            <numerusform>%n Hosts nicht bereit</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n hosts have warnings</source>
+        <translation>
+            <numerusform>%n Host mit Warnung</numerusform>
+            <numerusform>%n Hosts mit Warnungen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The table has one row for each server. Enter addresses that all nodes can reach, not localhost. The installation folder (DAS_HOME) contains the unpacked product pack.</source>
+        <translation>Die Tabelle enthält eine Zeile pro Server. Geben Sie Adressen ein, die alle Knoten erreichen können, nicht localhost. Der Installationsordner (DAS_HOME) enthält das entpackte Produktpaket.</translation>
+    </message>
+    <message>
+        <source>To change several nodes at once, select their rows and type. You can also paste rows from a spreadsheet.</source>
+        <translation>Um mehrere Knoten gleichzeitig zu ändern, wählen Sie deren Zeilen aus und beginnen Sie mit der Eingabe. Sie können auch Zeilen aus einer Tabellenkalkulation einfügen.</translation>
+    </message>
+    <message>
+        <source>Nodes on one host need different cluster ports and port offsets. The offset is added to the server&apos;s ports, such as HTTPS 9443.</source>
+        <translation>Knoten auf demselben Host benötigen unterschiedliche Cluster-Ports und Port-Offsets. Der Offset wird zu den Ports des Servers addiert, etwa zu HTTPS 9443.</translation>
+    </message>
+    <message>
+        <source>Check hosts signs in over SSH and checks Java, folders, ports and connections. It changes nothing.</source>
+        <translation>„Hosts prüfen“ meldet sich über SSH an und prüft Java, Ordner, Ports und Verbindungen. Dabei wird nichts geändert.</translation>
+    </message>
+    <message>
+        <source>Show ports and names</source>
+        <translation>Ports und Namen anzeigen</translation>
+    </message>
+    <message>
+        <source>Show roles and folders</source>
+        <translation>Rollen und Ordner anzeigen</translation>
+    </message>
+    <message>
+        <source>Checking...</source>
+        <translation>Wird geprüft...</translation>
+    </message>
+    <message>
+        <source>Ready</source>
+        <translation>Bereit</translation>
     </message>
     <message>
         <source>Bundles and folders on this computer need none of these settings.</source>
         <translation>Lassen Sie dies leer, wenn Sie nur Bundles oder Ordner auf diesem Computer möchten.</translation>
-    </message>
-    <message>
-        <source>from your SSH configuration</source>
-        <translation>aus Ihrer SSH-Konfiguration</translation>
-    </message>
-    <message>
-        <source>owner of the folder</source>
-        <translation>Eigentümer des Ordners</translation>
-    </message>
-    <message>
-        <source>the Java of that user</source>
-        <translation>das Java dieses Benutzers</translation>
-    </message>
-    <message>
-        <source>Not set</source>
-        <translation>Nicht festgelegt</translation>
     </message>
 </context>
 <context>
@@ -14280,31 +14726,16 @@ vorher: %2</translation>
             <numerusform>%n Änderungen sind noch nicht bereitgestellt.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>The nodes differ from this plan in %n settings.</source>
+        <translation>
+            <numerusform>Die Knoten weichen in %n Einstellung von diesem Plan ab.</numerusform>
+            <numerusform>Die Knoten weichen in %n Einstellungen von diesem Plan ab.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>das::PlanDrawing</name>
-    <message>
-        <source>Nothing was changed.</source>
-        <translation>Es wurde nichts geändert.</translation>
-    </message>
-    <message>
-        <source>%1 to %2</source>
-        <translation>%1 zu %2</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n connections</source>
-        <translation>
-            <numerusform>%n Verbindung</numerusform>
-            <numerusform>%n Verbindungen</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n services</source>
-        <translation>
-            <numerusform>%n Dienst</numerusform>
-            <numerusform>%n Diensten</numerusform>
-        </translation>
-    </message>
     <message>
         <source>&amp;Go to node</source>
         <translation>&amp;Zum Knoten</translation>
@@ -14334,10 +14765,6 @@ vorher: %2</translation>
         <translation>%1-Datei (*.%2)</translation>
     </message>
     <message>
-        <source>Exporting</source>
-        <translation>Export läuft</translation>
-    </message>
-    <message>
         <source>Exported as %1</source>
         <translation>Als %1 exportiert</translation>
     </message>
@@ -14354,8 +14781,24 @@ vorher: %2</translation>
         <translation>Veröffentlicht die Dashboards auf Port 443. DAS Setup testet ihn nicht.</translation>
     </message>
     <message>
-        <source>Not tested without the password: %1.</source>
-        <translation>Ohne Passwort nicht getestet: %1.</translation>
+        <source>E&amp;xport drawing...</source>
+        <translation>Diagramm e&amp;xportieren...</translation>
+    </message>
+    <message>
+        <source>&amp;SVG, for web pages and editors...</source>
+        <translation>&amp;SVG, für Webseiten und Editoren...</translation>
+    </message>
+    <message>
+        <source>&amp;PNG, for documents and mail...</source>
+        <translation>&amp;PNG, für Dokumente und E-Mails...</translation>
+    </message>
+    <message>
+        <source>Includes all nodes and databases</source>
+        <translation>Enthält alle Knoten und Datenbanken</translation>
+    </message>
+    <message>
+        <source>&amp;Report as HTML...</source>
+        <translation>&amp;Bericht als HTML...</translation>
     </message>
 </context>
 <context>
@@ -14369,20 +14812,12 @@ vorher: %2</translation>
         <translation>Der Plan kann nicht geöffnet werden</translation>
     </message>
     <message>
-        <source>Open plan</source>
-        <translation>Plan öffnen</translation>
-    </message>
-    <message>
         <source>Cannot save the plan</source>
         <translation>Der Plan kann nicht gespeichert werden</translation>
     </message>
     <message>
         <source>Save plan</source>
         <translation>Plan speichern</translation>
-    </message>
-    <message>
-        <source>A new plan</source>
-        <translation>Ein neuer Plan</translation>
     </message>
     <message>
         <source>%1 has unsaved changes</source>
@@ -14416,13 +14851,17 @@ vorher: %2</translation>
         <source>Saving overwrites these changes. To keep both versions, use &quot;Save plan as&quot;.</source>
         <translation>Beim Speichern werden diese Änderungen überschrieben. Um beide Versionen zu behalten, verwenden Sie „Plan speichern unter“.</translation>
     </message>
+    <message>
+        <source>Open cluster</source>
+        <translation>Cluster öffnen</translation>
+    </message>
+    <message>
+        <source>A new cluster</source>
+        <translation>Ein neuer Cluster</translation>
+    </message>
 </context>
 <context>
     <name>das::PlanSession</name>
-    <message>
-        <source>New plan</source>
-        <translation>Neuer Plan</translation>
-    </message>
     <message>
         <source>domain named after the plan</source>
         <translation>Benennung der Domäne nach dem Plan</translation>
@@ -14432,24 +14871,12 @@ vorher: %2</translation>
         <translation>Änderung des Clusternamens</translation>
     </message>
     <message>
-        <source>Give the cluster its own key pair</source>
-        <translation>Eigenes Schlüsselpaar für den Cluster verwenden</translation>
-    </message>
-    <message>
         <source>change to full paths</source>
         <translation>Umstellung auf vollständige Pfade</translation>
     </message>
     <message>
-        <source>With the keystore in the plan, click Renew certificate on the Security page</source>
-        <translation>Klicken Sie mit dem Keystore im Plan auf der Seite „Sicherheit“ auf „Zertifikat erneuern“</translation>
-    </message>
-    <message>
-        <source>With the keystore in the plan, click Convert to JKS on the Security page</source>
-        <translation>Klicken Sie mit dem Keystore im Plan auf der Seite „Sicherheit“ auf „In JKS konvertieren“</translation>
-    </message>
-    <message>
-        <source>Generate a password</source>
-        <translation>Passwort generieren</translation>
+        <source>New cluster</source>
+        <translation>Neuer Cluster</translation>
     </message>
 </context>
 <context>
@@ -14556,20 +14983,9 @@ vorher: %2</translation>
         <source>choice of the pattern</source>
         <translation>Wahl des Musters</translation>
     </message>
-    <message numerus="yes">
-        <source>This plan was imported from %n installation folders: %1.</source>
-        <translation>
-            <numerusform>Dieser Plan wurde aus %n Installationsordner importiert: %1.</numerusform>
-            <numerusform>Dieser Plan wurde aus %n Installationsordnern importiert: %1.</numerusform>
-        </translation>
-    </message>
     <message>
         <source>%1 does not support this deployment pattern.</source>
         <translation>%1 unterstützt dieses Bereitstellungsmuster nicht.</translation>
-    </message>
-    <message>
-        <source>Choose the product pack: the zip that you downloaded from WSO2, or the folder it was unpacked to. DAS Setup only reads it. The version in bin/version.txt determines which files change. Do not use a pack that has been started: all nodes would share its node ID. You can plan without a pack, but not create bundles.</source>
-        <translation>Wählen Sie das Produktpaket: die ZIP-Datei, die Sie von WSO2 heruntergeladen haben, oder den Ordner, in den sie entpackt wurde. DAS Setup liest es nur. Die Version in bin/version.txt bestimmt, welche Dateien sich ändern. Verwenden Sie kein Paket, das bereits gestartet wurde: Alle Knoten hätten dann dessen Knoten-ID. Ohne Paket können Sie planen, aber keine Bundles erstellen.</translation>
     </message>
     <message>
         <source>Enter a name for the cluster</source>
@@ -14594,6 +15010,21 @@ vorher: %2</translation>
     <message>
         <source>If the network between them fails, both become active.</source>
         <translation>Fällt das Netz zwischen ihnen aus, werden beide aktiv.</translation>
+    </message>
+    <message>
+        <source>Choose the product pack: the zip that you downloaded from WSO2, or the folder it was unpacked to. DAS Setup only reads it. The version in bin/version.txt determines which files change.</source>
+        <translation>Wählen Sie das Produktpaket: die ZIP-Datei, die Sie von WSO2 heruntergeladen haben, oder den Ordner, in den sie entpackt wurde. DAS Setup liest es nur. Die Version in bin/version.txt bestimmt, welche Dateien sich ändern.</translation>
+    </message>
+    <message>
+        <source>Do not use a pack that has been started: all nodes would share its node ID. You can plan without a pack, but not create bundles.</source>
+        <translation>Verwenden Sie kein Paket, das bereits gestartet wurde: Alle Knoten hätten dann dessen Knoten-ID. Ohne Paket können Sie planen, aber keine Bundles erstellen.</translation>
+    </message>
+    <message numerus="yes">
+        <source>This cluster was imported from %n installation folders: %1.</source>
+        <translation>
+            <numerusform>Dieser Cluster wurde aus %n Installationsordner importiert: %1.</numerusform>
+            <numerusform>Dieser Cluster wurde aus %n Installationsordnern importiert: %1.</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -14705,11 +15136,136 @@ vorher: %2</translation>
     </message>
 </context>
 <context>
-    <name>das::RememberPasswordCheckBox</name>
+    <name>das::ReadinessPanel</name>
     <message>
-        <source>Save in &amp;keyring</source>
-        <translation>&amp;Im Schlüsselbund speichern</translation>
+        <source>Administrator password</source>
+        <translation>Administratorpasswort</translation>
     </message>
+    <message>
+        <source>Keystore password</source>
+        <translation>Keystore-Passwort</translation>
+    </message>
+    <message>
+        <source>%1 password</source>
+        <translation>%1-Passwort</translation>
+    </message>
+    <message>
+        <source>Enter or generate the administrator password</source>
+        <translation>Geben Sie das Administratorpasswort ein oder generieren Sie eines</translation>
+    </message>
+    <message>
+        <source>Enter the keystore password</source>
+        <translation>Geben Sie das Keystore-Passwort ein</translation>
+    </message>
+    <message>
+        <source>Enter the %1 password</source>
+        <translation>Geben Sie das %1-Passwort ein</translation>
+    </message>
+    <message>
+        <source>Will the nodes start?</source>
+        <translation>Werden die Knoten starten?</translation>
+    </message>
+    <message>
+        <source>Test the connections of the whole plan (Ctrl+T)</source>
+        <translation>Die Verbindungen des gesamten Plans testen (Strg+T)</translation>
+    </message>
+    <message>
+        <source>Downloading the jars...</source>
+        <translation>JAR-Dateien werden heruntergeladen...</translation>
+    </message>
+    <message>
+        <source>Testing the connections...</source>
+        <translation>Verbindungen werden getestet...</translation>
+    </message>
+    <message>
+        <source>Enter its password</source>
+        <translation>Passwort eingeben</translation>
+    </message>
+    <message>
+        <source>The nodes keep another %1 password than the one on this computer</source>
+        <translation>Die Knoten behalten ein anderes %1-Passwort als das auf diesem Computer</translation>
+    </message>
+    <message>
+        <source>The server accepts yours, so it may refuse theirs.</source>
+        <translation>Der Server akzeptiert Ihres und lehnt das der Knoten daher möglicherweise ab.</translation>
+    </message>
+    <message>
+        <source>Give the nodes this password</source>
+        <translation>Passwort an Knoten geben</translation>
+    </message>
+    <message>
+        <source>The nodes get the new %1 password</source>
+        <translation>Die Knoten erhalten das neue %1-Passwort</translation>
+    </message>
+    <message>
+        <source>Keep old &amp;password</source>
+        <translation>Altes Passwort &amp;behalten</translation>
+    </message>
+    <message>
+        <source>The nodes keep their passwords</source>
+        <translation>Die Knoten behalten ihre Passwörter</translation>
+    </message>
+    <message>
+        <source>Change &amp;password...</source>
+        <translation>Passwo&amp;rt ändern...</translation>
+    </message>
+    <message>
+        <source>This plan lacks a deployed change</source>
+        <translation>Diesem Plan fehlt eine bereitgestellte Änderung</translation>
+    </message>
+    <message>
+        <source>Deploying it would revert that change. Last deployment: %1.</source>
+        <translation>Seine Bereitstellung würde diese Änderung zurücknehmen. Letzte Bereitstellung: %1.</translation>
+    </message>
+    <message>
+        <source>Take over the change</source>
+        <translation>Änderung übernehmen</translation>
+    </message>
+    <message>
+        <source>change of the last deployment</source>
+        <translation>Änderung der letzten Bereitstellung</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes were not compared, because the product pack is missing</source>
+        <translation>
+            <numerusform>%n Knoten wurde nicht verglichen, da das Produktpaket fehlt</numerusform>
+            <numerusform>%n Knoten wurden nicht verglichen, da das Produktpaket fehlt</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Apply fix</source>
+        <translation>Korrektur anwenden</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more rows follow when those above are resolved</source>
+        <translation>
+            <numerusform>%n weitere Zeile folgt, sobald die obigen geklärt sind</numerusform>
+            <numerusform>%n weitere Zeilen folgen, sobald die obigen geklärt sind</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Testing %1 of %2</source>
+        <translation>Test %1 von %2 läuft</translation>
+    </message>
+    <message>
+        <source>Tested at %1</source>
+        <translation>Um %1 getestet</translation>
+    </message>
+    <message>
+        <source>S&amp;top test</source>
+        <translation>&amp;Test stoppen</translation>
+    </message>
+    <message>
+        <source>&amp;Test again</source>
+        <translation>Nochm&amp;al testen</translation>
+    </message>
+    <message>
+        <source>&amp;Test all</source>
+        <translation>&amp;Alle testen</translation>
+    </message>
+</context>
+<context>
+    <name>das::RememberPasswordCheckBox</name>
     <message>
         <source>Saved for this user and server.</source>
         <translation>Für diesen Benutzer und Server gespeichert.</translation>
@@ -14725,6 +15281,37 @@ vorher: %2</translation>
     <message>
         <source>Passwords are not stored in the plan.</source>
         <translation>Passwörter werden nicht im Plan gespeichert.</translation>
+    </message>
+    <message>
+        <source>Save the password in the &amp;keyring</source>
+        <translation>Passwort &amp;im Schlüsselbund speichern</translation>
+    </message>
+</context>
+<context>
+    <name>das::ResultView</name>
+    <message>
+        <source>Issues</source>
+        <translation>Probleme</translation>
+    </message>
+    <message>
+        <source>Copy &amp;password</source>
+        <translation>&amp;Passwort kopieren</translation>
+    </message>
+    <message>
+        <source>Copied</source>
+        <translation>Kopiert</translation>
+    </message>
+    <message>
+        <source>What you keep</source>
+        <translation>Was Sie aufbewahren</translation>
+    </message>
+    <message>
+        <source>Administrator password: %1</source>
+        <translation>Administratorpasswort: %1</translation>
+    </message>
+    <message>
+        <source>The cluster&apos;s key is in %1. Back up that folder.</source>
+        <translation>Der Schlüssel des Clusters liegt in %1. Sichern Sie diesen Ordner.</translation>
     </message>
 </context>
 <context>
@@ -14787,12 +15374,23 @@ vorher: %2</translation>
 <context>
     <name>das::ReviewView</name>
     <message>
-        <source>&amp;Show drawing</source>
-        <translation>&amp;Diagramm anzeigen</translation>
+        <source>Hide the changed file&amp;s</source>
+        <translation>&amp;Geänderte Dateien ausblenden</translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Show the %n changed files</source>
+        <translation>
+            <numerusform>%n &amp;geänderte Datei anzeigen</numerusform>
+            <numerusform>%n &amp;geänderte Dateien anzeigen</numerusform>
+        </translation>
     </message>
     <message>
-        <source>&amp;Show changes</source>
-        <translation>Ä&amp;nderungen anzeigen</translation>
+        <source>Show summary</source>
+        <translation>Zusammenfassung anzeigen</translation>
+    </message>
+    <message>
+        <source>Show drawing</source>
+        <translation>Diagramm anzeigen</translation>
     </message>
 </context>
 <context>
@@ -14945,6 +15543,10 @@ vorher: %2</translation>
         <source>The deployment can download the JDBC driver</source>
         <translation>Die Bereitstellung kann den JDBC-Treiber herunterladen</translation>
     </message>
+    <message>
+        <source>Driver, URL, separate users, another server</source>
+        <translation>Treiber, URL, Benutzer, Server</translation>
+    </message>
 </context>
 <context>
     <name>das::SetupWizard</name>
@@ -14955,18 +15557,6 @@ vorher: %2</translation>
     <message>
         <source>Sets up clusters of WSO2 DAS and EI Analytics.</source>
         <translation>Richtet Cluster aus WSO2 DAS und EI Analytics ein.</translation>
-    </message>
-    <message>
-        <source>&amp;New plan</source>
-        <translation>Neuer &amp;Plan</translation>
-    </message>
-    <message>
-        <source>&amp;Open plan...</source>
-        <translation>Pla&amp;n öffnen...</translation>
-    </message>
-    <message>
-        <source>Open &amp;recent plan</source>
-        <translation>&amp;Zuletzt geöffnete Pläne</translation>
     </message>
     <message>
         <source>Save plan &amp;as...</source>
@@ -15024,24 +15614,37 @@ vorher: %2</translation>
         <source>%1 - DAS Setup</source>
         <translation>%1 - DAS Setup</translation>
     </message>
-    <message numerus="yes">
-        <source>%n nodes</source>
-        <translation>
-            <numerusform>%n Knoten</numerusform>
-            <numerusform>%n Knoten</numerusform>
-        </translation>
+    <message>
+        <source>Stop after this node?</source>
+        <translation>Nach diesem Knoten anhalten?</translation>
+    </message>
+    <message>
+        <source>DAS Setup finishes the current step, and then closes. Running servers keep running.</source>
+        <translation>DAS Setup beendet den aktuellen Schritt und schließt sich dann. Laufende Server laufen weiter.</translation>
+    </message>
+    <message>
+        <source>&amp;Stop and close</source>
+        <translation>&amp;Anhalten und schließen</translation>
+    </message>
+    <message>
+        <source>&amp;Continue</source>
+        <translation>&amp;Fortfahren</translation>
+    </message>
+    <message>
+        <source>&amp;New cluster</source>
+        <translation>&amp;Neuer Cluster</translation>
+    </message>
+    <message>
+        <source>&amp;Open cluster...</source>
+        <translation>Cluster ö&amp;ffnen...</translation>
+    </message>
+    <message>
+        <source>Open &amp;recent cluster</source>
+        <translation>&amp;Zuletzt geöffnete Cluster</translation>
     </message>
 </context>
 <context>
     <name>das::SidePanel</name>
-    <message>
-        <source>Plan %1</source>
-        <translation>Plan %1</translation>
-    </message>
-    <message>
-        <source>errors: %1, warnings: %2, hints: %3</source>
-        <translation>Fehler: %1, Warnungen: %2, Hinweise: %3</translation>
-    </message>
     <message>
         <source>All clusters</source>
         <translation>Alle Cluster</translation>
@@ -15051,8 +15654,8 @@ vorher: %2</translation>
         <translation>Hilfe</translation>
     </message>
     <message>
-        <source>Plan issues</source>
-        <translation>Planprobleme</translation>
+        <source>Cluster %1</source>
+        <translation>Cluster %1</translation>
     </message>
 </context>
 <context>
@@ -15087,10 +15690,6 @@ vorher: %2</translation>
     <message>
         <source>This plan cannot be deployed over SSH</source>
         <translation>Dieser Plan kann nicht über SSH bereitgestellt werden</translation>
-    </message>
-    <message>
-        <source>Chec&amp;k again</source>
-        <translation>Erneut prü&amp;fen</translation>
     </message>
     <message numerus="yes">
         <source>&amp;Deploy to %n nodes</source>
@@ -15131,10 +15730,6 @@ vorher: %2</translation>
         <translation>Log an&amp;zeigen</translation>
     </message>
     <message>
-        <source>Configures the nodes and starts their servers.</source>
-        <translation>Konfiguriert die Knoten und startet ihre Server.</translation>
-    </message>
-    <message>
         <source>The sample pack contains no server to start.</source>
         <translation>Das Beispielpaket enthält keinen Server, der gestartet werden kann.</translation>
     </message>
@@ -15159,20 +15754,66 @@ vorher: %2</translation>
         <translation>Die Host-Prüfung wird übersprungen</translation>
     </message>
     <message>
-        <source>Next, send a test event on the Cluster page.</source>
-        <translation>Senden Sie nun auf der Seite Cluster ein Testereignis.</translation>
-    </message>
-    <message>
-        <source>change of the event ports</source>
-        <translation>Änderung der Ereignis-Ports</translation>
-    </message>
-    <message>
         <source>Give up the removed nodes that cannot be reached</source>
         <translation>Entfernte Knoten aufgeben, die nicht erreichbar sind</translation>
     </message>
     <message>
         <source>Select this if their hosts are gone for good. Otherwise, each deployment tries to remove them.</source>
         <translation>Wählen Sie dies, wenn ihre Hosts endgültig weg sind. Andernfalls versucht jede Bereitstellung, sie zu entfernen.</translation>
+    </message>
+    <message>
+        <source>Configure and start the nodes.</source>
+        <translation>Konfigurieren und starten.</translation>
+    </message>
+    <message>
+        <source>The hosts are not ready</source>
+        <translation>Die Hosts sind nicht bereit</translation>
+    </message>
+    <message>
+        <source>Checking the hosts</source>
+        <translation>Hosts werden geprüft</translation>
+    </message>
+    <message numerus="yes">
+        <source>Deploy %1 to %n nodes?</source>
+        <translation>
+            <numerusform>%1 auf %n Knoten bereitstellen?</numerusform>
+            <numerusform>%1 auf %n Knoten bereitstellen?</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>These nodes are skipped: %1</source>
+        <translation>Diese Knoten werden übersprungen: %1</translation>
+    </message>
+    <message>
+        <source>Missing names of the cluster are added to /etc/hosts.</source>
+        <translation>Fehlende Namen des Clusters werden in /etc/hosts eingetragen.</translation>
+    </message>
+    <message>
+        <source>Each server becomes a systemd service.</source>
+        <translation>Jeder Server wird ein systemd-Dienst.</translation>
+    </message>
+    <message>
+        <source>The hosts are changed where they allow it</source>
+        <translation>Die Hosts werden geändert, soweit sie es zulassen</translation>
+    </message>
+    <message>
+        <source>What was done, and what comes next</source>
+        <translation>Was getan wurde und was als Nächstes kommt</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes have the settings of the plan</source>
+        <translation>
+            <numerusform>%n Knoten hat die Einstellungen des Plans</numerusform>
+            <numerusform>%n Knoten haben die Einstellungen des Plans</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Read the issues and their remedies on the Cluster page</source>
+        <translation>Lesen Sie die Probleme und ihre Lösungen auf der Seite „Cluster“</translation>
+    </message>
+    <message>
+        <source>Send a test event on the Cluster page</source>
+        <translation>Senden Sie auf der Seite „Cluster“ ein Testereignis</translation>
     </message>
 </context>
 <context>
@@ -15218,12 +15859,12 @@ vorher: %2</translation>
         <translation>Ihre Cluster</translation>
     </message>
     <message>
-        <source>&amp;Return to the open plan</source>
-        <translation>&amp;Zurück zum geöffneten Plan</translation>
+        <source>&amp;Return to the open cluster</source>
+        <translation>&amp;Zurück zum geöffneten Cluster</translation>
     </message>
     <message>
-        <source>&amp;Open a plan file...</source>
-        <translation>&amp;Plandatei öffnen...</translation>
+        <source>&amp;Open a saved cluster...</source>
+        <translation>Ges&amp;peicherten Cluster öffnen...</translation>
     </message>
 </context>
 <context>
@@ -15253,10 +15894,6 @@ vorher: %2</translation>
     <message>
         <source>Event store</source>
         <translation>Ereignisspeicher</translation>
-    </message>
-    <message>
-        <source>the %1 page</source>
-        <translation>die Seite „%1“</translation>
     </message>
     <message>
         <source>Product</source>
@@ -15304,10 +15941,6 @@ vorher: %2</translation>
         <source>&amp;Back</source>
         <translation>Zurü&amp;ck</translation>
     </message>
-    <message>
-        <source>&amp;Next</source>
-        <translation>&amp;Weiter</translation>
-    </message>
     <message numerus="yes">
         <source>Fix %n errors to continue</source>
         <translation>
@@ -15316,8 +15949,8 @@ vorher: %2</translation>
         </translation>
     </message>
     <message>
-        <source>Review pla&amp;n</source>
-        <translation>&amp;Plan überprüfen</translation>
+        <source>&amp;Next: %1</source>
+        <translation>&amp;Weiter: %1</translation>
     </message>
 </context>
 <context>
@@ -15325,6 +15958,10 @@ vorher: %2</translation>
     <message>
         <source>Incomplete</source>
         <translation>Unvollständig</translation>
+    </message>
+    <message>
+        <source>Settings</source>
+        <translation>Einstellungen</translation>
     </message>
 </context>
 <context>

@@ -1627,10 +1627,6 @@
         <translation>%1 de %2 bases de datos faltan o no son visibles para %3, que no puede crearlas: %4</translation>
     </message>
     <message>
-        <source>Ask an administrator to run the SQL of das-setup databases, and then: GRANT ALL PRIVILEGES ON %1 TO %2</source>
-        <translation>Pida a un administrador que ejecute el SQL de das-setup databases y después: GRANT ALL PRIVILEGES ON %1 TO %2</translation>
-    </message>
-    <message>
         <source>%1 of %2 databases are missing: %3</source>
         <translation>Faltan %1 de %2 bases de datos: %3</translation>
     </message>
@@ -2117,10 +2113,6 @@
     <message>
         <source>error</source>
         <translation>error</translation>
-    </message>
-    <message>
-        <source>not tested</source>
-        <translation>sin probar</translation>
     </message>
     <message>
         <source>Switch to Custom</source>
@@ -4218,10 +4210,6 @@
         <translation>Los nombres de usuario solo pueden contener letras latinas. Para cambiarlo, agregue characterEncoding=UTF-8 a la URL JDBC</translation>
     </message>
     <message>
-        <source>The databases are missing. das-setup creates them with the correct character set</source>
-        <translation>Faltan las bases de datos. das-setup las crea con el juego de caracteres correcto</translation>
-    </message>
-    <message>
         <source>The repository already contains files. They replace folders of the same names on a new node</source>
         <translation>El repositorio ya contiene archivos. Reemplazarán las carpetas del mismo nombre en un nodo nuevo</translation>
     </message>
@@ -4746,10 +4734,6 @@
         <translation>%1 no puede leer y escribir %2 de las %3 tablas de %4</translation>
     </message>
     <message>
-        <source>Ask an administrator to run the SQL of das-setup databases, or ALTER ROLE %1 CREATEDB</source>
-        <translation>Pida a un administrador que ejecute el SQL de das-setup databases o ALTER ROLE %1 CREATEDB</translation>
-    </message>
-    <message>
         <source>%1 cannot store all letters of user names</source>
         <translation>%1 no puede almacenar todas las letras de los nombres de usuario</translation>
     </message>
@@ -4880,10 +4864,6 @@
     <message>
         <source>Add this user to db_owner there</source>
         <translation>Agregue allí este usuario a db_owner</translation>
-    </message>
-    <message>
-        <source>Ask an administrator to run the SQL of das-setup databases</source>
-        <translation>Pida a un administrador que ejecute el SQL de das-setup databases</translation>
     </message>
     <message>
         <source>The users can create tables in every database</source>
@@ -5966,39 +5946,8 @@
         <translation>ayer</translation>
     </message>
     <message>
-        <source>exists</source>
-        <translation>existe</translation>
-    </message>
-    <message>
-        <source>empty</source>
-        <translation>vacía</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n tables</source>
-        <translation>
-            <numerusform>%n tabla</numerusform>
-            <numerusform>%n tablas</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>test outdated</source>
-        <translation>prueba obsoleta</translation>
-    </message>
-    <message>
-        <source>testing</source>
-        <translation>probando</translation>
-    </message>
-    <message>
-        <source>missing</source>
-        <translation>falta</translation>
-    </message>
-    <message>
         <source>%1 of %2 missing</source>
         <translation>faltan %1 de %2</translation>
-    </message>
-    <message>
-        <source>all exist</source>
-        <translation>existen todas</translation>
     </message>
     <message numerus="yes">
         <source>%n errors</source>
@@ -6073,46 +6022,6 @@
     <message>
         <source>column %1</source>
         <translation>columna %1</translation>
-    </message>
-    <message>
-        <source>passed</source>
-        <comment>a test</comment>
-        <translation>superada</translation>
-    </message>
-    <message>
-        <source>failed</source>
-        <translation>falló</translation>
-    </message>
-    <message>
-        <source>skipped</source>
-        <translation>omitida</translation>
-    </message>
-    <message>
-        <source>not tested: stopped</source>
-        <translation>sin probar: detenida</translation>
-    </message>
-    <message>
-        <source>waiting</source>
-        <translation>esperando</translation>
-    </message>
-    <message numerus="yes">
-        <source>Create %n databases...</source>
-        <translation>
-            <numerusform>Crear %n base de datos...</numerusform>
-            <numerusform>Crear %n bases de datos...</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Copy setting</source>
-        <translation>Copiar ajuste</translation>
-    </message>
-    <message>
-        <source>%1 %2</source>
-        <translation>%1 %2</translation>
-    </message>
-    <message>
-        <source>%1 similar</source>
-        <translation>similares: %1</translation>
     </message>
     <message>
         <source>%1 is not a valid product pack</source>
@@ -6443,14 +6352,6 @@
         <translation>%1 es un servidor independiente sin dirección; cree un paquete o ejecute `das-setup deploy --local` en su host</translation>
     </message>
     <message>
-        <source>%1: `das-setup deploy --local` would write &quot;%2&quot;</source>
-        <translation>%1: `das-setup deploy --local` escribiría &quot;%2&quot;</translation>
-    </message>
-    <message>
-        <source>%1: `das-setup deploy --local` would change &quot;%2&quot; to &quot;%3&quot;</source>
-        <translation>%1: `das-setup deploy --local` cambiaría &quot;%2&quot; por &quot;%3&quot;</translation>
-    </message>
-    <message>
         <source>An import signs in to at most %1 members</source>
         <translation>Una importación inicia sesión en %1 miembros como máximo</translation>
     </message>
@@ -6557,10 +6458,6 @@
     <message>
         <source>The host refused the connection to the SSH port</source>
         <translation>El host rechazó la conexión al puerto SSH</translation>
-    </message>
-    <message>
-        <source>Start its SSH server, or set the port as ssh.port in the plan or in your SSH configuration</source>
-        <translation>Inicie su servidor SSH, o indique el puerto en ssh.port del plan o en su configuración de SSH</translation>
     </message>
     <message>
         <source>The connection to the host timed out</source>
@@ -8347,10 +8244,6 @@
         <translation>Agregar prepareThreshold=0</translation>
     </message>
     <message>
-        <source>Enter their IP addresses under Host names (plan key &quot;hosts&quot;)</source>
-        <translation>Introduzca sus direcciones IP en Nombres de host (clave &quot;hosts&quot; del plan)</translation>
-    </message>
-    <message>
         <source>Correct the address under Host names, or in /etc/hosts on this computer</source>
         <translation>Corrija la dirección en Nombres de host o en /etc/hosts de este equipo</translation>
     </message>
@@ -8377,10 +8270,6 @@
     <message>
         <source>Reinstall MariaDB Connector/C, or the portable download of DAS Setup. Details: %1</source>
         <translation>Reinstale MariaDB Connector/C o la versión portátil de DAS Setup. Detalles: %1</translation>
-    </message>
-    <message>
-        <source>Let the stores use InnoDB: set eventStore/innoDb to true in the plan</source>
-        <translation>Haga que los almacenes usen InnoDB: establezca eventStore/innoDb en true en el plan</translation>
     </message>
     <message>
         <source>Group replication refuses writes to the MyISAM tables of the stores</source>
@@ -8477,10 +8366,6 @@
     <message>
         <source>The pooler refuses the parameter extra_float_digits, which drivers before 42.7.5 send when they connect</source>
         <translation>El pooler rechaza el parámetro extra_float_digits, que los controladores anteriores a 42.7.5 envían al conectarse</translation>
-    </message>
-    <message>
-        <source>Check the spelling, or enter its IP address under Host names (plan key &quot;hosts&quot;)</source>
-        <translation>Compruebe que esté bien escrito o introduzca su dirección IP en Nombres de host (clave &quot;hosts&quot; del plan)</translation>
     </message>
     <message>
         <source>Install FreeTDS and the Qt SQL driver QODBC (on Debian: tdsodbc and libqt6sql6-odbc). The portable download cannot use them, and signs in only with Java and the JDBC driver of the plan</source>
@@ -8702,10 +8587,6 @@
         <translation>El plan conserva la contraseña predeterminada del administrador, admin</translation>
     </message>
     <message>
-        <source>Anyone can sign in to the management console, unless you supply admin.password with every deployment.</source>
-        <translation>Cualquiera puede iniciar sesión en la consola de administración, salvo que usted proporcione admin.password en cada despliegue.</translation>
-    </message>
-    <message>
         <source>user-mgt.xml contains the default administrator password, admin, on %1</source>
         <translation>user-mgt.xml contiene la contraseña predeterminada del administrador, admin, en %1</translation>
     </message>
@@ -8784,10 +8665,6 @@
     <message>
         <source>Request a new certificate with the same key, using keytool -certreq</source>
         <translation>Solicite un nuevo certificado con la misma clave, mediante keytool -certreq</translation>
-    </message>
-    <message>
-        <source>Create tables...</source>
-        <translation>Crear tablas...</translation>
     </message>
     <message>
         <source>administrator</source>
@@ -10755,14 +10632,6 @@
         <translation>Ningún host de la lista acepta escrituras: %1</translation>
     </message>
     <message>
-        <source>If it is a nameservice, enter its NameNodes for failover (eventStore/nameNodes)</source>
-        <translation>Si es un nameservice, introduzca sus NameNodes de conmutación (eventStore/nameNodes)</translation>
-    </message>
-    <message>
-        <source>Enter both NameNodes for failover (eventStore/nameNodes), and make one of them active</source>
-        <translation>Introduzca ambos NameNodes de conmutación (eventStore/nameNodes) y active uno</translation>
-    </message>
-    <message>
         <source>A standby NameNode; %1 is active</source>
         <translation>Un NameNode en espera; %1 está activo</translation>
     </message>
@@ -10843,14 +10712,6 @@
         <translation>Elija otro archivo o quite este del plan</translation>
     </message>
     <message>
-        <source>%1 can create them with `das-setup databases --create`</source>
-        <translation>%1 puede crearlas con `das-setup databases --create`</translation>
-    </message>
-    <message>
-        <source>Run `das-setup databases --create --tables`, which creates the tables with invisible keys</source>
-        <translation>Ejecute `das-setup databases --create --tables`, que crea las tablas con claves invisibles</translation>
-    </message>
-    <message>
         <source>%1 has all privileges on the tested databases. Not tested: %2</source>
         <translation>%1 tiene todos los privilegios sobre las bases de datos probadas. Sin probar: %2</translation>
     </message>
@@ -10885,14 +10746,6 @@
     <message>
         <source>This plan lacks a change that a deployment has made. If that is not intended, get the current plan, or import it from the nodes.</source>
         <translation>A este plan le falta un cambio que hizo un despliegue. Si no es lo que desea, obtenga el plan actual o impórtelo desde los nodos.</translation>
-    </message>
-    <message>
-        <source>A deployment over SSH and `das-setup databases --create --tables` still create the tables. By hand, run %1 after SET SESSION sql_mode=&apos;&apos;</source>
-        <translation>Un despliegue por SSH y `das-setup databases --create --tables` crean las tablas de todos modos. Para crearlas manualmente, ejecute %1 después de SET SESSION sql_mode=&apos;&apos;</translation>
-    </message>
-    <message>
-        <source>A deployment over SSH and `das-setup databases --create --tables` still create the tables. By hand, run %1</source>
-        <translation>Un despliegue por SSH y `das-setup databases --create --tables` crean las tablas de todos modos. Para crearlas manualmente, ejecute %1</translation>
     </message>
     <message>
         <source>The keystore is not on this computer</source>
@@ -11634,24 +11487,624 @@
         <source>Continue with START-HERE.txt in each changed folder. The runbook is %1</source>
         <translation>Continúe con START-HERE.txt en cada carpeta modificada. El runbook es %1</translation>
     </message>
+    <message>
+        <source>Create them with `das-setup databases --create`</source>
+        <translation>Créelas con `das-setup databases --create`</translation>
+    </message>
+    <message>
+        <source>Run `das-setup databases --create --tables`</source>
+        <translation>Ejecute `das-setup databases --create --tables`</translation>
+    </message>
+    <message>
+        <source>Set eventStore/innoDb to true in the plan</source>
+        <translation>Establezca eventStore/innoDb en true en el plan</translation>
+    </message>
+    <message>
+        <source>`das-setup databases` prints that SQL</source>
+        <translation>`das-setup databases` muestra ese SQL</translation>
+    </message>
+    <message>
+        <source>%1 is a standalone server without an address; create a bundle, or deploy into its folder on its host</source>
+        <translation>%1 es un servidor independiente sin dirección; cree un paquete o despliegue en su carpeta desde su host</translation>
+    </message>
+    <message>
+        <source>A deployment over SSH does not support Secure Vault, which asks for the keystore password on each host. If the nodes have a vault, create bundles, or deploy into the folder on each host.</source>
+        <translation>Un despliegue por SSH no admite Secure Vault, que pide la contraseña del keystore en cada host. Si los nodos tienen Secure Vault, cree paquetes o despliegue en la carpeta desde cada host.</translation>
+    </message>
+    <message>
+        <source>Firewall administrator</source>
+        <translation>Administrador del firewall</translation>
+    </message>
+    <message>
+        <source>Opens the ports of the nodes and the services.</source>
+        <translation>Abre los puertos de los nodos y de los servicios.</translation>
+    </message>
+    <message>
+        <source>Database administrator</source>
+        <translation>Administrador de bases de datos</translation>
+    </message>
+    <message>
+        <source>Creates the databases and their tables.</source>
+        <translation>Crea las bases de datos y sus tablas.</translation>
+    </message>
+    <message>
+        <source>Starts HBase.</source>
+        <translation>Inicia HBase.</translation>
+    </message>
+    <message>
+        <source>Creates the index folder in HDFS.</source>
+        <translation>Crea la carpeta del índice en HDFS.</translation>
+    </message>
+    <message>
+        <source>Hadoop administrator</source>
+        <translation>Administrador de Hadoop</translation>
+    </message>
+    <message>
+        <source>Subversion administrator</source>
+        <translation>Administrador de Subversion</translation>
+    </message>
+    <message>
+        <source>Provides an empty folder in a repository.</source>
+        <translation>Proporciona una carpeta vacía en un repositorio.</translation>
+    </message>
+    <message>
+        <source>Starts alone, and waits for the first commit to Subversion.</source>
+        <translation>Se inicia solo y espera el primer commit en Subversion.</translation>
+    </message>
+    <message>
+        <source>Starts first.</source>
+        <translation>Se inicia primero.</translation>
+    </message>
+    <message>
+        <source>Start together, %1 first.</source>
+        <translation>Se inician juntos, primero %1.</translation>
+    </message>
+    <message>
+        <source>Starts when the nodes above are running.</source>
+        <translation>Se inicia cuando los nodos de arriba están en ejecución.</translation>
+    </message>
+    <message>
+        <source>Start together when the nodes above are running.</source>
+        <translation>Se inician juntos cuando los nodos de arriba están en ejecución.</translation>
+    </message>
+    <message>
+        <source>Administrators of the existing nodes</source>
+        <translation>Administradores de los nodos existentes</translation>
+    </message>
+    <message>
+        <source>Change and restart one node at a time.</source>
+        <translation>Cambian y reinician los nodos de uno en uno.</translation>
+    </message>
+    <message>
+        <source>Administrator of %1</source>
+        <translation>Administrador de %1</translation>
+    </message>
+    <message>
+        <source>Administrators of %1</source>
+        <translation>Administradores de %1</translation>
+    </message>
+    <message>
+        <source>Owners of the publishers</source>
+        <translation>Responsables de los publicadores</translation>
+    </message>
+    <message>
+        <source>Enter the receiver URL.</source>
+        <translation>Introducen la URL del receptor.</translation>
+    </message>
+    <message>
+        <source>Trust the certificate, and enter the receiver URL.</source>
+        <translation>Confían en el certificado e introducen la URL del receptor.</translation>
+    </message>
+    <message>
+        <source>Operator of the playbook</source>
+        <translation>Operador del playbook</translation>
+    </message>
+    <message>
+        <source>Installs and starts all nodes.</source>
+        <translation>Instala e inicia todos los nodos.</translation>
+    </message>
+    <message>
+        <source>%1 has a key of its own, which the plan&apos;s keystore would replace. To confirm that, select the check box that replaces the key</source>
+        <translation>%1 tiene una clave propia, que el keystore del plan reemplazaría. Para confirmarlo, marque la casilla que reemplaza la clave</translation>
+    </message>
+    <message>
+        <source>%1 needs the passwords and keystores of %2; deploy over SSH</source>
+        <translation>%1 necesita las contraseñas y los keystores de %2; despliegue por SSH</translation>
+    </message>
+    <message>
+        <source>Enter the keystore password on the Security page</source>
+        <translation>Introduzca la contraseña del keystore en la página Seguridad</translation>
+    </message>
+    <message>
+        <source>A keystore in the PKCS12 format cannot be read without its password; convert it on the Security page</source>
+        <translation>Un keystore en formato PKCS12 no se puede leer sin su contraseña; conviértalo en la página Seguridad</translation>
+    </message>
+    <message>
+        <source>Enter the password of %1 on the Databases page</source>
+        <translation>Introduzca la contraseña de %1 en la página Bases de datos</translation>
+    </message>
+    <message>
+        <source>Give the cluster its own key pair on the Security page</source>
+        <translation>Dé al clúster su propio par de claves en la página Seguridad</translation>
+    </message>
+    <message>
+        <source>With the keystore in the plan, click Renew certificate on the Security page</source>
+        <translation>Con el keystore en el plan, haga clic en Renovar certificado en la página Seguridad</translation>
+    </message>
+    <message>
+        <source>%1: %2 needs passwords that its snapshot lacks; deploy into its folder on its host</source>
+        <translation>%1: %2 necesita contraseñas que faltan en su instantánea; despliegue en la carpeta del nodo desde su host</translation>
+    </message>
+    <message>
+        <source>It keeps its Secure Vault, which the plan does not mention. Import the cluster again</source>
+        <translation>Conserva su Secure Vault, que el plan no menciona. Vuelva a importar el clúster</translation>
+    </message>
+    <message>
+        <source>%1 has missed a change of the key or the certificate, and needs the keystore. Copy it to this computer, then deploy again</source>
+        <translation>%1 no recibió un cambio de la clave o del certificado y necesita el keystore. Cópielo a este equipo y vuelva a desplegar</translation>
+    </message>
+    <message>
+        <source>Download or choose its jar on the Review page</source>
+        <translation>Descargue o elija su jar en la página Revisión</translation>
+    </message>
+    <message>
+        <source>The plan replaces the local registries with the shared one. A server that has run without the shared registry then deletes its dashboards and settings, and no undo restores them.</source>
+        <translation>El plan reemplaza los registros locales por el compartido. Un servidor que se haya ejecutado sin el registro compartido eliminará entonces sus paneles y su configuración, y deshacer no los restaura.</translation>
+    </message>
+    <message>
+        <source>The nodes would lose their key, and get another one. Publishers that trust only the current certificate could no longer connect.</source>
+        <translation>Los nodos perderían su clave y recibirían otra. Los publicadores que solo confían en el certificado actual ya no podrían conectarse.</translation>
+    </message>
+    <message>
+        <source>This undoes the first deployment. The servers that it has added stop, and lose the passwords and the key that DAS Setup wrote.</source>
+        <translation>Esto deshace el primer despliegue. Los servidores que añadió se detienen y pierden las contraseñas y la clave que escribió DAS Setup.</translation>
+    </message>
+    <message>
+        <source>%1 was not restarted, because %2 has to take over in the meantime and is not known to be running. Start that node first, or stop and start all servers</source>
+        <translation>%1 no se reinició porque %2 debe relevarlo mientras tanto y no consta que esté en ejecución. Inicie primero ese nodo, o detenga e inicie todos los servidores</translation>
+    </message>
+    <message>
+        <source>%1: a deployment would write &quot;%2&quot;</source>
+        <translation>%1: un despliegue escribiría &quot;%2&quot;</translation>
+    </message>
+    <message>
+        <source>%1: a deployment would change &quot;%2&quot; to &quot;%3&quot;</source>
+        <translation>%1: un despliegue cambiaría &quot;%2&quot; por &quot;%3&quot;</translation>
+    </message>
+    <message>
+        <source>DAS Setup does not turn Secure Vault on. Deploy without it, run WSO2&apos;s ciphertool.sh on each node, and then import the cluster</source>
+        <translation>DAS Setup no activa Secure Vault. Despliegue sin él, ejecute ciphertool.sh de WSO2 en cada nodo y después importe el clúster</translation>
+    </message>
+    <message>
+        <source>Download %1</source>
+        <translation>Descargue %1</translation>
+    </message>
+    <message>
+        <source>Download them</source>
+        <translation>Descárguelos</translation>
+    </message>
+    <message>
+        <source>With the keystore in the plan, click Convert to JKS on the Security page</source>
+        <translation>Con el keystore en el plan, haga clic en Convertir a JKS en la página Seguridad</translation>
+    </message>
+    <message>
+        <source>Generate a password</source>
+        <translation>Generar una contraseña</translation>
+    </message>
+    <message>
+        <source>Anyone can sign in to the management console, unless you supply another password with every deployment.</source>
+        <translation>Cualquiera puede iniciar sesión en la consola de administración, salvo que usted proporcione otra contraseña en cada despliegue.</translation>
+    </message>
+    <message>
+        <source>Enter their IP addresses under Host names</source>
+        <translation>Introduzca sus direcciones IP en Nombres de host</translation>
+    </message>
+    <message>
+        <source>If it is a nameservice, enter its NameNodes for failover</source>
+        <translation>Si es un nameservice, introduzca sus NameNodes de conmutación</translation>
+    </message>
+    <message>
+        <source>Enter both NameNodes for failover, and make one of them active</source>
+        <translation>Introduzca ambos NameNodes de conmutación y active uno</translation>
+    </message>
+    <message>
+        <source>Ask an administrator to run the SQL that creates the databases, and then: GRANT ALL PRIVILEGES ON %1 TO %2</source>
+        <translation>Pida a un administrador que ejecute el SQL que crea las bases de datos y después: GRANT ALL PRIVILEGES ON %1 TO %2</translation>
+    </message>
+    <message>
+        <source>DAS Setup can still create the tables. By hand, run %1 after SET SESSION sql_mode=&apos;&apos;</source>
+        <translation>DAS Setup puede crear las tablas de todos modos. A mano, ejecute %1 después de SET SESSION sql_mode=&apos;&apos;</translation>
+    </message>
+    <message>
+        <source>DAS Setup can still create the tables. By hand, run %1</source>
+        <translation>DAS Setup puede crear las tablas de todos modos. A mano, ejecute %1</translation>
+    </message>
+    <message>
+        <source>The databases are missing. DAS Setup creates them with the correct character set</source>
+        <translation>Faltan las bases de datos. DAS Setup las crea con el juego de caracteres correcto</translation>
+    </message>
+    <message>
+        <source>Let the stores use InnoDB</source>
+        <translation>Haga que los almacenes usen InnoDB</translation>
+    </message>
+    <message>
+        <source>Let DAS Setup create the tables, which adds invisible keys</source>
+        <translation>Deje que DAS Setup cree las tablas, lo que agrega claves invisibles</translation>
+    </message>
+    <message>
+        <source>Ask an administrator to run the SQL that creates the databases, or ALTER ROLE %1 CREATEDB</source>
+        <translation>Pida a un administrador que ejecute el SQL que crea las bases de datos o ALTER ROLE %1 CREATEDB</translation>
+    </message>
+    <message>
+        <source>Check the spelling, or enter its IP address under Host names</source>
+        <translation>Compruebe la ortografía o introduzca su dirección IP en Nombres de host</translation>
+    </message>
+    <message>
+        <source>Ask an administrator to run the SQL that creates the databases</source>
+        <translation>Pida a un administrador que ejecute el SQL que crea las bases de datos</translation>
+    </message>
+    <message>
+        <source>Start its SSH server, or set the SSH port in the plan or in your SSH configuration</source>
+        <translation>Inicie su servidor SSH, o indique el puerto SSH en el plan o en su configuración de SSH</translation>
+    </message>
+    <message>
+        <source>Enter the SSH user, which is empty. If %1 is the right user: %2</source>
+        <translation>Introduzca el usuario SSH, que está vacío. Si %1 es el usuario correcto: %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1: %n servers have the same issue</source>
+        <translation>
+            <numerusform>%1: %n servidor tiene el mismo problema</numerusform>
+            <numerusform>%1: %n servidores tienen el mismo problema</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The user can sign in and create the databases</source>
+        <translation>El usuario puede iniciar sesión y crear las bases de datos</translation>
+    </message>
+    <message>
+        <source>The server allows %1 connections, but %2 are needed</source>
+        <translation>El servidor permite %1 conexiones, pero se necesitan %2</translation>
+    </message>
+    <message>
+        <source>Set max_connections to %1 on %2.</source>
+        <translation>Establezca max_connections en %1 en %2.</translation>
+    </message>
+    <message>
+        <source>%1: test passed</source>
+        <translation>%1: prueba superada</translation>
+    </message>
+    <message>
+        <source>%1: testing</source>
+        <translation>%1: probando</translation>
+    </message>
+    <message>
+        <source>%1: not tested</source>
+        <translation>%1: sin probar</translation>
+    </message>
+    <message>
+        <source>Exists</source>
+        <translation>Existe</translation>
+    </message>
+    <message>
+        <source>Exists, without tables</source>
+        <translation>Existe, sin tablas</translation>
+    </message>
+    <message numerus="yes">
+        <source>Exists, with %n tables</source>
+        <translation>
+            <numerusform>Existe, con %n tabla</numerusform>
+            <numerusform>Existe, con %n tablas</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Being created</source>
+        <translation>Se está creando</translation>
+    </message>
+    <message>
+        <source>Does not exist yet</source>
+        <translation>Aún no existe</translation>
+    </message>
+    <message>
+        <source>All exist</source>
+        <translation>Existen todas</translation>
+    </message>
+    <message numerus="yes">
+        <source>The deployment prepares %n databases</source>
+        <translation>
+            <numerusform>El despliegue prepara %n base de datos</numerusform>
+            <numerusform>El despliegue prepara %n bases de datos</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n databases are not ready</source>
+        <translation>
+            <numerusform>%n base de datos no está lista</numerusform>
+            <numerusform>%n bases de datos no están listas</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The servers do not start without them and their tables.</source>
+        <translation>Los servidores no se inician sin ellas y sus tablas.</translation>
+    </message>
+    <message>
+        <source>Go to %1</source>
+        <translation>Ir a %1</translation>
+    </message>
+    <message>
+        <source>%1 accepts the password</source>
+        <translation>%1 acepta la contraseña</translation>
+    </message>
+    <message>
+        <source>All databases exist.</source>
+        <translation>Existen todas las bases de datos.</translation>
+    </message>
+    <message>
+        <source>The databases were not checked.</source>
+        <translation>No se comprobaron las bases de datos.</translation>
+    </message>
+    <message>
+        <source>The test of %1 failed</source>
+        <translation>La prueba de %1 falló</translation>
+    </message>
+    <message>
+        <source>%1 was not tested</source>
+        <translation>No se probó %1</translation>
+    </message>
+    <message>
+        <source>Show</source>
+        <translation>Mostrar</translation>
+    </message>
+    <message>
+        <source>Testing %1...</source>
+        <translation>Probando %1...</translation>
+    </message>
+    <message>
+        <source>Host check</source>
+        <translation>Comprobación</translation>
+    </message>
+    <message>
+        <source>Shows whether the host is ready for a deployment over SSH.</source>
+        <translation>Muestra si el host está listo para un despliegue por SSH.</translation>
+    </message>
+    <message>
+        <source>Java is not suitable</source>
+        <translation>Java no es adecuado</translation>
+    </message>
+    <message>
+        <source>Folder is not writable</source>
+        <translation>Carpeta sin escritura</translation>
+    </message>
+    <message>
+        <source>Server would run as root</source>
+        <translation>Se ejecutaría como root</translation>
+    </message>
+    <message>
+        <source>A name does not resolve</source>
+        <translation>Un nombre no se resuelve</translation>
+    </message>
+    <message>
+        <source>A suitable JDK is in %1.</source>
+        <translation>Hay un JDK adecuado en %1.</translation>
+    </message>
+    <message>
+        <source>Install a suitable JDK, and enter its folder.</source>
+        <translation>Instale un JDK adecuado e introduzca su carpeta.</translation>
+    </message>
+    <message>
+        <source>User does not exist</source>
+        <translation>El usuario no existe</translation>
+    </message>
+    <message>
+        <source>Folder has another owner</source>
+        <translation>Carpeta de otro propietario</translation>
+    </message>
+    <message>
+        <source>Enter the user who runs the servers. Otherwise %1 will belong to root.</source>
+        <translation>Introduzca el usuario que ejecuta los servidores. De lo contrario, %1 pertenecerá a root.</translation>
+    </message>
+    <message>
+        <source>Limit of open files is low</source>
+        <translation>Límite de archivos bajo</translation>
+    </message>
+    <message>
+        <source>Disk space is low</source>
+        <translation>Poco espacio en disco</translation>
+    </message>
+    <message>
+        <source>Memory is low</source>
+        <translation>Poca memoria</translation>
+    </message>
+    <message>
+        <source>Clock is not synchronized</source>
+        <translation>Reloj sin sincronizar</translation>
+    </message>
+    <message>
+        <source>Address does not match</source>
+        <translation>La dirección no coincide</translation>
+    </message>
+    <message>
+        <source>Enter an address of the host itself. It does not have %1.</source>
+        <translation>Introduzca una dirección del propio host. No tiene %1.</translation>
+    </message>
+    <message>
+        <source>A connection fails</source>
+        <translation>Falla una conexión</translation>
+    </message>
+    <message>
+        <source>Hosts file is not writable</source>
+        <translation>Archivo hosts sin escritura</translation>
+    </message>
+    <message>
+        <source>Make %1 writable, so that the deployment can add the names of the cluster.</source>
+        <translation>Permita escribir en %1 para que el despliegue pueda añadir los nombres del clúster.</translation>
+    </message>
+    <message>
+        <source>Service is disabled</source>
+        <translation>Servicio desactivado</translation>
+    </message>
+    <message>
+        <source>The deployment enables %1.</source>
+        <translation>El despliegue activa %1.</translation>
+    </message>
+    <message>
+        <source>Event ports will stay open</source>
+        <translation>Puertos de eventos abiertos</translation>
+    </message>
+    <message>
+        <source>%1 will no longer close the event ports while the server starts.</source>
+        <translation>%1 ya no cerrará los puertos de eventos mientras el servidor se inicia.</translation>
+    </message>
+    <message>
+        <source>Server would end at logout</source>
+        <translation>Terminaría al cerrar sesión</translation>
+    </message>
+    <message>
+        <source>Enter the user who runs the servers, or add %1 to KillExcludeUsers in logind.conf.</source>
+        <translation>Introduzca el usuario que ejecuta los servidores, o añada %1 a KillExcludeUsers en logind.conf.</translation>
+    </message>
+    <message>
+        <source>Not ready</source>
+        <translation>No está listo</translation>
+    </message>
+    <message>
+        <source>Needs attention</source>
+        <translation>Requiere atención</translation>
+    </message>
+    <message>
+        <source>Host key is unknown</source>
+        <translation>Clave de host desconocida</translation>
+    </message>
+    <message>
+        <source>Cannot sign in</source>
+        <translation>No se puede iniciar sesión</translation>
+    </message>
+    <message>
+        <source>Click Review and deploy on a page with settings, which compares the nodes&apos; files with the plan</source>
+        <translation>Haga clic en Revisar y desplegar en una página de ajustes para comparar los archivos de los nodos con el plan</translation>
+    </message>
+    <message>
+        <source>Deploy the cluster again. Its review names any line that you must add yourself</source>
+        <translation>Despliegue el clúster de nuevo. La revisión indica las líneas que debe añadir usted</translation>
+    </message>
+    <message>
+        <source>Test the connection on the Databases page, which names the cause</source>
+        <translation>Pruebe la conexión en la página Bases de datos, que indica la causa</translation>
+    </message>
+    <message>
+        <source>Test the connection on the Databases page. If it passes after a switchover of the database, restart the server</source>
+        <translation>Pruebe la conexión en la página Bases de datos. Si funciona tras una conmutación de la base de datos, reinicie el servidor</translation>
+    </message>
+    <message>
+        <source>Create the database on the Databases page</source>
+        <translation>Cree la base de datos en la página Bases de datos</translation>
+    </message>
+    <message>
+        <source>Drop the database, then create it on the Databases page, which adds the keys</source>
+        <translation>Elimine la base de datos y créela en la página Bases de datos, que añade las claves</translation>
+    </message>
+    <message>
+        <source>Check names, ports and firewalls. Check hosts on the Nodes page tests the connection from each node</source>
+        <translation>Revise los nombres, los puertos y los cortafuegos. Comprobar hosts, en la página Nodos, prueba la conexión desde cada nodo</translation>
+    </message>
+    <message>
+        <source>Test the connection on the Synchronizer page, which checks the user&apos;s permissions</source>
+        <translation>Pruebe la conexión en la página Sincronizador, que comprueba los permisos del usuario</translation>
+    </message>
+    <message>
+        <source>Free the node&apos;s cluster port, deploy again, and restart the node</source>
+        <translation>Libere el puerto de clúster del nodo, despliegue de nuevo y reinicie el nodo</translation>
+    </message>
+    <message>
+        <source>Open the cluster port in both directions, and deploy again. If the parts do not merge, restart the smaller one</source>
+        <translation>Abra el puerto de clúster en ambos sentidos y despliegue de nuevo. Si las partes no se unen, reinicie la menor</translation>
+    </message>
+    <message>
+        <source>Restart the server</source>
+        <translation>Reinicie el servidor</translation>
+    </message>
+    <message>
+        <source>Start the node, or check where log4j.properties sends the log</source>
+        <translation>Inicie el nodo, o compruebe adónde envía el registro log4j.properties</translation>
+    </message>
+    <message>
+        <source>Renew or replace the certificate on the Security page, then deploy</source>
+        <translation>Renueve o sustituya el certificado en la página Seguridad y despliegue</translation>
+    </message>
+    <message>
+        <source>Copy the keystore to this computer</source>
+        <translation>Copie el almacén de claves a este equipo</translation>
+    </message>
+    <message>
+        <source>Check their addresses, and review the cluster when they respond</source>
+        <translation>Compruebe sus direcciones y revise el clúster cuando respondan</translation>
+    </message>
+    <message>
+        <source>Enter the days to keep events on the Event store page</source>
+        <translation>Introduzca los días que se conservan los eventos en la página Almacén de eventos</translation>
+    </message>
+    <message>
+        <source>Use this jump host</source>
+        <translation>Usar este host de salto</translation>
+    </message>
+    <message>
+        <source>Use this SSH user</source>
+        <translation>Usar este usuario SSH</translation>
+    </message>
+    <message>
+        <source>Give the cluster its own key pair</source>
+        <translation>Dar al clúster su propio par de claves</translation>
+    </message>
+    <message>
+        <source>Choose the whole installation folder</source>
+        <translation>Elija la carpeta de instalación completa</translation>
+    </message>
+    <message>
+        <source>Nothing is left to do. The test found all of them.</source>
+        <translation>No queda nada por hacer. La prueba las encontró todas.</translation>
+    </message>
 </context>
 <context>
-    <name>das::AllIssues</name>
+    <name>das::AccessPanel</name>
     <message>
-        <source>Plan issues</source>
-        <translation>Problemas del plan</translation>
+        <source>Host check</source>
+        <translation>Comprobación</translation>
+    </message>
+    <message>
+        <source>from your SSH configuration</source>
+        <translation>según su configuración de SSH</translation>
+    </message>
+    <message>
+        <source>owner of the folder</source>
+        <translation>propietario de la carpeta</translation>
+    </message>
+    <message>
+        <source>the Java of that user</source>
+        <translation>el Java de ese usuario</translation>
+    </message>
+    <message>
+        <source>Chec&amp;k hosts</source>
+        <translation>Comprobar &amp;hosts</translation>
+    </message>
+    <message>
+        <source>More options</source>
+        <translation>Más opciones</translation>
+    </message>
+    <message>
+        <source>Key file, jump host, SSH port</source>
+        <translation>Archivo de clave, host de salto, puerto SSH</translation>
+    </message>
+    <message>
+        <source>Not set</source>
+        <translation>Sin definir</translation>
+    </message>
+    <message>
+        <source>Checked at %1</source>
+        <translation>Comprobado a las %1</translation>
     </message>
 </context>
 <context>
     <name>das::BundlesTarget</name>
-    <message>
-        <source>Bundles</source>
-        <translation>Paquetes</translation>
-    </message>
-    <message>
-        <source>Bundle</source>
-        <translation>Paquete</translation>
-    </message>
     <message>
         <source>Folder for the bundles</source>
         <translation>Carpeta para los paquetes</translation>
@@ -11659,10 +12112,6 @@
     <message>
         <source>Node bund&amp;les</source>
         <translation>Paquete&amp;s de nodo</translation>
-    </message>
-    <message>
-        <source>Bundles contain passwords. Share them only over a secure channel.</source>
-        <translation>Los paquetes contienen contraseñas. Compártalos solo por un canal seguro.</translation>
     </message>
     <message>
         <source>The bundles were not created</source>
@@ -11683,20 +12132,6 @@
             <numerusform>&amp;Crear %n paquetes</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>%n bundles and the cluster folder will be created</source>
-        <translation>
-            <numerusform>Se crearán %n paquete y la carpeta del clúster</numerusform>
-            <numerusform>Se crearán %n paquetes y la carpeta del clúster</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n bundles created</source>
-        <translation>
-            <numerusform>%n paquete creado</numerusform>
-            <numerusform>%n paquetes creados</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Include the whole product (%1 each)</source>
         <translation>Incluir el producto completo (%1 cada uno)</translation>
@@ -11704,22 +12139,6 @@
     <message>
         <source>Include the whole product (requires the pack&apos;s zip)</source>
         <translation>Incluir el producto completo (requiere el zip de la distribución)</translation>
-    </message>
-    <message>
-        <source>new</source>
-        <translation>nuevo</translation>
-    </message>
-    <message>
-        <source>replaces the one from %1</source>
-        <translation>reemplaza el anterior (%1)</translation>
-    </message>
-    <message>
-        <source>Creates one zip per node, for someone else to install.</source>
-        <translation>Crea un zip por nodo para que lo instale otra persona.</translation>
-    </message>
-    <message>
-        <source>Size</source>
-        <translation>Tamaño</translation>
     </message>
     <message>
         <source>Choose a product pack</source>
@@ -11766,24 +12185,12 @@
         <translation>Los archivos se crean aquí, en este equipo. No se copian a los nodos.</translation>
     </message>
     <message>
-        <source>&amp;Folder</source>
-        <translation>Carp&amp;eta</translation>
-    </message>
-    <message>
         <source>Stopped. Nothing was created</source>
         <translation>Detenido. No se creó nada</translation>
     </message>
     <message>
         <source>The folder has not changed.</source>
         <translation>La carpeta no cambió.</translation>
-    </message>
-    <message>
-        <source>The bundles (%1) contain passwords. Share them only over a secure channel.</source>
-        <translation>Los paquetes (%1) contienen contraseñas. Compártalos solo por un canal seguro.</translation>
-    </message>
-    <message>
-        <source>Open &amp;runbook</source>
-        <translation>Abrir &amp;runbook</translation>
     </message>
     <message>
         <source>Replace the administrator password of deployed nodes</source>
@@ -11794,16 +12201,8 @@
         <translation>Sin esta opción, un nodo ya desplegado conserva su contraseña del administrador.</translation>
     </message>
     <message>
-        <source>Show</source>
-        <translation>Mostrar</translation>
-    </message>
-    <message>
         <source>Choose...</source>
         <translation>Elegir...</translation>
-    </message>
-    <message>
-        <source>Next, give each zip to the administrator of its node. The runbook lists the steps in order.</source>
-        <translation>A continuación, entregue cada zip al administrador de su nodo. El runbook enumera los pasos en orden.</translation>
     </message>
     <message>
         <source>Replace the key and the certificate of deployed nodes</source>
@@ -11813,54 +12212,84 @@
         <source>A node that was deployed before keeps its key and its old certificate.</source>
         <translation>Un nodo ya desplegado conserva su clave y su certificado antiguo.</translation>
     </message>
-</context>
-<context>
-    <name>das::ChangeSummary</name>
+    <message>
+        <source>One zip for each administrator.</source>
+        <translation>Un zip para cada administrador.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Create %n bundles for %1?</source>
+        <translation>
+            <numerusform>¿Crear %n paquete para %1?</numerusform>
+            <numerusform>¿Crear %n paquetes para %1?</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Each bundle checks its own host.</source>
+        <translation>Cada paquete comprueba su propio host.</translation>
+    </message>
     <message>
         <source>Go to %1</source>
         <translation>Ir a %1</translation>
     </message>
-    <message>
-        <source>The changes cannot be computed yet</source>
-        <translation>Aún no se pueden calcular los cambios</translation>
-    </message>
-    <message>
-        <source>Comparing the files...</source>
-        <translation>Comparando los archivos...</translation>
-    </message>
-    <message>
-        <source>Keep old &amp;password</source>
-        <translation>Mantener &amp;contraseña anterior</translation>
-    </message>
-    <message>
-        <source>Change &amp;password...</source>
-        <translation>&amp;Cambiar contraseña...</translation>
-    </message>
     <message numerus="yes">
-        <source>%n nodes were not compared, because the product pack is missing.</source>
+        <source>%n bundles of %1 will be replaced</source>
         <translation>
-            <numerusform>No se comparó %n nodo porque falta la distribución del producto.</numerusform>
-            <numerusform>No se compararon %n nodos porque falta la distribución del producto.</numerusform>
+            <numerusform>Se reemplazará %n paquete del %1</numerusform>
+            <numerusform>Se reemplazarán %n paquetes del %1</numerusform>
         </translation>
     </message>
     <message>
-        <source>The nodes get the new %1 password.</source>
-        <translation>Los nodos reciben la nueva contraseña de %1.</translation>
+        <source>&amp;Folder for the bundles</source>
+        <translation>Carp&amp;eta para los paquetes</translation>
     </message>
     <message>
-        <source>The nodes keep their passwords.</source>
-        <translation>Los nodos conservan sus contraseñas.</translation>
+        <source>They are in %1. The zips contain passwords, so send them over a secure channel.</source>
+        <translation>Están en %1. Los zips contienen contraseñas, así que envíelos por un canal seguro.</translation>
     </message>
     <message numerus="yes">
-        <source>Deploy asks for %n passwords.</source>
+        <source>%n bundles are ready to hand over</source>
         <translation>
-            <numerusform>La página Despliegue pedirá %n contraseña.</numerusform>
-            <numerusform>La página Despliegue pedirá %n contraseñas.</numerusform>
+            <numerusform>%n paquete está listo para entregar</numerusform>
+            <numerusform>%n paquetes están listos para entregar</numerusform>
         </translation>
     </message>
+</context>
+<context>
+    <name>das::ChangeSummary</name>
     <message>
-        <source>Compared with the nodes at %1.</source>
-        <translation>Comparado con los nodos a las %1.</translation>
+        <source>All servers stop, and then start in this order.</source>
+        <translation>Todos los servidores se detienen y después se inician en este orden.</translation>
+    </message>
+    <message>
+        <source>The servers start in this order.</source>
+        <translation>Los servidores se inician en este orden.</translation>
+    </message>
+    <message>
+        <source>The nodes change one at a time, in this order. If one does not join again, it gets its old files back and the deployment stops.</source>
+        <translation>Los nodos cambian de uno en uno, en este orden. Si uno no vuelve a unirse, recupera sus archivos anteriores y el despliegue se detiene.</translation>
+    </message>
+    <message>
+        <source>Changes</source>
+        <translation>Cambios</translation>
+    </message>
+    <message>
+        <source>What will happen</source>
+        <translation>Qué va a ocurrir</translation>
+    </message>
+    <message>
+        <source>change of the event ports</source>
+        <translation>cambio de los puertos de eventos</translation>
+    </message>
+    <message>
+        <source>What may be lost</source>
+        <translation>Qué se puede perder</translation>
+    </message>
+    <message numerus="yes">
+        <source>Events older than %n days will be deleted every night. An undo does not bring them back.</source>
+        <translation>
+            <numerusform>Los eventos de más de %n día se eliminarán cada noche. Deshacer no los recupera.</numerusform>
+            <numerusform>Los eventos de más de %n días se eliminarán cada noche. Deshacer no los recupera.</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -11981,6 +12410,17 @@ antes: %2</translation>
     <message>
         <source>Change %1 of %2</source>
         <translation>Cambio %1 de %2</translation>
+    </message>
+</context>
+<context>
+    <name>das::CheckList</name>
+    <message>
+        <source>Warning: %1</source>
+        <translation>Advertencia: %1</translation>
+    </message>
+    <message>
+        <source>Error: %1</source>
+        <translation>Error: %1</translation>
     </message>
 </context>
 <context>
@@ -12105,8 +12545,12 @@ antes: %2</translation>
         <translation>Cancelar tras este paso</translation>
     </message>
     <message>
-        <source>While this page is open, DAS Setup asks each node for its state every few seconds. It uses the SSH settings of the Nodes page, and changes nothing. Select a node with the mouse or the arrow keys to see its issues, to read its log, or to start it. F8 selects the next node with an issue.</source>
-        <translation>Mientras esta página está abierta, DAS Setup consulta el estado de cada nodo cada pocos segundos. Usa la configuración SSH de la página Nodos y no cambia nada. Seleccione un nodo con el ratón o las flechas para ver sus problemas, leer su registro o iniciarlo. F8 selecciona el siguiente nodo con un problema.</translation>
+        <source>While this page is open, DAS Setup asks each node for its state every few seconds. It uses the SSH settings of the Nodes page, and changes nothing.</source>
+        <translation>Mientras esta página está abierta, DAS Setup consulta el estado de cada nodo cada pocos segundos. Usa la configuración SSH de la página Nodos y no cambia nada.</translation>
+    </message>
+    <message>
+        <source>Select a node with the mouse or the arrow keys to see its issues, to read its log, or to start it. F8 selects the next node with an issue.</source>
+        <translation>Seleccione un nodo con el ratón o las flechas para ver sus problemas, leer su registro o iniciarlo. F8 selecciona el siguiente nodo con un problema.</translation>
     </message>
 </context>
 <context>
@@ -12248,10 +12692,6 @@ antes: %2</translation>
         <translation>Repetir prue&amp;ba</translation>
     </message>
     <message>
-        <source>Nothing to test</source>
-        <translation>Nada que probar</translation>
-    </message>
-    <message>
         <source>Enter the password to test the connection.</source>
         <translation>Introduzca la contraseña para probar la conexión.</translation>
     </message>
@@ -12260,43 +12700,66 @@ antes: %2</translation>
         <translation>Sin probar</translation>
     </message>
     <message>
-        <source>Passed with warnings.</source>
-        <translation>Superada con advertencias.</translation>
-    </message>
-    <message>
-        <source>Some tests were skipped.</source>
-        <translation>Se omitieron algunas pruebas.</translation>
-    </message>
-    <message>
-        <source>All tests passed.</source>
-        <translation>Se superaron todas las pruebas.</translation>
-    </message>
-    <message>
         <source>Copied: %1</source>
         <translation>Copiado: %1</translation>
     </message>
     <message>
-        <source>The test failed.</source>
-        <translation>La prueba falló.</translation>
+        <source>Connection</source>
+        <translation>Conexión</translation>
+    </message>
+    <message>
+        <source>Stopped at %1</source>
+        <translation>Detenida a las %1</translation>
+    </message>
+    <message>
+        <source>Tested at %1</source>
+        <translation>Probado a las %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 (and %n more)</source>
+        <translation>
+            <numerusform>%1 (y %n más)</numerusform>
+            <numerusform>%1 (y %n más)</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Go to field</source>
+        <translation>Ir al campo</translation>
+    </message>
+    <message>
+        <source>Why?</source>
+        <translation>¿Por qué?</translation>
+    </message>
+    <message>
+        <source>Copy setting</source>
+        <translation>Copiar ajuste</translation>
+    </message>
+    <message>
+        <source>Create tables...</source>
+        <translation>Crear tablas...</translation>
+    </message>
+    <message>
+        <source>The test changes nothing on the server.</source>
+        <translation>La prueba no cambia nada en el servidor.</translation>
+    </message>
+    <message>
+        <source>Enter the server to test the connection.</source>
+        <translation>Introduzca el servidor para probar la conexión.</translation>
+    </message>
+    <message>
+        <source>The values have changed since the last test.</source>
+        <translation>Los valores han cambiado desde la última prueba.</translation>
     </message>
 </context>
 <context>
-    <name>das::ConnectionResults</name>
+    <name>das::DatabaseCreation</name>
     <message>
-        <source>%1, %2: %3</source>
-        <comment>title, word, what was found</comment>
-        <translation>%1, %2: %3</translation>
-    </message>
-</context>
-<context>
-    <name>das::ConnectionTests</name>
-    <message>
-        <source>Outdated test result: %1</source>
-        <translation>Resultado de prueba obsoleto: %1</translation>
+        <source>Creating the databases...</source>
+        <translation>Creando las bases de datos...</translation>
     </message>
     <message>
-        <source>Test the connection again</source>
-        <translation>Vuelva a probar la conexión</translation>
+        <source>Creating the tables of %1...</source>
+        <translation>Creando las tablas de %1...</translation>
     </message>
 </context>
 <context>
@@ -12316,10 +12779,6 @@ antes: %2</translation>
     <message>
         <source>H2 file on each node</source>
         <translation>Archivo H2 en cada nodo</translation>
-    </message>
-    <message>
-        <source>no setup needed</source>
-        <translation>no requiere configuración</translation>
     </message>
     <message>
         <source>Purpose</source>
@@ -12362,16 +12821,20 @@ antes: %2</translation>
         <translation>igual que arriba</translation>
     </message>
     <message>
-        <source>Local registry (one per node)</source>
-        <translation>Registro local (uno por nodo)</translation>
-    </message>
-    <message>
         <source>one per node</source>
         <translation>una por nodo</translation>
     </message>
     <message>
         <source>move of a database</source>
         <translation>traslado de una base de datos</translation>
+    </message>
+    <message>
+        <source>Needs no setup</source>
+        <translation>No requiere preparación</translation>
+    </message>
+    <message>
+        <source>Local registry of each node</source>
+        <translation>Registro local de cada nodo</translation>
     </message>
 </context>
 <context>
@@ -12398,14 +12861,6 @@ antes: %2</translation>
     <message>
         <source>Cancel</source>
         <translation>Cancelar</translation>
-    </message>
-    <message>
-        <source>Creating the databases. You can keep working.</source>
-        <translation>Creando las bases de datos. Puede seguir trabajando.</translation>
-    </message>
-    <message>
-        <source>Database servers and databases of the cluster.</source>
-        <translation>Servidores de base de datos y bases de datos del clúster.</translation>
     </message>
     <message>
         <source>Connections</source>
@@ -12492,20 +12947,12 @@ antes: %2</translation>
             <numerusform>&amp;Crear %n bases de datos...</numerusform>
         </translation>
     </message>
-    <message>
-        <source>The test changes nothing.</source>
-        <translation>La prueba no cambia nada.</translation>
-    </message>
     <message numerus="yes">
         <source>%n databases created.</source>
         <translation>
             <numerusform>Se creó %n base de datos.</numerusform>
             <numerusform>Se crearon %n bases de datos.</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>Most clusters need only one database server. Enter its host, user and password, then test the connection. The table lists the databases. &quot;Create&quot; adds the missing databases and their tables. If the databases are on several servers, add connections. Passwords are not saved in the plan, but you can save them in the keyring. Tests change nothing.</source>
-        <translation>La mayoría de los clústeres solo necesita un servidor de base de datos. Introduzca su host, usuario y contraseña, y pruebe la conexión. La tabla enumera las bases de datos. &quot;Crear&quot; agrega las bases de datos que faltan y sus tablas. Si las bases de datos están en varios servidores, agregue conexiones. Las contraseñas no se guardan en el plan, pero puede guardarlas en el llavero. Las pruebas no cambian nada.</translation>
     </message>
     <message>
         <source>Each node has its own registry database, such as %1. Change the names on the Nodes page.</source>
@@ -12527,28 +12974,63 @@ antes: %2</translation>
         <source>Missing databases are created, and empty databases get the tables from the product pack. Tables without a primary key get an invisible one. Nothing else changes on the server.</source>
         <translation>Se crean las bases de datos que faltan, y las vacías reciben las tablas de la distribución del producto. Las tablas sin clave primaria reciben una invisible. No cambia nada más en el servidor.</translation>
     </message>
+    <message>
+        <source>The server that all nodes share.</source>
+        <translation>El servidor que comparten todos los nodos.</translation>
+    </message>
+    <message>
+        <source>Most clusters need only one database server. Enter its host, user and password. The connection is tested when you leave the password field, and the test changes nothing.
+
+The table lists the databases. &quot;Create&quot; adds the missing databases and their tables.
+
+If the databases are on several servers, add connections under &quot;More options&quot;.</source>
+        <translation>La mayoría de los clústeres solo necesita un servidor de base de datos. Introduzca su host, usuario y contraseña. La conexión se prueba al salir del campo de la contraseña, y la prueba no cambia nada.
+
+La tabla enumera las bases de datos. &quot;Crear&quot; agrega las bases de datos que faltan y sus tablas.
+
+Si las bases de datos están en varios servidores, agregue conexiones en &quot;Más opciones&quot;.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n databases</source>
+        <translation>
+            <numerusform>%n base de datos</numerusform>
+            <numerusform>%n bases de datos</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Create them now, or let a deployment over SSH do it.</source>
+        <translation>Créelas ahora o deje que lo haga un despliegue por SSH.</translation>
+    </message>
+    <message>
+        <source>&amp;Create databases...</source>
+        <translation>&amp;Crear bases de datos...</translation>
+    </message>
+    <message>
+        <source>The tables were not created</source>
+        <translation>No se crearon las tablas</translation>
+    </message>
+    <message>
+        <source>The databases are not complete</source>
+        <translation>Las bases de datos están incompletas</translation>
+    </message>
 </context>
 <context>
     <name>das::DeployModel</name>
     <message>
-        <source>waiting</source>
-        <translation>esperando</translation>
-    </message>
-    <message>
-        <source>in progress</source>
-        <translation>en curso</translation>
-    </message>
-    <message>
-        <source>done</source>
-        <translation>listo</translation>
-    </message>
-    <message>
-        <source>skipped</source>
-        <translation>omitido</translation>
-    </message>
-    <message>
         <source>State</source>
         <translation>Estado</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>Nodo</translation>
+    </message>
+    <message>
+        <source>Files</source>
+        <translation>Archivos</translation>
+    </message>
+    <message>
+        <source>Folder on this computer</source>
+        <translation>Carpeta en este equipo</translation>
     </message>
 </context>
 <context>
@@ -12566,58 +13048,12 @@ antes: %2</translation>
         <translation>Despliegue en curso</translation>
     </message>
     <message>
-        <source>Enter the %1 password</source>
-        <translation>Introduzca la contraseña de %1</translation>
-    </message>
-    <message>
-        <source>S&amp;ubversion password</source>
-        <translation>Co&amp;ntraseña de Subversion</translation>
-    </message>
-    <message numerus="yes">
-        <source>Fix %n errors in the plan</source>
-        <translation>
-            <numerusform>Corrija %n error del plan</numerusform>
-            <numerusform>Corrija %n errores del plan</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Fix %n errors in the plan to deploy it</source>
-        <translation>
-            <numerusform>Corrija %n error del plan para desplegarlo</numerusform>
-            <numerusform>Corrija %n errores del plan para desplegarlo</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>Comparing the files...</source>
         <translation>Comparando los archivos...</translation>
     </message>
     <message>
-        <source>Enter or generate the administrator password</source>
-        <translation>Introduzca o genere la contraseña del administrador</translation>
-    </message>
-    <message>
-        <source>Enter the keystore password</source>
-        <translation>Introduzca la contraseña del keystore</translation>
-    </message>
-    <message>
         <source>The generated passwords are not saved, so nothing was deployed</source>
         <translation>Las contraseñas generadas no están guardadas, por lo que no se desplegó nada</translation>
-    </message>
-    <message>
-        <source>Administrator password</source>
-        <translation>Contraseña del administrador</translation>
-    </message>
-    <message>
-        <source>Keystore password</source>
-        <translation>Contraseña del keystore</translation>
-    </message>
-    <message>
-        <source>%1 password</source>
-        <translation>Contraseña de %1</translation>
-    </message>
-    <message>
-        <source>Done</source>
-        <translation>Hecho</translation>
     </message>
     <message>
         <source>Comparing</source>
@@ -12635,59 +13071,79 @@ antes: %2</translation>
         <translation>Cambios pendientes</translation>
     </message>
     <message>
-        <source>Downloading the jars...</source>
-        <translation>Descargando los jars...</translation>
-    </message>
-    <message>
-        <source>Testing the connections...</source>
-        <translation>Probando las conexiones...</translation>
-    </message>
-    <message>
         <source>Check what the next deployment will change.</source>
         <translation>Compruebe qué cambiará el próximo despliegue.</translation>
-    </message>
-    <message>
-        <source>The drawing shows the plan, and its arrows show the flow of events. Select a card with the mouse or the arrow keys to see its issues. To change its values, press Enter or double-click. Test all tests the connections to all services and changes nothing. Export creates an SVG or PNG picture, or an HTML report.</source>
-        <translation>El diagrama muestra el plan, y sus flechas, el recorrido de los eventos. Seleccione una tarjeta con el ratón o las teclas de flecha para ver sus problemas. Para cambiar sus valores, pulse Intro o haga doble clic. &quot;Probar todo&quot; prueba las conexiones con todos los servicios y no cambia nada. &quot;Exportar&quot; crea una imagen SVG o PNG, o un informe HTML.</translation>
-    </message>
-    <message>
-        <source>Show changes lists every line that will change, with the reason. Press F8 for the next change, Shift+F8 for the previous one, and Ctrl+F to search. Nodes keep their passwords unless you choose Change password.</source>
-        <translation>&quot;Mostrar cambios&quot; enumera cada línea que cambiará, con el motivo. Pulse F8 para ir al cambio siguiente, Mayús+F8 para ir al anterior y Ctrl+F para buscar. Los nodos conservan sus contraseñas salvo que elija &quot;Cambiar contraseña&quot;.</translation>
-    </message>
-    <message>
-        <source>Over SSH, the page first checks the hosts and compares them with the plan, which changes nothing. DAS Setup then configures all nodes or none, and starts them in order. You can stop and resume at any time.</source>
-        <translation>Por SSH, la página primero comprueba los hosts y los compara con el plan, sin cambiar nada. Después, DAS Setup configura todos los nodos o ninguno y los inicia en orden. Puede detener y reanudar en cualquier momento.</translation>
     </message>
     <message>
         <source>Show &amp;cluster</source>
         <translation>Mostrar c&amp;lúster</translation>
     </message>
     <message>
-        <source>Show</source>
-        <translation>Mostrar</translation>
+        <source>Return to the revie&amp;w</source>
+        <translation>&amp;Volver a la revisión</translation>
     </message>
     <message>
-        <source>Result</source>
-        <translation>Resultado</translation>
-    </message>
-    <message numerus="yes">
-        <source>Deploy %n changes?</source>
-        <translation>
-            <numerusform>¿Desplegar %n cambio?</numerusform>
-            <numerusform>¿Desplegar %n cambios?</numerusform>
-        </translation>
+        <source>Done at %1</source>
+        <translation>Terminado a las %1</translation>
     </message>
     <message>
-        <source>Into DAS_HOME folders, DAS Setup writes directly on this computer. Press Enter in a row to choose its folder. DAS Setup keeps a backup. Either all nodes change or none. A node bundle is a zip with the changed files, and a script that installs or restores them. The cluster folder contains the runbook and the SQL. Bundles contain passwords, so only you can read them.</source>
-        <translation>Con &quot;En carpetas DAS_HOME&quot;, DAS Setup escribe directamente en este equipo. Pulse Intro en una fila para elegir su carpeta. DAS Setup guarda una copia de seguridad. Cambian todos los nodos o ninguno. Un paquete de nodo es un zip con los archivos cambiados y un script que los instala o los restaura. La carpeta del clúster contiene el runbook y el SQL. Los paquetes contienen contraseñas, por lo que solo usted puede leerlos.</translation>
+        <source>Fix this first: %1</source>
+        <translation>Corrija esto primero: %1</translation>
     </message>
-</context>
-<context>
-    <name>das::DeployPanel</name>
+    <message>
+        <source>The drawing shows the plan, and its arrows show the flow of events. Select a card to see its ports, and press Enter to change its values.</source>
+        <translation>El diagrama muestra el plan, y sus flechas, el recorrido de los eventos. Seleccione una tarjeta para ver sus puertos y pulse Intro para cambiar sus valores.</translation>
+    </message>
+    <message>
+        <source>The list &quot;Will the nodes start?&quot; shows what was tested and what is still missing. Testing changes nothing.</source>
+        <translation>La lista &quot;¿Arrancarán los nodos?&quot; muestra qué se probó y qué falta todavía. Las pruebas no cambian nada.</translation>
+    </message>
+    <message>
+        <source>The changed files show every line that will change, with the reason. Press F8 for the next change, Shift+F8 for the previous one, and Ctrl+F to search.</source>
+        <translation>Los archivos cambiados muestran cada línea que cambiará, con el motivo. Pulse F8 para ir al cambio siguiente, Mayús+F8 para ir al anterior y Ctrl+F para buscar.</translation>
+    </message>
+    <message>
+        <source>Over SSH, DAS Setup configures all nodes or none, and starts them in order. You can stop and resume at any time.</source>
+        <translation>Por SSH, DAS Setup configura todos los nodos o ninguno y los inicia en orden. Puede detener y reanudar en cualquier momento.</translation>
+    </message>
+    <message>
+        <source>Into DAS_HOME folders, DAS Setup writes directly on this computer, and keeps a backup. Either all nodes change or none.</source>
+        <translation>Con &quot;En carpetas DAS_HOME&quot;, DAS Setup escribe directamente en este equipo y guarda una copia de seguridad. Cambian todos los nodos o ninguno.</translation>
+    </message>
+    <message>
+        <source>A node bundle is a zip with the changed files and the instructions for its node. Bundles contain passwords, so only you can read them.</source>
+        <translation>Un paquete de nodo es un zip con los archivos cambiados y las instrucciones para su nodo. Los paquetes contienen contraseñas, por lo que solo usted puede leerlos.</translation>
+    </message>
     <message>
         <source>&amp;Open folder</source>
         <translation>A&amp;brir carpeta</translation>
     </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Cancelar</translation>
+    </message>
+    <message>
+        <source>Deploy the changes to %1?</source>
+        <translation>¿Desplegar los cambios en %1?</translation>
+    </message>
+    <message numerus="yes">
+        <source>Deploy %n changes to %1?</source>
+        <translation>
+            <numerusform>¿Desplegar %n cambio en %1?</numerusform>
+            <numerusform>¿Desplegar %n cambios en %1?</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Nothing has been written yet.</source>
+        <translation>Aún no se ha escrito nada.</translation>
+    </message>
+    <message>
+        <source>Compared with the nodes at %1. Nothing has been changed yet.</source>
+        <translation>Comparado con los nodos a las %1. Aún no se ha cambiado nada.</translation>
+    </message>
+</context>
+<context>
+    <name>das::DeployPanel</name>
     <message>
         <source>&amp;Stop</source>
         <translation>De&amp;tener</translation>
@@ -12704,12 +13160,12 @@ antes: %2</translation>
         <translation>Seleccione &quot;%1&quot; para continuar</translation>
     </message>
     <message>
-        <source>Before you deploy</source>
-        <translation>Antes de desplegar</translation>
+        <source>The summary names the nodes and files.</source>
+        <translation>El resumen indica los nodos y los archivos.</translation>
     </message>
     <message>
-        <source>The summary above names the nodes and files.</source>
-        <translation>El resumen de arriba indica los nodos y los archivos.</translation>
+        <source>This deployment needs your consent</source>
+        <translation>Este despliegue necesita su consentimiento</translation>
     </message>
 </context>
 <context>
@@ -12719,8 +13175,20 @@ antes: %2</translation>
         <translation>Si detiene el proceso, no quedan archivos incompletos.</translation>
     </message>
     <message>
-        <source>%1: %2</source>
-        <translation>%1: %2</translation>
+        <source>The hosts were not checked</source>
+        <translation>No se comprobaron los hosts</translation>
+    </message>
+    <message>
+        <source>Go to %1</source>
+        <translation>Ir a %1</translation>
+    </message>
+    <message>
+        <source>Who gets what, in this order</source>
+        <translation>Quién recibe qué, en este orden</translation>
+    </message>
+    <message>
+        <source>Open &amp;runbook</source>
+        <translation>Abrir &amp;runbook</translation>
     </message>
 </context>
 <context>
@@ -12789,10 +13257,6 @@ antes: %2</translation>
         <translation>Despliegue los artefactos en este nodo. Suele ser un receptor.</translation>
     </message>
     <message>
-        <source>Nothing was committed.</source>
-        <translation>No se hizo ningún commit.</translation>
-    </message>
-    <message>
         <source>change of the deployment synchronizer</source>
         <translation>cambio del sincronizador de despliegues</translation>
     </message>
@@ -12836,40 +13300,9 @@ antes: %2</translation>
         <source>The Review page downloads them. Without a network, choose them here.</source>
         <translation>La página Revisión las descarga. Si no hay red, elíjalas aquí.</translation>
     </message>
-</context>
-<context>
-    <name>das::DiagramToolBar</name>
     <message>
-        <source>S&amp;top test</source>
-        <translation>&amp;Detener prueba</translation>
-    </message>
-    <message>
-        <source>&amp;Test all</source>
-        <translation>&amp;Probar todo</translation>
-    </message>
-    <message>
-        <source>Test the connections of the whole plan (Ctrl+T)</source>
-        <translation>Probar las conexiones de todo el plan (Ctrl+T)</translation>
-    </message>
-    <message>
-        <source>&amp;SVG, for web pages and editors...</source>
-        <translation>&amp;SVG, para páginas web y editores...</translation>
-    </message>
-    <message>
-        <source>&amp;PNG, for documents and mail...</source>
-        <translation>PNG, para documentos y &amp;correo...</translation>
-    </message>
-    <message>
-        <source>Includes all nodes and databases</source>
-        <translation>Incluye todos los nodos y bases de datos</translation>
-    </message>
-    <message>
-        <source>&amp;Report as HTML...</source>
-        <translation>Informe en &amp;HTML...</translation>
-    </message>
-    <message>
-        <source>E&amp;xport...</source>
-        <translation>E&amp;xportar...</translation>
+        <source>Tenant folders, client libraries</source>
+        <translation>Carpetas de inquilinos, bibliotecas</translation>
     </message>
 </context>
 <context>
@@ -12963,10 +13396,6 @@ antes: %2</translation>
         <translation>cambio del cuórum de ZooKeeper</translation>
     </message>
     <message>
-        <source>Nothing was changed.</source>
-        <translation>No se cambió nada.</translation>
-    </message>
-    <message>
         <source>change of the event store</source>
         <translation>cambio del almacén de eventos</translation>
     </message>
@@ -12991,12 +13420,16 @@ antes: %2</translation>
         <translation>Sin definir</translation>
     </message>
     <message>
-        <source>If you enter a number, the servers permanently delete older events and Spark results every night.</source>
-        <translation>Si introduce un número, los servidores eliminan definitivamente cada noche los eventos y resultados de Spark más antiguos.</translation>
-    </message>
-    <message>
         <source>optional: host:port, host:port</source>
         <translation>opcional: host:puerto, host:puerto</translation>
+    </message>
+    <message>
+        <source>If set, older events and Spark results are permanently deleted every night.</source>
+        <translation>Si se indica, los eventos y resultados de Spark más antiguos se eliminan definitivamente cada noche.</translation>
+    </message>
+    <message>
+        <source>ZooKeeper port, HBase master</source>
+        <translation>Puerto de ZooKeeper, maestro de HBase</translation>
     </message>
 </context>
 <context>
@@ -13042,6 +13475,10 @@ antes: %2</translation>
         <source>Advanced</source>
         <translation>Avanzado</translation>
     </message>
+    <message>
+        <source>More options</source>
+        <translation>Más opciones</translation>
+    </message>
 </context>
 <context>
     <name>das::FormRow</name>
@@ -13075,6 +13512,25 @@ antes: %2</translation>
     <message>
         <source>No password is saved for this plan. Enter the one that the cluster has, or generate one for a new cluster.</source>
         <translation>No hay ninguna contraseña guardada para este plan. Introduzca la que tiene el clúster o genere una para un clúster nuevo.</translation>
+    </message>
+</context>
+<context>
+    <name>das::HelpPanel</name>
+    <message>
+        <source>User&apos;s guide</source>
+        <translation>Guía del usuario</translation>
+    </message>
+    <message>
+        <source>Help</source>
+        <translation>Ayuda</translation>
+    </message>
+    <message>
+        <source>Back</source>
+        <translation>Atrás</translation>
+    </message>
+    <message>
+        <source>Close help</source>
+        <translation>Cerrar la ayuda</translation>
     </message>
 </context>
 <context>
@@ -13232,8 +13688,8 @@ antes: %2</translation>
         <translation>&amp;Quitar</translation>
     </message>
     <message>
-        <source>Enter an address for each name that the nodes cannot resolve through DNS.</source>
-        <translation>Introduzca una dirección para cada nombre que los nodos no puedan resolver por DNS.</translation>
+        <source>Enter the addresses that DNS lacks, or a range: %1</source>
+        <translation>Direcciones que faltan en el DNS, o un rango: %1</translation>
     </message>
 </context>
 <context>
@@ -13321,40 +13777,6 @@ antes: %2</translation>
     <message>
         <source>Issues</source>
         <translation>Problemas</translation>
-    </message>
-</context>
-<context>
-    <name>das::JarDownloadBox</name>
-    <message>
-        <source>Save these jars in your Downloads folder</source>
-        <translation>Guarde estos jars en su carpeta Descargas</translation>
-    </message>
-    <message>
-        <source>&amp;Open in browser</source>
-        <translation>Abrir en el &amp;navegador</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>Cancelar</translation>
-    </message>
-    <message>
-        <source>download of jars</source>
-        <translation>descarga de jars</translation>
-    </message>
-    <message>
-        <source>Downloads the missing JDBC drivers and SVN client libraries.</source>
-        <translation>Descarga los controladores JDBC y las bibliotecas cliente de SVN que faltan.</translation>
-    </message>
-    <message>
-        <source>Downloading jars: %1 of %2</source>
-        <translation>Descargando jars: %1 de %2</translation>
-    </message>
-    <message numerus="yes">
-        <source>Download %n missing jars first</source>
-        <translation>
-            <numerusform>Descargar primero %n jar que falta</numerusform>
-            <numerusform>Descargar primero %n jars que faltan</numerusform>
-        </translation>
     </message>
 </context>
 <context>
@@ -13484,28 +13906,12 @@ antes: %2</translation>
         <translation>se cambiará</translation>
     </message>
     <message>
-        <source>Node</source>
-        <translation>Nodo</translation>
-    </message>
-    <message>
         <source>Nodes</source>
         <translation>Nodos</translation>
     </message>
     <message>
         <source>Reading the installation folders</source>
         <translation>Leyendo las carpetas de instalación</translation>
-    </message>
-    <message>
-        <source>%1 cannot be changed</source>
-        <translation>No se puede cambiar %1</translation>
-    </message>
-    <message>
-        <source>Chec&amp;k again</source>
-        <translation>&amp;Volver a comprobar</translation>
-    </message>
-    <message>
-        <source>A backup is kept in das-setup-backup of each installation folder.</source>
-        <translation>Se guarda una copia de seguridad en das-setup-backup de cada carpeta de instalación.</translation>
     </message>
     <message>
         <source>&amp;Deploy</source>
@@ -13516,13 +13922,6 @@ antes: %2</translation>
         <translation>
             <numerusform>No se puede cambiar %n nodo</numerusform>
             <numerusform>No se pueden cambiar %n nodos</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes will be changed</source>
-        <translation>
-            <numerusform>Se cambiará %n nodo</numerusform>
-            <numerusform>Se cambiarán %n nodos</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -13545,42 +13944,8 @@ antes: %2</translation>
         <translation>se descomprimirá</translation>
     </message>
     <message>
-        <source>Files</source>
-        <translation>Archivos</translation>
-    </message>
-    <message>
-        <source>Folder on this computer</source>
-        <translation>Carpeta en este equipo</translation>
-    </message>
-    <message>
         <source>Choose the folders</source>
         <translation>Elija las carpetas</translation>
-    </message>
-    <message>
-        <source>Choose a parent folder for all nodes, or a folder in each row. The paths on the hosts stay as they are in the plan.</source>
-        <translation>Elija una carpeta superior para todos los nodos o una carpeta en cada fila. Las rutas en los hosts quedan como están en el plan.</translation>
-    </message>
-    <message numerus="yes">
-        <source>The product pack is unpacked into %n folders first.</source>
-        <translation>
-            <numerusform>Primero se descomprime la distribución del producto en %n carpeta.</numerusform>
-            <numerusform>Primero se descomprime la distribución del producto en %n carpetas.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The chosen folders match the plan.</source>
-        <translation>Las carpetas elegidas coinciden con el plan.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes have no folder and are skipped.</source>
-        <translation>
-            <numerusform>%n nodo no tiene carpeta y se omite.</numerusform>
-            <numerusform>%n nodos no tienen carpeta y se omiten.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>No pending changes</source>
-        <translation>Sin cambios pendientes</translation>
     </message>
     <message>
         <source>Each node uses the folder with its name in it. Missing folders are unpacked from the product pack.</source>
@@ -13609,10 +13974,6 @@ antes: %2</translation>
     <message>
         <source>moves from %1</source>
         <translation>se mueve desde %1</translation>
-    </message>
-    <message>
-        <source>Changes installation folders on this computer.</source>
-        <translation>Cambia carpetas de instalación de este equipo.</translation>
     </message>
     <message>
         <source>A node that moves takes its settings, node ID, index and applications along. Its old folder remains for undo.</source>
@@ -13646,10 +14007,6 @@ antes: %2</translation>
         <translation>Aún no se pueden calcular los cambios</translation>
     </message>
     <message>
-        <source>Choose parent &amp;folder...</source>
-        <translation>Elegir carpeta s&amp;uperior...</translation>
-    </message>
-    <message>
         <source>Show the folder of each node</source>
         <translation>Mostrar la carpeta de cada nodo</translation>
     </message>
@@ -13662,8 +14019,50 @@ antes: %2</translation>
         <translation>Elija la distribución del producto, necesaria para llenar esta carpeta</translation>
     </message>
     <message>
-        <source>Open &amp;runbook</source>
-        <translation>Abrir &amp;runbook</translation>
+        <source>Write to folders on this computer.</source>
+        <translation>Escribir en carpetas de este equipo.</translation>
+    </message>
+    <message>
+        <source>Write the installation folders of %1?</source>
+        <translation>¿Escribir las carpetas de instalación de %1?</translation>
+    </message>
+    <message>
+        <source>Choose their parent folder below. The paths on the hosts stay as they are in the plan.</source>
+        <translation>Elija abajo su carpeta superior. Las rutas en los hosts quedan como están en el plan.</translation>
+    </message>
+    <message>
+        <source>Each folder has a script that checks its host.</source>
+        <translation>Cada carpeta tiene un script que comprueba su host.</translation>
+    </message>
+    <message>
+        <source>Cannot change %1</source>
+        <translation>No se puede cambiar %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes have no folder and are skipped</source>
+        <translation>
+            <numerusform>%n nodo no tiene carpeta y se omite</numerusform>
+            <numerusform>%n nodos no tienen carpeta y se omiten</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The product pack is unpacked into %n folders first</source>
+        <translation>
+            <numerusform>Primero se descomprime la distribución del producto en %n carpeta</numerusform>
+            <numerusform>Primero se descomprime la distribución del producto en %n carpetas</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Show the folders</source>
+        <translation>Mostrar las carpetas</translation>
+    </message>
+    <message>
+        <source>Ch&amp;oose...</source>
+        <translation>Ele&amp;gir...</translation>
+    </message>
+    <message>
+        <source>Parent &amp;folder of the installation folders</source>
+        <translation>Carp&amp;eta superior de las carpetas de instalación</translation>
     </message>
 </context>
 <context>
@@ -13695,6 +14094,64 @@ antes: %2</translation>
     <message>
         <source>New lines appear as the server writes them.</source>
         <translation>Las líneas nuevas aparecen a medida que el servidor las escribe.</translation>
+    </message>
+</context>
+<context>
+    <name>das::MissingJars</name>
+    <message numerus="yes">
+        <source>%n jars are missing</source>
+        <translation>
+            <numerusform>Falta %n jar</numerusform>
+            <numerusform>Faltan %n jars</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Downloading the jars: %1 %</source>
+        <translation>Descargando los jars: %1 %</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Cancelar</translation>
+    </message>
+    <message>
+        <source>No jar is missing</source>
+        <translation>No falta ningún jar</translation>
+    </message>
+    <message>
+        <source>Without the database driver, the servers do not start.</source>
+        <translation>Sin el controlador de la base de datos, los servidores no se inician.</translation>
+    </message>
+    <message>
+        <source>Without them, the nodes do not share their applications.</source>
+        <translation>Sin ellos, los nodos no comparten sus aplicaciones.</translation>
+    </message>
+    <message>
+        <source>Download</source>
+        <translation>Descargar</translation>
+    </message>
+    <message>
+        <source>Choose files...</source>
+        <translation>Elegir archivos...</translation>
+    </message>
+    <message>
+        <source>Maven, which downloads them, is not installed</source>
+        <translation>Maven, que los descarga, no está instalado</translation>
+    </message>
+    <message>
+        <source>Open download pages</source>
+        <translation>Abrir páginas de descarga</translation>
+    </message>
+    <message>
+        <source>Choose the missing jars</source>
+        <translation>Elegir los jars que faltan</translation>
+    </message>
+    <message>
+        <source>Jar files (*.jar)</source>
+        <translation>Archivos jar (*.jar)</translation>
+    </message>
+    <message>
+        <source>addition of jars</source>
+        <translation>adición de jars</translation>
     </message>
 </context>
 <context>
@@ -13794,83 +14251,50 @@ antes: %2</translation>
 <context>
     <name>das::NodeCheck</name>
     <message>
-        <source>Checks the requirements and connections of each node. Nothing is changed.</source>
-        <translation>Comprueba los requisitos y las conexiones de cada nodo. No se cambia nada.</translation>
-    </message>
-    <message>
-        <source>Chec&amp;k again</source>
-        <translation>&amp;Volver a comprobar</translation>
-    </message>
-    <message>
-        <source>Nodes not checked yet</source>
-        <translation>Nodos aún sin comprobar</translation>
-    </message>
-    <message>
-        <source>Chec&amp;k hosts</source>
-        <translation>Comprobar &amp;hosts</translation>
-    </message>
-    <message>
-        <source>Checking the nodes</source>
-        <translation>Comprobando los nodos</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n unknown host keys</source>
-        <translation>
-            <numerusform>%n clave de host desconocida</numerusform>
-            <numerusform>%n claves de host desconocidas</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>Compare the fingerprints with those of the hosts.</source>
         <translation>Compare las huellas digitales con las de los hosts.</translation>
-    </message>
-    <message>
-        <source>T&amp;rust</source>
-        <translation>Con&amp;fiar</translation>
-    </message>
-    <message numerus="yes">
-        <source>Cannot sign in to %n nodes</source>
-        <translation>
-            <numerusform>No se puede iniciar sesión en %n nodo</numerusform>
-            <numerusform>No se puede iniciar sesión en %n nodos</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes would start with a Java that does not fit</source>
-        <translation>
-            <numerusform>%n nodo se iniciaría con un Java inadecuado</numerusform>
-            <numerusform>%n nodos se iniciarían con un Java inadecuado</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>A suitable JDK was found on each of their hosts, such as %1.</source>
-        <translation>Se encontró un JDK adecuado en cada uno de sus hosts, como %1.</translation>
-    </message>
-    <message>
-        <source>Use that JD&amp;K</source>
-        <translation>Utili&amp;zar ese JDK</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes have issues</source>
-        <translation>
-            <numerusform>%n nodo tiene problemas</numerusform>
-            <numerusform>%n nodos tienen problemas</numerusform>
-        </translation>
     </message>
     <message>
         <source>The nodes could not be checked</source>
         <translation>No se pudieron comprobar los nodos</translation>
     </message>
-    <message numerus="yes">
-        <source>%n nodes are ready</source>
-        <translation>
-            <numerusform>%n nodo está listo</numerusform>
-            <numerusform>%n nodos están listos</numerusform>
-        </translation>
-    </message>
     <message>
         <source>change of the Java folder</source>
         <translation>cambio de la carpeta de Java</translation>
+    </message>
+    <message>
+        <source>Trust the keys</source>
+        <translation>Confiar en las claves</translation>
+    </message>
+    <message>
+        <source>Use that JDK</source>
+        <translation>Utilizar ese JDK</translation>
+    </message>
+    <message>
+        <source>Edit &quot;%1&quot;</source>
+        <translation>Editar &quot;%1&quot;</translation>
+    </message>
+    <message numerus="yes">
+        <source>All %n hosts</source>
+        <translation>
+            <numerusform>%n host</numerusform>
+            <numerusform>Los %n hosts</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Checking the hosts</source>
+        <translation>Comprobando los hosts</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n hosts are ready</source>
+        <translation>
+            <numerusform>%n host está listo</numerusform>
+            <numerusform>%n hosts están listos</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The hosts were not checked</source>
+        <translation>No se comprobaron los hosts</translation>
     </message>
 </context>
 <context>
@@ -13894,6 +14318,10 @@ antes: %2</translation>
         <source>%1 of %2</source>
         <translation>%1 de %2</translation>
     </message>
+    <message>
+        <source>Not checked</source>
+        <translation>Sin comprobar</translation>
+    </message>
 </context>
 <context>
     <name>das::NodesPage</name>
@@ -13907,10 +14335,6 @@ antes: %2</translation>
             <numerusform>%n nodo</numerusform>
             <numerusform>%n nodos</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>The table has one row per server. Enter addresses that all nodes can reach, not localhost. The cluster port is Hazelcast&apos;s; nodes on one host need different ones. The port offset is added to the server&apos;s ports, such as HTTPS 9443. The installation folder (DAS_HOME) contains the unpacked product pack. To change several nodes at once, select their rows and type. You can also paste rows from a spreadsheet.</source>
-        <translation>La tabla tiene una fila por servidor. Introduzca direcciones a las que puedan acceder todos los nodos, no localhost. El puerto de clúster es el de Hazelcast; los nodos de un mismo host necesitan puertos distintos. El offset de puertos se suma a los puertos del servidor, como el 9443 de HTTPS. La carpeta de instalación (DAS_HOME) contiene la distribución del producto descomprimida. Para cambiar varios nodos a la vez, seleccione sus filas y escriba. También puede pegar filas de una hoja de cálculo.</translation>
     </message>
     <message numerus="yes">
         <source>of %n analyzers</source>
@@ -13968,36 +14392,58 @@ antes: %2</translation>
         <translation>Editar filas</translation>
     </message>
     <message>
-        <source>Show names and folders</source>
-        <translation>Mostrar nombres y carpetas</translation>
-    </message>
-    <message>
-        <source>Show roles and ports</source>
-        <translation>Mostrar roles y puertos</translation>
-    </message>
-    <message>
         <source>Access</source>
         <translation>Acceso</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n hosts are not ready</source>
+        <translation>
+            <numerusform>%n host no está listo</numerusform>
+            <numerusform>%n hosts no están listos</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n hosts have warnings</source>
+        <translation>
+            <numerusform>%n host con advertencias</numerusform>
+            <numerusform>%n hosts con advertencias</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The table has one row for each server. Enter addresses that all nodes can reach, not localhost. The installation folder (DAS_HOME) contains the unpacked product pack.</source>
+        <translation>La tabla tiene una fila por servidor. Introduzca direcciones a las que puedan acceder todos los nodos, no localhost. La carpeta de instalación (DAS_HOME) contiene la distribución del producto descomprimida.</translation>
+    </message>
+    <message>
+        <source>To change several nodes at once, select their rows and type. You can also paste rows from a spreadsheet.</source>
+        <translation>Para cambiar varios nodos a la vez, seleccione sus filas y escriba. También puede pegar filas de una hoja de cálculo.</translation>
+    </message>
+    <message>
+        <source>Nodes on one host need different cluster ports and port offsets. The offset is added to the server&apos;s ports, such as HTTPS 9443.</source>
+        <translation>Los nodos de un mismo host necesitan puertos de clúster y offsets de puertos distintos. El offset se suma a los puertos del servidor, como el 9443 de HTTPS.</translation>
+    </message>
+    <message>
+        <source>Check hosts signs in over SSH and checks Java, folders, ports and connections. It changes nothing.</source>
+        <translation>Comprobar hosts inicia sesión por SSH y comprueba Java, las carpetas, los puertos y las conexiones. No cambia nada.</translation>
+    </message>
+    <message>
+        <source>Show ports and names</source>
+        <translation>Mostrar puertos y nombres</translation>
+    </message>
+    <message>
+        <source>Show roles and folders</source>
+        <translation>Mostrar roles y carpetas</translation>
+    </message>
+    <message>
+        <source>Checking...</source>
+        <translation>Comprobando...</translation>
+    </message>
+    <message>
+        <source>Ready</source>
+        <translation>Listo</translation>
     </message>
     <message>
         <source>Bundles and folders on this computer need none of these settings.</source>
         <translation>Déjelo vacío si solo quiere paquetes o carpetas en este equipo.</translation>
-    </message>
-    <message>
-        <source>from your SSH configuration</source>
-        <translation>según su configuración de SSH</translation>
-    </message>
-    <message>
-        <source>owner of the folder</source>
-        <translation>propietario de la carpeta</translation>
-    </message>
-    <message>
-        <source>the Java of that user</source>
-        <translation>el Java de ese usuario</translation>
-    </message>
-    <message>
-        <source>Not set</source>
-        <translation>Sin definir</translation>
     </message>
 </context>
 <context>
@@ -14280,31 +14726,16 @@ antes: %2</translation>
             <numerusform>%n cambios aún no se han desplegado.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>The nodes differ from this plan in %n settings.</source>
+        <translation>
+            <numerusform>Los nodos difieren de este plan en %n ajuste.</numerusform>
+            <numerusform>Los nodos difieren de este plan en %n ajustes.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>das::PlanDrawing</name>
-    <message>
-        <source>Nothing was changed.</source>
-        <translation>No se cambió nada.</translation>
-    </message>
-    <message>
-        <source>%1 to %2</source>
-        <translation>%1 a %2</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n connections</source>
-        <translation>
-            <numerusform>%n conexión</numerusform>
-            <numerusform>%n conexiones</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n services</source>
-        <translation>
-            <numerusform>%n servicio</numerusform>
-            <numerusform>%n servicios</numerusform>
-        </translation>
-    </message>
     <message>
         <source>&amp;Go to node</source>
         <translation>&amp;Ir al nodo</translation>
@@ -14334,10 +14765,6 @@ antes: %2</translation>
         <translation>Archivo %1 (*.%2)</translation>
     </message>
     <message>
-        <source>Exporting</source>
-        <translation>Exportando</translation>
-    </message>
-    <message>
         <source>Exported as %1</source>
         <translation>Exportado como %1</translation>
     </message>
@@ -14354,8 +14781,24 @@ antes: %2</translation>
         <translation>Publica los paneles en el puerto 443. DAS Setup no lo prueba.</translation>
     </message>
     <message>
-        <source>Not tested without the password: %1.</source>
-        <translation>Sin probar por falta de contraseña: %1.</translation>
+        <source>E&amp;xport drawing...</source>
+        <translation>E&amp;xportar diagrama...</translation>
+    </message>
+    <message>
+        <source>&amp;SVG, for web pages and editors...</source>
+        <translation>&amp;SVG, para páginas web y editores...</translation>
+    </message>
+    <message>
+        <source>&amp;PNG, for documents and mail...</source>
+        <translation>PNG, para documentos y &amp;correo...</translation>
+    </message>
+    <message>
+        <source>Includes all nodes and databases</source>
+        <translation>Incluye todos los nodos y bases de datos</translation>
+    </message>
+    <message>
+        <source>&amp;Report as HTML...</source>
+        <translation>Informe en &amp;HTML...</translation>
     </message>
 </context>
 <context>
@@ -14369,20 +14812,12 @@ antes: %2</translation>
         <translation>No se puede abrir el plan</translation>
     </message>
     <message>
-        <source>Open plan</source>
-        <translation>Abrir plan</translation>
-    </message>
-    <message>
         <source>Cannot save the plan</source>
         <translation>No se puede guardar el plan</translation>
     </message>
     <message>
         <source>Save plan</source>
         <translation>Guardar plan</translation>
-    </message>
-    <message>
-        <source>A new plan</source>
-        <translation>Un plan nuevo</translation>
     </message>
     <message>
         <source>%1 has unsaved changes</source>
@@ -14416,13 +14851,17 @@ antes: %2</translation>
         <source>Saving overwrites these changes. To keep both versions, use &quot;Save plan as&quot;.</source>
         <translation>Al guardar se sobrescriben esos cambios. Para conservar ambas versiones, use &quot;Guardar plan como&quot;.</translation>
     </message>
+    <message>
+        <source>Open cluster</source>
+        <translation>Abrir clúster</translation>
+    </message>
+    <message>
+        <source>A new cluster</source>
+        <translation>Un clúster nuevo</translation>
+    </message>
 </context>
 <context>
     <name>das::PlanSession</name>
-    <message>
-        <source>New plan</source>
-        <translation>Nuevo plan</translation>
-    </message>
     <message>
         <source>domain named after the plan</source>
         <translation>dominio con el nombre del plan</translation>
@@ -14432,24 +14871,12 @@ antes: %2</translation>
         <translation>cambio del nombre del clúster</translation>
     </message>
     <message>
-        <source>Give the cluster its own key pair</source>
-        <translation>Dar al clúster su propio par de claves</translation>
-    </message>
-    <message>
         <source>change to full paths</source>
         <translation>cambio a rutas completas</translation>
     </message>
     <message>
-        <source>With the keystore in the plan, click Renew certificate on the Security page</source>
-        <translation>Con el keystore en el plan, haga clic en Renovar certificado en la página Seguridad</translation>
-    </message>
-    <message>
-        <source>With the keystore in the plan, click Convert to JKS on the Security page</source>
-        <translation>Con el keystore en el plan, haga clic en Convertir a JKS en la página Seguridad</translation>
-    </message>
-    <message>
-        <source>Generate a password</source>
-        <translation>Generar una contraseña</translation>
+        <source>New cluster</source>
+        <translation>Nuevo clúster</translation>
     </message>
 </context>
 <context>
@@ -14556,20 +14983,9 @@ antes: %2</translation>
         <source>choice of the pattern</source>
         <translation>elección del patrón</translation>
     </message>
-    <message numerus="yes">
-        <source>This plan was imported from %n installation folders: %1.</source>
-        <translation>
-            <numerusform>Este plan se importó de %n carpeta de instalación: %1.</numerusform>
-            <numerusform>Este plan se importó de %n carpetas de instalación: %1.</numerusform>
-        </translation>
-    </message>
     <message>
         <source>%1 does not support this deployment pattern.</source>
         <translation>%1 no admite este patrón de despliegue.</translation>
-    </message>
-    <message>
-        <source>Choose the product pack: the zip that you downloaded from WSO2, or the folder it was unpacked to. DAS Setup only reads it. The version in bin/version.txt determines which files change. Do not use a pack that has been started: all nodes would share its node ID. You can plan without a pack, but not create bundles.</source>
-        <translation>Elija la distribución del producto: el zip que descargó de WSO2 o la carpeta donde se descomprimió. DAS Setup solo la lee. La versión de bin/version.txt determina qué archivos cambian. No use una distribución que ya se haya iniciado: todos los nodos compartirían su ID de nodo. Sin distribución puede planificar, pero no crear paquetes.</translation>
     </message>
     <message>
         <source>Enter a name for the cluster</source>
@@ -14594,6 +15010,21 @@ antes: %2</translation>
     <message>
         <source>If the network between them fails, both become active.</source>
         <translation>Si falla la red entre ellos, ambos pasan a estar activos.</translation>
+    </message>
+    <message>
+        <source>Choose the product pack: the zip that you downloaded from WSO2, or the folder it was unpacked to. DAS Setup only reads it. The version in bin/version.txt determines which files change.</source>
+        <translation>Elija la distribución del producto: el zip que descargó de WSO2 o la carpeta donde se descomprimió. DAS Setup solo la lee. La versión de bin/version.txt determina qué archivos cambian.</translation>
+    </message>
+    <message>
+        <source>Do not use a pack that has been started: all nodes would share its node ID. You can plan without a pack, but not create bundles.</source>
+        <translation>No use una distribución que ya se haya iniciado: todos los nodos compartirían su ID de nodo. Sin distribución puede planificar, pero no crear paquetes.</translation>
+    </message>
+    <message numerus="yes">
+        <source>This cluster was imported from %n installation folders: %1.</source>
+        <translation>
+            <numerusform>Este clúster se importó de %n carpeta de instalación: %1.</numerusform>
+            <numerusform>Este clúster se importó de %n carpetas de instalación: %1.</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -14705,11 +15136,136 @@ antes: %2</translation>
     </message>
 </context>
 <context>
-    <name>das::RememberPasswordCheckBox</name>
+    <name>das::ReadinessPanel</name>
     <message>
-        <source>Save in &amp;keyring</source>
-        <translation>Guardar &amp;en el llavero</translation>
+        <source>Administrator password</source>
+        <translation>Contraseña del administrador</translation>
     </message>
+    <message>
+        <source>Keystore password</source>
+        <translation>Contraseña del keystore</translation>
+    </message>
+    <message>
+        <source>%1 password</source>
+        <translation>Contraseña de %1</translation>
+    </message>
+    <message>
+        <source>Enter or generate the administrator password</source>
+        <translation>Introduzca o genere la contraseña del administrador</translation>
+    </message>
+    <message>
+        <source>Enter the keystore password</source>
+        <translation>Introduzca la contraseña del keystore</translation>
+    </message>
+    <message>
+        <source>Enter the %1 password</source>
+        <translation>Introduzca la contraseña de %1</translation>
+    </message>
+    <message>
+        <source>Will the nodes start?</source>
+        <translation>¿Arrancarán los nodos?</translation>
+    </message>
+    <message>
+        <source>Test the connections of the whole plan (Ctrl+T)</source>
+        <translation>Probar las conexiones de todo el plan (Ctrl+T)</translation>
+    </message>
+    <message>
+        <source>Downloading the jars...</source>
+        <translation>Descargando los jars...</translation>
+    </message>
+    <message>
+        <source>Testing the connections...</source>
+        <translation>Probando las conexiones...</translation>
+    </message>
+    <message>
+        <source>Enter its password</source>
+        <translation>Introducir su contraseña</translation>
+    </message>
+    <message>
+        <source>The nodes keep another %1 password than the one on this computer</source>
+        <translation>Los nodos conservan una contraseña de %1 distinta de la de este equipo</translation>
+    </message>
+    <message>
+        <source>The server accepts yours, so it may refuse theirs.</source>
+        <translation>El servidor acepta la de usted, por lo que puede rechazar la de los nodos.</translation>
+    </message>
+    <message>
+        <source>Give the nodes this password</source>
+        <translation>Dar contraseña a los nodos</translation>
+    </message>
+    <message>
+        <source>The nodes get the new %1 password</source>
+        <translation>Los nodos reciben la nueva contraseña de %1</translation>
+    </message>
+    <message>
+        <source>Keep old &amp;password</source>
+        <translation>Mantener &amp;contraseña anterior</translation>
+    </message>
+    <message>
+        <source>The nodes keep their passwords</source>
+        <translation>Los nodos conservan sus contraseñas</translation>
+    </message>
+    <message>
+        <source>Change &amp;password...</source>
+        <translation>&amp;Cambiar contraseña...</translation>
+    </message>
+    <message>
+        <source>This plan lacks a deployed change</source>
+        <translation>A este plan le falta un cambio desplegado</translation>
+    </message>
+    <message>
+        <source>Deploying it would revert that change. Last deployment: %1.</source>
+        <translation>Desplegarlo revertiría ese cambio. Último despliegue: %1.</translation>
+    </message>
+    <message>
+        <source>Take over the change</source>
+        <translation>Incorporar el cambio</translation>
+    </message>
+    <message>
+        <source>change of the last deployment</source>
+        <translation>cambio del último despliegue</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes were not compared, because the product pack is missing</source>
+        <translation>
+            <numerusform>No se comparó %n nodo porque falta la distribución del producto</numerusform>
+            <numerusform>No se compararon %n nodos porque falta la distribución del producto</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Apply fix</source>
+        <translation>Aplicar corrección</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more rows follow when those above are resolved</source>
+        <translation>
+            <numerusform>Seguirá %n fila más cuando se resuelvan las de arriba</numerusform>
+            <numerusform>Seguirán %n filas más cuando se resuelvan las de arriba</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Testing %1 of %2</source>
+        <translation>Probando %1 de %2</translation>
+    </message>
+    <message>
+        <source>Tested at %1</source>
+        <translation>Probado a las %1</translation>
+    </message>
+    <message>
+        <source>S&amp;top test</source>
+        <translation>&amp;Detener prueba</translation>
+    </message>
+    <message>
+        <source>&amp;Test again</source>
+        <translation>Repetir &amp;prueba</translation>
+    </message>
+    <message>
+        <source>&amp;Test all</source>
+        <translation>&amp;Probar todo</translation>
+    </message>
+</context>
+<context>
+    <name>das::RememberPasswordCheckBox</name>
     <message>
         <source>Saved for this user and server.</source>
         <translation>Guardada para este usuario y servidor.</translation>
@@ -14725,6 +15281,37 @@ antes: %2</translation>
     <message>
         <source>Passwords are not stored in the plan.</source>
         <translation>Las contraseñas no se guardan en el plan.</translation>
+    </message>
+    <message>
+        <source>Save the password in the &amp;keyring</source>
+        <translation>Guardar la contraseña &amp;en el llavero</translation>
+    </message>
+</context>
+<context>
+    <name>das::ResultView</name>
+    <message>
+        <source>Issues</source>
+        <translation>Problemas</translation>
+    </message>
+    <message>
+        <source>Copy &amp;password</source>
+        <translation>Co&amp;piar contraseña</translation>
+    </message>
+    <message>
+        <source>Copied</source>
+        <translation>Copiado</translation>
+    </message>
+    <message>
+        <source>What you keep</source>
+        <translation>Qué debe conservar</translation>
+    </message>
+    <message>
+        <source>Administrator password: %1</source>
+        <translation>Contraseña del administrador: %1</translation>
+    </message>
+    <message>
+        <source>The cluster&apos;s key is in %1. Back up that folder.</source>
+        <translation>La clave del clúster está en %1. Haga una copia de seguridad de esa carpeta.</translation>
     </message>
 </context>
 <context>
@@ -14787,12 +15374,23 @@ antes: %2</translation>
 <context>
     <name>das::ReviewView</name>
     <message>
-        <source>&amp;Show drawing</source>
-        <translation>&amp;Mostrar diagrama</translation>
+        <source>Hide the changed file&amp;s</source>
+        <translation>Ocul&amp;tar los archivos cambiados</translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Show the %n changed files</source>
+        <translation>
+            <numerusform>Mos&amp;trar %n archivo cambiado</numerusform>
+            <numerusform>Mos&amp;trar los %n archivos cambiados</numerusform>
+        </translation>
     </message>
     <message>
-        <source>&amp;Show changes</source>
-        <translation>&amp;Mostrar cambios</translation>
+        <source>Show summary</source>
+        <translation>Mostrar resumen</translation>
+    </message>
+    <message>
+        <source>Show drawing</source>
+        <translation>Mostrar diagrama</translation>
     </message>
 </context>
 <context>
@@ -14945,6 +15543,10 @@ antes: %2</translation>
         <source>The deployment can download the JDBC driver</source>
         <translation>El despliegue puede descargar el controlador JDBC</translation>
     </message>
+    <message>
+        <source>Driver, URL, separate users, another server</source>
+        <translation>Controlador, URL, usuarios, otro servidor</translation>
+    </message>
 </context>
 <context>
     <name>das::SetupWizard</name>
@@ -14955,18 +15557,6 @@ antes: %2</translation>
     <message>
         <source>Sets up clusters of WSO2 DAS and EI Analytics.</source>
         <translation>Configura clústeres de WSO2 DAS y EI Analytics.</translation>
-    </message>
-    <message>
-        <source>&amp;New plan</source>
-        <translation>Nue&amp;vo plan</translation>
-    </message>
-    <message>
-        <source>&amp;Open plan...</source>
-        <translation>A&amp;brir plan...</translation>
-    </message>
-    <message>
-        <source>Open &amp;recent plan</source>
-        <translation>Abrir plan &amp;reciente</translation>
     </message>
     <message>
         <source>Save plan &amp;as...</source>
@@ -15024,24 +15614,37 @@ antes: %2</translation>
         <source>%1 - DAS Setup</source>
         <translation>%1 - DAS Setup</translation>
     </message>
-    <message numerus="yes">
-        <source>%n nodes</source>
-        <translation>
-            <numerusform>%n nodo</numerusform>
-            <numerusform>%n nodos</numerusform>
-        </translation>
+    <message>
+        <source>Stop after this node?</source>
+        <translation>¿Detener después de este nodo?</translation>
+    </message>
+    <message>
+        <source>DAS Setup finishes the current step, and then closes. Running servers keep running.</source>
+        <translation>DAS Setup termina el paso actual y luego se cierra. Los servidores en ejecución siguen funcionando.</translation>
+    </message>
+    <message>
+        <source>&amp;Stop and close</source>
+        <translation>De&amp;tener y cerrar</translation>
+    </message>
+    <message>
+        <source>&amp;Continue</source>
+        <translation>&amp;Continuar</translation>
+    </message>
+    <message>
+        <source>&amp;New cluster</source>
+        <translation>&amp;Nuevo clúster</translation>
+    </message>
+    <message>
+        <source>&amp;Open cluster...</source>
+        <translation>A&amp;brir clúster...</translation>
+    </message>
+    <message>
+        <source>Open &amp;recent cluster</source>
+        <translation>Abrir clúster &amp;reciente</translation>
     </message>
 </context>
 <context>
     <name>das::SidePanel</name>
-    <message>
-        <source>Plan %1</source>
-        <translation>Plan %1</translation>
-    </message>
-    <message>
-        <source>errors: %1, warnings: %2, hints: %3</source>
-        <translation>errores: %1, advertencias: %2, sugerencias: %3</translation>
-    </message>
     <message>
         <source>All clusters</source>
         <translation>Todos los clústeres</translation>
@@ -15051,8 +15654,8 @@ antes: %2</translation>
         <translation>Ayuda</translation>
     </message>
     <message>
-        <source>Plan issues</source>
-        <translation>Problemas del plan</translation>
+        <source>Cluster %1</source>
+        <translation>Clúster %1</translation>
     </message>
 </context>
 <context>
@@ -15087,10 +15690,6 @@ antes: %2</translation>
     <message>
         <source>This plan cannot be deployed over SSH</source>
         <translation>Este plan no se puede desplegar por SSH</translation>
-    </message>
-    <message>
-        <source>Chec&amp;k again</source>
-        <translation>&amp;Volver a comprobar</translation>
     </message>
     <message numerus="yes">
         <source>&amp;Deploy to %n nodes</source>
@@ -15131,10 +15730,6 @@ antes: %2</translation>
         <translation>&amp;Mostrar log</translation>
     </message>
     <message>
-        <source>Configures the nodes and starts their servers.</source>
-        <translation>Configura los nodos e inicia sus servidores.</translation>
-    </message>
-    <message>
         <source>The sample pack contains no server to start.</source>
         <translation>La distribución de ejemplo no contiene ningún servidor que iniciar.</translation>
     </message>
@@ -15159,20 +15754,66 @@ antes: %2</translation>
         <translation>Se omite la comprobación de los hosts</translation>
     </message>
     <message>
-        <source>Next, send a test event on the Cluster page.</source>
-        <translation>A continuación, envíe un evento de prueba en la página Clúster.</translation>
-    </message>
-    <message>
-        <source>change of the event ports</source>
-        <translation>cambio de los puertos de eventos</translation>
-    </message>
-    <message>
         <source>Give up the removed nodes that cannot be reached</source>
         <translation>Abandonar los nodos quitados que no son accesibles</translation>
     </message>
     <message>
         <source>Select this if their hosts are gone for good. Otherwise, each deployment tries to remove them.</source>
         <translation>Seleccione esto si sus hosts han desaparecido definitivamente. Si no, cada despliegue intenta quitarlos.</translation>
+    </message>
+    <message>
+        <source>Configure and start the nodes.</source>
+        <translation>Configurar e iniciar los nodos.</translation>
+    </message>
+    <message>
+        <source>The hosts are not ready</source>
+        <translation>Los hosts no están listos</translation>
+    </message>
+    <message>
+        <source>Checking the hosts</source>
+        <translation>Comprobando los hosts</translation>
+    </message>
+    <message numerus="yes">
+        <source>Deploy %1 to %n nodes?</source>
+        <translation>
+            <numerusform>¿Desplegar %1 en %n nodo?</numerusform>
+            <numerusform>¿Desplegar %1 en %n nodos?</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>These nodes are skipped: %1</source>
+        <translation>Se omiten estos nodos: %1</translation>
+    </message>
+    <message>
+        <source>Missing names of the cluster are added to /etc/hosts.</source>
+        <translation>Los nombres del clúster que faltan se agregan a /etc/hosts.</translation>
+    </message>
+    <message>
+        <source>Each server becomes a systemd service.</source>
+        <translation>Cada servidor se convierte en un servicio de systemd.</translation>
+    </message>
+    <message>
+        <source>The hosts are changed where they allow it</source>
+        <translation>Los hosts se modifican donde lo permiten</translation>
+    </message>
+    <message>
+        <source>What was done, and what comes next</source>
+        <translation>Qué se hizo y qué sigue</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes have the settings of the plan</source>
+        <translation>
+            <numerusform>%n nodo tiene la configuración del plan</numerusform>
+            <numerusform>%n nodos tienen la configuración del plan</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Read the issues and their remedies on the Cluster page</source>
+        <translation>Lea los problemas y sus soluciones en la página Clúster</translation>
+    </message>
+    <message>
+        <source>Send a test event on the Cluster page</source>
+        <translation>Envíe un evento de prueba en la página Clúster</translation>
     </message>
 </context>
 <context>
@@ -15218,12 +15859,12 @@ antes: %2</translation>
         <translation>Sus clústeres</translation>
     </message>
     <message>
-        <source>&amp;Return to the open plan</source>
-        <translation>&amp;Volver al plan abierto</translation>
+        <source>&amp;Return to the open cluster</source>
+        <translation>&amp;Volver al clúster abierto</translation>
     </message>
     <message>
-        <source>&amp;Open a plan file...</source>
-        <translation>&amp;Abrir archivo de plan...</translation>
+        <source>&amp;Open a saved cluster...</source>
+        <translation>&amp;Abrir un clúster guardado...</translation>
     </message>
 </context>
 <context>
@@ -15253,10 +15894,6 @@ antes: %2</translation>
     <message>
         <source>Event store</source>
         <translation>Almacén de eventos</translation>
-    </message>
-    <message>
-        <source>the %1 page</source>
-        <translation>la página %1</translation>
     </message>
     <message>
         <source>Product</source>
@@ -15304,10 +15941,6 @@ antes: %2</translation>
         <source>&amp;Back</source>
         <translation>&amp;Atrás</translation>
     </message>
-    <message>
-        <source>&amp;Next</source>
-        <translation>Si&amp;guiente</translation>
-    </message>
     <message numerus="yes">
         <source>Fix %n errors to continue</source>
         <translation>
@@ -15316,8 +15949,8 @@ antes: %2</translation>
         </translation>
     </message>
     <message>
-        <source>Review pla&amp;n</source>
-        <translation>Re&amp;visar plan</translation>
+        <source>&amp;Next: %1</source>
+        <translation>Si&amp;guiente: %1</translation>
     </message>
 </context>
 <context>
@@ -15325,6 +15958,10 @@ antes: %2</translation>
     <message>
         <source>Incomplete</source>
         <translation>Incompleto</translation>
+    </message>
+    <message>
+        <source>Settings</source>
+        <translation>Configuración</translation>
     </message>
 </context>
 <context>

@@ -1627,10 +1627,6 @@
         <translation>%1 de %2 bancos de dados não existem ou não estão visíveis para %3, que não pode criá-los: %4</translation>
     </message>
     <message>
-        <source>Ask an administrator to run the SQL of das-setup databases, and then: GRANT ALL PRIVILEGES ON %1 TO %2</source>
-        <translation>Peça a um administrador que execute o SQL obtido com das-setup databases e depois: GRANT ALL PRIVILEGES ON %1 TO %2</translation>
-    </message>
-    <message>
         <source>%1 of %2 databases are missing: %3</source>
         <translation>Faltam %1 de %2 bancos de dados: %3</translation>
     </message>
@@ -2117,10 +2113,6 @@
     <message>
         <source>error</source>
         <translation>erro</translation>
-    </message>
-    <message>
-        <source>not tested</source>
-        <translation>não testado</translation>
     </message>
     <message>
         <source>Switch to Custom</source>
@@ -4218,10 +4210,6 @@
         <translation>Os nomes de usuário só podem conter letras latinas. Para mudar isso, adicione characterEncoding=UTF-8 à URL JDBC</translation>
     </message>
     <message>
-        <source>The databases are missing. das-setup creates them with the correct character set</source>
-        <translation>Os bancos de dados não existem. O das-setup os cria com o charset correto</translation>
-    </message>
-    <message>
         <source>The repository already contains files. They replace folders of the same names on a new node</source>
         <translation>O repositório já contém arquivos. Eles substituem as pastas de mesmo nome em um novo nó</translation>
     </message>
@@ -4746,10 +4734,6 @@
         <translation>%1 não tem acesso de leitura e gravação a %2 das %3 tabelas em %4</translation>
     </message>
     <message>
-        <source>Ask an administrator to run the SQL of das-setup databases, or ALTER ROLE %1 CREATEDB</source>
-        <translation>Peça a um administrador que execute o SQL obtido com das-setup databases, ou ALTER ROLE %1 CREATEDB</translation>
-    </message>
-    <message>
         <source>%1 cannot store all letters of user names</source>
         <translation>%1 não consegue armazenar todas as letras dos nomes de usuário</translation>
     </message>
@@ -4880,10 +4864,6 @@
     <message>
         <source>Add this user to db_owner there</source>
         <translation>Adicione este usuário a db_owner nesse banco</translation>
-    </message>
-    <message>
-        <source>Ask an administrator to run the SQL of das-setup databases</source>
-        <translation>Peça a um administrador que execute o SQL obtido com das-setup databases</translation>
     </message>
     <message>
         <source>The users can create tables in every database</source>
@@ -5966,39 +5946,8 @@
         <translation>ontem</translation>
     </message>
     <message>
-        <source>exists</source>
-        <translation>existe</translation>
-    </message>
-    <message>
-        <source>empty</source>
-        <translation>vazio</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n tables</source>
-        <translation>
-            <numerusform>%n tabela</numerusform>
-            <numerusform>%n tabelas</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>test outdated</source>
-        <translation>teste desatualizado</translation>
-    </message>
-    <message>
-        <source>testing</source>
-        <translation>testando</translation>
-    </message>
-    <message>
-        <source>missing</source>
-        <translation>ausente</translation>
-    </message>
-    <message>
         <source>%1 of %2 missing</source>
         <translation>ausentes: %1 de %2</translation>
-    </message>
-    <message>
-        <source>all exist</source>
-        <translation>todos existem</translation>
     </message>
     <message numerus="yes">
         <source>%n errors</source>
@@ -6073,46 +6022,6 @@
     <message>
         <source>column %1</source>
         <translation>coluna %1</translation>
-    </message>
-    <message>
-        <source>passed</source>
-        <comment>a test</comment>
-        <translation>aprovado</translation>
-    </message>
-    <message>
-        <source>failed</source>
-        <translation>falhou</translation>
-    </message>
-    <message>
-        <source>skipped</source>
-        <translation>ignorado</translation>
-    </message>
-    <message>
-        <source>not tested: stopped</source>
-        <translation>não testado: interrompido</translation>
-    </message>
-    <message>
-        <source>waiting</source>
-        <translation>aguardando</translation>
-    </message>
-    <message numerus="yes">
-        <source>Create %n databases...</source>
-        <translation>
-            <numerusform>Criar %n banco...</numerusform>
-            <numerusform>Criar %n bancos...</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Copy setting</source>
-        <translation>Copiar configuração</translation>
-    </message>
-    <message>
-        <source>%1 %2</source>
-        <translation>%1 %2</translation>
-    </message>
-    <message>
-        <source>%1 similar</source>
-        <translation>%1 do mesmo tipo</translation>
     </message>
     <message>
         <source>%1 is not a valid product pack</source>
@@ -6443,14 +6352,6 @@
         <translation>%1 é um servidor autônomo sem endereço; crie um bundle ou execute `das-setup deploy --local` no host dele</translation>
     </message>
     <message>
-        <source>%1: `das-setup deploy --local` would write &quot;%2&quot;</source>
-        <translation>%1: `das-setup deploy --local` gravaria &quot;%2&quot;</translation>
-    </message>
-    <message>
-        <source>%1: `das-setup deploy --local` would change &quot;%2&quot; to &quot;%3&quot;</source>
-        <translation>%1: `das-setup deploy --local` alteraria &quot;%2&quot; para &quot;%3&quot;</translation>
-    </message>
-    <message>
         <source>An import signs in to at most %1 members</source>
         <translation>Uma importação faz login em no máximo %1 membros</translation>
     </message>
@@ -6557,10 +6458,6 @@
     <message>
         <source>The host refused the connection to the SSH port</source>
         <translation>O host recusou a conexão com a porta SSH</translation>
-    </message>
-    <message>
-        <source>Start its SSH server, or set the port as ssh.port in the plan or in your SSH configuration</source>
-        <translation>Inicie o servidor SSH dele ou defina a porta como ssh.port no plano ou na sua configuração SSH</translation>
     </message>
     <message>
         <source>The connection to the host timed out</source>
@@ -8347,10 +8244,6 @@
         <translation>Adicionar prepareThreshold=0</translation>
     </message>
     <message>
-        <source>Enter their IP addresses under Host names (plan key &quot;hosts&quot;)</source>
-        <translation>Informe os endereços IP deles em Nomes de host (chave &quot;hosts&quot; do plano)</translation>
-    </message>
-    <message>
         <source>Correct the address under Host names, or in /etc/hosts on this computer</source>
         <translation>Corrija o endereço em Nomes de host ou no /etc/hosts deste computador</translation>
     </message>
@@ -8377,10 +8270,6 @@
     <message>
         <source>Reinstall MariaDB Connector/C, or the portable download of DAS Setup. Details: %1</source>
         <translation>Reinstale o MariaDB Connector/C ou a versão portátil do DAS Setup. Detalhes: %1</translation>
-    </message>
-    <message>
-        <source>Let the stores use InnoDB: set eventStore/innoDb to true in the plan</source>
-        <translation>Faça os armazenamentos usarem InnoDB: defina eventStore/innoDb como true no plano</translation>
     </message>
     <message>
         <source>Group replication refuses writes to the MyISAM tables of the stores</source>
@@ -8477,10 +8366,6 @@
     <message>
         <source>The pooler refuses the parameter extra_float_digits, which drivers before 42.7.5 send when they connect</source>
         <translation>O pooler recusa o parâmetro extra_float_digits, que os drivers anteriores ao 42.7.5 enviam ao se conectar</translation>
-    </message>
-    <message>
-        <source>Check the spelling, or enter its IP address under Host names (plan key &quot;hosts&quot;)</source>
-        <translation>Verifique a grafia ou informe o endereço IP dele em Nomes de host (chave &quot;hosts&quot; do plano)</translation>
     </message>
     <message>
         <source>Install FreeTDS and the Qt SQL driver QODBC (on Debian: tdsodbc and libqt6sql6-odbc). The portable download cannot use them, and signs in only with Java and the JDBC driver of the plan</source>
@@ -8702,10 +8587,6 @@
         <translation>O plano mantém a senha padrão do administrador, admin</translation>
     </message>
     <message>
-        <source>Anyone can sign in to the management console, unless you supply admin.password with every deployment.</source>
-        <translation>Qualquer pessoa pode fazer login no console de gerenciamento, a menos que você forneça admin.password a cada implantação.</translation>
-    </message>
-    <message>
         <source>user-mgt.xml contains the default administrator password, admin, on %1</source>
         <translation>O user-mgt.xml contém a senha padrão do administrador, admin, em %1</translation>
     </message>
@@ -8784,10 +8665,6 @@
     <message>
         <source>Request a new certificate with the same key, using keytool -certreq</source>
         <translation>Solicite um novo certificado com a mesma chave, usando keytool -certreq</translation>
-    </message>
-    <message>
-        <source>Create tables...</source>
-        <translation>Criar tabelas...</translation>
     </message>
     <message>
         <source>administrator</source>
@@ -10755,14 +10632,6 @@
         <translation>Nenhum host da lista aceita gravações: %1</translation>
     </message>
     <message>
-        <source>If it is a nameservice, enter its NameNodes for failover (eventStore/nameNodes)</source>
-        <translation>Se for um nameservice, informe seus NameNodes para failover (eventStore/nameNodes)</translation>
-    </message>
-    <message>
-        <source>Enter both NameNodes for failover (eventStore/nameNodes), and make one of them active</source>
-        <translation>Informe os dois NameNodes para failover (eventStore/nameNodes) e ative um deles</translation>
-    </message>
-    <message>
         <source>A standby NameNode; %1 is active</source>
         <translation>Um NameNode em espera; %1 está ativo</translation>
     </message>
@@ -10843,14 +10712,6 @@
         <translation>Escolha outro arquivo ou remova este do plano</translation>
     </message>
     <message>
-        <source>%1 can create them with `das-setup databases --create`</source>
-        <translation>%1 pode criá-los com `das-setup databases --create`</translation>
-    </message>
-    <message>
-        <source>Run `das-setup databases --create --tables`, which creates the tables with invisible keys</source>
-        <translation>Execute `das-setup databases --create --tables`, que cria as tabelas com chaves invisíveis</translation>
-    </message>
-    <message>
         <source>%1 has all privileges on the tested databases. Not tested: %2</source>
         <translation>%1 tem todos os privilégios nos bancos de dados testados. Não testados: %2</translation>
     </message>
@@ -10885,14 +10746,6 @@
     <message>
         <source>This plan lacks a change that a deployment has made. If that is not intended, get the current plan, or import it from the nodes.</source>
         <translation>Falta neste plano uma alteração feita por uma implantação. Se essa não for a intenção, obtenha o plano atual ou importe-o dos nós.</translation>
-    </message>
-    <message>
-        <source>A deployment over SSH and `das-setup databases --create --tables` still create the tables. By hand, run %1 after SET SESSION sql_mode=&apos;&apos;</source>
-        <translation>Uma implantação por SSH e `das-setup databases --create --tables` criam as tabelas mesmo assim. Para criá-las manualmente, execute %1 após SET SESSION sql_mode=&apos;&apos;</translation>
-    </message>
-    <message>
-        <source>A deployment over SSH and `das-setup databases --create --tables` still create the tables. By hand, run %1</source>
-        <translation>Uma implantação por SSH e `das-setup databases --create --tables` criam as tabelas mesmo assim. Para criá-las manualmente, execute %1</translation>
     </message>
     <message>
         <source>The keystore is not on this computer</source>
@@ -11634,24 +11487,624 @@
         <source>Continue with START-HERE.txt in each changed folder. The runbook is %1</source>
         <translation>Continue com o START-HERE.txt de cada pasta alterada. O runbook é %1</translation>
     </message>
+    <message>
+        <source>Create them with `das-setup databases --create`</source>
+        <translation>Crie-os com `das-setup databases --create`</translation>
+    </message>
+    <message>
+        <source>Run `das-setup databases --create --tables`</source>
+        <translation>Execute `das-setup databases --create --tables`</translation>
+    </message>
+    <message>
+        <source>Set eventStore/innoDb to true in the plan</source>
+        <translation>Defina eventStore/innoDb como true no plano</translation>
+    </message>
+    <message>
+        <source>`das-setup databases` prints that SQL</source>
+        <translation>`das-setup databases` exibe esse SQL</translation>
+    </message>
+    <message>
+        <source>%1 is a standalone server without an address; create a bundle, or deploy into its folder on its host</source>
+        <translation>%1 é um servidor autônomo sem endereço; crie um bundle ou implante na pasta dele, no próprio host</translation>
+    </message>
+    <message>
+        <source>A deployment over SSH does not support Secure Vault, which asks for the keystore password on each host. If the nodes have a vault, create bundles, or deploy into the folder on each host.</source>
+        <translation>Uma implantação via SSH não oferece suporte ao Secure Vault, que pede a senha do keystore em cada host. Se os nós tiverem o Secure Vault, crie bundles ou implante na pasta em cada host.</translation>
+    </message>
+    <message>
+        <source>Firewall administrator</source>
+        <translation>Administrador do firewall</translation>
+    </message>
+    <message>
+        <source>Opens the ports of the nodes and the services.</source>
+        <translation>Abre as portas dos nós e dos serviços.</translation>
+    </message>
+    <message>
+        <source>Database administrator</source>
+        <translation>Administrador de banco de dados</translation>
+    </message>
+    <message>
+        <source>Creates the databases and their tables.</source>
+        <translation>Cria os bancos de dados e suas tabelas.</translation>
+    </message>
+    <message>
+        <source>Starts HBase.</source>
+        <translation>Inicia o HBase.</translation>
+    </message>
+    <message>
+        <source>Creates the index folder in HDFS.</source>
+        <translation>Cria a pasta do índice no HDFS.</translation>
+    </message>
+    <message>
+        <source>Hadoop administrator</source>
+        <translation>Administrador do Hadoop</translation>
+    </message>
+    <message>
+        <source>Subversion administrator</source>
+        <translation>Administrador do Subversion</translation>
+    </message>
+    <message>
+        <source>Provides an empty folder in a repository.</source>
+        <translation>Fornece uma pasta vazia em um repositório.</translation>
+    </message>
+    <message>
+        <source>Starts alone, and waits for the first commit to Subversion.</source>
+        <translation>Inicia sozinho e aguarda o primeiro commit no Subversion.</translation>
+    </message>
+    <message>
+        <source>Starts first.</source>
+        <translation>Inicia primeiro.</translation>
+    </message>
+    <message>
+        <source>Start together, %1 first.</source>
+        <translation>Iniciam juntos, %1 primeiro.</translation>
+    </message>
+    <message>
+        <source>Starts when the nodes above are running.</source>
+        <translation>Inicia quando os nós acima estiverem em execução.</translation>
+    </message>
+    <message>
+        <source>Start together when the nodes above are running.</source>
+        <translation>Iniciam juntos quando os nós acima estiverem em execução.</translation>
+    </message>
+    <message>
+        <source>Administrators of the existing nodes</source>
+        <translation>Administradores dos nós existentes</translation>
+    </message>
+    <message>
+        <source>Change and restart one node at a time.</source>
+        <translation>Alteram e reiniciam um nó de cada vez.</translation>
+    </message>
+    <message>
+        <source>Administrator of %1</source>
+        <translation>Administrador de %1</translation>
+    </message>
+    <message>
+        <source>Administrators of %1</source>
+        <translation>Administradores de %1</translation>
+    </message>
+    <message>
+        <source>Owners of the publishers</source>
+        <translation>Responsáveis pelos publicadores</translation>
+    </message>
+    <message>
+        <source>Enter the receiver URL.</source>
+        <translation>Informam a URL do receptor.</translation>
+    </message>
+    <message>
+        <source>Trust the certificate, and enter the receiver URL.</source>
+        <translation>Confiam no certificado e informam a URL do receptor.</translation>
+    </message>
+    <message>
+        <source>Operator of the playbook</source>
+        <translation>Operador do playbook</translation>
+    </message>
+    <message>
+        <source>Installs and starts all nodes.</source>
+        <translation>Instala e inicia todos os nós.</translation>
+    </message>
+    <message>
+        <source>%1 has a key of its own, which the plan&apos;s keystore would replace. To confirm that, select the check box that replaces the key</source>
+        <translation>%1 tem uma chave própria, que seria substituída pelo keystore do plano. Para confirmar isso, marque a caixa de seleção que substitui a chave</translation>
+    </message>
+    <message>
+        <source>%1 needs the passwords and keystores of %2; deploy over SSH</source>
+        <translation>%1 precisa das senhas e dos keystores de %2; implante via SSH</translation>
+    </message>
+    <message>
+        <source>Enter the keystore password on the Security page</source>
+        <translation>Informe a senha do keystore na página Segurança</translation>
+    </message>
+    <message>
+        <source>A keystore in the PKCS12 format cannot be read without its password; convert it on the Security page</source>
+        <translation>Um keystore no formato PKCS12 não pode ser lido sem a senha; converta-o na página Segurança</translation>
+    </message>
+    <message>
+        <source>Enter the password of %1 on the Databases page</source>
+        <translation>Informe a senha de %1 na página Bancos de dados</translation>
+    </message>
+    <message>
+        <source>Give the cluster its own key pair on the Security page</source>
+        <translation>Dê ao cluster um par de chaves próprio na página Segurança</translation>
+    </message>
+    <message>
+        <source>With the keystore in the plan, click Renew certificate on the Security page</source>
+        <translation>Com o keystore no plano, clique em Renovar certificado na página Segurança</translation>
+    </message>
+    <message>
+        <source>%1: %2 needs passwords that its snapshot lacks; deploy into its folder on its host</source>
+        <translation>%1: %2 precisa de senhas que não estão no seu snapshot; implante na pasta do nó, no próprio host</translation>
+    </message>
+    <message>
+        <source>It keeps its Secure Vault, which the plan does not mention. Import the cluster again</source>
+        <translation>Ele mantém seu Secure Vault, que o plano não menciona. Importe o cluster novamente</translation>
+    </message>
+    <message>
+        <source>%1 has missed a change of the key or the certificate, and needs the keystore. Copy it to this computer, then deploy again</source>
+        <translation>%1 perdeu uma alteração da chave ou do certificado e precisa do keystore. Copie-o para este computador e implante novamente</translation>
+    </message>
+    <message>
+        <source>Download or choose its jar on the Review page</source>
+        <translation>Baixe ou escolha o jar dele na página Revisão</translation>
+    </message>
+    <message>
+        <source>The plan replaces the local registries with the shared one. A server that has run without the shared registry then deletes its dashboards and settings, and no undo restores them.</source>
+        <translation>O plano substitui os registros locais pelo compartilhado. Com isso, um servidor que já foi executado sem o registro compartilhado exclui seus dashboards e configurações, e desfazer não os restaura.</translation>
+    </message>
+    <message>
+        <source>The nodes would lose their key, and get another one. Publishers that trust only the current certificate could no longer connect.</source>
+        <translation>Os nós perderiam sua chave e receberiam outra. Os publicadores que confiam apenas no certificado atual não poderiam mais se conectar.</translation>
+    </message>
+    <message>
+        <source>This undoes the first deployment. The servers that it has added stop, and lose the passwords and the key that DAS Setup wrote.</source>
+        <translation>Isto desfaz a primeira implantação. Os servidores que ela adicionou param e perdem as senhas e a chave que o DAS Setup gravou.</translation>
+    </message>
+    <message>
+        <source>%1 was not restarted, because %2 has to take over in the meantime and is not known to be running. Start that node first, or stop and start all servers</source>
+        <translation>%1 não foi reiniciado, porque %2 precisa assumir enquanto isso e não se sabe se está em execução. Inicie esse nó primeiro ou pare e inicie todos os servidores</translation>
+    </message>
+    <message>
+        <source>%1: a deployment would write &quot;%2&quot;</source>
+        <translation>%1: uma implantação gravaria &quot;%2&quot;</translation>
+    </message>
+    <message>
+        <source>%1: a deployment would change &quot;%2&quot; to &quot;%3&quot;</source>
+        <translation>%1: uma implantação alteraria &quot;%2&quot; para &quot;%3&quot;</translation>
+    </message>
+    <message>
+        <source>DAS Setup does not turn Secure Vault on. Deploy without it, run WSO2&apos;s ciphertool.sh on each node, and then import the cluster</source>
+        <translation>O DAS Setup não ativa o Secure Vault. Implante sem ele, execute o ciphertool.sh da WSO2 em cada nó e depois importe o cluster</translation>
+    </message>
+    <message>
+        <source>Download %1</source>
+        <translation>Baixe %1</translation>
+    </message>
+    <message>
+        <source>Download them</source>
+        <translation>Baixe-os</translation>
+    </message>
+    <message>
+        <source>With the keystore in the plan, click Convert to JKS on the Security page</source>
+        <translation>Com o keystore no plano, clique em Converter em JKS na página Segurança</translation>
+    </message>
+    <message>
+        <source>Generate a password</source>
+        <translation>Gerar uma senha</translation>
+    </message>
+    <message>
+        <source>Anyone can sign in to the management console, unless you supply another password with every deployment.</source>
+        <translation>Qualquer pessoa pode fazer login no console de gerenciamento, a menos que você forneça outra senha a cada implantação.</translation>
+    </message>
+    <message>
+        <source>Enter their IP addresses under Host names</source>
+        <translation>Informe os endereços IP deles em Nomes de host</translation>
+    </message>
+    <message>
+        <source>If it is a nameservice, enter its NameNodes for failover</source>
+        <translation>Se for um nameservice, informe seus NameNodes para failover</translation>
+    </message>
+    <message>
+        <source>Enter both NameNodes for failover, and make one of them active</source>
+        <translation>Informe os dois NameNodes para failover e ative um deles</translation>
+    </message>
+    <message>
+        <source>Ask an administrator to run the SQL that creates the databases, and then: GRANT ALL PRIVILEGES ON %1 TO %2</source>
+        <translation>Peça a um administrador que execute o SQL que cria os bancos de dados e depois: GRANT ALL PRIVILEGES ON %1 TO %2</translation>
+    </message>
+    <message>
+        <source>DAS Setup can still create the tables. By hand, run %1 after SET SESSION sql_mode=&apos;&apos;</source>
+        <translation>O DAS Setup ainda pode criar as tabelas. Manualmente, execute %1 depois de SET SESSION sql_mode=&apos;&apos;</translation>
+    </message>
+    <message>
+        <source>DAS Setup can still create the tables. By hand, run %1</source>
+        <translation>O DAS Setup ainda pode criar as tabelas. Manualmente, execute %1</translation>
+    </message>
+    <message>
+        <source>The databases are missing. DAS Setup creates them with the correct character set</source>
+        <translation>Os bancos de dados não existem. O DAS Setup os cria com o charset correto</translation>
+    </message>
+    <message>
+        <source>Let the stores use InnoDB</source>
+        <translation>Faça os armazenamentos usarem InnoDB</translation>
+    </message>
+    <message>
+        <source>Let DAS Setup create the tables, which adds invisible keys</source>
+        <translation>Deixe o DAS Setup criar as tabelas, o que adiciona chaves invisíveis</translation>
+    </message>
+    <message>
+        <source>Ask an administrator to run the SQL that creates the databases, or ALTER ROLE %1 CREATEDB</source>
+        <translation>Peça a um administrador que execute o SQL que cria os bancos de dados, ou ALTER ROLE %1 CREATEDB</translation>
+    </message>
+    <message>
+        <source>Check the spelling, or enter its IP address under Host names</source>
+        <translation>Verifique a grafia ou informe o endereço IP em Nomes de host</translation>
+    </message>
+    <message>
+        <source>Ask an administrator to run the SQL that creates the databases</source>
+        <translation>Peça a um administrador que execute o SQL que cria os bancos de dados</translation>
+    </message>
+    <message>
+        <source>Start its SSH server, or set the SSH port in the plan or in your SSH configuration</source>
+        <translation>Inicie o servidor SSH dele ou defina a porta SSH no plano ou na sua configuração SSH</translation>
+    </message>
+    <message>
+        <source>Enter the SSH user, which is empty. If %1 is the right user: %2</source>
+        <translation>Informe o usuário SSH, que está vazio. Se %1 for o usuário correto: %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1: %n servers have the same issue</source>
+        <translation>
+            <numerusform>%1: %n servidor tem o mesmo problema</numerusform>
+            <numerusform>%1: %n servidores têm o mesmo problema</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The user can sign in and create the databases</source>
+        <translation>O usuário pode entrar e criar os bancos de dados</translation>
+    </message>
+    <message>
+        <source>The server allows %1 connections, but %2 are needed</source>
+        <translation>O servidor permite %1 conexões, mas são necessárias %2</translation>
+    </message>
+    <message>
+        <source>Set max_connections to %1 on %2.</source>
+        <translation>Defina max_connections como %1 em %2.</translation>
+    </message>
+    <message>
+        <source>%1: test passed</source>
+        <translation>%1: teste aprovado</translation>
+    </message>
+    <message>
+        <source>%1: testing</source>
+        <translation>%1: testando</translation>
+    </message>
+    <message>
+        <source>%1: not tested</source>
+        <translation>%1: não testado</translation>
+    </message>
+    <message>
+        <source>Exists</source>
+        <translation>Existe</translation>
+    </message>
+    <message>
+        <source>Exists, without tables</source>
+        <translation>Existe, sem tabelas</translation>
+    </message>
+    <message numerus="yes">
+        <source>Exists, with %n tables</source>
+        <translation>
+            <numerusform>Existe, com %n tabela</numerusform>
+            <numerusform>Existe, com %n tabelas</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Being created</source>
+        <translation>Sendo criado</translation>
+    </message>
+    <message>
+        <source>Does not exist yet</source>
+        <translation>Ainda não existe</translation>
+    </message>
+    <message>
+        <source>All exist</source>
+        <translation>Todos existem</translation>
+    </message>
+    <message numerus="yes">
+        <source>The deployment prepares %n databases</source>
+        <translation>
+            <numerusform>A implantação prepara %n banco de dados</numerusform>
+            <numerusform>A implantação prepara %n bancos de dados</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n databases are not ready</source>
+        <translation>
+            <numerusform>%n banco de dados não está pronto</numerusform>
+            <numerusform>%n bancos de dados não estão prontos</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The servers do not start without them and their tables.</source>
+        <translation>Os servidores não iniciam sem eles e suas tabelas.</translation>
+    </message>
+    <message>
+        <source>Go to %1</source>
+        <translation>Ir para %1</translation>
+    </message>
+    <message>
+        <source>%1 accepts the password</source>
+        <translation>%1 aceita a senha</translation>
+    </message>
+    <message>
+        <source>All databases exist.</source>
+        <translation>Todos os bancos de dados existem.</translation>
+    </message>
+    <message>
+        <source>The databases were not checked.</source>
+        <translation>Os bancos de dados não foram verificados.</translation>
+    </message>
+    <message>
+        <source>The test of %1 failed</source>
+        <translation>O teste de %1 falhou</translation>
+    </message>
+    <message>
+        <source>%1 was not tested</source>
+        <translation>%1 não foi testado</translation>
+    </message>
+    <message>
+        <source>Show</source>
+        <translation>Mostrar</translation>
+    </message>
+    <message>
+        <source>Testing %1...</source>
+        <translation>Testando %1...</translation>
+    </message>
+    <message>
+        <source>Host check</source>
+        <translation>Verificação do host</translation>
+    </message>
+    <message>
+        <source>Shows whether the host is ready for a deployment over SSH.</source>
+        <translation>Mostra se o host está pronto para uma implantação por SSH.</translation>
+    </message>
+    <message>
+        <source>Java is not suitable</source>
+        <translation>O Java não é adequado</translation>
+    </message>
+    <message>
+        <source>Folder is not writable</source>
+        <translation>Pasta não gravável</translation>
+    </message>
+    <message>
+        <source>Server would run as root</source>
+        <translation>Executaria como root</translation>
+    </message>
+    <message>
+        <source>A name does not resolve</source>
+        <translation>Um nome não é resolvido</translation>
+    </message>
+    <message>
+        <source>A suitable JDK is in %1.</source>
+        <translation>Há um JDK adequado em %1.</translation>
+    </message>
+    <message>
+        <source>Install a suitable JDK, and enter its folder.</source>
+        <translation>Instale um JDK adequado e informe a pasta dele.</translation>
+    </message>
+    <message>
+        <source>User does not exist</source>
+        <translation>O usuário não existe</translation>
+    </message>
+    <message>
+        <source>Folder has another owner</source>
+        <translation>A pasta tem outro dono</translation>
+    </message>
+    <message>
+        <source>Enter the user who runs the servers. Otherwise %1 will belong to root.</source>
+        <translation>Informe o usuário que executa os servidores. Caso contrário, %1 pertencerá ao root.</translation>
+    </message>
+    <message>
+        <source>Limit of open files is low</source>
+        <translation>Limite de arquivos baixo</translation>
+    </message>
+    <message>
+        <source>Disk space is low</source>
+        <translation>Pouco espaço em disco</translation>
+    </message>
+    <message>
+        <source>Memory is low</source>
+        <translation>Pouca memória</translation>
+    </message>
+    <message>
+        <source>Clock is not synchronized</source>
+        <translation>Relógio não sincronizado</translation>
+    </message>
+    <message>
+        <source>Address does not match</source>
+        <translation>O endereço não confere</translation>
+    </message>
+    <message>
+        <source>Enter an address of the host itself. It does not have %1.</source>
+        <translation>Informe um endereço do próprio host. Ele não tem %1.</translation>
+    </message>
+    <message>
+        <source>A connection fails</source>
+        <translation>Uma conexão falha</translation>
+    </message>
+    <message>
+        <source>Hosts file is not writable</source>
+        <translation>Arquivo hosts não gravável</translation>
+    </message>
+    <message>
+        <source>Make %1 writable, so that the deployment can add the names of the cluster.</source>
+        <translation>Torne %1 gravável para que a implantação possa adicionar os nomes do cluster.</translation>
+    </message>
+    <message>
+        <source>Service is disabled</source>
+        <translation>Serviço desativado</translation>
+    </message>
+    <message>
+        <source>The deployment enables %1.</source>
+        <translation>A implantação ativa %1.</translation>
+    </message>
+    <message>
+        <source>Event ports will stay open</source>
+        <translation>Portas de eventos abertas</translation>
+    </message>
+    <message>
+        <source>%1 will no longer close the event ports while the server starts.</source>
+        <translation>%1 não fechará mais as portas de eventos enquanto o servidor inicia.</translation>
+    </message>
+    <message>
+        <source>Server would end at logout</source>
+        <translation>Terminaria ao sair da sessão</translation>
+    </message>
+    <message>
+        <source>Enter the user who runs the servers, or add %1 to KillExcludeUsers in logind.conf.</source>
+        <translation>Informe o usuário que executa os servidores ou adicione %1 a KillExcludeUsers em logind.conf.</translation>
+    </message>
+    <message>
+        <source>Not ready</source>
+        <translation>Não está pronto</translation>
+    </message>
+    <message>
+        <source>Needs attention</source>
+        <translation>Requer atenção</translation>
+    </message>
+    <message>
+        <source>Host key is unknown</source>
+        <translation>Chave do host desconhecida</translation>
+    </message>
+    <message>
+        <source>Cannot sign in</source>
+        <translation>Não é possível fazer login</translation>
+    </message>
+    <message>
+        <source>Click Review and deploy on a page with settings, which compares the nodes&apos; files with the plan</source>
+        <translation>Clique em Revisar e implantar em uma página de configurações para comparar os arquivos dos nós com o plano</translation>
+    </message>
+    <message>
+        <source>Deploy the cluster again. Its review names any line that you must add yourself</source>
+        <translation>Implante o cluster novamente. A revisão indica as linhas que você mesmo deve adicionar</translation>
+    </message>
+    <message>
+        <source>Test the connection on the Databases page, which names the cause</source>
+        <translation>Teste a conexão na página Bancos de dados, que indica a causa</translation>
+    </message>
+    <message>
+        <source>Test the connection on the Databases page. If it passes after a switchover of the database, restart the server</source>
+        <translation>Teste a conexão na página Bancos de dados. Se passar após uma troca do banco de dados, reinicie o servidor</translation>
+    </message>
+    <message>
+        <source>Create the database on the Databases page</source>
+        <translation>Crie o banco de dados na página Bancos de dados</translation>
+    </message>
+    <message>
+        <source>Drop the database, then create it on the Databases page, which adds the keys</source>
+        <translation>Exclua o banco de dados e crie-o na página Bancos de dados, que adiciona as chaves</translation>
+    </message>
+    <message>
+        <source>Check names, ports and firewalls. Check hosts on the Nodes page tests the connection from each node</source>
+        <translation>Verifique nomes, portas e firewalls. Verificar hosts, na página Nós, testa a conexão a partir de cada nó</translation>
+    </message>
+    <message>
+        <source>Test the connection on the Synchronizer page, which checks the user&apos;s permissions</source>
+        <translation>Teste a conexão na página Sincronizador, que verifica as permissões do usuário</translation>
+    </message>
+    <message>
+        <source>Free the node&apos;s cluster port, deploy again, and restart the node</source>
+        <translation>Libere a porta do cluster do nó, implante novamente e reinicie o nó</translation>
+    </message>
+    <message>
+        <source>Open the cluster port in both directions, and deploy again. If the parts do not merge, restart the smaller one</source>
+        <translation>Abra a porta do cluster nos dois sentidos e implante novamente. Se as partes não se unirem, reinicie a menor</translation>
+    </message>
+    <message>
+        <source>Restart the server</source>
+        <translation>Reinicie o servidor</translation>
+    </message>
+    <message>
+        <source>Start the node, or check where log4j.properties sends the log</source>
+        <translation>Inicie o nó ou verifique para onde log4j.properties envia o log</translation>
+    </message>
+    <message>
+        <source>Renew or replace the certificate on the Security page, then deploy</source>
+        <translation>Renove ou substitua o certificado na página Segurança e depois implante</translation>
+    </message>
+    <message>
+        <source>Copy the keystore to this computer</source>
+        <translation>Copie o keystore para este computador</translation>
+    </message>
+    <message>
+        <source>Check their addresses, and review the cluster when they respond</source>
+        <translation>Verifique os endereços deles e revise o cluster quando responderem</translation>
+    </message>
+    <message>
+        <source>Enter the days to keep events on the Event store page</source>
+        <translation>Informe os dias para manter os eventos na página Armazenamento</translation>
+    </message>
+    <message>
+        <source>Use this jump host</source>
+        <translation>Usar este host de salto</translation>
+    </message>
+    <message>
+        <source>Use this SSH user</source>
+        <translation>Usar este usuário SSH</translation>
+    </message>
+    <message>
+        <source>Give the cluster its own key pair</source>
+        <translation>Usar um par de chaves próprio do cluster</translation>
+    </message>
+    <message>
+        <source>Choose the whole installation folder</source>
+        <translation>Escolha a pasta de instalação inteira</translation>
+    </message>
+    <message>
+        <source>Nothing is left to do. The test found all of them.</source>
+        <translation>Não há mais nada a fazer. O teste encontrou todos.</translation>
+    </message>
 </context>
 <context>
-    <name>das::AllIssues</name>
+    <name>das::AccessPanel</name>
     <message>
-        <source>Plan issues</source>
-        <translation>Problemas do plano</translation>
+        <source>Host check</source>
+        <translation>Verificação do host</translation>
+    </message>
+    <message>
+        <source>from your SSH configuration</source>
+        <translation>da sua configuração SSH</translation>
+    </message>
+    <message>
+        <source>owner of the folder</source>
+        <translation>proprietário da pasta</translation>
+    </message>
+    <message>
+        <source>the Java of that user</source>
+        <translation>o Java desse usuário</translation>
+    </message>
+    <message>
+        <source>Chec&amp;k hosts</source>
+        <translation>Verificar &amp;hosts</translation>
+    </message>
+    <message>
+        <source>More options</source>
+        <translation>Mais opções</translation>
+    </message>
+    <message>
+        <source>Key file, jump host, SSH port</source>
+        <translation>Arquivo de chave, host de salto, porta SSH</translation>
+    </message>
+    <message>
+        <source>Not set</source>
+        <translation>Não definido</translation>
+    </message>
+    <message>
+        <source>Checked at %1</source>
+        <translation>Verificado às %1</translation>
     </message>
 </context>
 <context>
     <name>das::BundlesTarget</name>
-    <message>
-        <source>Bundles</source>
-        <translation>Bundles</translation>
-    </message>
-    <message>
-        <source>Bundle</source>
-        <translation>Bundle</translation>
-    </message>
     <message>
         <source>Folder for the bundles</source>
         <translation>Pasta para os bundles</translation>
@@ -11659,10 +12112,6 @@
     <message>
         <source>Node bund&amp;les</source>
         <translation>Bundle&amp;s dos nós</translation>
-    </message>
-    <message>
-        <source>Bundles contain passwords. Share them only over a secure channel.</source>
-        <translation>Os bundles contêm senhas. Compartilhe-os somente por um canal seguro.</translation>
     </message>
     <message>
         <source>The bundles were not created</source>
@@ -11683,20 +12132,6 @@
             <numerusform>Criar %n bund&amp;les</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>%n bundles and the cluster folder will be created</source>
-        <translation>
-            <numerusform>%n bundle e a pasta do cluster serão criados</numerusform>
-            <numerusform>%n bundles e a pasta do cluster serão criados</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n bundles created</source>
-        <translation>
-            <numerusform>%n bundle criado</numerusform>
-            <numerusform>%n bundles criados</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Include the whole product (%1 each)</source>
         <translation>Incluir o produto completo (%1 cada)</translation>
@@ -11704,22 +12139,6 @@
     <message>
         <source>Include the whole product (requires the pack&apos;s zip)</source>
         <translation>Incluir o produto completo (requer o zip do pacote)</translation>
-    </message>
-    <message>
-        <source>new</source>
-        <translation>novo</translation>
-    </message>
-    <message>
-        <source>replaces the one from %1</source>
-        <translation>substitui o de %1</translation>
-    </message>
-    <message>
-        <source>Creates one zip per node, for someone else to install.</source>
-        <translation>Cria um zip por nó, para outra pessoa instalar.</translation>
-    </message>
-    <message>
-        <source>Size</source>
-        <translation>Tamanho</translation>
     </message>
     <message>
         <source>Choose a product pack</source>
@@ -11766,24 +12185,12 @@
         <translation>Os arquivos são criados aqui, neste computador. Eles não são copiados para os nós.</translation>
     </message>
     <message>
-        <source>&amp;Folder</source>
-        <translation>&amp;Pasta</translation>
-    </message>
-    <message>
         <source>Stopped. Nothing was created</source>
         <translation>Interrompido. Nada foi criado</translation>
     </message>
     <message>
         <source>The folder has not changed.</source>
         <translation>A pasta não foi alterada.</translation>
-    </message>
-    <message>
-        <source>The bundles (%1) contain passwords. Share them only over a secure channel.</source>
-        <translation>Os bundles (%1) contêm senhas. Compartilhe-os somente por um canal seguro.</translation>
-    </message>
-    <message>
-        <source>Open &amp;runbook</source>
-        <translation>Abrir runboo&amp;k</translation>
     </message>
     <message>
         <source>Replace the administrator password of deployed nodes</source>
@@ -11794,16 +12201,8 @@
         <translation>Sem esta opção, um nó já implantado mantém a senha do administrador.</translation>
     </message>
     <message>
-        <source>Show</source>
-        <translation>Mostrar</translation>
-    </message>
-    <message>
         <source>Choose...</source>
         <translation>Escolher...</translation>
-    </message>
-    <message>
-        <source>Next, give each zip to the administrator of its node. The runbook lists the steps in order.</source>
-        <translation>Em seguida, entregue cada zip ao administrador do respectivo nó. O runbook lista as etapas em ordem.</translation>
     </message>
     <message>
         <source>Replace the key and the certificate of deployed nodes</source>
@@ -11813,54 +12212,84 @@
         <source>A node that was deployed before keeps its key and its old certificate.</source>
         <translation>Um nó já implantado mantém sua chave e seu certificado antigo.</translation>
     </message>
-</context>
-<context>
-    <name>das::ChangeSummary</name>
+    <message>
+        <source>One zip for each administrator.</source>
+        <translation>Um zip para cada administrador.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Create %n bundles for %1?</source>
+        <translation>
+            <numerusform>Criar %n bundle para %1?</numerusform>
+            <numerusform>Criar %n bundles para %1?</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Each bundle checks its own host.</source>
+        <translation>Cada bundle verifica o próprio host.</translation>
+    </message>
     <message>
         <source>Go to %1</source>
         <translation>Ir para %1</translation>
     </message>
-    <message>
-        <source>The changes cannot be computed yet</source>
-        <translation>Ainda não é possível calcular as alterações</translation>
-    </message>
-    <message>
-        <source>Comparing the files...</source>
-        <translation>Comparando os arquivos...</translation>
-    </message>
-    <message>
-        <source>Keep old &amp;password</source>
-        <translation>&amp;Manter senha antiga</translation>
-    </message>
-    <message>
-        <source>Change &amp;password...</source>
-        <translation>Alterar &amp;senha...</translation>
-    </message>
     <message numerus="yes">
-        <source>%n nodes were not compared, because the product pack is missing.</source>
+        <source>%n bundles of %1 will be replaced</source>
         <translation>
-            <numerusform>%n nó não foi comparado, porque falta o pacote do produto.</numerusform>
-            <numerusform>%n nós não foram comparados, porque falta o pacote do produto.</numerusform>
+            <numerusform>%n bundle de %1 será substituído</numerusform>
+            <numerusform>%n bundles de %1 serão substituídos</numerusform>
         </translation>
     </message>
     <message>
-        <source>The nodes get the new %1 password.</source>
-        <translation>Os nós recebem a nova senha do %1.</translation>
+        <source>&amp;Folder for the bundles</source>
+        <translation>&amp;Pasta para os bundles</translation>
     </message>
     <message>
-        <source>The nodes keep their passwords.</source>
-        <translation>Os nós mantêm suas senhas.</translation>
+        <source>They are in %1. The zips contain passwords, so send them over a secure channel.</source>
+        <translation>Eles estão em %1. Os zips contêm senhas, por isso envie-os por um canal seguro.</translation>
     </message>
     <message numerus="yes">
-        <source>Deploy asks for %n passwords.</source>
+        <source>%n bundles are ready to hand over</source>
         <translation>
-            <numerusform>A página Implantação pedirá %n senha.</numerusform>
-            <numerusform>A página Implantação pedirá %n senhas.</numerusform>
+            <numerusform>%n bundle está pronto para entrega</numerusform>
+            <numerusform>%n bundles estão prontos para entrega</numerusform>
         </translation>
     </message>
+</context>
+<context>
+    <name>das::ChangeSummary</name>
     <message>
-        <source>Compared with the nodes at %1.</source>
-        <translation>Comparado com os nós às %1.</translation>
+        <source>All servers stop, and then start in this order.</source>
+        <translation>Todos os servidores param e depois iniciam nesta ordem.</translation>
+    </message>
+    <message>
+        <source>The servers start in this order.</source>
+        <translation>Os servidores iniciam nesta ordem.</translation>
+    </message>
+    <message>
+        <source>The nodes change one at a time, in this order. If one does not join again, it gets its old files back and the deployment stops.</source>
+        <translation>Os nós são alterados um de cada vez, nesta ordem. Se um deles não voltar ao cluster, recebe de volta os arquivos antigos e a implantação para.</translation>
+    </message>
+    <message>
+        <source>Changes</source>
+        <translation>Alterações</translation>
+    </message>
+    <message>
+        <source>What will happen</source>
+        <translation>O que vai acontecer</translation>
+    </message>
+    <message>
+        <source>change of the event ports</source>
+        <translation>alteração das portas de eventos</translation>
+    </message>
+    <message>
+        <source>What may be lost</source>
+        <translation>O que pode ser perdido</translation>
+    </message>
+    <message numerus="yes">
+        <source>Events older than %n days will be deleted every night. An undo does not bring them back.</source>
+        <translation>
+            <numerusform>Os eventos com mais de %n dia serão excluídos todas as noites. Desfazer não os traz de volta.</numerusform>
+            <numerusform>Os eventos com mais de %n dias serão excluídos todas as noites. Desfazer não os traz de volta.</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -11981,6 +12410,17 @@ antes: %2</translation>
     <message>
         <source>Change %1 of %2</source>
         <translation>Alteração %1 de %2</translation>
+    </message>
+</context>
+<context>
+    <name>das::CheckList</name>
+    <message>
+        <source>Warning: %1</source>
+        <translation>Aviso: %1</translation>
+    </message>
+    <message>
+        <source>Error: %1</source>
+        <translation>Erro: %1</translation>
     </message>
 </context>
 <context>
@@ -12105,8 +12545,12 @@ antes: %2</translation>
         <translation>Cancelar após esta etapa</translation>
     </message>
     <message>
-        <source>While this page is open, DAS Setup asks each node for its state every few seconds. It uses the SSH settings of the Nodes page, and changes nothing. Select a node with the mouse or the arrow keys to see its issues, to read its log, or to start it. F8 selects the next node with an issue.</source>
-        <translation>Enquanto esta página está aberta, o DAS Setup consulta o estado de cada nó a cada poucos segundos. Ele usa as configurações SSH da página Nós e não altera nada. Selecione um nó com o mouse ou as setas para ver seus problemas, ler seu log ou iniciá-lo. F8 seleciona o próximo nó com um problema.</translation>
+        <source>While this page is open, DAS Setup asks each node for its state every few seconds. It uses the SSH settings of the Nodes page, and changes nothing.</source>
+        <translation>Enquanto esta página está aberta, o DAS Setup consulta o estado de cada nó a cada poucos segundos. Ele usa as configurações SSH da página Nós e não altera nada.</translation>
+    </message>
+    <message>
+        <source>Select a node with the mouse or the arrow keys to see its issues, to read its log, or to start it. F8 selects the next node with an issue.</source>
+        <translation>Selecione um nó com o mouse ou as setas para ver seus problemas, ler seu log ou iniciá-lo. F8 seleciona o próximo nó com um problema.</translation>
     </message>
 </context>
 <context>
@@ -12248,10 +12692,6 @@ antes: %2</translation>
         <translation>Testar &amp;de novo</translation>
     </message>
     <message>
-        <source>Nothing to test</source>
-        <translation>Nada a testar</translation>
-    </message>
-    <message>
         <source>Enter the password to test the connection.</source>
         <translation>Informe a senha para testar a conexão.</translation>
     </message>
@@ -12260,43 +12700,66 @@ antes: %2</translation>
         <translation>Não testado</translation>
     </message>
     <message>
-        <source>Passed with warnings.</source>
-        <translation>Aprovado com avisos.</translation>
-    </message>
-    <message>
-        <source>Some tests were skipped.</source>
-        <translation>Alguns testes foram ignorados.</translation>
-    </message>
-    <message>
-        <source>All tests passed.</source>
-        <translation>Todos os testes foram aprovados.</translation>
-    </message>
-    <message>
         <source>Copied: %1</source>
         <translation>Copiado: %1</translation>
     </message>
     <message>
-        <source>The test failed.</source>
-        <translation>O teste falhou.</translation>
+        <source>Connection</source>
+        <translation>Conexão</translation>
+    </message>
+    <message>
+        <source>Stopped at %1</source>
+        <translation>Interrompido às %1</translation>
+    </message>
+    <message>
+        <source>Tested at %1</source>
+        <translation>Testado às %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 (and %n more)</source>
+        <translation>
+            <numerusform>%1 (e mais %n)</numerusform>
+            <numerusform>%1 (e mais %n)</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Go to field</source>
+        <translation>Ir para o campo</translation>
+    </message>
+    <message>
+        <source>Why?</source>
+        <translation>Por quê?</translation>
+    </message>
+    <message>
+        <source>Copy setting</source>
+        <translation>Copiar configuração</translation>
+    </message>
+    <message>
+        <source>Create tables...</source>
+        <translation>Criar tabelas...</translation>
+    </message>
+    <message>
+        <source>The test changes nothing on the server.</source>
+        <translation>O teste não altera nada no servidor.</translation>
+    </message>
+    <message>
+        <source>Enter the server to test the connection.</source>
+        <translation>Informe o servidor para testar a conexão.</translation>
+    </message>
+    <message>
+        <source>The values have changed since the last test.</source>
+        <translation>Os valores mudaram desde o último teste.</translation>
     </message>
 </context>
 <context>
-    <name>das::ConnectionResults</name>
+    <name>das::DatabaseCreation</name>
     <message>
-        <source>%1, %2: %3</source>
-        <comment>title, word, what was found</comment>
-        <translation>%1, %2: %3</translation>
-    </message>
-</context>
-<context>
-    <name>das::ConnectionTests</name>
-    <message>
-        <source>Outdated test result: %1</source>
-        <translation>Resultado de teste desatualizado: %1</translation>
+        <source>Creating the databases...</source>
+        <translation>Criando os bancos de dados...</translation>
     </message>
     <message>
-        <source>Test the connection again</source>
-        <translation>Teste a conexão novamente</translation>
+        <source>Creating the tables of %1...</source>
+        <translation>Criando as tabelas de %1...</translation>
     </message>
 </context>
 <context>
@@ -12316,10 +12779,6 @@ antes: %2</translation>
     <message>
         <source>H2 file on each node</source>
         <translation>Arquivo H2 em cada nó</translation>
-    </message>
-    <message>
-        <source>no setup needed</source>
-        <translation>dispensa configuração</translation>
     </message>
     <message>
         <source>Purpose</source>
@@ -12362,16 +12821,20 @@ antes: %2</translation>
         <translation>a mesma acima</translation>
     </message>
     <message>
-        <source>Local registry (one per node)</source>
-        <translation>Registro local (um por nó)</translation>
-    </message>
-    <message>
         <source>one per node</source>
         <translation>um por nó</translation>
     </message>
     <message>
         <source>move of a database</source>
         <translation>movimentação de um banco de dados</translation>
+    </message>
+    <message>
+        <source>Needs no setup</source>
+        <translation>Não requer preparação</translation>
+    </message>
+    <message>
+        <source>Local registry of each node</source>
+        <translation>Registro local de cada nó</translation>
     </message>
 </context>
 <context>
@@ -12398,14 +12861,6 @@ antes: %2</translation>
     <message>
         <source>Cancel</source>
         <translation>Cancelar</translation>
-    </message>
-    <message>
-        <source>Creating the databases. You can keep working.</source>
-        <translation>Criando os bancos de dados. Você pode continuar trabalhando.</translation>
-    </message>
-    <message>
-        <source>Database servers and databases of the cluster.</source>
-        <translation>Servidores e bancos de dados do cluster.</translation>
     </message>
     <message>
         <source>Connections</source>
@@ -12492,20 +12947,12 @@ antes: %2</translation>
             <numerusform>&amp;Criar %n bancos...</numerusform>
         </translation>
     </message>
-    <message>
-        <source>The test changes nothing.</source>
-        <translation>O teste não altera nada.</translation>
-    </message>
     <message numerus="yes">
         <source>%n databases created.</source>
         <translation>
             <numerusform>%n banco de dados criado.</numerusform>
             <numerusform>%n bancos de dados criados.</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>Most clusters need only one database server. Enter its host, user and password, then test the connection. The table lists the databases. &quot;Create&quot; adds the missing databases and their tables. If the databases are on several servers, add connections. Passwords are not saved in the plan, but you can save them in the keyring. Tests change nothing.</source>
-        <translation>A maioria dos clusters precisa de apenas um servidor de banco de dados. Informe o host, o usuário e a senha e teste a conexão. A tabela lista os bancos de dados. &quot;Criar&quot; adiciona os bancos de dados que faltam e suas tabelas. Se os bancos de dados estiverem em vários servidores, adicione conexões. As senhas não são salvas no plano, mas você pode salvá-las no chaveiro. Os testes não alteram nada.</translation>
     </message>
     <message>
         <source>Each node has its own registry database, such as %1. Change the names on the Nodes page.</source>
@@ -12527,28 +12974,63 @@ antes: %2</translation>
         <source>Missing databases are created, and empty databases get the tables from the product pack. Tables without a primary key get an invisible one. Nothing else changes on the server.</source>
         <translation>Os bancos de dados que faltam são criados, e os vazios recebem as tabelas do pacote do produto. As tabelas sem chave primária recebem uma chave invisível. Nada mais é alterado no servidor.</translation>
     </message>
+    <message>
+        <source>The server that all nodes share.</source>
+        <translation>O servidor que todos os nós compartilham.</translation>
+    </message>
+    <message>
+        <source>Most clusters need only one database server. Enter its host, user and password. The connection is tested when you leave the password field, and the test changes nothing.
+
+The table lists the databases. &quot;Create&quot; adds the missing databases and their tables.
+
+If the databases are on several servers, add connections under &quot;More options&quot;.</source>
+        <translation>A maioria dos clusters precisa de apenas um servidor de banco de dados. Informe o host, o usuário e a senha. A conexão é testada quando você sai do campo de senha, e o teste não altera nada.
+
+A tabela lista os bancos de dados. &quot;Criar&quot; adiciona os bancos de dados que faltam e suas tabelas.
+
+Se os bancos de dados estiverem em vários servidores, adicione conexões em &quot;Mais opções&quot;.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n databases</source>
+        <translation>
+            <numerusform>%n banco de dados</numerusform>
+            <numerusform>%n bancos de dados</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Create them now, or let a deployment over SSH do it.</source>
+        <translation>Crie-os agora ou deixe que uma implantação por SSH o faça.</translation>
+    </message>
+    <message>
+        <source>&amp;Create databases...</source>
+        <translation>&amp;Criar bancos...</translation>
+    </message>
+    <message>
+        <source>The tables were not created</source>
+        <translation>As tabelas não foram criadas</translation>
+    </message>
+    <message>
+        <source>The databases are not complete</source>
+        <translation>Os bancos de dados estão incompletos</translation>
+    </message>
 </context>
 <context>
     <name>das::DeployModel</name>
     <message>
-        <source>waiting</source>
-        <translation>aguardando</translation>
-    </message>
-    <message>
-        <source>in progress</source>
-        <translation>em andamento</translation>
-    </message>
-    <message>
-        <source>done</source>
-        <translation>concluído</translation>
-    </message>
-    <message>
-        <source>skipped</source>
-        <translation>ignorado</translation>
-    </message>
-    <message>
         <source>State</source>
         <translation>Estado</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>Nó</translation>
+    </message>
+    <message>
+        <source>Files</source>
+        <translation>Arquivos</translation>
+    </message>
+    <message>
+        <source>Folder on this computer</source>
+        <translation>Pasta neste computador</translation>
     </message>
 </context>
 <context>
@@ -12566,58 +13048,12 @@ antes: %2</translation>
         <translation>Implantação em andamento</translation>
     </message>
     <message>
-        <source>Enter the %1 password</source>
-        <translation>Informe a senha do %1</translation>
-    </message>
-    <message>
-        <source>S&amp;ubversion password</source>
-        <translation>Senha do Su&amp;bversion</translation>
-    </message>
-    <message numerus="yes">
-        <source>Fix %n errors in the plan</source>
-        <translation>
-            <numerusform>Corrija %n erro no plano</numerusform>
-            <numerusform>Corrija %n erros no plano</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Fix %n errors in the plan to deploy it</source>
-        <translation>
-            <numerusform>Corrija %n erro no plano para implantá-lo</numerusform>
-            <numerusform>Corrija %n erros no plano para implantá-lo</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>Comparing the files...</source>
         <translation>Comparando os arquivos...</translation>
     </message>
     <message>
-        <source>Enter or generate the administrator password</source>
-        <translation>Informe ou gere a senha do administrador</translation>
-    </message>
-    <message>
-        <source>Enter the keystore password</source>
-        <translation>Informe a senha do keystore</translation>
-    </message>
-    <message>
         <source>The generated passwords are not saved, so nothing was deployed</source>
         <translation>As senhas geradas não estão salvas, por isso nada foi implantado</translation>
-    </message>
-    <message>
-        <source>Administrator password</source>
-        <translation>Senha do administrador</translation>
-    </message>
-    <message>
-        <source>Keystore password</source>
-        <translation>Senha do keystore</translation>
-    </message>
-    <message>
-        <source>%1 password</source>
-        <translation>Senha do %1</translation>
-    </message>
-    <message>
-        <source>Done</source>
-        <translation>Concluído</translation>
     </message>
     <message>
         <source>Comparing</source>
@@ -12635,59 +13071,79 @@ antes: %2</translation>
         <translation>Alterações pendentes</translation>
     </message>
     <message>
-        <source>Downloading the jars...</source>
-        <translation>Baixando os jars...</translation>
-    </message>
-    <message>
-        <source>Testing the connections...</source>
-        <translation>Testando as conexões...</translation>
-    </message>
-    <message>
         <source>Check what the next deployment will change.</source>
         <translation>Confira o que a próxima implantação vai alterar.</translation>
-    </message>
-    <message>
-        <source>The drawing shows the plan, and its arrows show the flow of events. Select a card with the mouse or the arrow keys to see its issues. To change its values, press Enter or double-click. Test all tests the connections to all services and changes nothing. Export creates an SVG or PNG picture, or an HTML report.</source>
-        <translation>O diagrama mostra o plano, e as setas mostram o fluxo de eventos. Selecione um cartão com o mouse ou as teclas de seta para ver seus problemas. Para alterar os valores dele, pressione Enter ou clique duas vezes. Testar tudo testa as conexões com todos os serviços e não altera nada. Exportar cria uma imagem SVG ou PNG, ou um relatório HTML.</translation>
-    </message>
-    <message>
-        <source>Show changes lists every line that will change, with the reason. Press F8 for the next change, Shift+F8 for the previous one, and Ctrl+F to search. Nodes keep their passwords unless you choose Change password.</source>
-        <translation>Mostrar alterações lista cada linha que será alterada, com o motivo. Pressione F8 para ir à próxima alteração, Shift+F8 para a anterior e Ctrl+F para pesquisar. Os nós mantêm suas senhas, a menos que você escolha Alterar senha.</translation>
-    </message>
-    <message>
-        <source>Over SSH, the page first checks the hosts and compares them with the plan, which changes nothing. DAS Setup then configures all nodes or none, and starts them in order. You can stop and resume at any time.</source>
-        <translation>Via SSH, a página primeiro verifica os hosts e os compara com o plano, sem alterar nada. Depois, o DAS Setup configura todos os nós ou nenhum e os inicia em ordem. Você pode parar e retomar a qualquer momento.</translation>
     </message>
     <message>
         <source>Show &amp;cluster</source>
         <translation>Mostrar c&amp;luster</translation>
     </message>
     <message>
-        <source>Show</source>
-        <translation>Mostrar</translation>
+        <source>Return to the revie&amp;w</source>
+        <translation>Voltar à &amp;revisão</translation>
     </message>
     <message>
-        <source>Result</source>
-        <translation>Resultado</translation>
-    </message>
-    <message numerus="yes">
-        <source>Deploy %n changes?</source>
-        <translation>
-            <numerusform>Implantar %n alteração?</numerusform>
-            <numerusform>Implantar %n alterações?</numerusform>
-        </translation>
+        <source>Done at %1</source>
+        <translation>Concluído às %1</translation>
     </message>
     <message>
-        <source>Into DAS_HOME folders, DAS Setup writes directly on this computer. Press Enter in a row to choose its folder. DAS Setup keeps a backup. Either all nodes change or none. A node bundle is a zip with the changed files, and a script that installs or restores them. The cluster folder contains the runbook and the SQL. Bundles contain passwords, so only you can read them.</source>
-        <translation>Em pastas DAS_HOME, o DAS Setup grava diretamente neste computador. Pressione Enter em uma linha para escolher a pasta dela. O DAS Setup mantém um backup. Ou todos os nós são alterados, ou nenhum. Um bundle de nó é um zip com os arquivos alterados e um script que os instala ou restaura. A pasta do cluster contém o runbook e o SQL. Os bundles contêm senhas, por isso só você pode lê-los.</translation>
+        <source>Fix this first: %1</source>
+        <translation>Corrija isto primeiro: %1</translation>
     </message>
-</context>
-<context>
-    <name>das::DeployPanel</name>
+    <message>
+        <source>The drawing shows the plan, and its arrows show the flow of events. Select a card to see its ports, and press Enter to change its values.</source>
+        <translation>O diagrama mostra o plano, e as setas mostram o fluxo de eventos. Selecione um cartão para ver suas portas e pressione Enter para alterar seus valores.</translation>
+    </message>
+    <message>
+        <source>The list &quot;Will the nodes start?&quot; shows what was tested and what is still missing. Testing changes nothing.</source>
+        <translation>A lista &quot;Os nós vão iniciar?&quot; mostra o que foi testado e o que ainda falta. Os testes não alteram nada.</translation>
+    </message>
+    <message>
+        <source>The changed files show every line that will change, with the reason. Press F8 for the next change, Shift+F8 for the previous one, and Ctrl+F to search.</source>
+        <translation>Os arquivos alterados mostram cada linha que será alterada, com o motivo. Pressione F8 para ir à próxima alteração, Shift+F8 para a anterior e Ctrl+F para pesquisar.</translation>
+    </message>
+    <message>
+        <source>Over SSH, DAS Setup configures all nodes or none, and starts them in order. You can stop and resume at any time.</source>
+        <translation>Via SSH, o DAS Setup configura todos os nós ou nenhum e os inicia em ordem. Você pode parar e retomar a qualquer momento.</translation>
+    </message>
+    <message>
+        <source>Into DAS_HOME folders, DAS Setup writes directly on this computer, and keeps a backup. Either all nodes change or none.</source>
+        <translation>Em pastas DAS_HOME, o DAS Setup grava diretamente neste computador e mantém um backup. Ou todos os nós são alterados, ou nenhum.</translation>
+    </message>
+    <message>
+        <source>A node bundle is a zip with the changed files and the instructions for its node. Bundles contain passwords, so only you can read them.</source>
+        <translation>Um bundle de nó é um zip com os arquivos alterados e as instruções para o nó. Os bundles contêm senhas, por isso só você pode lê-los.</translation>
+    </message>
     <message>
         <source>&amp;Open folder</source>
         <translation>Abr&amp;ir pasta</translation>
     </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Cancelar</translation>
+    </message>
+    <message>
+        <source>Deploy the changes to %1?</source>
+        <translation>Implantar as alterações em %1?</translation>
+    </message>
+    <message numerus="yes">
+        <source>Deploy %n changes to %1?</source>
+        <translation>
+            <numerusform>Implantar %n alteração em %1?</numerusform>
+            <numerusform>Implantar %n alterações em %1?</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Nothing has been written yet.</source>
+        <translation>Nada foi gravado ainda.</translation>
+    </message>
+    <message>
+        <source>Compared with the nodes at %1. Nothing has been changed yet.</source>
+        <translation>Comparado com os nós às %1. Nada foi alterado ainda.</translation>
+    </message>
+</context>
+<context>
+    <name>das::DeployPanel</name>
     <message>
         <source>&amp;Stop</source>
         <translation>Pa&amp;rar</translation>
@@ -12704,12 +13160,12 @@ antes: %2</translation>
         <translation>Selecione &quot;%1&quot; para continuar</translation>
     </message>
     <message>
-        <source>Before you deploy</source>
-        <translation>Antes de implantar</translation>
+        <source>The summary names the nodes and files.</source>
+        <translation>O resumo indica os nós e os arquivos.</translation>
     </message>
     <message>
-        <source>The summary above names the nodes and files.</source>
-        <translation>O resumo acima indica os nós e os arquivos.</translation>
+        <source>This deployment needs your consent</source>
+        <translation>Esta implantação precisa do seu consentimento</translation>
     </message>
 </context>
 <context>
@@ -12719,8 +13175,20 @@ antes: %2</translation>
         <translation>Se você parar, não restarão arquivos incompletos.</translation>
     </message>
     <message>
-        <source>%1: %2</source>
-        <translation>%1: %2</translation>
+        <source>The hosts were not checked</source>
+        <translation>Os hosts não foram verificados</translation>
+    </message>
+    <message>
+        <source>Go to %1</source>
+        <translation>Ir para %1</translation>
+    </message>
+    <message>
+        <source>Who gets what, in this order</source>
+        <translation>Quem recebe o quê, nesta ordem</translation>
+    </message>
+    <message>
+        <source>Open &amp;runbook</source>
+        <translation>Abrir runboo&amp;k</translation>
     </message>
 </context>
 <context>
@@ -12789,10 +13257,6 @@ antes: %2</translation>
         <translation>Implante os artefatos neste nó. Geralmente é um receptor.</translation>
     </message>
     <message>
-        <source>Nothing was committed.</source>
-        <translation>Nenhum commit foi feito.</translation>
-    </message>
-    <message>
         <source>change of the deployment synchronizer</source>
         <translation>alteração do sincronizador de implantação</translation>
     </message>
@@ -12836,40 +13300,9 @@ antes: %2</translation>
         <source>The Review page downloads them. Without a network, choose them here.</source>
         <translation>A página Revisão faz o download delas. Sem rede, escolha-as aqui.</translation>
     </message>
-</context>
-<context>
-    <name>das::DiagramToolBar</name>
     <message>
-        <source>S&amp;top test</source>
-        <translation>Parar &amp;teste</translation>
-    </message>
-    <message>
-        <source>&amp;Test all</source>
-        <translation>&amp;Testar tudo</translation>
-    </message>
-    <message>
-        <source>Test the connections of the whole plan (Ctrl+T)</source>
-        <translation>Testar as conexões de todo o plano (Ctrl+T)</translation>
-    </message>
-    <message>
-        <source>&amp;SVG, for web pages and editors...</source>
-        <translation>&amp;SVG, para páginas web e editores...</translation>
-    </message>
-    <message>
-        <source>&amp;PNG, for documents and mail...</source>
-        <translation>&amp;PNG, para documentos e e-mail...</translation>
-    </message>
-    <message>
-        <source>Includes all nodes and databases</source>
-        <translation>Inclui todos os nós e bancos de dados</translation>
-    </message>
-    <message>
-        <source>&amp;Report as HTML...</source>
-        <translation>&amp;Relatório em HTML...</translation>
-    </message>
-    <message>
-        <source>E&amp;xport...</source>
-        <translation>E&amp;xportar...</translation>
+        <source>Tenant folders, client libraries</source>
+        <translation>Pastas de tenants, bibliotecas</translation>
     </message>
 </context>
 <context>
@@ -12963,10 +13396,6 @@ antes: %2</translation>
         <translation>alteração do quórum do ZooKeeper</translation>
     </message>
     <message>
-        <source>Nothing was changed.</source>
-        <translation>Nada foi alterado.</translation>
-    </message>
-    <message>
         <source>change of the event store</source>
         <translation>alteração do armazenamento de eventos</translation>
     </message>
@@ -12991,12 +13420,16 @@ antes: %2</translation>
         <translation>Não definido</translation>
     </message>
     <message>
-        <source>If you enter a number, the servers permanently delete older events and Spark results every night.</source>
-        <translation>Se você informar um número, os servidores excluem permanentemente, toda noite, os eventos e resultados do Spark mais antigos.</translation>
-    </message>
-    <message>
         <source>optional: host:port, host:port</source>
         <translation>opcional: host:porta, host:porta</translation>
+    </message>
+    <message>
+        <source>If set, older events and Spark results are permanently deleted every night.</source>
+        <translation>Se definido, os eventos e resultados do Spark mais antigos são excluídos permanentemente toda noite.</translation>
+    </message>
+    <message>
+        <source>ZooKeeper port, HBase master</source>
+        <translation>Porta do ZooKeeper, master do HBase</translation>
     </message>
 </context>
 <context>
@@ -13042,6 +13475,10 @@ antes: %2</translation>
         <source>Advanced</source>
         <translation>Avançado</translation>
     </message>
+    <message>
+        <source>More options</source>
+        <translation>Mais opções</translation>
+    </message>
 </context>
 <context>
     <name>das::FormRow</name>
@@ -13075,6 +13512,25 @@ antes: %2</translation>
     <message>
         <source>No password is saved for this plan. Enter the one that the cluster has, or generate one for a new cluster.</source>
         <translation>Não há senha salva para este plano. Informe a que o cluster usa ou gere uma para um novo cluster.</translation>
+    </message>
+</context>
+<context>
+    <name>das::HelpPanel</name>
+    <message>
+        <source>User&apos;s guide</source>
+        <translation>Guia do usuário</translation>
+    </message>
+    <message>
+        <source>Help</source>
+        <translation>Ajuda</translation>
+    </message>
+    <message>
+        <source>Back</source>
+        <translation>Voltar</translation>
+    </message>
+    <message>
+        <source>Close help</source>
+        <translation>Fechar a ajuda</translation>
     </message>
 </context>
 <context>
@@ -13232,8 +13688,8 @@ antes: %2</translation>
         <translation>&amp;Remover</translation>
     </message>
     <message>
-        <source>Enter an address for each name that the nodes cannot resolve through DNS.</source>
-        <translation>Informe um endereço para cada nome que os nós não conseguem resolver por DNS.</translation>
+        <source>Enter the addresses that DNS lacks, or a range: %1</source>
+        <translation>Endereços que faltam no DNS, ou um intervalo: %1</translation>
     </message>
 </context>
 <context>
@@ -13321,40 +13777,6 @@ antes: %2</translation>
     <message>
         <source>Issues</source>
         <translation>Problemas</translation>
-    </message>
-</context>
-<context>
-    <name>das::JarDownloadBox</name>
-    <message>
-        <source>Save these jars in your Downloads folder</source>
-        <translation>Salve estes jars na sua pasta Downloads</translation>
-    </message>
-    <message>
-        <source>&amp;Open in browser</source>
-        <translation>Abr&amp;ir no navegador</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>Cancelar</translation>
-    </message>
-    <message>
-        <source>download of jars</source>
-        <translation>download de jars</translation>
-    </message>
-    <message>
-        <source>Downloads the missing JDBC drivers and SVN client libraries.</source>
-        <translation>Baixa os drivers JDBC e as bibliotecas cliente do SVN que faltam.</translation>
-    </message>
-    <message>
-        <source>Downloading jars: %1 of %2</source>
-        <translation>Baixando jars: %1 de %2</translation>
-    </message>
-    <message numerus="yes">
-        <source>Download %n missing jars first</source>
-        <translation>
-            <numerusform>Baixar primeiro %n jar ausente</numerusform>
-            <numerusform>Baixar primeiro %n jars ausentes</numerusform>
-        </translation>
     </message>
 </context>
 <context>
@@ -13484,28 +13906,12 @@ antes: %2</translation>
         <translation>será alterado</translation>
     </message>
     <message>
-        <source>Node</source>
-        <translation>Nó</translation>
-    </message>
-    <message>
         <source>Nodes</source>
         <translation>Nós</translation>
     </message>
     <message>
         <source>Reading the installation folders</source>
         <translation>Lendo as pastas de instalação</translation>
-    </message>
-    <message>
-        <source>%1 cannot be changed</source>
-        <translation>Não é possível alterar %1</translation>
-    </message>
-    <message>
-        <source>Chec&amp;k again</source>
-        <translation>Veri&amp;ficar de novo</translation>
-    </message>
-    <message>
-        <source>A backup is kept in das-setup-backup of each installation folder.</source>
-        <translation>Um backup é mantido em das-setup-backup, em cada pasta de instalação.</translation>
     </message>
     <message>
         <source>&amp;Deploy</source>
@@ -13516,13 +13922,6 @@ antes: %2</translation>
         <translation>
             <numerusform>Não é possível alterar %n nó</numerusform>
             <numerusform>Não é possível alterar %n nós</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes will be changed</source>
-        <translation>
-            <numerusform>%n nó será alterado</numerusform>
-            <numerusform>%n nós serão alterados</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -13545,42 +13944,8 @@ antes: %2</translation>
         <translation>será descompactado</translation>
     </message>
     <message>
-        <source>Files</source>
-        <translation>Arquivos</translation>
-    </message>
-    <message>
-        <source>Folder on this computer</source>
-        <translation>Pasta neste computador</translation>
-    </message>
-    <message>
         <source>Choose the folders</source>
         <translation>Escolha as pastas</translation>
-    </message>
-    <message>
-        <source>Choose a parent folder for all nodes, or a folder in each row. The paths on the hosts stay as they are in the plan.</source>
-        <translation>Escolha uma pasta pai para todos os nós ou uma pasta em cada linha. Os caminhos nos hosts permanecem como estão no plano.</translation>
-    </message>
-    <message numerus="yes">
-        <source>The product pack is unpacked into %n folders first.</source>
-        <translation>
-            <numerusform>Primeiro, o pacote do produto é descompactado em %n pasta.</numerusform>
-            <numerusform>Primeiro, o pacote do produto é descompactado em %n pastas.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The chosen folders match the plan.</source>
-        <translation>As pastas escolhidas correspondem ao plano.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes have no folder and are skipped.</source>
-        <translation>
-            <numerusform>%n nó não tem pasta e é ignorado.</numerusform>
-            <numerusform>%n nós não têm pasta e são ignorados.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>No pending changes</source>
-        <translation>Sem alterações pendentes</translation>
     </message>
     <message>
         <source>Each node uses the folder with its name in it. Missing folders are unpacked from the product pack.</source>
@@ -13609,10 +13974,6 @@ antes: %2</translation>
     <message>
         <source>moves from %1</source>
         <translation>será movido de %1</translation>
-    </message>
-    <message>
-        <source>Changes installation folders on this computer.</source>
-        <translation>Altera pastas de instalação deste computador.</translation>
     </message>
     <message>
         <source>A node that moves takes its settings, node ID, index and applications along. Its old folder remains for undo.</source>
@@ -13646,10 +14007,6 @@ antes: %2</translation>
         <translation>Ainda não é possível calcular as alterações</translation>
     </message>
     <message>
-        <source>Choose parent &amp;folder...</source>
-        <translation>Escolher pasta s&amp;uperior...</translation>
-    </message>
-    <message>
         <source>Show the folder of each node</source>
         <translation>Mostrar a pasta de cada nó</translation>
     </message>
@@ -13662,8 +14019,50 @@ antes: %2</translation>
         <translation>Escolha o pacote do produto, necessário para preencher esta pasta</translation>
     </message>
     <message>
-        <source>Open &amp;runbook</source>
-        <translation>Abrir runboo&amp;k</translation>
+        <source>Write to folders on this computer.</source>
+        <translation>Gravar em pastas deste computador.</translation>
+    </message>
+    <message>
+        <source>Write the installation folders of %1?</source>
+        <translation>Gravar as pastas de instalação de %1?</translation>
+    </message>
+    <message>
+        <source>Choose their parent folder below. The paths on the hosts stay as they are in the plan.</source>
+        <translation>Escolha abaixo a pasta pai delas. Os caminhos nos hosts permanecem como estão no plano.</translation>
+    </message>
+    <message>
+        <source>Each folder has a script that checks its host.</source>
+        <translation>Cada pasta tem um script que verifica seu host.</translation>
+    </message>
+    <message>
+        <source>Cannot change %1</source>
+        <translation>Não é possível alterar %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes have no folder and are skipped</source>
+        <translation>
+            <numerusform>%n nó não tem pasta e é ignorado</numerusform>
+            <numerusform>%n nós não têm pasta e são ignorados</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The product pack is unpacked into %n folders first</source>
+        <translation>
+            <numerusform>Primeiro, o pacote do produto é descompactado em %n pasta</numerusform>
+            <numerusform>Primeiro, o pacote do produto é descompactado em %n pastas</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Show the folders</source>
+        <translation>Mostrar as pastas</translation>
+    </message>
+    <message>
+        <source>Ch&amp;oose...</source>
+        <translation>Esc&amp;olher...</translation>
+    </message>
+    <message>
+        <source>Parent &amp;folder of the installation folders</source>
+        <translation>&amp;Pasta pai das pastas de instalação</translation>
     </message>
 </context>
 <context>
@@ -13695,6 +14094,64 @@ antes: %2</translation>
     <message>
         <source>New lines appear as the server writes them.</source>
         <translation>Novas linhas aparecem à medida que o servidor as grava.</translation>
+    </message>
+</context>
+<context>
+    <name>das::MissingJars</name>
+    <message numerus="yes">
+        <source>%n jars are missing</source>
+        <translation>
+            <numerusform>Falta %n jar</numerusform>
+            <numerusform>Faltam %n jars</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Downloading the jars: %1 %</source>
+        <translation>Baixando os jars: %1 %</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Cancelar</translation>
+    </message>
+    <message>
+        <source>No jar is missing</source>
+        <translation>Não falta nenhum jar</translation>
+    </message>
+    <message>
+        <source>Without the database driver, the servers do not start.</source>
+        <translation>Sem o driver do banco de dados, os servidores não iniciam.</translation>
+    </message>
+    <message>
+        <source>Without them, the nodes do not share their applications.</source>
+        <translation>Sem eles, os nós não compartilham suas aplicações.</translation>
+    </message>
+    <message>
+        <source>Download</source>
+        <translation>Baixar</translation>
+    </message>
+    <message>
+        <source>Choose files...</source>
+        <translation>Escolher arquivos...</translation>
+    </message>
+    <message>
+        <source>Maven, which downloads them, is not installed</source>
+        <translation>O Maven, que os baixa, não está instalado</translation>
+    </message>
+    <message>
+        <source>Open download pages</source>
+        <translation>Abrir páginas de download</translation>
+    </message>
+    <message>
+        <source>Choose the missing jars</source>
+        <translation>Escolher os jars que faltam</translation>
+    </message>
+    <message>
+        <source>Jar files (*.jar)</source>
+        <translation>Arquivos jar (*.jar)</translation>
+    </message>
+    <message>
+        <source>addition of jars</source>
+        <translation>adição de jars</translation>
     </message>
 </context>
 <context>
@@ -13794,83 +14251,50 @@ antes: %2</translation>
 <context>
     <name>das::NodeCheck</name>
     <message>
-        <source>Checks the requirements and connections of each node. Nothing is changed.</source>
-        <translation>Verifica os requisitos e as conexões de cada nó. Nada é alterado.</translation>
-    </message>
-    <message>
-        <source>Chec&amp;k again</source>
-        <translation>Veri&amp;ficar de novo</translation>
-    </message>
-    <message>
-        <source>Nodes not checked yet</source>
-        <translation>Nós ainda não verificados</translation>
-    </message>
-    <message>
-        <source>Chec&amp;k hosts</source>
-        <translation>Verificar &amp;hosts</translation>
-    </message>
-    <message>
-        <source>Checking the nodes</source>
-        <translation>Verificando os nós</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n unknown host keys</source>
-        <translation>
-            <numerusform>%n chave de host desconhecida</numerusform>
-            <numerusform>%n chaves de host desconhecidas</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>Compare the fingerprints with those of the hosts.</source>
         <translation>Compare as impressões digitais com as dos hosts.</translation>
-    </message>
-    <message>
-        <source>T&amp;rust</source>
-        <translation>Con&amp;fiar</translation>
-    </message>
-    <message numerus="yes">
-        <source>Cannot sign in to %n nodes</source>
-        <translation>
-            <numerusform>Não é possível fazer login em %n nó</numerusform>
-            <numerusform>Não é possível fazer login em %n nós</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes would start with a Java that does not fit</source>
-        <translation>
-            <numerusform>%n nó iniciaria com um Java inadequado</numerusform>
-            <numerusform>%n nós iniciariam com um Java inadequado</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>A suitable JDK was found on each of their hosts, such as %1.</source>
-        <translation>Foi encontrado um JDK adequado em cada um dos hosts deles, como %1.</translation>
-    </message>
-    <message>
-        <source>Use that JD&amp;K</source>
-        <translation>Usar esse JD&amp;K</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes have issues</source>
-        <translation>
-            <numerusform>%n nó tem problemas</numerusform>
-            <numerusform>%n nós têm problemas</numerusform>
-        </translation>
     </message>
     <message>
         <source>The nodes could not be checked</source>
         <translation>Não foi possível verificar os nós</translation>
     </message>
-    <message numerus="yes">
-        <source>%n nodes are ready</source>
-        <translation>
-            <numerusform>%n nó está pronto</numerusform>
-            <numerusform>%n nós estão prontos</numerusform>
-        </translation>
-    </message>
     <message>
         <source>change of the Java folder</source>
         <translation>alteração da pasta do Java</translation>
+    </message>
+    <message>
+        <source>Trust the keys</source>
+        <translation>Confiar nas chaves</translation>
+    </message>
+    <message>
+        <source>Use that JDK</source>
+        <translation>Usar esse JDK</translation>
+    </message>
+    <message>
+        <source>Edit &quot;%1&quot;</source>
+        <translation>Editar &quot;%1&quot;</translation>
+    </message>
+    <message numerus="yes">
+        <source>All %n hosts</source>
+        <translation>
+            <numerusform>%n host</numerusform>
+            <numerusform>Todos os %n hosts</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Checking the hosts</source>
+        <translation>Verificando os hosts</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n hosts are ready</source>
+        <translation>
+            <numerusform>%n host está pronto</numerusform>
+            <numerusform>%n hosts estão prontos</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The hosts were not checked</source>
+        <translation>Os hosts não foram verificados</translation>
     </message>
 </context>
 <context>
@@ -13894,6 +14318,10 @@ antes: %2</translation>
         <source>%1 of %2</source>
         <translation>%1 de %2</translation>
     </message>
+    <message>
+        <source>Not checked</source>
+        <translation>Não verificado</translation>
+    </message>
 </context>
 <context>
     <name>das::NodesPage</name>
@@ -13907,10 +14335,6 @@ antes: %2</translation>
             <numerusform>%n nó</numerusform>
             <numerusform>%n nós</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>The table has one row per server. Enter addresses that all nodes can reach, not localhost. The cluster port is Hazelcast&apos;s; nodes on one host need different ones. The port offset is added to the server&apos;s ports, such as HTTPS 9443. The installation folder (DAS_HOME) contains the unpacked product pack. To change several nodes at once, select their rows and type. You can also paste rows from a spreadsheet.</source>
-        <translation>A tabela tem uma linha por servidor. Informe endereços que todos os nós consigam acessar, não localhost. A porta do cluster é a do Hazelcast; nós no mesmo host precisam de portas diferentes. O offset de porta é somado às portas do servidor, como a 9443 do HTTPS. A pasta de instalação (DAS_HOME) contém o pacote do produto descompactado. Para alterar vários nós de uma vez, selecione as linhas deles e digite. Você também pode colar linhas de uma planilha.</translation>
     </message>
     <message numerus="yes">
         <source>of %n analyzers</source>
@@ -13968,36 +14392,58 @@ antes: %2</translation>
         <translation>Editar linhas</translation>
     </message>
     <message>
-        <source>Show names and folders</source>
-        <translation>Mostrar nomes e pastas</translation>
-    </message>
-    <message>
-        <source>Show roles and ports</source>
-        <translation>Mostrar funções e portas</translation>
-    </message>
-    <message>
         <source>Access</source>
         <translation>Acesso</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n hosts are not ready</source>
+        <translation>
+            <numerusform>%n host não está pronto</numerusform>
+            <numerusform>%n hosts não estão prontos</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n hosts have warnings</source>
+        <translation>
+            <numerusform>%n host com avisos</numerusform>
+            <numerusform>%n hosts com avisos</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The table has one row for each server. Enter addresses that all nodes can reach, not localhost. The installation folder (DAS_HOME) contains the unpacked product pack.</source>
+        <translation>A tabela tem uma linha por servidor. Informe endereços que todos os nós consigam acessar, não localhost. A pasta de instalação (DAS_HOME) contém o pacote do produto descompactado.</translation>
+    </message>
+    <message>
+        <source>To change several nodes at once, select their rows and type. You can also paste rows from a spreadsheet.</source>
+        <translation>Para alterar vários nós de uma vez, selecione as linhas deles e digite. Você também pode colar linhas de uma planilha.</translation>
+    </message>
+    <message>
+        <source>Nodes on one host need different cluster ports and port offsets. The offset is added to the server&apos;s ports, such as HTTPS 9443.</source>
+        <translation>Nós no mesmo host precisam de portas do cluster e offsets de porta diferentes. O offset é somado às portas do servidor, como a 9443 do HTTPS.</translation>
+    </message>
+    <message>
+        <source>Check hosts signs in over SSH and checks Java, folders, ports and connections. It changes nothing.</source>
+        <translation>Verificar hosts faz login por SSH e verifica o Java, as pastas, as portas e as conexões. Nada é alterado.</translation>
+    </message>
+    <message>
+        <source>Show ports and names</source>
+        <translation>Mostrar portas e nomes</translation>
+    </message>
+    <message>
+        <source>Show roles and folders</source>
+        <translation>Mostrar funções e pastas</translation>
+    </message>
+    <message>
+        <source>Checking...</source>
+        <translation>Verificando...</translation>
+    </message>
+    <message>
+        <source>Ready</source>
+        <translation>Pronto</translation>
     </message>
     <message>
         <source>Bundles and folders on this computer need none of these settings.</source>
         <translation>Deixe em branco se quiser apenas bundles ou pastas neste computador.</translation>
-    </message>
-    <message>
-        <source>from your SSH configuration</source>
-        <translation>da sua configuração SSH</translation>
-    </message>
-    <message>
-        <source>owner of the folder</source>
-        <translation>proprietário da pasta</translation>
-    </message>
-    <message>
-        <source>the Java of that user</source>
-        <translation>o Java desse usuário</translation>
-    </message>
-    <message>
-        <source>Not set</source>
-        <translation>Não definido</translation>
     </message>
 </context>
 <context>
@@ -14280,31 +14726,16 @@ antes: %2</translation>
             <numerusform>%n alterações ainda não foram implantadas.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>The nodes differ from this plan in %n settings.</source>
+        <translation>
+            <numerusform>Os nós diferem deste plano em %n configuração.</numerusform>
+            <numerusform>Os nós diferem deste plano em %n configurações.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>das::PlanDrawing</name>
-    <message>
-        <source>Nothing was changed.</source>
-        <translation>Nada foi alterado.</translation>
-    </message>
-    <message>
-        <source>%1 to %2</source>
-        <translation>%1 com %2</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n connections</source>
-        <translation>
-            <numerusform>%n conexão</numerusform>
-            <numerusform>%n conexões</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n services</source>
-        <translation>
-            <numerusform>%n serviço</numerusform>
-            <numerusform>%n serviços</numerusform>
-        </translation>
-    </message>
     <message>
         <source>&amp;Go to node</source>
         <translation>&amp;Ir para o nó</translation>
@@ -14334,10 +14765,6 @@ antes: %2</translation>
         <translation>Arquivo %1 (*.%2)</translation>
     </message>
     <message>
-        <source>Exporting</source>
-        <translation>Exportando</translation>
-    </message>
-    <message>
         <source>Exported as %1</source>
         <translation>Exportado como %1</translation>
     </message>
@@ -14354,8 +14781,24 @@ antes: %2</translation>
         <translation>Publica os dashboards na porta 443. O DAS Setup não o testa.</translation>
     </message>
     <message>
-        <source>Not tested without the password: %1.</source>
-        <translation>Não testado por falta de senha: %1.</translation>
+        <source>E&amp;xport drawing...</source>
+        <translation>E&amp;xportar diagrama...</translation>
+    </message>
+    <message>
+        <source>&amp;SVG, for web pages and editors...</source>
+        <translation>&amp;SVG, para páginas web e editores...</translation>
+    </message>
+    <message>
+        <source>&amp;PNG, for documents and mail...</source>
+        <translation>&amp;PNG, para documentos e e-mail...</translation>
+    </message>
+    <message>
+        <source>Includes all nodes and databases</source>
+        <translation>Inclui todos os nós e bancos de dados</translation>
+    </message>
+    <message>
+        <source>&amp;Report as HTML...</source>
+        <translation>&amp;Relatório em HTML...</translation>
     </message>
 </context>
 <context>
@@ -14369,20 +14812,12 @@ antes: %2</translation>
         <translation>Não é possível abrir o plano</translation>
     </message>
     <message>
-        <source>Open plan</source>
-        <translation>Abrir plano</translation>
-    </message>
-    <message>
         <source>Cannot save the plan</source>
         <translation>Não é possível salvar o plano</translation>
     </message>
     <message>
         <source>Save plan</source>
         <translation>Salvar plano</translation>
-    </message>
-    <message>
-        <source>A new plan</source>
-        <translation>Um novo plano</translation>
     </message>
     <message>
         <source>%1 has unsaved changes</source>
@@ -14416,13 +14851,17 @@ antes: %2</translation>
         <source>Saving overwrites these changes. To keep both versions, use &quot;Save plan as&quot;.</source>
         <translation>Salvar sobrescreve essas alterações. Para manter as duas versões, use &quot;Salvar plano como&quot;.</translation>
     </message>
+    <message>
+        <source>Open cluster</source>
+        <translation>Abrir cluster</translation>
+    </message>
+    <message>
+        <source>A new cluster</source>
+        <translation>Um novo cluster</translation>
+    </message>
 </context>
 <context>
     <name>das::PlanSession</name>
-    <message>
-        <source>New plan</source>
-        <translation>Novo plano</translation>
-    </message>
     <message>
         <source>domain named after the plan</source>
         <translation>domínio com o nome do plano</translation>
@@ -14432,24 +14871,12 @@ antes: %2</translation>
         <translation>alteração do nome do cluster</translation>
     </message>
     <message>
-        <source>Give the cluster its own key pair</source>
-        <translation>Usar um par de chaves próprio do cluster</translation>
-    </message>
-    <message>
         <source>change to full paths</source>
         <translation>mudança para caminhos completos</translation>
     </message>
     <message>
-        <source>With the keystore in the plan, click Renew certificate on the Security page</source>
-        <translation>Com o keystore no plano, clique em Renovar certificado na página Segurança</translation>
-    </message>
-    <message>
-        <source>With the keystore in the plan, click Convert to JKS on the Security page</source>
-        <translation>Com o keystore no plano, clique em Converter em JKS na página Segurança</translation>
-    </message>
-    <message>
-        <source>Generate a password</source>
-        <translation>Gerar uma senha</translation>
+        <source>New cluster</source>
+        <translation>Novo cluster</translation>
     </message>
 </context>
 <context>
@@ -14556,20 +14983,9 @@ antes: %2</translation>
         <source>choice of the pattern</source>
         <translation>escolha do modelo</translation>
     </message>
-    <message numerus="yes">
-        <source>This plan was imported from %n installation folders: %1.</source>
-        <translation>
-            <numerusform>Este plano foi importado de %n pasta de instalação: %1.</numerusform>
-            <numerusform>Este plano foi importado de %n pastas de instalação: %1.</numerusform>
-        </translation>
-    </message>
     <message>
         <source>%1 does not support this deployment pattern.</source>
         <translation>%1 não oferece suporte a este modelo de implantação.</translation>
-    </message>
-    <message>
-        <source>Choose the product pack: the zip that you downloaded from WSO2, or the folder it was unpacked to. DAS Setup only reads it. The version in bin/version.txt determines which files change. Do not use a pack that has been started: all nodes would share its node ID. You can plan without a pack, but not create bundles.</source>
-        <translation>Escolha o pacote do produto: o zip que você baixou da WSO2 ou a pasta em que ele foi descompactado. O DAS Setup apenas o lê. A versão em bin/version.txt determina quais arquivos são alterados. Não use um pacote que já foi iniciado: todos os nós ficariam com o ID de nó dele. Sem um pacote, você pode planejar, mas não criar bundles.</translation>
     </message>
     <message>
         <source>Enter a name for the cluster</source>
@@ -14594,6 +15010,21 @@ antes: %2</translation>
     <message>
         <source>If the network between them fails, both become active.</source>
         <translation>Se a rede entre eles falhar, ambos ficam ativos.</translation>
+    </message>
+    <message>
+        <source>Choose the product pack: the zip that you downloaded from WSO2, or the folder it was unpacked to. DAS Setup only reads it. The version in bin/version.txt determines which files change.</source>
+        <translation>Escolha o pacote do produto: o zip que você baixou da WSO2 ou a pasta em que ele foi descompactado. O DAS Setup apenas o lê. A versão em bin/version.txt determina quais arquivos são alterados.</translation>
+    </message>
+    <message>
+        <source>Do not use a pack that has been started: all nodes would share its node ID. You can plan without a pack, but not create bundles.</source>
+        <translation>Não use um pacote que já foi iniciado: todos os nós ficariam com o ID de nó dele. Sem um pacote, você pode planejar, mas não criar bundles.</translation>
+    </message>
+    <message numerus="yes">
+        <source>This cluster was imported from %n installation folders: %1.</source>
+        <translation>
+            <numerusform>Este cluster foi importado de %n pasta de instalação: %1.</numerusform>
+            <numerusform>Este cluster foi importado de %n pastas de instalação: %1.</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -14705,11 +15136,136 @@ antes: %2</translation>
     </message>
 </context>
 <context>
-    <name>das::RememberPasswordCheckBox</name>
+    <name>das::ReadinessPanel</name>
     <message>
-        <source>Save in &amp;keyring</source>
-        <translation>&amp;Salvar no chaveiro</translation>
+        <source>Administrator password</source>
+        <translation>Senha do administrador</translation>
     </message>
+    <message>
+        <source>Keystore password</source>
+        <translation>Senha do keystore</translation>
+    </message>
+    <message>
+        <source>%1 password</source>
+        <translation>Senha do %1</translation>
+    </message>
+    <message>
+        <source>Enter or generate the administrator password</source>
+        <translation>Informe ou gere a senha do administrador</translation>
+    </message>
+    <message>
+        <source>Enter the keystore password</source>
+        <translation>Informe a senha do keystore</translation>
+    </message>
+    <message>
+        <source>Enter the %1 password</source>
+        <translation>Informe a senha do %1</translation>
+    </message>
+    <message>
+        <source>Will the nodes start?</source>
+        <translation>Os nós vão iniciar?</translation>
+    </message>
+    <message>
+        <source>Test the connections of the whole plan (Ctrl+T)</source>
+        <translation>Testar as conexões de todo o plano (Ctrl+T)</translation>
+    </message>
+    <message>
+        <source>Downloading the jars...</source>
+        <translation>Baixando os jars...</translation>
+    </message>
+    <message>
+        <source>Testing the connections...</source>
+        <translation>Testando as conexões...</translation>
+    </message>
+    <message>
+        <source>Enter its password</source>
+        <translation>Informar a senha</translation>
+    </message>
+    <message>
+        <source>The nodes keep another %1 password than the one on this computer</source>
+        <translation>Os nós mantêm uma senha do %1 diferente da deste computador</translation>
+    </message>
+    <message>
+        <source>The server accepts yours, so it may refuse theirs.</source>
+        <translation>O servidor aceita a sua, por isso pode recusar a dos nós.</translation>
+    </message>
+    <message>
+        <source>Give the nodes this password</source>
+        <translation>Dar esta senha aos nós</translation>
+    </message>
+    <message>
+        <source>The nodes get the new %1 password</source>
+        <translation>Os nós recebem a nova senha do %1</translation>
+    </message>
+    <message>
+        <source>Keep old &amp;password</source>
+        <translation>&amp;Manter senha antiga</translation>
+    </message>
+    <message>
+        <source>The nodes keep their passwords</source>
+        <translation>Os nós mantêm suas senhas</translation>
+    </message>
+    <message>
+        <source>Change &amp;password...</source>
+        <translation>Alterar &amp;senha...</translation>
+    </message>
+    <message>
+        <source>This plan lacks a deployed change</source>
+        <translation>Falta neste plano uma alteração implantada</translation>
+    </message>
+    <message>
+        <source>Deploying it would revert that change. Last deployment: %1.</source>
+        <translation>Implantá-lo reverteria essa alteração. Última implantação: %1.</translation>
+    </message>
+    <message>
+        <source>Take over the change</source>
+        <translation>Incorporar a alteração</translation>
+    </message>
+    <message>
+        <source>change of the last deployment</source>
+        <translation>alteração da última implantação</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes were not compared, because the product pack is missing</source>
+        <translation>
+            <numerusform>%n nó não foi comparado, porque falta o pacote do produto</numerusform>
+            <numerusform>%n nós não foram comparados, porque falta o pacote do produto</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Apply fix</source>
+        <translation>Aplicar correção</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more rows follow when those above are resolved</source>
+        <translation>
+            <numerusform>Mais %n linha aparece quando as de cima forem resolvidas</numerusform>
+            <numerusform>Mais %n linhas aparecem quando as de cima forem resolvidas</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Testing %1 of %2</source>
+        <translation>Testando %1 de %2</translation>
+    </message>
+    <message>
+        <source>Tested at %1</source>
+        <translation>Testado às %1</translation>
+    </message>
+    <message>
+        <source>S&amp;top test</source>
+        <translation>Parar &amp;teste</translation>
+    </message>
+    <message>
+        <source>&amp;Test again</source>
+        <translation>&amp;Testar de novo</translation>
+    </message>
+    <message>
+        <source>&amp;Test all</source>
+        <translation>&amp;Testar tudo</translation>
+    </message>
+</context>
+<context>
+    <name>das::RememberPasswordCheckBox</name>
     <message>
         <source>Saved for this user and server.</source>
         <translation>Salva para este usuário e servidor.</translation>
@@ -14725,6 +15281,37 @@ antes: %2</translation>
     <message>
         <source>Passwords are not stored in the plan.</source>
         <translation>As senhas não são armazenadas no plano.</translation>
+    </message>
+    <message>
+        <source>Save the password in the &amp;keyring</source>
+        <translation>&amp;Salvar a senha no chaveiro</translation>
+    </message>
+</context>
+<context>
+    <name>das::ResultView</name>
+    <message>
+        <source>Issues</source>
+        <translation>Problemas</translation>
+    </message>
+    <message>
+        <source>Copy &amp;password</source>
+        <translation>Co&amp;piar senha</translation>
+    </message>
+    <message>
+        <source>Copied</source>
+        <translation>Copiado</translation>
+    </message>
+    <message>
+        <source>What you keep</source>
+        <translation>O que você deve guardar</translation>
+    </message>
+    <message>
+        <source>Administrator password: %1</source>
+        <translation>Senha do administrador: %1</translation>
+    </message>
+    <message>
+        <source>The cluster&apos;s key is in %1. Back up that folder.</source>
+        <translation>A chave do cluster está em %1. Faça backup dessa pasta.</translation>
     </message>
 </context>
 <context>
@@ -14787,12 +15374,23 @@ antes: %2</translation>
 <context>
     <name>das::ReviewView</name>
     <message>
-        <source>&amp;Show drawing</source>
-        <translation>Mostrar &amp;diagrama</translation>
+        <source>Hide the changed file&amp;s</source>
+        <translation>Ocultar os &amp;arquivos alterados</translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Show the %n changed files</source>
+        <translation>
+            <numerusform>Mostrar %n &amp;arquivo alterado</numerusform>
+            <numerusform>Mostrar os %n &amp;arquivos alterados</numerusform>
+        </translation>
     </message>
     <message>
-        <source>&amp;Show changes</source>
-        <translation>M&amp;ostrar alterações</translation>
+        <source>Show summary</source>
+        <translation>Mostrar resumo</translation>
+    </message>
+    <message>
+        <source>Show drawing</source>
+        <translation>Mostrar diagrama</translation>
     </message>
 </context>
 <context>
@@ -14945,6 +15543,10 @@ antes: %2</translation>
         <source>The deployment can download the JDBC driver</source>
         <translation>A implantação pode baixar o driver JDBC</translation>
     </message>
+    <message>
+        <source>Driver, URL, separate users, another server</source>
+        <translation>Driver, URL, usuários, outro servidor</translation>
+    </message>
 </context>
 <context>
     <name>das::SetupWizard</name>
@@ -14955,18 +15557,6 @@ antes: %2</translation>
     <message>
         <source>Sets up clusters of WSO2 DAS and EI Analytics.</source>
         <translation>Configura clusters do WSO2 DAS e do EI Analytics.</translation>
-    </message>
-    <message>
-        <source>&amp;New plan</source>
-        <translation>Novo pl&amp;ano</translation>
-    </message>
-    <message>
-        <source>&amp;Open plan...</source>
-        <translation>A&amp;brir plano...</translation>
-    </message>
-    <message>
-        <source>Open &amp;recent plan</source>
-        <translation>Abrir plano &amp;recente</translation>
     </message>
     <message>
         <source>Save plan &amp;as...</source>
@@ -15024,24 +15614,37 @@ antes: %2</translation>
         <source>%1 - DAS Setup</source>
         <translation>%1 - DAS Setup</translation>
     </message>
-    <message numerus="yes">
-        <source>%n nodes</source>
-        <translation>
-            <numerusform>%n nó</numerusform>
-            <numerusform>%n nós</numerusform>
-        </translation>
+    <message>
+        <source>Stop after this node?</source>
+        <translation>Parar após este nó?</translation>
+    </message>
+    <message>
+        <source>DAS Setup finishes the current step, and then closes. Running servers keep running.</source>
+        <translation>O DAS Setup conclui a etapa atual e depois fecha. Os servidores em execução continuam funcionando.</translation>
+    </message>
+    <message>
+        <source>&amp;Stop and close</source>
+        <translation>Pa&amp;rar e fechar</translation>
+    </message>
+    <message>
+        <source>&amp;Continue</source>
+        <translation>&amp;Continuar</translation>
+    </message>
+    <message>
+        <source>&amp;New cluster</source>
+        <translation>&amp;Novo cluster</translation>
+    </message>
+    <message>
+        <source>&amp;Open cluster...</source>
+        <translation>A&amp;brir cluster...</translation>
+    </message>
+    <message>
+        <source>Open &amp;recent cluster</source>
+        <translation>Abrir cluster &amp;recente</translation>
     </message>
 </context>
 <context>
     <name>das::SidePanel</name>
-    <message>
-        <source>Plan %1</source>
-        <translation>Plano %1</translation>
-    </message>
-    <message>
-        <source>errors: %1, warnings: %2, hints: %3</source>
-        <translation>erros: %1, avisos: %2, dicas: %3</translation>
-    </message>
     <message>
         <source>All clusters</source>
         <translation>Todos os clusters</translation>
@@ -15051,8 +15654,8 @@ antes: %2</translation>
         <translation>Ajuda</translation>
     </message>
     <message>
-        <source>Plan issues</source>
-        <translation>Problemas do plano</translation>
+        <source>Cluster %1</source>
+        <translation>Cluster %1</translation>
     </message>
 </context>
 <context>
@@ -15087,10 +15690,6 @@ antes: %2</translation>
     <message>
         <source>This plan cannot be deployed over SSH</source>
         <translation>Não é possível implantar este plano via SSH</translation>
-    </message>
-    <message>
-        <source>Chec&amp;k again</source>
-        <translation>Veri&amp;ficar de novo</translation>
     </message>
     <message numerus="yes">
         <source>&amp;Deploy to %n nodes</source>
@@ -15131,10 +15730,6 @@ antes: %2</translation>
         <translation>Mostrar lo&amp;g</translation>
     </message>
     <message>
-        <source>Configures the nodes and starts their servers.</source>
-        <translation>Configura os nós e inicia seus servidores.</translation>
-    </message>
-    <message>
         <source>The sample pack contains no server to start.</source>
         <translation>O pacote de exemplo não contém nenhum servidor para iniciar.</translation>
     </message>
@@ -15159,20 +15754,66 @@ antes: %2</translation>
         <translation>A verificação dos hosts é ignorada</translation>
     </message>
     <message>
-        <source>Next, send a test event on the Cluster page.</source>
-        <translation>Em seguida, envie um evento de teste na página Cluster.</translation>
-    </message>
-    <message>
-        <source>change of the event ports</source>
-        <translation>alteração das portas de eventos</translation>
-    </message>
-    <message>
         <source>Give up the removed nodes that cannot be reached</source>
         <translation>Abandonar os nós removidos que estão inacessíveis</translation>
     </message>
     <message>
         <source>Select this if their hosts are gone for good. Otherwise, each deployment tries to remove them.</source>
         <translation>Selecione isto se os hosts deles não existem mais. Caso contrário, cada implantação tenta removê-los.</translation>
+    </message>
+    <message>
+        <source>Configure and start the nodes.</source>
+        <translation>Configurar e iniciar os nós.</translation>
+    </message>
+    <message>
+        <source>The hosts are not ready</source>
+        <translation>Os hosts não estão prontos</translation>
+    </message>
+    <message>
+        <source>Checking the hosts</source>
+        <translation>Verificando os hosts</translation>
+    </message>
+    <message numerus="yes">
+        <source>Deploy %1 to %n nodes?</source>
+        <translation>
+            <numerusform>Implantar %1 em %n nó?</numerusform>
+            <numerusform>Implantar %1 em %n nós?</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>These nodes are skipped: %1</source>
+        <translation>Estes nós são ignorados: %1</translation>
+    </message>
+    <message>
+        <source>Missing names of the cluster are added to /etc/hosts.</source>
+        <translation>Os nomes do cluster que faltam são adicionados a /etc/hosts.</translation>
+    </message>
+    <message>
+        <source>Each server becomes a systemd service.</source>
+        <translation>Cada servidor se torna um serviço do systemd.</translation>
+    </message>
+    <message>
+        <source>The hosts are changed where they allow it</source>
+        <translation>Os hosts são alterados onde permitirem</translation>
+    </message>
+    <message>
+        <source>What was done, and what comes next</source>
+        <translation>O que foi feito e o que vem a seguir</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes have the settings of the plan</source>
+        <translation>
+            <numerusform>%n nó tem as configurações do plano</numerusform>
+            <numerusform>%n nós têm as configurações do plano</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Read the issues and their remedies on the Cluster page</source>
+        <translation>Leia os problemas e suas soluções na página Cluster</translation>
+    </message>
+    <message>
+        <source>Send a test event on the Cluster page</source>
+        <translation>Envie um evento de teste na página Cluster</translation>
     </message>
 </context>
 <context>
@@ -15218,12 +15859,12 @@ antes: %2</translation>
         <translation>Seus clusters</translation>
     </message>
     <message>
-        <source>&amp;Return to the open plan</source>
-        <translation>&amp;Voltar ao plano aberto</translation>
+        <source>&amp;Return to the open cluster</source>
+        <translation>&amp;Voltar ao cluster aberto</translation>
     </message>
     <message>
-        <source>&amp;Open a plan file...</source>
-        <translation>&amp;Abrir arquivo de plano...</translation>
+        <source>&amp;Open a saved cluster...</source>
+        <translation>&amp;Abrir um cluster salvo...</translation>
     </message>
 </context>
 <context>
@@ -15253,10 +15894,6 @@ antes: %2</translation>
     <message>
         <source>Event store</source>
         <translation>Armazenamento</translation>
-    </message>
-    <message>
-        <source>the %1 page</source>
-        <translation>a página %1</translation>
     </message>
     <message>
         <source>Product</source>
@@ -15304,10 +15941,6 @@ antes: %2</translation>
         <source>&amp;Back</source>
         <translation>&amp;Voltar</translation>
     </message>
-    <message>
-        <source>&amp;Next</source>
-        <translation>&amp;Avançar</translation>
-    </message>
     <message numerus="yes">
         <source>Fix %n errors to continue</source>
         <translation>
@@ -15316,8 +15949,8 @@ antes: %2</translation>
         </translation>
     </message>
     <message>
-        <source>Review pla&amp;n</source>
-        <translation>Revis&amp;ar plano</translation>
+        <source>&amp;Next: %1</source>
+        <translation>&amp;Avançar: %1</translation>
     </message>
 </context>
 <context>
@@ -15325,6 +15958,10 @@ antes: %2</translation>
     <message>
         <source>Incomplete</source>
         <translation>Incompleto</translation>
+    </message>
+    <message>
+        <source>Settings</source>
+        <translation>Configurações</translation>
     </message>
 </context>
 <context>

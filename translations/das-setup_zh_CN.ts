@@ -1626,10 +1626,6 @@
         <translation>%2 个数据库中有 %1 个不存在或对 %3 不可见，且该用户无法创建：%4</translation>
     </message>
     <message>
-        <source>Ask an administrator to run the SQL of das-setup databases, and then: GRANT ALL PRIVILEGES ON %1 TO %2</source>
-        <translation>请让管理员运行 das-setup databases 输出的 SQL，然后运行：GRANT ALL PRIVILEGES ON %1 TO %2</translation>
-    </message>
-    <message>
         <source>%1 of %2 databases are missing: %3</source>
         <translation>%2 个数据库中有 %1 个不存在：%3</translation>
     </message>
@@ -2116,10 +2112,6 @@
     <message>
         <source>error</source>
         <translation>错误</translation>
-    </message>
-    <message>
-        <source>not tested</source>
-        <translation>未测试</translation>
     </message>
     <message>
         <source>Switch to Custom</source>
@@ -4216,10 +4208,6 @@
         <translation>用户名只能包含拉丁字母。若要改变这一点，请在 JDBC URL 中添加 characterEncoding=UTF-8</translation>
     </message>
     <message>
-        <source>The databases are missing. das-setup creates them with the correct character set</source>
-        <translation>数据库不存在。das-setup 会用正确的字符集创建它们</translation>
-    </message>
-    <message>
         <source>The repository already contains files. They replace folders of the same names on a new node</source>
         <translation>仓库中已有文件。它们会替换新节点上的同名目录</translation>
     </message>
@@ -4744,10 +4732,6 @@
         <translation>%4 的 %3 个表中，有 %2 个是 %1 无法读写的</translation>
     </message>
     <message>
-        <source>Ask an administrator to run the SQL of das-setup databases, or ALTER ROLE %1 CREATEDB</source>
-        <translation>请让管理员运行 das-setup databases 输出的 SQL，或 ALTER ROLE %1 CREATEDB</translation>
-    </message>
-    <message>
         <source>%1 cannot store all letters of user names</source>
         <translation>%1 无法存储用户名中可能出现的所有字符</translation>
     </message>
@@ -4878,10 +4862,6 @@
     <message>
         <source>Add this user to db_owner there</source>
         <translation>请在该处将此用户添加到 db_owner</translation>
-    </message>
-    <message>
-        <source>Ask an administrator to run the SQL of das-setup databases</source>
-        <translation>请让管理员运行 das-setup databases 输出的 SQL</translation>
     </message>
     <message>
         <source>The users can create tables in every database</source>
@@ -5960,38 +5940,8 @@
         <translation>昨天</translation>
     </message>
     <message>
-        <source>exists</source>
-        <translation>已存在</translation>
-    </message>
-    <message>
-        <source>empty</source>
-        <translation>空</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n tables</source>
-        <translation>
-            <numerusform>%n 个表</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>test outdated</source>
-        <translation>测试已过时</translation>
-    </message>
-    <message>
-        <source>testing</source>
-        <translation>测试中</translation>
-    </message>
-    <message>
-        <source>missing</source>
-        <translation>不存在</translation>
-    </message>
-    <message>
         <source>%1 of %2 missing</source>
         <translation>缺少 %1 个，共 %2 个</translation>
-    </message>
-    <message>
-        <source>all exist</source>
-        <translation>全部存在</translation>
     </message>
     <message numerus="yes">
         <source>%n errors</source>
@@ -6064,45 +6014,6 @@
     <message>
         <source>column %1</source>
         <translation>第 %1 列</translation>
-    </message>
-    <message>
-        <source>passed</source>
-        <comment>a test</comment>
-        <translation>通过</translation>
-    </message>
-    <message>
-        <source>failed</source>
-        <translation>失败</translation>
-    </message>
-    <message>
-        <source>skipped</source>
-        <translation>已跳过</translation>
-    </message>
-    <message>
-        <source>not tested: stopped</source>
-        <translation>未测试：已停止</translation>
-    </message>
-    <message>
-        <source>waiting</source>
-        <translation>等待中</translation>
-    </message>
-    <message numerus="yes">
-        <source>Create %n databases...</source>
-        <translation>
-            <numerusform>创建 %n 个数据库...</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Copy setting</source>
-        <translation>复制设置</translation>
-    </message>
-    <message>
-        <source>%1 %2</source>
-        <translation>%1 %2</translation>
-    </message>
-    <message>
-        <source>%1 similar</source>
-        <translation>%1 个类似项</translation>
     </message>
     <message>
         <source>%1 is not a valid product pack</source>
@@ -6433,14 +6344,6 @@
         <translation>%1 是没有地址的独立服务器；请创建节点包，或在其主机上运行 `das-setup deploy --local`</translation>
     </message>
     <message>
-        <source>%1: `das-setup deploy --local` would write &quot;%2&quot;</source>
-        <translation>%1：`das-setup deploy --local` 将写入“%2”</translation>
-    </message>
-    <message>
-        <source>%1: `das-setup deploy --local` would change &quot;%2&quot; to &quot;%3&quot;</source>
-        <translation>%1：`das-setup deploy --local` 会将“%2”改为“%3”</translation>
-    </message>
-    <message>
         <source>An import signs in to at most %1 members</source>
         <translation>一次导入最多登录 %1 个成员</translation>
     </message>
@@ -6547,10 +6450,6 @@
     <message>
         <source>The host refused the connection to the SSH port</source>
         <translation>主机拒绝了对 SSH 端口的连接</translation>
-    </message>
-    <message>
-        <source>Start its SSH server, or set the port as ssh.port in the plan or in your SSH configuration</source>
-        <translation>请启动其 SSH 服务器，或在方案的 ssh.port 或您的 SSH 配置中设置端口</translation>
     </message>
     <message>
         <source>The connection to the host timed out</source>
@@ -8328,10 +8227,6 @@
         <translation>添加 prepareThreshold=0</translation>
     </message>
     <message>
-        <source>Enter their IP addresses under Host names (plan key &quot;hosts&quot;)</source>
-        <translation>请在“主机名”（方案键 &quot;hosts&quot;）中输入其 IP 地址</translation>
-    </message>
-    <message>
         <source>Correct the address under Host names, or in /etc/hosts on this computer</source>
         <translation>请在“主机名”或本机的 /etc/hosts 中更正地址</translation>
     </message>
@@ -8358,10 +8253,6 @@
     <message>
         <source>Reinstall MariaDB Connector/C, or the portable download of DAS Setup. Details: %1</source>
         <translation>请重新安装 MariaDB Connector/C 或 DAS Setup 便携版。详细信息：%1</translation>
-    </message>
-    <message>
-        <source>Let the stores use InnoDB: set eventStore/innoDb to true in the plan</source>
-        <translation>请让各存储使用 InnoDB：在方案中将 eventStore/innoDb 设为 true</translation>
     </message>
     <message>
         <source>Group replication refuses writes to the MyISAM tables of the stores</source>
@@ -8458,10 +8349,6 @@
     <message>
         <source>The pooler refuses the parameter extra_float_digits, which drivers before 42.7.5 send when they connect</source>
         <translation>连接池代理拒绝参数 extra_float_digits，而 42.7.5 之前的驱动在连接时会发送该参数</translation>
-    </message>
-    <message>
-        <source>Check the spelling, or enter its IP address under Host names (plan key &quot;hosts&quot;)</source>
-        <translation>请检查拼写，或在“主机名”（方案键 &quot;hosts&quot;）中输入其 IP 地址</translation>
     </message>
     <message>
         <source>Install FreeTDS and the Qt SQL driver QODBC (on Debian: tdsodbc and libqt6sql6-odbc). The portable download cannot use them, and signs in only with Java and the JDBC driver of the plan</source>
@@ -8682,10 +8569,6 @@
         <translation>方案保留了默认管理员密码 admin</translation>
     </message>
     <message>
-        <source>Anyone can sign in to the management console, unless you supply admin.password with every deployment.</source>
-        <translation>除非每次部署都提供 admin.password，否则任何人都能登录管理控制台。</translation>
-    </message>
-    <message>
         <source>user-mgt.xml contains the default administrator password, admin, on %1</source>
         <translation>%1 上的 user-mgt.xml 包含默认管理员密码 admin</translation>
     </message>
@@ -8764,10 +8647,6 @@
     <message>
         <source>Request a new certificate with the same key, using keytool -certreq</source>
         <translation>请用 keytool -certreq 为同一密钥申请新证书</translation>
-    </message>
-    <message>
-        <source>Create tables...</source>
-        <translation>创建表...</translation>
     </message>
     <message>
         <source>administrator</source>
@@ -10717,14 +10596,6 @@
         <translation>列表中没有主机接受写入：%1</translation>
     </message>
     <message>
-        <source>If it is a nameservice, enter its NameNodes for failover (eventStore/nameNodes)</source>
-        <translation>如果它是 nameservice，请输入其用于故障转移的 NameNode（eventStore/nameNodes）</translation>
-    </message>
-    <message>
-        <source>Enter both NameNodes for failover (eventStore/nameNodes), and make one of them active</source>
-        <translation>请输入两个用于故障转移的 NameNode（eventStore/nameNodes），并激活其中一个</translation>
-    </message>
-    <message>
         <source>A standby NameNode; %1 is active</source>
         <translation>备用 NameNode；%1 处于活动状态</translation>
     </message>
@@ -10805,14 +10676,6 @@
         <translation>请选择其他文件，或从方案中移除此文件</translation>
     </message>
     <message>
-        <source>%1 can create them with `das-setup databases --create`</source>
-        <translation>%1 可以用 `das-setup databases --create` 创建它们</translation>
-    </message>
-    <message>
-        <source>Run `das-setup databases --create --tables`, which creates the tables with invisible keys</source>
-        <translation>请运行 `das-setup databases --create --tables`，它会创建带不可见主键的表</translation>
-    </message>
-    <message>
         <source>%1 has all privileges on the tested databases. Not tested: %2</source>
         <translation>%1 拥有已测试数据库的全部权限。未测试：%2</translation>
     </message>
@@ -10847,14 +10710,6 @@
     <message>
         <source>This plan lacks a change that a deployment has made. If that is not intended, get the current plan, or import it from the nodes.</source>
         <translation>此方案缺少某次部署所做的更改。如果这不是您的本意，请获取最新的方案，或从节点导入。</translation>
-    </message>
-    <message>
-        <source>A deployment over SSH and `das-setup databases --create --tables` still create the tables. By hand, run %1 after SET SESSION sql_mode=&apos;&apos;</source>
-        <translation>通过 SSH 部署和 `das-setup databases --create --tables` 仍可创建这些表。如需手动创建，请先执行 SET SESSION sql_mode=&apos;&apos;，再运行 %1</translation>
-    </message>
-    <message>
-        <source>A deployment over SSH and `das-setup databases --create --tables` still create the tables. By hand, run %1</source>
-        <translation>通过 SSH 部署和 `das-setup databases --create --tables` 仍可创建这些表。如需手动创建，请运行 %1</translation>
     </message>
     <message>
         <source>The keystore is not on this computer</source>
@@ -11596,24 +11451,620 @@
         <source>Continue with START-HERE.txt in each changed folder. The runbook is %1</source>
         <translation>请按每个已更改文件夹中的 START-HERE.txt 继续。操作手册为 %1</translation>
     </message>
+    <message>
+        <source>Create them with `das-setup databases --create`</source>
+        <translation>请用 `das-setup databases --create` 创建它们</translation>
+    </message>
+    <message>
+        <source>Run `das-setup databases --create --tables`</source>
+        <translation>请运行 `das-setup databases --create --tables`</translation>
+    </message>
+    <message>
+        <source>Set eventStore/innoDb to true in the plan</source>
+        <translation>请在方案中将 eventStore/innoDb 设为 true</translation>
+    </message>
+    <message>
+        <source>`das-setup databases` prints that SQL</source>
+        <translation>`das-setup databases` 会输出该 SQL</translation>
+    </message>
+    <message>
+        <source>%1 is a standalone server without an address; create a bundle, or deploy into its folder on its host</source>
+        <translation>%1 是没有地址的独立服务器；请创建节点包，或在其主机上部署到其目录</translation>
+    </message>
+    <message>
+        <source>A deployment over SSH does not support Secure Vault, which asks for the keystore password on each host. If the nodes have a vault, create bundles, or deploy into the folder on each host.</source>
+        <translation>Secure Vault 会在每台主机上询问密钥库密码，通过 SSH 部署不支持它。如果节点已有 Secure Vault，请创建节点包，或在每台主机上部署到目录。</translation>
+    </message>
+    <message>
+        <source>Firewall administrator</source>
+        <translation>防火墙管理员</translation>
+    </message>
+    <message>
+        <source>Opens the ports of the nodes and the services.</source>
+        <translation>开放节点和服务的端口。</translation>
+    </message>
+    <message>
+        <source>Database administrator</source>
+        <translation>数据库管理员</translation>
+    </message>
+    <message>
+        <source>Creates the databases and their tables.</source>
+        <translation>创建数据库及其表。</translation>
+    </message>
+    <message>
+        <source>Starts HBase.</source>
+        <translation>启动 HBase。</translation>
+    </message>
+    <message>
+        <source>Creates the index folder in HDFS.</source>
+        <translation>在 HDFS 中创建索引目录。</translation>
+    </message>
+    <message>
+        <source>Hadoop administrator</source>
+        <translation>Hadoop 管理员</translation>
+    </message>
+    <message>
+        <source>Subversion administrator</source>
+        <translation>Subversion 管理员</translation>
+    </message>
+    <message>
+        <source>Provides an empty folder in a repository.</source>
+        <translation>在仓库中提供一个空目录。</translation>
+    </message>
+    <message>
+        <source>Starts alone, and waits for the first commit to Subversion.</source>
+        <translation>单独启动，并等待首次提交到 Subversion。</translation>
+    </message>
+    <message>
+        <source>Starts first.</source>
+        <translation>最先启动。</translation>
+    </message>
+    <message>
+        <source>Start together, %1 first.</source>
+        <translation>一起启动，%1 最先。</translation>
+    </message>
+    <message>
+        <source>Starts when the nodes above are running.</source>
+        <translation>在上方的节点运行后启动。</translation>
+    </message>
+    <message>
+        <source>Start together when the nodes above are running.</source>
+        <translation>在上方的节点运行后一起启动。</translation>
+    </message>
+    <message>
+        <source>Administrators of the existing nodes</source>
+        <translation>现有节点的管理员</translation>
+    </message>
+    <message>
+        <source>Change and restart one node at a time.</source>
+        <translation>逐个更改并重启节点。</translation>
+    </message>
+    <message>
+        <source>Administrator of %1</source>
+        <translation>%1 的管理员</translation>
+    </message>
+    <message>
+        <source>Administrators of %1</source>
+        <translation>%1 的管理员</translation>
+    </message>
+    <message>
+        <source>Owners of the publishers</source>
+        <translation>发布端的负责人</translation>
+    </message>
+    <message>
+        <source>Enter the receiver URL.</source>
+        <translation>填写接收器 URL。</translation>
+    </message>
+    <message>
+        <source>Trust the certificate, and enter the receiver URL.</source>
+        <translation>信任证书，并填写接收器 URL。</translation>
+    </message>
+    <message>
+        <source>Operator of the playbook</source>
+        <translation>playbook 的执行人</translation>
+    </message>
+    <message>
+        <source>Installs and starts all nodes.</source>
+        <translation>安装并启动所有节点。</translation>
+    </message>
+    <message>
+        <source>%1 has a key of its own, which the plan&apos;s keystore would replace. To confirm that, select the check box that replaces the key</source>
+        <translation>%1 有自己的密钥，方案的密钥库会将其替换。要确认此操作，请勾选替换密钥的复选框</translation>
+    </message>
+    <message>
+        <source>%1 needs the passwords and keystores of %2; deploy over SSH</source>
+        <translation>%1 需要 %2 的密码和密钥库；请通过 SSH 部署</translation>
+    </message>
+    <message>
+        <source>Enter the keystore password on the Security page</source>
+        <translation>请在“安全”页面输入密钥库密码</translation>
+    </message>
+    <message>
+        <source>A keystore in the PKCS12 format cannot be read without its password; convert it on the Security page</source>
+        <translation>没有密码无法读取 PKCS12 格式的密钥库；请在“安全”页面转换</translation>
+    </message>
+    <message>
+        <source>Enter the password of %1 on the Databases page</source>
+        <translation>请在“数据库”页面输入 %1 的密码</translation>
+    </message>
+    <message>
+        <source>Give the cluster its own key pair on the Security page</source>
+        <translation>请在“安全”页面为集群配置专用密钥对</translation>
+    </message>
+    <message>
+        <source>With the keystore in the plan, click Renew certificate on the Security page</source>
+        <translation>将密钥库填入方案后，在“安全”页面中点击“续期证书”</translation>
+    </message>
+    <message>
+        <source>%1: %2 needs passwords that its snapshot lacks; deploy into its folder on its host</source>
+        <translation>%1：%2 需要其快照中没有的密码；请在该节点的主机上部署到其目录</translation>
+    </message>
+    <message>
+        <source>It keeps its Secure Vault, which the plan does not mention. Import the cluster again</source>
+        <translation>该节点保留其 Secure Vault，但方案中没有注明。请重新导入集群</translation>
+    </message>
+    <message>
+        <source>%1 has missed a change of the key or the certificate, and needs the keystore. Copy it to this computer, then deploy again</source>
+        <translation>%1 错过了密钥或证书的更改，需要密钥库。请将其复制到本机，然后重新部署</translation>
+    </message>
+    <message>
+        <source>Download or choose its jar on the Review page</source>
+        <translation>请在“审阅”页面下载或选择其 jar</translation>
+    </message>
+    <message>
+        <source>The plan replaces the local registries with the shared one. A server that has run without the shared registry then deletes its dashboards and settings, and no undo restores them.</source>
+        <translation>方案会用共享注册表替换本地注册表。曾在没有共享注册表的情况下运行过的服务器会因此删除其仪表板和设置，且无法通过撤销还原。</translation>
+    </message>
+    <message>
+        <source>The nodes would lose their key, and get another one. Publishers that trust only the current certificate could no longer connect.</source>
+        <translation>节点将失去现有密钥并获得另一个密钥。仅信任当前证书的发布端将无法再连接。</translation>
+    </message>
+    <message>
+        <source>This undoes the first deployment. The servers that it has added stop, and lose the passwords and the key that DAS Setup wrote.</source>
+        <translation>此操作会撤销首次部署。该部署添加的服务器将停止，并失去 DAS Setup 写入的密码和密钥。</translation>
+    </message>
+    <message>
+        <source>%1 was not restarted, because %2 has to take over in the meantime and is not known to be running. Start that node first, or stop and start all servers</source>
+        <translation>%1 未重启，因为期间须由 %2 接管，但无法确认其正在运行。请先启动该节点，或停止并启动所有服务器</translation>
+    </message>
+    <message>
+        <source>%1: a deployment would write &quot;%2&quot;</source>
+        <translation>%1：部署将写入“%2”</translation>
+    </message>
+    <message>
+        <source>%1: a deployment would change &quot;%2&quot; to &quot;%3&quot;</source>
+        <translation>%1：部署会将“%2”改为“%3”</translation>
+    </message>
+    <message>
+        <source>DAS Setup does not turn Secure Vault on. Deploy without it, run WSO2&apos;s ciphertool.sh on each node, and then import the cluster</source>
+        <translation>DAS Setup 不会启用 Secure Vault。请先在不使用它的情况下部署，在每个节点上运行 WSO2 的 ciphertool.sh，然后导入集群</translation>
+    </message>
+    <message>
+        <source>Download %1</source>
+        <translation>请下载 %1</translation>
+    </message>
+    <message>
+        <source>Download them</source>
+        <translation>请下载这些文件</translation>
+    </message>
+    <message>
+        <source>With the keystore in the plan, click Convert to JKS on the Security page</source>
+        <translation>将密钥库填入方案后，在“安全”页面中点击“转换为 JKS”</translation>
+    </message>
+    <message>
+        <source>Generate a password</source>
+        <translation>生成密码</translation>
+    </message>
+    <message>
+        <source>Anyone can sign in to the management console, unless you supply another password with every deployment.</source>
+        <translation>除非每次部署都提供另一个密码，否则任何人都能登录管理控制台。</translation>
+    </message>
+    <message>
+        <source>Enter their IP addresses under Host names</source>
+        <translation>请在“主机名”中输入其 IP 地址</translation>
+    </message>
+    <message>
+        <source>If it is a nameservice, enter its NameNodes for failover</source>
+        <translation>如果它是 nameservice，请输入其用于故障转移的 NameNode</translation>
+    </message>
+    <message>
+        <source>Enter both NameNodes for failover, and make one of them active</source>
+        <translation>请输入两个用于故障转移的 NameNode，并激活其中一个</translation>
+    </message>
+    <message>
+        <source>Ask an administrator to run the SQL that creates the databases, and then: GRANT ALL PRIVILEGES ON %1 TO %2</source>
+        <translation>请让管理员运行创建数据库的 SQL，然后运行：GRANT ALL PRIVILEGES ON %1 TO %2</translation>
+    </message>
+    <message>
+        <source>DAS Setup can still create the tables. By hand, run %1 after SET SESSION sql_mode=&apos;&apos;</source>
+        <translation>DAS Setup 仍可创建这些表。如需手动创建，请运行 %1，并在此之前执行 SET SESSION sql_mode=&apos;&apos;</translation>
+    </message>
+    <message>
+        <source>DAS Setup can still create the tables. By hand, run %1</source>
+        <translation>DAS Setup 仍可创建这些表。如需手动创建，请运行 %1</translation>
+    </message>
+    <message>
+        <source>The databases are missing. DAS Setup creates them with the correct character set</source>
+        <translation>数据库不存在。DAS Setup 会用正确的字符集创建它们</translation>
+    </message>
+    <message>
+        <source>Let the stores use InnoDB</source>
+        <translation>请让存储使用 InnoDB</translation>
+    </message>
+    <message>
+        <source>Let DAS Setup create the tables, which adds invisible keys</source>
+        <translation>请让 DAS Setup 创建这些表，它会添加不可见主键</translation>
+    </message>
+    <message>
+        <source>Ask an administrator to run the SQL that creates the databases, or ALTER ROLE %1 CREATEDB</source>
+        <translation>请让管理员运行创建数据库的 SQL，或 ALTER ROLE %1 CREATEDB</translation>
+    </message>
+    <message>
+        <source>Check the spelling, or enter its IP address under Host names</source>
+        <translation>请检查拼写，或在“主机名”中输入其 IP 地址</translation>
+    </message>
+    <message>
+        <source>Ask an administrator to run the SQL that creates the databases</source>
+        <translation>请让管理员运行创建数据库的 SQL</translation>
+    </message>
+    <message>
+        <source>Start its SSH server, or set the SSH port in the plan or in your SSH configuration</source>
+        <translation>请启动其 SSH 服务器，或在方案或您的 SSH 配置中设置 SSH 端口</translation>
+    </message>
+    <message>
+        <source>Enter the SSH user, which is empty. If %1 is the right user: %2</source>
+        <translation>请输入 SSH 用户，该项目前为空。如果 %1 是正确的用户：%2</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1: %n servers have the same issue</source>
+        <translation>
+            <numerusform>%1：%n 台服务器有相同的问题</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The user can sign in and create the databases</source>
+        <translation>该用户可以登录并创建数据库</translation>
+    </message>
+    <message>
+        <source>The server allows %1 connections, but %2 are needed</source>
+        <translation>服务器允许 %1 个连接，但需要 %2 个</translation>
+    </message>
+    <message>
+        <source>Set max_connections to %1 on %2.</source>
+        <translation>请在 %2 上将 max_connections 设为 %1。</translation>
+    </message>
+    <message>
+        <source>%1: test passed</source>
+        <translation>%1：测试通过</translation>
+    </message>
+    <message>
+        <source>%1: testing</source>
+        <translation>%1：正在测试</translation>
+    </message>
+    <message>
+        <source>%1: not tested</source>
+        <translation>%1：未测试</translation>
+    </message>
+    <message>
+        <source>Exists</source>
+        <translation>已存在</translation>
+    </message>
+    <message>
+        <source>Exists, without tables</source>
+        <translation>已存在，没有表</translation>
+    </message>
+    <message numerus="yes">
+        <source>Exists, with %n tables</source>
+        <translation>
+            <numerusform>已存在，有 %n 个表</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Being created</source>
+        <translation>正在创建</translation>
+    </message>
+    <message>
+        <source>Does not exist yet</source>
+        <translation>尚不存在</translation>
+    </message>
+    <message>
+        <source>All exist</source>
+        <translation>全部存在</translation>
+    </message>
+    <message numerus="yes">
+        <source>The deployment prepares %n databases</source>
+        <translation>
+            <numerusform>部署时将准备 %n 个数据库</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n databases are not ready</source>
+        <translation>
+            <numerusform>%n 个数据库未就绪</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The servers do not start without them and their tables.</source>
+        <translation>缺少这些数据库及其表，服务器将无法启动。</translation>
+    </message>
+    <message>
+        <source>Go to %1</source>
+        <translation>转到 %1</translation>
+    </message>
+    <message>
+        <source>%1 accepts the password</source>
+        <translation>%1 接受该密码</translation>
+    </message>
+    <message>
+        <source>All databases exist.</source>
+        <translation>所有数据库均已存在。</translation>
+    </message>
+    <message>
+        <source>The databases were not checked.</source>
+        <translation>尚未检查数据库。</translation>
+    </message>
+    <message>
+        <source>The test of %1 failed</source>
+        <translation>%1 测试失败</translation>
+    </message>
+    <message>
+        <source>%1 was not tested</source>
+        <translation>%1 未测试</translation>
+    </message>
+    <message>
+        <source>Show</source>
+        <translation>显示</translation>
+    </message>
+    <message>
+        <source>Testing %1...</source>
+        <translation>正在测试 %1...</translation>
+    </message>
+    <message>
+        <source>Host check</source>
+        <translation>主机检查</translation>
+    </message>
+    <message>
+        <source>Shows whether the host is ready for a deployment over SSH.</source>
+        <translation>显示主机是否已准备好通过 SSH 部署。</translation>
+    </message>
+    <message>
+        <source>Java is not suitable</source>
+        <translation>Java 不适用</translation>
+    </message>
+    <message>
+        <source>Folder is not writable</source>
+        <translation>文件夹不可写</translation>
+    </message>
+    <message>
+        <source>Server would run as root</source>
+        <translation>服务器将以 root 运行</translation>
+    </message>
+    <message>
+        <source>A name does not resolve</source>
+        <translation>有名称无法解析</translation>
+    </message>
+    <message>
+        <source>A suitable JDK is in %1.</source>
+        <translation>%1 中有适用的 JDK。</translation>
+    </message>
+    <message>
+        <source>Install a suitable JDK, and enter its folder.</source>
+        <translation>请安装适用的 JDK，并输入其文件夹。</translation>
+    </message>
+    <message>
+        <source>User does not exist</source>
+        <translation>用户不存在</translation>
+    </message>
+    <message>
+        <source>Folder has another owner</source>
+        <translation>文件夹属于其他用户</translation>
+    </message>
+    <message>
+        <source>Enter the user who runs the servers. Otherwise %1 will belong to root.</source>
+        <translation>请输入运行服务器的用户，否则 %1 将属于 root。</translation>
+    </message>
+    <message>
+        <source>Limit of open files is low</source>
+        <translation>打开文件数上限过低</translation>
+    </message>
+    <message>
+        <source>Disk space is low</source>
+        <translation>磁盘空间不足</translation>
+    </message>
+    <message>
+        <source>Memory is low</source>
+        <translation>内存不足</translation>
+    </message>
+    <message>
+        <source>Clock is not synchronized</source>
+        <translation>时钟未同步</translation>
+    </message>
+    <message>
+        <source>Address does not match</source>
+        <translation>地址不匹配</translation>
+    </message>
+    <message>
+        <source>Enter an address of the host itself. It does not have %1.</source>
+        <translation>请输入主机自身的地址。它没有 %1。</translation>
+    </message>
+    <message>
+        <source>A connection fails</source>
+        <translation>有连接失败</translation>
+    </message>
+    <message>
+        <source>Hosts file is not writable</source>
+        <translation>hosts 文件不可写</translation>
+    </message>
+    <message>
+        <source>Make %1 writable, so that the deployment can add the names of the cluster.</source>
+        <translation>请将 %1 设为可写，以便部署时添加集群的名称。</translation>
+    </message>
+    <message>
+        <source>Service is disabled</source>
+        <translation>服务已禁用</translation>
+    </message>
+    <message>
+        <source>The deployment enables %1.</source>
+        <translation>部署会启用 %1。</translation>
+    </message>
+    <message>
+        <source>Event ports will stay open</source>
+        <translation>事件端口将保持开放</translation>
+    </message>
+    <message>
+        <source>%1 will no longer close the event ports while the server starts.</source>
+        <translation>%1 将不再在服务器启动期间关闭事件端口。</translation>
+    </message>
+    <message>
+        <source>Server would end at logout</source>
+        <translation>服务器会在注销时结束</translation>
+    </message>
+    <message>
+        <source>Enter the user who runs the servers, or add %1 to KillExcludeUsers in logind.conf.</source>
+        <translation>请输入运行服务器的用户，或将 %1 添加到 logind.conf 的 KillExcludeUsers。</translation>
+    </message>
+    <message>
+        <source>Not ready</source>
+        <translation>未就绪</translation>
+    </message>
+    <message>
+        <source>Needs attention</source>
+        <translation>需要注意</translation>
+    </message>
+    <message>
+        <source>Host key is unknown</source>
+        <translation>主机密钥未知</translation>
+    </message>
+    <message>
+        <source>Cannot sign in</source>
+        <translation>无法登录</translation>
+    </message>
+    <message>
+        <source>Click Review and deploy on a page with settings, which compares the nodes&apos; files with the plan</source>
+        <translation>请在任一设置页面点击“审阅并部署”，以比较节点的文件与方案</translation>
+    </message>
+    <message>
+        <source>Deploy the cluster again. Its review names any line that you must add yourself</source>
+        <translation>请重新部署集群。审阅会指出需要您自行添加的行</translation>
+    </message>
+    <message>
+        <source>Test the connection on the Databases page, which names the cause</source>
+        <translation>请在“数据库”页面测试连接，测试会指出原因</translation>
+    </message>
+    <message>
+        <source>Test the connection on the Databases page. If it passes after a switchover of the database, restart the server</source>
+        <translation>请在“数据库”页面测试连接。如果数据库切换后测试通过，请重启服务器</translation>
+    </message>
+    <message>
+        <source>Create the database on the Databases page</source>
+        <translation>请在“数据库”页面创建该数据库</translation>
+    </message>
+    <message>
+        <source>Drop the database, then create it on the Databases page, which adds the keys</source>
+        <translation>请删除该数据库，然后在“数据库”页面重新创建，届时会添加主键</translation>
+    </message>
+    <message>
+        <source>Check names, ports and firewalls. Check hosts on the Nodes page tests the connection from each node</source>
+        <translation>请检查名称、端口和防火墙。“节点”页面的“检查主机”会从每个节点测试连接</translation>
+    </message>
+    <message>
+        <source>Test the connection on the Synchronizer page, which checks the user&apos;s permissions</source>
+        <translation>请在“同步器”页面测试连接，测试会检查用户的权限</translation>
+    </message>
+    <message>
+        <source>Free the node&apos;s cluster port, deploy again, and restart the node</source>
+        <translation>请释放节点的集群端口，重新部署，然后重启节点</translation>
+    </message>
+    <message>
+        <source>Open the cluster port in both directions, and deploy again. If the parts do not merge, restart the smaller one</source>
+        <translation>请双向开放集群端口并重新部署。如果各部分没有合并，请重启较小的部分</translation>
+    </message>
+    <message>
+        <source>Restart the server</source>
+        <translation>请重启服务器</translation>
+    </message>
+    <message>
+        <source>Start the node, or check where log4j.properties sends the log</source>
+        <translation>请启动节点，或检查 log4j.properties 将日志写到何处</translation>
+    </message>
+    <message>
+        <source>Renew or replace the certificate on the Security page, then deploy</source>
+        <translation>请在“安全”页面续订或替换证书，然后部署</translation>
+    </message>
+    <message>
+        <source>Copy the keystore to this computer</source>
+        <translation>请将密钥库复制到本机</translation>
+    </message>
+    <message>
+        <source>Check their addresses, and review the cluster when they respond</source>
+        <translation>请检查它们的地址，并在它们响应后审阅集群</translation>
+    </message>
+    <message>
+        <source>Enter the days to keep events on the Event store page</source>
+        <translation>请在“事件存储”页面输入事件保留天数</translation>
+    </message>
+    <message>
+        <source>Use this jump host</source>
+        <translation>使用此跳板机</translation>
+    </message>
+    <message>
+        <source>Use this SSH user</source>
+        <translation>使用此 SSH 用户</translation>
+    </message>
+    <message>
+        <source>Give the cluster its own key pair</source>
+        <translation>为集群配置专用密钥对</translation>
+    </message>
+    <message>
+        <source>Choose the whole installation folder</source>
+        <translation>请选择完整的安装目录</translation>
+    </message>
+    <message>
+        <source>Nothing is left to do. The test found all of them.</source>
+        <translation>无需再做任何事。测试已找到全部数据库。</translation>
+    </message>
 </context>
 <context>
-    <name>das::AllIssues</name>
+    <name>das::AccessPanel</name>
     <message>
-        <source>Plan issues</source>
-        <translation>方案问题</translation>
+        <source>Host check</source>
+        <translation>主机检查</translation>
+    </message>
+    <message>
+        <source>from your SSH configuration</source>
+        <translation>取自您的 SSH 配置</translation>
+    </message>
+    <message>
+        <source>owner of the folder</source>
+        <translation>目录所有者</translation>
+    </message>
+    <message>
+        <source>the Java of that user</source>
+        <translation>该用户的 Java</translation>
+    </message>
+    <message>
+        <source>Chec&amp;k hosts</source>
+        <translation>检查主机(&amp;K)</translation>
+    </message>
+    <message>
+        <source>More options</source>
+        <translation>更多选项</translation>
+    </message>
+    <message>
+        <source>Key file, jump host, SSH port</source>
+        <translation>密钥文件、跳板机、SSH 端口</translation>
+    </message>
+    <message>
+        <source>Not set</source>
+        <translation>未设置</translation>
+    </message>
+    <message>
+        <source>Checked at %1</source>
+        <translation>检查于 %1</translation>
     </message>
 </context>
 <context>
     <name>das::BundlesTarget</name>
-    <message>
-        <source>Bundles</source>
-        <translation>节点包</translation>
-    </message>
-    <message>
-        <source>Bundle</source>
-        <translation>节点包</translation>
-    </message>
     <message>
         <source>Folder for the bundles</source>
         <translation>存放节点包的目录</translation>
@@ -11621,10 +12072,6 @@
     <message>
         <source>Node bund&amp;les</source>
         <translation>节点包(&amp;L)</translation>
-    </message>
-    <message>
-        <source>Bundles contain passwords. Share them only over a secure channel.</source>
-        <translation>节点包包含密码，请仅通过安全渠道传递。</translation>
     </message>
     <message>
         <source>The bundles were not created</source>
@@ -11644,18 +12091,6 @@
             <numerusform>创建 %n 个节点包(&amp;C)</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>%n bundles and the cluster folder will be created</source>
-        <translation>
-            <numerusform>将创建 %n 个节点包和集群目录</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n bundles created</source>
-        <translation>
-            <numerusform>已创建 %n 个节点包</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Include the whole product (%1 each)</source>
         <translation>包含完整产品（每个 %1）</translation>
@@ -11663,22 +12098,6 @@
     <message>
         <source>Include the whole product (requires the pack&apos;s zip)</source>
         <translation>包含完整产品（需要产品包的 zip）</translation>
-    </message>
-    <message>
-        <source>new</source>
-        <translation>新建</translation>
-    </message>
-    <message>
-        <source>replaces the one from %1</source>
-        <translation>替换 %1 的版本</translation>
-    </message>
-    <message>
-        <source>Creates one zip per node, for someone else to install.</source>
-        <translation>为每个节点创建一个 zip，交由他人安装。</translation>
-    </message>
-    <message>
-        <source>Size</source>
-        <translation>大小</translation>
     </message>
     <message>
         <source>Choose a product pack</source>
@@ -11725,24 +12144,12 @@
         <translation>文件创建在本机的此位置，不会复制到节点。</translation>
     </message>
     <message>
-        <source>&amp;Folder</source>
-        <translation>目录(&amp;F)</translation>
-    </message>
-    <message>
         <source>Stopped. Nothing was created</source>
         <translation>已停止。未创建任何内容</translation>
     </message>
     <message>
         <source>The folder has not changed.</source>
         <translation>目录未更改。</translation>
-    </message>
-    <message>
-        <source>The bundles (%1) contain passwords. Share them only over a secure channel.</source>
-        <translation>节点包（%1）包含密码，请仅通过安全渠道传递。</translation>
-    </message>
-    <message>
-        <source>Open &amp;runbook</source>
-        <translation>打开操作手册(&amp;R)</translation>
     </message>
     <message>
         <source>Replace the administrator password of deployed nodes</source>
@@ -11753,16 +12160,8 @@
         <translation>如不选择此项，之前部署过的节点会保留其管理员密码。</translation>
     </message>
     <message>
-        <source>Show</source>
-        <translation>显示</translation>
-    </message>
-    <message>
         <source>Choose...</source>
         <translation>选择...</translation>
-    </message>
-    <message>
-        <source>Next, give each zip to the administrator of its node. The runbook lists the steps in order.</source>
-        <translation>接下来，请将每个 zip 交给相应节点的管理员。操作手册按顺序列出了各个步骤。</translation>
     </message>
     <message>
         <source>Replace the key and the certificate of deployed nodes</source>
@@ -11772,52 +12171,80 @@
         <source>A node that was deployed before keeps its key and its old certificate.</source>
         <translation>之前部署过的节点会保留其密钥和旧证书。</translation>
     </message>
-</context>
-<context>
-    <name>das::ChangeSummary</name>
+    <message>
+        <source>One zip for each administrator.</source>
+        <translation>每位管理员一个 zip。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Create %n bundles for %1?</source>
+        <translation>
+            <numerusform>为 %1 创建 %n 个节点包？</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Each bundle checks its own host.</source>
+        <translation>每个节点包会检查各自的主机。</translation>
+    </message>
     <message>
         <source>Go to %1</source>
         <translation>转到 %1</translation>
     </message>
-    <message>
-        <source>The changes cannot be computed yet</source>
-        <translation>尚无法计算更改</translation>
-    </message>
-    <message>
-        <source>Comparing the files...</source>
-        <translation>正在比较文件...</translation>
-    </message>
-    <message>
-        <source>Keep old &amp;password</source>
-        <translation>保留旧密码(&amp;P)</translation>
-    </message>
-    <message>
-        <source>Change &amp;password...</source>
-        <translation>更改密码(&amp;P)...</translation>
-    </message>
     <message numerus="yes">
-        <source>%n nodes were not compared, because the product pack is missing.</source>
+        <source>%n bundles of %1 will be replaced</source>
         <translation>
-            <numerusform>缺少产品包，因此有 %n 个节点未比较。</numerusform>
+            <numerusform>将替换 %1 创建的 %n 个节点包</numerusform>
         </translation>
     </message>
     <message>
-        <source>The nodes get the new %1 password.</source>
-        <translation>节点将使用新的 %1 密码。</translation>
+        <source>&amp;Folder for the bundles</source>
+        <translation>存放节点包的目录(&amp;F)</translation>
     </message>
     <message>
-        <source>The nodes keep their passwords.</source>
-        <translation>节点保留现有密码。</translation>
+        <source>They are in %1. The zips contain passwords, so send them over a secure channel.</source>
+        <translation>它们位于 %1。这些 zip 包含密码，请通过安全渠道发送。</translation>
     </message>
     <message numerus="yes">
-        <source>Deploy asks for %n passwords.</source>
+        <source>%n bundles are ready to hand over</source>
         <translation>
-            <numerusform>部署时需要输入 %n 个密码。</numerusform>
+            <numerusform>%n 个节点包已可交付</numerusform>
         </translation>
     </message>
+</context>
+<context>
+    <name>das::ChangeSummary</name>
     <message>
-        <source>Compared with the nodes at %1.</source>
-        <translation>已于 %1 与节点比较。</translation>
+        <source>All servers stop, and then start in this order.</source>
+        <translation>所有服务器先停止，再按此顺序启动。</translation>
+    </message>
+    <message>
+        <source>The servers start in this order.</source>
+        <translation>服务器按此顺序启动。</translation>
+    </message>
+    <message>
+        <source>The nodes change one at a time, in this order. If one does not join again, it gets its old files back and the deployment stops.</source>
+        <translation>节点按此顺序逐个更改。如果某个节点未能重新加入，将还原其旧文件并停止部署。</translation>
+    </message>
+    <message>
+        <source>Changes</source>
+        <translation>更改</translation>
+    </message>
+    <message>
+        <source>What will happen</source>
+        <translation>将执行的操作</translation>
+    </message>
+    <message>
+        <source>change of the event ports</source>
+        <translation>更改事件端口</translation>
+    </message>
+    <message>
+        <source>What may be lost</source>
+        <translation>可能丢失的内容</translation>
+    </message>
+    <message numerus="yes">
+        <source>Events older than %n days will be deleted every night. An undo does not bring them back.</source>
+        <translation>
+            <numerusform>每晚将删除超过 %n 天的事件。撤销无法将其恢复。</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -11935,6 +12362,17 @@ before: %2</source>
     <message>
         <source>Change %1 of %2</source>
         <translation>第 %1 处更改，共 %2 处</translation>
+    </message>
+</context>
+<context>
+    <name>das::CheckList</name>
+    <message>
+        <source>Warning: %1</source>
+        <translation>警告：%1</translation>
+    </message>
+    <message>
+        <source>Error: %1</source>
+        <translation>错误：%1</translation>
     </message>
 </context>
 <context>
@@ -12059,8 +12497,12 @@ before: %2</source>
         <translation>此步骤后取消</translation>
     </message>
     <message>
-        <source>While this page is open, DAS Setup asks each node for its state every few seconds. It uses the SSH settings of the Nodes page, and changes nothing. Select a node with the mouse or the arrow keys to see its issues, to read its log, or to start it. F8 selects the next node with an issue.</source>
-        <translation>此页面打开时，DAS Setup 每隔几秒查询各节点的状态。它使用“节点”页面的 SSH 设置，不做任何更改。用鼠标或方向键选择节点，可查看其问题、阅读其日志或启动它。F8 选择下一个有问题的节点。</translation>
+        <source>While this page is open, DAS Setup asks each node for its state every few seconds. It uses the SSH settings of the Nodes page, and changes nothing.</source>
+        <translation>此页面打开时，DAS Setup 每隔几秒查询各节点的状态。它使用“节点”页面的 SSH 设置，不做任何更改。</translation>
+    </message>
+    <message>
+        <source>Select a node with the mouse or the arrow keys to see its issues, to read its log, or to start it. F8 selects the next node with an issue.</source>
+        <translation>用鼠标或方向键选择节点，可查看其问题、阅读其日志或启动它。F8 选择下一个有问题的节点。</translation>
     </message>
 </context>
 <context>
@@ -12201,10 +12643,6 @@ before: %2</source>
         <translation>重新测试(&amp;I)</translation>
     </message>
     <message>
-        <source>Nothing to test</source>
-        <translation>没有可测试的内容</translation>
-    </message>
-    <message>
         <source>Enter the password to test the connection.</source>
         <translation>请输入密码以测试连接。</translation>
     </message>
@@ -12213,43 +12651,65 @@ before: %2</source>
         <translation>未测试</translation>
     </message>
     <message>
-        <source>Passed with warnings.</source>
-        <translation>已通过，但有警告。</translation>
-    </message>
-    <message>
-        <source>Some tests were skipped.</source>
-        <translation>部分测试已跳过。</translation>
-    </message>
-    <message>
-        <source>All tests passed.</source>
-        <translation>所有测试均已通过。</translation>
-    </message>
-    <message>
         <source>Copied: %1</source>
         <translation>已复制：%1</translation>
     </message>
     <message>
-        <source>The test failed.</source>
-        <translation>测试失败。</translation>
+        <source>Connection</source>
+        <translation>连接</translation>
+    </message>
+    <message>
+        <source>Stopped at %1</source>
+        <translation>已于 %1 停止</translation>
+    </message>
+    <message>
+        <source>Tested at %1</source>
+        <translation>已于 %1 测试</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 (and %n more)</source>
+        <translation>
+            <numerusform>%1（另有 %n 个）</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Go to field</source>
+        <translation>转到字段</translation>
+    </message>
+    <message>
+        <source>Why?</source>
+        <translation>为什么？</translation>
+    </message>
+    <message>
+        <source>Copy setting</source>
+        <translation>复制设置</translation>
+    </message>
+    <message>
+        <source>Create tables...</source>
+        <translation>创建表...</translation>
+    </message>
+    <message>
+        <source>The test changes nothing on the server.</source>
+        <translation>测试不会更改服务器上的任何内容。</translation>
+    </message>
+    <message>
+        <source>Enter the server to test the connection.</source>
+        <translation>请输入服务器以测试连接。</translation>
+    </message>
+    <message>
+        <source>The values have changed since the last test.</source>
+        <translation>自上次测试以来，这些值已更改。</translation>
     </message>
 </context>
 <context>
-    <name>das::ConnectionResults</name>
+    <name>das::DatabaseCreation</name>
     <message>
-        <source>%1, %2: %3</source>
-        <comment>title, word, what was found</comment>
-        <translation>%1，%2：%3</translation>
-    </message>
-</context>
-<context>
-    <name>das::ConnectionTests</name>
-    <message>
-        <source>Outdated test result: %1</source>
-        <translation>已过时的测试结果：%1</translation>
+        <source>Creating the databases...</source>
+        <translation>正在创建数据库...</translation>
     </message>
     <message>
-        <source>Test the connection again</source>
-        <translation>请重新测试连接</translation>
+        <source>Creating the tables of %1...</source>
+        <translation>正在创建 %1 的表...</translation>
     </message>
 </context>
 <context>
@@ -12269,10 +12729,6 @@ before: %2</source>
     <message>
         <source>H2 file on each node</source>
         <translation>各节点上的 H2 文件</translation>
-    </message>
-    <message>
-        <source>no setup needed</source>
-        <translation>无需设置</translation>
     </message>
     <message>
         <source>Purpose</source>
@@ -12315,16 +12771,20 @@ before: %2</source>
         <translation>同上</translation>
     </message>
     <message>
-        <source>Local registry (one per node)</source>
-        <translation>本地注册表（每个节点一个）</translation>
-    </message>
-    <message>
         <source>one per node</source>
         <translation>每个节点一个</translation>
     </message>
     <message>
         <source>move of a database</source>
         <translation>移动数据库</translation>
+    </message>
+    <message>
+        <source>Needs no setup</source>
+        <translation>无需设置</translation>
+    </message>
+    <message>
+        <source>Local registry of each node</source>
+        <translation>每个节点的本地注册表</translation>
     </message>
 </context>
 <context>
@@ -12350,14 +12810,6 @@ before: %2</source>
     <message>
         <source>Cancel</source>
         <translation>取消</translation>
-    </message>
-    <message>
-        <source>Creating the databases. You can keep working.</source>
-        <translation>正在创建数据库。您可以继续操作。</translation>
-    </message>
-    <message>
-        <source>Database servers and databases of the cluster.</source>
-        <translation>集群的数据库服务器和数据库。</translation>
     </message>
     <message>
         <source>Connections</source>
@@ -12441,19 +12893,11 @@ before: %2</source>
             <numerusform>创建 %n 个数据库(&amp;C)...</numerusform>
         </translation>
     </message>
-    <message>
-        <source>The test changes nothing.</source>
-        <translation>测试不做任何更改。</translation>
-    </message>
     <message numerus="yes">
         <source>%n databases created.</source>
         <translation>
             <numerusform>已创建 %n 个数据库。</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>Most clusters need only one database server. Enter its host, user and password, then test the connection. The table lists the databases. &quot;Create&quot; adds the missing databases and their tables. If the databases are on several servers, add connections. Passwords are not saved in the plan, but you can save them in the keyring. Tests change nothing.</source>
-        <translation>大多数集群只需要一台数据库服务器。请输入其主机、用户和密码，然后测试连接。表格中列出了各数据库。“创建”会添加缺少的数据库及其表。如果数据库分布在多台服务器上，请添加连接。密码不会保存在方案中，但可以保存到密钥环。测试不做任何更改。</translation>
     </message>
     <message>
         <source>Each node has its own registry database, such as %1. Change the names on the Nodes page.</source>
@@ -12475,28 +12919,62 @@ before: %2</source>
         <source>Missing databases are created, and empty databases get the tables from the product pack. Tables without a primary key get an invisible one. Nothing else changes on the server.</source>
         <translation>将创建缺少的数据库，并在空数据库中创建产品包定义的表。没有主键的表会添加不可见主键。服务器上的其他内容不会更改。</translation>
     </message>
+    <message>
+        <source>The server that all nodes share.</source>
+        <translation>所有节点共用的服务器。</translation>
+    </message>
+    <message>
+        <source>Most clusters need only one database server. Enter its host, user and password. The connection is tested when you leave the password field, and the test changes nothing.
+
+The table lists the databases. &quot;Create&quot; adds the missing databases and their tables.
+
+If the databases are on several servers, add connections under &quot;More options&quot;.</source>
+        <translation>大多数集群只需要一台数据库服务器。请输入其主机、用户和密码。离开密码字段时会测试连接，测试不做任何更改。
+
+表格中列出了各数据库。“创建”会添加缺少的数据库及其表。
+
+如果数据库分布在多台服务器上，请在“更多选项”中添加连接。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n databases</source>
+        <translation>
+            <numerusform>%n 个数据库</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Create them now, or let a deployment over SSH do it.</source>
+        <translation>现在创建，或在通过 SSH 部署时创建。</translation>
+    </message>
+    <message>
+        <source>&amp;Create databases...</source>
+        <translation>创建数据库(&amp;C)...</translation>
+    </message>
+    <message>
+        <source>The tables were not created</source>
+        <translation>未创建表</translation>
+    </message>
+    <message>
+        <source>The databases are not complete</source>
+        <translation>数据库不完整</translation>
+    </message>
 </context>
 <context>
     <name>das::DeployModel</name>
     <message>
-        <source>waiting</source>
-        <translation>等待中</translation>
-    </message>
-    <message>
-        <source>in progress</source>
-        <translation>进行中</translation>
-    </message>
-    <message>
-        <source>done</source>
-        <translation>已完成</translation>
-    </message>
-    <message>
-        <source>skipped</source>
-        <translation>已跳过</translation>
-    </message>
-    <message>
         <source>State</source>
         <translation>状态</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>节点</translation>
+    </message>
+    <message>
+        <source>Files</source>
+        <translation>文件</translation>
+    </message>
+    <message>
+        <source>Folder on this computer</source>
+        <translation>本机上的目录</translation>
     </message>
 </context>
 <context>
@@ -12514,56 +12992,12 @@ before: %2</source>
         <translation>正在部署</translation>
     </message>
     <message>
-        <source>Enter the %1 password</source>
-        <translation>请输入 %1 密码</translation>
-    </message>
-    <message>
-        <source>S&amp;ubversion password</source>
-        <translation>Subversion 密码(&amp;U)</translation>
-    </message>
-    <message numerus="yes">
-        <source>Fix %n errors in the plan</source>
-        <translation>
-            <numerusform>请修复方案中的 %n 个错误</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Fix %n errors in the plan to deploy it</source>
-        <translation>
-            <numerusform>修复方案中的 %n 个错误后才能部署</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>Comparing the files...</source>
         <translation>正在比较文件...</translation>
     </message>
     <message>
-        <source>Enter or generate the administrator password</source>
-        <translation>请输入或生成管理员密码</translation>
-    </message>
-    <message>
-        <source>Enter the keystore password</source>
-        <translation>请输入密钥库密码</translation>
-    </message>
-    <message>
         <source>The generated passwords are not saved, so nothing was deployed</source>
         <translation>生成的密码未保存，因此未进行部署</translation>
-    </message>
-    <message>
-        <source>Administrator password</source>
-        <translation>管理员密码</translation>
-    </message>
-    <message>
-        <source>Keystore password</source>
-        <translation>密钥库密码</translation>
-    </message>
-    <message>
-        <source>%1 password</source>
-        <translation>%1 密码</translation>
-    </message>
-    <message>
-        <source>Done</source>
-        <translation>已完成</translation>
     </message>
     <message>
         <source>Comparing</source>
@@ -12580,58 +13014,78 @@ before: %2</source>
         <translation>待部署的更改</translation>
     </message>
     <message>
-        <source>Downloading the jars...</source>
-        <translation>正在下载 jar...</translation>
-    </message>
-    <message>
-        <source>Testing the connections...</source>
-        <translation>正在测试连接...</translation>
-    </message>
-    <message>
         <source>Check what the next deployment will change.</source>
         <translation>查看下次部署将更改的内容。</translation>
-    </message>
-    <message>
-        <source>The drawing shows the plan, and its arrows show the flow of events. Select a card with the mouse or the arrow keys to see its issues. To change its values, press Enter or double-click. Test all tests the connections to all services and changes nothing. Export creates an SVG or PNG picture, or an HTML report.</source>
-        <translation>拓扑图展示方案，箭头表示事件的流向。用鼠标或方向键选择卡片可查看其问题。若要更改其值，请按 Enter 或双击。“全部测试”会测试与所有服务的连接，不做任何更改。“导出”可创建 SVG 或 PNG 图片，或 HTML 报告。</translation>
-    </message>
-    <message>
-        <source>Show changes lists every line that will change, with the reason. Press F8 for the next change, Shift+F8 for the previous one, and Ctrl+F to search. Nodes keep their passwords unless you choose Change password.</source>
-        <translation>“显示更改”会列出将更改的每一行及其原因。按 F8 转到下一处更改，按 Shift+F8 转到上一处，按 Ctrl+F 搜索。除非选择“更改密码”，否则节点保留现有密码。</translation>
-    </message>
-    <message>
-        <source>Over SSH, the page first checks the hosts and compares them with the plan, which changes nothing. DAS Setup then configures all nodes or none, and starts them in order. You can stop and resume at any time.</source>
-        <translation>通过 SSH 部署时，此页面先检查主机并与方案比较，不做任何更改。随后 DAS Setup 要么配置全部节点，要么都不配置，并按顺序启动。您可以随时停止和继续。</translation>
     </message>
     <message>
         <source>Show &amp;cluster</source>
         <translation>显示集群(&amp;C)</translation>
     </message>
     <message>
-        <source>Show</source>
-        <translation>显示</translation>
+        <source>Return to the revie&amp;w</source>
+        <translation>返回审阅(&amp;W)</translation>
     </message>
     <message>
-        <source>Result</source>
-        <translation>结果</translation>
-    </message>
-    <message numerus="yes">
-        <source>Deploy %n changes?</source>
-        <translation>
-            <numerusform>部署 %n 项更改？</numerusform>
-        </translation>
+        <source>Done at %1</source>
+        <translation>已于 %1 完成</translation>
     </message>
     <message>
-        <source>Into DAS_HOME folders, DAS Setup writes directly on this computer. Press Enter in a row to choose its folder. DAS Setup keeps a backup. Either all nodes change or none. A node bundle is a zip with the changed files, and a script that installs or restores them. The cluster folder contains the runbook and the SQL. Bundles contain passwords, so only you can read them.</source>
-        <translation>选择“写入 DAS_HOME 目录”时，DAS Setup 直接在本机上写入。在某一行按 Enter 可选择其目录。DAS Setup 会保留备份。要么所有节点都更改，要么都不更改。节点包是一个 zip，内含已更改的文件和用于安装或还原这些文件的脚本。集群目录包含操作手册和 SQL。节点包包含密码，因此只有您能读取。</translation>
+        <source>Fix this first: %1</source>
+        <translation>请先解决此问题：%1</translation>
     </message>
-</context>
-<context>
-    <name>das::DeployPanel</name>
+    <message>
+        <source>The drawing shows the plan, and its arrows show the flow of events. Select a card to see its ports, and press Enter to change its values.</source>
+        <translation>拓扑图展示方案，箭头表示事件的流向。选择卡片可查看其端口，按 Enter 可更改其值。</translation>
+    </message>
+    <message>
+        <source>The list &quot;Will the nodes start?&quot; shows what was tested and what is still missing. Testing changes nothing.</source>
+        <translation>“节点能启动吗？”列表显示已测试的内容和仍缺少的内容。测试不做任何更改。</translation>
+    </message>
+    <message>
+        <source>The changed files show every line that will change, with the reason. Press F8 for the next change, Shift+F8 for the previous one, and Ctrl+F to search.</source>
+        <translation>更改的文件会显示将更改的每一行及其原因。按 F8 转到下一处更改，按 Shift+F8 转到上一处，按 Ctrl+F 搜索。</translation>
+    </message>
+    <message>
+        <source>Over SSH, DAS Setup configures all nodes or none, and starts them in order. You can stop and resume at any time.</source>
+        <translation>通过 SSH 部署时，DAS Setup 要么配置全部节点，要么都不配置，并按顺序启动。您可以随时停止和继续。</translation>
+    </message>
+    <message>
+        <source>Into DAS_HOME folders, DAS Setup writes directly on this computer, and keeps a backup. Either all nodes change or none.</source>
+        <translation>选择“写入 DAS_HOME 文件夹”时，DAS Setup 直接在本机上写入，并保留备份。要么所有节点都更改，要么都不更改。</translation>
+    </message>
+    <message>
+        <source>A node bundle is a zip with the changed files and the instructions for its node. Bundles contain passwords, so only you can read them.</source>
+        <translation>节点包是一个 zip，内含已更改的文件和该节点的操作说明。节点包包含密码，因此只有您能读取。</translation>
+    </message>
     <message>
         <source>&amp;Open folder</source>
         <translation>打开目录(&amp;O)</translation>
     </message>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+    <message>
+        <source>Deploy the changes to %1?</source>
+        <translation>将更改部署到 %1？</translation>
+    </message>
+    <message numerus="yes">
+        <source>Deploy %n changes to %1?</source>
+        <translation>
+            <numerusform>将 %n 项更改部署到 %1？</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Nothing has been written yet.</source>
+        <translation>尚未写入任何内容。</translation>
+    </message>
+    <message>
+        <source>Compared with the nodes at %1. Nothing has been changed yet.</source>
+        <translation>已于 %1 与节点比较。尚未做任何更改。</translation>
+    </message>
+</context>
+<context>
+    <name>das::DeployPanel</name>
     <message>
         <source>&amp;Stop</source>
         <translation>停止(&amp;S)</translation>
@@ -12648,12 +13102,12 @@ before: %2</source>
         <translation>请选中“%1”以继续</translation>
     </message>
     <message>
-        <source>Before you deploy</source>
-        <translation>部署前须知</translation>
+        <source>The summary names the nodes and files.</source>
+        <translation>摘要列出了节点和文件。</translation>
     </message>
     <message>
-        <source>The summary above names the nodes and files.</source>
-        <translation>上方的摘要列出了节点和文件。</translation>
+        <source>This deployment needs your consent</source>
+        <translation>此次部署需要您的同意</translation>
     </message>
 </context>
 <context>
@@ -12663,8 +13117,20 @@ before: %2</source>
         <translation>即使停止，也不会留下不完整的文件。</translation>
     </message>
     <message>
-        <source>%1: %2</source>
-        <translation>%1：%2</translation>
+        <source>The hosts were not checked</source>
+        <translation>尚未检查主机</translation>
+    </message>
+    <message>
+        <source>Go to %1</source>
+        <translation>转到 %1</translation>
+    </message>
+    <message>
+        <source>Who gets what, in this order</source>
+        <translation>交付对象及内容（按此顺序）</translation>
+    </message>
+    <message>
+        <source>Open &amp;runbook</source>
+        <translation>打开操作手册(&amp;R)</translation>
     </message>
 </context>
 <context>
@@ -12733,10 +13199,6 @@ before: %2</source>
         <translation>请在此节点上部署工件。它通常是接收器。</translation>
     </message>
     <message>
-        <source>Nothing was committed.</source>
-        <translation>未提交任何内容。</translation>
-    </message>
-    <message>
         <source>change of the deployment synchronizer</source>
         <translation>更改部署同步器</translation>
     </message>
@@ -12780,40 +13242,9 @@ before: %2</source>
         <source>The Review page downloads them. Without a network, choose them here.</source>
         <translation>可在“审阅”页面下载。没有网络时，请在此处选择。</translation>
     </message>
-</context>
-<context>
-    <name>das::DiagramToolBar</name>
     <message>
-        <source>S&amp;top test</source>
-        <translation>停止测试(&amp;T)</translation>
-    </message>
-    <message>
-        <source>&amp;Test all</source>
-        <translation>全部测试(&amp;T)</translation>
-    </message>
-    <message>
-        <source>Test the connections of the whole plan (Ctrl+T)</source>
-        <translation>测试整个方案的连接（Ctrl+T）</translation>
-    </message>
-    <message>
-        <source>&amp;SVG, for web pages and editors...</source>
-        <translation>SVG，用于网页和编辑器(&amp;S)...</translation>
-    </message>
-    <message>
-        <source>&amp;PNG, for documents and mail...</source>
-        <translation>PNG，用于文档和邮件(&amp;P)...</translation>
-    </message>
-    <message>
-        <source>Includes all nodes and databases</source>
-        <translation>包含所有节点和数据库</translation>
-    </message>
-    <message>
-        <source>&amp;Report as HTML...</source>
-        <translation>HTML 报告(&amp;R)...</translation>
-    </message>
-    <message>
-        <source>E&amp;xport...</source>
-        <translation>导出(&amp;X)...</translation>
+        <source>Tenant folders, client libraries</source>
+        <translation>租户文件夹、客户端库</translation>
     </message>
 </context>
 <context>
@@ -12906,10 +13337,6 @@ before: %2</source>
         <translation>更改 ZooKeeper 仲裁组</translation>
     </message>
     <message>
-        <source>Nothing was changed.</source>
-        <translation>未做任何更改。</translation>
-    </message>
-    <message>
         <source>change of the event store</source>
         <translation>更改事件存储</translation>
     </message>
@@ -12934,12 +13361,16 @@ before: %2</source>
         <translation>未设置</translation>
     </message>
     <message>
-        <source>If you enter a number, the servers permanently delete older events and Spark results every night.</source>
-        <translation>如果输入数字，服务器每晚会永久删除更早的事件和 Spark 结果。</translation>
-    </message>
-    <message>
         <source>optional: host:port, host:port</source>
         <translation>可选：主机:端口, 主机:端口</translation>
+    </message>
+    <message>
+        <source>If set, older events and Spark results are permanently deleted every night.</source>
+        <translation>设置后，更早的事件和 Spark 结果会在每晚被永久删除。</translation>
+    </message>
+    <message>
+        <source>ZooKeeper port, HBase master</source>
+        <translation>ZooKeeper 端口、HBase 主节点</translation>
     </message>
 </context>
 <context>
@@ -12984,6 +13415,10 @@ before: %2</source>
         <source>Advanced</source>
         <translation>高级</translation>
     </message>
+    <message>
+        <source>More options</source>
+        <translation>更多选项</translation>
+    </message>
 </context>
 <context>
     <name>das::FormRow</name>
@@ -13017,6 +13452,25 @@ before: %2</source>
     <message>
         <source>No password is saved for this plan. Enter the one that the cluster has, or generate one for a new cluster.</source>
         <translation>此方案没有已保存的密码。请输入集群现有的密码，或为新集群生成一个。</translation>
+    </message>
+</context>
+<context>
+    <name>das::HelpPanel</name>
+    <message>
+        <source>User&apos;s guide</source>
+        <translation>用户指南</translation>
+    </message>
+    <message>
+        <source>Help</source>
+        <translation>帮助</translation>
+    </message>
+    <message>
+        <source>Back</source>
+        <translation>返回</translation>
+    </message>
+    <message>
+        <source>Close help</source>
+        <translation>关闭帮助</translation>
     </message>
 </context>
 <context>
@@ -13172,8 +13626,8 @@ before: %2</source>
         <translation>移除(&amp;R)</translation>
     </message>
     <message>
-        <source>Enter an address for each name that the nodes cannot resolve through DNS.</source>
-        <translation>请为节点无法通过 DNS 解析的每个名称输入地址。</translation>
+        <source>Enter the addresses that DNS lacks, or a range: %1</source>
+        <translation>请输入 DNS 中没有的地址或范围：%1</translation>
     </message>
 </context>
 <context>
@@ -13258,39 +13712,6 @@ before: %2</source>
     <message>
         <source>Issues</source>
         <translation>问题</translation>
-    </message>
-</context>
-<context>
-    <name>das::JarDownloadBox</name>
-    <message>
-        <source>Save these jars in your Downloads folder</source>
-        <translation>请将这些 jar 保存到您的“下载”目录</translation>
-    </message>
-    <message>
-        <source>&amp;Open in browser</source>
-        <translation>在浏览器中打开(&amp;O)</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>取消</translation>
-    </message>
-    <message>
-        <source>download of jars</source>
-        <translation>下载 jar</translation>
-    </message>
-    <message>
-        <source>Downloads the missing JDBC drivers and SVN client libraries.</source>
-        <translation>下载缺少的 JDBC 驱动和 SVN 客户端库。</translation>
-    </message>
-    <message>
-        <source>Downloading jars: %1 of %2</source>
-        <translation>正在下载 jar：%1/%2</translation>
-    </message>
-    <message numerus="yes">
-        <source>Download %n missing jars first</source>
-        <translation>
-            <numerusform>先下载缺少的 %n 个 jar</numerusform>
-        </translation>
     </message>
 </context>
 <context>
@@ -13418,28 +13839,12 @@ before: %2</source>
         <translation>将更改</translation>
     </message>
     <message>
-        <source>Node</source>
-        <translation>节点</translation>
-    </message>
-    <message>
         <source>Nodes</source>
         <translation>节点</translation>
     </message>
     <message>
         <source>Reading the installation folders</source>
         <translation>正在读取安装目录</translation>
-    </message>
-    <message>
-        <source>%1 cannot be changed</source>
-        <translation>无法更改 %1</translation>
-    </message>
-    <message>
-        <source>Chec&amp;k again</source>
-        <translation>重新检查(&amp;K)</translation>
-    </message>
-    <message>
-        <source>A backup is kept in das-setup-backup of each installation folder.</source>
-        <translation>备份保留在各安装目录的 das-setup-backup 中。</translation>
     </message>
     <message>
         <source>&amp;Deploy</source>
@@ -13449,12 +13854,6 @@ before: %2</source>
         <source>%n nodes cannot be changed</source>
         <translation>
             <numerusform>有 %n 个节点无法更改</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes will be changed</source>
-        <translation>
-            <numerusform>将更改 %n 个节点</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -13476,40 +13875,8 @@ before: %2</source>
         <translation>将解压</translation>
     </message>
     <message>
-        <source>Files</source>
-        <translation>文件</translation>
-    </message>
-    <message>
-        <source>Folder on this computer</source>
-        <translation>本机上的目录</translation>
-    </message>
-    <message>
         <source>Choose the folders</source>
         <translation>请选择目录</translation>
-    </message>
-    <message>
-        <source>Choose a parent folder for all nodes, or a folder in each row. The paths on the hosts stay as they are in the plan.</source>
-        <translation>请为所有节点选择一个上级目录，或在每一行中选择目录。主机上的路径仍以方案为准。</translation>
-    </message>
-    <message numerus="yes">
-        <source>The product pack is unpacked into %n folders first.</source>
-        <translation>
-            <numerusform>产品包将先解压到 %n 个目录。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The chosen folders match the plan.</source>
-        <translation>所选目录与方案一致。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes have no folder and are skipped.</source>
-        <translation>
-            <numerusform>有 %n 个节点没有目录，将被跳过。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>No pending changes</source>
-        <translation>没有待部署的更改</translation>
     </message>
     <message>
         <source>Each node uses the folder with its name in it. Missing folders are unpacked from the product pack.</source>
@@ -13538,10 +13905,6 @@ before: %2</source>
     <message>
         <source>moves from %1</source>
         <translation>从 %1 迁移</translation>
-    </message>
-    <message>
-        <source>Changes installation folders on this computer.</source>
-        <translation>更改本机上的安装目录。</translation>
     </message>
     <message>
         <source>A node that moves takes its settings, node ID, index and applications along. Its old folder remains for undo.</source>
@@ -13574,10 +13937,6 @@ before: %2</source>
         <translation>尚无法计算更改</translation>
     </message>
     <message>
-        <source>Choose parent &amp;folder...</source>
-        <translation>选择上级文件夹(&amp;F)...</translation>
-    </message>
-    <message>
         <source>Show the folder of each node</source>
         <translation>显示每个节点的文件夹</translation>
     </message>
@@ -13590,8 +13949,48 @@ before: %2</source>
         <translation>请选择产品包，填充此目录需要它</translation>
     </message>
     <message>
-        <source>Open &amp;runbook</source>
-        <translation>打开操作手册(&amp;R)</translation>
+        <source>Write to folders on this computer.</source>
+        <translation>写入本机上的目录。</translation>
+    </message>
+    <message>
+        <source>Write the installation folders of %1?</source>
+        <translation>写入 %1 的安装目录？</translation>
+    </message>
+    <message>
+        <source>Choose their parent folder below. The paths on the hosts stay as they are in the plan.</source>
+        <translation>请在下方选择其上级目录。主机上的路径仍以方案为准。</translation>
+    </message>
+    <message>
+        <source>Each folder has a script that checks its host.</source>
+        <translation>每个目录都有一个用于检查其主机的脚本。</translation>
+    </message>
+    <message>
+        <source>Cannot change %1</source>
+        <translation>无法更改 %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes have no folder and are skipped</source>
+        <translation>
+            <numerusform>有 %n 个节点没有目录，将被跳过</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The product pack is unpacked into %n folders first</source>
+        <translation>
+            <numerusform>产品包将先解压到 %n 个目录</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Show the folders</source>
+        <translation>显示目录</translation>
+    </message>
+    <message>
+        <source>Ch&amp;oose...</source>
+        <translation>选择(&amp;O)...</translation>
+    </message>
+    <message>
+        <source>Parent &amp;folder of the installation folders</source>
+        <translation>安装目录的上级目录(&amp;F)</translation>
     </message>
 </context>
 <context>
@@ -13623,6 +14022,63 @@ before: %2</source>
     <message>
         <source>New lines appear as the server writes them.</source>
         <translation>服务器写入的新行会随即显示。</translation>
+    </message>
+</context>
+<context>
+    <name>das::MissingJars</name>
+    <message numerus="yes">
+        <source>%n jars are missing</source>
+        <translation>
+            <numerusform>缺少 %n 个 jar</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Downloading the jars: %1 %</source>
+        <translation>正在下载 jar：%1 %</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+    <message>
+        <source>No jar is missing</source>
+        <translation>不缺少 jar</translation>
+    </message>
+    <message>
+        <source>Without the database driver, the servers do not start.</source>
+        <translation>缺少数据库驱动，服务器将无法启动。</translation>
+    </message>
+    <message>
+        <source>Without them, the nodes do not share their applications.</source>
+        <translation>缺少它们，节点将无法共享应用程序。</translation>
+    </message>
+    <message>
+        <source>Download</source>
+        <translation>下载</translation>
+    </message>
+    <message>
+        <source>Choose files...</source>
+        <translation>选择文件...</translation>
+    </message>
+    <message>
+        <source>Maven, which downloads them, is not installed</source>
+        <translation>未安装用于下载它们的 Maven</translation>
+    </message>
+    <message>
+        <source>Open download pages</source>
+        <translation>打开下载页面</translation>
+    </message>
+    <message>
+        <source>Choose the missing jars</source>
+        <translation>选择缺少的 jar</translation>
+    </message>
+    <message>
+        <source>Jar files (*.jar)</source>
+        <translation>jar 文件 (*.jar)</translation>
+    </message>
+    <message>
+        <source>addition of jars</source>
+        <translation>添加 jar</translation>
     </message>
 </context>
 <context>
@@ -13717,78 +14173,48 @@ before: %2</source>
 <context>
     <name>das::NodeCheck</name>
     <message>
-        <source>Checks the requirements and connections of each node. Nothing is changed.</source>
-        <translation>检查每个节点的运行条件和连接。不做任何更改。</translation>
-    </message>
-    <message>
-        <source>Chec&amp;k again</source>
-        <translation>重新检查(&amp;K)</translation>
-    </message>
-    <message>
-        <source>Nodes not checked yet</source>
-        <translation>尚未检查节点</translation>
-    </message>
-    <message>
-        <source>Chec&amp;k hosts</source>
-        <translation>检查主机(&amp;K)</translation>
-    </message>
-    <message>
-        <source>Checking the nodes</source>
-        <translation>正在检查节点</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n unknown host keys</source>
-        <translation>
-            <numerusform>%n 个未知的主机密钥</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>Compare the fingerprints with those of the hosts.</source>
         <translation>请将这些指纹与主机的指纹核对。</translation>
-    </message>
-    <message>
-        <source>T&amp;rust</source>
-        <translation>信任(&amp;R)</translation>
-    </message>
-    <message numerus="yes">
-        <source>Cannot sign in to %n nodes</source>
-        <translation>
-            <numerusform>无法登录 %n 个节点</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes would start with a Java that does not fit</source>
-        <translation>
-            <numerusform>%n 个节点将使用不合适的 Java 启动</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>A suitable JDK was found on each of their hosts, such as %1.</source>
-        <translation>在这些节点的每台主机上都找到了合适的 JDK，例如 %1。</translation>
-    </message>
-    <message>
-        <source>Use that JD&amp;K</source>
-        <translation>使用该 JDK(&amp;K)</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes have issues</source>
-        <translation>
-            <numerusform>%n 个节点有问题</numerusform>
-        </translation>
     </message>
     <message>
         <source>The nodes could not be checked</source>
         <translation>无法检查节点</translation>
     </message>
-    <message numerus="yes">
-        <source>%n nodes are ready</source>
-        <translation>
-            <numerusform>%n 个节点已就绪</numerusform>
-        </translation>
-    </message>
     <message>
         <source>change of the Java folder</source>
         <translation>更改 Java 目录</translation>
+    </message>
+    <message>
+        <source>Trust the keys</source>
+        <translation>信任这些密钥</translation>
+    </message>
+    <message>
+        <source>Use that JDK</source>
+        <translation>使用该 JDK</translation>
+    </message>
+    <message>
+        <source>Edit &quot;%1&quot;</source>
+        <translation>编辑“%1”</translation>
+    </message>
+    <message numerus="yes">
+        <source>All %n hosts</source>
+        <translation>
+            <numerusform>全部 %n 台主机</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Checking the hosts</source>
+        <translation>正在检查主机</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n hosts are ready</source>
+        <translation>
+            <numerusform>%n 台主机已就绪</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The hosts were not checked</source>
+        <translation>尚未检查主机</translation>
     </message>
 </context>
 <context>
@@ -13812,6 +14238,10 @@ before: %2</source>
         <source>%1 of %2</source>
         <translation>%2 的 %1</translation>
     </message>
+    <message>
+        <source>Not checked</source>
+        <translation>未检查</translation>
+    </message>
 </context>
 <context>
     <name>das::NodesPage</name>
@@ -13824,10 +14254,6 @@ before: %2</source>
         <translation>
             <numerusform>%n 个节点</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>The table has one row per server. Enter addresses that all nodes can reach, not localhost. The cluster port is Hazelcast&apos;s; nodes on one host need different ones. The port offset is added to the server&apos;s ports, such as HTTPS 9443. The installation folder (DAS_HOME) contains the unpacked product pack. To change several nodes at once, select their rows and type. You can also paste rows from a spreadsheet.</source>
-        <translation>表格中每个服务器占一行。请输入所有节点都能访问的地址，不要使用 localhost。集群端口是 Hazelcast 的端口；同一主机上的节点须使用不同的端口。端口偏移量会加到服务器的各端口上，例如 HTTPS 9443。安装目录（DAS_HOME）存放已解压的产品包。若要同时更改多个节点，请选中这些行后直接输入。也可以从电子表格粘贴行。</translation>
     </message>
     <message numerus="yes">
         <source>of %n analyzers</source>
@@ -13884,36 +14310,56 @@ before: %2</source>
         <translation>编辑行</translation>
     </message>
     <message>
-        <source>Show names and folders</source>
-        <translation>显示名称和文件夹</translation>
-    </message>
-    <message>
-        <source>Show roles and ports</source>
-        <translation>显示角色和端口</translation>
-    </message>
-    <message>
         <source>Access</source>
         <translation>访问</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n hosts are not ready</source>
+        <translation>
+            <numerusform>%n 台主机未就绪</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n hosts have warnings</source>
+        <translation>
+            <numerusform>%n 台主机有警告</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The table has one row for each server. Enter addresses that all nodes can reach, not localhost. The installation folder (DAS_HOME) contains the unpacked product pack.</source>
+        <translation>表格中每个服务器占一行。请输入所有节点都能访问的地址，不要使用 localhost。安装目录（DAS_HOME）存放已解压的产品包。</translation>
+    </message>
+    <message>
+        <source>To change several nodes at once, select their rows and type. You can also paste rows from a spreadsheet.</source>
+        <translation>若要同时更改多个节点，请选中这些行后直接输入。也可以从电子表格粘贴行。</translation>
+    </message>
+    <message>
+        <source>Nodes on one host need different cluster ports and port offsets. The offset is added to the server&apos;s ports, such as HTTPS 9443.</source>
+        <translation>同一主机上的节点须使用不同的集群端口和端口偏移量。偏移量会加到服务器的各端口上，例如 HTTPS 9443。</translation>
+    </message>
+    <message>
+        <source>Check hosts signs in over SSH and checks Java, folders, ports and connections. It changes nothing.</source>
+        <translation>“检查主机”通过 SSH 登录并检查 Java、文件夹、端口和连接，不做任何更改。</translation>
+    </message>
+    <message>
+        <source>Show ports and names</source>
+        <translation>显示端口和名称</translation>
+    </message>
+    <message>
+        <source>Show roles and folders</source>
+        <translation>显示角色和文件夹</translation>
+    </message>
+    <message>
+        <source>Checking...</source>
+        <translation>正在检查...</translation>
+    </message>
+    <message>
+        <source>Ready</source>
+        <translation>就绪</translation>
     </message>
     <message>
         <source>Bundles and folders on this computer need none of these settings.</source>
         <translation>如果只需要节点包或本机文件夹，请留空。</translation>
-    </message>
-    <message>
-        <source>from your SSH configuration</source>
-        <translation>取自您的 SSH 配置</translation>
-    </message>
-    <message>
-        <source>owner of the folder</source>
-        <translation>目录所有者</translation>
-    </message>
-    <message>
-        <source>the Java of that user</source>
-        <translation>该用户的 Java</translation>
-    </message>
-    <message>
-        <source>Not set</source>
-        <translation>未设置</translation>
     </message>
 </context>
 <context>
@@ -14192,29 +14638,15 @@ before: %2</source>
             <numerusform>%n 项更改尚未部署。</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>The nodes differ from this plan in %n settings.</source>
+        <translation>
+            <numerusform>节点有 %n 项设置与此方案不同。</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>das::PlanDrawing</name>
-    <message>
-        <source>Nothing was changed.</source>
-        <translation>未做任何更改。</translation>
-    </message>
-    <message>
-        <source>%1 to %2</source>
-        <translation>%1，涉及 %2</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n connections</source>
-        <translation>
-            <numerusform>%n 个连接</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n services</source>
-        <translation>
-            <numerusform>%n 项服务</numerusform>
-        </translation>
-    </message>
     <message>
         <source>&amp;Go to node</source>
         <translation>转到节点(&amp;G)</translation>
@@ -14244,10 +14676,6 @@ before: %2</source>
         <translation>%1 文件 (*.%2)</translation>
     </message>
     <message>
-        <source>Exporting</source>
-        <translation>正在导出</translation>
-    </message>
-    <message>
         <source>Exported as %1</source>
         <translation>已导出为 %1</translation>
     </message>
@@ -14264,8 +14692,24 @@ before: %2</source>
         <translation>在端口 443 上发布仪表板。DAS Setup 不对其进行测试。</translation>
     </message>
     <message>
-        <source>Not tested without the password: %1.</source>
-        <translation>缺少密码，未测试：%1。</translation>
+        <source>E&amp;xport drawing...</source>
+        <translation>导出拓扑图(&amp;X)...</translation>
+    </message>
+    <message>
+        <source>&amp;SVG, for web pages and editors...</source>
+        <translation>SVG，用于网页和编辑器(&amp;S)...</translation>
+    </message>
+    <message>
+        <source>&amp;PNG, for documents and mail...</source>
+        <translation>PNG，用于文档和邮件(&amp;P)...</translation>
+    </message>
+    <message>
+        <source>Includes all nodes and databases</source>
+        <translation>包含所有节点和数据库</translation>
+    </message>
+    <message>
+        <source>&amp;Report as HTML...</source>
+        <translation>HTML 报告(&amp;R)...</translation>
     </message>
 </context>
 <context>
@@ -14279,20 +14723,12 @@ before: %2</source>
         <translation>无法打开方案</translation>
     </message>
     <message>
-        <source>Open plan</source>
-        <translation>打开方案</translation>
-    </message>
-    <message>
         <source>Cannot save the plan</source>
         <translation>无法保存方案</translation>
     </message>
     <message>
         <source>Save plan</source>
         <translation>保存方案</translation>
-    </message>
-    <message>
-        <source>A new plan</source>
-        <translation>新方案</translation>
     </message>
     <message>
         <source>%1 has unsaved changes</source>
@@ -14326,13 +14762,17 @@ before: %2</source>
         <source>Saving overwrites these changes. To keep both versions, use &quot;Save plan as&quot;.</source>
         <translation>保存会覆盖这些更改。若要保留两个版本，请使用“方案另存为”。</translation>
     </message>
+    <message>
+        <source>Open cluster</source>
+        <translation>打开集群</translation>
+    </message>
+    <message>
+        <source>A new cluster</source>
+        <translation>一个新集群</translation>
+    </message>
 </context>
 <context>
     <name>das::PlanSession</name>
-    <message>
-        <source>New plan</source>
-        <translation>新方案</translation>
-    </message>
     <message>
         <source>domain named after the plan</source>
         <translation>按方案命名集群域</translation>
@@ -14342,24 +14782,12 @@ before: %2</source>
         <translation>更改集群名称</translation>
     </message>
     <message>
-        <source>Give the cluster its own key pair</source>
-        <translation>为集群配置专用密钥对</translation>
-    </message>
-    <message>
         <source>change to full paths</source>
         <translation>改为完整路径</translation>
     </message>
     <message>
-        <source>With the keystore in the plan, click Renew certificate on the Security page</source>
-        <translation>将密钥库填入方案后，在“安全”页面中点击“续期证书”</translation>
-    </message>
-    <message>
-        <source>With the keystore in the plan, click Convert to JKS on the Security page</source>
-        <translation>将密钥库填入方案后，在“安全”页面中点击“转换为 JKS”</translation>
-    </message>
-    <message>
-        <source>Generate a password</source>
-        <translation>生成密码</translation>
+        <source>New cluster</source>
+        <translation>新集群</translation>
     </message>
 </context>
 <context>
@@ -14466,19 +14894,9 @@ before: %2</source>
         <source>choice of the pattern</source>
         <translation>选择部署模式</translation>
     </message>
-    <message numerus="yes">
-        <source>This plan was imported from %n installation folders: %1.</source>
-        <translation>
-            <numerusform>此方案导入自 %n 个安装目录：%1。</numerusform>
-        </translation>
-    </message>
     <message>
         <source>%1 does not support this deployment pattern.</source>
         <translation>%1 不支持此部署模式。</translation>
-    </message>
-    <message>
-        <source>Choose the product pack: the zip that you downloaded from WSO2, or the folder it was unpacked to. DAS Setup only reads it. The version in bin/version.txt determines which files change. Do not use a pack that has been started: all nodes would share its node ID. You can plan without a pack, but not create bundles.</source>
-        <translation>请选择产品包：从 WSO2 下载的 zip，或其解压目录。DAS Setup 只会读取它。bin/version.txt 中的版本决定要更改哪些文件。请勿使用启动过的产品包，否则所有节点会共用它的节点 ID。没有产品包也可以编写方案，但无法创建节点包。</translation>
     </message>
     <message>
         <source>Enter a name for the cluster</source>
@@ -14503,6 +14921,20 @@ before: %2</source>
     <message>
         <source>If the network between them fails, both become active.</source>
         <translation>如果两者之间的网络中断，两个节点都会变为活动状态。</translation>
+    </message>
+    <message>
+        <source>Choose the product pack: the zip that you downloaded from WSO2, or the folder it was unpacked to. DAS Setup only reads it. The version in bin/version.txt determines which files change.</source>
+        <translation>请选择产品包：从 WSO2 下载的 zip，或其解压目录。DAS Setup 只会读取它。bin/version.txt 中的版本决定要更改哪些文件。</translation>
+    </message>
+    <message>
+        <source>Do not use a pack that has been started: all nodes would share its node ID. You can plan without a pack, but not create bundles.</source>
+        <translation>请勿使用启动过的产品包，否则所有节点会共用它的节点 ID。没有产品包也可以编写方案，但无法创建节点包。</translation>
+    </message>
+    <message numerus="yes">
+        <source>This cluster was imported from %n installation folders: %1.</source>
+        <translation>
+            <numerusform>此集群导入自 %n 个安装目录：%1。</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -14611,11 +15043,134 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::RememberPasswordCheckBox</name>
+    <name>das::ReadinessPanel</name>
     <message>
-        <source>Save in &amp;keyring</source>
-        <translation>保存到密钥环(&amp;K)</translation>
+        <source>Administrator password</source>
+        <translation>管理员密码</translation>
     </message>
+    <message>
+        <source>Keystore password</source>
+        <translation>密钥库密码</translation>
+    </message>
+    <message>
+        <source>%1 password</source>
+        <translation>%1 密码</translation>
+    </message>
+    <message>
+        <source>Enter or generate the administrator password</source>
+        <translation>请输入或生成管理员密码</translation>
+    </message>
+    <message>
+        <source>Enter the keystore password</source>
+        <translation>请输入密钥库密码</translation>
+    </message>
+    <message>
+        <source>Enter the %1 password</source>
+        <translation>请输入 %1 密码</translation>
+    </message>
+    <message>
+        <source>Will the nodes start?</source>
+        <translation>节点能启动吗？</translation>
+    </message>
+    <message>
+        <source>Test the connections of the whole plan (Ctrl+T)</source>
+        <translation>测试整个方案的连接（Ctrl+T）</translation>
+    </message>
+    <message>
+        <source>Downloading the jars...</source>
+        <translation>正在下载 jar...</translation>
+    </message>
+    <message>
+        <source>Testing the connections...</source>
+        <translation>正在测试连接...</translation>
+    </message>
+    <message>
+        <source>Enter its password</source>
+        <translation>输入其密码</translation>
+    </message>
+    <message>
+        <source>The nodes keep another %1 password than the one on this computer</source>
+        <translation>节点保留的 %1 密码与本机上的不同</translation>
+    </message>
+    <message>
+        <source>The server accepts yours, so it may refuse theirs.</source>
+        <translation>服务器接受您的密码，因此可能会拒绝节点的密码。</translation>
+    </message>
+    <message>
+        <source>Give the nodes this password</source>
+        <translation>让节点使用此密码</translation>
+    </message>
+    <message>
+        <source>The nodes get the new %1 password</source>
+        <translation>节点将使用新的 %1 密码</translation>
+    </message>
+    <message>
+        <source>Keep old &amp;password</source>
+        <translation>保留旧密码(&amp;P)</translation>
+    </message>
+    <message>
+        <source>The nodes keep their passwords</source>
+        <translation>节点保留现有密码</translation>
+    </message>
+    <message>
+        <source>Change &amp;password...</source>
+        <translation>更改密码(&amp;P)...</translation>
+    </message>
+    <message>
+        <source>This plan lacks a deployed change</source>
+        <translation>此方案缺少一项已部署的更改</translation>
+    </message>
+    <message>
+        <source>Deploying it would revert that change. Last deployment: %1.</source>
+        <translation>部署此方案会还原该更改。上次部署：%1。</translation>
+    </message>
+    <message>
+        <source>Take over the change</source>
+        <translation>采用该更改</translation>
+    </message>
+    <message>
+        <source>change of the last deployment</source>
+        <translation>上次部署的更改</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes were not compared, because the product pack is missing</source>
+        <translation>
+            <numerusform>缺少产品包，因此有 %n 个节点未比较</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Apply fix</source>
+        <translation>应用修复</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more rows follow when those above are resolved</source>
+        <translation>
+            <numerusform>解决以上各项后，还会显示 %n 行</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Testing %1 of %2</source>
+        <translation>正在测试第 %1 项，共 %2 项</translation>
+    </message>
+    <message>
+        <source>Tested at %1</source>
+        <translation>已于 %1 测试</translation>
+    </message>
+    <message>
+        <source>S&amp;top test</source>
+        <translation>停止测试(&amp;T)</translation>
+    </message>
+    <message>
+        <source>&amp;Test again</source>
+        <translation>重新测试(&amp;T)</translation>
+    </message>
+    <message>
+        <source>&amp;Test all</source>
+        <translation>全部测试(&amp;T)</translation>
+    </message>
+</context>
+<context>
+    <name>das::RememberPasswordCheckBox</name>
     <message>
         <source>Saved for this user and server.</source>
         <translation>已为此用户和服务器保存。</translation>
@@ -14631,6 +15186,37 @@ before: %2</source>
     <message>
         <source>Passwords are not stored in the plan.</source>
         <translation>密码不会存储在方案中。</translation>
+    </message>
+    <message>
+        <source>Save the password in the &amp;keyring</source>
+        <translation>将密码保存到密钥环(&amp;K)</translation>
+    </message>
+</context>
+<context>
+    <name>das::ResultView</name>
+    <message>
+        <source>Issues</source>
+        <translation>问题</translation>
+    </message>
+    <message>
+        <source>Copy &amp;password</source>
+        <translation>复制密码(&amp;P)</translation>
+    </message>
+    <message>
+        <source>Copied</source>
+        <translation>已复制</translation>
+    </message>
+    <message>
+        <source>What you keep</source>
+        <translation>需要您保管的内容</translation>
+    </message>
+    <message>
+        <source>Administrator password: %1</source>
+        <translation>管理员密码：%1</translation>
+    </message>
+    <message>
+        <source>The cluster&apos;s key is in %1. Back up that folder.</source>
+        <translation>集群的密钥位于 %1。请备份该目录。</translation>
     </message>
 </context>
 <context>
@@ -14692,12 +15278,22 @@ before: %2</source>
 <context>
     <name>das::ReviewView</name>
     <message>
-        <source>&amp;Show drawing</source>
-        <translation>显示拓扑图(&amp;S)</translation>
+        <source>Hide the changed file&amp;s</source>
+        <translation>隐藏更改的文件(&amp;S)</translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Show the %n changed files</source>
+        <translation>
+            <numerusform>显示 %n 个更改的文件(&amp;S)</numerusform>
+        </translation>
     </message>
     <message>
-        <source>&amp;Show changes</source>
-        <translation>显示更改(&amp;S)</translation>
+        <source>Show summary</source>
+        <translation>显示摘要</translation>
+    </message>
+    <message>
+        <source>Show drawing</source>
+        <translation>显示拓扑图</translation>
     </message>
 </context>
 <context>
@@ -14850,6 +15446,10 @@ before: %2</source>
         <source>The deployment can download the JDBC driver</source>
         <translation>部署时可下载 JDBC 驱动</translation>
     </message>
+    <message>
+        <source>Driver, URL, separate users, another server</source>
+        <translation>驱动程序、URL、独立用户、其他服务器</translation>
+    </message>
 </context>
 <context>
     <name>das::SetupWizard</name>
@@ -14860,18 +15460,6 @@ before: %2</source>
     <message>
         <source>Sets up clusters of WSO2 DAS and EI Analytics.</source>
         <translation>搭建 WSO2 DAS 和 EI Analytics 集群。</translation>
-    </message>
-    <message>
-        <source>&amp;New plan</source>
-        <translation>新建方案(&amp;N)</translation>
-    </message>
-    <message>
-        <source>&amp;Open plan...</source>
-        <translation>打开方案(&amp;O)...</translation>
-    </message>
-    <message>
-        <source>Open &amp;recent plan</source>
-        <translation>打开最近的方案(&amp;R)</translation>
     </message>
     <message>
         <source>Save plan &amp;as...</source>
@@ -14929,23 +15517,37 @@ before: %2</source>
         <source>%1 - DAS Setup</source>
         <translation>%1 - DAS Setup</translation>
     </message>
-    <message numerus="yes">
-        <source>%n nodes</source>
-        <translation>
-            <numerusform>%n 个节点</numerusform>
-        </translation>
+    <message>
+        <source>Stop after this node?</source>
+        <translation>在此节点之后停止？</translation>
+    </message>
+    <message>
+        <source>DAS Setup finishes the current step, and then closes. Running servers keep running.</source>
+        <translation>DAS Setup 会完成当前步骤，然后关闭。正在运行的服务器会继续运行。</translation>
+    </message>
+    <message>
+        <source>&amp;Stop and close</source>
+        <translation>停止并关闭(&amp;S)</translation>
+    </message>
+    <message>
+        <source>&amp;Continue</source>
+        <translation>继续(&amp;C)</translation>
+    </message>
+    <message>
+        <source>&amp;New cluster</source>
+        <translation>新建集群(&amp;N)</translation>
+    </message>
+    <message>
+        <source>&amp;Open cluster...</source>
+        <translation>打开集群(&amp;O)...</translation>
+    </message>
+    <message>
+        <source>Open &amp;recent cluster</source>
+        <translation>打开最近的集群(&amp;R)</translation>
     </message>
 </context>
 <context>
     <name>das::SidePanel</name>
-    <message>
-        <source>Plan %1</source>
-        <translation>方案 %1</translation>
-    </message>
-    <message>
-        <source>errors: %1, warnings: %2, hints: %3</source>
-        <translation>错误：%1，警告：%2，提示：%3</translation>
-    </message>
     <message>
         <source>All clusters</source>
         <translation>所有集群</translation>
@@ -14955,8 +15557,8 @@ before: %2</source>
         <translation>帮助</translation>
     </message>
     <message>
-        <source>Plan issues</source>
-        <translation>方案问题</translation>
+        <source>Cluster %1</source>
+        <translation>集群 %1</translation>
     </message>
 </context>
 <context>
@@ -14991,10 +15593,6 @@ before: %2</source>
     <message>
         <source>This plan cannot be deployed over SSH</source>
         <translation>此方案无法通过 SSH 部署</translation>
-    </message>
-    <message>
-        <source>Chec&amp;k again</source>
-        <translation>重新检查(&amp;K)</translation>
     </message>
     <message numerus="yes">
         <source>&amp;Deploy to %n nodes</source>
@@ -15033,10 +15631,6 @@ before: %2</source>
         <translation>显示日志(&amp;G)</translation>
     </message>
     <message>
-        <source>Configures the nodes and starts their servers.</source>
-        <translation>配置节点并启动其服务器。</translation>
-    </message>
-    <message>
         <source>The sample pack contains no server to start.</source>
         <translation>示例产品包不含可启动的服务器。</translation>
     </message>
@@ -15061,20 +15655,64 @@ before: %2</source>
         <translation>已跳过主机检查</translation>
     </message>
     <message>
-        <source>Next, send a test event on the Cluster page.</source>
-        <translation>接下来，请在“集群”页面发送测试事件。</translation>
-    </message>
-    <message>
-        <source>change of the event ports</source>
-        <translation>更改事件端口</translation>
-    </message>
-    <message>
         <source>Give up the removed nodes that cannot be reached</source>
         <translation>放弃无法访问的已移除节点</translation>
     </message>
     <message>
         <source>Select this if their hosts are gone for good. Otherwise, each deployment tries to remove them.</source>
         <translation>如果它们的主机已永久不存在，请选中此项。否则每次部署都会尝试移除它们。</translation>
+    </message>
+    <message>
+        <source>Configure and start the nodes.</source>
+        <translation>配置并启动节点。</translation>
+    </message>
+    <message>
+        <source>The hosts are not ready</source>
+        <translation>主机未就绪</translation>
+    </message>
+    <message>
+        <source>Checking the hosts</source>
+        <translation>正在检查主机</translation>
+    </message>
+    <message numerus="yes">
+        <source>Deploy %1 to %n nodes?</source>
+        <translation>
+            <numerusform>将 %1 部署到 %n 个节点？</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>These nodes are skipped: %1</source>
+        <translation>将跳过这些节点：%1</translation>
+    </message>
+    <message>
+        <source>Missing names of the cluster are added to /etc/hosts.</source>
+        <translation>集群中缺少的名称将添加到 /etc/hosts。</translation>
+    </message>
+    <message>
+        <source>Each server becomes a systemd service.</source>
+        <translation>每台服务器都将成为 systemd 服务。</translation>
+    </message>
+    <message>
+        <source>The hosts are changed where they allow it</source>
+        <translation>将在主机允许的范围内对其进行更改</translation>
+    </message>
+    <message>
+        <source>What was done, and what comes next</source>
+        <translation>已完成的操作和后续步骤</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes have the settings of the plan</source>
+        <translation>
+            <numerusform>%n 个节点已采用方案的设置</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Read the issues and their remedies on the Cluster page</source>
+        <translation>请在“集群”页面查看问题及其解决方法</translation>
+    </message>
+    <message>
+        <source>Send a test event on the Cluster page</source>
+        <translation>请在“集群”页面发送测试事件</translation>
     </message>
 </context>
 <context>
@@ -15120,12 +15758,12 @@ before: %2</source>
         <translation>您的集群</translation>
     </message>
     <message>
-        <source>&amp;Return to the open plan</source>
-        <translation>返回已打开的方案(&amp;R)</translation>
+        <source>&amp;Return to the open cluster</source>
+        <translation>返回已打开的集群(&amp;R)</translation>
     </message>
     <message>
-        <source>&amp;Open a plan file...</source>
-        <translation>打开方案文件(&amp;O)...</translation>
+        <source>&amp;Open a saved cluster...</source>
+        <translation>打开已保存的集群(&amp;O)...</translation>
     </message>
 </context>
 <context>
@@ -15155,10 +15793,6 @@ before: %2</source>
     <message>
         <source>Event store</source>
         <translation>事件存储</translation>
-    </message>
-    <message>
-        <source>the %1 page</source>
-        <translation>“%1”页面</translation>
     </message>
     <message>
         <source>Product</source>
@@ -15206,10 +15840,6 @@ before: %2</source>
         <source>&amp;Back</source>
         <translation>上一步(&amp;B)</translation>
     </message>
-    <message>
-        <source>&amp;Next</source>
-        <translation>下一步(&amp;N)</translation>
-    </message>
     <message numerus="yes">
         <source>Fix %n errors to continue</source>
         <translation>
@@ -15217,8 +15847,8 @@ before: %2</source>
         </translation>
     </message>
     <message>
-        <source>Review pla&amp;n</source>
-        <translation>审阅方案(&amp;N)</translation>
+        <source>&amp;Next: %1</source>
+        <translation>下一步(&amp;N)：%1</translation>
     </message>
 </context>
 <context>
@@ -15226,6 +15856,10 @@ before: %2</source>
     <message>
         <source>Incomplete</source>
         <translation>未完成</translation>
+    </message>
+    <message>
+        <source>Settings</source>
+        <translation>设置</translation>
     </message>
 </context>
 <context>
