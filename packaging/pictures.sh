@@ -14,7 +14,6 @@ XDG_CONFIG_HOME=$work XDG_DATA_HOME=$work LC_ALL=C.UTF-8 LANGUAGE='' QT_QPA_PLAT
     build/release/app/das-setup-wizard "$work/sample/sample.dasplan" --screenshots "$work/pictures"
 
 mkdir -p "$folder"
-cp "$work/pictures/"*-review.png "$folder/topology.png"
 cp "$work/pictures/"*-nodes.png "$folder/nodes.png"
 
 cmake --build --preset release --target tst_clusterpage
@@ -29,6 +28,7 @@ cp "$work/screenshots/cluster-page.png" "$folder/cluster.png"
 
 take_screenshots tst_sandboxwindow new_user_reaches_passed_tests_and_written_folders_within_three_clicks
 cp "$work/screenshots/sandbox-start.png" "$folder/start.png"
+cp "$work/screenshots/sandbox-tested.png" "$folder/topology.png"
 /usr/bin/python3 - "$work/screenshots" "$folder/first-minute.gif" <<'END'
 import sys
 from PIL import Image
