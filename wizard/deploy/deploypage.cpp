@@ -139,8 +139,8 @@ void DeployPage::connectSession()
     connect(&session(), &PlanSession::secretsChanged, this, &DeployPage::returnToReview);
     connect(&session(), &PlanSession::planReplaced, this, [this] {
         m_hasUserChosenDeployMethod = false;
-        m_target =
-            m_bundlesMethod; // No host is contacted before the new plan has chosen its method.
+        // No host is contacted before the new plan has chosen its method.
+        m_target = m_bundlesMethod;
         m_readinessPanel->reset();
     });
     // This connection is queued, because the session does not have the new plan yet.
@@ -167,9 +167,8 @@ StepStatus DeployPage::status() const
 
 StepStatus DeployPage::statusOfReview() const
 {
-    if (!isVisible())
-        return combineStatusWithIssues({.state = StepState::NotVisited}, true,
-                                       session().allIssues());
+    if (!isVisible()) // The other steps show their issues, and the list is not up to date.
+        return {.state = StepState::NotVisited};
     if (isComparing())
         return {.summary = tr("Comparing"), .state = StepState::Running};
     StepStatus status{.state = StepState::NotVisited};
@@ -519,8 +518,8 @@ bool DeployPage::isComparing() const
 
 bool DeployPage::hasComparison() const
 {
-    if (m_target ==
-        m_localFoldersMethod) // That method names the folder that prevents a comparison.
+    // This method names the folder that prevents a comparison.
+    if (m_target == m_localFoldersMethod)
         return PlannedChanges::of(session()).state() != PlannedChanges::State::NotPossible;
     return m_target->requiresOfflineReview() || m_nodeCheck->result().review;
 }
