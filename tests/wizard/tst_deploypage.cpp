@@ -252,6 +252,7 @@ private slots:
         QVERIFY(fixture.driver.find<CheckList>(u"resultProblems"_s)
                     ->accessibleDescription()
                     .contains(u"jars are missing"_s));
+        QVERIFY(fixture.driver.detail().contains(u"Warning: Not everything was tested. MySQL"_s));
         QStringList zips;
         for (const BoxRow &row : fixture.driver.find<RowBox>(u"resultSteps"_s)->rows()) {
             for (const Chip &chip : row.chips) {
@@ -287,6 +288,12 @@ private slots:
         fixture.driver.waitForDetail(u"Error: Subversion: Access denied"_s);
         QVERIFY(!QFileInfo::exists(fixture.path(u"out"_s)));
         QVERIFY(field->isVisible());
+
+        // A change of the plan outdates the result, so the page must test again.
+        fixture.driver.session().update(
+            {}, [](ClusterPlan &plan) { plan.deploymentSync.url += u"/das"_s; });
+        QVERIFY(!fixture.driver.detail().contains(u"Access denied"_s));
+        fixture.driver.waitForDetail(u"Error: Subversion: Access denied"_s);
         fixture.driver.fill(u"writeSvnPasswordEdit"_s, u"svn-pass"_s);
         fixture.driver.waitForDetail(u"Subversion accepts the password"_s);
     }

@@ -136,6 +136,12 @@ void DeployPage::connectWidgets()
 void DeployPage::connectSession()
 {
     connect(&session(), &PlanSession::planChanged, this, &DeployPage::returnToReview);
+    // A change of the plan on this page, such as a new driver, can outdate the test results.
+    const auto renewTests = [this] {
+        if (isVisible() && m_phase == DeployPhase::Ready)
+            ConnectionTests::of(session()).startMissing();
+    };
+    connect(&session(), &PlanSession::planChanged, this, renewTests, Qt::QueuedConnection);
     connect(&session(), &PlanSession::secretsChanged, this, &DeployPage::returnToReview);
     connect(&session(), &PlanSession::planReplaced, this, [this] {
         m_hasUserChosenDeployMethod = false;
@@ -484,7 +490,7 @@ void DeployPage::finish(DeployPhase finalPhase, DeployResult result)
     const bool hasSucceeded = finalPhase == DeployPhase::Written;
     // Over SSH, the deployment has seen the servers start, which the tests could only predict.
     if (hasSucceeded && m_target != m_sshMethod)
-        result.problems = m_readinessPanel->unmetNeeds() + result.problems;
+        result.problems = m_readinessPanel->unmetNeeds(result.isFirstDeployment) + result.problems;
     m_phase = finalPhase;
     m_result = std::move(result);
     m_finishedAt = QTime::currentTime();

@@ -105,6 +105,10 @@ void ReadinessPanel::refresh(DeployTarget &target, const Review *comparison, boo
     m_needs = rowsForServices(readiness, target.createsDatabases());
     if (target.mayNodesLackJars())
         m_needs.append(m_jars->row(target.packs()));
+    for (const Issue &issue : m_session.issues()) {
+        if (issue.id == "jar.unreadable"_L1)
+            m_needs.append(rowForIssue(issue));
+    }
     // The errors of the plan come before those of the tests, because only they block a deployment.
     QList<CheckRow> rows = rowsForPlanIssues() + m_needs + rowsForOtherPasswords(m_needs);
     if (comparison != nullptr) {
@@ -126,13 +130,20 @@ QString ReadinessPanel::reasonNotReady() const
                                              : m_risks->reasonNotReady();
 }
 
-QList<CheckRow> ReadinessPanel::unmetNeeds() const
+QList<CheckRow> ReadinessPanel::unmetNeeds(bool includesUntested) const
 {
     QList<CheckRow> rows;
+    QStringList untested;
     for (const CheckRow &row : m_needs) {
         if (row.isProblem() && std::ranges::count(rows, row.id, &CheckRow::id) == 0)
             rows.append({row.id, row.state, row.title, row.detail});
+        else if (row.state == RowState::NotChecked && includesUntested)
+            untested += {withFullStop(row.title), row.detail};
     }
+    if (!untested.isEmpty())
+        rows.append({u"untested"_s, RowState::Warning, tr("Not everything was tested"),
+                     untested.join(u' ').simplified()});
+    std::ranges::stable_sort(rows, {}, displayRank);
     return rows;
 }
 
@@ -284,20 +295,24 @@ QList<CheckRow> ReadinessPanel::rowsForComparison(const Review &comparison, bool
     return rows;
 }
 
+CheckRow ReadinessPanel::rowForIssue(const Issue &issue)
+{
+    CheckRow row{u"issue:"_s + issue.message, checkState(issue.severity), issue.message};
+    if (issue.fix.apply) {
+        row.detail = withFullStop(issue.fix.label);
+        row.actions.append(
+            {tr("Apply fix"), u"applyFixButton"_s, [this, issue] { m_session.applyFix(issue); }});
+    }
+    row.actions.append(goToFieldAction(m_page, issue.where));
+    return row;
+}
+
 QList<CheckRow> ReadinessPanel::rowsForPlanIssues()
 {
     QList<CheckRow> rows;
     for (const Issue &issue : m_session.issues() + m_session.importIssues()) {
-        if (issue.severity == Severity::Hint)
-            continue;
-        CheckRow row{u"issue:"_s + issue.message, checkState(issue.severity), issue.message};
-        if (issue.fix.apply) {
-            row.detail = withFullStop(issue.fix.label);
-            row.actions.append({tr("Apply fix"), u"applyFixButton"_s,
-                                [this, issue] { m_session.applyFix(issue); }});
-        }
-        row.actions.append(goToFieldAction(m_page, issue.where));
-        rows.append(row);
+        if (issue.severity != Severity::Hint)
+            rows.append(rowForIssue(issue));
     }
     return rows;
 }

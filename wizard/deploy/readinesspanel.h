@@ -35,8 +35,9 @@ public:
     QString reasonNotReady() const;
     /// Returns the errors and warnings of the last refresh(), also those that the list leaves out.
     const QList<CheckRow> &problems() const { return m_problems; }
-    /// Returns the problems of the services and the jars, without their buttons and fields.
-    QList<CheckRow> unmetNeeds() const;
+    /// Returns the problems of the services and the jars, without their buttons and fields, and
+    /// with the errors first. If `includesUntested` is true, it also warns of untested services.
+    QList<CheckRow> unmetNeeds(bool includesUntested) const;
 
 signals:
     /// Emitted when refresh() would show other rows, or when reasonNotReady() has changed.
@@ -52,6 +53,7 @@ private:
     QList<CheckRow> rowsForPasswordsOfNodes(const Readiness &readiness, const Review &comparison);
     CheckRow rowForPasswordChange();
     QList<CheckRow> rowsForComparison(const Review &comparison, bool showsRemarks);
+    CheckRow rowForIssue(const Issue &issue);
     QList<CheckRow> rowsForPlanIssues();
     void showRows(QList<CheckRow> rows);
     void showTestState();
