@@ -396,7 +396,10 @@ private slots:
         QVERIFY2(fixture.detail().contains(u"have changed since"_s), qPrintable(fixture.detail()));
         QCOMPARE(fixture.firstChangeSinceSnapshot(), QString());
         fixture.driver.saveScreenshot(u"write-homes-failed"_s);
-        fixture.driver.click(u"returnToReviewButton"_s);
+        // The main button must not deploy what the user has not seen.
+        fixture.driver.next();
+        QVERIFY(!fixture.page()->blocksNavigation());
+        QVERIFY(fixture.driver.find(u"homesTargetRadio"_s)->isVisible());
         QTRY_VERIFY_WITH_TIMEOUT(fixture.page()->isComplete(), test::kBackgroundWorkTimeoutMs);
         fixture.deployAndWait();
         QVERIFY(readFile(carbonXmlPath).value().endsWith("<!-- by hand -->\n"));

@@ -192,7 +192,7 @@ QString DeployPage::reasonNotReady() const
 {
     if (m_phase == DeployPhase::Writing)
         return tr("Deployment in progress");
-    if (isDeployed())
+    if (isDeployed() || needsNewReview())
         return {};
     if (hasPlanErrors())
         return tr("Fix this first: %1").arg(session().issues().first().message);
@@ -252,6 +252,8 @@ bool DeployPage::blocksNavigation() const
 
 QString DeployPage::nextButtonText() const
 {
+    if (needsNewReview())
+        return tr("Chec&k again");
     if (!isDeployed())
         return m_target->nextButtonText();
     if (opensFolder())
@@ -279,6 +281,12 @@ bool DeployPage::validatePage()
     }
     if (isDeployed())
         return true;
+    if (needsNewReview()) {
+        m_doubleClickGuard.start();
+        checkAgain();
+        focusInitialField();
+        return false;
+    }
     // A shortcut leaves the focus where it is, but a password is tested when its field loses it.
     if (qobject_cast<PasswordField *>(focusWidget()) != nullptr)
         m_readinessPanel->list()->setFocus();
@@ -544,6 +552,12 @@ bool DeployPage::isDeployed() const
 bool DeployPage::opensFolder() const
 {
     return isDeployed() && !m_target->folder().isEmpty();
+}
+
+bool DeployPage::needsNewReview() const
+{
+    return (m_phase == DeployPhase::Stopped || m_phase == DeployPhase::Failed) &&
+           !m_target->canResume();
 }
 
 bool DeployPage::hasPlanErrors() const

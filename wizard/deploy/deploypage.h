@@ -84,6 +84,8 @@ private:
     bool isDeployed() const;
     /// Returns true if the main button opens the folder with the result.
     bool opensFolder() const;
+    /// Returns true if the last deployment has not succeeded, and cannot be resumed.
+    bool needsNewReview() const;
     bool hasPlanErrors() const;
 
     NodeCheck *m_nodeCheck;

@@ -47,10 +47,10 @@ QList<CheckRow> DeployRisks::rowsFor(const Review &review)
         else
             checkBox->setChecked(false);
     }
-    m_consentCheckBox->setLabel(review.consent());
-    if (review.consent().isEmpty())
+    if (std::exchange(m_consent, review.consent()) != review.consent())
         m_consentCheckBox->setChecked(false);
-    else
+    m_consentCheckBox->setLabel(m_consent);
+    if (!m_consent.isEmpty())
         addRow(m_consentCheckBox, tr("This deployment needs your consent"), {});
     return rows;
 }

@@ -34,6 +34,7 @@ private:
 
     QMap<Risk, WrappingCheckBox *> m_riskCheckBoxes;
     WrappingCheckBox *m_consentCheckBox;
+    QString m_consent; ///< The text to which the state of m_consentCheckBox applies.
     QList<WrappingCheckBox *> m_requiredCheckBoxes;
 };
 

@@ -96,6 +96,9 @@ public:
     /// Returns true if the nodes already match the plan. The Next button then goes to the next page
     /// without deploying.
     virtual bool isAlreadyDeployed() const { return false; }
+    /// Returns true if start() would continue the deployment that has just stopped or failed. Any
+    /// other deployment needs a new review.
+    virtual bool canResume() const { return false; }
     /// Returns the text of the Next button, such as "Create 7 bundles".
     virtual QString nextButtonText() const = 0;
     /// Asks for any confirmation that the deployment needs, and passes the decision to `answer`.

@@ -35,6 +35,7 @@ public:
     void checkAgain() override;
     bool mayNodesLackJars() const override;
     bool createsDatabases() const override;
+    bool canResume() const override { return !m_resumeAtNodeId.isEmpty(); }
     QString nextButtonText() const override;
     void start() override;
     void stop() override;
