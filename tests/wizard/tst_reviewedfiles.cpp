@@ -299,6 +299,10 @@ private slots:
         window.driver.waitForDetail(u"Warning: The nodes keep another MySQL"_s);
         QCOMPARE(window.driver.wizard().currentPage()->status().state, StepState::Warning);
         window.driver.saveScreenshot(u"review-other-password"_s);
+        window.driver.click(u"bundlesTargetRadio"_s);
+        window.driver.waitForDetail(u"Warning: The bundles get another MySQL"_s);
+        QVERIFY(!window.driver.detail().contains(u"The nodes keep"_s));
+        window.driver.click(u"homesTargetRadio"_s);
         window.driver.click(u"deployPasswordButton"_s);
         window.deployAndVerifyReviewedFiles(u"homes"_s);
         const QByteArray contents = window.productFiles().values().join();

@@ -109,6 +109,13 @@ PackInspectionResults BundlesTarget::packs() const
     return packsBehindBundles(plan(), session().packs());
 }
 
+/// A bundle does not start from a folder on this computer, so it lacks that folder's passwords.
+bool BundlesTarget::keepsPasswords(const Review &comparison) const
+{
+    return std::ranges::count(comparison.filesByNode, BaselineKind::Folder,
+                              &NodeReview::baseline) == 0;
+}
+
 QString BundlesTarget::nextButtonText() const
 {
     return tr("&Create %n bundles", nullptr, count());

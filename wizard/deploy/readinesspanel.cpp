@@ -43,6 +43,20 @@ QString passwordLabel(const ClusterPlan &plan, const QString &name)
                : ReadinessPanel::tr("%1 password").arg(serviceTitlesForPasswords(plan, {name}));
 }
 
+/// Returns a warning for each password of a service in which the bundles differ from the folders.
+QList<CheckRow> rowsForReplacedPasswords(const ClusterPlan &plan, const Review &comparison)
+{
+    QList<CheckRow> rows;
+    for (const QString &name : comparison.passwords.differingNames) {
+        if (name != kAdminPasswordName)
+            rows.append(
+                {u"otherPassword:"_s + name, RowState::Warning,
+                 ReadinessPanel::tr("The bundles get another %1 password than the folders have")
+                     .arg(serviceTitlesForPasswords(plan, {name}))});
+    }
+    return rows;
+}
+
 /// Rows with a field come first, so that arriving results do not move them.
 int displayRank(const CheckRow &row)
 {
@@ -112,7 +126,10 @@ void ReadinessPanel::refresh(DeployTarget &target, const Review *comparison, boo
     // The errors of the plan come before those of the tests, because only they block a deployment.
     QList<CheckRow> rows = rowsForPlanIssues() + m_needs + rowsForOtherPasswords(m_needs);
     if (comparison != nullptr) {
-        const QList<CheckRow> passwordRows = rowsForPasswordsOfNodes(readiness, *comparison);
+        const QList<CheckRow> passwordRows =
+            target.keepsPasswords(*comparison)
+                ? rowsForPasswordsOfNodes(readiness, *comparison)
+                : rowsForReplacedPasswords(m_session.plan(), *comparison);
         m_needs += passwordRows;
         rows = passwordRows + rowsForComparison(*comparison, showsRemarks) + rows;
     }
