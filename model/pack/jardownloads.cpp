@@ -248,13 +248,14 @@ QStringList addDownloadedJars(ClusterPlan &plan, const QString &packPath)
 
 void addJarToPlan(ClusterPlan &plan, const QString &path)
 {
-    const DatabaseType *type = databaseTypeOfJar(identifyJarByFileName(path).name());
+    const JarInfo jar = identifyJarByFileName(path);
+    const DatabaseType *type = databaseTypeOfJar(jar.name());
     if (type == nullptr)
         return plan.deploymentSync.clientJars.append(path);
     for (DatabaseConnection &connection : plan.connections) {
         if (requiredJdbcDriverType(plan, connection) == type && connection.driverJar.isEmpty()) {
             connection.driverJar = path;
-            connection.driverClass = type->driverClassNames.front();
+            connection.driverClass = type->driverClassNames[jar.isConnectorJ8OrLater() ? 1 : 0];
         }
     }
 }

@@ -1,5 +1,6 @@
 #include "bundle/samplepackzip.h"
 #include "bundle/zipwriter.h"
+#include "pack/jardownloads.h"
 #include "plan/sampleplan.h"
 #include "support/fileio.h"
 #include "support/resultmacros.h"
@@ -72,11 +73,24 @@ private slots:
         QCOMPARE(driver.wizard().findChild<QWidget *>(u"downloadJarsButton"_s), nullptr);
         driver.saveScreenshot(u"jars-without-maven-"_s + step);
 
+        const ClusterPlan planWithoutJar = driver.session().plan();
+        driver.dialogs().path = window.folder.filePath(u"unrelated.jar"_s);
+        driver.click(u"chooseJarsButton"_s);
+        QVERIFY(driver.session().plan() == planWithoutJar);
+        QVERIFY(driver.detail().contains(u"none of the missing jars: unrelated.jar"_s));
+
         driver.dialogs().path = window.folder.filePath(u"postgresql-42.2.29.jar"_s);
         WizardWithoutDriver::writeJar(driver.dialogs().path);
         driver.click(u"chooseJarsButton"_s);
         QCOMPARE(driver.session().plan().connection().driverJar, driver.dialogs().path);
         QVERIFY(!driver.detail().contains(u"1 jar is missing"_s));
+    }
+
+    void connector_j_8_gets_its_own_driver_class()
+    {
+        ClusterPlan plan = samplePlan(Pattern::MinimumHa, kSamplePackProductId);
+        addJarToPlan(plan, u"/jars/mysql-connector-java-8.0.28.jar"_s);
+        QCOMPARE(plan.connection().driverClass, u"com.mysql.cj.jdbc.Driver"_s);
     }
 
     void jar_from_an_opened_download_page_is_used()

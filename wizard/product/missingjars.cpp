@@ -24,6 +24,13 @@ QStringList manualDownloadNames(const QList<JarDownloadInfo> &jars)
     return names;
 }
 
+bool isJarNeeded(const ClusterPlan &plan, const QString &path)
+{
+    ClusterPlan withJar = plan;
+    addJarToPlan(withJar, path);
+    return missingJars(withJar, {}).size() < missingJars(plan, {}).size();
+}
+
 } // namespace
 
 MissingJars::MissingJars(PlanPage &page, PlanSession &session, Kind kind)
@@ -39,7 +46,7 @@ MissingJars::MissingJars(PlanPage &page, PlanSession &session, Kind kind)
     connect(&session, &PlanSession::planReplaced, this, [this] {
         m_downloadWatcher.cancel();
         m_manualDownloadFileNames.clear();
-        m_downloadError.clear();
+        m_obstacle.clear();
     });
     connect(&session, &PlanSession::issuesChanged, this, &MissingJars::addManuallyDownloadedJars,
             Qt::QueuedConnection);
@@ -114,10 +121,11 @@ CheckRow MissingJars::row(const PackInspectionResults &packs)
     if (hasMaven)
         row.actions.append({tr("Download"), u"downloadJarsButton"_s, [this] { download(); }});
     row.actions.append({tr("Choose files..."), u"chooseJarsButton"_s, [this] { chooseFiles(); }});
-    const QString obstacle =
-        hasMaven ? m_downloadError : tr("Maven, which downloads them, is not installed");
-    if (!obstacle.isEmpty()) {
-        row.detail += u' ' + withFullStop(obstacle) + u'\n' + names.join(u'\n');
+    QStringList obstacles{withFullStop(m_obstacle)};
+    if (!hasMaven)
+        obstacles.append(withFullStop(tr("Maven, which downloads them, is not installed")));
+    if (const QString text = obstacles.join(u' ').trimmed(); !text.isEmpty()) {
+        row.detail += u' ' + text + u'\n' + names.join(u'\n');
         row.actions.append(
             {tr("Open download pages"), u"jarPagesButton"_s, [this] { openDownloadPages(); }});
     }
@@ -127,7 +135,7 @@ CheckRow MissingJars::row(const PackInspectionResults &packs)
 void MissingJars::download()
 {
     m_jarsBeingDownloaded = m_missingJars;
-    m_downloadError.clear();
+    m_obstacle.clear();
     m_downloadWatcher.setFuture(
         QtConcurrent::run([jars = m_jarsBeingDownloaded](QPromise<Result<QString>> &promise) {
             promise.setProgressRange(0, int(jars.size()));
@@ -152,7 +160,7 @@ void MissingJars::onDownloadsFinished()
         if (path)
             paths.append(*path);
         else
-            m_downloadError = path.error().message;
+            m_obstacle = path.error().message;
     }
     addJarsToPlan(paths);
     emit changed();
@@ -160,8 +168,25 @@ void MissingJars::onDownloadsFinished()
 
 void MissingJars::chooseFiles()
 {
-    m_page.dialogs().openFiles(tr("Choose the missing jars"), tr("Jar files (*.jar)"), u"jars"_s,
-                               [this](const QStringList &paths) { addJarsToPlan(paths); });
+    const auto addNeededJars = [this](const QStringList &chosenPaths) {
+        QStringList paths;
+        QStringList otherNames;
+        for (const QString &path : chosenPaths) {
+            if (isJarNeeded(m_session.plan(), path))
+                paths.append(path);
+            else
+                otherNames.append(QFileInfo(path).fileName());
+        }
+        m_obstacle =
+            otherNames.isEmpty()
+                ? QString()
+                : tr("These files are none of the missing jars: %1").arg(otherNames.join(u", "_s));
+        addJarsToPlan(paths);
+        emit changed();
+    };
+    m_page.dialogs().openFiles(
+        tr("Choose %1").arg(manualDownloadNames(m_missingJars).join(u", "_s)),
+        tr("Jar files (*.jar)"), u"jars"_s, addNeededJars);
 }
 
 void MissingJars::openDownloadPages()
