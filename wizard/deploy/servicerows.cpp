@@ -91,7 +91,7 @@ CheckRow rowForObservation(const ReadinessRow &service, const QString &name)
 
 CheckAction goToFieldAction(PlanPage &page, const QString &planKey)
 {
-    return {Text::tr("Show"), u"goToCauseButton"_s,
+    return {Text::tr("Go to field"), u"goToCauseButton"_s,
             [&page, planKey] { emit page.goToFieldRequested(planKey); }};
 }
 

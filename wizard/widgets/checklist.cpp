@@ -195,6 +195,7 @@ CheckList::CheckList(const QString &objectName, const QString &accessibleName)
     setObjectName(objectName);
     setAccessibleName(accessibleName);
     setFocusPolicy(Qt::TabFocus);
+    setContentsMargins(2, 2, 2, 2); // The rows must not cover the frame that shows the focus.
 }
 
 void CheckList::setRows(const QList<CheckRow> &rows)

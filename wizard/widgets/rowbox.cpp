@@ -54,14 +54,13 @@ QWidget *newBoxRowWidget(const BoxRow &row, int number)
     auto *widget = new QWidget;
     const Grid grid(widget);
     auto *texts = newLayout<QVBoxLayout>(nullptr, 1.0 / 18);
+    texts->setAlignment(Qt::AlignVCenter);
     QLabel *title = newHeading(row.title);
     title->setWordWrap(true);
     title->setMinimumWidth(1); // A long value must not widen the box.
-    texts->addStretch();
     texts->addWidget(title);
     if (!row.detail.isEmpty())
         texts->addWidget(new SecondaryLabel(row.detail));
-    texts->addStretch();
     auto *layout = newLayout<QHBoxLayout>(widget, 3.0 / 4);
     const int verticalMargin = grid.lines(row.detail.isEmpty() ? 2.0 / 3 : 7.0 / 18);
     layout->setContentsMargins(grid.lines(5.0 / 6), verticalMargin, grid.lines(5.0 / 6),
@@ -72,9 +71,8 @@ QWidget *newBoxRowWidget(const BoxRow &row, int number)
         auto *chips = new ChipRow;
         chips->setChips(row.chips);
         auto *centred = newLayout<QVBoxLayout>(nullptr, 0);
-        centred->addStretch();
+        centred->setAlignment(Qt::AlignVCenter);
         centred->addWidget(chips);
-        centred->addStretch();
         layout->addLayout(centred, 2);
     }
     return widget;
