@@ -12012,10 +12012,6 @@
         <translation>لم يُختبر %1</translation>
     </message>
     <message>
-        <source>Show</source>
-        <translation>عرض</translation>
-    </message>
-    <message>
         <source>Testing %1...</source>
         <translation>جارٍ اختبار %1...</translation>
     </message>
@@ -12222,6 +12218,10 @@
     <message>
         <source>Nothing is left to do. The test found all of them.</source>
         <translation>لم يبق شيء. وجدها الاختبار كلها.</translation>
+    </message>
+    <message>
+        <source>Go to field</source>
+        <translation>الانتقال إلى الحقل</translation>
     </message>
 </context>
 <context>
@@ -13373,6 +13373,10 @@ If the databases are on several servers, add connections under &quot;More option
         <source>Compared with the nodes at %1. Nothing has been changed yet.</source>
         <translation>تمت المقارنة بالعقد في %1. لم يتغير شيء بعد.</translation>
     </message>
+    <message>
+        <source>Chec&amp;k again</source>
+        <translation>إعادة الفحص(&amp;K)</translation>
+    </message>
 </context>
 <context>
     <name>das::DeployPanel</name>
@@ -14434,16 +14438,20 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>فتح صفحات التنزيل</translation>
     </message>
     <message>
-        <source>Choose the missing jars</source>
-        <translation>اختيار ملفات jar الناقصة</translation>
-    </message>
-    <message>
         <source>Jar files (*.jar)</source>
         <translation>ملفات jar (*.jar)</translation>
     </message>
     <message>
         <source>addition of jars</source>
         <translation>إضافة ملفات jar</translation>
+    </message>
+    <message>
+        <source>These files are none of the missing jars: %1</source>
+        <translation>هذه الملفات ليست من ملفات jar الناقصة: %1</translation>
+    </message>
+    <message>
+        <source>Choose %1</source>
+        <translation>اختر %1</translation>
     </message>
 </context>
 <context>
@@ -15642,6 +15650,14 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>&amp;Test all</source>
         <translation>اختبار الكل(&amp;T)</translation>
+    </message>
+    <message>
+        <source>The bundles get another %1 password than the folders have</source>
+        <translation>ستحصل الرزم على كلمة مرور %1 تختلف عن الموجودة في المجلدات</translation>
+    </message>
+    <message>
+        <source>Not everything was tested</source>
+        <translation>لم يُختبر كل شيء</translation>
     </message>
 </context>
 <context>

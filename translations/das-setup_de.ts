@@ -11852,10 +11852,6 @@
         <translation>%1 wurde nicht getestet</translation>
     </message>
     <message>
-        <source>Show</source>
-        <translation>Anzeigen</translation>
-    </message>
-    <message>
         <source>Testing %1...</source>
         <translation>%1 wird getestet...</translation>
     </message>
@@ -12062,6 +12058,10 @@
     <message>
         <source>Nothing is left to do. The test found all of them.</source>
         <translation>Es ist nichts mehr zu tun. Der Test hat alle gefunden.</translation>
+    </message>
+    <message>
+        <source>Go to field</source>
+        <translation>Zum Feld</translation>
     </message>
 </context>
 <context>
@@ -13141,6 +13141,10 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
         <source>Compared with the nodes at %1. Nothing has been changed yet.</source>
         <translation>Um %1 mit den Knoten verglichen. Es wurde noch nichts geändert.</translation>
     </message>
+    <message>
+        <source>Chec&amp;k again</source>
+        <translation>Erneut prü&amp;fen</translation>
+    </message>
 </context>
 <context>
     <name>das::DeployPanel</name>
@@ -14142,16 +14146,20 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
         <translation>Downloadseiten öffnen</translation>
     </message>
     <message>
-        <source>Choose the missing jars</source>
-        <translation>Fehlende JAR-Dateien wählen</translation>
-    </message>
-    <message>
         <source>Jar files (*.jar)</source>
         <translation>JAR-Dateien (*.jar)</translation>
     </message>
     <message>
         <source>addition of jars</source>
         <translation>Hinzufügen von JAR-Dateien</translation>
+    </message>
+    <message>
+        <source>These files are none of the missing jars: %1</source>
+        <translation>Diese Dateien gehören nicht zu den fehlenden JAR-Dateien: %1</translation>
+    </message>
+    <message>
+        <source>Choose %1</source>
+        <translation>%1 wählen</translation>
     </message>
 </context>
 <context>
@@ -15262,6 +15270,14 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
     <message>
         <source>&amp;Test all</source>
         <translation>&amp;Alle testen</translation>
+    </message>
+    <message>
+        <source>The bundles get another %1 password than the folders have</source>
+        <translation>Die Bundles erhalten ein anderes %1-Passwort als die Ordner</translation>
+    </message>
+    <message>
+        <source>Not everything was tested</source>
+        <translation>Nicht alles wurde getestet</translation>
     </message>
 </context>
 <context>

@@ -11852,10 +11852,6 @@
         <translation>No se probó %1</translation>
     </message>
     <message>
-        <source>Show</source>
-        <translation>Mostrar</translation>
-    </message>
-    <message>
         <source>Testing %1...</source>
         <translation>Probando %1...</translation>
     </message>
@@ -12062,6 +12058,10 @@
     <message>
         <source>Nothing is left to do. The test found all of them.</source>
         <translation>No queda nada por hacer. La prueba las encontró todas.</translation>
+    </message>
+    <message>
+        <source>Go to field</source>
+        <translation>Ir al campo</translation>
     </message>
 </context>
 <context>
@@ -13141,6 +13141,10 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
         <source>Compared with the nodes at %1. Nothing has been changed yet.</source>
         <translation>Comparado con los nodos a las %1. Aún no se ha cambiado nada.</translation>
     </message>
+    <message>
+        <source>Chec&amp;k again</source>
+        <translation>&amp;Volver a comprobar</translation>
+    </message>
 </context>
 <context>
     <name>das::DeployPanel</name>
@@ -14142,16 +14146,20 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
         <translation>Abrir páginas de descarga</translation>
     </message>
     <message>
-        <source>Choose the missing jars</source>
-        <translation>Elegir los jars que faltan</translation>
-    </message>
-    <message>
         <source>Jar files (*.jar)</source>
         <translation>Archivos jar (*.jar)</translation>
     </message>
     <message>
         <source>addition of jars</source>
         <translation>adición de jars</translation>
+    </message>
+    <message>
+        <source>These files are none of the missing jars: %1</source>
+        <translation>Estos archivos no son ninguno de los jar que faltan: %1</translation>
+    </message>
+    <message>
+        <source>Choose %1</source>
+        <translation>Elija %1</translation>
     </message>
 </context>
 <context>
@@ -15262,6 +15270,14 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
     <message>
         <source>&amp;Test all</source>
         <translation>&amp;Probar todo</translation>
+    </message>
+    <message>
+        <source>The bundles get another %1 password than the folders have</source>
+        <translation>Los paquetes reciben una contraseña de %1 distinta de la de las carpetas</translation>
+    </message>
+    <message>
+        <source>Not everything was tested</source>
+        <translation>No se ha probado todo</translation>
     </message>
 </context>
 <context>

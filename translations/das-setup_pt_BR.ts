@@ -11852,10 +11852,6 @@
         <translation>%1 não foi testado</translation>
     </message>
     <message>
-        <source>Show</source>
-        <translation>Mostrar</translation>
-    </message>
-    <message>
         <source>Testing %1...</source>
         <translation>Testando %1...</translation>
     </message>
@@ -12062,6 +12058,10 @@
     <message>
         <source>Nothing is left to do. The test found all of them.</source>
         <translation>Não há mais nada a fazer. O teste encontrou todos.</translation>
+    </message>
+    <message>
+        <source>Go to field</source>
+        <translation>Ir para o campo</translation>
     </message>
 </context>
 <context>
@@ -13141,6 +13141,10 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
         <source>Compared with the nodes at %1. Nothing has been changed yet.</source>
         <translation>Comparado com os nós às %1. Nada foi alterado ainda.</translation>
     </message>
+    <message>
+        <source>Chec&amp;k again</source>
+        <translation>Veri&amp;ficar de novo</translation>
+    </message>
 </context>
 <context>
     <name>das::DeployPanel</name>
@@ -14142,16 +14146,20 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
         <translation>Abrir páginas de download</translation>
     </message>
     <message>
-        <source>Choose the missing jars</source>
-        <translation>Escolher os jars que faltam</translation>
-    </message>
-    <message>
         <source>Jar files (*.jar)</source>
         <translation>Arquivos jar (*.jar)</translation>
     </message>
     <message>
         <source>addition of jars</source>
         <translation>adição de jars</translation>
+    </message>
+    <message>
+        <source>These files are none of the missing jars: %1</source>
+        <translation>Estes arquivos não são nenhum dos jars que faltam: %1</translation>
+    </message>
+    <message>
+        <source>Choose %1</source>
+        <translation>Escolha %1</translation>
     </message>
 </context>
 <context>
@@ -15262,6 +15270,14 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
     <message>
         <source>&amp;Test all</source>
         <translation>&amp;Testar tudo</translation>
+    </message>
+    <message>
+        <source>The bundles get another %1 password than the folders have</source>
+        <translation>Os bundles recebem uma senha do %1 diferente da que as pastas têm</translation>
+    </message>
+    <message>
+        <source>Not everything was tested</source>
+        <translation>Nem tudo foi testado</translation>
     </message>
 </context>
 <context>

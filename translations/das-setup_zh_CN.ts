@@ -11812,10 +11812,6 @@
         <translation>%1 未测试</translation>
     </message>
     <message>
-        <source>Show</source>
-        <translation>显示</translation>
-    </message>
-    <message>
         <source>Testing %1...</source>
         <translation>正在测试 %1...</translation>
     </message>
@@ -12022,6 +12018,10 @@
     <message>
         <source>Nothing is left to do. The test found all of them.</source>
         <translation>无需再做任何事。测试已找到全部数据库。</translation>
+    </message>
+    <message>
+        <source>Go to field</source>
+        <translation>转到字段</translation>
     </message>
 </context>
 <context>
@@ -13083,6 +13083,10 @@ If the databases are on several servers, add connections under &quot;More option
         <source>Compared with the nodes at %1. Nothing has been changed yet.</source>
         <translation>已于 %1 与节点比较。尚未做任何更改。</translation>
     </message>
+    <message>
+        <source>Chec&amp;k again</source>
+        <translation>重新检查(&amp;K)</translation>
+    </message>
 </context>
 <context>
     <name>das::DeployPanel</name>
@@ -14069,16 +14073,20 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>打开下载页面</translation>
     </message>
     <message>
-        <source>Choose the missing jars</source>
-        <translation>选择缺少的 jar</translation>
-    </message>
-    <message>
         <source>Jar files (*.jar)</source>
         <translation>jar 文件 (*.jar)</translation>
     </message>
     <message>
         <source>addition of jars</source>
         <translation>添加 jar</translation>
+    </message>
+    <message>
+        <source>These files are none of the missing jars: %1</source>
+        <translation>这些文件不是缺少的 jar：%1</translation>
+    </message>
+    <message>
+        <source>Choose %1</source>
+        <translation>选择 %1</translation>
     </message>
 </context>
 <context>
@@ -15167,6 +15175,14 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>&amp;Test all</source>
         <translation>全部测试(&amp;T)</translation>
+    </message>
+    <message>
+        <source>The bundles get another %1 password than the folders have</source>
+        <translation>节点包将使用与目录中不同的 %1 密码</translation>
+    </message>
+    <message>
+        <source>Not everything was tested</source>
+        <translation>并非所有内容都已测试</translation>
     </message>
 </context>
 <context>
