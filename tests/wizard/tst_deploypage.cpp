@@ -264,6 +264,10 @@ private slots:
         QCOMPARE(zips.join(u' '),
                  u"receiver1 receiver2 analyzer1 analyzer2 indexer1 indexer2 dashboard"_s);
 
+        for (const ChipRow *chips :
+             fixture.driver.find(u"resultSteps"_s)->findChildren<ChipRow *>())
+            QTRY_VERIFY(chips->height() >= chips->heightForWidth(chips->width()));
+
         fixture.driver.click(u"returnToReviewButton"_s);
         QVERIFY(fixture.driver.find(u"replaceKeyCheck"_s)->isVisible());
     }

@@ -73,9 +73,19 @@ QList<QRect> ChipRow::chipRects(int width) const
     return rects;
 }
 
+/// Returns chipRects() for the current size, centred vertically.
+QList<QRect> ChipRow::placedChipRects() const
+{
+    QList<QRect> rects = chipRects(width());
+    const int top = (height() - heightForWidth(width())) / 2;
+    for (QRect &chipRect : rects)
+        chipRect.translate(0, top);
+    return rects;
+}
+
 QString ChipRow::pathAt(QPoint position) const
 {
-    const QList<QRect> rects = chipRects(width());
+    const QList<QRect> rects = placedChipRects();
     const auto found = std::ranges::find_if(rects, [&](const QRect &chipRect) {
         return QStyle::visualRect(layoutDirection(), rect(), chipRect).contains(position);
     });
@@ -95,7 +105,7 @@ void ChipRow::paintEvent(QPaintEvent * /*event*/)
 {
     constexpr qreal kTintRatio = 0.1;
     const Grid grid(this);
-    const QList<QRect> rects = chipRects(width());
+    const QList<QRect> rects = placedChipRects();
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
     for (qsizetype i = 0; i < rects.size(); ++i) {

@@ -38,6 +38,7 @@ protected:
 
 private:
     QList<QRect> chipRects(int width) const;
+    QList<QRect> placedChipRects() const;
     QString pathAt(QPoint position) const;
 
     QList<Chip> m_chips;

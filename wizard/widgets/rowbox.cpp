@@ -54,13 +54,17 @@ QWidget *newBoxRowWidget(const BoxRow &row, int number)
     auto *widget = new QWidget;
     const Grid grid(widget);
     auto *texts = newLayout<QVBoxLayout>(nullptr, 1.0 / 18);
-    texts->setAlignment(Qt::AlignVCenter);
     QLabel *title = newHeading(row.title);
     title->setWordWrap(true);
     title->setMinimumWidth(1); // A long value must not widen the box.
     texts->addWidget(title);
-    if (!row.detail.isEmpty())
-        texts->addWidget(new SecondaryLabel(row.detail));
+    if (!row.detail.isEmpty()) {
+        // The two lines stay together if the chips make the row taller.
+        auto *detail = new SecondaryLabel(row.detail);
+        title->setAlignment(Qt::AlignLeading | Qt::AlignBottom);
+        detail->setAlignment(Qt::AlignLeading | Qt::AlignTop);
+        texts->addWidget(detail);
+    }
     auto *layout = newLayout<QHBoxLayout>(widget, 3.0 / 4);
     const int verticalMargin = grid.lines(row.detail.isEmpty() ? 2.0 / 3 : 7.0 / 18);
     layout->setContentsMargins(grid.lines(5.0 / 6), verticalMargin, grid.lines(5.0 / 6),
@@ -70,10 +74,7 @@ QWidget *newBoxRowWidget(const BoxRow &row, int number)
     if (!row.chips.isEmpty()) {
         auto *chips = new ChipRow;
         chips->setChips(row.chips);
-        auto *centred = newLayout<QVBoxLayout>(nullptr, 0);
-        centred->setAlignment(Qt::AlignVCenter);
-        centred->addWidget(chips);
-        layout->addLayout(centred, 2);
+        layout->addWidget(chips, 2);
     }
     return widget;
 }
