@@ -14307,10 +14307,6 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>الكتابة في مجلدات على هذا الحاسوب.</translation>
     </message>
     <message>
-        <source>Write the installation folders of %1?</source>
-        <translation>هل تريد كتابة مجلدات تثبيت %1؟</translation>
-    </message>
-    <message>
         <source>Choose their parent folder below. The paths on the hosts stay as they are in the plan.</source>
         <translation>اختر مجلدها الأب أدناه. تبقى المسارات على المضيفات كما هي في الخطة.</translation>
     </message>
@@ -14355,6 +14351,10 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>Parent &amp;folder of the installation folders</source>
         <translation>المجلد الأب لمجلدات التثبيت(&amp;F)</translation>
+    </message>
+    <message>
+        <source>Write the folders of %1?</source>
+        <translation>هل تريد كتابة مجلدات %1؟</translation>
     </message>
 </context>
 <context>

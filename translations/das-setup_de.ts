@@ -14027,10 +14027,6 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
         <translation>Ordner auf diesem Computer.</translation>
     </message>
     <message>
-        <source>Write the installation folders of %1?</source>
-        <translation>Die Installationsordner von %1 schreiben?</translation>
-    </message>
-    <message>
         <source>Choose their parent folder below. The paths on the hosts stay as they are in the plan.</source>
         <translation>Wählen Sie unten ihren übergeordneten Ordner. Die Pfade auf den Hosts bleiben wie im Plan angegeben.</translation>
     </message>
@@ -14067,6 +14063,10 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
     <message>
         <source>Parent &amp;folder of the installation folders</source>
         <translation>Übergeordneter &amp;Ordner der Installationsordner</translation>
+    </message>
+    <message>
+        <source>Write the folders of %1?</source>
+        <translation>Ordner von %1 schreiben?</translation>
     </message>
 </context>
 <context>

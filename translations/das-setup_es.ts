@@ -14027,10 +14027,6 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
         <translation>Escribir en carpetas de este equipo.</translation>
     </message>
     <message>
-        <source>Write the installation folders of %1?</source>
-        <translation>¿Escribir las carpetas de instalación de %1?</translation>
-    </message>
-    <message>
         <source>Choose their parent folder below. The paths on the hosts stay as they are in the plan.</source>
         <translation>Elija abajo su carpeta superior. Las rutas en los hosts quedan como están en el plan.</translation>
     </message>
@@ -14067,6 +14063,10 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
     <message>
         <source>Parent &amp;folder of the installation folders</source>
         <translation>Carp&amp;eta superior de las carpetas de instalación</translation>
+    </message>
+    <message>
+        <source>Write the folders of %1?</source>
+        <translation>¿Escribir las carpetas de %1?</translation>
     </message>
 </context>
 <context>

@@ -14027,10 +14027,6 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
         <translation>Gravar em pastas deste computador.</translation>
     </message>
     <message>
-        <source>Write the installation folders of %1?</source>
-        <translation>Gravar as pastas de instalação de %1?</translation>
-    </message>
-    <message>
         <source>Choose their parent folder below. The paths on the hosts stay as they are in the plan.</source>
         <translation>Escolha abaixo a pasta pai delas. Os caminhos nos hosts permanecem como estão no plano.</translation>
     </message>
@@ -14067,6 +14063,10 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
     <message>
         <source>Parent &amp;folder of the installation folders</source>
         <translation>&amp;Pasta pai das pastas de instalação</translation>
+    </message>
+    <message>
+        <source>Write the folders of %1?</source>
+        <translation>Gravar as pastas de %1?</translation>
     </message>
 </context>
 <context>

@@ -13957,10 +13957,6 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>写入本机上的目录。</translation>
     </message>
     <message>
-        <source>Write the installation folders of %1?</source>
-        <translation>写入 %1 的安装目录？</translation>
-    </message>
-    <message>
         <source>Choose their parent folder below. The paths on the hosts stay as they are in the plan.</source>
         <translation>请在下方选择其上级目录。主机上的路径仍以方案为准。</translation>
     </message>
@@ -13995,6 +13991,10 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>Parent &amp;folder of the installation folders</source>
         <translation>安装目录的上级目录(&amp;F)</translation>
+    </message>
+    <message>
+        <source>Write the folders of %1?</source>
+        <translation>写入 %1 的目录？</translation>
     </message>
 </context>
 <context>

@@ -193,7 +193,7 @@ QString LocalDeployTarget::reasonNotReady() const
 
 QString LocalDeployTarget::question() const
 {
-    return tr("Write the installation folders of %1?").arg(session().name());
+    return tr("Write the folders of %1?").arg(session().name());
 }
 
 QList<CheckRow> LocalDeployTarget::checkRows()
