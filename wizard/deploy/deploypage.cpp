@@ -358,7 +358,12 @@ void DeployPage::beginReview()
     m_doubleClickGuard.start();
     m_readinessPanel->reset();
     m_reviewView->reset();
-    PlannedChanges::of(session()).invalidate(); // Files may have been edited since the last review.
+    {
+        // Files may have been edited since the last review. The page is refreshed once, below.
+        PlannedChanges &changes = PlannedChanges::of(session());
+        const QSignalBlocker blocker(changes);
+        changes.invalidate();
+    }
     returnToReview();
     ConnectionTests::of(session()).startMissing();
 }
@@ -405,7 +410,12 @@ void DeployPage::refresh()
 
 void DeployPage::refreshReview()
 {
-    PlannedChanges::of(session()).request();
+    {
+        // The signal of this request would only repeat the refresh that is under way.
+        PlannedChanges &changes = PlannedChanges::of(session());
+        const QSignalBlocker blocker(changes);
+        changes.request();
+    }
     m_deployMethodChooser->setOffered(m_sshMethod, !hasOnlySampleNodes(plan()));
     m_deployMethodChooser->setChosen(m_target);
     for (DeployTarget *target : deployMethods())
