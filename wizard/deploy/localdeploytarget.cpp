@@ -66,6 +66,17 @@ QString packRefusalReason(const DeploymentInput &input)
     return checked ? QString() : checked.error().text();
 }
 
+/// Returns true if `node` has a folder on this computer, or gets one from the product pack.
+/// `preview` is nullptr if the node was not compared.
+bool hasChosenFolder(const NodePlan &node, const NodeReview *preview)
+{
+    if (needsUnpacking(node))
+        return true;
+    return preview != nullptr
+               ? preview->baseline == BaselineKind::Folder
+               : node.snapshot.isEmpty() && QFileInfo(node.folderOnThisComputer()).isDir();
+}
+
 /// Returns true if the deployment would write exactly what the Review page has `shown`.
 bool changesFilesAsShown(const Review &review, const Review &shown)
 {
@@ -132,10 +143,7 @@ void LocalDeployTarget::addRowForNode(const NodePlan &node, QList<DeployRow> &ro
     const NodeReview *preview = reviews.contains(node.id) ? &*reviews.find(node.id) : nullptr;
     const QString folder = node.folderOnThisComputer();
     const bool needsPack = needsUnpacking(node);
-    const bool isChosen =
-        needsPack || (preview != nullptr ? preview->baseline == BaselineKind::Folder
-                                         : node.snapshot.isEmpty() && QFileInfo(folder).isDir());
-    if (!isChosen) {
+    if (!hasChosenFolder(node, preview)) {
         m_nodesWithoutFolder.append(node.id);
         return rows.append({node.id, tr("no folder chosen"), {}, 0, DeployState::LeftOut});
     }
