@@ -9,7 +9,8 @@
 namespace das {
 
 /// Returns the failures and warnings among `reports`, with the failures first. Servers that have
-/// the same issue share one report. Databases that the user can create are not an issue.
+/// the same issue share one report. Missing databases are left out if the database user has the
+/// privilege to create them.
 QList<ProbeReport> mergedProblems(const QList<ProbeReport> &reports);
 
 /// Returns the row for a report of mergedProblems(), without an ID and without buttons.

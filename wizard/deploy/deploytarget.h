@@ -23,11 +23,11 @@ namespace das {
 class PlannedChanges;
 struct Outcome;
 
-/// What the Review page shows after a deployment has ended.
+/// The texts, rows and button that the Review page shows after a deployment has ended.
 struct DeployResult {
     QString headline;
     QString summary = {};          ///< The sentences below the headline.
-    QList<CheckRow> problems = {}; ///< What has failed or is still missing.
+    QList<CheckRow> problems = {}; ///< The errors and warnings above the steps.
     bool hasFailed = false;
     /// True if the nodes have got the password and the key that the user must now keep.
     bool isFirstDeployment = false;

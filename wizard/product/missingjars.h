@@ -53,7 +53,8 @@ private:
     QList<JarDownloadInfo> m_missingJars; ///< The jars that row() has last reported.
     /// The jars being downloaded from Maven, in the same order as the results of m_downloadWatcher.
     QList<JarDownloadInfo> m_jarsBeingDownloaded;
-    QString m_obstacle; ///< Why the last download or choice of files has failed, if it has.
+    /// The error message of the last download or choice of files. It is empty after a success.
+    QString m_obstacle;
     /// The file names of the jars whose download pages the user has opened.
     QStringList m_manualDownloadFileNames;
     QFutureWatcher<Result<QString>> m_downloadWatcher;

@@ -1,8 +1,8 @@
 #pragma once
 
 /// \file
-/// Words the results of the host check for the window. The command line has its own sentences,
-/// which name its options and the keys of the plan file.
+/// Words the results of the host check for the window. The sentences of the command line are not
+/// used there, because they name command-line options and plan keys.
 #include "plan/clusterplan.h"
 #include "plan/issue.h"
 

@@ -51,8 +51,8 @@ public:
     const DeploymentResult &result() const { return m_result; }
     /// Returns the diffs of the result's review.
     const ReviewDiffs &diffs() const { return m_diffs; }
-    /// Returns what the last run has found on each host. Unlike result(), the list outlives changes
-    /// of the plan that cannot affect it.
+    /// Returns what the last run has found on each host. A change of the plan discards result(),
+    /// but keeps this list unless the change concerns the hosts.
     const QList<CheckedHost> &hosts() const { return m_hosts; }
     QTime checkedAt() const { return m_checkedAt; }
 

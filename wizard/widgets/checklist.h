@@ -27,7 +27,7 @@ struct CheckRow {
     /// Identifies the row within its list, and is the object name of its widget.
     QString id;
     State state = State::NotChecked;
-    /// What was observed, in one short sentence without a full stop.
+    /// The observed result, as one short sentence without a full stop.
     QString title;
     /// The consequence or the remedy, in whole sentences.
     QString detail = {};

@@ -20,7 +20,7 @@ public:
     /// Selects which password the check box saves in the keyring (see plan/secrets.h for names).
     void setPasswordName(const QString &name);
     /// Returns a message for the user that states whether the password is saved in the keyring.
-    /// It is empty while the cleared check box says enough.
+    /// The message is empty if a keyring is available, but the password is not saved in it.
     QString explanation() const;
 
 signals:

@@ -2,7 +2,7 @@
 
 /// \file
 /// Declares the automatic fixes that a database test can offer. The test puts the ID of a fix into
-/// its report. `das-setup test` names the command for the fix, and the wizard shows a button.
+/// its report. For that ID, the command line prints advice, and the wizard shows a button.
 
 #include "plan/issue.h"
 
