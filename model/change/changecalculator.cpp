@@ -376,6 +376,11 @@ Result<ChangeSet> ChangeCalculator::changesFromPeer(const NodePlan &node, const 
                                  "snapshot with the option --with-secrets"),
                         Text::tr("%1 needs the passwords and keystores of %2; deploy over SSH"))
                         .arg(node.id, peerNode.id);
+            if (peerNode.roles != node.roles &&
+                bytesOrEmpty(peerFiles->current(), m_profile.launcher) !=
+                    bytesOrEmpty(original.current(), m_profile.launcher))
+                changes.notes.append(Text::tr("%1 is not copied, because %2 has other roles")
+                                         .arg(m_profile.launcher, peerNode.id));
             return addCopiedFiles(m_profile, m_input.plan, peerNode, *copies, original.current(),
                                   changes)
                 .map([&changes] { return changes; });

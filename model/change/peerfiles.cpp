@@ -317,9 +317,6 @@ Result<> addCopiedFiles(const ProductProfile &profile, const ClusterPlan &plan,
                         ChangeSet &changes)
 {
     changes.peerId = peer.id;
-    if (peer.roles != plan.node(changes.nodeId)->roles)
-        changes.notes.append(Text::tr("%1 is not copied, because %2 has other roles")
-                                 .arg(profile.launcher, peer.id));
     for (const QString &path : keystoresToCopyByHand(profile, files))
         changes.notes.append(
             Text::tr("The keystore %1 is not copied; copy it from %2").arg(path, peer.id));

@@ -153,6 +153,26 @@ private slots:
         QVERIFY(killCount > 3);
     }
 
+    /// A kill between the two folders leaves the second one to be copied from the first.
+    void folder_that_is_copied_from_its_peer_gets_the_same_instructions()
+    {
+        const QString home = m_plan.nodes[1].home;
+        const auto redeployedInstructions = [&] {
+            test::runProgram(u"sh"_s, {home + u"/das-setup/node.sh"_s, u"undo"_s, u"--yes"_s});
+            return run(u"deploy"_s).exitCode == ExitDone
+                       ? readFile(home + u"/START-HERE.txt"_s).value_or(QByteArray())
+                       : QByteArray();
+        };
+        QCOMPARE(run(u"deploy"_s).exitCode, int(ExitDone));
+        const QByteArray instructions = readFile(home + u"/START-HERE.txt"_s).value();
+        QCOMPARE(redeployedInstructions(), instructions);
+
+        QFile launcher(m_plan.nodes[0].home + u"/bin/wso2server.sh"_s);
+        QVERIFY(launcher.open(QIODevice::Append) && launcher.write("ulimit -n 8192\n") > 0);
+        launcher.close();
+        QVERIFY(redeployedInstructions().contains("bin/wso2server.sh is not copied"));
+    }
+
     void created_folders_are_filled_or_removed_after_a_kill_data()
     {
         QTest::addColumn<QString>("killed");
