@@ -177,6 +177,7 @@ set(sources
     import/remainingchanges.cpp
     import/remoteimport.cpp
     import/storedplans.cpp
+    cluster/adminaccess.cpp
     cluster/agreementchecks.cpp
     cluster/causes.cpp
     cluster/nodeclient.cpp
@@ -189,6 +190,7 @@ set(sources
     cluster/hostchecks.cpp
     cluster/nodekeystore.cpp
     cluster/remotelog.cpp
+    cluster/restclient.cpp
     cluster/serverconnection.cpp
     cluster/servicechecks.cpp
     cluster/testevent.cpp

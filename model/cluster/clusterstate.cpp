@@ -63,6 +63,7 @@ void parseMonitoringValues(const QList<KeyValueLine> &lines, NodeState &state)
     state.logAgeSeconds = std::max<qint64>(value("log_age"_L1).toLongLong(), 0);
     state.serverUptimeSeconds = value("server_age"_L1).toLongLong();
     state.serverProcessIds = value("server_processes"_L1).split(u' ', Qt::SkipEmptyParts);
+    state.adminName = oneLine(value("admin_name"_L1));
     state.logPath = value("log_path"_L1);
     state.heapDump = value("heap_dump"_L1);
     state.hasPortal = value("portal"_L1) == "yes"_L1;

@@ -122,6 +122,7 @@ struct NodeState {
     /// The server's TLS certificate, read from the keystore that carbon.xml names. It is
     /// std::nullopt unless that keystore is a readable JKS file.
     std::optional<ServerCertificate> certificate = {};
+    QString adminName = {}; ///< The administrator's user name. Empty if it is unknown.
     QList<ExitedSparkExecutor> exitedSparkExecutors = {};
     QString logPath = {};  ///< The path of the server's current log on its host.
     QString heapDump = {}; ///< The path of a heap dump from the server's last run, if there is one.

@@ -1,9 +1,8 @@
 #pragma once
 
 /// \file
-/// Declares the TCP and TLS connection that is used to send a test event to a server. It verifies
-/// the server's certificate, so that the administrator's password is never sent to an unknown
-/// server.
+/// Declares the TCP and TLS connection to a running server. It verifies the server's
+/// certificate, so that the administrator's password is never sent to an unknown server.
 
 #include "cluster/clusterstate.h"
 #include "network/blockingsocket.h"

@@ -1,9 +1,9 @@
 #include "cluster/testevent.h"
 
 #include "cluster/eventclient.h"
+#include "cluster/restclient.h"
 #include "cluster/servicechecks.h"
 #include "cluster/teststream.h"
-#include "pack/packfiles.h"
 #include "support/text.h"
 
 #include <QUuid>
@@ -21,8 +21,7 @@ public:
         : m_monitor(monitor),
           m_plan(monitor.input().plan),
           m_options(options),
-          m_credentials{u"admin"_s,
-                        options.password.isEmpty() ? kDefaultAdminPassword : options.password},
+          m_password(options.password.isEmpty() ? kDefaultAdminPassword : options.password),
           m_usesDefaultPassword(options.password.isEmpty())
     {
     }
@@ -32,9 +31,8 @@ public:
 private:
     bool checkServices();
     QStringList signInAtReceivers();
-    void readAdministratorName(const QString &node);
     NodeResult<bool> signIn(const QString &receiver);
-    NodeFailure accessDeniedFailure() const;
+    NodeFailure accessDeniedFailure(const QString &user) const;
 
     void sendAndTraceEvent(const QString &receiver);
     bool waitUntilEventIsStored(const TestEventStep &eventStep, const QString &eventToken);
@@ -44,12 +42,12 @@ private:
                                   const std::function<NodeResult<bool>()> &hasArrived) const;
 
     QStringList runningNodesWithRole(Role role) const;
-    EventClient clientFor(const QString &node) const;
+    AdminAccess accessTo(const QString &node) const;
 
     ClusterMonitor &m_monitor;
     const ClusterPlan &m_plan;
     const TestEventOptions &m_options;
-    AdminCredentials m_credentials;
+    QString m_password;
     bool m_usesDefaultPassword;
     QString m_storedEventToken; ///< The token of the last event that the event store has returned.
     TestEventRecorder m_recorder{m_options};
@@ -102,9 +100,6 @@ bool TestEventRun::checkServices()
 /// the password.
 QStringList TestEventRun::signInAtReceivers()
 {
-    const QStringList running = runningNodesWithRole(Role::Receiver);
-    if (!running.isEmpty())
-        readAdministratorName(running.first());
     QStringList signedInReceivers;
     for (const NodePlan &receiver : m_plan.nodesWith(Role::Receiver)) {
         const TestEventStep eventStep{TestEventStepKind::SignIn, receiver.id, receiver.id};
@@ -122,11 +117,12 @@ QStringList TestEventRun::signInAtReceivers()
                    !isPasswordAccepted) {
             m_recorder.end(eventStep, TestEventStepOutcome::Failed, isPasswordAccepted.error());
         } else if (*isPasswordAccepted) {
-            m_recorder.recordPassedStep(eventStep,
-                                        Text::tr("Signed in as %1").arg(m_credentials.user));
+            m_recorder.recordPassedStep(
+                eventStep, Text::tr("Signed in as %1").arg(accessTo(receiver.id).user));
             signedInReceivers.append(receiver.id);
         } else {
-            m_recorder.end(eventStep, TestEventStepOutcome::Failed, accessDeniedFailure());
+            m_recorder.end(eventStep, TestEventStepOutcome::Failed,
+                           accessDeniedFailure(accessTo(receiver.id).user));
             break; // More attempts with a wrong password could lock the administrator's account.
         }
         if (m_recorder.isCancelled())
@@ -135,42 +131,30 @@ QStringList TestEventRun::signInAtReceivers()
     return signedInReceivers;
 }
 
-/// Reads the administrator's user name from the user-mgt.xml of `node`. The default name is kept if
-/// that file cannot be read.
-void TestEventRun::readAdministratorName(const QString &node)
-{
-    const NodeOutput output = m_monitor.nodeClient().takeSnapshots({node}, {}).first();
-    const Result<QList<Snapshot>> snapshots = readSnapshots(output.output, node);
-    if (!snapshots || snapshots->isEmpty())
-        return;
-    PackFiles files(snapshots->first(), *m_monitor.input().profile);
-    if (const QString name = files.value(u"admin.name"_s).text.trimmed(); !name.isEmpty())
-        m_credentials.user = name;
-}
-
 NodeResult<bool> TestEventRun::signIn(const QString &receiver)
 {
+    const QString user = accessTo(receiver).user;
     m_recorder.begin({TestEventStepKind::SignIn, receiver, receiver},
-                     Text::tr("Signing in as %1").arg(m_credentials.user));
-    NodeResult<bool> isPasswordAccepted = clientFor(receiver).canSignIn();
+                     Text::tr("Signing in as %1").arg(user));
+    NodeResult<bool> isPasswordAccepted = EventClient(accessTo(receiver)).canSignIn();
     if (!isPasswordAccepted || *isPasswordAccepted || !m_usesDefaultPassword ||
         !m_options.askPassword)
         return isPasswordAccepted;
-    const QString password = m_options.askPassword(m_credentials.user).value_or(QString());
+    const QString password = m_options.askPassword(user).value_or(QString());
     if (password.isEmpty())
         return false;
-    m_credentials.password = password;
+    m_password = password;
     m_usesDefaultPassword = false;
     m_recorder.restartStepTimer();
-    return clientFor(receiver).canSignIn();
+    return EventClient(accessTo(receiver)).canSignIn();
 }
 
-NodeFailure TestEventRun::accessDeniedFailure() const
+NodeFailure TestEventRun::accessDeniedFailure(const QString &user) const
 {
     if (m_usesDefaultPassword)
-        return {Text::tr("Access denied for %1 with the default password").arg(m_credentials.user),
+        return {Text::tr("Access denied for %1 with the default password").arg(user),
                 Text::tr("Enter the administrator's password (%1)").arg(kAdminPasswordName)};
-    return {Text::tr("Access denied for %1").arg(m_credentials.user),
+    return {Text::tr("Access denied for %1").arg(user),
             Text::tr("Check the administrator's password (%1), and that this user has the "
                      "permission to publish events. After the cluster's first start, only the "
                      "management console can change the password")
@@ -183,7 +167,8 @@ void TestEventRun::sendAndTraceEvent(const QString &receiver)
     const TestEventStep eventStep{TestEventStepKind::Send, receiver, receiver};
     m_recorder.restartStepTimer();
     m_recorder.begin(eventStep, Text::tr("Sending the event"));
-    if (const NodeResult<> sent = clientFor(receiver).send(receiver, eventToken); !sent) {
+    if (const NodeResult<> sent = EventClient(accessTo(receiver)).send(receiver, eventToken);
+        !sent) {
         m_recorder.end(eventStep, TestEventStepOutcome::Failed, sent.error());
         return;
     }
@@ -199,7 +184,7 @@ bool TestEventRun::waitUntilEventIsStored(const TestEventStep &eventStep, const 
     m_recorder.begin(
         eventStep,
         Text::tr("Reading the event of %1 from the event store").arg(eventStep.receiver));
-    const EventClient client = clientFor(eventStep.node);
+    const RestClient client(accessTo(eventStep.node));
     const NodeResult<bool> isEventStored = pollForEvent(
         m_options.eventArrivalTimeout, [&] { return client.isEventStored(eventToken); });
     if (!isEventStored)
@@ -230,7 +215,7 @@ void TestEventRun::waitUntilEventIsIndexed(const TestEventStep &eventStep,
             const NodeState *state = m_monitor.state().find(node.id);
             return state != nullptr && !state->failure && !state->isRunning();
         });
-    const EventClient client = clientFor(eventStep.node);
+    const RestClient client(accessTo(eventStep.node));
     const NodeResult<bool> isEventFound = pollForEvent(
         areAllIndexersStopped ? std::chrono::seconds(0) : m_options.eventArrivalTimeout,
         [&] { return client.isEventIndexed(eventToken); });
@@ -265,7 +250,8 @@ void TestEventRun::queryWithSpark()
             step, TestEventStepOutcome::Skipped,
             {Text::tr("No analyzer was seen running"), Text::tr("Start the analyzers")});
     m_recorder.begin(step, Text::tr("Reading the event with Spark"));
-    const NodeResult<SparkAnswer> answer = clientFor(step.node).queryWithSpark(m_storedEventToken);
+    const NodeResult<SparkAnswer> answer =
+        RestClient(accessTo(step.node)).queryWithSpark(m_storedEventToken);
     if (!answer)
         m_recorder.end(step, TestEventStepOutcome::Failed, answer.error());
     else if (*answer == SparkAnswer::Found)
@@ -301,17 +287,10 @@ QStringList TestEventRun::runningNodesWithRole(Role role) const
     return nodes;
 }
 
-EventClient TestEventRun::clientFor(const QString &node) const
+AdminAccess TestEventRun::accessTo(const QString &node) const
 {
-    const NodePlan &planned = *m_plan.node(node);
-    const auto entry = std::ranges::find(m_plan.hosts, planned.ip, &HostEntry::name);
-    return {
-        {.address = entry == m_plan.hosts.end() ? planned.ip : entry->address,
-         .certificate = m_monitor.state().find(node)->certificate.value_or(ServerCertificate()).der,
-         .names = {planned.ip, planned.hostName, planned.managementHostName}},
-        effectivePorts(*m_monitor.input().profile, m_plan, planned),
-        m_credentials,
-        [this] { return m_recorder.isCancelled(); }};
+    return adminAccessTo(*m_monitor.state().find(node), m_monitor.input(), m_password,
+                         [this] { return m_recorder.isCancelled(); });
 }
 
 } // namespace

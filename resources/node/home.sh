@@ -93,7 +93,7 @@ print_setting() { # FILE NAME [PARENT]
         /^!--/ { is_comment = 1 }
         is_comment { is_comment = !/-->/; next }
         $1 == parent { parent = "" }
-        parent == "" && $1 == name && !is_found++ { gsub(/[ \t\r\n]/, "", $2); print $2 }'
+        parent == "" && $1 == name && !is_found++ { gsub(/^[ \t\r\n]+|[ \t\r\n]+$/, "", $2); print $2 }'
 }
 
 # Calls COMMAND with the arguments LINK KIND for each link. The links are outside the installation folder, so --files-only skips them.

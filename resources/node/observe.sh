@@ -177,6 +177,7 @@ print_observations() {
     server=${servers%% *}
     if [ -n "$server" ]; then
         report server_processes "$servers"
+        report admin_name "$(print_setting user-mgt.xml UserName AdminUser)"
         report server_age "$((now - $(stat -c %Y -- "$server_home/wso2carbon.pid" 2>/dev/null || say "$now")))"
         ! grep -q -s '^State:.T (stopped)' "/proc/$server/status" || report suspended yes
         print_open_ports "$server"

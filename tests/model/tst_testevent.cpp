@@ -217,9 +217,11 @@ private slots:
     void admin_password_is_requested_if_the_default_password_is_refused()
     {
         FakeClusterFixture cluster(m_localhostTls);
-        const QString file = cluster.home(u"receiver1"_s) + u"/repository/conf/user-mgt.xml"_s;
-        QVERIFY(writeFile(file, readFile(file)->replace("<UserName>admin", "<UserName>ops"),
-                          kPublicFileMode));
+        for (const NodePlan &node : std::as_const(cluster.plan.nodes)) {
+            const QString file = node.home + u"/repository/conf/user-mgt.xml"_s;
+            QVERIFY(writeFile(file, readFile(file)->replace("<UserName>admin", "<UserName>ops"),
+                              kPublicFileMode));
+        }
         cluster.sharedServerState.user = "ops";
         cluster.sharedServerState.password = kPassword.toUtf8();
         QStringList usersAskedForPassword;

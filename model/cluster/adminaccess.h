@@ -1,0 +1,39 @@
+#pragma once
+
+/// \file
+/// Declares how DAS Setup reaches a running server as its administrator. EventClient and RestClient
+/// open their connections through it.
+
+#include "change/deploymentinput.h"
+#include "cluster/serverconnection.h"
+#include "profile/ports.h"
+
+namespace das {
+
+/// The administrator's password in every product pack (facts: clients, web pages).
+inline constexpr QLatin1StringView kDefaultAdminPassword{"admin"};
+
+/// The address, the certificate and the ports of one server, with the administrator's credentials.
+struct AdminAccess {
+    ServerIdentity server;
+    QList<EffectivePort> ports;
+    QString user;
+    QString password;
+    CancelCheck isCancelled;
+
+    /// Returns the number of the port with the EffectivePort::id `portId`, or 0 if there is none.
+    int port(QLatin1StringView portId) const;
+    /// Returns a connection to that port, which is not open yet.
+    ServerConnection
+    connectionTo(QLatin1StringView portId,
+                 std::chrono::seconds timeLimit = ServerConnection::kDefaultTimeLimit) const;
+    /// Returns a text from the server as one short line. The password is masked, unless it is the
+    /// product's default password.
+    QString redacted(QString text) const;
+};
+
+/// Returns the access to the server of `node`, which must be an observed node of `input.plan`.
+AdminAccess adminAccessTo(const NodeState &node, const DeploymentInput &input,
+                          const QString &password, const CancelCheck &isCancelled);
+
+} // namespace das

@@ -1,0 +1,144 @@
+#include "cluster/restclient.h"
+
+#include "cluster/eventclient.h"
+#include "support/text.h"
+
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QJsonObject>
+#include <QXmlStreamReader>
+
+namespace das {
+
+namespace {
+
+/// Parses any JSON value. QJsonDocument alone accepts only arrays and objects.
+QJsonValue parseJsonValue(const QByteArray &json)
+{
+    return QJsonDocument::fromJson('[' + json + ']').array().at(0);
+}
+
+/// The SOAP request that reads the event with the token %2 from the table %1. Spark's temporary
+/// table is only a name for that table.
+constexpr QLatin1StringView kSparkRequest{
+    R"xml(<Envelope xmlns="http://schemas.xmlsoap.org/soap/envelope/"><Body>
+<execute xmlns="http://admin.spark.analytics.carbon.wso2.org"><scriptContent>
+CREATE TEMPORARY TABLE dasSetupTestEvents USING CarbonAnalytics OPTIONS (tableName "%1");
+SELECT token FROM dasSetupTestEvents WHERE token = '%2'</scriptContent></execute>
+</Body></Envelope>)xml"};
+
+/// Returns the texts of the elements `name` in a SOAP response, which may be wrapped in a MIME
+/// part.
+QStringList soapValues(const QByteArray &body, const QString &name)
+{
+    QStringList values;
+    QXmlStreamReader xml(body.mid(body.indexOf("<?xml")));
+    while (!xml.atEnd()) {
+        if (xml.readNext() == QXmlStreamReader::StartElement && xml.name() == name)
+            values.append(xml.readElementText());
+    }
+    return values;
+}
+
+} // namespace
+
+NodeResult<bool> RestClient::isEventStored(const QString &token) const
+{
+    return request("GET /analytics/tables/" + QByteArray(kTestStreamName.data()), {},
+                   QJsonValue::Array)
+        .and_then([&](const QJsonValue &records) -> NodeResult<bool> {
+            for (const QJsonValueConstRef record : records.toArray()) {
+                const QJsonValue storedEventToken = record["values"_L1]["token"_L1];
+                if (!storedEventToken.isString())
+                    return tl::unexpected(
+                        m_access.connectionTo("https"_L1).unexpectedResponseFailure());
+                if (storedEventToken == token)
+                    return true;
+            }
+            return false;
+        });
+}
+
+NodeResult<bool> RestClient::isEventIndexed(const QString &token) const
+{
+    const QJsonObject query{{u"tableName"_s, kTestStreamName},
+                            {u"query"_s, u"token:%1"_s.arg(token)}};
+    return request("POST /analytics/search_count",
+                   QJsonDocument(query).toJson(QJsonDocument::Compact), QJsonValue::Double)
+        .map([](const QJsonValue &count) { return count.toDouble() > 0; });
+}
+
+NodeResult<SparkAnswer> RestClient::queryWithSpark(const QString &token) const
+{
+    // The first query after a start also starts the executors, which took 36 s on a busy host.
+    constexpr std::chrono::seconds kQueryTimeLimit{120};
+    ServerConnection connection = m_access.connectionTo("https"_L1, kQueryTimeLimit);
+    const NodeResult<HttpResponse> response =
+        sendHttpRequest(connection, "POST /services/AnalyticsProcessorAdminService",
+                        {"Content-Type: text/xml; charset=UTF-8", R"(SOAPAction: "urn:execute")"},
+                        kSparkRequest.arg(kTestStreamName, token).toUtf8());
+    if (!response)
+        return tl::unexpected(response.error());
+    const QString fault = soapValues(response->body, u"faultstring"_s).value(0);
+    if (response->status == 404 || fault.startsWith("The service cannot be found"_L1))
+        return SparkAnswer::NotOffered;
+    if (response->status == 200)
+        return soapValues(response->body, u"columnValues"_s).contains(token)
+                   ? SparkAnswer::Found
+                   : SparkAnswer::NotFound;
+    return tl::unexpected(
+        NodeFailure{Text::tr("The Spark query has failed (HTTP status %1): %2")
+                        .arg(QString::number(response->status), m_access.redacted(fault)),
+                    Text::tr("Read the log of the analyzer that leads Spark")});
+}
+
+NodeResult<HttpResponse> RestClient::sendHttpRequest(ServerConnection &connection,
+                                                     const QByteArray &methodAndPath,
+                                                     const QByteArrayList &headers,
+                                                     const QByteArray &body) const
+{
+    const NodeResult<QByteArray> responseBytes = connection.openEncrypted().and_then([&] {
+        const QString credentials = m_access.user + u':' + m_access.password;
+        connection.write(formatHttpRequest(
+            methodAndPath + " HTTP/1.0",
+            headers + QByteArrayList{"Host: " + connection.endpoint().toUtf8(),
+                                     "Authorization: Basic " + credentials.toUtf8().toBase64(),
+                                     "Content-Length: " + QByteArray::number(body.size())},
+            body));
+        return connection.readToEnd();
+    });
+    if (!responseBytes)
+        return tl::unexpected(responseBytes.error());
+    const std::optional<HttpResponse> response = parseHttpResponse(*responseBytes);
+    if (!response)
+        return tl::unexpected(connection.unexpectedResponseFailure());
+    return *response;
+}
+
+NodeResult<QJsonValue> RestClient::request(const QByteArray &methodAndPath, const QByteArray &body,
+                                           QJsonValue::Type type) const
+{
+    ServerConnection connection = m_access.connectionTo("https"_L1);
+    const NodeResult<HttpResponse> response =
+        sendHttpRequest(connection, methodAndPath,
+                        {"Accept: application/json", "Content-Type: application/json"}, body);
+    if (!response)
+        return tl::unexpected(response.error());
+    const QJsonValue value = parseJsonValue(response->body);
+    if (response->status == 200 && value.type() == type)
+        return value;
+    const QString status = QString::number(response->status);
+    if (const QString message = value["message"_L1].toString(); !message.isEmpty())
+        return tl::unexpected(
+            NodeFailure{Text::tr("The REST API at %1 reports an error (HTTP status %2): %3")
+                            .arg(connection.endpoint(), status, m_access.redacted(message)),
+                        Text::tr("Read the server's log")});
+    return tl::unexpected(NodeFailure{
+        Text::tr("The REST API at %1 does not respond as expected (HTTP status %2)")
+            .arg(connection.endpoint(), status),
+        Text::tr("Check that the server has deployed analytics.war and accepts the administrator's "
+                 "password, or open the table %1 in the console's Data Explorer")
+            .arg(kTestStreamName)});
+}
+
+} // namespace das
