@@ -54,7 +54,7 @@ struct Explanation {
 
 constexpr auto kAbsentServerIssues = "start.stopped start.aborted start.suspended member.down"_L1;
 constexpr auto kDatabaseOutageIssues =
-    "database.unreachable database.pool registry.transaction store.database-lookup users.store metrics.refused"_L1;
+    "database.unreachable database.pool store.database-lookup users.store metrics.refused registry.errors"_L1;
 constexpr auto kSplitBrainSigns = "member.left member.missing cluster.two-*"_L1;
 
 /// An issue gets the first cause that this table has for it.
@@ -64,49 +64,49 @@ constexpr Explanation kExplanations[] = {
 
     {"service.database"_L1, kDatabaseOutageIssues, isOnAnyNode},
     {"service.subversion"_L1,
-     "sync.unreachable sync.checkout sync.commit sync.cycle sync.directory sync.behind"_L1,
-     isOnAnyNode},
+     "sync.unreachable sync.errors sync.commit sync.directory sync.behind"_L1, isOnAnyNode},
     {"service.hdfs"_L1, "service.hbase-* store.hdfs* store.safe-mode"_L1, isOnAnyNode},
     {"service.zookeeper service.hbase-*"_L1, "store.hbase store.hbase-starting"_L1, isOnAnyNode},
-    {"service.*"_L1, "events.not-processed log.errors"_L1, stopsFunction<ClusterFunction::Storing>},
-    {"service.*"_L1, "events.denied log.errors"_L1, stopsFunction<ClusterFunction::Receiving>},
-    {"service.*"_L1, "spark.script spark.query spark.no-table spark.executors spark.meta-table"_L1,
+    {"service.*"_L1, "events.not-processed *.errors"_L1, stopsFunction<ClusterFunction::Storing>},
+    {"service.*"_L1, "events.denied *.errors"_L1, stopsFunction<ClusterFunction::Receiving>},
+    {"service.*"_L1,
+     "spark.script spark.query spark.errors spark.no-table spark.executors spark.meta-table"_L1,
      stopsFunction<ClusterFunction::Summaries>},
     {"service.unreachable"_L1, kDatabaseOutageIssues, isOnSameNode},
     {"service.unreachable"_L1, "sync.unreachable store.hbase store.hdfs events.not-processed"_L1,
      isOnSameNode},
 
-    {"server.memory"_L1, "start.stopped member.down port.closed log.errors"_L1, isOnSameNode},
+    {"server.memory"_L1, "start.stopped member.down port.closed *.errors"_L1, isOnSameNode},
     {"server.spark-worker"_L1, "start.stopped"_L1, isOnSameNode},
     {"start.stopped"_L1, "port.closed"_L1, isOnSameNode},
-    {"server.disk"_L1, "host.disk log.errors"_L1, isOnSameNode},
+    {"server.disk"_L1, "host.disk *.errors"_L1, isOnSameNode},
     {"node.unreachable start.suspended"_L1, "member.down"_L1, isOnSameNode},
     {"server.* database.* datasource.* store.* registry.* users.* port.* tls.* cluster.failed cluster.scheme start.failed start.finalizer"_L1,
      "start.aborted"_L1, isOnSameNode},
-    {"start.aborted"_L1, "spark.missing spark.unusable ha.missing store.not-shown log.errors"_L1,
+    {"start.aborted"_L1, "spark.missing spark.unusable ha.missing store.not-shown *.errors"_L1,
      isOnSameNode},
     {"sync.other-url database.unreachable database.denied database.read-only database.connections"_L1,
      "*"_L1, isSameIssue},
-    {"sync.conflict"_L1, "sync.checkout sync.cycle"_L1, isOnSameNode},
+    {"sync.conflict"_L1, "sync.errors"_L1, isOnSameNode},
 
     {"cluster.off cluster.configuration cluster.not-wka cluster.domain cluster.host cluster.loopback server.memory"_L1,
      "cluster.split"_L1, isOnAnyNode},
     {"cluster.split"_L1,
-     "cluster.groups member.rejoined index.outdated spark.two-leaders ha.two-active ha.disconnected ha.connection ha.sync-failed index.dropped index.shards index.unreachable cluster.member-* spark.no-master spark.stopped spark.unusable spark.heartbeat spark.peer-lost events.not-processed log.errors"_L1,
+     "cluster.groups member.rejoined index.outdated spark.two-leaders ha.two-active ha.disconnected ha.connection ha.sync-failed index.dropped index.shards index.unreachable cluster.member-* spark.no-master spark.stopped spark.unusable spark.heartbeat spark.peer-lost events.not-processed *.errors"_L1,
      isOnAnyNode},
     // The remedies of these consequences are restarts, which hang while the groups are damaged.
     {"cluster.groups"_L1,
-     "cluster.groups cluster.member-* member.rejoined index.* spark.two-leaders spark.no-master spark.stopped spark.unusable spark.script spark.query ha.disconnected ha.two-active ha.none-stores events.not-processed start.unfinished start.stuck log.errors"_L1,
+     "cluster.groups cluster.member-* member.rejoined index.* spark.two-leaders spark.no-master spark.stopped spark.unusable spark.script spark.query ha.disconnected ha.two-active ha.none-stores events.not-processed start.unfinished start.stuck *.errors"_L1,
      isOnAnyNode},
     {"member.rejoined"_L1,
      "index.dropped index.outdated spark.* ha.disconnected events.not-processed"_L1, isOnSameNode},
-    {"member.rejoined"_L1, "cluster.member-* index.shards log.errors"_L1, isOnAnyNode},
+    {"member.rejoined"_L1, "cluster.member-* index.shards *.errors"_L1, isOnAnyNode},
     {"index.dropped"_L1, "index.shards"_L1, isOnAnyNode},
     {kAbsentServerIssues, "index.shards"_L1, isOnNodeWithRole<Role::Indexer>},
     {kAbsentServerIssues, "spark.no-master spark.unusable"_L1, isOnNodeWithRole<Role::Analyzer>},
     {kAbsentServerIssues, "ha.none-stores"_L1, isOnNodeWithRole<Role::Receiver>},
     {"spark.no-master spark.stopped spark.unusable spark.executors"_L1,
-     "spark.stopped spark.unusable spark.script spark.context"_L1, isOnAnyNode},
+     "spark.stopped spark.unusable spark.script spark.context spark.errors"_L1, isOnAnyNode},
 };
 
 /// Replaces the signs of a split brain in `issues` with one error that names the parts.

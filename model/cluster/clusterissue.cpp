@@ -11,7 +11,8 @@ namespace das {
 bool ClusterIssue::matches(QLatin1StringView patterns) const
 {
     for (const QLatin1StringView pattern : patterns.tokenize(u' ')) {
-        if (pattern.endsWith(u'*') ? id.startsWith(pattern.chopped(1)) : id == pattern)
+        if (id == pattern || (pattern.endsWith(u'*') && id.startsWith(pattern.chopped(1))) ||
+            (pattern.startsWith(u'*') && id.endsWith(pattern.sliced(1))))
             return true;
     }
     return false;
@@ -25,8 +26,7 @@ QString ClusterIssue::messageWithNode() const
 void sortByHarm(QList<ClusterIssue> &issues)
 {
     std::ranges::stable_sort(issues, std::greater{}, [](const ClusterIssue &issue) {
-        return std::tuple(issue.severity, issue.failingFunctions.toInt(),
-                          issue.id != "log.errors"_L1);
+        return std::tuple(issue.severity, issue.failingFunctions.toInt(), !issue.isUnknownError());
     });
 }
 

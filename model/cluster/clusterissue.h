@@ -35,8 +35,10 @@ struct ClusterIssue : Issue {
     QList<ClusterIssue> consequences; ///< These issues have no consequences of their own.
 
     bool isError() const { return severity == Severity::Error; }
-    /// Returns true if the ID is among `patterns`, which spaces separate. A pattern that ends with
-    /// an asterisk is a prefix.
+    /// Returns true for an error of a log whose meaning is unknown. Only its `detail` tells more.
+    bool isUnknownError() const { return matches("*.errors"_L1); }
+    /// Returns true if the ID is among `patterns`, which spaces separate. A pattern can begin or
+    /// end with an asterisk, which stands for any text.
     bool matches(QLatin1StringView patterns) const;
     /// Returns the message, after the name of the node if there is one.
     QString messageWithNode() const;

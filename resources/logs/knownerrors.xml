@@ -2,15 +2,19 @@
      event is used, so a cause must come before its consequences.
 
      signs           The event, including its stack trace, must contain one of these texts. "|" separates them.
+     packages        An error that no row describes by its text belongs to the first row that has the Java package of its logger.
      also            The event must contain this text too.
-     subject-after   The word after this text names an artifact. Each artifact gets its own issue.
+     subject-after   The word after one of these texts names an artifact. Each artifact gets its own issue.
      logger          Only events of these classes match. Without it, only events of level WARN or higher match.
      until-started   The row matches only until the server has completed its start.
      kind            Decides for how long the error counts. ErrorKind in model/cluster/logs/knownerrors.h describes the values.
      until           The evidence that ends the error earlier. Recovery in the same file describes the values.
      consequence     The row describes the harm, and not its cause. It is used in addition to the first row that names a cause.
      aborts-start    The server does not complete its start after this event, even if another row names the cause.
+     cure            The remedy. A harmless hint has none, and is shown only on request.
      lost            The error loses events, so it remains as a warning with this text after it has ended.
+
+     Do not add a row whose remedy would only be to read the log. The rows at the end cover such errors.
 
      The texts are those of the products, or of the report that is named (facts: logs, known errors).
      packaging/translations.sh extracts `means`, `lost` and `cure`, so each must be on a line of its own. -->
@@ -39,8 +43,7 @@
     <!-- These errors concern the targets of the node's own event publishers (facts: logs, output adapters). They come early, because
          their causes are about those targets, and not about the servers of the plan. -->
     <error id="output.no-clients" severity="hint" signs="Event dropped at Output Adapter" also="No clients registered"
-           means="Harmless: no browser had a live chart open"
-           cure="Nothing to do"/>
+           means="Harmless: no browser had a live chart open"/>
     <error id="output.dropped" kind="traffic" signs="Event dropped at Output Adapter|Event dropped, Output Adapter" subject-after="Output Adapter '"
            means="The events of the event publisher %1 are lost, because it cannot deliver them"
            lost="Events of the event publisher %1 were lost, because it could not deliver them"
@@ -118,8 +121,7 @@
            cure="Add the URL parameter allowPublicKeyRetrieval=true"/>
     <!-- The log text of the next entry comes from a user report on GitHub: wso2/product-iots#560. -->
     <error id="database.log-table" severity="hint" signs=".REG_LOG' doesn't exist"
-           means="Harmless at a start with -Dsetup"
-           cure="Nothing to do, unless it is repeated"/>
+           means="Harmless at a start with -Dsetup"/>
     <!-- Spark's scripts create API Manager's statistics tables (facts: clients, statistics). -->
     <error id="database.statistics-table" signs=".API_|.api_|relation &quot;api_" also="t exist"
            means="A table of API Manager's statistics is missing"
@@ -192,9 +194,6 @@
     <error id="datasource.provider" signs="Error in loading data source provider"
            means="The provider of a datasource could not be loaded"
            cure="Compare the provider's class with the original file"/>
-    <error id="datasource.files" signs="Error in intializing system data sources|Error in initializing system data sources"
-           means="The datasources of a file could not be loaded"
-           cure="Read the reason at the end of this line"/>
     <!-- These errors come from the record stores and the analytics file system. -->
     <error id="store.hdfs-account" signs="Permission denied: user=" also="access=WRITE"
            means="Permission denied by HDFS for the server's user"
@@ -207,8 +206,7 @@
            cure="Enter the active NameNode in the plan, then deploy again"/>
     <!-- WSO2's store writes first, and creates a missing table afterwards (facts: event store, new hbase table). -->
     <error id="store.hbase-new-table" severity="hint" logger="AsyncProcess" signs="TableNotFoundException"
-           means="Harmless: the server creates an HBase table when it first writes to it"
-           cure="Nothing to do"/>
+           means="Harmless: the server creates an HBase table when it first writes to it"/>
     <error id="store.hbase-region" until="event-store" kind="connection" severity="warning" signs="RegionOpeningException"
            means="HBase was still starting"
            cure="Wait a few minutes, then check again"/>
@@ -261,9 +259,6 @@
     <error id="registry.mount-instance" signs="The instance identifier was not specified for the mount"
            means="A mount has no registry instance and is ignored"
            cure="Compare registry.xml with the plan: das-setup diff"/>
-    <error id="registry.transaction" until="database" kind="connection" signs="Failed to start new registry transaction"
-           means="The registry cannot use its database"
-           cure="Read the cause below this line"/>
     <error id="users.together" signs="Cannot start User Manager Core bundle" also="IntegrityConstraintViolationException"
            means="Another server created the users at the same time"
            cure="Restart this server"/>
@@ -303,11 +298,9 @@
            means="The server failed to start"
            cure="Read the cause below this line"/>
     <error id="start.identity" severity="hint" signs="Error occurred while populating identity configuration properties"
-           means="Harmless in DAS 3.0.1 at a start with -Dsetup"
-           cure="Nothing to do"/>
+           means="Harmless in DAS 3.0.1 at a start with -Dsetup"/>
     <error id="webapp.thread" severity="hint" signs="appears to have started a thread named" also="but has failed to stop it"
-           means="Harmless: a web application was deployed again, and one of its threads still runs"
-           cure="Nothing to do"/>
+           means="Harmless: a web application was deployed again, and one of its threads still runs"/>
     <!-- These errors mean that the server cannot open one of its ports. -->
     <error id="port.tomcat" signs="LifeCycleException while starting tomcat connector|Failed to start component [Connector["
            also="Address already in use"
@@ -340,8 +333,7 @@
            cure="Set the host names of eventSync, management and presentation to the node's address"/>
     <!-- This message is described in wso2/docs-is, on the page "minimum high availability". -->
     <error id="ha.no-plans" severity="hint" until-started="true" signs="CEP HA State syncing failed" also="No execution plans "
-           means="Harmless while the passive node starts"
-           cure="Nothing to do, unless it is repeated"/>
+           means="Harmless while the passive node starts"/>
     <error id="ha.plans-missing" severity="warning" signs="CEP HA State syncing failed" also="No execution plans "
            means="The passive node lacks execution plans of the active one"
            cure="Deploy the same execution plans on both receivers"/>
@@ -417,10 +409,8 @@
     <error id="spark.script" consequence="true" until="spark" logger="AnalyticsTask" signs="Error while executing the scheduled task for the script" subject-after="for the script:"
            means="The scheduled script %1 fails, so its summaries are not updated"
            cure="Correct the cause that the log names, and try the script in the management console"/>
-    <error id="spark.query" until="spark" kind="sporadic" severity="warning" logger="CarbonAnalyticsProcessorService|AnalyticsProcessorAdminService|SparkAnalyticsExecutor" signs="Error while executing query|Unable to execute query"
-           means="A Spark query has failed"
-           cure="Read the cause below this line"/>
-    <error id="spark.task" until="spark" kind="sporadic" severity="hint" logger="TaskSetManager" signs="times; aborting job"
+    <!-- This error is only a warning, because any user of the console can cause it. -->
+    <error id="spark.query" until="spark" kind="sporadic" severity="warning" logger="CarbonAnalyticsProcessorService|AnalyticsProcessorAdminService|SparkAnalyticsExecutor|TaskSetManager" signs="Error while executing query|Unable to execute query|times; aborting job"
            means="A Spark query has failed"
            cure="Read the cause below this line"/>
     <!-- The log text of the next entry comes from a user report on GitHub: wso2-attic/product-das#351. -->
@@ -460,21 +450,12 @@
     <error id="sync.conflict" kind="permanent" signs="E155027"
            means="This node's own folders conflict with those in Subversion, so it gets no applications"
            cure="Stop the server, delete repository/deployment/server/.svn, and start the server"/>
-    <error id="sync.checkout" kind="connection" signs="Error while checking out or updating artifacts from the SVN"
-           means="Artifacts could not be checked out from Subversion"
-           cure="Read the cause below this line, and test the user with das-setup test"/>
     <error id="sync.commit" kind="connection" signs="Error while committing artifacts to the SVN"
            means="Artifacts could not be committed to Subversion"
            cure="Check the user's permission to commit with das-setup test"/>
-    <error id="sync.start" signs="Error while initializing a deployment synchronizer"
-           means="The deployment synchronizer failed to start"
-           cure="Read the cause below this line"/>
     <error id="sync.half-checkout" signs="Deployment synchronization update for tenant|Deployment synchronization commit for tenant" also="NullPointerException"
            means="The synchronizer fails at every run, probably because its first checkout was interrupted"
            cure="Stop the server, delete repository/deployment/server/.svn, and start the server"/>
-    <error id="sync.cycle" kind="connection" signs="Deployment synchronization update for tenant|Deployment synchronization commit for tenant" also="failed"
-           means="A run of the deployment synchronizer failed"
-           cure="Read the cause below this line"/>
     <error id="sync.unversioned" severity="warning" logger="SVNBasedArtifactRepository" signs="Unversioned file problem. Retrying"
            means="Unversioned files block the checkout from Subversion"
            cure="If this continues, move deployment/server away and restart the server"/>
@@ -510,15 +491,14 @@
     <!-- The server logs these lines when a test event is cancelled (facts: clients, test
          stream). -->
     <error id="events.stream-removed" severity="hint" signs="DAS_SETUP_TEST.xml cannot be found|while un-deploying the Event receiver configuration files"
-           means="A stream was removed before its event receiver"
-           cure="If you have removed both, or have cancelled a test event, nothing needs to be done"/>
+           means="A stream was removed before its event receiver"/>
     <!-- The log text of the next entry comes from a user report on GitHub: wso2/product-iots#1009 and wso2/product-apim#2956.
          -->
     <error id="events.no-stream" kind="traffic" signs="No StreamDefinition for streamId" subject-after="for streamId"
            means="Events are dropped, because their stream is not deployed on this node"
            lost="Events were lost, because they arrived while their stream %1 was not deployed"
            cure="Deploy the stream on this node, in the version that the publisher sends"/>
-    <error id="events.dropped" kind="traffic" signs="Dropping wrongly formatted event"
+    <error id="events.dropped" kind="traffic" signs="Dropping wrongly formatted event" packages="org.wso2.carbon.event.receiver.core.internal.type"
            means="Events are dropped, because they do not match their stream"
            lost="Events were lost, because the server could not match them to a stream"
            cure="Compare the stream's definition on this node with that of the publisher"/>
@@ -548,4 +528,42 @@
     <error id="artifacts.reverted" kind="permanent" logger="ApplicationManager" signs="Reverting successfully deployed" subject-after="CApp :"
            means="A Carbon application failed to deploy, and the server has removed its artifacts again"
            cure="Read the error above this line, correct the application, and deploy it again"/>
+    <!-- These errors come from the deployer of execution plans (facts: logs, execution plans). -->
+    <error id="processor.plan" kind="permanent" logger="EventProcessorDeployer" signs="is not deployed and in inactive state|t deploy the execution plan"
+           subject-after="inactive state :|deploy the execution plan:"
+           means="The execution plan %1 could not be deployed, so its results are not written"
+           cure="Correct the cause that the log names, and deploy the execution plan again"/>
+    <error id="processor.plan-held" kind="pending" logger="EventProcessorDeployer" signs="Execution plan deployment held back" subject-after="inactive state :"
+           means="The execution plan %1 waits for a stream, so its results are not written"
+           cure="Deploy the stream that this line names"/>
+    <!-- The remaining rows class all other errors by the part of the server that logs them. Their IDs end with ".errors". -->
+    <error id="api.errors" kind="sporadic" severity="hint" packages="org.wso2.carbon.analytics.restapi"
+           means="The REST API has refused a request"/>
+    <error id="receiver.errors" kind="sporadic" packages="org.wso2.carbon.event.receiver|org.wso2.carbon.event.input|org.wso2.carbon.databridge.core|org.wso2.carbon.databridge.receiver"
+           means="An event receiver has logged an error"
+           cure="Read the log from this line"/>
+    <error id="index.errors" kind="sporadic" packages="org.wso2.carbon.analytics.dataservice.core.indexing|org.wso2.carbon.analytics.dataservice.indexing"
+           means="The indexer has logged an error"
+           cure="Read the log from this line"/>
+    <error id="store.errors" kind="sporadic" packages="org.wso2.carbon.analytics.eventsink|org.wso2.carbon.analytics.dataservice|org.wso2.carbon.analytics.datasource"
+           means="The event store has logged an error"
+           cure="Read the log from this line"/>
+    <error id="spark.errors" kind="sporadic" until="spark" packages="org.wso2.carbon.analytics.spark|org.apache.spark"
+           means="Spark has logged an error"
+           cure="Read the log from this line"/>
+    <error id="processor.errors" kind="sporadic" packages="org.wso2.carbon.event.processor|org.wso2.siddhi"
+           means="The event processor has logged an error"
+           cure="Read the log from this line"/>
+    <error id="dashboard.errors" kind="sporadic" packages="org.jaggeryjs|JAGGERY|org.wso2.carbon.dashboard|org.wso2.carbon.dashboards|org.apache.shindig"
+           means="The portal has logged an error"
+           cure="Read the log from this line"/>
+    <error id="registry.errors" kind="sporadic" until="database" packages="org.wso2.carbon.registry"
+           means="The registry has logged an error"
+           cure="Read the log from this line"/>
+    <error id="datasource.errors" packages="org.wso2.carbon.ndatasource"
+           means="A datasource could not be loaded"
+           cure="Read the log from this line"/>
+    <error id="sync.errors" kind="connection" packages="org.wso2.carbon.deployment.synchronizer|org.wso2.carbon.core.deployment.CarbonDeploymentSchedulerTask"
+           means="The deployment synchronizer has failed"
+           cure="Read the log from this line"/>
 </known-errors>

@@ -186,6 +186,25 @@ private slots:
         QCOMPARE(run.out.count("sees 6 of 6 peers"), 7);
     }
 
+    void console_without_the_packages_of_the_loggers_is_read()
+    {
+        createFile(logPath(u"receiver1"_s),
+                   "[2026-03-02 10:09:00,000]  INFO - CarbonCoreActivator Operating System\n"
+                   "[2026-03-02 10:10:00,000] ERROR - DataEndpointConnectionWorker Cannot borrow "
+                   "client for ssl://das1:7711\n");
+        QVERIFY(reportedIssues().contains(u"error events.no-receiver receiver1"_s));
+    }
+
+    void user_is_not_told_to_wait_for_a_log_that_ends_during_the_start()
+    {
+        m_cluster->replaceInLog(u"dashboard"_s, "WSO2 Carbon started", "-");
+        writeLogs();
+        const CliRun run = runStatus();
+        QVERIFY2(run.out.contains("The log ends before the start is complete") &&
+                     !run.out.contains("Wait"),
+                 run.out.constData());
+    }
+
     /// These logs come from real Hazelcast members that were started at the same time.
     void nodes_that_started_together_are_one_cluster()
     {

@@ -41,6 +41,7 @@ constexpr const char *kSchedulerLogger =
     "org.wso2.carbon.core.deployment.CarbonDeploymentSchedulerTask";
 constexpr const char *kSparkExecutorLogger =
     "org.wso2.carbon.analytics.spark.core.internal.SparkAnalyticsExecutor";
+constexpr const char *kPlanLogger = "org.wso2.carbon.event.processor.core.EventProcessorDeployer";
 constexpr const char *kHaLogger = "org.wso2.carbon.event.processor.manager.core.internal.HAManager";
 constexpr const char *kTcpPublisherLogger =
     "org.wso2.carbon.event.processor.manager.commons.transport.client.TCPEventPublisher";
@@ -161,7 +162,7 @@ const LogSample kSamples[] = {
      "SSLException: hostname in certificate didn't match: <das1> != <localhost>"},
     {"metrics.refused", "ERROR", "a.JDBCReporter", "Error when reporting gauges",
      "BatchUpdateException: Batch entry 0 INSERT INTO METRIC_GAUGE was aborted."},
-    {"registry.transaction", "ERROR", "a.B", "Failed to start new registry transaction.",
+    {"registry.errors", "ERROR", kRegistryLogger, "Failed to start new registry transaction.",
      "SQLException: something else"},
     {.id = "ha.plans-missing",
      .level = "ERROR",
@@ -232,8 +233,9 @@ const LogSample kSamples[] = {
      "Error in initializing system data sources at 'a' - System datasource Xcan not be updated."},
     {"datasource.provider", "ERROR", kDatasourceLogger,
      "Error in loading data source provider: a.B"},
-    {"datasource.files", "ERROR", kDatasourceLogger, "Error in intializing system data sources: x"},
-    {"datasource.files", "ERROR", kDatasourceLogger,
+    {"datasource.errors", "ERROR", kDatasourceLogger,
+     "Error in intializing system data sources: x"},
+    {"datasource.errors", "ERROR", kDatasourceLogger,
      "Error in initializing system data sources at 'x' - y"},
     {"store.hdfs-account", "ERROR", kDataServiceLogger, "x",
      "Caused by: x.Y: Permission denied: user=wso2, access=WRITE, "
@@ -409,14 +411,14 @@ const LogSample kSamples[] = {
      "'/usr/sbin/.subversion/auth/svn.simple'"},
     {"sync.directory", "ERROR", kSvnLogger,
      "Error while attempting to create the directory: http://a"},
-    {"sync.checkout", "ERROR", kSvnLogger,
+    {"sync.errors", "ERROR", kSvnLogger,
      "Error while checking out or updating artifacts from the SVN repository"},
     {"sync.commit", "ERROR", kSvnLogger, "Error while committing artifacts to the SVN repository"},
-    {"sync.start", "ERROR", "a.DeploymentSynchronizerComponent",
+    {"sync.errors", "ERROR", "org.wso2.carbon.deployment.synchronizer.internal.Component",
      "Error while initializing a deployment synchronizer for the super tenant Carbon repository"},
-    {"sync.cycle", "ERROR", kSchedulerLogger,
+    {"sync.errors", "ERROR", kSchedulerLogger,
      "Deployment synchronization update for tenant -1234 failed"},
-    {"sync.cycle", "ERROR", kSchedulerLogger,
+    {"sync.errors", "ERROR", kSchedulerLogger,
      "Deployment synchronization commit for tenant -1234 failed"},
     {"sync.half-checkout", "ERROR", kSchedulerLogger,
      "Deployment synchronization update for tenant -1234 failed", "java.lang.NullPointerException"},
@@ -499,10 +501,11 @@ const LogSample kSamples[] = {
     {"sync.unreachable", "ERROR", kSvnLogger, "svn: E175002: No route to host"},
     {"spark.script", "ERROR", "a.AnalyticsTask",
      "Error while executing the scheduled task for the script: A"},
-    {"spark.query", "ERROR", "a.CarbonAnalyticsProcessorService",
+    {"spark.query", "ERROR", "org.wso2.carbon.analytics.spark.core.CarbonAnalyticsProcessorService",
      "Error while executing query : SELECT 1"},
     {"spark.query", "ERROR", kSparkExecutorLogger, "Unable to execute query: SELECT 1"},
-    {"spark.task", "ERROR", "a.TaskSetManager", "Task 0 in stage 1.0 failed 4 times; aborting job"},
+    {"spark.query", "ERROR", "org.apache.spark.scheduler.TaskSetManager",
+     "Task 0 in stage 1.0 failed 4 times; aborting job"},
     {"dashboard.portal", "ERROR", "a.B",
      "Error occurred while deploying webapp : /a/jaggeryapps/portal"},
     {"events.queue-full", "WARN", "a.DataPublisher",
@@ -512,6 +515,20 @@ const LogSample kSamples[] = {
     {"artifacts.reverted", "INFO", "a.ApplicationManager",
      "Reverting successfully deployed artifcats in this CApp : Orders_1.0.0"},
     {"sync.unversioned", "INFO", kSvnLogger, "Unversioned file problem. Retrying 1"},
+    {"processor.plan", "ERROR", kPlanLogger,
+     "Execution plan is not deployed and in inactive state : Totals.siddhiql"},
+    {"processor.plan", "ERROR", kPlanLogger, "Can't deploy the execution plan: Totals.siddhiql"},
+    {"processor.plan-held", "INFO", kPlanLogger,
+     "Execution plan deployment held back and in inactive state : Totals.siddhiql, Dependency"},
+    {"events.dropped", "ERROR",
+     "org.wso2.carbon.event.receiver.core.internal.type.xml.XMLInputMapper", "Any text"},
+    {"api.errors", "ERROR", "org.wso2.carbon.analytics.restapi.providers.Mapper", "Any text"},
+    {"receiver.errors", "ERROR", "org.wso2.carbon.event.input.adapter.jms.Listener", "Any text"},
+    {"index.errors", "ERROR", "org.wso2.carbon.analytics.dataservice.core.indexing.A", "Any text"},
+    {"store.errors", "ERROR", kDataServiceLogger, "Any text"},
+    {"spark.errors", "ERROR", "org.apache.spark.rpc.netty.Inbox", "Any text"},
+    {"processor.errors", "ERROR", "org.wso2.siddhi.core.stream.StreamJunction", "Any text"},
+    {"dashboard.errors", "ERROR", "JAGGERY.controllers.acs:jag", "Any text"},
 };
 
 LogFacts parseLogFacts(const QByteArray &log)
@@ -550,7 +567,7 @@ private slots:
         QTest::newRow("unknown attribute") << QByteArray(unclosedErrorTag + "cure='c' loger='L'/>")
                                            << u"<error> has no attribute loger"_s;
         QTest::newRow("missing attribute")
-            << QByteArray(unclosedErrorTag + "/>") << u"<error> needs the attribute cure"_s;
+            << "<error id='a' means='m'/>"_ba << u"<error> needs the attribute signs"_s;
         QTest::newRow("unknown severity")
             << QByteArray(unclosedErrorTag + "cure='c' severity='warn'/>")
             << u"there is no severity \"warn\""_s;
@@ -614,8 +631,10 @@ private slots:
             const QByteArray id = row.id.toLatin1();
             QVERIFY2(!ids.contains(row.id), id.constData());
             ids.insert(row.id);
-            QVERIFY2(!row.translatedExplanation().isEmpty() && !row.translatedFix().isEmpty(),
+            QVERIFY2(!row.translatedExplanation().isEmpty() &&
+                         (!row.translatedFix().isEmpty() || row.severity == Severity::Hint),
                      id.constData());
+            QCOMPARE(row.searchTexts.isEmpty(), row.id.endsWith(".errors"_L1));
             QVERIFY2(!row.translatedExplanation().endsWith(u'.'), id.constData());
             for (const QString &sign : row.searchTexts) {
                 const auto sampleContainsSearchText = [&](const LogSample &sample) {
@@ -648,6 +667,9 @@ private slots:
             << u"broken: null Caused by: NullPointerException"_s;
         QTest::newRow("cause is already in the message")
             << u"broken: why"_s << QByteArray("a.b.CException: why\n") << u"broken: why"_s;
+        QTest::newRow("wrapped by Jaggery")
+            << u"a.WrappedException: Wrapped b.ScriptException: a.WrappedException: Wrapped c.AxisFault: why"_s
+            << QByteArray() << u"c.AxisFault: why"_s;
         // In this message of Carbon kernel 4.5.1, the cause follows a very long description.
         QTest::newRow("long message of the OSGi framework")
             << u"[SCR] Error while trying to bind reference Reference[name = configuration."
@@ -722,6 +744,43 @@ private slots:
         QCOMPARE(facts.unknownErrors[0].place.line, 2);
         QCOMPARE(facts.unknownErrors[0].text(), u"order 4f2 failed"_s);
         QCOMPARE(facts.unknownErrors[1].place.line, 3);
+    }
+
+    void unknown_errors_are_grouped_without_their_values()
+    {
+        QByteArray log;
+        for (const QString &value : {u"alice"_s, u"bob"_s}) {
+            log += makeLogLine("ERROR", "a.B", u"Cannot find user "_s + value) +
+                   makeLogLine("ERROR", "a.B", u"Rejected {\"name\":\"%1\"}"_s.arg(value)) +
+                   makeLogLine("ERROR", "org.apache.spark.Task", u"Lost the task of "_s + value) +
+                   makeLogLine("ERROR", "org.apache.sparkle.Task", u"Failed: "_s + value);
+        }
+        const LogFacts facts = parseLogFacts(log);
+        QCOMPARE(facts.errors.size(), 1);
+        QCOMPARE(facts.unknownErrors.size(), 3);
+        for (const LoggedError &error : facts.errors + facts.unknownErrors)
+            QCOMPARE(error.count, 2);
+    }
+
+    void only_the_last_state_of_an_execution_plan_counts()
+    {
+        const QByteArray failure =
+            makeLogLine("ERROR", kPlanLogger,
+                        u"Execution plan is not deployed and in inactive state : A.siddhiql"_s) +
+            makeLogLine("ERROR", kPlanLogger, u"Can't deploy the execution plan: A.siddhiql"_s) +
+            makeLogLine("INFO", kPlanLogger,
+                        u"Execution plan deployment held back and in inactive state : B.siddhiql, "
+                        "Dependency validation exception: x"_s);
+        const QByteArray activation =
+            makeLogLine("INFO", kPlanLogger,
+                        u"Execution plan is deployed successfully and in active state  : A"_s) +
+            makeLogLine("INFO", kPlanLogger,
+                        u"Execution Plan was undeployed successfully : B.siddhiql"_s);
+        const QList<LoggedError> errors = parseLogFacts(activation + failure).errors;
+        QCOMPARE(errors.size(), 2);
+        QCOMPARE(errors[0].signature, u"A.siddhiql"_s);
+        QCOMPARE(errors[1].signature, u"B.siddhiql"_s);
+        QCOMPARE(parseLogFacts(failure + activation).errors.size(), 0);
     }
 
     void each_failed_event_store_is_reported_until_it_is_deployed()

@@ -45,14 +45,21 @@ struct ObservedCluster {
 
     void log(const char *node, const char *logger, const char *message, const char *level = "ERROR")
     {
+        const QString name = QString::fromLatin1(logger);
         logs.add(QString::fromLatin1(node), QString::fromLatin1(level),
-                 "a."_L1 + QString::fromLatin1(logger), QString::fromLatin1(message));
+                 name.contains(u'.') ? name : "a."_L1 + name, QString::fromLatin1(message));
     }
     ServiceState &service(ServiceKind kind)
     {
         return *std::ranges::find(services, kind, &ServiceState::kind);
     }
     void stop(ServiceKind kind) { service(kind).health = ServiceHealth::Down; }
+
+    void holdBackExecutionPlan()
+    {
+        log("receiver1", "EventProcessorDeployer",
+            "Execution plan deployment held back and in inactive state : A.siddhiql, x", "INFO");
+    }
 
     void failStartOfDashboard()
     {
@@ -262,7 +269,7 @@ void addIncidentsOfNodes()
                 });
     addIncident("script", "ok ok ok failing ok", "error spark.script",
                 [](ObservedCluster &cluster) {
-                    cluster.log("analyzer1", "CarbonAnalyticsProcessorService",
+                    cluster.log("analyzer1", "org.wso2.carbon.analytics.spark.core.Service",
                                 "Error while executing query : SELECT 1");
                     cluster.log("analyzer1", "AnalyticsTask", kFailedScript);
                 });
@@ -276,6 +283,36 @@ void addIncidentsOfNodes()
         cluster.log("dashboard", "WebApplication",
                     "Unloaded webapp: StandardEngine[Catalina].StandardContext[/portal]", "INFO");
     });
+}
+
+void addIncidentsOfUnknownErrors()
+{
+    addIncident("a mapper drops events", "failing ok ok ok ok", "error events.dropped",
+                [](ObservedCluster &cluster) {
+                    for (const char *event : {"No tag in <bolt/>", "Invalid <nut/>"})
+                        cluster.log("receiver1",
+                                    "org.wso2.carbon.event.receiver.core.internal.type.xml.Mapper",
+                                    event);
+                });
+    addIncident("the portal keeps failing", "ok ok ok ok failing", "error dashboard.errors",
+                [](ObservedCluster &cluster) {
+                    for (const char *message : {"One", "Two", "Three"})
+                        cluster.log("dashboard", "org.jaggeryjs.WebAppManager", message);
+                });
+    addIncident("the indexer keeps failing", "ok ok unknown ok ok", "error index.errors",
+                [](ObservedCluster &cluster) {
+                    for (const char *message : {"One", "Two", "Three"})
+                        cluster.log("indexer1",
+                                    "org.wso2.carbon.analytics.dataservice.core.indexing.A",
+                                    message);
+                });
+    addIncident("execution plan was just held back", "ok ok ok ok ok", "",
+                [](ObservedCluster &cluster) { cluster.holdBackExecutionPlan(); });
+    addIncident("execution plan stays held back", "ok ok ok ok ok", "error processor.plan-held",
+                [](ObservedCluster &cluster) {
+                    cluster.holdBackExecutionPlan();
+                    cluster.logs.advanceClock(3min);
+                });
 }
 
 } // namespace
@@ -292,6 +329,7 @@ private slots:
         QTest::addColumn<QString>("causes");
         addIncidentsOfNodes();
         addIncidentsOfServices();
+        addIncidentsOfUnknownErrors();
     }
     void each_incident_has_its_verdicts_and_causes()
     {

@@ -48,7 +48,7 @@ constexpr std::array kWindowRemedies{
                  QT_TRANSLATE_NOOP("das", "Check names, ports and firewalls. Check hosts on the "
                                           "Nodes page tests the connection from each node")},
     WindowRemedy{
-        "sync.directory sync.checkout sync.commit",
+        "sync.directory sync.commit",
         QT_TRANSLATE_NOOP(
             "das",
             "Test the connection on the Synchronizer page, which checks the user's permissions")},

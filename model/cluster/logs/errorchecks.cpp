@@ -68,7 +68,7 @@ bool isRecurringError(const LoggedError &error)
 {
     constexpr int kMinOccurrencesOfRepeatedError = 3;
     return error.count >= kMinOccurrencesOfRepeatedError ||
-           (error.known == nullptr && error.lastRepeatIntervalSeconds > 0 &&
+           (error.isUnknown() && error.lastRepeatIntervalSeconds > 0 &&
             std::chrono::seconds(error.lastRepeatIntervalSeconds) <= 1h);
 }
 
@@ -107,6 +107,7 @@ bool isWithinItsTime(const LoggedError &error, const LogCheckInput &input)
         return isRecent ||
                (isErrorOfStart(error, facts) && !facts.eventStoresStartedLine.isKnown());
     case ErrorKind::Permanent:
+    case ErrorKind::Pending:
         return true;
     case ErrorKind::Traffic:
         return isRecent && !isErrorOfStart(error, facts, kArtifactDeploymentDelay);
@@ -187,6 +188,8 @@ bool hasRecovered(const LoggedError &error, const LogCheckInput &input)
         return false;
     if (error.isArtifactDeployedSince || isSparkTakenOver(error, input))
         return true;
+    if (error.kind() == ErrorKind::Pending)
+        return input.isDown() || input.isStarting() || ageOfError(error, input) < 2min;
     if (error.kind() == ErrorKind::Outage)
         return hasMemberJoinedSince(error, input.facts());
     if (error.known->recovery == Recovery::Spark && isEndedBySparkRestart(error, input))

@@ -4,6 +4,7 @@
 #include "support/fileio.h"
 #include "support/text.h"
 
+#include <algorithm>
 #include <array>
 #include <vector>
 
@@ -32,7 +33,8 @@ ErrorKind readErrorKind(StrictXmlReader &xml, const QDomElement &element)
     static const QHash<QString, ErrorKind> errorKindByName{
         {u"fault"_s, ErrorKind::Fault},         {u"connection"_s, ErrorKind::Connection},
         {u"permanent"_s, ErrorKind::Permanent}, {u"traffic"_s, ErrorKind::Traffic},
-        {u"sporadic"_s, ErrorKind::Sporadic},   {u"outage"_s, ErrorKind::Outage}};
+        {u"sporadic"_s, ErrorKind::Sporadic},   {u"outage"_s, ErrorKind::Outage},
+        {u"pending"_s, ErrorKind::Pending}};
     const QString name = element.attribute(u"kind"_s, u"fault"_s);
     if (!errorKindByName.contains(name))
         xml.recordError(element, u"there is no kind \"%1\""_s.arg(name));
@@ -57,19 +59,25 @@ KnownError readKnownError(StrictXmlReader &xml, const QDomElement &element)
 {
     if (element.tagName() != "error"_L1)
         xml.recordError(element, u"unknown element <%1>"_s.arg(element.tagName()));
-    xml.checkAttributes(element, {u"id"_s, u"signs"_s, u"means"_s, u"cure"_s},
-                        {u"severity"_s, u"kind"_s, u"logger"_s, u"also"_s, u"subject-after"_s,
-                         u"until-started"_s, u"until"_s, u"consequence"_s, u"aborts-start"_s,
-                         u"lost"_s});
+    xml.checkAttributes(
+        element,
+        {u"id"_s, element.hasAttribute(u"packages"_s) ? u"packages"_s : u"signs"_s, u"means"_s},
+        {u"signs"_s, u"cure"_s, u"severity"_s, u"kind"_s, u"logger"_s, u"also"_s,
+         u"subject-after"_s, u"until-started"_s, u"until"_s, u"consequence"_s, u"aborts-start"_s,
+         u"lost"_s});
     xml.checkElementIsEmpty(element);
+    const auto readList = [&element](const QString &attribute) {
+        return element.attribute(attribute).split(u'|', Qt::SkipEmptyParts);
+    };
     return {.id = element.attribute(u"id"_s),
             .severity = readSeverity(xml, element),
             .kind = readErrorKind(xml, element),
             .recovery = readRecovery(xml, element),
-            .loggers = element.attribute(u"logger"_s).split(u'|', Qt::SkipEmptyParts),
-            .searchTexts = element.attribute(u"signs"_s).split(u'|'),
+            .loggers = readList(u"logger"_s),
+            .searchTexts = readList(u"signs"_s),
+            .packages = readList(u"packages"_s),
             .additionalRequiredText = element.attribute(u"also"_s),
-            .textBeforeArtifactName = element.attribute(u"subject-after"_s),
+            .textsBeforeArtifactName = readList(u"subject-after"_s),
             .explanation = element.attribute(u"means"_s).toUtf8(),
             .fix = element.attribute(u"cure"_s).toUtf8(),
             .appliesOnlyDuringStart = xml.readBoolAttribute(element, u"until-started"_s),
@@ -149,6 +157,18 @@ bool matchesLoggerAndRequiredText(const KnownError &row, const LogEvent &event, 
            event.continuationLines.contains(row.additionalRequiredText);
 }
 
+const KnownError *findRowForLogger(const QString &logger)
+{
+    const QString name = logger + u'.';
+    const auto row = std::ranges::find_if(knownErrors(), [&name](const KnownError &candidate) {
+        return std::ranges::any_of(candidate.packages, [&name](const QString &package) {
+            return name.size() > package.size() && name[package.size()] == u'.' &&
+                   name.startsWith(package);
+        });
+    });
+    return row == knownErrors().end() ? nullptr : &*row;
+}
+
 } // namespace
 
 QString KnownError::translatedExplanation() const
@@ -158,7 +178,7 @@ QString KnownError::translatedExplanation() const
 
 QString KnownError::translatedFix() const
 {
-    return Text::tr(fix.constData());
+    return fix.isEmpty() ? QString() : Text::tr(fix.constData());
 }
 
 Result<QList<KnownError>> readKnownErrors(const QByteArray &bytes, const QString &file)
@@ -193,6 +213,8 @@ KnownErrorMatch findKnownErrors(const LogEvent &event, bool isStarted)
     };
     searchTextIndex.find(event.message, onMatch);
     searchTextIndex.find(event.continuationLines, onMatch);
+    if (match.cause == nullptr && match.consequence == nullptr && event.level >= LogLevel::Error)
+        match.cause = findRowForLogger(event.logger);
     return match;
 }
 

@@ -20,7 +20,10 @@ enum class ErrorKind : quint8 {
     /// occurs during startup, it also counts until the server has connected to its event stores.
     Connection,
     Permanent, ///< The error is current until the server restarts.
-    Traffic,   ///< The error affects single events, and is expected until the server has started.
+    /// The state is normal for a moment. It is an error if no later line ends it within two
+    /// minutes.
+    Pending,
+    Traffic, ///< The error affects single events, and is expected until the server has started.
     /// The error counts as unresolved only if it keeps recurring after the server has finished
     /// starting. Errors that are not listed in knownerrors.xml are treated this way.
     Sporadic,
@@ -48,14 +51,17 @@ struct KnownError {
     Recovery recovery = Recovery::None;
     /// The logging Java classes, without their packages. An empty list matches any class.
     QStringList loggers;
-    QStringList searchTexts; ///< A log event must contain one of these texts.
+    /// A log event must contain one of these texts, unless it matches by `packages`.
+    QStringList searchTexts;
+    /// The Java packages whose errors belong to this entry if no entry matches their text.
+    QStringList packages;
     /// A text that the log event must contain in addition to one of the search texts.
     QString additionalRequiredText;
-    /// The text that precedes the name of a deployed artifact in the log message. If it is set,
+    /// The texts that precede the name of a deployed artifact in the log message. If there are any,
     /// each affected artifact gets its own issue, and replaces %1 in the explanations.
-    QString textBeforeArtifactName;
+    QStringList textsBeforeArtifactName;
     QByteArray explanation;              ///< The explanation for the user, in English.
-    QByteArray fix;                      ///< The advice for the user, in English.
+    QByteArray fix;                      ///< The advice in English. Empty for a harmless hint.
     bool appliesOnlyDuringStart = false; ///< True if the error is recognized only during startup.
     bool isConsequence = false; ///< True if the entry describes harm that can have any cause.
     bool abortsStart = false;   ///< True if the server does not complete its start after the error.
@@ -82,7 +88,8 @@ struct KnownErrorMatch {
 };
 
 /// Returns the known errors that match the log event. `isStarted` is true if the server had
-/// finished starting when it logged the event.
+/// finished starting when it logged the event. An error that no entry describes by its text gets
+/// the entry for the package of its logger as its cause, if there is one.
 KnownErrorMatch findKnownErrors(const LogEvent &event, bool isStarted);
 
 } // namespace das

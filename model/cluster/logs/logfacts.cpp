@@ -177,6 +177,15 @@ void clearArtifactErrors(LogFacts &facts, const LogEvent &, const Match &match)
     });
 }
 
+/// Removes the errors of an execution plan that is active now. They name its file, which normally
+/// has the name of the plan.
+void recordActiveExecutionPlan(LogFacts &facts, const LogEvent &, const Match &match)
+{
+    facts.errors.removeIf([&match](const LoggedError &error) {
+        return error.signature == match.captured(1) + u".siddhiql"_s;
+    });
+}
+
 void recordDeployedStream(LogFacts &facts, const LogEvent &, const Match &match)
 {
     for (LoggedError &error : facts.errors) {
@@ -209,7 +218,7 @@ void clearStateCopyErrors(LogFacts &facts, const LogEvent &, const Match &)
 /// scripts).
 void clearQueryErrors(LogFacts &facts, const LogEvent &, const Match &)
 {
-    clearKnownErrors(facts, {u"spark.query"_s, u"spark.task"_s});
+    clearKnownErrors(facts, {u"spark.query"_s, u"spark.errors"_s});
 }
 
 void recordPortalState(LogFacts &facts, const LogEvent &event, const Match &match)
@@ -318,6 +327,11 @@ const LogLinePattern kLogLinePatterns[] = {
      nullptr, clearArtifactErrors},
     {"EventStreamDeployer", "^Stream definition is deployed successfully +: (\\S+)", nullptr,
      recordDeployedStream},
+    {"EventProcessorDeployer", "^Execution Plan was undeployed successfully : (\\S+)", nullptr,
+     clearArtifactErrors},
+    {"EventProcessorDeployer",
+     "^Execution plan is deployed successfully and in active state +: (\\S+)", nullptr,
+     recordActiveExecutionPlan},
     {"ApplicationManager", "^Successfully Deployed Carbon Application : (\\S+)", nullptr,
      clearArtifactErrors},
     {"AnalyticsDataIndexer", "^Analytics Indexing Mode: (\\w+)", &LogFacts::indexingMode},
@@ -460,7 +474,8 @@ QStringList relevantLogSearchTexts()
             texts += QString::fromLatin1(row.loggers).split(u' ');
     }
     for (const KnownError &error : knownErrors()) {
-        if (error.kind == ErrorKind::Permanent || error.abortsStart)
+        if (error.kind == ErrorKind::Permanent || error.kind == ErrorKind::Pending ||
+            error.abortsStart)
             texts += error.searchTexts;
     }
     texts.removeDuplicates();

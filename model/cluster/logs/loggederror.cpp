@@ -40,29 +40,39 @@ QString innermostCause(const LogEvent &event)
     return redactedLogExcerpt(last.captured(1));
 }
 
-/// Returns a key for grouping repetitions of an error: the logging class, the message and the
-/// exception type. Words with digits, such as IDs, are left out.
+/// Returns a key for grouping the repetitions of an error that has no row: the logging class, the
+/// first words of the message and the exception type. Everything that may be a value is left out.
 QString errorSignature(const LogEvent &event)
 {
-    static const QRegularExpression wordWithDigitPattern(uR"([\w-]*\d[\w-]*)"_s);
-    const QString exception = event.continuationLines.section(u'\n', 0, 0).section(u':', 0, 0);
+    constexpr qsizetype kWordsInSignature = 3;
+    static const QRegularExpression valuePattern(uR"([:={\[("'<].*|\S*[\d/@]\S*)"_s);
+    const auto withoutValues = [](const QString &text) {
+        return text.left(kMaxMessagePrefixLength).remove(valuePattern).simplified();
+    };
     return event.logger + u' ' +
-           event.message.left(kMaxLogExcerptLength).remove(wordWithDigitPattern) + u' ' +
-           exception.left(kMaxMessagePrefixLength).remove(wordWithDigitPattern);
+           withoutValues(event.message).section(u' ', 0, kWordsInSignature - 1) + u' ' +
+           withoutValues(event.continuationLines.section(u'\n', 0, 0)).section(u' ', 0, 0);
 }
 
 /// Returns the name of the deployed artifact that the logged error `event` is about. Returns an
 /// empty string if the knownerrors.xml entry `row` does not say where to find such a name.
 QString affectedArtifact(const KnownError &row, const LogEvent &event)
 {
-    if (row.textBeforeArtifactName.isEmpty())
-        return {};
-    const QString text = event.message + u'\n' + event.continuationLines;
-    const QChar end = row.textBeforeArtifactName.endsWith(u'\'') ? u'\'' : u' ';
-    return text.section(row.textBeforeArtifactName, 1)
-        .left(kMaxMessagePrefixLength)
-        .simplified()
-        .section(end, 0, 0);
+    static const QRegularExpression endOfWord(u",? .*|,$"_s);
+    for (const QString &prefix : row.textsBeforeArtifactName) {
+        const QString text = event.message + u'\n' + event.continuationLines;
+        QString rest = text.section(prefix, 1).left(kMaxMessagePrefixLength).simplified();
+        if (!rest.isEmpty())
+            return prefix.endsWith(u'\'') ? rest.section(u'\'', 0, 0) : rest.remove(endOfWord);
+    }
+    return {};
+}
+
+QString signatureOf(const KnownError *known, const LogEvent &event)
+{
+    if (known == nullptr)
+        return errorSignature(event);
+    return known->searchTexts.isEmpty() ? event.logger : affectedArtifact(*known, event);
 }
 
 /// Makes room for a new error by removing the least frequent one if the list is full. A recurring
@@ -116,7 +126,10 @@ QString LoggedError::text() const
 
 QString logEventText(const LogEvent &event)
 {
-    const QString message = redactedLogExcerpt(event.message);
+    // Jaggery's messages begin with the classes of all exceptions that wrap the real one.
+    static const QRegularExpression wrappers(
+        uR"(^(?:(?:Wrapped )?(?:\w+\.)+\w+Exception: )+Wrapped )"_s);
+    const QString message = redactedLogExcerpt(QString(event.message).remove(wrappers));
     const QString cause = innermostCause(event);
     if (cause.isEmpty())
         return message;
@@ -130,8 +143,7 @@ QString logEventText(const LogEvent &event)
 void addLoggedError(QList<LoggedError> &errors, const KnownError *known, const LogEvent &event,
                     const KnownError *cause)
 {
-    const QString signature =
-        known == nullptr ? errorSignature(event) : affectedArtifact(*known, event);
+    const QString signature = signatureOf(known, event);
     auto entry = std::ranges::find_if(errors, [&](const LoggedError &error) {
         return error.known == known && error.signature == signature;
     });

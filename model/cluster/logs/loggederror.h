@@ -7,9 +7,9 @@ namespace das {
 /// All occurrences of one error in the log of a server's run.
 struct LoggedError {
     const KnownError *known = nullptr; ///< Null if knownerrors.xml has no row for the error.
-    /// The key by which repetitions of this error are grouped. For an error in knownerrors.xml, it
-    /// is the name of the affected artifact or empty. For other errors, it is derived from the
-    /// message.
+    /// The key by which repetitions of this error are grouped. For an error that knownerrors.xml
+    /// describes by its text, it is the name of the affected artifact or empty. For other errors,
+    /// it is derived from the logger and the message.
     QString signature = {};
     int count = 0;
     FileLocation place = {}; ///< The location of the first occurrence.
@@ -28,6 +28,8 @@ struct LoggedError {
     bool isArtifactDeployedSince = false; ///< True if the log shows the affected artifact since.
 
     ErrorKind kind() const { return known == nullptr ? ErrorKind::Sporadic : known->kind; }
+    /// Returns true if at most the logger of the error is known, and not its meaning.
+    bool isUnknown() const { return known == nullptr || known->searchTexts.isEmpty(); }
     bool losesEvents() const { return known != nullptr && known->losesEvents(); }
     /// Returns the last occurrence as logEventText() does.
     QString text() const;
@@ -43,7 +45,7 @@ QString logEventText(const LogEvent &event);
 
 /// Records an occurrence of an error in `errors`, which has one entry for each distinct error.
 /// `known` is the matching entry of knownerrors.xml, or null. Unknown errors count as the same if
-/// their messages differ only in numbers and IDs. If the list is full, the rarest error is dropped.
+/// their messages differ only in values. If the list is full, the rarest error is dropped.
 void addLoggedError(QList<LoggedError> &errors, const KnownError *known, const LogEvent &event,
                     const KnownError *cause = nullptr);
 

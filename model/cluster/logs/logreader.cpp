@@ -49,6 +49,21 @@ bool isJvmStartupError(std::string_view line)
            line.starts_with("Unrecognized VM option");
 }
 
+/// Parses "ERROR - Type Message", which follows the time on the console of API Manager and of the
+/// Carbon kernel. The result has no time.
+std::optional<LogLineFields> parseShortConsoleFormat(std::string_view text)
+{
+    text.remove_prefix(std::min(text.find_first_not_of(' '), text.size()));
+    for (const LevelName &level : kLevels) {
+        if (!text.starts_with(level.name) || !text.substr(level.name.size()).starts_with("- "))
+            continue;
+        text.remove_prefix(level.name.size() + 2);
+        const size_t end = std::min(text.find(' '), text.size());
+        return LogLineFields{level.level, {}, text.substr(0, end), text.substr(end)};
+    }
+    return std::nullopt;
+}
+
 /// Parses the first line of a log event (facts: logs, lines). Both the format of the log file and
 /// that of the console are accepted. Console lines have no tenant ID, and may have the server's
 /// name after the timestamp.
@@ -79,7 +94,10 @@ std::optional<LogLineFields> parseFirstLineOfEvent(std::string_view line)
             return LogLineFields{level->level, head.substr(timestampOffset + 1, time.size() - 3),
                                  head.substr(name + 1, end - name - 1), line.substr(end + 4)};
     }
-    return std::nullopt;
+    std::optional<LogLineFields> fields = parseShortConsoleFormat(line.substr(place));
+    if (fields)
+        fields->time = head.substr(timestampOffset + 1, time.size() - 3);
+    return fields;
 }
 
 /// Removes the suffix " {org.example.Type}", with which the log file repeats the logging class

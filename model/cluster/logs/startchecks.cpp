@@ -136,9 +136,16 @@ void checkStartNotStuck(const LogCheckInput &input)
 
 void checkStartFinished(const LogCheckInput &input)
 {
-    if (input.isStarting() && !isStartupStuck(input) && !reportWhatStartupAwaits(input))
+    if (!input.isStarting() || isStartupStuck(input) || reportWhatStartupAwaits(input))
+        return;
+    if (input.process())
         input.addIssue(input.facts().run.place, Text::tr("The server is still starting"),
                        Text::tr("Wait a few minutes, then check again"));
+    else
+        input.addIssue(input.facts().last.place,
+                       Text::tr("The log ends before the start is complete"),
+                       Text::tr("Check whether the server still runs. If not, it was killed, for "
+                                "example for lack of memory"));
 }
 
 constexpr LogCheck kStartChecks[] = {
