@@ -59,7 +59,7 @@ constexpr auto kSplitBrainSigns = "member.left member.missing cluster.two-*"_L1;
 
 /// An issue gets the first cause that this table has for it.
 constexpr Explanation kExplanations[] = {
-    {"*"_L1, "events.not-processed spark.script"_L1, isInSameLogEvent},
+    {"*"_L1, "events.not-processed index.not-indexed spark.script"_L1, isInSameLogEvent},
     {"spark.script"_L1, "spark.no-table"_L1, isOnSameNode},
 
     {"service.database"_L1, kDatabaseOutageIssues, isOnAnyNode},
@@ -92,17 +92,18 @@ constexpr Explanation kExplanations[] = {
     {"cluster.off cluster.configuration cluster.not-wka cluster.domain cluster.host cluster.loopback server.memory"_L1,
      "cluster.split"_L1, isOnAnyNode},
     {"cluster.split"_L1,
-     "cluster.groups member.rejoined index.outdated spark.two-leaders ha.two-active ha.disconnected ha.connection ha.sync-failed index.dropped index.shards index.unreachable cluster.member-* spark.no-master spark.stopped spark.unusable spark.heartbeat spark.peer-lost events.not-processed *.errors"_L1,
+     "cluster.groups member.rejoined index.outdated spark.two-leaders ha.two-active ha.disconnected ha.connection ha.sync-failed index.dropped index.shards index.unreachable index.not-indexed cluster.member-* spark.no-master spark.stopped spark.unusable spark.heartbeat spark.peer-lost events.not-processed *.errors"_L1,
      isOnAnyNode},
     // The remedies of these consequences are restarts, which hang while the groups are damaged.
     {"cluster.groups"_L1,
      "cluster.groups cluster.member-* member.rejoined index.* spark.two-leaders spark.no-master spark.stopped spark.unusable spark.script spark.query ha.disconnected ha.two-active ha.none-stores events.not-processed start.unfinished start.stuck *.errors"_L1,
      isOnAnyNode},
     {"member.rejoined"_L1,
-     "index.dropped index.outdated spark.* ha.disconnected events.not-processed"_L1, isOnSameNode},
+     "index.dropped index.outdated index.not-indexed spark.* ha.disconnected events.not-processed"_L1,
+     isOnSameNode},
     {"member.rejoined"_L1, "cluster.member-* index.shards *.errors"_L1, isOnAnyNode},
-    {"index.dropped"_L1, "index.shards"_L1, isOnAnyNode},
-    {kAbsentServerIssues, "index.shards"_L1, isOnNodeWithRole<Role::Indexer>},
+    {"index.dropped"_L1, "index.shards index.not-indexed"_L1, isOnAnyNode},
+    {kAbsentServerIssues, "index.shards index.not-indexed"_L1, isOnNodeWithRole<Role::Indexer>},
     {kAbsentServerIssues, "spark.no-master spark.unusable"_L1, isOnNodeWithRole<Role::Analyzer>},
     {kAbsentServerIssues, "ha.none-stores"_L1, isOnNodeWithRole<Role::Receiver>},
     {"spark.no-master spark.stopped spark.unusable spark.executors"_L1,

@@ -31,7 +31,7 @@ constexpr FunctionRule kFunctionRules[] = {
      "store.* ha.two-active ha.missing"_L1},
     {ClusterFunction::Searching, QT_TRANSLATE_NOOP("das", "Searching"),
      QT_TRANSLATE_NOOP("das", "Searches miss events."), Role::Indexer,
-     "index.shards index.outdated index.lock index.writer-closed"_L1,
+     "index.shards index.not-indexed index.outdated index.lock index.writer-closed"_L1,
      "store.* index.role index.errors cluster.member-gone"_L1},
     {ClusterFunction::Summaries, QT_TRANSLATE_NOOP("das", "Summaries"),
      QT_TRANSLATE_NOOP("das", "Summaries are not being updated."), Role::Analyzer,

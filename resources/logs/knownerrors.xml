@@ -12,7 +12,7 @@
      consequence     The row describes the harm, and not its cause. It is used in addition to the first row that names a cause.
      aborts-start    The server does not complete its start after this event, even if another row names the cause.
      cure            The remedy. A harmless hint has none, and is shown only on request.
-     lost            The error loses events, so it remains as a warning with this text after it has ended.
+     lost            The error loses events, so it ends when it is no longer logged, and remains as a warning with this text.
 
      Do not add a row whose remedy would only be to read the log. The rows at the end cover such errors.
 
@@ -512,10 +512,15 @@
            means="Events are dropped, because they do not match their stream"
            lost="Events were lost, because the server could not match them to a stream"
            cure="Compare the stream's definition on this node with that of the publisher"/>
-    <error id="events.not-processed" consequence="true" until="event-store" kind="traffic" signs="Error processing event"
-           means="Events are lost: they are accepted, but not stored or not indexed"
-           lost="Events were lost: they were accepted, but not stored or not indexed"
-           cure="Check that all indexers and the event store run, and read the cause below this line"/>
+    <!-- The server passes a batch to the indexers after it has stored it (facts: logs, lost events). -->
+    <error id="index.not-indexed" consequence="true" kind="traffic" signs="Error processing event" also="IndexNodeCoordinator.put"
+           means="Events are stored, but not indexed, so searches miss them"
+           lost="Events were stored, but not indexed, so searches miss them"
+           cure="Check that all indexers run, then index those events again: das-setup reindex"/>
+    <error id="events.not-processed" consequence="true" kind="traffic" signs="Error processing event"
+           means="Events are lost: they are accepted, but not stored"
+           lost="Events were lost: they were accepted, but not stored"
+           cure="Check that the event store runs, and read the cause below this line"/>
     <error id="events.queue-full" kind="traffic" signs="Event queue is full"
            means="Events are dropped, because this node cannot pass them on to the address in this line"
            lost="Events were lost, because this node could not pass them on to the address in this line"

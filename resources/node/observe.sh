@@ -3,6 +3,7 @@
 
 # To limit the transfer, only this many bytes at the end of a log are sent in full. From the older part, only the lines that
 # contain a text from --log-texts or --loss-texts are sent. Each is sent with the preceding line, where its log event may begin.
+# A loss is also sent with the next line, which tells whether its events were stored.
 # The latest lines with a text from --trace-texts are sent with the lines that follow them.
 recent_log_bytes=4194304
 max_log_bytes=2147483648
@@ -47,9 +48,8 @@ print_bytes() { # FILE FROM TO
 print_log_part() { # FROM RECENT SIZE PATH
     if [ "$2" -gt "$1" ]; then
         {
-            for texts in "$log_texts" "$loss_texts"; do
-                print_bytes "$4" "$1" "$2" | grep -a -n -B 1 -F -e "$texts" | tail -n "$max_fact_lines"
-            done
+            print_bytes "$4" "$1" "$2" | grep -a -n -B 1 -F -e "$log_texts" | tail -n "$max_fact_lines"
+            print_bytes "$4" "$1" "$2" | grep -a -n -B 1 -A 1 -F -e "$loss_texts" | tail -n "$max_fact_lines"
             print_bytes "$4" "$1" "$2" | grep -a -n -A "$lines_per_trace" -F -e "$trace_texts" | tail -n "$max_trace_lines"
         } | sort -n -u | sed 's/^/log_fact=/'
         report log_skipped "$(print_bytes "$4" "$1" "$2" | wc -l)"

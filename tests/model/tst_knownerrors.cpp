@@ -463,6 +463,10 @@ const LogSample kSamples[] = {
     {"events.dropped", "ERROR", "a.QueueWorker", "Dropping wrongly formatted event sent for -1234"},
     {"events.no-store", "ERROR", "a.B", "Unable to deploy the event store: ORDERS.xml"},
     {"events.not-processed", "ERROR", "a.AnalyticsEventQueueWorker", "Error processing event."},
+    {"index.not-indexed", "ERROR", "a.AnalyticsEventQueueWorker",
+     "Error processing event. java.lang.NullPointerException",
+     "\tat java.util.HashMap.get(HashMap.java:1)\n"
+     "\tat a.indexing.IndexNodeCoordinator.put(IndexNodeCoordinator.java:371)"},
     {"events.on-standby", "WARN", "a.RDBMSAnalyticsRecordStore",
      "Error while updating a Record : ERROR: cannot execute UPDATE in a read-only transaction"},
     {"database.statistics-table", "ERROR", "a.apimgt.B",

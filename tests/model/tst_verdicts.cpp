@@ -15,6 +15,8 @@ namespace {
 using namespace std::chrono_literals;
 
 constexpr const char *kLostBatch = "Error processing event. Communications link failure";
+constexpr const char *kRefusedBatch = "Error processing event. SQL String can not be NULL";
+constexpr const char *kUnindexedBatch = "Error processing event. at a.IndexNodeCoordinator.put";
 constexpr const char *kFailedScript =
     "Error while executing the scheduled task for the script: Totals";
 constexpr const char *kFailedStart =
@@ -54,6 +56,13 @@ struct ObservedCluster {
         return *std::ranges::find(services, kind, &ServiceState::kind);
     }
     void stop(ServiceKind kind) { service(kind).health = ServiceHealth::Down; }
+
+    /// Logs the loss of a batch each second, for ten seconds.
+    void loseEventsSteadily(const char *message)
+    {
+        for (int i = 0; i < 10; ++i)
+            log("receiver1", "AnalyticsEventQueueWorker", message);
+    }
 
     void holdBackExecutionPlan()
     {
@@ -203,19 +212,19 @@ void addIncidentsOfServices()
     addIncident("database responds, but writes fail", "unknown failing ok ok ok",
                 "error database.unreachable +events.not-processed",
                 [](ObservedCluster &cluster) { cluster.log("receiver1", "B", kLostBatch); });
-    addIncident("database responds only to others", "unknown failing unknown unknown unknown",
-                "error service.unreachable +events.not-processed +database.unreachable",
+    addIncident("database responds only to others", "unknown unknown unknown unknown unknown",
+                "error service.unreachable +database.unreachable, warning events.not-processed",
                 [](ObservedCluster &cluster) {
                     cluster.log("receiver1", "B", kLostBatch);
                     cluster.logs.advanceClock(30s);
                     cluster.services[0].disconnectedNodes = {u"receiver1"_s};
                 });
-    addIncident("a ping does not disprove a wrong password", "unknown failing ok ok ok",
-                "error database.denied +events.not-processed", [](ObservedCluster &cluster) {
-                    cluster.log("receiver1", "B",
-                                "Error processing event. Access denied for user 'das'");
-                    cluster.logs.advanceClock(2min);
-                });
+    addIncident(
+        "a ping does not disprove a wrong password", "unknown unknown ok ok ok",
+        "error database.denied, warning events.not-processed", [](ObservedCluster &cluster) {
+            cluster.log("receiver1", "B", "Error processing event. Access denied for user 'das'");
+            cluster.logs.advanceClock(2min);
+        });
 }
 
 void addIncidentsOfNodes()
@@ -285,6 +294,39 @@ void addIncidentsOfNodes()
     });
 }
 
+void addIncidentsOfLosses()
+{
+    static constexpr auto refuseWrites = [](ObservedCluster &cluster) {
+        cluster.loseEventsSteadily(kRefusedBatch);
+        cluster.log("indexer1", "B", "The MySQL server is running with the --read-only option");
+    };
+    addIncident("database is read-only", "ok failing unknown ok ok",
+                "error spark.meta-table +events.not-processed, error database.read-only",
+                refuseWrites);
+    addIncident("database is writable again", "ok ok ok ok ok", "warning events.not-processed",
+                [](ObservedCluster &cluster) {
+                    refuseWrites(cluster);
+                    cluster.logs.advanceClock(20s);
+                });
+    addIncident("two outages", "ok ok ok ok ok",
+                "warning events.not-processed, warning events.not-processed",
+                [](ObservedCluster &cluster) {
+                    for (int i = 0; i < 2; ++i) {
+                        cluster.loseEventsSteadily(kLostBatch);
+                        cluster.logs.advanceClock(30s);
+                    }
+                });
+    addIncident("a publisher sends a bad event each minute", "failing ok ok ok ok",
+                "error events.dropped", [](ObservedCluster &cluster) {
+                    for (int i = 0; i < 2; ++i) {
+                        cluster.log("receiver1", "B", "Dropping wrongly formatted event");
+                        cluster.logs.advanceClock(1min);
+                    }
+                });
+    addIncident("stored, but not indexed", "ok ok failing ok ok", "error index.not-indexed",
+                [](ObservedCluster &cluster) { cluster.loseEventsSteadily(kUnindexedBatch); });
+}
+
 void addIncidentsOfUnknownErrors()
 {
     addIncident("a mapper drops events", "failing ok ok ok ok", "error events.dropped",
@@ -329,6 +371,7 @@ private slots:
         QTest::addColumn<QString>("causes");
         addIncidentsOfNodes();
         addIncidentsOfServices();
+        addIncidentsOfLosses();
         addIncidentsOfUnknownErrors();
     }
     void each_incident_has_its_verdicts_and_causes()

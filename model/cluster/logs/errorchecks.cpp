@@ -18,9 +18,6 @@ using namespace std::chrono_literals;
 /// The time that a receiver needs after its startup to deploy its event stores. Errors about
 /// incoming events are expected until then (facts: logs, lost events).
 constexpr std::chrono::seconds kArtifactDeploymentDelay = 30s;
-/// A service that responds ends an error only if the error has not recurred for this long, because
-/// the node may still fail at a later step than the ping.
-constexpr std::chrono::seconds kQuietTimeAfterOutage = 15s;
 
 enum class ErrorStatus : quint8 {
     Current,
@@ -122,12 +119,10 @@ bool isWithinItsTime(const LoggedError &error, const LogCheckInput &input)
 /// Returns true if the error would have occurred again by now, judging by its last occurrences.
 bool hasStoppedRecurring(const LoggedError &error, const LogCheckInput &input)
 {
-    constexpr int kMinOccurrencesOfSteadyError = 5;
-    const bool isOccasional = !isAboutUnreachableService(error) &&
-                              error.countSinceLastPause < kMinOccurrencesOfSteadyError;
+    const bool isOccasional = !isAboutUnreachableService(error) && !error.isSteady();
     const std::chrono::seconds interval(isOccasional ? error.lastRepeatIntervalSeconds : 0);
     return input.isDown() ||
-           ageOfError(error, input) > std::max(kQuietTimeAfterOutage, 2 * interval);
+           ageOfError(error, input) > std::max(kQuietTimeAfterBurst, 2 * interval);
 }
 
 bool isEndedByService(const LoggedError &error, Recovery service, const LogCheckInput &input)
@@ -182,11 +177,44 @@ bool hasMemberJoinedSince(const LoggedError &error, const LogFacts &facts)
     });
 }
 
+/// Returns true if `error` was last logged during a steady loss of events that has ended since.
+bool isPartOfEndedLoss(const LoggedError &error, const LogCheckInput &input)
+{
+    const std::chrono::seconds age = ageOfError(error, input);
+    return input.anyNodeMatches([age](const LogCheckInput &node) {
+        return node.isLive() &&
+               std::ranges::any_of(node.facts().errors, [&](const LoggedError &loss) {
+                   const std::chrono::seconds end = ageOfError(loss, node);
+                   const std::chrono::seconds duration(logTimeToSeconds(loss.last.time) -
+                                                       logTimeToSeconds(loss.firstOccurrenceTime));
+                   return loss.known->id == "events.not-processed"_L1 && loss.isSteady() &&
+                          hasStoppedRecurring(loss, node) && age >= end - kQuietTimeAfterBurst &&
+                          age <= end + duration + kQuietTimeAfterBurst;
+               });
+    });
+}
+
+/// Returns true if `error` is one of a database, and the event store has accepted writes since.
+bool isEndedByStoredEvents(const LoggedError &error, const LogCheckInput &input)
+{
+    const QString &id = error.known->id;
+    const bool isOfDatabase =
+        id.startsWith("database."_L1) || id.startsWith("store."_L1) || id == "spark.meta-table"_L1;
+    return isOfDatabase && error.kind() != ErrorKind::Permanent &&
+           !isErrorOfStart(error, input.facts()) && hasStoppedRecurring(error, input) &&
+           (!input.process() || respondsToNode(Recovery::EventStore, input)) &&
+           isPartOfEndedLoss(error, input);
+}
+
 bool hasRecovered(const LoggedError &error, const LogCheckInput &input)
 {
     if (error.known == nullptr)
         return false;
     if (error.isArtifactDeployedSince || isSparkTakenOver(error, input))
+        return true;
+    if (error.losesEvents()) // Its cause does not matter.
+        return hasStoppedRecurring(error, input);
+    if (isEndedByStoredEvents(error, input))
         return true;
     if (error.kind() == ErrorKind::Pending)
         return input.isDown() || input.isStarting() || ageOfError(error, input) < 2min;
@@ -194,7 +222,7 @@ bool hasRecovered(const LoggedError &error, const LogCheckInput &input)
         return hasMemberJoinedSince(error, input.facts());
     if (error.known->recovery == Recovery::Spark && isEndedBySparkRestart(error, input))
         return true;
-    // The harm lasts as long as the cause that its own log line names.
+    // A script fails for as long as the cause that its own log line names.
     const QList<LoggedError> &errors = input.facts().errors;
     if (const auto cause = std::ranges::find(errors, error.cause, &LoggedError::known);
         cause != errors.end() && error.kind() != ErrorKind::Permanent)
@@ -249,7 +277,7 @@ QString lossDetailText(const LoggedError &error)
 }
 
 /// Returns the advice about a loss of events that has ended.
-QString adviceAboutPastLoss(const LoggedError &error, ErrorStatus status, const LogFacts &facts)
+QString adviceAboutPastLoss(const LoggedError &error, const LogFacts &facts)
 {
     const bool isOfStart = isErrorOfStart(error, facts, kArtifactDeploymentDelay);
     if (error.isArtifactDeployedSince)
@@ -257,13 +285,13 @@ QString adviceAboutPastLoss(const LoggedError &error, ErrorStatus status, const 
                                     "and the stream is there now")
                          : Text::tr("Nothing is left to do. The stream is there now");
     if (facts.shutdownLogLine.isKnown() && error.firstOccurrenceTime >= facts.shutdownLogLine.time)
-        return Text::tr(
-            "This happened while the server stopped. Send those events again if you need them");
+        return Text::tr("This happened while the server stopped. %1").arg(adviceToSendAgain());
     if (isOfStart && error.signature.isEmpty()) // A stream or a target may still be missing.
-        return Text::tr("This happened during the start. Send those events again if you need them");
-    return status == ErrorStatus::Recovered
-               ? Text::tr("The loss has ended. Send those events again if you need them")
-               : error.known->translatedFix();
+        return Text::tr("This happened during the start. %1").arg(adviceToSendAgain());
+    return error.known->id == "events.not-processed"_L1
+               ? Text::tr("The loss has ended. %1").arg(adviceToSendAgain())
+               : Text::tr("The loss has ended. If it returns: %1")
+                     .arg(error.known->translatedFix());
 }
 
 ClusterIssue toIssue(const LoggedError &error, ErrorStatus status, const LogCheckInput &input)
@@ -286,7 +314,7 @@ ClusterIssue toIssue(const LoggedError &error, ErrorStatus status, const LogChec
         issue.fix = {error.known->translatedFix()};
         if (issue.isPast && error.losesEvents()) {
             issue.message = Text::tr(error.known->pastLoss.constData());
-            issue.fix = {adviceAboutPastLoss(error, status, input.facts())};
+            issue.fix = {adviceAboutPastLoss(error, input.facts())};
         } else if (issue.isPast && issue.severity != Severity::Hint &&
                    error.kind() != ErrorKind::Sporadic) {
             issue.message = Text::tr("Earlier: %1").arg(issue.message);
@@ -306,6 +334,12 @@ ClusterIssue toIssue(const LoggedError &error, ErrorStatus status, const LogChec
 
 } // namespace
 
+QString adviceToSendAgain()
+{
+    return Text::tr("If you need the events of that time, send only those again that the event "
+                    "store lacks");
+}
+
 void addLoggedErrors(const LogCheckInput &input, const QList<LoggedError> &errors)
 {
     for (const LoggedError &error : errors) {
@@ -324,7 +358,7 @@ void addLossesOfEarlierRuns(const LogCheckInput &input)
         if (ageOfError(loss, input) > 24h)
             continue;
         input.issues.append(toIssue(loss, ErrorStatus::Expired, input));
-        input.issues.last().fix = {Text::tr("Send the events of that time again if you need them")};
+        input.issues.last().fix = {adviceToSendAgain()};
     }
 }
 

@@ -20,9 +20,9 @@ constexpr qsizetype kMaxLogExcerptLength = 400;
 /// An error is normally shown as "message Caused by: cause". A message with more characters than
 /// this is truncated, and the error is shown as "cause: message..." instead.
 constexpr qsizetype kMaxMessagePrefixLength = 160;
-/// Repetitions of a logged error that are at most this far apart count as one burst. Only longer
-/// pauses are used to estimate how often the error recurs.
-constexpr std::chrono::seconds kMaxGapInErrorBurst = 20s;
+/// Occasional losses of events that are at most this far apart count as one loss that recurs.
+constexpr std::chrono::seconds kMaxPauseInLoss = 10min;
+constexpr qsizetype kMaxLossesOfOneKind = 10;
 
 /// Returns the innermost exception of an event, such as "PoolExhaustedException: Pool empty". The
 /// result is empty if the event's message already contains that reason.
@@ -99,7 +99,50 @@ qint64 countLostEvents(const LogEvent &event, qint64 previousCount)
                      total.match(text).captured(1).toLongLong()});
 }
 
+qint64 secondsBetween(const QString &earlierTime, const QString &laterTime)
+{
+    return logTimeToSeconds(laterTime) - logTimeToSeconds(earlierTime);
+}
+
+/// Returns true if `error` is a loss of events that had ended before `event`, which has `cause`.
+bool isSeparateLoss(const LoggedError &error, const LogEvent &event, const KnownError *cause)
+{
+    const std::chrono::seconds pause(secondsBetween(error.last.time, event.time));
+    return error.losesEvents() && pause > kQuietTimeAfterBurst &&
+           (error.isSteady() || error.cause != cause || pause > kMaxPauseInLoss);
+}
+
+/// Returns the entry of `errors` that `event` repeats, or else adds one.
+LoggedError &entryForEvent(QList<LoggedError> &errors, const KnownError *known,
+                           const LogEvent &event, const KnownError *cause)
+{
+    const QString signature = signatureOf(known, event);
+    const auto isSame = [&](const LoggedError &error) {
+        return error.known == known && error.signature == signature;
+    };
+    if (const auto latest = std::find_if(errors.rbegin(), errors.rend(), isSame);
+        latest != errors.rend() && !isSeparateLoss(*latest, event, cause))
+        return *latest;
+    if (std::ranges::count_if(errors, isSame) >= kMaxLossesOfOneKind)
+        errors.erase(std::ranges::find_if(errors, isSame));
+    else if (!signature.isEmpty())
+        dropRarestErrorIfFull(errors);
+    return errors.emplaceBack(LoggedError{.known = known,
+                                          .signature = signature,
+                                          .place = event.place,
+                                          .firstOccurrenceTime = event.time,
+                                          .last = event,
+                                          .lastBurstTime = event.time});
+}
+
 } // namespace
+
+bool LoggedError::isSteady() const
+{
+    constexpr int kMinLines = 5;
+    constexpr qint64 kMinSeconds = 3;
+    return countInLastBurst >= kMinLines && secondsBetween(lastBurstTime, last.time) >= kMinSeconds;
+}
 
 QString redactedLogExcerpt(QString text)
 {
@@ -143,30 +186,20 @@ QString logEventText(const LogEvent &event)
 void addLoggedError(QList<LoggedError> &errors, const KnownError *known, const LogEvent &event,
                     const KnownError *cause)
 {
-    const QString signature = signatureOf(known, event);
-    auto entry = std::ranges::find_if(errors, [&](const LoggedError &error) {
-        return error.known == known && error.signature == signature;
-    });
-    if (entry == errors.end()) {
-        if (!signature.isEmpty())
-            dropRarestErrorIfFull(errors);
-        errors.append({known, signature, 0, event.place, event.time, event});
-        entry = std::prev(errors.end());
+    LoggedError &entry = entryForEvent(errors, known, event, cause);
+    if (const qint64 pause = secondsBetween(entry.last.time, event.time);
+        pause > kQuietTimeAfterBurst.count()) {
+        entry.previousRepeatIntervalSeconds = std::exchange(entry.lastRepeatIntervalSeconds, pause);
+        entry.countInLastBurst = 0;
+        entry.lastBurstTime = event.time;
     }
-    const qint64 secondsSinceLastOccurrence =
-        logTimeToSeconds(event.time) - logTimeToSeconds(entry->last.time);
-    if (secondsSinceLastOccurrence > kMaxGapInErrorBurst.count()) {
-        entry->previousRepeatIntervalSeconds =
-            std::exchange(entry->lastRepeatIntervalSeconds, secondsSinceLastOccurrence);
-        entry->countSinceLastPause = 0;
-    }
-    ++entry->count;
-    ++entry->countSinceLastPause;
-    entry->last = event;
-    entry->cause = cause;
-    entry->isArtifactDeployedSince = false;
-    if (entry->losesEvents())
-        entry->lostEventCount = countLostEvents(event, entry->lostEventCount);
+    ++entry.count;
+    ++entry.countInLastBurst;
+    entry.last = event;
+    entry.cause = cause;
+    entry.isArtifactDeployedSince = false;
+    if (entry.losesEvents())
+        entry.lostEventCount = countLostEvents(event, entry.lostEventCount);
 }
 
 } // namespace das

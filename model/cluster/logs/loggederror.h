@@ -2,9 +2,16 @@
 
 #include "cluster/logs/knownerrors.h"
 
+#include <chrono>
+
 namespace das {
 
-/// All occurrences of one error in the log of a server's run.
+/// Occurrences of an error that are at most this far apart form one burst. An error that was logged
+/// steadily has ended after this time without a line.
+inline constexpr std::chrono::seconds kQuietTimeAfterBurst{15};
+
+/// All occurrences of one error in the log of a server's run. Each separate loss of events is an
+/// error of its own.
 struct LoggedError {
     const KnownError *known = nullptr; ///< Null if knownerrors.xml has no row for the error.
     /// The key by which repetitions of this error are grouped. For an error that knownerrors.xml
@@ -15,12 +22,13 @@ struct LoggedError {
     FileLocation place = {}; ///< The location of the first occurrence.
     QString firstOccurrenceTime = {};
     LogEvent last = {};
-    /// The most recent pause between two occurrences of the error, in seconds. Pauses of up to 20
-    /// seconds are ignored, and the value is 0 if there was no longer one.
+    /// The most recent pause between two occurrences of the error, in seconds. Pauses within a
+    /// burst are ignored, and the value is 0 if there was only one burst.
     qint64 lastRepeatIntervalSeconds = 0;
     /// The second most recent pause between two occurrences of the error, in seconds.
     qint64 previousRepeatIntervalSeconds = 0;
-    int countSinceLastPause = 0;
+    int countInLastBurst = 0;
+    QString lastBurstTime = {}; ///< The time of the first occurrence in the last burst.
     /// If `known` is a consequence, the cause that its last occurrence names. May be null.
     const KnownError *cause = nullptr;
     /// The least number of events that were lost. One line often stands for a whole batch.
@@ -31,6 +39,9 @@ struct LoggedError {
     /// Returns true if at most the logger of the error is known, and not its meaning.
     bool isUnknown() const { return known == nullptr || known->searchTexts.isEmpty(); }
     bool losesEvents() const { return known != nullptr && known->losesEvents(); }
+    /// Returns true if the last burst has enough lines, over enough time, to show that the error is
+    /// logged continuously while it lasts.
+    bool isSteady() const;
     /// Returns the last occurrence as logEventText() does.
     QString text() const;
 

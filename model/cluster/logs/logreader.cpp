@@ -19,6 +19,10 @@ constexpr qsizetype kMaxContinuationLinesLength = qsizetype(16) * 1024;
 /// level and logging class.
 constexpr size_t kMaxLinePrefixLength = 1024;
 
+/// This frame of a stack trace is kept, because it shows that the events of an error were stored
+/// (facts: logs, lost events).
+constexpr std::string_view kFrameAfterStoring = "IndexNodeCoordinator.put";
+
 struct LevelName {
     std::string_view name;
     LogLevel level;
@@ -281,8 +285,9 @@ void LogReader::processLine(std::string_view line, const LogEventHandler &handle
         recordContainerName(strippedLine.container);
     } else if (m_pendingEventPassesFilter) {
         const bool isStackFrameLine = isStackFrame(strippedLine.text);
-        if (m_eventContinuationLines.size() < kMaxContinuationLinesLength &&
-            !(isStackFrameLine && m_isInStackTrace))
+        const bool isOmitted = isStackFrameLine && m_isInStackTrace &&
+                               strippedLine.text.find(kFrameAfterStoring) == kNotFoundPosition;
+        if (m_eventContinuationLines.size() < kMaxContinuationLinesLength && !isOmitted)
             m_eventContinuationLines +=
                 QString::fromUtf8(strippedLine.text)
                     .left(kMaxContinuationLinesLength - m_eventContinuationLines.size()) +

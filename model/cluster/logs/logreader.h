@@ -27,7 +27,8 @@ struct LogEvent {
     QString time;
     QString logger; ///< The Java class that logged the event.
     QString message;
-    /// The lines after the first line of the event. Each stack trace is cut after its first frame.
+    /// The lines after the first line of the event. Each stack trace is cut after its first frame,
+    /// except for the frame that tells stored events from lost ones.
     QString continuationLines;
 
     bool operator==(const LogEvent &) const = default;

@@ -201,7 +201,7 @@ void checkPastLossOfStandby(const LogCheckInput &input)
         Text::tr("The events that the standby got from %1 to %2 were lost. The log does not show "
                  "their number")
             .arg(reconnection.value.left(kLogTimeLength), reconnection.time.left(kLogTimeLength)),
-        Text::tr("The loss has ended. Send those events again if you need them"));
+        Text::tr("The loss has ended. %1").arg(adviceToSendAgain()));
     issue.isPast = true;
 }
 
@@ -227,7 +227,7 @@ void checkFailoverWasOrderly(const LogCheckInput &input)
                        Text::tr("Events may have been lost from the failure of the active receiver "
                                 "until this one took over at %1")
                            .arg(takeover.time.left(kLogTimeLength)),
-                       Text::tr("Send the events of that time again if you need them"));
+                       adviceToSendAgain());
     issue.isPast = true;
     if (const int seconds = input.plan.cluster.failoverSeconds; seconds > 0)
         issue.detail = Text::tr("With this plan, a failover takes up to about %1 s. The log does "

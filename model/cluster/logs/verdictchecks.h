@@ -82,6 +82,10 @@ std::span<const LogCheck> roleChecks();
 /// evidence of recovery it is left out, unless it has lost events.
 void addLoggedErrors(const LogCheckInput &input, const QList<LoggedError> &errors);
 
+/// Returns the advice about lost events. A part of them may have been stored, and would then count
+/// twice.
+QString adviceToSendAgain();
+
 /// Adds a warning for each loss of events in the last day that preceded the start of the server.
 void addLossesOfEarlierRuns(const LogCheckInput &input);
 
