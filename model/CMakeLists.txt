@@ -188,11 +188,14 @@ set(sources
     cluster/diagnosismarks.cpp
     cluster/eventclient.cpp
     cluster/hostchecks.cpp
+    cluster/measuretables.cpp
     cluster/nodekeystore.cpp
+    cluster/refusedpassword.cpp
     cluster/remotelog.cpp
     cluster/restclient.cpp
     cluster/serverconnection.cpp
     cluster/servicechecks.cpp
+    cluster/tablemeasurement.cpp
     cluster/testevent.cpp
     cluster/testeventrecorder.cpp
     cluster/testeventstep.cpp

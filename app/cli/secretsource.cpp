@@ -250,6 +250,17 @@ QStringList passwordNamesOfCommand(const ClusterPlan &plan, const CommandContext
 
 } // namespace
 
+bool loadAdminPassword(DeploymentInput &input, CommandContext &context)
+{
+    const Result<Secrets> secrets =
+        readStoredSecrets(context.text(u"--secrets"_s), {kAdminPasswordName}, input.plan, context);
+    if (!secrets)
+        context.reportError(ExitUsage, secrets.error());
+    else if (secrets->contains(kAdminPasswordName))
+        input.secrets.insert(kAdminPasswordName, secrets->value(kAdminPasswordName));
+    return secrets.has_value();
+}
+
 bool loadStoredSecrets(DeploymentInput &input, CommandContext &context)
 {
     QStringList names = missingRequiredPasswordNames(input.plan, {}) +

@@ -31,6 +31,10 @@ Result<QString> readSshPassword(const ClusterPlan &plan, const CommandContext &c
 bool loadSecrets(DeploymentInput &input, const QStringList &requiredNames, CommandContext &context,
                  const QStringList &optionalPasswordNames = {});
 
+/// Adds the administrator's password to `input` if it can be found without a prompt. On failure,
+/// prints the error, sets the exit code to ExitUsage and returns false.
+bool loadAdminPassword(DeploymentInput &input, CommandContext &context);
+
 /// Stores in `input` the passwords of the plan that can be found without a prompt. Those from
 /// --secrets and from the environment count as new passwords, and the others as remembered ones. On
 /// failure, prints the error, sets the exit code to ExitUsage and returns false.

@@ -1,11 +1,13 @@
 #include "cli/commands.h"
 
 #include "cli/interruption.h"
+#include "cli/secretsource.h"
 #include "cli/signin.h"
 #include "cli/statusevent.h"
 #include "cli/statusreport.h"
 #include "cluster/clustermonitor.h"
 #include "cluster/logs/nodelog.h"
+#include "cluster/verdicts.h"
 #include "support/text.h"
 
 #include <QDeadlineTimer>
@@ -136,21 +138,16 @@ void printStatusFromLogFiles(const DeploymentInput &input, CommandContext &conte
         context.exitCode = ExitIssuesFound;
 }
 
-/// Implements `das-setup status --event`: prints the status of the cluster, and then sends a test
-/// event through the cluster to check that events are stored.
-void printStatusAndSendTestEvent(const ClusterDiagnosis &diagnosis, ClusterMonitor &monitor,
+/// Implements `das-setup status --event`. The status comes last, because a failed step of the test
+/// event overrules its verdict.
+void sendTestEventAndPrintStatus(const ClusterDiagnosis &diagnosis, ClusterMonitor &monitor,
                                  const CancelCheck &isCancelled, CommandContext &context)
 {
-    if (!context.wantsJson()) {
-        printStatus(diagnosis, context);
+    const TestEventResult result = runTestEvent(monitor, isCancelled, context);
+    if (!context.wantsJson())
         context.print({});
-    }
-    const Result<TestEventResult> result = runTestEvent(monitor, isCancelled, context);
-    if (!result)
-        return context.reportError(ExitUsage, result.error());
-    if (context.wantsJson())
-        printStatus(diagnosis, context, &*result);
-    if (!result->hasPassed)
+    printStatus(withTestEvent(diagnosis, result.eventSteps), context, &result);
+    if (!result.hasPassed)
         context.exitCode = ExitIssuesFound;
 }
 
@@ -163,7 +160,7 @@ void runStatus(CommandContext &context)
         return context.reportError(
             ExitUsage, {Text::tr("%1 cannot be used with %2")
                             .arg(mutuallyExclusiveOptions[0], mutuallyExclusiveOptions[1])});
-    const std::optional<DeploymentInput> input = loadNonEmptyPlan(context);
+    std::optional<DeploymentInput> input = loadNonEmptyPlan(context);
     if (!input)
         return;
     if (!context.optionValues(u"--logs"_s).isEmpty())
@@ -171,6 +168,8 @@ void runStatus(CommandContext &context)
     Result<NodeAccess> options = readNodeAccess(input->plan, context);
     if (!options)
         return context.reportError(ExitUsage, options.error());
+    if (!loadAdminPassword(*input, context))
+        return;
     const Interruption interruption;
     options->isCancelled = [&interruption] { return interruption.isStopRequested(); };
     ClusterMonitor monitor(*input, *options);
@@ -183,7 +182,7 @@ void runStatus(CommandContext &context)
     if (isWatching || interruption.isStopRequested())
         return;
     if (shouldSendTestEvent)
-        printStatusAndSendTestEvent(diagnosis, monitor, options->isCancelled, context);
+        sendTestEventAndPrintStatus(diagnosis, monitor, options->isCancelled, context);
     else
         printStatus(diagnosis, context);
 }
@@ -205,13 +204,15 @@ Command statusCommand()
          Completion::nodeAndFilePair()},
         {u"--json"_s, OptionKind::Flag,
          Text::tr("Prints a JSON object with these keys: %1")
-             .arg("verdicts, services, nodes, issues"_L1)}};
+             .arg("verdicts, evidence, tables, services, nodes, issues"_L1)}};
     return {
         u"status"_s,
         Text::tr("Shows whether the cluster is working, and if not, why not"),
         Text::tr("It asks each node over SSH, or directly if all installation folders are on "
                  "this computer and no SSH user is given. The databases and the other services are "
-                 "asked from the nodes, without a password. Exit code 1: a node or a service is "
+                 "asked from the nodes, without a password. If this computer has the "
+                 "administrator's password, it also shows how recent the events and summaries are. "
+                 "Exit code 1: a node or a service is "
                  "down, there is an error, or the test event has not passed. With --logs, only an "
                  "error in the logs counts."),
         {u"das-setup status orders.dasplan"_s, u"das-setup status orders.dasplan --watch"_s,

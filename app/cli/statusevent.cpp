@@ -52,20 +52,16 @@ bool confirmDeployingTestStream(const QString &question, const CommandContext &c
 
 } // namespace
 
-Result<TestEventResult> runTestEvent(ClusterMonitor &monitor, const CancelCheck &isCancelled,
-                                     const CommandContext &context)
+TestEventResult runTestEvent(ClusterMonitor &monitor, const CancelCheck &isCancelled,
+                             const CommandContext &context)
 {
     const ClusterPlan &plan = monitor.input().plan;
-    const Result<Secrets> secrets =
-        readSecrets(context.text(u"--secrets"_s), {}, plan, context, {kAdminPasswordName});
-    if (!secrets)
-        return tl::unexpected(secrets.error());
     const auto askPassword = [&context](const QString &user) {
         return promptForPassword(Text::tr("Password of the administrator %1").arg(oneLine(user)),
                                  context);
     };
     const TestEventResult result =
-        sendTestEvent(monitor, {.password = secrets->value(kAdminPasswordName),
+        sendTestEvent(monitor, {.password = monitor.input().secrets.value(kAdminPasswordName),
                                 .askPassword = askPassword,
                                 .confirmDeployment =
                                     [&context](const QString &question) {

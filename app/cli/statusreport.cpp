@@ -98,6 +98,21 @@ QJsonObject nodeToJson(const NodeDiagnosis &node, const TestEventResult *event)
     return object;
 }
 
+QJsonArray tablesToJson(const TableMeasurement &measurement)
+{
+    QJsonArray tables;
+    for (const MeasuredTable &table : measurement.tables) {
+        const RecordAge age = measurement.ageOf(table);
+        tables.append(QJsonObject{
+            {u"name"_s, table.name},
+            {u"kind"_s, table.kind == TableKind::Events ? u"events"_s : u"summaries"_s},
+            {u"maxAgeSeconds"_s, age == RecordAge::NoneInLastDay
+                                     ? QJsonValue()
+                                     : qint64(kRecordAgeLimits.at(size_t(age)).count())}});
+    }
+    return tables;
+}
+
 } // namespace
 
 QStringList formatCauses(const ClusterDiagnosis &diagnosis)
@@ -124,11 +139,11 @@ QStringList formatClusterStatus(const ClusterDiagnosis &diagnosis)
     for (const FunctionVerdict &job : diagnosis.verdicts)
         titleWidth = std::max(titleWidth, job.title().size());
     QStringList lines;
-    // The reason for a failure is among the causes below.
     for (const FunctionVerdict &job : diagnosis.verdicts)
-        lines.append(statusRow(verdictName(job.verdict), job.title().leftJustified(titleWidth),
-                               job.verdict == Verdict::Unknown ? job.reason : QString())
-                         .trimmed());
+        lines.append(
+            statusRow(verdictName(job.verdict), job.title().leftJustified(titleWidth), job.reason));
+    if (diagnosis.isObserved())
+        lines.append(statusRow(u"tables"_s, diagnosis.tables.summary()));
     if (const QStringList causes = formatCauses(diagnosis); !causes.isEmpty())
         lines << QString() << causes;
     lines.append(QString());
@@ -144,8 +159,11 @@ QStringList formatClusterStatus(const ClusterDiagnosis &diagnosis)
 QJsonObject clusterStatusToJson(const ClusterDiagnosis &diagnosis, const TestEventResult *event)
 {
     QJsonObject verdicts;
-    for (const FunctionVerdict &job : diagnosis.verdicts)
+    QJsonObject evidence;
+    for (const FunctionVerdict &job : diagnosis.verdicts) {
         verdicts.insert(job.name(), verdictName(job.verdict));
+        evidence.insert(job.name(), job.reason);
+    }
     QJsonArray services;
     for (const ServiceState &service : diagnosis.services)
         services.append(QJsonObject{{u"service"_s, serviceKindName(service.kind)},
@@ -156,6 +174,8 @@ QJsonObject clusterStatusToJson(const ClusterDiagnosis &diagnosis, const TestEve
     for (const NodeDiagnosis &node : diagnosis.nodes)
         nodes.append(nodeToJson(node, event));
     return {{u"verdicts"_s, verdicts},
+            {u"evidence"_s, evidence},
+            {u"tables"_s, tablesToJson(diagnosis.tables)},
             {u"services"_s, services},
             {u"nodes"_s, nodes},
             {u"issues"_s, causesToJson(diagnosis.issues)}};

@@ -1,6 +1,8 @@
 #include "cluster/adminaccess.h"
 
+#include "cluster/diagnosis.h"
 #include "support/oneline.h"
+#include "support/text.h"
 
 #include <algorithm>
 
@@ -26,6 +28,13 @@ QString AdminAccess::redacted(QString text) const
     return oneLine(text.left(kMaxServerMessageLength));
 }
 
+NodeFailure AdminAccess::accessDeniedFailure() const
+{
+    return {.cause = Text::tr("Access denied for %1").arg(user),
+            .remedy = Text::tr("Check the administrator's password (%1)").arg(kAdminPasswordName),
+            .isAccessDenied = true};
+}
+
 AdminAccess adminAccessTo(const NodeState &node, const DeploymentInput &input,
                           const QString &password, const CancelCheck &isCancelled)
 {
@@ -39,6 +48,25 @@ AdminAccess adminAccessTo(const NodeState &node, const DeploymentInput &input,
             .user = node.adminName.isEmpty() ? u"admin"_s : node.adminName,
             .password = password,
             .isCancelled = isCancelled};
+}
+
+NodeResult<AdminAccess> findAdminAccess(const ClusterState &state, const DeploymentInput &input,
+                                        const CancelCheck &isCancelled)
+{
+    const QString password = input.secrets.value(kAdminPasswordName);
+    if (password.isEmpty())
+        return tl::unexpected(
+            NodeFailure{Text::tr("This computer does not have the administrator's password")});
+    for (const NodePlan &planned : input.plan.nodesWith(Role::Dashboard) + input.plan.nodes) {
+        const NodeState *node = state.find(planned.id);
+        if (node == nullptr || node->isServerSuspended ||
+            serverStateOf(*node) != ServerState::Running)
+            continue;
+        const AdminAccess access = adminAccessTo(*node, input, password, isCancelled);
+        if (node->openPorts.value_or(QList<int>()).contains(access.port("https"_L1)))
+            return access;
+    }
+    return tl::unexpected(NodeFailure{Text::tr("No running server listens on its HTTPS port")});
 }
 
 } // namespace das

@@ -30,10 +30,17 @@ struct AdminAccess {
     /// Returns a text from the server as one short line. The password is masked, unless it is the
     /// product's default password.
     QString redacted(QString text) const;
+    /// Returns the failure for a server that refuses the credentials.
+    NodeFailure accessDeniedFailure() const;
 };
 
 /// Returns the access to the server of `node`, which must be an observed node of `input.plan`.
 AdminAccess adminAccessTo(const NodeState &node, const DeploymentInput &input,
                           const QString &password, const CancelCheck &isCancelled);
+
+/// Returns the access to a running server of `state` that listens on its HTTPS port, with the
+/// administrator's password of `input`. Fails if there is no such server, or no password.
+NodeResult<AdminAccess> findAdminAccess(const ClusterState &state, const DeploymentInput &input,
+                                        const CancelCheck &isCancelled);
 
 } // namespace das

@@ -1,5 +1,8 @@
 #include "cluster/clustermonitor.h"
 
+#include "cluster/measuretables.h"
+#include "cluster/refusedpassword.h"
+#include "cluster/servicechecks.h"
 #include "support/text.h"
 
 #include <QFileInfo>
@@ -7,6 +10,21 @@
 #include <algorithm>
 
 namespace das {
+
+namespace {
+
+/// Returns true if the node has just logged an error of a database. A server that cannot read its
+/// user database refuses the right password too (facts: clients, rest api).
+bool hasJustLoggedDatabaseError(const NodeState &node)
+{
+    constexpr qint64 kMaxAgeSeconds = 60;
+    return node.log && std::ranges::any_of(node.log->errors, [&node](const LoggedError &error) {
+               return error.known->id.startsWith("database."_L1) &&
+                      node.secondsSince(error) <= kMaxAgeSeconds;
+           });
+}
+
+} // namespace
 
 bool areNodesOnThisComputer(const ClusterPlan &plan, const SshAccess &access)
 {
@@ -26,6 +44,7 @@ bool areNodesOnThisComputer(const ClusterPlan &plan, const SshAccess &access)
 
 ClusterMonitor::ClusterMonitor(DeploymentInput input, NodeAccess options)
     : m_input(std::move(input)),
+      m_isCancelled(options.isCancelled),
       m_nodeClient(m_input, std::move(options))
 {
 }
@@ -34,6 +53,7 @@ ClusterDiagnosis ClusterMonitor::refresh()
 {
     observeNodes();
     observeServices();
+    observeTables();
     return diagnoseState();
 }
 
@@ -42,17 +62,24 @@ ClusterDiagnosis ClusterMonitor::poll()
     if (m_nextNodeObservation.hasExpired() || !m_nodeClient.areServersUnchanged(m_state)) {
         observeNodes();
     } else {
-        for (NodeState &node : m_state.nodes)
-            node.observedAt = QDateTime::currentDateTimeUtc();
+        for (NodeState &node : m_state.nodes) {
+            const qint64 seconds = node.observedAt.secsTo(QDateTime::currentDateTimeUtc());
+            node.observedAt = node.observedAt.addSecs(seconds);
+            node.logAgeSeconds += seconds;
+            node.serverUptimeSeconds += seconds;
+        }
     }
     if (m_nextServiceObservation.hasExpired())
         observeServices();
+    if (m_nextTableObservation.hasExpired())
+        observeTables();
     const ClusterDiagnosis diagnosis = diagnoseState();
     // The error of a node can end without a new line in its log.
     constexpr std::chrono::seconds kIntervalDuringError{15};
-    if (!std::ranges::all_of(diagnosis.nodes, &NodeDiagnosis::isWorking))
-        m_nextNodeObservation =
-            std::min(m_nextNodeObservation, QDeadlineTimer(kIntervalDuringError));
+    if (!diagnosis.isWorking()) {
+        for (QDeadlineTimer *next : {&m_nextNodeObservation, &m_nextTableObservation})
+            *next = std::min(*next, QDeadlineTimer(kIntervalDuringError));
+    }
     return diagnosis;
 }
 
@@ -114,6 +141,39 @@ void ClusterMonitor::observeServices()
     constexpr std::chrono::seconds kInterval{5};
     m_state.services = m_nodeClient.observeServices(m_state);
     m_nextServiceObservation.setRemainingTime(kInterval);
+}
+
+void ClusterMonitor::observeTables()
+{
+    constexpr std::chrono::seconds kInterval{60};
+    const NodeResult<TableMeasurement> tables = askForTables();
+    m_state.tables = tables ? *tables : TableMeasurement{.obstacle = tables.error().cause};
+    m_nextTableObservation.setRemainingTime(kInterval);
+    if (tables || !tables.error().isAccessDenied)
+        return;
+    observeNodes();
+    if (std::ranges::none_of(m_state.nodes, hasJustLoggedDatabaseError))
+        setAdminPasswordRefused(m_input, true);
+}
+
+NodeResult<TableMeasurement> ClusterMonitor::askForTables()
+{
+    constexpr std::chrono::seconds kRequestTimeLimit{5};
+    return findAdminAccess(m_state, m_input, m_isCancelled)
+        .and_then([&](const AdminAccess &access) -> NodeResult<TableMeasurement> {
+            if (isAdminPasswordRefused(m_input))
+                return tl::unexpected(NodeFailure{
+                    Text::tr("The administrator's password was refused. It is tried again when it "
+                             "changes, or with a test event")});
+            // The request would hang, or make the server log an error.
+            for (const ClusterIssue &outage :
+                 findServiceIssues(m_state.services.value_or(QList<ServiceState>()))) {
+                if (outage.failingFunctions.testAnyFlags(ClusterFunction::Receiving |
+                                                         ClusterFunction::Storing))
+                    return tl::unexpected(NodeFailure{outage.message});
+            }
+            return measureTables(RestClient(access, kRequestTimeLimit), m_state.tables);
+        });
 }
 
 Result<QString> readServerLog(NodeClient &nodeClient, const QString &node, int maxLines)

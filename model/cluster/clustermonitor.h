@@ -2,6 +2,7 @@
 
 #include "cluster/diagnosis.h"
 #include "cluster/nodeclient.h"
+#include "cluster/serverconnection.h"
 
 #include <QDeadlineTimer>
 
@@ -23,11 +24,12 @@ public:
     ~ClusterMonitor() = default;
 
     /// Queries the state of all nodes and services, and diagnoses the cluster. If a node cannot be
-    /// queried, the reason is reported as an issue of that node.
+    /// queried, the reason is reported as an issue of that node. If the input has the
+    /// administrator's password, the tables are measured too, unless that password was refused.
     ClusterDiagnosis refresh();
     /// Returns the diagnosis like refresh(), but costs little while nothing changes. Each call
-    /// notices an ended server or a new error. Services are asked every few seconds, and files and
-    /// disks are examined once a minute.
+    /// notices an ended server or a new error. Services are asked every few seconds, and files,
+    /// disks and tables are examined once a minute.
     ClusterDiagnosis poll();
 
     /// Returns the distinct plans that were in effect on the nodes when each was last reached.
@@ -45,13 +47,17 @@ private:
     ClusterDiagnosis diagnoseState() const;
     void observeNodes();
     void observeServices();
+    void observeTables();
+    NodeResult<TableMeasurement> askForTables();
 
     DeploymentInput m_input;
+    CancelCheck m_isCancelled;
     NodeClient m_nodeClient;
     ClusterState m_state;
     QMap<QString, NodeHistory> m_historiesWithPlans; ///< The key is the ID of the node.
     QDeadlineTimer m_nextNodeObservation;
     QDeadlineTimer m_nextServiceObservation;
+    QDeadlineTimer m_nextTableObservation;
 };
 
 /// Returns the last `maxLines` lines that the server of `node` has logged in its last run. Very

@@ -84,6 +84,11 @@ void parseMonitoringValues(const QList<KeyValueLine> &lines, NodeState &state)
 
 } // namespace
 
+qint64 NodeState::secondsSince(const LoggedError &error) const
+{
+    return logAgeSeconds + logTimeToSeconds(log->last.time) - logTimeToSeconds(error.last.time);
+}
+
 const NodeState *ClusterState::find(const QString &node) const
 {
     const auto found = std::ranges::find(nodes, node, &NodeState::node);

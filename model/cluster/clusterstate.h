@@ -5,6 +5,7 @@
 /// and the deployment schedule are computed from this data alone, without contacting a host again.
 
 #include "cluster/logs/logfacts.h"
+#include "cluster/tablemeasurement.h"
 #include "cluster/workingcopy.h"
 #include "node/nodeagreement.h"
 #include "pack/keystore.h"
@@ -34,6 +35,7 @@ struct NodeFailure {
     QString remedy = {}; ///< May be empty.
     /// True if ssh or sudo has failed, rather than the command that was to run on the node.
     bool isUnreachable = false;
+    bool isAccessDenied = false; ///< True if a server has refused the administrator's password.
 };
 
 /// A Spark executor process that has exited in the last ten minutes although the WSO2 server on its
@@ -131,12 +133,15 @@ struct NodeState {
 
     bool isRunning() const { return !server.isEmpty(); }
     bool wasInspected() const { return observedAt.isValid() && !failure; }
+    /// Returns the seconds since `error`, which is one of `log`, was last logged.
+    qint64 secondsSince(const LoggedError &error) const;
 };
 
 struct ClusterState {
     QList<NodeState> nodes;
     /// The servers around the cluster, or std::nullopt if they were not asked.
     std::optional<QList<ServiceState>> services = {};
+    TableMeasurement tables = {};
 
     /// Returns the state of `node`, or nullptr if it was not inspected.
     const NodeState *find(const QString &node) const;

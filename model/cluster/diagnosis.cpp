@@ -192,6 +192,21 @@ NodeDiagnosis diagnoseNode(const ProductProfile &profile, const ClusterPlan &pla
     return node;
 }
 
+std::optional<ProcessObservation> processObservationOf(const NodeState &node,
+                                                       const ClusterState &cluster)
+{
+    if (!node.wasInspected())
+        return std::nullopt;
+    return ProcessObservation{
+        .isRunning = node.isRunning(),
+        .logAgeSeconds = node.logAgeSeconds,
+        .indexId = node.indexId,
+        .respondingServices = cluster.services ? servicesRespondingTo(node.node, *cluster.services)
+                                               : QList<Recovery>(),
+        .time = node.observedAt,
+        .newestEventTime = cluster.tables.newestEventTime()};
+}
+
 /// Returns the most harmful failure as a sentence, or an empty string if no job fails.
 QString worstFailureSentence(const QList<FunctionVerdict> &verdicts)
 {
@@ -264,7 +279,8 @@ int ClusterDiagnosis::count(Severity severity) const
 bool ClusterDiagnosis::isWorking() const
 {
     return !nodes.isEmpty() && std::ranges::all_of(nodes, &NodeDiagnosis::isWorking) &&
-           std::ranges::none_of(issues, &ClusterIssue::isError);
+           std::ranges::none_of(issues, &ClusterIssue::isError) &&
+           std::ranges::count(verdicts, Verdict::Failing, &FunctionVerdict::verdict) == 0;
 }
 
 bool ClusterDiagnosis::isObserved() const
@@ -342,16 +358,13 @@ ClusterDiagnosis diagnose(const ProductProfile &profile, const ClusterPlan &plan
                 ? *found
                 : NodeState{.node = node.id, .log = fail(Text::tr("it was not read"))});
         logs.append(parsedLogOfRunningServer(nodeState));
-        processes.emplaceBack();
-        if (nodeState.wasInspected())
-            processes.last() = {nodeState.isRunning(), nodeState.logAgeSeconds, nodeState.indexId,
-                                state.services ? servicesRespondingTo(node.id, *state.services)
-                                               : QList<Recovery>()};
+        processes.append(processObservationOf(nodeState, state));
     }
     const QList<NodeLogAssessment> logAssessments =
         evaluateClusterLogs(profile, plan, logs, processes);
     ClusterDiagnosis diagnosis{.nodes = {},
-                               .services = state.services.value_or(QList<ServiceState>())};
+                               .services = state.services.value_or(QList<ServiceState>()),
+                               .tables = state.tables};
     const NodeState *committer = state.find(plan.deploymentSync.autoCommitNodeId);
     for (qsizetype i = 0; i < states.size(); ++i) {
         NodeDiagnosis &node = diagnosis.nodes.emplaceBack(

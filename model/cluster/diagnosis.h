@@ -75,7 +75,7 @@ QString verdictName(Verdict verdict);
 struct FunctionVerdict {
     ClusterFunction function = ClusterFunction::Receiving;
     Verdict verdict = Verdict::Unknown;
-    QString reason = {}; ///< A translated sentence. It is empty for Verdict::Ok.
+    QString reason = {}; ///< The translated observation on which the verdict rests.
 
     QString name() const;  ///< Returns the untranslated name for JSON, such as "storing".
     QString title() const; ///< Returns the translated name, such as "Storing".
@@ -89,6 +89,7 @@ struct ClusterDiagnosis {
     QList<FunctionVerdict> verdicts = {};
     QList<ServiceState> services = {};
     QList<ClusterIssue> issues = {}; ///< The issues that belong to no single node.
+    TableMeasurement tables = {};
 
     /// Returns the issues of the cluster and of all its nodes, the most harmful first.
     QList<ClusterIssue> causes() const;
@@ -98,7 +99,8 @@ struct ClusterDiagnosis {
     int count(Severity severity) const;
     /// Returns the diagnosis of `node`, or nullptr if the plan has no such node.
     const NodeDiagnosis *find(const QString &node) const;
-    /// Returns true if there are nodes, all of them are running, and there is no error.
+    /// Returns true if there are nodes, all of them are running, and there is neither an error nor
+    /// a failing verdict.
     bool isWorking() const;
     /// Returns the result in a few translated sentences, such as "6 of 7 nodes are running.
     /// There are 2 errors."

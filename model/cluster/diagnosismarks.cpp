@@ -158,13 +158,15 @@ StatusMark clusterStatusMark(const ClusterDiagnosis &diagnosis)
         marks.append(issue.isError() ? StatusMark::Error : StatusMark::Warning);
     if (std::ranges::count(diagnosis.verdicts, Verdict::Unknown, &FunctionVerdict::verdict) > 0)
         marks.append(StatusMark::Warning);
+    if (std::ranges::count(diagnosis.verdicts, Verdict::Failing, &FunctionVerdict::verdict) > 0)
+        marks.append(StatusMark::Error);
     return mostImportantStatusMark(marks);
 }
 
 DiagramElementState diagramStateForVerdict(const FunctionVerdict &verdict)
 {
     if (verdict.verdict == Verdict::Ok)
-        return {StatusMark::Passed, Text::tr("Working")};
+        return {StatusMark::Passed, Text::tr("Working"), verdict.reason};
     if (verdict.verdict == Verdict::Failing)
         return {StatusMark::Error, Text::tr("Failing"), verdict.reason};
     return {StatusMark::Unknown, Text::tr("Unknown"), verdict.reason};

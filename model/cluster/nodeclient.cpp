@@ -37,10 +37,9 @@ bool hasLoggedFailedConnection(const NodeState &state)
 {
     constexpr qint64 kMaxAgeSeconds = 1800;
     return state.log && std::ranges::any_of(state.log->errors, [&state](const LoggedError &error) {
-               const qint64 age = state.logAgeSeconds + logTimeToSeconds(state.log->last.time) -
-                                  logTimeToSeconds(error.last.time);
                return error.kind() == ErrorKind::Connection &&
-                      (age <= kMaxAgeSeconds || state.log->startFailure.isKnown());
+                      (state.secondsSince(error) <= kMaxAgeSeconds ||
+                       state.log->startFailure.isKnown());
            });
 }
 

@@ -6,6 +6,7 @@
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
+#include <QUrl>
 #include <QXmlStreamReader>
 
 namespace das {
@@ -40,7 +41,59 @@ QStringList soapValues(const QByteArray &body, const QString &name)
     return values;
 }
 
+QByteArray pathOfTable(const QString &table)
+{
+    return "/analytics/tables/" + QUrl::toPercentEncoding(table);
+}
+
+QByteArray timestampText(const QDateTime &time)
+{
+    return QByteArray::number(time.toMSecsSinceEpoch());
+}
+
 } // namespace
+
+RestClient::RestClient(AdminAccess access, std::chrono::seconds timeLimit)
+    : m_access(std::move(access)),
+      m_timeLimit(timeLimit)
+{
+}
+
+NodeResult<QStringList> RestClient::tableNames() const
+{
+    return request("GET /analytics/tables", {}, QJsonValue::Array).map([](const QJsonValue &list) {
+        QStringList names = list.toVariant().toStringList();
+        names.removeAll(kTestStreamName);
+        names.sort();
+        return names;
+    });
+}
+
+NodeResult<bool> RestClient::hasSummaries(const QString &table) const
+{
+    return request("GET /analytics/recordstore?table=" + QUrl::toPercentEncoding(table), {},
+                   QJsonValue::String, QString())
+        .map([](const QJsonValue &store) { return store == "PROCESSED_DATA_STORE"_L1; });
+}
+
+NodeResult<QDateTime> RestClient::findRecord(const QString &table, const TimeSpan &period,
+                                             qint64 skippedCount) const
+{
+    // The server sends only the listed columns, and this one does not exist.
+    const QByteArrayList path{pathOfTable(table), timestampText(period.from),
+                              timestampText(period.to), QByteArray::number(skippedCount),
+                              "1?columns=_none"};
+    return request("GET " + path.join('/'), {}, QJsonValue::Array, QJsonArray())
+        .and_then([this](const QJsonValue &records) -> NodeResult<QDateTime> {
+            if (records.toArray().isEmpty())
+                return QDateTime();
+            const QJsonValue timestamp = records[0]["timestamp"_L1];
+            if (!timestamp.isDouble())
+                return tl::unexpected(
+                    m_access.connectionTo("https"_L1).unexpectedResponseFailure());
+            return QDateTime::fromMSecsSinceEpoch(timestamp.toInteger(), Qt::UTC);
+        });
+}
 
 NodeResult<bool> RestClient::isEventStored(const QString &token) const
 {
@@ -116,9 +169,10 @@ NodeResult<HttpResponse> RestClient::sendHttpRequest(ServerConnection &connectio
 }
 
 NodeResult<QJsonValue> RestClient::request(const QByteArray &methodAndPath, const QByteArray &body,
-                                           QJsonValue::Type type) const
+                                           QJsonValue::Type type,
+                                           const QJsonValue &valueIfMissing) const
 {
-    ServerConnection connection = m_access.connectionTo("https"_L1);
+    ServerConnection connection = m_access.connectionTo("https"_L1, m_timeLimit);
     const NodeResult<HttpResponse> response =
         sendHttpRequest(connection, methodAndPath,
                         {"Accept: application/json", "Content-Type: application/json"}, body);
@@ -127,18 +181,21 @@ NodeResult<QJsonValue> RestClient::request(const QByteArray &methodAndPath, cons
     const QJsonValue value = parseJsonValue(response->body);
     if (response->status == 200 && value.type() == type)
         return value;
+    const QString message = value["message"_L1].toString();
+    if (response->status == 404 && !message.isEmpty() && !valueIfMissing.isUndefined())
+        return valueIfMissing;
+    if (response->status == 401 || message == "User is not authenticated!"_L1)
+        return tl::unexpected(m_access.accessDeniedFailure());
     const QString status = QString::number(response->status);
-    if (const QString message = value["message"_L1].toString(); !message.isEmpty())
+    if (!message.isEmpty())
         return tl::unexpected(
             NodeFailure{Text::tr("The REST API at %1 reports an error (HTTP status %2): %3")
                             .arg(connection.endpoint(), status, m_access.redacted(message)),
                         Text::tr("Read the server's log")});
-    return tl::unexpected(NodeFailure{
-        Text::tr("The REST API at %1 does not respond as expected (HTTP status %2)")
-            .arg(connection.endpoint(), status),
-        Text::tr("Check that the server has deployed analytics.war and accepts the administrator's "
-                 "password, or open the table %1 in the console's Data Explorer")
-            .arg(kTestStreamName)});
+    return tl::unexpected(
+        NodeFailure{Text::tr("The REST API at %1 does not respond as expected (HTTP status %2)")
+                        .arg(connection.endpoint(), status),
+                    Text::tr("Check that the server has deployed analytics.war")});
 }
 
 } // namespace das

@@ -6,6 +6,7 @@
 
 #include "cluster/adminaccess.h"
 #include "network/http.h"
+#include "support/timespan.h"
 
 #include <QJsonValue>
 
@@ -21,7 +22,20 @@ enum class SparkAnswer : quint8 {
 /// It fails if the request fails, or if its response is not understood.
 class RestClient {
 public:
-    explicit RestClient(AdminAccess access) : m_access(std::move(access)) {}
+    /// Each request may take `timeLimit`.
+    explicit RestClient(AdminAccess access,
+                        std::chrono::seconds timeLimit = ServerConnection::kDefaultTimeLimit);
+
+    /// Returns the names of the user's tables, in alphabetical order.
+    NodeResult<QStringList> tableNames() const;
+    /// Returns whether `table` is in the store for the results of Spark scripts (facts: event
+    /// store, stores).
+    NodeResult<bool> hasSummaries(const QString &table) const;
+    /// Returns the timestamp of any one record of `table` in `period`, or an invalid time if there
+    /// is none. The first `skippedCount` records do not count, which HBase does not support. The
+    /// server reads no further records, and sends none of their values.
+    NodeResult<QDateTime> findRecord(const QString &table, const TimeSpan &period,
+                                     qint64 skippedCount = 0) const;
 
     /// Returns whether the event store contains the test event that was sent with `token`.
     NodeResult<bool> isEventStored(const QString &token) const;
@@ -39,11 +53,14 @@ private:
                                              const QByteArrayList &headers,
                                              const QByteArray &body) const;
     /// Sends a request to the server's REST API and returns the JSON value of the response. Fails
-    /// if that value is not of the JSON type `type`.
+    /// if that value is not of the JSON type `type`. If the server responds that the requested
+    /// table does not exist, `valueIfMissing` is returned if it is defined.
     NodeResult<QJsonValue> request(const QByteArray &methodAndPath, const QByteArray &body,
-                                   QJsonValue::Type type) const;
+                                   QJsonValue::Type type,
+                                   const QJsonValue &valueIfMissing = QJsonValue::Undefined) const;
 
     AdminAccess m_access;
+    std::chrono::seconds m_timeLimit;
 };
 
 } // namespace das

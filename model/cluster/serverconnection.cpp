@@ -44,8 +44,8 @@ NodeResult<> ServerConnection::open()
     return tl::unexpected(NodeFailure{
         Text::tr("This computer cannot connect to %1: %2")
             .arg(endpoint(), errorText.isEmpty() ? Text::tr("no response") : errorText),
-        Text::tr("Open port %1 for this computer in the firewall, or send the test event from a "
-                 "computer in the network of the nodes. The event does not use the SSH jump host")
+        Text::tr("Open port %1 for this computer in the firewall, or use a computer in the "
+                 "network of the nodes. This connection does not use the SSH jump host")
             .arg(m_port)});
 }
 

@@ -1,6 +1,7 @@
 #include "cluster/testevent.h"
 
 #include "cluster/eventclient.h"
+#include "cluster/refusedpassword.h"
 #include "cluster/restclient.h"
 #include "cluster/servicechecks.h"
 #include "cluster/teststream.h"
@@ -58,6 +59,8 @@ TestEventResult TestEventRun::run()
     if (!checkServices())
         return m_recorder.result();
     const QStringList signedInReceivers = signInAtReceivers();
+    if (!signedInReceivers.isEmpty() && m_password == m_options.password)
+        setAdminPasswordRefused(m_monitor.input(), false);
     TestStream stream(m_monitor, runningNodesWithRole(Role::Receiver), m_options, m_recorder);
     if (!signedInReceivers.isEmpty() && !m_recorder.isCancelled() &&
         stream.checkAndConfirmDeployment()) {

@@ -15,6 +15,7 @@ struct FunctionRule {
     ClusterFunction function;
     const char *title;
     const char *failure;
+    const char *evidence; ///< Says what was observed if the verdict is ok.
     Role role;
     QLatin1StringView failsWith;      ///< These errors count on any node.
     QLatin1StringView isDoubtfulWith; ///< These errors count on a node with the role.
@@ -22,24 +23,29 @@ struct FunctionRule {
 
 constexpr FunctionRule kFunctionRules[] = {
     {ClusterFunction::Receiving, QT_TRANSLATE_NOOP("das", "Receiving"),
-     QT_TRANSLATE_NOOP("das", "Events are refused or dropped."), Role::Receiver,
+     QT_TRANSLATE_NOOP("das", "Events are refused or dropped."),
+     QT_TRANSLATE_NOOP("das", "The event ports are open"), Role::Receiver,
      "events.dispatcher events.denied events.no-stream events.dropped events.unreadable"_L1,
      "port.* users.* receiver.errors"_L1},
     {ClusterFunction::Storing, QT_TRANSLATE_NOOP("das", "Storing"),
-     QT_TRANSLATE_NOOP("das", "Events are not being stored."), Role::Receiver,
+     QT_TRANSLATE_NOOP("das", "Events are not being stored."),
+     QT_TRANSLATE_NOOP("das", "The event store responds"), Role::Receiver,
      "events.dispatcher events.not-processed events.no-store events.on-standby ha.disconnected ha.none-stores"_L1,
      "store.* ha.two-active ha.missing"_L1},
     {ClusterFunction::Searching, QT_TRANSLATE_NOOP("das", "Searching"),
-     QT_TRANSLATE_NOOP("das", "Searches miss events."), Role::Indexer,
+     QT_TRANSLATE_NOOP("das", "Searches miss events."),
+     QT_TRANSLATE_NOOP("das", "An indexer runs. No search was tried"), Role::Indexer,
      "index.shards index.not-indexed index.outdated index.lock index.writer-closed"_L1,
      "store.* index.role index.errors cluster.member-gone"_L1},
     {ClusterFunction::Summaries, QT_TRANSLATE_NOOP("das", "Summaries"),
-     QT_TRANSLATE_NOOP("das", "Summaries are not being updated."), Role::Analyzer,
+     QT_TRANSLATE_NOOP("das", "Summaries are not being updated."),
+     QT_TRANSLATE_NOOP("das", "Spark has a leader"), Role::Analyzer,
      "spark.script spark.stopped spark.no-master spark.unusable spark.executors spark.configuration-folder statistics.*"_L1,
      "store.* spark.* processor.* registry.* cluster.member-gone"_L1},
     {ClusterFunction::Dashboards, QT_TRANSLATE_NOOP("das", "Dashboards"),
-     QT_TRANSLATE_NOOP("das", "Dashboards are not working."), Role::Dashboard, "dashboard.*"_L1,
-     "port.* users.* registry.* store.*"_L1},
+     QT_TRANSLATE_NOOP("das", "Dashboards are not working."),
+     QT_TRANSLATE_NOOP("das", "The portal is deployed. No page was opened"), Role::Dashboard,
+     "dashboard.*"_L1, "port.* users.* registry.* store.*"_L1},
 };
 
 /// With one of these errors, a server does none of its jobs.
@@ -106,6 +112,12 @@ FunctionVerdict judgeFunction(ClusterFunction function, const ClusterDiagnosis &
         if (cause.doubtfulFunctions.testFlag(function))
             return {function, Verdict::Unknown, cause.messageWithNode()};
     }
+    // A fresh event proves both jobs, even if a log is missing or a service could not be asked.
+    if ((function == ClusterFunction::Receiving || function == ClusterFunction::Storing) &&
+        state.tables.newestAge(TableKind::Events) == RecordAge::UnderMinute)
+        return {function, Verdict::Ok,
+                function == ClusterFunction::Receiving ? Text::tr("Events are arriving")
+                                                       : QString()};
     if (std::ranges::none_of(diagnosis.nodes, [function](const NodeDiagnosis &node) {
             return node.functions.testFlag(function);
         }))
@@ -118,7 +130,21 @@ FunctionVerdict judgeFunction(ClusterFunction function, const ClusterDiagnosis &
             return {function, Verdict::Unknown,
                     Text::tr("It is unknown whether %1 works").arg(service.displayName())};
     }
-    return {function, Verdict::Ok};
+    return {function, Verdict::Ok, Text::tr(ruleFor(function).evidence)};
+}
+
+/// Adds the age of the newest record to the verdicts about tables. An old record is no error,
+/// because there may be no traffic.
+FunctionVerdict withRecordAge(FunctionVerdict job, const TableMeasurement &tables)
+{
+    const bool isStoring = job.function == ClusterFunction::Storing;
+    const TableKind kind = isStoring ? TableKind::Events : TableKind::Summaries;
+    if ((!isStoring && job.function != ClusterFunction::Summaries) ||
+        job.verdict == Verdict::Failing ||
+        (job.verdict == Verdict::Unknown && !tables.newestAge(kind)))
+        return job;
+    job.reason += (job.reason.isEmpty() ? QString() : u". "_s) + tables.describeNewest(kind);
+    return job;
 }
 
 } // namespace
@@ -140,9 +166,28 @@ QList<FunctionVerdict> judgeFunctions(const ClusterDiagnosis &diagnosis, const C
     QList<FunctionVerdict> verdicts;
     for (const FunctionRule &rule : kFunctionRules) {
         if (!plan.nodesWith(rule.role).isEmpty())
-            verdicts.append(judgeFunction(rule.function, diagnosis, state));
+            verdicts.append(
+                withRecordAge(judgeFunction(rule.function, diagnosis, state), state.tables));
     }
     return verdicts;
+}
+
+ClusterDiagnosis withTestEvent(ClusterDiagnosis diagnosis, const QList<TestEventStep> &steps)
+{
+    static const QMap<TestEventStepKind, ClusterFunction> functionByStep{
+        {TestEventStepKind::Send, ClusterFunction::Receiving},
+        {TestEventStepKind::Store, ClusterFunction::Storing},
+        {TestEventStepKind::Index, ClusterFunction::Searching},
+        {TestEventStepKind::Query, ClusterFunction::Summaries}};
+    for (const TestEventStep &step : steps) {
+        for (FunctionVerdict &job : diagnosis.verdicts) {
+            if (step.outcome == TestEventStepOutcome::Failed && job.verdict != Verdict::Failing &&
+                functionByStep.contains(step.kind) && functionByStep[step.kind] == job.function)
+                job = {job.function, Verdict::Failing,
+                       Text::tr("Test event: %1").arg(step.message)};
+        }
+    }
+    return diagnosis;
 }
 
 QString verdictName(Verdict verdict)

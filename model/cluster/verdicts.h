@@ -1,6 +1,7 @@
 #pragma once
 
 #include "cluster/diagnosis.h"
+#include "cluster/testeventstep.h"
 
 namespace das {
 
@@ -12,5 +13,9 @@ void assessHarm(QList<NodeDiagnosis> &nodes, const ClusterPlan &plan);
 /// otherwise.
 QList<FunctionVerdict> judgeFunctions(const ClusterDiagnosis &diagnosis, const ClusterPlan &plan,
                                       const ClusterState &state);
+
+/// Returns `diagnosis` with a failing verdict for each job at which one of the `steps` of a test
+/// event has failed.
+ClusterDiagnosis withTestEvent(ClusterDiagnosis diagnosis, const QList<TestEventStep> &steps);
 
 } // namespace das

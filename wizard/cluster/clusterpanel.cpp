@@ -172,7 +172,8 @@ void ClusterPanel::showNode(const NodePlan &node)
 void ClusterPanel::showClusterOverview()
 {
     QList<IssueRow> rows = rowsForCluster(m_cluster.diagnosis());
-    QString title = rows.isEmpty() ? tr("Addresses") : tr("Issues");
+    QString title = rows.isEmpty() ? tr("Overview") : tr("Issues");
+    rows += rowsForEvidence(m_cluster.diagnosis());
     if (const std::optional<TestEventState> &event = m_cluster.latestEventTest()) {
         rows = rowsForTestEventSteps(event->result.eventSteps) + rows;
         title = event->isRunning
@@ -184,6 +185,7 @@ void ClusterPanel::showClusterOverview()
     }
     if (m_cluster.canConnect() && m_cluster.diagnosis().count(Severity::Error) == 0)
         rows += rowsForAddresses(*m_session.profile(), m_session.plan());
+    rows += rowsForTables(m_cluster.diagnosis());
     m_titleLabel->setText(title);
     m_issuesView->setRows(rows);
 }

@@ -10,8 +10,8 @@ class QPushButton;
 namespace das {
 
 /// The panel beside the drawing on the Cluster page. It shows the details and the actions of the
-/// selected card. Without a selection, it shows the last test event, and the causes of all issues
-/// or else the cluster's addresses.
+/// selected card. Without a selection, it shows the last test event, the causes of all issues,
+/// what the verdicts rest on, the cluster's addresses, and its tables.
 class ClusterPanel : public QWidget {
     Q_OBJECT
 

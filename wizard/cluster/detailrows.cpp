@@ -83,11 +83,30 @@ QList<IssueRow> rowsForCluster(const ClusterDiagnosis &cluster)
         return rows << createIssueRow(
                    u"hint"_s, cluster.headline(),
                    Text::tr("Click \"Start and stop\", and choose \"Start all\"."));
+    return rows;
+}
+
+QList<IssueRow> rowsForEvidence(const ClusterDiagnosis &cluster)
+{
+    if (!cluster.isObserved() || cluster.lacksFirstStart())
+        return {};
+    QList<IssueRow> rows;
     for (const FunctionVerdict &job : cluster.verdicts) {
-        if (job.verdict == Verdict::Unknown)
-            rows.append(
-                createIssueRow(statusMarkIconName(StatusMark::Unknown), job.title(), job.reason));
+        if (job.verdict != Verdict::Failing) // Its cause is among the issues.
+            rows.append(createIssueRow(statusMarkIconName(diagramStateForVerdict(job).mark),
+                                       job.title(), job.reason));
     }
+    return rows;
+}
+
+QList<IssueRow> rowsForTables(const ClusterDiagnosis &cluster)
+{
+    if (!cluster.isObserved() || cluster.lacksFirstStart())
+        return {};
+    QList<IssueRow> rows;
+    appendSection(rows, Text::tr("Tables"), cluster.tables.summary());
+    for (const MeasuredTable &table : cluster.tables.tables)
+        rows.append(createIssueRow(u"database"_s, table.name, cluster.tables.describeTable(table)));
     return rows;
 }
 

@@ -12,6 +12,10 @@ namespace das {
 /// Returns each error and warning with its cause, its consequences and its remedy. If no node was
 /// observed, returns only the reasons for that, which are not shown as errors of the cluster.
 QList<IssueRow> rowsForCluster(const ClusterDiagnosis &cluster);
+/// Returns the observation on which each verdict rests, except for those that fail.
+QList<IssueRow> rowsForEvidence(const ClusterDiagnosis &cluster);
+/// Returns a summary of the tables, and the age of the newest record in each.
+QList<IssueRow> rowsForTables(const ClusterDiagnosis &cluster);
 /// Returns the rows for all causes that affect `node`, including those outside it.
 QList<IssueRow> rowsForNode(const NodeDiagnosis &node, const ClusterDiagnosis &cluster);
 /// Returns a row for each server that the card `cardId` of the drawing stands for.

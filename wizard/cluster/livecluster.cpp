@@ -2,6 +2,7 @@
 
 #include "cluster/diagnosismarks.h"
 #include "cluster/logdialog.h"
+#include "cluster/verdicts.h"
 #include "pack/jardownloads.h"
 #include "page/dialogs.h"
 #include "review/interactiverun.h"
@@ -43,6 +44,7 @@ LiveCluster::LiveCluster(PlanSession &session, const PlanPage &page)
     connect(&DeploymentState::of(session), &DeploymentState::nodesChanged, this,
             &LiveCluster::forgetObservation);
     connect(&session, &PlanSession::planChanged, this, &LiveCluster::handlePlanChange);
+    connect(&session, &PlanSession::secretsChanged, this, &LiveCluster::restartPolling);
 }
 
 bool LiveCluster::canConnect() const
@@ -156,20 +158,20 @@ void LiveCluster::followLog(const QString &node, LogDialog &dialog)
 void LiveCluster::sendTestEvent()
 {
     m_latestEventTest = TestEventState{QDateTime::currentDateTime()};
-    const QString password = m_session.secrets().value(kAdminPasswordName);
     const auto finish = [this](const TestEventResult &result) {
         m_latestEventTest->result = result;
         m_latestEventTest->isRunning = false;
+        m_currentDiagnosis = withTestEvent(m_currentDiagnosis, result.eventSteps);
         emit changed();
     };
-    m_tasks.start([this, password, finish](ClusterTask &task, const DeploymentInput &input,
-                                           const NodeAccess &options) {
-        ClusterMonitor monitor(input, options);
-        monitor.refresh();
-        const TestEventResult result =
-            das::sendTestEvent(monitor, createTestEventOptions(task, password));
-        task.postToGuiThread([finish, result] { finish(result); });
-    });
+    m_tasks.start(
+        [this, finish](ClusterTask &task, const DeploymentInput &input, const NodeAccess &options) {
+            ClusterMonitor monitor(input, options);
+            monitor.refresh();
+            const TestEventResult result = das::sendTestEvent(
+                monitor, createTestEventOptions(task, input.secrets.value(kAdminPasswordName)));
+            task.postToGuiThread([finish, result] { finish(result); });
+        });
     emit changed();
 }
 
@@ -232,8 +234,15 @@ void LiveCluster::storeDiagnosis(const ClusterDiagnosis &diagnosis)
     if (m_latestEventTest && !m_latestEventTest->isRunning &&
         !haveSameServerStates(diagnosis, m_lastKnownDiagnosis))
         m_latestEventTest.reset();
-    m_currentDiagnosis = m_lastKnownDiagnosis = diagnosis;
-    rememberClusterState(m_session.filePath(), m_plan, clusterStatusMark(diagnosis), observedAt());
+    // The cause of a failed test event can end without a trace, so it counts only for a while.
+    constexpr qint64 kTestEventValiditySeconds = 600;
+    const bool isTestRecent =
+        m_latestEventTest && m_latestEventTest->startedAt.secsTo(QDateTime::currentDateTime()) <
+                                 kTestEventValiditySeconds;
+    m_currentDiagnosis = m_lastKnownDiagnosis =
+        isTestRecent ? withTestEvent(diagnosis, m_latestEventTest->result.eventSteps) : diagnosis;
+    rememberClusterState(m_session.filePath(), m_plan, clusterStatusMark(m_currentDiagnosis),
+                         observedAt());
     m_diagnosisExpiryTimer.start(kMaxNodeStatusAge);
     emit changed();
 }

@@ -52,7 +52,9 @@ std::shared_ptr<ClusterTask> ClusterTasks::start(const Function &function)
     m_tasks.removeIf([](const std::weak_ptr<ClusterTask> &other) { return other.expired(); });
     m_tasks.append(task);
     DeploymentInput input = deploymentInputFromSession(m_session);
-    input.secrets.clear(); // A task that writes files brings its own input, with the passwords.
+    // A task that writes files brings its own input, with the other passwords.
+    input.secrets.removeIf(
+        [](Secrets::iterator secret) { return secret.key() != kAdminPasswordName; });
     m_threadPool.start([function, task, input, options = createNodeAccess(*task)] {
         function(*task, input, options);
     });

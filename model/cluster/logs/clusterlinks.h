@@ -4,6 +4,7 @@
 #include "plan/clusterplan.h"
 #include "support/result.h"
 
+#include <QDateTime>
 #include <QHash>
 #include <QList>
 
@@ -18,6 +19,9 @@ struct ProcessObservation {
     qint64 logAgeSeconds = 0; ///< The number of seconds since the server last wrote to its log.
     QString indexId = {};     ///< The index node ID from the node's files. May be empty.
     QList<Recovery> respondingServices = {}; ///< The services that were observed to work.
+    QDateTime time = {};                     ///< The moment from which `logAgeSeconds` counts.
+    /// The timestamp of the newest event that was seen in the event store. May be invalid.
+    QDateTime newestEventTime = {};
 };
 
 /// One observation for each node of the plan. The list is empty if no host was contacted.

@@ -194,6 +194,22 @@ bool isPartOfEndedLoss(const LoggedError &error, const LogCheckInput &input)
     });
 }
 
+/// Returns the moment of the log time `time` on this computer's clock. It is invalid for a copied
+/// log, whose time zone is unknown.
+QDateTime momentOf(const QString &time, const LogCheckInput &input)
+{
+    const std::optional<ProcessObservation> process = input.process();
+    return process ? process->time.addSecs(-input.ageInSeconds({{}, time, {}})) : QDateTime();
+}
+
+/// Returns true if the record store has logged `error`, and has an event that is newer.
+bool isOlderThanStoredEvent(const LoggedError &error, const LogCheckInput &input)
+{
+    const QDateTime newestEvent = input.process().value_or(ProcessObservation()).newestEventTime;
+    return error.last.logger.startsWith("org.wso2.carbon.analytics."_L1) && newestEvent.isValid() &&
+           newestEvent > momentOf(error.last.time, input);
+}
+
 /// Returns true if `error` is one of a database, and the event store has accepted writes since.
 bool isEndedByStoredEvents(const LoggedError &error, const LogCheckInput &input)
 {
@@ -203,7 +219,7 @@ bool isEndedByStoredEvents(const LoggedError &error, const LogCheckInput &input)
     return isOfDatabase && error.kind() != ErrorKind::Permanent &&
            !isErrorOfStart(error, input.facts()) && hasStoppedRecurring(error, input) &&
            (!input.process() || respondsToNode(Recovery::EventStore, input)) &&
-           isPartOfEndedLoss(error, input);
+           (isPartOfEndedLoss(error, input) || isOlderThanStoredEvent(error, input));
 }
 
 bool hasRecovered(const LoggedError &error, const LogCheckInput &input)
