@@ -8,6 +8,7 @@ set(sources
     support/result.cpp
     support/sha256.cpp
     support/shellquote.cpp
+    support/timespan.cpp
     plan/closestword.cpp
     plan/clusterplan.cpp
     plan/databases.cpp
@@ -188,9 +189,11 @@ set(sources
     cluster/diagnosismarks.cpp
     cluster/eventclient.cpp
     cluster/hostchecks.cpp
+    cluster/indexgap.cpp
     cluster/measuretables.cpp
     cluster/nodekeystore.cpp
     cluster/refusedpassword.cpp
+    cluster/reindex.cpp
     cluster/remotelog.cpp
     cluster/restclient.cpp
     cluster/serverconnection.cpp
@@ -232,6 +235,7 @@ set(sources
     deploy/outcome.cpp
     deploy/pendingchanges.cpp
     deploy/progressmarks.cpp
+    deploy/repairphases.cpp
     deploy/resumption.cpp
     deploy/review.cpp
     deploy/reviewphases.cpp

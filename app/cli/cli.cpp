@@ -136,8 +136,8 @@ QList<Command> commands()
             keysCommand(),    explainCommand(), testCommand(),      diffCommand(),
             deployCommand(),  undoCommand(),    bundleCommand(),    ansibleCommand(),
             diagramCommand(), reportCommand(),  databasesCommand(), statusCommand(),
-            startCommand(),   stopCommand(),    restartCommand(),   importCommand(),
-            snapshotCommand()};
+            startCommand(),   stopCommand(),    restartCommand(),   reindexCommand(),
+            importCommand(),  snapshotCommand()};
 }
 
 CommandOption planOption()

@@ -23,6 +23,7 @@ Command undoCommand();
 Command startCommand();
 Command stopCommand();
 Command restartCommand();
+Command reindexCommand();
 Command bundleCommand();
 Command diagramCommand();
 Command reportCommand();

@@ -2,6 +2,7 @@
 
 #include "bundle/ansible.h"
 #include "cli/rundeployment.h"
+#include "cli/secretsource.h"
 #include "cli/signin.h"
 #include "cluster/clustermonitor.h"
 #include "support/text.h"
@@ -12,8 +13,8 @@ namespace {
 
 void controlServers(DeploymentKind kind, CommandContext &context)
 {
-    const std::optional<DeploymentInput> input = loadValidPlan(context);
-    if (!input)
+    std::optional<DeploymentInput> input = loadValidPlan(context);
+    if (!input || (kind != DeploymentKind::Stop && !loadAdminPassword(*input, context)))
         return;
     const QString node = context.text(u"--node"_s);
     if (!node.isEmpty() && input->plan.node(node) == nullptr)
@@ -82,6 +83,18 @@ Command restartCommand()
              u"das-setup restart orders.dasplan --node indexer1 --yes"_s},
             serverCommandOptions({skipConfirmationOption(), closeEventPortsOption()}),
             [](CommandContext &context) { controlServers(DeploymentKind::Restart, context); }};
+}
+
+Command reindexCommand()
+{
+    return {u"reindex"_s,
+            Text::tr("Has the events indexed again that searches can miss"),
+            Text::tr("Use it when the status warns of a gap in the search index. It needs the "
+                     "administrator's password, and all indexers must be running. It waits up to "
+                     "three minutes until searches find the events, and fails otherwise."),
+            {u"das-setup reindex orders.dasplan"_s},
+            QList{planOption(), takeOverOption()} + signInOptions(),
+            [](CommandContext &context) { controlServers(DeploymentKind::Reindex, context); }};
 }
 
 } // namespace das

@@ -4,6 +4,7 @@
 #include "change/linediff.h"
 #include "cli/acceptrisks.h"
 #include "cli/rundeployment.h"
+#include "cli/secretsource.h"
 #include "deploy/localfolders.h"
 #include "support/text.h"
 
@@ -145,14 +146,15 @@ void undoOverSsh(CommandContext &context)
 {
     if (rejectOptions({u"--force"_s, u"--remove-restored"_s}, u"SSH"_s, context))
         return;
-    const std::optional<DeploymentInput> input = loadValidPlan(context);
+    std::optional<DeploymentInput> input = loadValidPlan(context);
     if (!input)
         return;
     if (const Result<> supported = checkSshDeploymentSupport(input->plan); !supported)
         return context.reportError(ExitUsage, supported.error());
     if (context.hasFlag(u"--list"_s))
         return printHistory(*input, context);
-    runDeployment(*input, {.kind = DeploymentKind::Undo}, context);
+    if (loadAdminPassword(*input, context))
+        runDeployment(*input, {.kind = DeploymentKind::Undo}, context);
 }
 
 /// Reports an option that the chosen task would ignore. Returns true if it did.

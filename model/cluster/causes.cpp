@@ -106,7 +106,9 @@ constexpr Explanation kExplanations[] = {
     {kAbsentServerIssues, "index.shards index.not-indexed"_L1, isOnNodeWithRole<Role::Indexer>},
     {kAbsentServerIssues, "spark.no-master spark.unusable"_L1, isOnNodeWithRole<Role::Analyzer>},
     {kAbsentServerIssues, "ha.none-stores"_L1, isOnNodeWithRole<Role::Receiver>},
-    {"spark.no-master spark.stopped spark.unusable spark.executors"_L1,
+    {"spark.stopped"_L1, "spark.executors"_L1, isOnAnyNode},
+    {"spark.executor"_L1, "spark.unusable spark.errors"_L1, isOnAnyNode},
+    {"spark.no-master spark.stopped spark.unusable spark.executors spark.truststore"_L1,
      "spark.stopped spark.unusable spark.script spark.context spark.errors"_L1, isOnAnyNode},
 };
 

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "plan/issue.h"
+#include "support/timespan.h"
 
 #include <QFlags>
 #include <QList>
@@ -26,6 +27,9 @@ struct ClusterIssue : Issue {
 
     QString node;        ///< Empty if the issue belongs to no single node.
     bool isPast = false; ///< True if the issue describes something that has ended.
+    /// The first and the last occurrence, on this computer's clock. Both are invalid unless the
+    /// issue is an error in the log of an observed node, or a crash.
+    TimeSpan period;
     /// The ID of the node's other issue that the same log event names as the cause, if any.
     QString loggedCauseId;
     /// The jobs that fail because of this issue or its consequences.

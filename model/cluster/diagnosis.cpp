@@ -3,6 +3,7 @@
 #include "cluster/agreementchecks.h"
 #include "cluster/causes.h"
 #include "cluster/hostchecks.h"
+#include "cluster/indexgap.h"
 #include "cluster/logs/clusterverdict.h"
 #include "cluster/servicechecks.h"
 #include "cluster/verdicts.h"
@@ -374,8 +375,10 @@ ClusterDiagnosis diagnose(const ProductProfile &profile, const ClusterPlan &plan
             node.issues.removeIf([](const Issue &issue) { return issue.id == "sync.conflict"_L1; });
         addHostIssues(findWorkingCopyIssues(plan, states[i], committer), node);
     }
-    assessHarm(diagnosis.nodes, plan);
     diagnosis.issues = findServiceIssues(diagnosis.services);
+    if (canReindex(profile))
+        addIndexGaps(diagnosis, plan, state);
+    assessHarm(diagnosis.nodes, plan);
     for (const ClusterIssue &issue : findAgreementIssues(plan, state)) {
         const auto node = std::ranges::find(diagnosis.nodes, issue.node, &NodeDiagnosis::node);
         (node == diagnosis.nodes.end() ? diagnosis.issues : node->issues).append(issue);

@@ -90,6 +90,8 @@ struct ClusterDiagnosis {
     QList<ServiceState> services = {};
     QList<ClusterIssue> issues = {}; ///< The issues that belong to no single node.
     TableMeasurement tables = {};
+    /// The periods whose events the search index may lack, oldest first. They do not overlap.
+    QList<TimeSpan> indexGaps = {};
 
     /// Returns the issues of the cluster and of all its nodes, the most harmful first.
     QList<ClusterIssue> causes() const;

@@ -62,7 +62,7 @@ void checkSparkExecutors(const QList<ExitedSparkExecutor> &executors, QList<Issu
     const bool lacksTruststore =
         executorToReport->cause.contains("Password verification failed"_L1) ||
         executorToReport->cause.contains("Keystore was tampered with"_L1);
-    issues.append({.id = u"spark.executors"_s,
+    issues.append({.id = lacksTruststore ? u"spark.truststore"_s : u"spark.executors"_s,
                    .message = Text::tr("Spark's executors keep ending, so scripts fail or hang"),
                    .detail = redactedLogExcerpt(executorToReport->cause),
                    .fix = {lacksTruststore

@@ -95,6 +95,34 @@ NodeResult<QDateTime> RestClient::findRecord(const QString &table, const TimeSpa
         });
 }
 
+NodeResult<bool> RestClient::isIndexed(const QString &table) const
+{
+    return request("GET " + pathOfTable(table) + "/schema", {}, QJsonValue::Object, QJsonObject())
+        .map([](const QJsonValue &schema) {
+            for (const QJsonValue column : schema["columns"_L1].toObject()) {
+                if (column["isIndex"_L1].toBool() || column["isFacet"_L1].toBool() ||
+                    column["isScoreParam"_L1].toBool())
+                    return true;
+            }
+            return false;
+        });
+}
+
+NodeResult<qint64> RestClient::countIndexedRecords(const QString &table,
+                                                   const TimeSpan &period) const
+{
+    return countMatches(table, u"_timestamp:[%1 TO %2]"_s.arg(period.from.toMSecsSinceEpoch())
+                                   .arg(period.to.toMSecsSinceEpoch() - 1));
+}
+
+NodeResult<> RestClient::requestReindexing(const QString &table, const TimeSpan &period) const
+{
+    return request("POST " + pathOfTable(table) + "?from=" + timestampText(period.from) +
+                       "&to=" + timestampText(period.to),
+                   {}, QJsonValue::Object)
+        .map([](const QJsonValue & /*confirmation*/) {});
+}
+
 NodeResult<bool> RestClient::isEventStored(const QString &token) const
 {
     return request("GET /analytics/tables/" + QByteArray(kTestStreamName.data()), {},
@@ -114,11 +142,9 @@ NodeResult<bool> RestClient::isEventStored(const QString &token) const
 
 NodeResult<bool> RestClient::isEventIndexed(const QString &token) const
 {
-    const QJsonObject query{{u"tableName"_s, kTestStreamName},
-                            {u"query"_s, u"token:%1"_s.arg(token)}};
-    return request("POST /analytics/search_count",
-                   QJsonDocument(query).toJson(QJsonDocument::Compact), QJsonValue::Double)
-        .map([](const QJsonValue &count) { return count.toDouble() > 0; });
+    return countMatches(kTestStreamName, u"token:%1"_s.arg(token)).map([](qint64 count) {
+        return count > 0;
+    });
 }
 
 NodeResult<SparkAnswer> RestClient::queryWithSpark(const QString &token) const
@@ -143,6 +169,14 @@ NodeResult<SparkAnswer> RestClient::queryWithSpark(const QString &token) const
         NodeFailure{Text::tr("The Spark query has failed (HTTP status %1): %2")
                         .arg(QString::number(response->status), m_access.redacted(fault)),
                     Text::tr("Read the log of the analyzer that leads Spark")});
+}
+
+NodeResult<qint64> RestClient::countMatches(const QString &table, const QString &query) const
+{
+    const QJsonObject search{{u"tableName"_s, table}, {u"query"_s, query}};
+    return request("POST /analytics/search_count",
+                   QJsonDocument(search).toJson(QJsonDocument::Compact), QJsonValue::Double)
+        .map([](const QJsonValue &count) { return count.toInteger(); });
 }
 
 NodeResult<HttpResponse> RestClient::sendHttpRequest(ServerConnection &connection,

@@ -37,6 +37,13 @@ public:
     NodeResult<QDateTime> findRecord(const QString &table, const TimeSpan &period,
                                      qint64 skippedCount = 0) const;
 
+    /// Returns whether a column of `table` is indexed.
+    NodeResult<bool> isIndexed(const QString &table) const;
+    /// Returns the number of records of `table` in `period` that one search finds.
+    NodeResult<qint64> countIndexedRecords(const QString &table, const TimeSpan &period) const;
+    /// Lets the server index the records of `table` in `period` again, in the background.
+    NodeResult<> requestReindexing(const QString &table, const TimeSpan &period) const;
+
     /// Returns whether the event store contains the test event that was sent with `token`.
     NodeResult<bool> isEventStored(const QString &token) const;
     /// Returns whether the search index contains the test event that was sent with `token`.
@@ -47,6 +54,8 @@ public:
     NodeResult<SparkAnswer> queryWithSpark(const QString &token) const;
 
 private:
+    /// Returns the number of records of `table` that match `query`, which has Lucene's syntax.
+    NodeResult<qint64> countMatches(const QString &table, const QString &query) const;
     /// Sends an HTTPS request as the administrator. Fails unless an HTTP response arrives.
     NodeResult<HttpResponse> sendHttpRequest(ServerConnection &connection,
                                              const QByteArray &methodAndPath,

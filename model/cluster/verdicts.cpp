@@ -40,7 +40,7 @@ constexpr FunctionRule kFunctionRules[] = {
     {ClusterFunction::Summaries, QT_TRANSLATE_NOOP("das", "Summaries"),
      QT_TRANSLATE_NOOP("das", "Summaries are not being updated."),
      QT_TRANSLATE_NOOP("das", "Spark has a leader"), Role::Analyzer,
-     "spark.script spark.stopped spark.no-master spark.unusable spark.executors spark.configuration-folder statistics.*"_L1,
+     "spark.script spark.stopped spark.no-master spark.unusable spark.executors spark.truststore spark.configuration-folder statistics.*"_L1,
      "store.* spark.* processor.* registry.* cluster.member-gone"_L1},
     {ClusterFunction::Dashboards, QT_TRANSLATE_NOOP("das", "Dashboards"),
      QT_TRANSLATE_NOOP("das", "Dashboards are not working."),

@@ -235,6 +235,8 @@ QStringList failoverNodesOf(const NodeStep &step)
 /// events, so it does not stop the deployment.
 QList<NodeOutput> runStepsInParallel(DeploymentRun &run, const StepBatch &batch)
 {
+    if (startsOrStopsServer(batch.first().action) && !run.isFilesOnly())
+        recordBeginningOfIndexGap(run);
     run.showActivity(nodesOfBatch(batch), actionDetails(batch.first()).activity);
     QList<NodeCommandLine> steps;
     for (const NodeStep &step : batch) {
@@ -555,21 +557,6 @@ bool areFormerNodesUnlocked(DeploymentRun &run, const StepBatch &batch)
     return run.canContinue();
 }
 
-void runBatch(DeploymentRun &run, const StepBatch &batch)
-{
-    if (!areFailoverNodesRunning(run, batch.first()) || !areFormerNodesUnlocked(run, batch))
-        return;
-    const QList<NodeOutput> outputs = runStepsInParallel(run, batch);
-    for (qsizetype i = 0; i < batch.size(); ++i)
-        recordStepResult(run, batch[i], outputs[i]);
-    reviveFailoverNodes(run, batch.first(), outputs.first());
-    const bool hasFailed = run.result.status == DeploymentResult::Status::Failed;
-    if (!hasFailed && actionDetails(batch.first()).startsServer)
-        checkNodesJoinedCluster(run, batch);
-    else if (hasFailed && std::holds_alternative<InstallFiles>(batch.first().action))
-        revertInstallation(run, batch, outputs);
-}
-
 /// Returns the ID of an indexer node that is running but has dropped out of the cluster's group of
 /// indexers. Returns an empty string if there is none.
 ///
@@ -688,14 +675,39 @@ void rejoinDroppedIndexers(DeploymentRun &run, const QStringList &observerNodes)
     }
 }
 
+void recordInHistory(DeploymentRun &run, const QString &lines)
+{
+    QList<NodeCommandLine> commands;
+    for (const QString &node : QStringList(run.lockedNodes)) {
+        if (run.state.find(node)->isInstalled && !run.unreachableNodes.contains(node))
+            commands.append(commandForStep(run, node, {{u"lock"_s, u"--operation"_s, lines}, {}}));
+    }
+    runCommands(run, commands);
+}
+
+void runBatch(DeploymentRun &run, const StepBatch &batch)
+{
+    if (!areFailoverNodesRunning(run, batch.first()) || !areFormerNodesUnlocked(run, batch))
+        return;
+    const QList<NodeOutput> outputs = runStepsInParallel(run, batch);
+    for (qsizetype i = 0; i < batch.size(); ++i)
+        recordStepResult(run, batch[i], outputs[i]);
+    reviveFailoverNodes(run, batch.first(), outputs.first());
+    const bool hasFailed = run.result.status == DeploymentResult::Status::Failed;
+    if (!hasFailed && actionDetails(batch.first()).startsServer)
+        checkNodesJoinedCluster(run, batch);
+    else if (hasFailed && std::holds_alternative<InstallFiles>(batch.first().action))
+        revertInstallation(run, batch, outputs);
+    if (std::holds_alternative<RestartServer>(batch.first().action))
+        rejoinDroppedIndexers(run, nodesOfBatch(batch));
+}
+
 void runBatches(DeploymentRun &run)
 {
     for (const StepBatch &batch : std::as_const(run.schedule.batches)) {
         if (!run.canContinue())
             break;
         runBatch(run, batch);
-        if (std::holds_alternative<RestartServer>(batch.first().action))
-            rejoinDroppedIndexers(run, nodesOfBatch(batch));
     }
     if (run.schedule.resumesOperation && !run.isFilesOnly())
         rejoinDroppedIndexers(run, run.nodeIds());

@@ -39,6 +39,8 @@ QList<Phase> deploymentPhases()
                          checkRunningNodesFormOneCluster},
                         {QT_TRANSLATE_NOOP("das", "Preparing the databases"), createDatabases},
                         {kConfiguring, changeNodes},
+                        {kCheckingCluster, repairSpark},
+                        {kCheckingCluster, repairIndex},
                         {kCheckingCluster, diagnoseCluster},
                         {kCheckingCluster, checkClusterAfterDeployment},
                         {kComparing, compareFilesAgain},
@@ -58,6 +60,8 @@ QList<Phase> undoPhases()
             {kCheckingHosts, checkFirewalls},
             {kReviewing, reviewChanges},
             {kConfiguring, changeNodes},
+            {kCheckingCluster, repairSpark},
+            {kCheckingCluster, repairIndex},
             {kUpdatingSnapshots, updateSnapshotFiles},
             {kCheckingCluster, diagnoseRestoredServers},
             {kRecording, finishUndo}};
@@ -89,7 +93,8 @@ QList<Phase> serverPhases()
 {
     return {{kInspecting, inspectServers},    {kReviewing, scheduleServers},
             {kCheckingHosts, checkFirewalls}, {kReviewing, reviewChanges},
-            {kConfiguring, changeNodes},      {kCheckingCluster, judgeServers}};
+            {kConfiguring, changeNodes},      {kCheckingCluster, repairSpark},
+            {kCheckingCluster, repairIndex},  {kCheckingCluster, judgeServers}};
 }
 
 /// Checks every host that can be inspected. This is one phase, so that a host that cannot be
@@ -131,6 +136,8 @@ QList<Phase> phasesOf(const RunRequest &request)
     case DeploymentKind::Stop:
     case DeploymentKind::Restart:
         return serverPhases();
+    case DeploymentKind::Reindex:
+        return {{kInspecting, inspectServers}, {kInspecting, reindexOnRequest}};
     case DeploymentKind::Deploy:
         break;
     }

@@ -108,6 +108,9 @@ struct DeploymentResult {
     QList<NodeProgress> nodes = {};
     /// Describes a problem that did not make the deployment fail.
     QString warning = {};
+    /// Translated sentences that say whether the events of a restart were indexed again.
+    QString indexReport = {};
+    bool hasIndexGap = false; ///< True if the run could not have those events indexed again.
     /// True if the run has restored the files of an interrupted deployment before its review.
     bool hasRecoveredFolders = false;
     /// The risks that the host check has found. Those of risksOfPlan() are not included.

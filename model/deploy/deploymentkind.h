@@ -15,6 +15,7 @@ enum class DeploymentKind : quint8 {
     Start,
     Stop,
     Restart, ///< Restarts the servers one at a time, and changes no files.
+    Reindex, ///< Has the events indexed again that the search index may lack.
 };
 
 } // namespace das

@@ -46,6 +46,8 @@ struct DeploymentRun {
     QStringList unreachableNodes;
     bool hasMadeAllChanges = false; ///< True once the last step of the schedule has succeeded.
     bool hasReleasedLocks = false;
+    /// True if the nodes have recorded that the search index may lack the events from now on.
+    bool hasOpenIndexGap = false;
     /// The receivers whose hosts can close the event ports. Empty without the consent of the user.
     QStringList guardedReceivers;
     int batchCount = 0; ///< The number of batches so far, which makes job IDs unique.
@@ -56,7 +58,7 @@ struct DeploymentRun {
     bool isControllingServers() const
     {
         return request.kind == DeploymentKind::Start || request.kind == DeploymentKind::Stop ||
-               request.kind == DeploymentKind::Restart;
+               request.kind == DeploymentKind::Restart || request.kind == DeploymentKind::Reindex;
     }
     bool isFilesOnly() const { return changesOnlyFiles(request); }
     bool mayCloseEventPorts() const
@@ -122,6 +124,20 @@ NodeFailure notInClusterFailure(const QString &member);
 ///
 /// If two restarts do not help, the node is marked as failed, but its files are not rolled back.
 void rejoinDroppedIndexers(DeploymentRun &run, const QStringList &observerNodes);
+
+/// Appends `lines` to the history of each locked node. A node that fails is left out, because the
+/// record of any one node suffices.
+void recordInHistory(DeploymentRun &run, const QString &lines);
+
+/// Records that the search index may lack the events from now on, if a receiver was running. Call
+/// it before a server starts or stops.
+void recordBeginningOfIndexGap(DeploymentRun &run);
+
+/// Adds to `review` the steps with which the run repairs Spark and the search index at its end.
+void addRepairsToReview(Review &review, const DeploymentRun &run);
+
+/// Runs one batch of parallel steps, and checks the cluster after it.
+void runBatch(DeploymentRun &run, const StepBatch &batch);
 
 /// Runs the scheduled batches of parallel steps, and checks the cluster between them. Stops at the
 /// first batch in which a node fails.

@@ -134,6 +134,11 @@ Outcome outcomeOfFinishedRun(const DeploymentResult &result, const RunRequest &r
     case DeploymentKind::Stop:
         return {.headline = Text::tr("%n servers were stopped", nullptr,
                                      countNodesAt(result, DeploymentStep::Stopped))};
+    case DeploymentKind::Reindex:
+        if (result.hasIndexGap)
+            return {Outcome::Severity::Error,
+                    Text::tr("The gap in the search index is still open")};
+        return {.headline = Text::tr("No gap in the search index is known")};
     case DeploymentKind::Deploy:
     case DeploymentKind::Start:
     case DeploymentKind::Restart:
@@ -170,10 +175,10 @@ Outcome outcomeWithoutWarning(const DeploymentResult &result, const RunRequest &
 Outcome outcomeOf(const DeploymentResult &result, const RunRequest &request)
 {
     Outcome outcome = outcomeWithoutWarning(result, request);
-    if (!result.warning.isEmpty()) {
+    if (!result.warning.isEmpty() || result.hasIndexGap)
         outcome.severity = std::max(outcome.severity, Outcome::Severity::Warning);
-        outcome.details.append(result.warning);
-    }
+    outcome.details << result.indexReport << result.warning;
+    outcome.details.removeAll(QString());
     return outcome;
 }
 

@@ -80,6 +80,19 @@ Result<> diagnoseRestoredServers(DeploymentRun &run);
 /// Derives the outcome from the final diagnosis. Nodes that the user has skipped do not count.
 Result<> judgeDiagnosis(DeploymentRun &run);
 
+// The phases of repairphases.cpp.
+
+/// Restarts Spark's leader if its application has ended, because a stopping analyzer has used up
+/// the retries of its executors (facts: spark, stopping worker). The review must have announced
+/// that.
+Result<> repairSpark(DeploymentRun &run);
+/// Has the events indexed again that arrived while servers started or stopped. If that is not
+/// possible, the nodes keep the record of that period, and the run does not fail.
+Result<> repairIndex(DeploymentRun &run);
+/// Locks the inspected nodes, and has the events indexed again that the search index may lack.
+/// Fails if the product cannot do that.
+Result<> reindexOnRequest(DeploymentRun &run);
+
 // The phases of serverphases.cpp, which start, stop and restart servers.
 
 /// Reads the state of all nodes, and leaves those out of the run that cannot be used.

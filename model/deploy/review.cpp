@@ -1,6 +1,7 @@
 #include "deploy/review.h"
 
 #include "change/clusterkey.h"
+#include "cluster/indexgap.h"
 #include "deploy/deploymentrun.h"
 #include "plan/databases.h"
 #include "plan/storedplan.h"
@@ -60,9 +61,12 @@ QString eventLossWarning(const DeploymentRun &run)
     if (run.schedule.stopsServers && run.isReceiverScheduledFor<StopServer>())
         sentences.append(Text::tr("Events can be lost until the receivers run again. Stop the "
                                   "clients first if every event counts."));
+    if (run.schedule.stopsServers && !canReindex(*run.input.profile))
+        sentences.append(
+            Text::tr("Searches can miss events that arrive meanwhile, and this version "
+                     "cannot index them again."));
     if (run.schedule.stopsServers)
-        sentences.append(Text::tr("Searches can miss events that arrive meanwhile until the index "
-                                  "is rebuilt, and a running Spark script can fail."));
+        sentences.append(Text::tr("A running Spark script can fail."));
     return sentences.join(u' ');
 }
 
@@ -461,6 +465,8 @@ Review reviewOfRun(const DeploymentRun &run)
     }
     if (run.isUndo())
         noteWhatIsPurged(review, *run.input.profile);
+    if (!run.isFilesOnly())
+        addRepairsToReview(review, run);
     review.risks = risksOfRun(run, review.risks);
     return review;
 }

@@ -67,6 +67,8 @@ struct Review {
     QList<NodeProgress> nodes = {}; ///< The planned action of each node, in the order of the run.
     QMap<QString, NodeReview> filesByNode = {};
     QStringList notes = {}; ///< Translated sentences about what stays as it is.
+    /// Translated sentences about the repairs that follow the planned actions of the nodes.
+    QStringList laterSteps = {};
     /// The number of nodes that stop because they are no longer in the plan.
     int removedNodeCount = 0;
     /// True if a node that is no longer in the plan cannot be reached, so that it can be given up.

@@ -228,7 +228,7 @@ QStringList Review::summary() const
         lines.append(Text::tr("Events older than %n days will be deleted every night.", nullptr,
                               newRetentionDays));
     lines += notes + describePasswordsAtHand(passwords) + describeNodeNotes(*this) +
-             describeActions(*this);
+             describeActions(*this) + laterSteps;
     if (!eventLossWarning.isEmpty())
         lines.append(eventLossWarning);
     return lines + describeEditedFiles(*this) + describeOverwrittenEdits();
@@ -296,6 +296,7 @@ bool Review::isCoveredBy(const Review &shown) const
     Review confirmed = shown;
     confirmed.notes.removeIf([this](const QString &note) { return !notes.contains(note); });
     confirmed.passwords = passwords;
+    confirmed.laterSteps = laterSteps; // Only a password that was entered since can change them.
     return visibleText(*this) == visibleText(confirmed);
 }
 

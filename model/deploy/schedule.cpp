@@ -326,6 +326,15 @@ bool needsHistoryUpdate(const ClusterPlan &plan, const ClusterState &state)
 
 } // namespace
 
+bool startsOrStopsServer(const NodeAction &action)
+{
+    return std::holds_alternative<StartServer>(action) ||
+           std::holds_alternative<StopServer>(action) ||
+           std::holds_alternative<RestartServer>(action) ||
+           std::holds_alternative<RejoinIndexer>(action) ||
+           std::holds_alternative<RemoveNode>(action);
+}
+
 QString backupNameToRestoreTo(const NodeAction &action)
 {
     return std::visit(

@@ -71,6 +71,9 @@ using NodeAction =
 /// Returns an empty string if the action restores no files.
 QString backupNameToRestoreTo(const NodeAction &action);
 
+/// Returns true if `action` changes the members of the cluster.
+bool startsOrStopsServer(const NodeAction &action);
+
 struct NodeStep {
     QString node; ///< The name of the node, as in NodeState::node.
     NodeAction action;

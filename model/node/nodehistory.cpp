@@ -139,6 +139,15 @@ void addOperationLine(const KeyValueLine &line, NodeHistory &history)
         history.operations.clear();
 }
 
+void addIndexLine(const KeyValueLine &line, NodeHistory &history)
+{
+    const bool isGap = line.key == "unindexed"_L1;
+    if (!isGap && line.key != "reindexed"_L1)
+        return;
+    if (const TimeSpan period = TimeSpan::fromRecord(line.value); period.from.isValid())
+        (isGap ? history.unindexedPeriods : history.reindexedPeriods).append(period);
+}
+
 /// The lines of a backup's files, as the output of `node.sh inspect` lists them.
 struct BackupFromStatusOutput {
     QString name;
@@ -346,6 +355,7 @@ NodeHistory parseHistoryFile(const QStringList &lines, const NodeIdentity &ident
     for (const QString &text : lines) {
         const KeyValueLine line = splitKeyValue(text);
         addOperationLine(line, history);
+        addIndexLine(line, history);
         if (line.key == "own"_L1)
             entries.append(Record{line});
         else if (!entries.isEmpty())

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "plan/clusterplan.h"
+#include "support/timespan.h"
 
 #include <QHash>
 #include <QMap>
@@ -166,6 +167,9 @@ struct NodeHistory {
     bool isDamaged = false;
     /// The last "undo" and the last "restart", by these names. A finished deployment discards both.
     QHash<QString, OperationRecord> operations = {};
+    /// The periods in which runs have started or stopped servers while events could arrive.
+    QList<TimeSpan> unindexedPeriods = {};
+    QList<TimeSpan> reindexedPeriods = {}; ///< The periods whose events were indexed again.
 
     /// Returns the name of the last applied backup, or "-" if there is none.
     QString lastBackupName() const;

@@ -375,14 +375,14 @@
     <!-- The log text of the next entry comes from a user report on GitHub: wso2-attic/product-das#349 and
          wso2/carbon-analytics#1553. -->
     <error id="spark.stopped" kind="permanent" signs="Cannot call methods on a stopped SparkContext|SparkContext has been shutdown|Master removed our application|All masters are unresponsive! Giving up"
-           means="Spark has stopped, for example after a database outage"
+           means="Spark has stopped, for example because too many of its executors have failed"
            cure="Restart the analyzers"/>
     <error id="spark.executor-folder" until="spark" severity="warning" signs="Failed to launch executor" also="Failed to create directory"
            means="Spark could not create the folder of an executor"
            cure="This is common just after a restart, and other executors do the work. If it continues, let the server's user write to the folder &quot;work&quot;"/>
     <error id="spark.executor" kind="permanent" signs="Error initializing analytics executor"
-           means="Spark failed to start"
-           cure="Read the reason at the end of this line"/>
+           means="Spark failed to start, and the server does not try again"
+           cure="Restart this server. If the error returns, correct the reason at the end of this line"/>
     <!-- The log text of the next entry comes from a user report on GitHub: wso2/puppet-apim#50. -->
     <error id="spark.no-table" logger="CarbonAnalyticsProcessorService|AnalyticsTask|SparkAnalyticsExecutor|TaskSetManager|Executor" severity="warning" signs="AnalyticsTableNotAvailableException"
            means="A script reads an event table that does not exist"
@@ -415,16 +415,16 @@
            cure="Read the cause below this line"/>
     <!-- The log text of the next entry comes from a user report on GitHub: wso2-attic/product-das#351. -->
     <error id="index.lock" signs="Lock obtain timed out: NativeFSLock"
-           means="An index is locked by a server that was killed"
-           cure="Stop the node, delete the write.lock named in this line, then start the node"/>
+           means="Another running server holds the index, so new events are not indexed"
+           cure="Stop the other server that uses this folder, then restart this one. Do not delete the lock"/>
     <!-- An indexer interrupts its own work when it stops and when the members change (facts: event store, interrupted indexing). -->
     <error id="index.writer-closed" kind="permanent" signs="this IndexWriter is closed" logger="AnalyticsDataIndexer"
            means="A shard of the index is closed, so searches fail and new events are not indexed"
-           cure="Restart this server. Then rebuild the index, as the page &quot;What is supported&quot; of the guide describes"/>
+           cure="Restart this server with DAS Setup, which then has those events indexed again"/>
     <error id="index.batch-lost" kind="traffic" severity="warning" signs="Error in processing index batch operations|RemoteMemberIndexCommunicator$RecordsHolder"
            means="Stored events are missing from a copy of the index, so searches can miss them"
            lost="Stored events were left out of a copy of the index, so searches can miss them"
-           cure="Rebuild the index, as the page &quot;What is supported&quot; of the guide describes"/>
+           cure="Check that all indexers run, then index those events again: das-setup reindex"/>
     <error id="index.unreachable" kind="outage" severity="warning" signs="Error in sending remote record batch put to member"
            means="An indexer cannot be reached"
            cure="This is normal while an indexer restarts. If it continues, check that all indexers run and have joined the cluster"/>

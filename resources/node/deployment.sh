@@ -14,6 +14,9 @@
 # An undo or a restart adds these lines without "own=". model/node/nodehistory.h explains the fields, under OperationRecord:
 #     begun=OPERATION ID BACKUP SERVER RESTORE-TO GOAL
 #     ended=OPERATION RUN
+# A run that starts or stops servers beside a receiver adds these. The times are milliseconds since 1970, and TO may be empty:
+#     unindexed=FROM TO           the search index may lack the events of this period
+#     reindexed=FROM TO           the events of this period were indexed again
 
 # Parses one of the options that resources/node/README.md describes. Sets `word_count` to the number of arguments that it has
 # consumed. Fails for an unknown option.

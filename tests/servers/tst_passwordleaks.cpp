@@ -176,7 +176,7 @@ void TestPasswordLeaks::deploy_leaks_no_password()
                          kPrivateFileMode | QFile::ExeOwner));
     const TracedRun refusedRun = run({u"deploy"_s, planFile()}, File);
     QVERIFY2(refusedRun.exitCode == 1 || refusedRun.exitCode == 3, refusedRun.err.constData());
-    for (const QString &command : {u"start"_s, u"stop"_s, u"restart"_s})
+    for (const QString &command : {u"start"_s, u"stop"_s, u"restart"_s, u"reindex"_s})
         QVERIFY(run({command, planFile()}, Environment).exitCode != 0);
 }
 

@@ -6,6 +6,7 @@
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
+#include <QRegularExpression>
 #include <QSslKey>
 #include <QSslSocket>
 
@@ -96,8 +97,7 @@ QSslConfiguration selfSignedConfiguration(const QString &commonName)
 StandInReceiver::StandInReceiver(const NodePlan &node, const QSslConfiguration &tls,
                                  FakeClusterState &backend)
     : m_installationFolder(node.home),
-      m_clusterState(backend),
-      m_process(node.home)
+      m_clusterState(backend)
 {
     for (const QString &folder : {u"logs"_s, u"deployment/server"_s, u"resources/security"_s})
         QDir().mkpath(m_installationFolder + u"/repository/"_s + folder);
@@ -109,6 +109,7 @@ StandInReceiver::StandInReceiver(const NodePlan &node, const QSslConfiguration &
     serve(signInServer, node, 9711, &StandInReceiver::respondToBinaryProtocol);
     serve(eventServer, node, 9611, &StandInReceiver::respondToBinaryProtocol);
     serve(httpsServer, node, 9443, &StandInReceiver::respondToHttp);
+    m_process.emplace(node.home, backend.showsHttpsPort ? httpsServer.socketDescriptor() : -1);
 }
 
 void StandInReceiver::deployArtifactsFrom(const QString &home)
@@ -234,16 +235,17 @@ QByteArray StandInReceiver::respondToBinaryProtocol(const QByteArray &request)
 
 QByteArray StandInReceiver::respondToHttp(const QByteArray &request)
 {
-    if (!request.endsWith(request.startsWith("POST") ? "}" : "\r\n\r\n") &&
+    if (!request.endsWith(request.contains("Content-Length: 0\r\n") ? "\r\n\r\n" : "}") &&
         !request.endsWith("</Envelope>"))
         return {};
+    m_clusterState.httpRequestLines.append(request.first(request.indexOf(" HTTP/")));
     for (const auto &[start, response] : m_clusterState.httpResponses.asKeyValueRange()) {
         if (request.startsWith(start))
             return response;
     }
     const QByteArray credentials = m_clusterState.user + ':' + m_clusterState.password;
     if (!request.contains("\r\nAuthorization: Basic " + credentials.toBase64() + "\r\n"))
-        return httpResponse("500", {});
+        return httpResponse("500", R"({"status":"failed","message":"User is not authenticated!"})");
     QJsonArray records;
     int matchingEventCount = 0;
     QByteArray sparkRows;
@@ -263,8 +265,57 @@ QByteArray StandInReceiver::respondToHttp(const QByteArray &request)
                                        "</a:return></a:executeResponse>");
     if (request.startsWith("GET /analytics/tables/DAS_SETUP_TEST "))
         return httpResponse("200", QJsonDocument(records).toJson(QJsonDocument::Compact));
-    if (request.startsWith("POST /analytics/search_count "))
+    if (request.startsWith("POST /analytics/search_count ") && !request.contains("_timestamp"))
         return httpResponse("200", QByteArray::number(matchingEventCount));
+    return respondAboutTables(request);
+}
+
+QByteArray StandInReceiver::respondAboutTables(const QByteArray &request)
+{
+    QRegularExpressionMatch match;
+    const auto matches = [&match, text = QString::fromUtf8(request)](const char *pattern) {
+        match = QRegularExpression(QString::fromLatin1(pattern)).match(text);
+        return match.hasMatch();
+    };
+    const auto number = [&match](const char *name) {
+        return match.captured(QString::fromLatin1(name)).toLongLong();
+    };
+    const auto table = [&]() -> FakeTable & {
+        return m_clusterState.tables[match.captured(u"table").toUtf8()];
+    };
+    const auto isInPeriod = [&](qint64 time) {
+        return time >= number("from") && time < number("to");
+    };
+    if (matches("^GET /analytics/tables "))
+        return httpResponse("200",
+                            m_clusterState.tables.isEmpty()
+                                ? "[]"_ba
+                                : "[\"" + m_clusterState.tables.keys().join("\",\"") + "\"]");
+    if (matches(R"(^GET /analytics/recordstore\?table=(?<table>\w+) )"))
+        return httpResponse("200", '"' + table().recordStore + '"');
+    if (matches(R"(^GET /analytics/tables/(?<table>\w+)/schema )"))
+        return httpResponse("200", R"({"columns":{"a":{"isIndex":)"_ba +
+                                       (table().hasIndex ? "true}}}" : "false}}}"));
+    if (matches(
+            R"(^GET /analytics/tables/(?<table>\w+)/(?<from>\d+)/(?<to>\d+)/(?<skip>\d+)/1\?)")) {
+        QList<qint64> times = table().timestamps;
+        times.removeIf(std::not_fn(isInPeriod));
+        return httpResponse("200", times.size() <= number("skip")
+                                       ? "[]"_ba
+                                       : R"([{"timestamp":)" +
+                                             QByteArray::number(times[number("skip")]) +
+                                             R"(,"values":{}}])");
+    }
+    if (matches(R"(^POST /analytics/tables/(?<table>\w+)\?from=(?<from>\d+)&to=(?<to>\d+) )")) {
+        if (m_clusterState.indexesEvents)
+            table().unindexedTimestamps.removeIf(isInPeriod);
+        return httpResponse("200", R"({"status":"success"})");
+    }
+    if (matches(R"(_timestamp:\[(?<from>\d+) TO (?<to>\d+)\]","tableName":"(?<table>\w+))"))
+        return httpResponse(
+            "200",
+            QByteArray::number(std::ranges::count_if(table().timestamps, isInPeriod) -
+                               std::ranges::count_if(table().unindexedTimestamps, isInPeriod)));
     return httpResponse("404", {});
 }
 

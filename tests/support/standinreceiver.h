@@ -7,6 +7,8 @@
 #include <QSslConfiguration>
 #include <QSslServer>
 
+#include <optional>
+
 namespace das::test {
 
 /// Returns the HTTP response of an admin service, with `content` in its SOAP body.
@@ -15,6 +17,14 @@ QByteArray soapResponse(const QByteArray &status, const QByteArray &content);
 /// Creates a key and a self-signed certificate for the name `commonName`.
 QSslConfiguration selfSignedConfiguration(const QString &commonName);
 
+/// A table of the user's own records.
+struct FakeTable {
+    QList<qint64> timestamps = {};
+    QList<qint64> unindexedTimestamps = {}; ///< Searches miss these of the `timestamps`.
+    QByteArray recordStore = "EVENT_STORE";
+    bool hasIndex = true;
+};
+
 /// The credentials, stored events and counters that all simulated DAS servers of a cluster share.
 /// Tests change the members to simulate failures.
 struct FakeClusterState {
@@ -22,6 +32,8 @@ struct FakeClusterState {
     QByteArray password = "admin";
     bool storesEvents = true;
     bool indexesEvents = true;
+    /// True to let the process of each new server own its HTTPS port, so that the status uses it.
+    bool showsHttpsPort = false;
     /// Complete HTTP responses that replace the normal ones. Each key is the start of a request,
     /// such as "GET".
     QMap<QByteArray, QByteArray> httpResponses = {};
@@ -30,6 +42,8 @@ struct FakeClusterState {
     /// The test events that the simulated cluster has stored. The key is the node that the event
     /// was sent to, and the value is the event's unique token.
     QMap<QByteArray, QByteArray> eventTokenByReceiverName = {};
+    QMap<QByteArray, FakeTable> tables = {};
+    QByteArrayList httpRequestLines = {};
     int signInCount = 0;
     int openSessionCount = 0;
     QByteArray receivedBytes = {};    ///< Everything that clients have sent, after decryption.
@@ -61,9 +75,12 @@ private:
     QByteArray respondToBinaryProtocol(const QByteArray &request);
     QByteArray respondToHttp(const QByteArray &request);
 
+    /// Returns the response to a request about the user's own tables (facts: clients, rest api).
+    QByteArray respondAboutTables(const QByteArray &request);
+
     QString m_installationFolder;
     FakeClusterState &m_clusterState;
-    StandInServer m_process;
+    std::optional<StandInServer> m_process;
     bool m_hasEventStream = false;
     bool m_hasEventReceiver = false;
     /// The content of every event receiver definition (an XML file) that this simulated server has

@@ -55,6 +55,8 @@ QString sentenceForCommand(const ServerCommand &command)
 {
     if (command.kind == DeploymentKind::Start)
         return ClusterPage::tr("A start is in progress.");
+    if (command.kind == DeploymentKind::Reindex)
+        return ClusterPage::tr("The events are being indexed again.");
     if (!command.isConfirmed)
         return ClusterPage::tr("Checking the nodes...");
     return command.kind == DeploymentKind::Stop ? ClusterPage::tr("A stop is in progress.")

@@ -152,7 +152,13 @@ QWidget *ClusterPanel::createClusterButtons()
         newLinkButton(tr("Copy settings for &publishers"), u"copyPublishersButton"_s);
     connect(m_copyPublisherSettingsButton, &QPushButton::clicked, this,
             &ClusterPanel::copyEventPublisherSettings);
-    return newButtonColumn({m_openConsoleButton, m_copyPasswordButton,
+    m_reindexButton = newButton(tr("I&ndex again"), u"reindexButton"_s);
+    setHelp(*m_reindexButton, tr("Has the events indexed again that searches can miss."));
+    connect(m_reindexButton, &QPushButton::clicked, this, [this] {
+        m_issuesView->setFocus(); // The button is about to be disabled.
+        emit commandRequested({DeploymentKind::Reindex});
+    });
+    return newButtonColumn({m_reindexButton, m_openConsoleButton, m_copyPasswordButton,
                             m_copyPublisherSettingsButton, m_sshSettingsButton, m_signInButton});
 }
 
@@ -202,6 +208,8 @@ void ClusterPanel::updateButtons()
     setEmphasis(*m_signInButton,
                 diagnosis.isObserved() ? ButtonEmphasis::Normal : ButtonEmphasis::Main);
     m_sshSettingsButton->setVisible(lacksAccess);
+    m_reindexButton->setVisible(!diagnosis.indexGaps.isEmpty());
+    m_reindexButton->setEnabled(!m_cluster.runningCommand());
     m_copyPasswordButton->setVisible(m_session.secrets().contains(kAdminPasswordName));
 }
 

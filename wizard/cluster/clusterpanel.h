@@ -53,6 +53,7 @@ private:
     QPushButton *m_startButton = nullptr;
     QPushButton *m_restartButton = nullptr;
     QPushButton *m_stopButton = nullptr;
+    QPushButton *m_reindexButton = nullptr;
     QPushButton *m_signInButton = nullptr;
     QPushButton *m_sshSettingsButton = nullptr;
     QPushButton *m_openConsoleButton = nullptr;

@@ -84,11 +84,12 @@ void LiveCluster::controlServers(const ServerCommand &command)
 {
     m_runningCommand = command;
     m_isCommandCancelled = false;
-    const auto finish = [this](const Outcome &outcome) {
+    const auto finish = [this, command](const Outcome &outcome) {
         m_runningCommand.reset();
         emit DeploymentState::of(m_session).nodesChanged();
         if (outcome.severity == Outcome::Severity::Error ||
-            outcome.severity == Outcome::Severity::Warning)
+            outcome.severity == Outcome::Severity::Warning ||
+            (command.kind == DeploymentKind::Reindex && outcome.isComplete()))
             m_tasks.dialogs().showText(outcome.headline, outcomeText(outcome));
     };
     m_tasks.start([this, command, finish](ClusterTask &task, const DeploymentInput &input,

@@ -117,6 +117,7 @@ QStringList describeRemarks(Review review)
     actions.removeDuplicates();
     for (QString &action : actions)
         action = Text::tr("%1: %2").arg(nodesByAction[action].join(u", "_s), action);
+    actions += std::exchange(review.laterSteps, {});
     return review.summary() + actions;
 }
 

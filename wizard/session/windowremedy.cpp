@@ -59,6 +59,9 @@ constexpr std::array kWindowRemedies{
                  QT_TRANSLATE_NOOP("das",
                                    "Open the cluster port in both directions, and deploy again. If "
                                    "the parts do not merge, restart the smaller one")},
+    WindowRemedy{
+        "index.gap index.not-indexed index.batch-lost",
+        QT_TRANSLATE_NOOP("das", "When all indexers run, click Index again on the Cluster page")},
     WindowRemedy{"start.aborted", QT_TRANSLATE_NOOP("das", "Restart the server")},
     WindowRemedy{
         "log.missing log.empty",

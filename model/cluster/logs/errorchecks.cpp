@@ -295,6 +295,8 @@ QString lossDetailText(const LoggedError &error)
 /// Returns the advice about a loss of events that has ended.
 QString adviceAboutPastLoss(const LoggedError &error, const LogFacts &facts)
 {
+    if (error.known->id.startsWith("index."_L1)) // These events are in the event store.
+        return error.known->translatedFix();
     const bool isOfStart = isErrorOfStart(error, facts, kArtifactDeploymentDelay);
     if (error.isArtifactDeployedSince)
         return isOfStart ? Text::tr("Nothing is left to do. The events arrived during the start, "
@@ -321,6 +323,9 @@ ClusterIssue toIssue(const LoggedError &error, ErrorStatus status, const LogChec
          .count = error.count},
         input.node().id);
     issue.isPast = status != ErrorStatus::Current;
+    if (!error.last.time.isEmpty())
+        issue.period = {momentOf(error.firstOccurrenceTime, input),
+                        momentOf(error.last.time, input)};
     if (error.cause != nullptr)
         issue.loggedCauseId = error.cause->id;
     if (error.known != nullptr) {
@@ -374,7 +379,8 @@ void addLossesOfEarlierRuns(const LogCheckInput &input)
         if (ageOfError(loss, input) > 24h)
             continue;
         input.issues.append(toIssue(loss, ErrorStatus::Expired, input));
-        input.issues.last().fix = {adviceToSendAgain()};
+        if (!loss.known->id.startsWith("index."_L1))
+            input.issues.last().fix = {adviceToSendAgain()};
     }
 }
 

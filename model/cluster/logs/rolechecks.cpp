@@ -62,7 +62,9 @@ void checkSparkClientRuns(const LogCheckInput &input)
                    Text::tr("Spark cannot run scripts; %1 of %2 masters are running")
                        .arg(sparkMasterCount)
                        .arg(input.plan.spark.masterCount),
-                   Text::tr("Start at least as many analyzers as carbon.spark.master.count"));
+                   sparkMasterCount < input.plan.spark.masterCount
+                       ? Text::tr("Start at least as many analyzers as carbon.spark.master.count")
+                       : Text::tr("Restart the analyzers"));
 }
 
 /// Reports a Spark master that uses another IP address than the node's address in the plan. A
