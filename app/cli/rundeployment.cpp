@@ -204,7 +204,7 @@ bool confirmChanges(const Review &review, CommandContext &context)
 
 void printCauses(const ClusterDiagnosis &diagnosis, const CommandContext &context)
 {
-    for (const QString &line : formatCauses(diagnosis))
+    for (const QString &line : formatCauses(diagnosis, ReportLength::Short))
         context.print(line);
 }
 

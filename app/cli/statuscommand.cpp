@@ -90,12 +90,18 @@ Result<NodeAccess> readNodeAccess(const ClusterPlan &plan, const CommandContext 
     });
 }
 
+QStringList statusLines(const ClusterDiagnosis &diagnosis, const CommandContext &context)
+{
+    return formatClusterStatus(diagnosis, context.hasFlag(u"--verbose"_s) ? ReportLength::Verbose
+                                                                          : ReportLength::Short);
+}
+
 void printStatus(const ClusterDiagnosis &diagnosis, const CommandContext &context,
                  const TestEventResult *event = nullptr)
 {
     if (context.wantsJson())
         return context.printJson(QJsonDocument(clusterStatusToJson(diagnosis, event)).toJson());
-    for (const QString &line : formatClusterStatus(diagnosis))
+    for (const QString &line : statusLines(diagnosis, context))
         context.print(line);
 }
 
@@ -111,7 +117,7 @@ ClusterDiagnosis watchCluster(ClusterMonitor &monitor, const Interruption &inter
             return lastDiagnosis;
         if (context.wantsJson()) {
             printStatus(diagnosis, context);
-        } else if (formatClusterStatus(diagnosis) != formatClusterStatus(lastDiagnosis)) {
+        } else if (statusLines(diagnosis, context) != statusLines(lastDiagnosis, context)) {
             context.print(u"--- "_s +
                           QDateTime::currentDateTime().toString(u"yyyy-MM-dd HH:mm:ss"_s));
             printStatus(diagnosis, context);
@@ -195,6 +201,8 @@ Command statusCommand()
         planOption(),
         {u"--watch"_s, OptionKind::Flag,
          Text::tr("Keeps asking the nodes, and prints each change until you press Ctrl-C")},
+        {u"--verbose"_s, OptionKind::Flag,
+         Text::tr("Lists the tables, and prints all issues and hints in full")},
         {u"--event"_s, OptionKind::Flag,
          Text::tr("Also sends a test event to each receiver, and reads it back")},
         {u"--yes"_s, OptionKind::Flag,

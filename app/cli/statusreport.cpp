@@ -34,15 +34,88 @@ QString statusRow(const QString &state, const QString &subject, const QString &d
            (detail.isEmpty() ? QString() : u"  "_s + detail);
 }
 
-/// Returns one item for each distinct consequence of `cause`, with the nodes that have it.
-QStringList formatConsequences(const ClusterIssue &cause)
+/// Returns one item for each distinct consequence of `cause`, with the nodes that have it. A short
+/// report has only the first few, without their quotations.
+QStringList formatConsequences(const ClusterIssue &cause, ReportLength length)
 {
+    constexpr qsizetype kMaxInShortReport = 4;
+    const QList<ClusterIssue> consequences = withEqualIssuesMerged(cause.consequences);
+    const bool isShort = length == ReportLength::Short;
     QStringList lines;
-    for (const ClusterIssue &consequence : distinctConsequences(cause)) {
+    for (const ClusterIssue &consequence : consequences) {
+        if (isShort && lines.size() == kMaxInShortReport - 1 &&
+            consequences.size() > kMaxInShortReport)
+            return lines << Text::tr("- %n further consequences", nullptr,
+                                     int(consequences.size() - lines.size()));
         lines.append(u"- %1 [%2]"_s.arg(consequence.messageWithNode(), consequence.id));
-        if (!consequence.detail.isEmpty())
+        if (consequence.detail.isEmpty())
+            continue;
+        if (!isShort)
             lines.append(u"  "_s + consequence.detail);
+        else if (consequence.isLoss())
+            lines.last() += u' ' + consequence.detail;
     }
+    return lines;
+}
+
+QString headlineOf(const ClusterIssue &cause)
+{
+    const QString headline = u"%1 [%2]"_s.arg(cause.messageWithNode(), cause.id);
+    return cause.count > 1 ? headline + Text::tr(" (at least %n times)", nullptr, cause.count)
+                           : headline;
+}
+
+QStringList formatInFull(const ClusterIssue &cause, const ClusterDiagnosis &diagnosis,
+                         ReportLength length)
+{
+    QStringList texts{cause.detail, cause.place.line > 0 ? cause.place.text() : QString(),
+                      diagnosis.failuresCausedBy(cause).join(u' ')};
+    texts << formatConsequences(cause, length) << cause.fix.label;
+    texts.removeAll(QString());
+    QStringList lines{statusRow(severityName(cause.severity), headlineOf(cause))};
+    for (const QString &text : std::as_const(texts))
+        lines.append(statusRow({}, text));
+    return lines;
+}
+
+QString formatInOneLine(const ClusterIssue &cause)
+{
+    QStringList sentences{cause.detail, cause.fix.label};
+    sentences.removeAll(QString());
+    if (sentences.size() > 1 && sentences.first().endsWith(u'.'))
+        sentences.first().chop(1);
+    const QString place = cause.place.line > 0 ? u" (%1)"_s.arg(cause.place.text()) : QString();
+    return statusRow(severityName(cause.severity), headlineOf(cause),
+                     sentences.join(u". "_s) + place);
+}
+
+/// Returns the causes about which the user can do something. Equal ones of several nodes become
+/// one.
+QList<ClusterIssue> causesOfShortReport(const ClusterDiagnosis &diagnosis)
+{
+    QList<ClusterIssue> causes = diagnosis.causes();
+    causes.removeIf([](const ClusterIssue &cause) {
+        return cause.severity == Severity::Hint && (cause.isPast || cause.fix.label.isEmpty());
+    });
+    return withEqualIssuesMerged(causes);
+}
+
+QStringList formatServices(const QList<ServiceState> &services, ReportLength length)
+{
+    QStringList working;
+    QStringList lines;
+    for (const ServiceState &service : services) {
+        // A service with a remedy has its message among the causes.
+        const QString message = service.remedy.isEmpty() ? service.message : QString();
+        if (length == ReportLength::Short && service.health == ServiceHealth::Up &&
+            message.isEmpty())
+            working.append(service.displayName());
+        else
+            lines.append(
+                statusRow(serviceHealthName(service.health), service.displayName(), message));
+    }
+    if (!working.isEmpty())
+        lines.prepend(statusRow(serviceHealthName(ServiceHealth::Up), working.join(u", "_s)));
     return lines;
 }
 
@@ -115,25 +188,21 @@ QJsonArray tablesToJson(const TableMeasurement &measurement)
 
 } // namespace
 
-QStringList formatCauses(const ClusterDiagnosis &diagnosis)
+QStringList formatCauses(const ClusterDiagnosis &diagnosis, ReportLength length)
 {
+    const bool isShort = length == ReportLength::Short;
     QStringList lines;
-    for (const ClusterIssue &cause : diagnosis.causes()) {
-        QString headline = u"%1 [%2]"_s.arg(cause.messageWithNode(), cause.id);
-        if (cause.count > 1)
-            headline += Text::tr(" (at least %n times)", nullptr, cause.count);
-        lines.append(statusRow(severityName(cause.severity), headline));
-        QStringList texts{cause.detail, cause.place.line > 0 ? cause.place.text() : QString(),
-                          diagnosis.failuresCausedBy(cause).join(u' ')};
-        texts << formatConsequences(cause) << cause.fix.label;
-        texts.removeAll(QString());
-        for (const QString &text : std::as_const(texts))
-            lines.append(statusRow({}, text));
+    for (const ClusterIssue &cause :
+         isShort ? causesOfShortReport(diagnosis) : diagnosis.causes()) {
+        if (!isShort || (lines.isEmpty() && cause.isError()))
+            lines += formatInFull(cause, diagnosis, length);
+        else
+            lines.append(formatInOneLine(cause));
     }
     return lines;
 }
 
-QStringList formatClusterStatus(const ClusterDiagnosis &diagnosis)
+QStringList formatClusterStatus(const ClusterDiagnosis &diagnosis, ReportLength length)
 {
     qsizetype titleWidth = 0;
     for (const FunctionVerdict &job : diagnosis.verdicts)
@@ -144,16 +213,15 @@ QStringList formatClusterStatus(const ClusterDiagnosis &diagnosis)
             statusRow(verdictName(job.verdict), job.title().leftJustified(titleWidth), job.reason));
     if (diagnosis.isObserved())
         lines.append(statusRow(u"tables"_s, diagnosis.tables.summary()));
-    if (const QStringList causes = formatCauses(diagnosis); !causes.isEmpty())
+    for (const MeasuredTable &table :
+         length == ReportLength::Verbose ? diagnosis.tables.tables : QList<MeasuredTable>())
+        lines.append(statusRow({}, table.name, diagnosis.tables.describeTable(table)));
+    if (const QStringList causes = formatCauses(diagnosis, length); !causes.isEmpty())
         lines << QString() << causes;
     lines.append(QString());
     for (const NodeDiagnosis &node : diagnosis.nodes)
         lines.append(formatNode(node, diagnosis.nodes.size()));
-    // A service with a remedy has its message among the causes.
-    for (const ServiceState &service : diagnosis.services)
-        lines.append(statusRow(serviceHealthName(service.health), service.displayName(),
-                               service.remedy.isEmpty() ? service.message : QString()));
-    return lines << diagnosis.summary();
+    return lines << formatServices(diagnosis.services, length) << diagnosis.summary();
 }
 
 QJsonObject clusterStatusToJson(const ClusterDiagnosis &diagnosis, const TestEventResult *event)

@@ -30,15 +30,20 @@ void sortByHarm(QList<ClusterIssue> &issues)
     });
 }
 
-QList<ClusterIssue> distinctConsequences(const ClusterIssue &cause)
+QList<ClusterIssue> withEqualIssuesMerged(const QList<ClusterIssue> &issues)
 {
     const QString separator = u", "_s;
     QList<ClusterIssue> distinct;
-    for (const ClusterIssue &issue : cause.consequences) {
-        const auto same = std::ranges::find(distinct, issue.message, &Issue::message);
-        if (same == distinct.end() || issue.matches("events.*"_L1))
+    for (const ClusterIssue &issue : issues) {
+        const auto same = std::ranges::find_if(distinct, [&issue](const ClusterIssue &other) {
+            return other.message == issue.message && other.severity == issue.severity;
+        });
+        if (same == distinct.end() || issue.isLoss() || issue.isUnknownError()) {
             distinct.append(issue);
-        else if (!same->node.split(separator).contains(issue.node))
+            continue;
+        }
+        same->consequences += issue.consequences;
+        if (!same->node.split(separator).contains(issue.node))
             same->node += separator + issue.node;
     }
     return distinct;

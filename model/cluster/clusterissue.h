@@ -41,6 +41,8 @@ struct ClusterIssue : Issue {
     bool isError() const { return severity == Severity::Error; }
     /// Returns true for an error of a log whose meaning is unknown. Only its `detail` tells more.
     bool isUnknownError() const { return matches("*.errors"_L1); }
+    /// Returns true for an issue about events whose `detail` has their number and their time.
+    bool isLoss() const { return matches("events.*"_L1); }
     /// Returns true if the ID is among `patterns`, which spaces separate. A pattern can begin or
     /// end with an asterisk, which stands for any text.
     bool matches(QLatin1StringView patterns) const;
@@ -51,8 +53,8 @@ struct ClusterIssue : Issue {
 /// Sorts `issues` by their severity, and then by the jobs that they stop.
 void sortByHarm(QList<ClusterIssue> &issues);
 
-/// Returns the consequences of `cause` for display. Those with the same message become one, whose
-/// `node` lists all their nodes. Lost events stay apart, because each node has its own number.
-QList<ClusterIssue> distinctConsequences(const ClusterIssue &cause);
+/// Returns `issues` for display. Those with the same message become one, whose `node` lists all
+/// their nodes. Losses and unknown errors stay apart, because their details differ.
+QList<ClusterIssue> withEqualIssuesMerged(const QList<ClusterIssue> &issues);
 
 } // namespace das

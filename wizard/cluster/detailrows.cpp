@@ -41,7 +41,7 @@ QList<IssueRow> rowsForCause(const ClusterIssue &cause, const ClusterDiagnosis &
     rows.first().title = titleOf(cause);
     rows.first().detail = cause.detail;
     QStringList consequences = cluster.failuresCausedBy(cause);
-    for (const ClusterIssue &consequence : distinctConsequences(cause))
+    for (const ClusterIssue &consequence : withEqualIssuesMerged(cause.consequences))
         consequences.append(withFixInstructions(titleOf(consequence), {consequence.detail}));
     for (QString &consequence : consequences)
         consequence.prepend(u"\u2022 "_s);

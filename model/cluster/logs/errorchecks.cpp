@@ -312,6 +312,23 @@ QString adviceAboutPastLoss(const LoggedError &error, const LogFacts &facts)
                      .arg(error.known->translatedFix());
 }
 
+/// Returns true if an error that has ended needs no attention: it is a day old, or is the kind of
+/// noise that a start makes, here or on another member (facts: logs, known errors).
+bool isPastNoise(const LoggedError &error, const LogCheckInput &input)
+{
+    if (!input.process() || input.isDown() || error.losesEvents())
+        return false;
+    const auto hasJoinedThen = [&error](const LoggedClusterMember &member) {
+        const std::chrono::seconds delay(logTimeToSeconds(member.fact.time) -
+                                         logTimeToSeconds(error.last.time));
+        return member.isInCluster && delay > -5min && delay < 15min;
+    };
+    const bool isOfAnyStart = isErrorOfStart(error, input.facts(), 2min) ||
+                              std::ranges::any_of(input.facts().members, hasJoinedThen);
+    return ageOfError(error, input) > 24h ||
+           (isOfAnyStart && (error.isUnknown() || error.known->severity != Severity::Error));
+}
+
 ClusterIssue toIssue(const LoggedError &error, ErrorStatus status, const LogCheckInput &input)
 {
     ClusterIssue issue(
@@ -349,7 +366,8 @@ ClusterIssue toIssue(const LoggedError &error, ErrorStatus status, const LogChec
         issue.message.replace("%1"_L1, redactedLogExcerpt(error.signature));
     }
     if (issue.isPast)
-        issue.severity = std::min(issue.severity, Severity::Warning);
+        issue.severity = std::min(issue.severity,
+                                  isPastNoise(error, input) ? Severity::Hint : Severity::Warning);
     return issue;
 }
 
