@@ -31,6 +31,7 @@ add_library(das_cli STATIC
     cli/statusreport.cpp
     cli/testcommand.cpp
     cli/undocommand.cpp
+    cli/waitreporter.cpp
 )
 target_include_directories(das_cli PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
 target_link_libraries(das_cli PUBLIC das_sandbox das_keyring PRIVATE das_options CLI11::CLI11)

@@ -8,6 +8,7 @@
 #include "cli/secretsource.h"
 #include "cli/signin.h"
 #include "cli/statusreport.h"
+#include "cli/waitreporter.h"
 #include "deploy/formernodes.h"
 #include "support/text.h"
 
@@ -112,10 +113,26 @@ private:
     QSet<QString> m_printedWarnings;
 };
 
+/// Returns what the busy nodes are doing, or else the title of the `phase`.
+QString describeActivity(const QList<NodeProgress> &nodes, const QString &phase)
+{
+    QStringList busyNodes;
+    QString activity;
+    for (const NodeProgress &node : nodes) {
+        if (node.isBusy()) {
+            busyNodes.append(node.node);
+            activity = node.activity;
+        }
+    }
+    return busyNodes.isEmpty() ? phase : Text::tr("%1: %2").arg(busyNodes.join(u", "_s), activity);
+}
+
 std::function<StopRequest()> createStopRequestCallback(const Interruption &interruption,
+                                                       WaitReporter &waitReporter,
                                                        const CommandContext &context)
 {
-    return [&interruption, &context, isAnnounced = std::make_shared<std::atomic_bool>()] {
+    return [&, isAnnounced = std::make_shared<std::atomic_bool>()] {
+        waitReporter.poll();
         if (!interruption.isStopRequested())
             return StopRequest::None;
         if (!isAnnounced->exchange(true))
@@ -352,10 +369,18 @@ std::optional<DeploymentResult> askNodes(DeploymentInput input, RunRequest reque
             if (review.hasUnreachableFormerNodes && !request.givesUpFormerNodes)
                 context.printMessage(Text::tr("If a host is gone for good, use --give-up."));
         };
-    const bool onlyReads =
-        request.kind == DeploymentKind::Compare || request.kind == DeploymentKind::History;
-    callbacks.reportProgress = ProgressPrinter(context, !changesOnlyFiles(request) && !onlyReads);
-    callbacks.stopRequest = createStopRequestCallback(interruption, context);
+    const bool leavesNodesAlone = request.kind == DeploymentKind::Compare ||
+                                  request.kind == DeploymentKind::History ||
+                                  request.kind == DeploymentKind::Reindex;
+    ProgressPrinter printProgress(context, !changesOnlyFiles(request) && !leavesNodesAlone);
+    WaitReporter waitReporter(context);
+    QString phase;
+    callbacks.reportPhase = [&](const QString &title) { waitReporter.setActivity(phase = title); };
+    callbacks.reportProgress = [&](const QList<NodeProgress> &nodes) {
+        printProgress(nodes);
+        waitReporter.setActivity(describeActivity(nodes, phase));
+    };
+    callbacks.stopRequest = createStopRequestCallback(interruption, waitReporter, context);
     const Result<DeploymentResult> result = deploy(input, request, callbacks);
     if (!result)
         context.reportError(result.error());

@@ -1,6 +1,7 @@
 #include "cli/statusevent.h"
 
 #include "cli/secretsource.h"
+#include "cli/waitreporter.h"
 #include "support/oneline.h"
 #include "support/text.h"
 
@@ -60,6 +61,18 @@ TestEventResult runTestEvent(ClusterMonitor &monitor, const CancelCheck &isCance
         return promptForPassword(Text::tr("Password of the administrator %1").arg(oneLine(user)),
                                  context);
     };
+    WaitReporter waitReporter(context);
+    const auto reportStep = [&,
+                             print = eventStepPrinter(plan, context)](const TestEventStep &step) {
+        print(step);
+        waitReporter.setActivity(step.outcome == TestEventStepOutcome::Running
+                                     ? Text::tr("%1: %2").arg(step.node, step.message)
+                                     : Text::tr("Waiting for the servers"));
+    };
+    const auto pollAndCheckCancelled = [&] {
+        waitReporter.poll();
+        return isCancelled();
+    };
     const TestEventResult result =
         sendTestEvent(monitor, {.password = monitor.input().secrets.value(kAdminPasswordName),
                                 .askPassword = askPassword,
@@ -67,8 +80,8 @@ TestEventResult runTestEvent(ClusterMonitor &monitor, const CancelCheck &isCance
                                     [&context](const QString &question) {
                                         return confirmDeployingTestStream(question, context);
                                     },
-                                .reportStep = eventStepPrinter(plan, context),
-                                .isCancelled = isCancelled});
+                                .reportStep = reportStep,
+                                .isCancelled = pollAndCheckCancelled});
     if (!context.wantsJson())
         context.print(result.summary);
     return result;

@@ -4,6 +4,7 @@
 #include "cluster/logs/verdictchecks.h"
 #include "deploy/schedule.h"
 #include "profile/startline.h"
+#include "support/text.h"
 
 #include <algorithm>
 
@@ -69,18 +70,20 @@ void NodeProgress::fail(const NodeFailure &failure)
         return error.known->severity == Severity::Error &&
                (error.kind() == ErrorKind::Fault || error.kind() == ErrorKind::Permanent);
     });
+    const auto addCause = [this](const QString &cause) {
+        message += u". "_s + Text::tr("According to the log: %1").arg(cause);
+    };
     if (knownError != facts.errors.end()) {
-        message = knownError->known->translatedExplanation();
+        addCause(knownError->known->translatedExplanation());
         remedy = knownError->known->translatedFix();
     } else if (!facts.awaitedTaskTypes.isEmpty()) {
-        // The server is waiting for more nodes to join the cluster and run its scheduled tasks.
-        // Report this wait as the cause of the failure. Earlier errors in the log did not stop the
-        // server, so they are not the cause.
+        // Earlier errors in the log did not stop the server, so they are not the cause.
         const Issue waiting = tooFewTaskExecutorsIssue(facts);
-        message = waiting.message;
+        addCause(waiting.message);
         remedy = waiting.fix.label;
     } else if (!facts.unknownErrors.isEmpty() && !facts.waitingForLeaderLogLine.isKnown()) {
-        message = facts.unknownErrors.last().text();
+        message += u". "_s + Text::tr("The last error in its log, which may be unrelated: %1")
+                                 .arg(facts.unknownErrors.last().text());
     }
 }
 

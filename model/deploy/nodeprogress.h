@@ -65,8 +65,8 @@ struct NodeProgress {
     bool isUnreachable() const { return hasFailed && step == DeploymentStep::Waiting; }
     bool hasNewHostKey() const { return !newHostKey.fingerprint.isEmpty(); }
     /// Marks the node as failed, and sets the members `message` and `remedy` from `failure`. If the
-    /// server's log (NodeProgress::details) shows a more specific cause, that cause is used
-    /// instead.
+    /// server's log (NodeProgress::details) shows a more specific cause, that cause is added,
+    /// and its remedy is used.
     void fail(const NodeFailure &failure);
     bool operator==(const NodeProgress &) const = default;
 };

@@ -117,11 +117,6 @@ close_ports_for_start() {
     [ -n "${rule_guard:-}$(server_process)" ] || ! may_close_event_ports || close_event_ports reject
 }
 
-# Prints the number of deployed artifacts that match PATTERN, which has the form FOLDER/GLOB.
-count_artifacts() { # PATTERN
-    as_owner find "$server_home/$artifact_path/${1%/*}" -name "${1#*/}" 2>/dev/null | grep -c ''
-}
-
 # Succeeds if the server is ready to store events, judging by the log lines in `log_matches`. The deployment of every event store
 # must have ended, and the Thrift receiver must have started if its start is delayed (facts: event processing, start delay).
 is_storing_events() {

@@ -60,6 +60,16 @@ print_job_result() {
     return 3
 }
 
+# Tells a user every 45 seconds that the job is still running, and whether the server is writing to its log.
+report_waiting() { # PROCESS
+    waited_seconds=0
+    while sleep 1 && grep -q -s '^State:.[^Z]' "/proc/$1/status"; do
+        waited_seconds=$((waited_seconds + 1))
+        [ $((waited_seconds % 45)) != 0 ] ||
+            say "Still waiting for the server ($waited_seconds s).$(as_owner date -r "$log_file" '+ Its log was last written at %T.' 2>/dev/null)"
+    done
+}
+
 # Runs FUNCTION as a job, and ends the script if it fails. Before that, PREPARATION may refuse while the server is untouched.
 run_job() { # FUNCTION [PREPARATION]
     if [ -z "$job_id" ] || ! read_first_line "$backups/job/id" || [ "$first_line" != "$job_id" ]; then
@@ -68,6 +78,7 @@ run_job() { # FUNCTION [PREPARATION]
         call_as_owner create_job_folder || exit
         [ -z "$next_home" ] || call_as_owner share_job_folder || exit
         run_in_new_shell "$user" "$(command -v setsid)" run_detached_job "$1" </dev/null >/dev/null 2>&1 &
+        [ -n "$porcelain" ] || report_waiting $!
         wait
     fi
     wait_for_job

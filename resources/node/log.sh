@@ -22,3 +22,8 @@ print_new_log() {
 show_log_end() {
     print_new_log | grep -a -v '^[[:space:]]*at ' | tail -n 60 | cut -c 1-500 | sed "s/^/${porcelain:+log=}/"
 }
+
+# Prints the number of deployed artifacts that match PATTERN, which has the form FOLDER/GLOB. The log should have a line for each.
+count_artifacts() { # PATTERN
+    as_owner find "$server_home/$artifact_path/${1%/*}" -name "${1#*/}" 2>/dev/null | grep -c ''
+}

@@ -4,6 +4,8 @@ start_log_pattern='Starting WSO2 Carbon|Cluster initialization completed|WSO2 Ca
 # Matches the log lines that show whether a starting server is waiting for the leader of its cluster group. "Checking for leader"
 # begins the wait, and any of the other lines ends it.
 leader_log_pattern='Checking for leader of the Group : __ANALYTICS|My Analytics Node ID|Indexing Initialized|Data [Pp]urging'
+# Matches the line with which the deployment of a Carbon application ends, whatever its result is.
+application_log_pattern='Successfully Deployed Carbon Application|Error (occurred )?while deploying [Cc]arbon [Aa]pplication|dependencies were not satisfied in cApp'
 task_log_pattern='Waiting for [0-9]+ .* task executor nodes|All task servers activated'
 
 # Ends a server that an earlier version has started as root, unless its unit has ended it already. The owner could make another
@@ -106,7 +108,7 @@ watch_start() {
         elif [ -n "$server" ]; then
             was_server_seen=1
         elif [ "$was_server_seen" = 1 ] || [ -n "$log_matches" ]; then
-            print_error "the server has ended; the last lines of its log show why" && return 1
+            print_error "the server has ended" && return 1
         elif [ $((now - begin)) -gt 60 ]; then
             start_advice="run this in $home without \"start\": $current_command"
             [ -z "$unit" ] || start_advice="run: journalctl -u $unit"
@@ -131,8 +133,41 @@ watch_start() {
             is_cluster_stuck=1
             print_error "the start is stuck, but not because of this node's files: stop all nodes, then start them" && return 1
         elif [ $((now - begin)) -gt "$timeout" ]; then
-            print_error "the server has not logged \"$goal\" within $timeout s; the last lines of its log show why" && return 1
+            print_error "the server has not logged \"$goal\" within $timeout s. If it needs longer, increase ssh/timeoutSeconds in the plan" && return 1
         fi
+    done
+}
+
+# Sets `awaited_part` to the part of the server that is not ready according to `log_matches`, or clears it.
+find_awaited_part() {
+    awaited_part=
+    if [ "$(say "$log_matches" | grep -c -v -e '^Mgt' -e '^$')" -lt "$application_count" ]; then
+        awaited_part='has deployed all its Carbon applications'
+    elif [ -n "$has_console" ] && ! say "$log_matches" | grep -q '^Mgt'; then
+        awaited_part='has started its management console'
+    fi
+}
+
+# Waits until a started server has deployed its Carbon applications and started its console, which can take minutes after a first
+# checkout (facts: logs, start). An application that never finishes must not block a restart, so a silent log only causes a warning.
+wait_until_ready() {
+    [ "$start_goal" != cluster ] && [ -n "$log_offset" ] || return 0
+    application_count=$(count_artifacts 'carbonapps/*.car')
+    has_console=$(as_owner find "$home/repository/components/plugins" "$home/wso2/components/plugins" -name 'org.wso2.carbon.ui_*' 2>/dev/null)
+    [ "$application_count$has_console" != 0 ] || return 0
+    previous_count='' last_progress=$(date +%s)
+    while :; do
+        log_matches=$(print_new_log | grep -a -E -o "$application_log_pattern|Mgt Console URL")
+        find_awaited_part
+        [ -n "$awaited_part" ] || return 0
+        now=$(date +%s) deployment_count=$(print_new_log | grep -a -c -i 'deploy\(ed\|ing\) ')
+        [ "$deployment_count" = "$previous_count" ] || previous_count=$deployment_count last_progress=$now
+        if [ -z "$(server_process)" ]; then
+            print_error "the server has ended" && return 1
+        elif [ $((now - last_progress)) -gt $((timeout < 180 ? timeout : 180)) ] || [ $((now - begin)) -gt $((2 * timeout)) ]; then
+            print_result warning "the server runs, but its log does not show that it $awaited_part" && return 0
+        fi
+        sleep 1
     done
 }
 
@@ -142,6 +177,7 @@ bring_server_up() {
     if_included hold_back_applications
     start_server || { show_log_end; return 1; }
     if_included wait_for_first_checkout
+    wait_until_ready || { show_log_end; exit 3; }
     [ -z "$log_offset" ] || if_included wait_until_events_are_stored || { show_log_end; exit 3; }
     if_included admit_publishers
     if_included wait_for_first_commit || { show_log_end; exit 3; }

@@ -163,6 +163,77 @@ private:
                  u"-receiver2-new -receiver1 +receiver1 +receiver2-new"_s);
     }
 
+    void restart_waits_for_the_applications()
+    {
+        const QString home = m_plan.node(u"indexer2"_s)->home;
+        const QString application = home + u"/repository/deployment/server/carbonapps/late.car"_s;
+        QVERIFY(QDir().mkpath(QFileInfo(application).path()));
+        QVERIFY_OK(writeFile(application, "An application", kPublicFileMode));
+        test::SshCluster::chownToServerUser(home);
+        m_cluster.java.injectServerFailure(u"slow-applications"_s, home);
+        const test::CliRun run =
+            test::runCliCommand(QStringList{u"restart"_s, m_cluster.path(u"cluster.dasplan"_s),
+                                            u"--yes"_s, u"--node"_s, u"indexer2"_s} +
+                                m_cluster.optionsFor(u"restart"_s));
+        const QByteArray log = readFile(home + u"/repository/logs/wso2carbon.log"_s).value();
+        m_cluster.java.injectServerFailure(u"slow-applications"_s, {});
+        QVERIFY(QFile::remove(application));
+        takeServerStartsAndStops();
+        QVERIFY(log.contains("Successfully Deployed Carbon Application : late"));
+        QCOMPARE(run.exitCode, ExitDone);
+        QVERIFY2(run.err.contains("this version cannot index them again"), run.err.constData());
+    }
+
+    void gap_in_the_index_is_recorded_until_it_is_closed()
+    {
+        const auto runAs = [this](const char *version, const QStringList &words) {
+            ClusterPlan plan = m_plan;
+            plan.product = "wso2das-"_L1 + QLatin1StringView(version);
+            m_cluster.createFile(u"cluster.dasplan"_s, planToJson(plan));
+            for (const NodePlan &node : std::as_const(plan.nodes))
+                m_cluster.createFile(node.home + u"/bin/version.txt"_s,
+                                     "WSO2 Data Analytics Server v"_ba + version + '\n');
+            test::SshCluster::chownToServerUser(m_cluster.path(u"homes"_s));
+            const test::CliRun run =
+                test::runCliCommand(words + QStringList{m_cluster.path(u"cluster.dasplan"_s)} +
+                                    m_cluster.optionsFor(words.first()));
+            return QByteArray(run.err + run.out + "exit code " + QByteArray::number(run.exitCode));
+        };
+        // The stand-in has no REST API, so the gap stays open.
+        const QByteArray restart =
+            runAs("3.1.0", {u"restart"_s, u"--yes"_s, u"--node"_s, u"indexer2"_s});
+        const QByteArray status = runAs("3.1.0", {u"status"_s});
+        const QByteArray unsupported = runAs("3.0.0", {u"reindex"_s});
+        takeServerStartsAndStops();
+        QVERIFY2(restart.contains("Searches can miss the events") &&
+                     restart.endsWith("das-setup reindex\nexit code 0"),
+                 restart.constData());
+        QVERIFY2(status.contains("[index.gap]"), status.constData());
+        QVERIFY2(unsupported.contains("cannot index stored events again"), unsupported.constData());
+    }
+
+    void leader_restarts_once_if_a_stopping_analyzer_has_ended_its_application()
+    {
+        ClusterPlan plan = m_plan;
+        std::ranges::find(plan.nodes, u"indexer2"_s, &NodePlan::id)->roles |= Role::Analyzer;
+        for (const NodePlan &node :
+             std::as_const(plan.nodes)) // A restart connects to its partners.
+            test::NetworkSandbox::addLoopbackAddress(node.ip.toLatin1());
+        m_cluster.createFile(u"cluster.dasplan"_s, planToJson(plan));
+        m_cluster.java.injectServerFailure(u"spark-application"_s,
+                                           m_plan.node(u"analyzer1"_s)->home);
+        const test::CliRun run =
+            test::runCliCommand(QStringList{u"restart"_s, m_cluster.path(u"cluster.dasplan"_s),
+                                            u"--yes"_s, u"--node"_s, u"indexer2"_s} +
+                                m_cluster.optionsFor(u"restart"_s));
+        m_cluster.java.injectServerFailure(u"spark-application"_s, {});
+        QVERIFY2(
+            run.err.contains("the leader restarts once more") &&
+                run.out.contains("analyzer1  restarted, because Spark's application had ended"),
+            (run.out + run.err).constData());
+        QCOMPARE(takeServerStartsAndStops(), u"-indexer2 +indexer2 -analyzer1 +analyzer1"_s);
+    }
+
     void new_password_restarts_one_node_after_another()
     {
         setPassword("second-Passw0rd");

@@ -320,6 +320,40 @@ private slots:
                  isPasswordRight ? ColourRole::Passed : ColourRole::Link);
     }
 
+    void button_closes_the_gap_in_the_index()
+    {
+        const QTemporaryDir folder;
+        ClusterPlan plan =
+            test::samplePlanWithHomes(folder.path(), {u"receiver1"_s, u"indexer1"_s});
+        plan.product = u"wso2das-3.1.0"_s; // DAS 3.0.0 cannot index events again.
+        plan.eventStore.kind = EventStoreKind::Database;
+        const test::StandInServices services;
+        services.configurePlan(plan);
+        const QSslConfiguration tls = test::selfSignedConfiguration(u"localhost"_s);
+        const qint64 now = QDateTime::currentMSecsSinceEpoch();
+        test::FakeClusterState backend{.showsHttpsPort = true,
+                                       .tables = {{"ORDERS", {{now}, {now}}}}};
+        std::list<test::StandInReceiver> servers;
+        for (NodePlan &node : plan.nodes) {
+            node.portOffset = 100;
+            servers.emplace_back(node, tls, backend);
+            QVERIFY(QDir(node.home).mkdir(u"das-setup-backup"_s));
+            QVERIFY(writeFile(node.home + u"/das-setup-backup/history"_s,
+                              "unindexed=" + QByteArray::number(now) + '\n', kPrivateFileMode) &&
+                    writeFile(node.home + u"/bin/version.txt"_s,
+                              "WSO2 Data Analytics Server v3.1.0\n", kPublicFileMode));
+        }
+        ClusterPageFixture page(plan);
+        const QWidget *button = page.driver.find(u"reindexButton"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(button->isVisible(), kCheckTimeoutMs);
+        page.driver.saveScreenshot(u"cluster-index-gap"_s);
+        page.driver.click(u"reindexButton"_s);
+        QVERIFY(!ClusterPageFixture::enterPassword(u"admin"_s).isEmpty());
+        QVERIFY(page.waitUntilCommandHasEnded());
+        QCOMPARE(backend.tables["ORDERS"].unindexedTimestamps, QList<qint64>());
+        QVERIFY(!button->isVisible());
+    }
+
     void node_is_not_restarted_during_a_deployment()
     {
         const QString lock = m_plan.nodes[0].home + u"/das-setup-backup/deployment-lock"_s;
@@ -380,7 +414,7 @@ private:
         QVERIFY(page.status().state == StepState::Complete);
         QVERIFY(page.driver.find<QLabel>(u"pageSubtitle"_s)->text().contains(u':'));
         QCOMPARE(page.headline(), u"The cluster works"_s);
-        QCOMPARE(page.firstIssueTitle(), u"Dashboard"_s);
+        QCOMPARE(page.firstIssueTitle(), u"Receiving"_s);
 
         page.driver.wizard().goToStep(u"nodes"_s);
         QTRY_VERIFY(page.status().state == StepState::NotVisited);
@@ -448,8 +482,7 @@ private:
         NodeClient nodeClient(input, {.isLocal = true});
         const Result<QString> log = readServerLog(nodeClient, u"dashboard"_s, 1);
         QVERIFY(log);
-        QVERIFY2(log->contains("WSO2 Carbon started"_L1) && !log->contains(u'\n'),
-                 qPrintable(*log));
+        QVERIFY2(log->contains("Mgt Console URL"_L1) && !log->contains(u'\n'), qPrintable(*log));
     }
 
     void dead_region_server_turns_its_card_and_the_verdicts_red()

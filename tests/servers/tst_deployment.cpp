@@ -211,7 +211,8 @@ private:
         QCOMPARE(failedRun.exitCode, int(ExitIssuesFound));
         QVERIFY2(failedRun.out.contains("joined      receiver2  started in 1 s"),
                  failedRun.out.constData());
-        QVERIFY2(failedRun.out.contains("failed      analyzer1  A port"),
+        QVERIFY2(failedRun.out.contains(
+                     "failed      analyzer1  the server has ended. According to the log: A port"),
                  failedRun.out.constData());
         QVERIFY2(failedRun.out.contains("configured  dashboard"), failedRun.out.constData());
         QCOMPARE(m_cluster.java.runningServerCount(), 2);

@@ -33,6 +33,8 @@ public:
     /// - "alone": The server does not join the other servers.
     /// - "no-subversion": The server cannot reach Subversion until the failure is turned off.
     /// - "spark-worker": The server ends when another one stops, whose next start waits for it.
+    /// - "slow-applications": The server deploys its Carbon applications long after its start.
+    /// - "spark-application": The server loses Spark's application when another one stops.
     /// - "refused": The server logs an error and hangs if its database password starts with
     ///   "refused".
     ///

@@ -16,6 +16,7 @@ import signal
 import socket
 import subprocess
 import sys
+import threading
 import time
 
 MEMBERS = os.path.join(os.path.dirname(os.path.dirname(os.path.abspath(__file__))), 'members')
@@ -136,6 +137,13 @@ def end_partner(home):
         pathlib.Path(home, 'lonely-starts').write_text('1')
 
 
+def end_spark_application():
+    """Lets the server with the fault "spark-application" log that its executors have failed (facts: spark, stopping worker)."""
+    for leader in members_with_fault('spark-application').values():
+        log(leader, 'org.apache.spark.scheduler.cluster.SparkDeploySchedulerBackend',
+            'Application has been killed. Reason: Master removed our application: FAILED', level='ERROR')
+
+
 def await_partner(home):
     """Waits for the second task server, which end_partner() has ended."""
     logger = 'org.wso2.carbon.ntask.core.impl.clustered.ClusterGroupCommunicator'
@@ -212,6 +220,26 @@ def synchronize_artifacts(home, properties):
     svn('checkout', url, '.')
 
 
+def deploy_applications(home):
+    """Logs each Carbon application as deployed, and then the console (facts: logs, start)."""
+    folder = glob.escape(home) + '/repository/deployment/server/carbonapps'
+    if has_fault(home, 'slow-applications'):
+        time.sleep(12)
+    while glob.glob(folder + '/*.das-setup-held'):
+        time.sleep(0.2)
+    for path in glob.glob(folder + '/*.car'):
+        log(home, 'org.wso2.carbon.application.deployer.internal.ApplicationManager',
+            'Successfully Deployed Carbon Application : %s_1.0.0 {super-tenant}' % pathlib.Path(path).stem)
+    log(home, 'org.wso2.carbon.ui.internal.CarbonUIServiceComponent', 'Mgt Console URL  : https://localhost:9443/carbon/')
+
+
+def close_connections(listener):
+    """Ends each connection to the HTTPS port at once, because this server has no REST API."""
+    signal.pthread_sigmask(signal.SIG_BLOCK, signal.valid_signals()) # Signals must wake the main thread.
+    while True:
+        listener.accept()[0].close()
+
+
 def serve(properties):
     home = properties['carbon.home']
     with open(os.path.join(MEMBERS, '..', 'starts'), 'a', encoding='utf-8') as target:
@@ -229,7 +257,8 @@ def serve(properties):
         signal.alarm(1800)
         signal.pause() # The real server also keeps running after this error.
     own_address = address(properties)
-    _listeners = listen(properties, own_address)  # The sockets stay open while this variable exists.
+    listeners = listen(properties, own_address)  # The sockets stay open while this variable exists.
+    threading.Thread(target=close_connections, args=listeners[:1], daemon=True).start()
     member_file = os.path.join(MEMBERS, '%d' % os.getpid())
 
     def stop(_signal, _frame):
@@ -238,6 +267,7 @@ def serve(properties):
         leave_receivers()
         log_on_other_members('Member left [%d]: /%s' % (os.getpid(), own_address))
         end_partner(home)
+        end_spark_application()
         sys.exit(0)
 
     def restart(_signal, _frame):
@@ -271,6 +301,7 @@ def serve(properties):
     log(home, 'org.wso2.carbon.core.internal.StartupFinalizerServiceComponent', 'WSO2 Carbon started in 1 sec')
     signal.alarm(1800) # Exit after 30 minutes, in case the test crashed without stopping this server.
     synchronize_artifacts(home, properties)
+    deploy_applications(home)
     while True:
         signal.pause()
 

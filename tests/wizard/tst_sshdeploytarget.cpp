@@ -427,7 +427,8 @@ private slots:
         fixture.page()->validatePage();
         QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"Failed on analyzer1"_s,
                                   test::kBackgroundWorkTimeoutMs);
-        QVERIFY2(fixture.detail().contains(u"analyzer1: A port is in use"_s),
+        QVERIFY2(fixture.detail().contains(
+                     u"analyzer1: The server has ended. According to the log: A port is in use"_s),
                  qPrintable(fixture.detail()));
         QVERIFY(fixture.cardLabel(u"analyzer1"_s).contains(u"Failed"_s));
         QCOMPARE(fixture.cardLabel(u"indexer1"_s), u"indexer1, Configured"_s);
