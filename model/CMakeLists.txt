@@ -48,6 +48,7 @@ set(sources
     document/xmlvalue.cpp
     profile/databasefacts.cpp
     profile/expand.cpp
+    profile/hostneeds.cpp
     profile/poolsettings.cpp
     profile/ports.cpp
     profile/productfacts.cpp

@@ -75,7 +75,7 @@ allow_services() {
 # can_hold_test_files FOLDER: succeeds if the tests can use FOLDER as their TMPDIR. They need 2 GB there, run programs from it, and
 # write in it as several users.
 can_hold_test_files() {
-    [ "$(stat -L -c %a "$1" 2>/dev/null)" = 1777 ] && [ -w "$1" ] && [ "$(df -Pk "$1" | awk 'NR == 2 { print $4 }')" -gt 2000000 ] &&
+    [ "$(stat -L -c %a "$1" 2>/dev/null)" = 1777 ] && [ -w "$1" ] && [ "$(df -Pk "$1" | awk 'NR == 2 { print $4 }')" -gt 7000000 ] &&
         ! grep -q " $1 .*noexec" /proc/mounts
 }
 

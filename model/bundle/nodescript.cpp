@@ -14,6 +14,7 @@
 #include "plan/planjson.h"
 #include "plan/sparklinks.h"
 #include "plan/storedplan.h"
+#include "profile/hostneeds.h"
 #include "profile/startline.h"
 #include "support/fileio.h"
 #include "support/sha256.h"
@@ -572,6 +573,8 @@ QString NodeScripts::hostSettings(const QString &part, const NodePlan &node) con
         return shellAssignment("heap"_L1, QString::number(heapSizeInMegabytes(
                                               node.heapSize.isEmpty() ? m_profile.traits.heapSize
                                                                       : node.heapSize))) +
+               shellAssignment("working_megabytes"_L1,
+                               QString::number(workingSpaceMegabytes(m_plan, node))) +
                shellFlagAssignment("mounts_registry"_L1, m_plan.databases.registry.isPlanned());
     if (part == "networkcheck"_L1)
         return shellFlagAssignment("runs_spark"_L1, runsSparkWorker(m_plan, node)) +

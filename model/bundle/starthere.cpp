@@ -9,6 +9,7 @@
 #include "pack/applications.h"
 #include "pack/jars.h"
 #include "plan/databaseservers.h"
+#include "profile/hostneeds.h"
 #include "profile/startline.h"
 #include "support/languages.h"
 #include "support/oneline.h"
@@ -149,6 +150,7 @@ QVariantMap requirementValues(const NodeScripts &scripts, const NodePlan &node,
     services.removeDuplicates();
     const QStringList linkCommands = sparkSymlinkCommands(profile, plan, node);
     return {{u"memory"_s, isAnalyzer ? 6 : 4},
+            {u"disk"_s, (workingSpaceMegabytes(plan, node) + 1023) / 1024},
             {u"packName"_s, pack},
             {u"pack"_s, shellQuoted(pack)},
             {u"jdk"_s, jdk.isEmpty() ? u"/usr/lib/jvm/java-8-openjdk-amd64"_s : shellQuoted(jdk)},

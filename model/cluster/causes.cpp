@@ -77,7 +77,7 @@ constexpr Explanation kExplanations[] = {
      isOnSameNode},
 
     {"server.memory"_L1, "start.stopped member.down port.closed *.errors"_L1, isOnSameNode},
-    {"server.spark-worker"_L1, "start.stopped"_L1, isOnSameNode},
+    {"server.spark-worker server.crash"_L1, "start.stopped"_L1, isOnSameNode},
     {"start.stopped"_L1, "port.closed"_L1, isOnSameNode},
     {"server.disk"_L1, "host.disk *.errors"_L1, isOnSameNode},
     {"node.unreachable start.suspended"_L1, "member.down"_L1, isOnSameNode},

@@ -66,6 +66,11 @@ void parseMonitoringValues(const QList<KeyValueLine> &lines, NodeState &state)
     state.adminName = oneLine(value("admin_name"_L1));
     state.logPath = value("log_path"_L1);
     state.heapDump = value("heap_dump"_L1);
+    state.isLogDeleted = value("log_is_deleted"_L1) == "yes"_L1;
+    for (const QString &crash : valuesForKey(lines, "crash"_L1))
+        state.lastCrash = {crash.section(u' ', 1), crash.section(u' ', 0, 0).toLongLong()};
+    for (const QString &size : valuesForKey(lines, "folder_size"_L1))
+        state.megabytesByFolder[size.section(u'\t', 1)] = size.section(u'\t', 0, 0).toLongLong();
     state.hasPortal = value("portal"_L1) == "yes"_L1;
     state.isServerSuspended = value("suspended"_L1) == "yes"_L1;
     if (const QString freeSpace = value("free_megabytes"_L1); !freeSpace.isEmpty())

@@ -45,6 +45,12 @@ struct ExitedSparkExecutor {
     QString cause; ///< The last exception in the executor's log. May be empty.
 };
 
+/// The report that Java has written when the server or one of its tools crashed.
+struct JavaCrash {
+    QString reportFile;
+    qint64 ageSeconds = 0;
+};
+
 /// A database that a server has used, and in place of which the plan has another one.
 struct ReplacedDatabase {
     QString purpose; ///< The key of the database in the plan, such as "users" or "local".
@@ -121,6 +127,9 @@ struct NodeState {
     /// determined on the host.
     std::optional<QList<int>> openPorts = {};
     std::optional<qint64> freeMegabytes = {}; ///< The free space in the installation folder.
+    /// The megabytes in the folders that grow, by their path relative to the server's folder. They
+    /// are measured only if the disk has little space.
+    QMap<QString, qint64> megabytesByFolder = {};
     /// The server's TLS certificate, read from the keystore that carbon.xml names. It is
     /// std::nullopt unless that keystore is a readable JKS file.
     std::optional<ServerCertificate> certificate = {};
@@ -128,6 +137,8 @@ struct NodeState {
     QList<ExitedSparkExecutor> exitedSparkExecutors = {};
     QString logPath = {};  ///< The path of the server's current log on its host.
     QString heapDump = {}; ///< The path of a heap dump from the server's last run, if there is one.
+    bool isLogDeleted = false; ///< True if the log exists only as an open file of the server.
+    std::optional<JavaCrash> lastCrash = {};
     /// Set if the plan uses Subversion, and the node has a working copy that could be read.
     std::optional<WorkingCopy> workingCopy = {};
 

@@ -181,6 +181,8 @@ NodeDiagnosis diagnoseNode(const ProductProfile &profile, const ClusterPlan &pla
             node);
     } else if (state.wasInspected()) {
         addHostIssues(findHostIssues(profile, plan, state, node.state, facts), node);
+        if (const std::optional<ClusterIssue> crash = findCrashIssue(state))
+            node.issues.append(*crash);
     }
     if (state.lock)
         node.details.append(Text::tr("locked by a deployment: %1").arg(state.lock->holder));

@@ -1,6 +1,7 @@
 #include "cluster/hostchecks.h"
 
 #include "change/keypair.h"
+#include "profile/hostneeds.h"
 #include "profile/ports.h"
 #include "services/svn/svnurl.h"
 #include "support/oneline.h"
@@ -15,7 +16,7 @@ namespace das {
 namespace {
 
 constexpr qint64 kFreeSpaceErrorMegabytes = 100;
-constexpr qint64 kFreeSpaceWarningMegabytes = 2048;
+constexpr qint64 kMinFreeMegabytes = 1024;
 
 /// Returns true for the ports without which users, publishers or other nodes cannot reach a node.
 bool isEssentialPort(const EffectivePort &port, const ClusterPlan &plan)
@@ -62,25 +63,50 @@ void checkSparkExecutors(const QList<ExitedSparkExecutor> &executors, QList<Issu
     const bool lacksTruststore =
         executorToReport->cause.contains("Password verification failed"_L1) ||
         executorToReport->cause.contains("Keystore was tampered with"_L1);
-    issues.append({.id = lacksTruststore ? u"spark.truststore"_s : u"spark.executors"_s,
-                   .message = Text::tr("Spark's executors keep ending, so scripts fail or hang"),
-                   .detail = redactedLogExcerpt(executorToReport->cause),
-                   .fix = {lacksTruststore
-                               ? Text::tr("Deploy the plan again, which links the other analyzers' "
-                                          "installation folders to this one")
-                               : Text::tr("Read the executor's log")},
-                   .place = {executorToReport->logFile, 1},
-                   .count = int(executors.size())});
+    issues.append(
+        {.id = lacksTruststore ? u"spark.truststore"_s : u"spark.executors"_s,
+         .message = Text::tr("Spark's executors keep ending, so scripts fail or hang"),
+         .detail = redactedLogExcerpt(executorToReport->cause),
+         .fix = {lacksTruststore
+                     ? Text::tr("Deploy the plan again, which links the other analyzers' "
+                                "installation folders to this one")
+                     : Text::tr(
+                           "Restart the analyzers. If the error returns, read the executor's log")},
+         .place = {executorToReport->logFile, 1},
+         .count = int(executors.size())});
 }
 
-void checkFreeSpace(qint64 megabytes, QList<Issue> &issues)
+QString adviceToFreeSpace(const QString &largestFolder, qint64 neededMegabytes)
 {
-    if (megabytes < kFreeSpaceWarningMegabytes)
-        issues.append(
-            {.id = u"host.disk"_s,
-             .severity = megabytes < kFreeSpaceErrorMegabytes ? Severity::Error : Severity::Warning,
-             .message = Text::tr("The disk has only %1 MB free").arg(megabytes),
-             .fix = {Text::tr("Free at least 2 GB for logs, indexes and Spark")}});
+    const QString advice = Text::tr("This node needs %1 MB free").arg(neededMegabytes) + u". "_s;
+    if (largestFolder == kIndexQueueFolder)
+        return advice +
+               Text::tr("Add space, and add an indexer if this queue keeps growing. Do not "
+                        "delete it: it holds the events that are still to be indexed");
+    if (largestFolder == "repository/logs"_L1 || largestFolder == "work"_L1)
+        return advice + Text::tr("Add space, or delete the old files in that folder");
+    return advice + Text::tr("Add space, or delete files that do not belong to the server");
+}
+
+void checkFreeSpace(const ClusterPlan &plan, const NodeState &state, QList<Issue> &issues)
+{
+    const QMap<QString, qint64> &sizes = state.megabytesByFolder;
+    const qint64 needed =
+        std::max(kMinFreeMegabytes, workingSpaceMegabytes(plan, *plan.node(state.node)) -
+                                        sizes.value(kIndexQueueFolder));
+    const qint64 free = state.freeMegabytes.value_or(needed);
+    if (free >= needed)
+        return;
+    QString message = Text::tr("The disk has only %1 MB free").arg(free);
+    const auto largest = std::max_element(sizes.begin(), sizes.end());
+    if (largest != sizes.end())
+        message += u". "_s + Text::tr("The server's largest data folder is %1, with %2 MB")
+                                 .arg(largest.key(), QString::number(*largest));
+    issues.append(
+        {.id = u"host.disk"_s,
+         .severity = free < kFreeSpaceErrorMegabytes ? Severity::Error : Severity::Warning,
+         .message = message,
+         .fix = {adviceToFreeSpace(largest == sizes.end() ? QString() : largest.key(), needed)}});
 }
 
 void checkCertificate(const ServerCertificate &certificate, const QDateTime &now,
@@ -175,8 +201,12 @@ QList<Issue> findHostIssues(const ProductProfile &profile, const ClusterPlan &pl
         checkOpenPorts(ports, *state.openPorts, log, issues);
     }
     checkSparkExecutors(state.exitedSparkExecutors, issues);
-    if (state.freeMegabytes)
-        checkFreeSpace(*state.freeMegabytes, issues);
+    checkFreeSpace(plan, state, issues);
+    if (state.isLogDeleted)
+        issues.append({.id = u"log.deleted"_s,
+                       .severity = Severity::Warning,
+                       .message = Text::tr("The server writes to a log that was deleted"),
+                       .fix = {Text::tr("Restart the server, which then creates a new log")}});
     if (state.certificate)
         checkCertificate(*state.certificate, state.observedAt, issues);
     checkForManuallyEditedFiles(state, issues);
@@ -188,6 +218,33 @@ QList<Issue> findHostIssues(const ProductProfile &profile, const ClusterPlan &pl
                        .fix = {Text::tr("Deploy the plan to move the node, or enter its current "
                                         "installation folder in the plan")}});
     return issues;
+}
+
+std::optional<ClusterIssue> findCrashIssue(const NodeState &state)
+{
+    constexpr qint64 kSecondsPerDay = 86'400;
+    constexpr qint64 kMaxSecondsFromCrashToLog = 5;
+    if (!state.lastCrash)
+        return std::nullopt;
+    const auto &[reportFile, age] = *state.lastCrash;
+    const QDateTime time = state.observedAt.addSecs(-age);
+    const bool hasEndedServer =
+        !state.isRunning() && age <= state.logAgeSeconds + kMaxSecondsFromCrashToLog;
+    ClusterIssue issue(
+        {.id = u"server.crash"_s,
+         .severity = age < kSecondsPerDay ? Severity::Warning : Severity::Hint,
+         .message = Text::tr("Java has crashed %1").arg(TimeSpan{time, time}.text()),
+         .detail = Text::tr("Its report is %1").arg(reportFile),
+         .fix = {Text::tr(
+             "Read the beginning of that report, and update Java 8 if it crashes again")}},
+        state.node);
+    if (hasEndedServer) {
+        issue.severity = Severity::Error;
+        issue.fix.label.prepend(Text::tr("Start it") + u". "_s);
+    }
+    issue.isPast = !hasEndedServer;
+    issue.period = {time, time};
+    return issue;
 }
 
 QList<Issue> findWorkingCopyIssues(const ClusterPlan &plan, const NodeState &node,

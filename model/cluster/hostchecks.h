@@ -15,4 +15,8 @@ QList<Issue> findHostIssues(const ProductProfile &profile, const ClusterPlan &pl
 QList<Issue> findWorkingCopyIssues(const ClusterPlan &plan, const NodeState &node,
                                    const NodeState *committer);
 
+/// Returns the issue about the last crash of Java on an inspected node, if there was one. It is an
+/// error only if the server has not run since.
+std::optional<ClusterIssue> findCrashIssue(const NodeState &state);
+
 } // namespace das

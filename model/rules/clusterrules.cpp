@@ -1,4 +1,5 @@
 #include "plan/sampleplan.h"
+#include "profile/hostneeds.h"
 #include "profile/templatevariables.h"
 #include "rules/rules.h"
 #include "rules/ruletools.h"
@@ -206,7 +207,6 @@ void checkTooManyReceivers(const RuleInput &input, Issues &issues)
 /// extra indexers would be idle (facts: event store, shards).
 void checkTooManyIndexers(const RuleInput &input, Issues &issues)
 {
-    constexpr qsizetype kIndexShardCount = 6;
     const qsizetype indexerCount = input.plan.nodesWith(Role::Indexer).size();
     if (indexerCount > kIndexShardCount)
         issues.add(u"nodes"_s,

@@ -4,10 +4,13 @@
 check_space() { # FOLDER
     free=$(print_free_megabytes "$1")
     report free_megabytes "$free"
+    queued=$(du -s -m -- "$server_home/repository/data/index_staging_queues" 2>/dev/null | cut -f 1)
+    wanted=$((working_megabytes - ${queued:-0}))
+    [ "$wanted" -ge 1024 ] || wanted=1024
     if [ "$free" -lt "${needed_megabytes:-0}" ]; then
         failed "%1 has %2 MB free, but %3 MB are needed: free some disk space" "$1" "$free" "$needed_megabytes"
-    elif [ "$free" -lt 2048 ]; then
-        warned "%1 has %2 MB free: free at least 2 GB for logs, indexes and Spark" "$1" "$free"
+    elif [ "$free" -lt "$wanted" ]; then
+        warned "%1 has %2 MB free, but the roles of this node need %3 MB: free some disk space" "$1" "$free" "$wanted"
     else
         passed "$1 has $free MB free"
     fi
@@ -42,15 +45,29 @@ check_local_registry() {
         warned "this server has run before, and its dashboards will not appear in the shared registry: save those that you need, and add them again after the deployment"
 }
 
-# Checks that the host has enough memory for the Java heap. Java would start without it, and be killed later when the heap fills.
+# Prints the megabytes that Spark's worker may give to its executors, which are processes beside the server (facts: spark, executors).
+print_executor_memory() {
+    [ "$runs_spark" = 1 ] || { say 0 && return; }
+    { head -c 1048576 "$home/$configuration/analytics/spark/spark-defaults.conf" 2>/dev/null || :; } | awk -F '[ \t=]+' '
+        BEGIN { megabytes = 1024 }
+        { sub(/^[ \t]+/, "") }
+        $1 == "spark.worker.memory" { megabytes = ($2 + 0) * ($2 ~ /[tT]/ ? 1048576 : $2 ~ /[gG]/ ? 1024 : $2 ~ /[mM]/) }
+        END { printf "%d\n", megabytes }'
+}
+
+# Checks that the host has enough memory for the Java heap and for Spark's executors. Java would start without it, and be killed later
+# when the heap fills.
 check_memory() {
     memory=$(awk '/^MemTotal:/ { print int($2 / 1024) }' /proc/meminfo 2>/dev/null)
+    executors=$(print_executor_memory)
     if [ -z "$memory" ]; then
         return
     elif [ "$heap" -ge "$memory" ]; then
         failed "the heap size is %1 MB, but this host has %2 MB: add memory, or set a smaller heap size in the plan" "$heap" "$memory"
-    elif [ $((heap + 1024)) -gt "$memory" ]; then
-        warned "the heap size is %1 MB of this host's %2 MB: leave 1 GB for Java itself and the system" "$heap" "$memory"
+    elif [ $((heap + executors)) -ge "$memory" ]; then
+        failed "the heap needs %1 MB and Spark's executors %2 MB, but this host has %3 MB: add memory, or reduce spark.worker.memory and spark.executor.memory in spark-defaults.conf" "$heap" "$executors" "$memory"
+    elif [ $((heap + executors + 1024)) -gt "$memory" ]; then
+        warned "the server may use %1 MB of this host's %2 MB: leave 1 GB for Java itself and the system" $((heap + executors)) "$memory"
     fi
 }
 

@@ -158,6 +158,29 @@ print_heap_dump() {
     done
 }
 
+# Reports the age and the path of the newest report of a crash of Java (facts: logs, java).
+print_last_crash() {
+    set -- "$server_home"/hs_err_pid*.log
+    [ -f "$1" ] || return 0
+    stat -c '%Y %n' -- "$@" | sort -n | tail -n 1 | { read -r crash_time path && report crash "$((now - crash_time)) $path"; }
+}
+
+# Reports the free space. If it may be too little, also reports the megabytes in each folder that grows.
+print_disk_use() {
+    free=$(print_free_megabytes "$server_home")
+    report free_megabytes "$free"
+    [ "$free" -ge 6144 ] || (cd -- "$server_home" && du -s -m repository/data/index_staging_queues repository/data/index_data \
+        repository/database repository/logs work tmp 2>/dev/null | sed 's/^/folder_size=/')
+}
+
+# Lets `log_file` name the server's open log if somebody has deleted that file. The server goes on writing to it until midnight.
+find_deleted_log() { # PROCESS
+    [ ! -e "$log_file" ] || return 0
+    # shellcheck disable=SC2012 # Not every find has -lname.
+    descriptor=$(ls -l "/proc/$1/fd" 2>/dev/null | sed -n 's|.* \([0-9][0-9]*\) -> .*/wso2carbon\.log (deleted)$|\1|p' | head -n 1)
+    [ -z "$descriptor" ] || { log_file=/proc/$1/fd/$descriptor && report log_is_deleted yes; }
+}
+
 # Prints the database of the synchronizer's working copy, because few hosts have a program that can read it. It is left out if it has
 # not changed since --working-copy, or while the server writes to it.
 print_working_copy() {
@@ -171,7 +194,7 @@ print_working_copy() {
 
 print_observations() {
     now=$(date +%s)
-    report free_megabytes "$(print_free_megabytes "$server_home")"
+    print_disk_use
     print_server_certificate
     servers=$(print_servers)
     server=${servers%% *}
@@ -182,9 +205,11 @@ print_observations() {
         ! grep -q -s '^State:.T (stopped)' "/proc/$server/status" || report suspended yes
         print_open_ports "$server"
         print_ended_executors
+        find_deleted_log "$server"
     fi
     if [ -d "$server_home/$artifact_path/jaggeryapps/portal" ]; then report portal yes; fi
     print_heap_dump
+    print_last_crash
     print_working_copy
     report log_path "$log_file"
     print_unread_log

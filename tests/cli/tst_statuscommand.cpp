@@ -1,4 +1,5 @@
 #include "cli/cli.h"
+#include "cli/waitreporter.h"
 #include "cluster/clustermonitor.h"
 #include "cluster/hostchecks.h"
 #include "plan/planjson.h"
@@ -21,6 +22,7 @@
 #include <QTest>
 
 #include <csignal>
+#include <sstream>
 
 namespace das::tst_statuscommand {
 
@@ -407,7 +409,7 @@ private slots:
         fakeSparkExecutor.closeWriteChannel();
         QVERIFY(fakeSparkExecutor.waitForFinished());
         const Issue issue = diagnosis.nodes[0].issues.value(0);
-        QCOMPARE(issue.id, u"spark.executors"_s);
+        QCOMPARE(issue.id, u"spark.truststore"_s);
         QCOMPARE(issue.count, 2);
         QVERIFY(issue.detail.contains("Keystore was tampered with"_L1));
     }
@@ -526,6 +528,63 @@ private slots:
         QVERIFY(!areNodesOnThisComputer(m_plan, {.user = u"admin"_s}));
         m_plan.nodes.append(m_plan.nodes[0]);
         QVERIFY(!areNodesOnThisComputer(m_plan, {}));
+    }
+
+    void crash_and_largest_folder_are_named()
+    {
+        appendToFile(pathInInstallation(u"hs_err_pid42.log"_s), "A fatal error");
+        appendToFile(pathInInstallation(u"repository/data/index_staging_queues/0/page-0.dat"_s),
+                     QByteArray(3'000'000, 'x'));
+        const QString df = m_folder->filePath(u"bin/df"_s);
+        appendToFile(df, "#!/bin/sh\necho heading\necho disk 9999999 9999999 51200 99% /\n");
+        QVERIFY(QFile::setPermissions(df, QFile::ReadOwner | QFile::ExeOwner));
+        const QByteArray path = qgetenv("PATH");
+        qputenv("PATH", m_folder->filePath(u"bin"_s).toUtf8() + ':' + path);
+        const test::CliRun run = test::runCliCommand({u"status"_s, planFile()});
+        qputenv("PATH", path);
+        QVERIFY2(run.out.contains("only 50 MB free. The server's largest data folder is "
+                                  "repository/data/index_staging_queues, with 3 MB") &&
+                     run.out.contains("Java has crashed around ") &&
+                     run.out.contains("home/hs_err_pid42.log"),
+                 run.out.constData());
+    }
+
+    void deleted_log_is_read_through_the_open_file()
+    {
+        appendToFile(logFile(), errorLogLine(u"Too many open files"_s));
+        QFile log(logFile());
+        QVERIFY(log.open(QIODevice::ReadOnly));
+        killServer();
+        const test::StandInServer server(m_plan.nodes[0].home, log.handle());
+        QVERIFY(QFile::remove(logFile()));
+        const NodeDiagnosis node = createMonitor()->refresh().nodes.first();
+        QVERIFY(node.hasIssue("log.deleted"_L1) && !node.hasIssue("log.missing"_L1));
+    }
+
+    void short_report_has_one_line_for_each_further_cause()
+    {
+        for (const QString &error : {u"Too many open files"_s, u"No space left on device"_s,
+                                     u"Event dropped at Output Adapter: No clients registered"_s})
+            appendToFile(logFile(), errorLogLine(error));
+        const QByteArray report = test::runCliCommand({u"status"_s, planFile()}).out;
+        const QByteArray verbose =
+            test::runCliCommand({u"status"_s, planFile(), u"--verbose"_s}).out;
+        QVERIFY2(report.count("\n    ") == 3 && !report.contains("\nhint") &&
+                     report.contains(". Free disk space, then restart the server ("),
+                 report.constData());
+        QVERIFY2(verbose.count("\n    ") == 8 && verbose.contains("\nhint"), verbose.constData());
+    }
+
+    void long_wait_is_reported()
+    {
+        std::istringstream in;
+        std::ostringstream out;
+        const CommandContext context{.streams = {in, out, out}};
+        WaitReporter reporter(context, std::chrono::milliseconds(500));
+        reporter.setActivity(u"node1: starts"_s);
+        QTRY_VERIFY((reporter.poll(), !out.str().empty()));
+        QVERIFY2(QByteArray::fromStdString(out.str()).endsWith(" s): node1: starts\n"),
+                 out.str().c_str());
     }
 };
 

@@ -19,10 +19,10 @@ private slots:
     {
         QTest::addColumn<QString>("mountOptions");
         QTest::addColumn<bool>("isUsed");
-        QTest::newRow("as usual") << u"size=3g,mode=1777"_s << true;
-        QTest::newRow("only root may write") << u"size=3g,mode=755"_s << false;
+        QTest::newRow("as usual") << u"size=8g,mode=1777"_s << true;
+        QTest::newRow("only root may write") << u"size=8g,mode=755"_s << false;
         QTest::newRow("too small") << u"size=64m,mode=1777"_s << false;
-        QTest::newRow("no programs") << u"size=3g,mode=1777,noexec"_s << false;
+        QTest::newRow("no programs") << u"size=8g,mode=1777,noexec"_s << false;
     }
     void folder_is_used_only_if_every_user_can_work_in_it()
     {

@@ -309,6 +309,25 @@ private slots:
             qPrintable(run.output));
     }
 
+    void needs_follow_from_the_roles_data() { test::addShellRows(); }
+    void needs_follow_from_the_roles()
+    {
+        replaceProgram(u"df"_s, "echo heading; echo disk 9999999 9999999 3072000 99% /");
+        BundleScriptFixture::createFile(
+            m_fixture->home + u"/repository/conf/analytics/spark/spark-defaults.conf"_s,
+            "# spark.worker.memory 1g\nspark.worker.memory 4000g\n");
+        m_fixture->node.roles = Role::Receiver;
+        QString output = runCheck().output;
+        QVERIFY2(!output.contains("executors"_L1) && !output.contains("roles of this node"_L1),
+                 qPrintable(output));
+        m_fixture->node.roles = Role::Analyzer | Role::Indexer;
+        output = runCheck().output;
+        QVERIFY2(
+            output.contains("Spark's executors 4096000 MB"_L1) &&
+                output.contains("has 3000 MB free, but the roles of this node need 5348 MB"_L1),
+            qPrintable(output));
+    }
+
     void subversion_warns_of_a_missing_user_home_directory_data() { test::addShellRows(); }
     void subversion_warns_of_a_missing_user_home_directory()
     {

@@ -11,7 +11,7 @@ from pathlib import Path
 from checks import wait_for
 from hosts import SERVER_USER, run
 
-DISK_SIZE = '4G'
+DISK_SIZE = '12G'
 # A Java agent that occupies all free memory of a running server, as a leak does, until the file /tmp/heap/keep is deleted.
 HEAP_FILLER = '''
 public class HeapFiller extends Thread {

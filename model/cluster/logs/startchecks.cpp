@@ -21,7 +21,8 @@ void checkLogExists(const LogCheckInput &input)
     if (!input.nodes[input.index])
         input.addIssue({}, Text::tr("Log missing: %1").arg(input.nodes[input.index].error().text()),
                        input.process()
-                           ? Text::tr("Check where log4j.properties sends the log")
+                           ? Text::tr("Restart the server if its log was deleted. Otherwise check "
+                                      "where log4j.properties sends the log")
                            : Text::tr("Choose its log with --logs %1=FILE").arg(input.node().id));
 }
 
