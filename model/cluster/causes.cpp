@@ -39,6 +39,11 @@ bool stopsFunction(const ClusterIssue &cause, const ClusterIssue &, const Cluste
     return cause.failingFunctions.testFlag(Function);
 }
 
+bool endangersStoring(const ClusterIssue &cause, const ClusterIssue &, const ClusterPlan &)
+{
+    return cause.doubtfulFunctions.testFlag(ClusterFunction::Storing);
+}
+
 template <Role NodeRole>
 bool isOnNodeWithRole(const ClusterIssue &cause, const ClusterIssue &, const ClusterPlan &plan)
 {
@@ -66,6 +71,7 @@ constexpr Explanation kExplanations[] = {
     {"service.subversion"_L1,
      "sync.unreachable sync.errors sync.commit sync.directory sync.behind"_L1, isOnAnyNode},
     {"service.hdfs"_L1, "service.hbase-* store.hdfs* store.safe-mode"_L1, isOnAnyNode},
+    {"service.hdfs-datanode"_L1, "service.hbase-* store.hdfs*"_L1, endangersStoring},
     {"service.zookeeper service.hbase-*"_L1, "store.hbase store.hbase-starting"_L1, isOnAnyNode},
     {"service.*"_L1, "events.not-processed *.errors"_L1, stopsFunction<ClusterFunction::Storing>},
     {"service.*"_L1, "events.denied *.errors"_L1, stopsFunction<ClusterFunction::Receiving>},

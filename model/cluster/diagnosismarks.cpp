@@ -101,7 +101,9 @@ QString cardIdOfService(const ServiceState &service, const ClusterPlan &plan)
         return databaseCardId(plan, service.connection);
     if (service.kind == ServiceKind::Subversion)
         return kSubversionCardId;
-    return service.kind == ServiceKind::Hdfs ? kHdfsCardId : kHBaseCardId;
+    return service.kind == ServiceKind::Hdfs || service.kind == ServiceKind::DataNode
+               ? kHdfsCardId
+               : kHBaseCardId;
 }
 
 DiagramElementState diagramStateForService(const ServiceState &service,

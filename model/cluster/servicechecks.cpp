@@ -123,7 +123,7 @@ QList<Recovery> servicesRespondingTo(const QString &node, const QList<ServiceSta
             continue;
         if (functionsThatNeed(service).testFlag(ClusterFunction::Storing))
             responding.removeAll(Recovery::EventStore);
-        if (service.kind == ServiceKind::Hdfs)
+        if (service.kind == ServiceKind::Hdfs || service.kind == ServiceKind::DataNode)
             responding.removeAll(Recovery::Hdfs);
         if (service.kind == ServiceKind::Subversion)
             responding.removeAll(Recovery::Subversion);

@@ -8,6 +8,8 @@
 #include "support/serverprocess.h"
 #include "support/testmain.h"
 
+#include <QJsonArray>
+#include <QJsonDocument>
 #include <QTest>
 
 using namespace Qt::StringLiterals;
@@ -178,14 +180,30 @@ private slots:
         QVERIFY(!isBeforeAffectedCheck);
     }
 
-    void live_data_nodes_are_parsed_from_the_web_response()
+    void data_nodes_are_parsed_from_the_web_response()
     {
-        const QByteArray httpResponse = "HTTP/1.1 200 OK\r\n\r\n{\"beans\": [{\"LiveNodes\": "
-                                        "\"{\\\"dn1\\\": {\\\"xferaddr\\\": "
-                                        "\\\"192.0.2.7:50010\\\"}, \\\"dn2\\\": {}}\"}]}";
-        QCOMPARE(parseLiveDataNodes(httpResponse), QStringList{u"192.0.2.7:50010"_s});
+        const auto listOf = [](const QJsonObject &nodes) {
+            return QString::fromUtf8(QJsonDocument(nodes).toJson());
+        };
+        const auto nodeAt = [](const char *address, const char *key, const QJsonValue &value) {
+            return QJsonObject{{u"xferaddr"_s, QString::fromLatin1(address)},
+                               {QString::fromLatin1(key), value}};
+        };
+        const QJsonObject bean{
+            {u"LiveNodes"_s, listOf({{u"dn1"_s, nodeAt("192.0.2.7:50010", "lastContact", 2)},
+                                     {u"dn2"_s, nodeAt("192.0.2.8:50010", "lastContact", 31)},
+                                     {u"dn3"_s, QJsonObject()}})},
+            {u"DeadNodes"_s,
+             listOf({{u"dn4"_s, nodeAt("192.0.2.9:9866", "decommissioned", false)},
+                     {u"dn5"_s, nodeAt("192.0.2.10:9866", "decommissioned", true)}})}};
+        const QByteArray httpResponse =
+            "HTTP/1.1 200 OK\r\n\r\n" + QJsonDocument(QJsonObject{{u"beans"_s, QJsonArray{bean}}})
+                                            .toJson(QJsonDocument::Compact);
+        QCOMPARE(parseDataNodes(httpResponse), (QList<DataNode>{{u"192.0.2.7"_s, 50010, false},
+                                                                {u"192.0.2.8"_s, 50010, true},
+                                                                {u"192.0.2.9"_s, 9866, true}}));
         for (qsizetype size = 0; size < httpResponse.size() - 2; ++size)
-            QCOMPARE(parseLiveDataNodes(httpResponse.first(size)), QStringList());
+            QVERIFY(parseDataNodes(httpResponse.first(size)).isEmpty());
     }
 
     void name_without_a_port_hints_at_an_ha_nameservice()

@@ -30,8 +30,6 @@ constexpr HadoopRpcMethod kVersionRpcMethod{
     "org.apache.hadoop.hdfs.server.protocol.NamenodeProtocol", "versionRequest"};
 constexpr HadoopRpcMethod kFileInfoRpcMethod{kHdfsClientProtocol, "getFileInfo"};
 constexpr int kSafeModeQueryAction = 3;
-/// The default web ports of a NameNode: 9870 since Hadoop 3, and 50070 before.
-constexpr int kNameNodeWebPorts[] = {9870, 50070};
 /// The HDFS folder in which DAS 3.0.0 stores its indexes.
 const QString kDasSearchIndexFolder = u"/_data"_s;
 /// The test warns if less than this fraction of the HDFS capacity is free.
@@ -306,31 +304,29 @@ void checkWritePermission(ProbeRun &run, NameNode &nameNode)
                facts);
 }
 
-/// Returns the DataNodes (host:port) from the NameNode's web interface, which needs no privileges.
-/// Returns an empty list if the web interface does not list them.
-QStringList fetchDataNodes(ProbeRun &run, const NameNodeAddress &target)
+/// Returns the addresses of the DataNodes that report to the NameNode, or an empty list if its web
+/// server does not list them.
+QStringList addressesOfLiveDataNodes(ProbeRun &run, const NameNodeAddress &target)
 {
-    constexpr qsizetype kMaxJmxResponseBytes = qsizetype(4) * 1024 * 1024;
+    QStringList addresses;
     for (const int port : kNameNodeWebPorts) {
         ProbeRun shortTimeoutRun =
             run.withSeparateTimeout(std::chrono::milliseconds(run.remainingMs() / 3));
-        ProbeSocket socket(shortTimeoutRun, target.host, port);
-        if (!socket.connectToHost() ||
-            !socket.write(formatHttpRequest(
-                "GET /jmx?qry=Hadoop:service=NameNode,name=NameNodeInfo HTTP/1.0")))
-            continue;
-        const QByteArray jmxResponse = socket.read(kMaxJmxResponseBytes);
-        if (const QStringList dataNodes = parseLiveDataNodes(jmxResponse); !dataNodes.isEmpty())
-            return dataNodes;
+        for (const DataNode &node : fetchDataNodes(shortTimeoutRun, target.host, port)) {
+            if (!node.isSilent)
+                addresses.append(node.host + u':' + QString::number(node.port));
+        }
+        if (!addresses.isEmpty())
+            break;
     }
-    return {};
+    return addresses;
 }
 
 /// Checks that each DataNode accepts connections at its registered address, because the nodes
 /// exchange file data directly with the DataNodes.
 void checkDataNodesReachable(ProbeRun &run, const NameNodeAddress &target)
 {
-    const QStringList dataNodeAddresses = fetchDataNodes(run, target);
+    const QStringList dataNodeAddresses = addressesOfLiveDataNodes(run, target);
     if (dataNodeAddresses.isEmpty())
         return run.report(u"data-nodes"_s, ProbeStatus::Skipped,
                           Text::tr("Not tested: the NameNode's web pages do not list them"));

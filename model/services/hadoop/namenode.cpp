@@ -18,19 +18,37 @@ constexpr int kMaxMessagesPerRpcCall = 4;
 
 } // namespace
 
-QStringList parseLiveDataNodes(const QByteArray &jmxResponse)
+QList<DataNode> parseDataNodes(const QByteArray &jmxResponse)
 {
+    constexpr int kMaxSecondsWithoutHeartbeat = 30;
     const QByteArray body = parseHttpResponse(jmxResponse).value_or(HttpResponse()).body;
     const QJsonValue jmxBean = QJsonDocument::fromJson(body)[u"beans"_s][0];
-    // The NameNode lists its running DataNodes in the field "LiveNodes". The value of that field is
-    // a JSON document inside a string, so it must be parsed a second time.
-    const QJsonObject liveDataNodes =
-        QJsonDocument::fromJson(jmxBean[u"LiveNodes"_s].toString().toUtf8()).object();
-    QStringList addresses;
-    for (const QJsonValue node : liveDataNodes)
-        addresses.append(node[u"xferaddr"_s].toString());
-    addresses.removeAll(QString());
-    return addresses;
+    QList<DataNode> dataNodes;
+    for (const QLatin1StringView field : {"LiveNodes"_L1, "DeadNodes"_L1}) {
+        // The value of the field is a JSON document inside a string.
+        const QJsonObject nodes =
+            QJsonDocument::fromJson(jmxBean[field].toString().toUtf8()).object();
+        for (const QJsonValue node : nodes) {
+            const QString address = node["xferaddr"_L1].toString();
+            if (!address.isEmpty() && !node["decommissioned"_L1].toBool() &&
+                node["adminState"_L1] != "Decommissioned"_L1)
+                dataNodes.append({address.section(u':', 0, -2), address.section(u':', -1).toInt(),
+                                  field == "DeadNodes"_L1 || node["lastContact"_L1].toInt() >
+                                                                 kMaxSecondsWithoutHeartbeat});
+        }
+    }
+    return dataNodes;
+}
+
+QList<DataNode> fetchDataNodes(ProbeRun &run, const QString &host, int port)
+{
+    constexpr qsizetype kMaxJmxResponseBytes = qsizetype(4) * 1024 * 1024;
+    ProbeSocket socket(run, host, port);
+    if (!socket.connectToHost() ||
+        !socket.write(
+            formatHttpRequest("GET /jmx?qry=Hadoop:service=NameNode,name=NameNodeInfo HTTP/1.0")))
+        return {};
+    return parseDataNodes(socket.read(kMaxJmxResponseBytes));
 }
 
 QString NameNode::user()

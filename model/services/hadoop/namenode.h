@@ -5,9 +5,26 @@
 
 namespace das {
 
-/// Returns the addresses ("host:port") of the live DataNodes in `jmxResponse`, the HTTP response
-/// for /jmx from a NameNode's web server. Returns an empty list if the page does not list them.
-QStringList parseLiveDataNodes(const QByteArray &jmxResponse);
+/// The default web ports of a NameNode: 9870 since Hadoop 3, and 50070 before.
+inline constexpr int kNameNodeWebPorts[] = {9870, 50070};
+
+struct DataNode {
+    QString host;
+    int port = 0;
+    /// True if the NameNode counts it as dead, or has missed its last ten heartbeats. The NameNode
+    /// itself waits more than ten minutes (facts: event store, dead datanode).
+    bool isSilent = false;
+
+    bool operator==(const DataNode &) const = default;
+};
+
+/// Returns the DataNodes in `jmxResponse`, the HTTP response for /jmx from a NameNode's web server,
+/// except for the decommissioned ones. Returns an empty list if the page does not list them.
+QList<DataNode> parseDataNodes(const QByteArray &jmxResponse);
+
+/// Returns the DataNodes from the NameNode's web server at `port`, which needs no privileges.
+/// Returns an empty list if that server does not respond, or does not list them.
+QList<DataNode> fetchDataNodes(ProbeRun &run, const QString &host, int port);
 
 /// A client for the RPC port of an HDFS NameNode. It connects on the first call.
 class NameNode {

@@ -6,6 +6,7 @@
 #include "services/blocking.h"
 #include "services/databases/databasehosts.h"
 #include "services/hadoop/hbaseregistry.h"
+#include "services/hadoop/namenode.h"
 #include "services/hadoop/zookeeperhandshake.h"
 #include "services/observation/servicerequest.h"
 #include "services/pings.h"
@@ -61,9 +62,14 @@ QString adviceToStart(ServiceKind kind)
         return Text::tr("Start ZooKeeper. Then check HBase, whose servers stop after a long outage "
                         "of the quorum");
     case ServiceKind::HBaseMaster:
-        return Text::tr("Start it: bin/hbase-daemon.sh start master");
+        return Text::tr("If it runs, check its load and its log. Otherwise start it: "
+                        "bin/hbase-daemon.sh start master");
     case ServiceKind::RegionServer:
-        return Text::tr("Start it: bin/hbase-daemon.sh start regionserver");
+        return Text::tr("If it runs, check its load and its log. Otherwise start it: "
+                        "bin/hbase-daemon.sh start regionserver");
+    case ServiceKind::DataNode:
+        return Text::tr(
+            "Start that DataNode. Then check HBase, whose servers stop if they cannot write");
     case ServiceKind::Database:
     case ServiceKind::Hdfs:
     case ServiceKind::Subversion:
@@ -156,6 +162,9 @@ QList<ServiceState> ServiceObserver::observe(const QList<ObservingNode> &nodes)
         judgeStandbyNameNodes(services);
     if (m_plan.eventStore.kind == EventStoreKind::HBase)
         services += observeHBase(services);
+    if (m_nextDataNodeObservation.hasExpired())
+        observeDataNodes(services);
+    services += m_dataNodes;
     std::ranges::stable_sort(services, {}, &ServiceState::kind);
     return services;
 }
@@ -254,6 +263,37 @@ QList<ServiceState> ServiceObserver::observeHBase(const QList<ServiceState> &ser
             targets.append({server, pingRegionServer});
     }
     return askAll(targets);
+}
+
+/// Reads the DataNodes from the web server of the active NameNode in `services`. If that server is
+/// not on a default port, they remain unknown and are not listed.
+void ServiceObserver::observeDataNodes(const QList<ServiceState> &services)
+{
+    constexpr std::chrono::seconds kInterval{30};
+    m_dataNodes.clear();
+    const auto nameNode = std::ranges::find_if(services, [](const ServiceState &service) {
+        return service.kind == ServiceKind::Hdfs && service.health == ServiceHealth::Up &&
+               !service.isStandby;
+    });
+    if (nameNode == services.end())
+        return;
+    m_nextDataNodeObservation.setRemainingTime(kInterval);
+    QList<DataNode> dataNodes;
+    const auto fetch = [&dataNodes](ProbeRun &run, const QString &host, int port) {
+        dataNodes = fetchDataNodes(run, host, port);
+        return ProbeError();
+    };
+    for (const int port : kNameNodeWebPorts) {
+        if (dataNodes.isEmpty())
+            ping({{ServiceKind::Hdfs, {}, nameNode->host, port}, fetch}, m_nodes.value(0));
+    }
+    for (const auto &[host, port, isSilent] : std::as_const(dataNodes)) {
+        const ServiceState server{ServiceKind::DataNode, u"HDFS DataNode"_s, host, port};
+        m_dataNodes.append(isSilent ? withResult(server, ServiceHealth::Down,
+                                                 Text::tr("It no longer reports to the NameNode"),
+                                                 adviceToStart(server.kind))
+                                    : withResult(server, ServiceHealth::Up, {}));
+    }
 }
 
 QList<ServiceState> ServiceObserver::askAll(const QList<Target> &targets)

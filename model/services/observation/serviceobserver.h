@@ -8,6 +8,7 @@
 #include "services/observation/servicestate.h"
 #include "support/progresscallbacks.h"
 
+#include <QDeadlineTimer>
 #include <QHash>
 #include <QMutex>
 
@@ -48,6 +49,7 @@ private:
     QList<Target> databaseTargets() const;
     QList<Target> otherTargetsOfPlan() const;
     QList<ServiceState> observeHBase(const QList<ServiceState> &services);
+    void observeDataNodes(const QList<ServiceState> &services);
     QList<ServiceState> askAll(const QList<Target> &targets);
     ServiceState ask(const Target &target);
     ServiceState askFromThisComputer(const Target &target);
@@ -56,6 +58,9 @@ private:
     ClusterPlan m_plan;
     CancelCheck m_isCancelled;
     QList<ObservingNode> m_nodes;
+    /// The DataNodes. A NameNode learns slowly of their state, so it is not asked every time.
+    QList<ServiceState> m_dataNodes;
+    QDeadlineTimer m_nextDataNodeObservation;
     QMutex m_waitingRequestsMutex;
     /// The requests to which a database has not responded yet. They are kept, and no others are
     /// made, because MySQL can count each abandoned one (facts: databases, blocked hosts).

@@ -7,9 +7,9 @@ namespace das {
 
 QString serviceKindName(ServiceKind kind)
 {
-    static const QStringList names{u"database"_s,     u"zookeeper"_s,
-                                   u"hbase-master"_s, u"hbase-region-server"_s,
-                                   u"hdfs"_s,         u"subversion"_s};
+    static const QStringList names{
+        u"database"_s, u"zookeeper"_s,     u"hbase-master"_s, u"hbase-region-server"_s,
+        u"hdfs"_s,     u"hdfs-datanode"_s, u"subversion"_s};
     return names[qsizetype(kind)];
 }
 
@@ -35,7 +35,7 @@ ServiceHealth healthWithReplacements(const ServiceState &server,
 {
     ServiceHealth best = server.health;
     if (server.kind != ServiceKind::Database && server.kind != ServiceKind::ZooKeeper &&
-        server.kind != ServiceKind::Hdfs)
+        server.kind != ServiceKind::Hdfs && server.kind != ServiceKind::DataNode)
         return best;
     for (const ServiceState &other : services) {
         if (other.kind == server.kind && other.connection == server.connection &&

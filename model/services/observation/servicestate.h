@@ -10,6 +10,7 @@ enum class ServiceKind : quint8 {
     HBaseMaster,
     RegionServer,
     Hdfs,
+    DataNode,
     Subversion
 };
 enum class ServiceHealth : quint8 { Unknown, Up, Down };
@@ -47,7 +48,8 @@ struct ServiceState {
 };
 
 /// Returns the best health among `server` and those of `services` that can replace it: the other
-/// members of a ZooKeeper quorum, or the other servers of a database's failover list.
+/// members of a ZooKeeper quorum, the other NameNodes or DataNodes, or the other servers of a
+/// database's failover list.
 ServiceHealth healthWithReplacements(const ServiceState &server,
                                      const QList<ServiceState> &services);
 
