@@ -1,4 +1,5 @@
 #include "cluster/diagnosis.h"
+#include "cluster/verdicts.h"
 #include "deploy/schedule.h"
 #include "plan/sampleplan.h"
 #include "profile/ports.h"
@@ -323,7 +324,8 @@ void addIncidentsOfLosses()
                         cluster.logs.advanceClock(1min);
                     }
                 });
-    addIncident("stored, but not indexed", "ok ok failing ok ok", "error index.not-indexed",
+    addIncident("stored, but not indexed", "ok ok failing ok ok",
+                "error index.not-indexed, warning index.gap",
                 [](ObservedCluster &cluster) { cluster.loseEventsSteadily(kUnindexedBatch); });
 }
 
@@ -338,12 +340,12 @@ void addIncidentsOfUnknownErrors()
                 });
     addIncident("the portal keeps failing", "ok ok ok ok failing", "error dashboard.errors",
                 [](ObservedCluster &cluster) {
-                    for (const char *message : {"One", "Two", "Three"})
+                    for (const char *message : {"Item 1 failed", "Item 2 failed", "Item 3 failed"})
                         cluster.log("dashboard", "org.jaggeryjs.WebAppManager", message);
                 });
     addIncident("the indexer keeps failing", "ok ok unknown ok ok", "error index.errors",
                 [](ObservedCluster &cluster) {
-                    for (const char *message : {"One", "Two", "Three"})
+                    for (const char *message : {"Item 1 failed", "Item 2 failed", "Item 3 failed"})
                         cluster.log("indexer1",
                                     "org.wso2.carbon.analytics.dataservice.core.indexing.A",
                                     message);
@@ -529,6 +531,120 @@ private slots:
             }
             QCOMPARE(actions, (QStringList{u"stop dashboard"_s, u"start dashboard"_s}));
         }
+    }
+
+    void verdict_says_how_recent_the_records_are()
+    {
+        ObservedCluster cluster;
+        ClusterState state = cluster.state();
+        QCOMPARE(cluster.diagnose(state).verdicts[1].reason,
+                 u"The event store responds. The age of the events was not measured"_s);
+        const QDateTime now = QDateTime::currentDateTimeUtc();
+        state.tables = {.time = now,
+                        .tables = {{u"A"_s, TableKind::Events, now.addSecs(-5)},
+                                   {u"B"_s, TableKind::Summaries}}};
+        const ClusterDiagnosis diagnosis = cluster.diagnose(state);
+        QCOMPARE(diagnosis.verdicts[1].reason, u"The newest event is less than a minute old"_s);
+        QCOMPARE(diagnosis.verdicts[3].reason,
+                 u"Spark has a leader. No summary is less than 24 hours old"_s);
+        QVERIFY(diagnosis.isWorking());
+
+        const ClusterDiagnosis tested = withTestEvent(
+            diagnosis,
+            {{.kind = TestEventStepKind::Store, .outcome = TestEventStepOutcome::Failed}});
+        QCOMPARE(tested.verdicts[1].verdict, Verdict::Failing);
+        QVERIFY(!tested.isWorking());
+    }
+
+    void gap_in_the_index_is_a_warning_until_it_is_indexed_again()
+    {
+        ObservedCluster cluster;
+        cluster.loseEventsSteadily(kUnindexedBatch);
+        cluster.logs.advanceClock(10min);
+        ClusterState state = cluster.state();
+        const QDateTime now = QDateTime::currentDateTimeUtc();
+        state.nodes[0].history.unindexedPeriods = {{now.addSecs(-7200)},
+                                                   {now.addSecs(-7200), now.addSecs(-7000)}};
+        ClusterDiagnosis diagnosis = cluster.diagnose(state);
+        QCOMPARE(diagnosis.causes().size(), 1);
+        QCOMPARE(diagnosis.causes().first().id, u"index.gap"_s);
+        QCOMPARE(diagnosis.verdicts[2].verdict, Verdict::Unknown);
+        QVERIFY(diagnosis.isWorking());
+        QCOMPARE(diagnosis.indexGaps.size(), 2);
+        QVERIFY(diagnosis.indexGaps[0] == state.nodes[0].history.unindexedPeriods[1]);
+        QVERIFY((TimeSpan{now.addSecs(-700), now.addSecs(-500)}).covers(diagnosis.indexGaps[1]));
+
+        // Another node has the record of the repair, which does not cover the logged errors.
+        state.nodes[1].history.reindexedPeriods = {{now.addSecs(-7300), now.addSecs(-6000)}};
+        QVERIFY(cluster.diagnose(state).indexGaps == diagnosis.indexGaps.mid(1));
+        state.nodes[1].history.reindexedPeriods.append({now.addSecs(-700), now});
+        diagnosis = cluster.diagnose(state);
+        QVERIFY(diagnosis.indexGaps.isEmpty() && diagnosis.causes().isEmpty());
+        QCOMPARE(diagnosis.verdicts[2].verdict, Verdict::Ok);
+    }
+
+    void loss_of_a_scheduled_publisher_does_not_end_between_its_batches()
+    {
+        ObservedCluster cluster;
+        for (int i = 0; i < 5; ++i) {
+            cluster.loseEventsSteadily(kRefusedBatch);
+            cluster.logs.advanceClock(50s);
+        }
+        QCOMPARE(cluster.diagnose().verdicts[1].verdict, Verdict::Failing);
+        cluster.logs.advanceClock(2min);
+        QCOMPARE(cluster.diagnose().verdicts[1].verdict, Verdict::Ok);
+    }
+
+    void different_errors_of_one_logger_do_not_add_up()
+    {
+        ObservedCluster cluster;
+        for (const char *message :
+             {"The gadget is missing", "A layout has no name", "Nobody owns this page"}) {
+            cluster.logs.advanceClock(1min);
+            cluster.log("dashboard", "org.jaggeryjs.jaggery.core.manager.WebAppManager", message);
+        }
+        QCOMPARE(cluster.diagnose().verdicts[4].verdict, Verdict::Ok);
+        QCOMPARE(cluster.diagnose().count(Severity::Warning), 3);
+    }
+
+    void crash_of_an_indexer_is_named_and_leaves_a_gap()
+    {
+        ObservedCluster cluster;
+        ClusterState state = cluster.state();
+        NodeState &indexer = *std::ranges::find(state.nodes, u"indexer1"_s, &NodeState::node);
+        indexer.lastCrash = {u"/opt/das/hs_err_pid7.log"_s, 600};
+        QVERIFY(cluster.diagnose(state).isWorking() &&
+                cluster.diagnose(state).indexGaps.size() == 1);
+        indexer.server.clear();
+        indexer.logAgeSeconds = 610;
+        const ClusterIssue cause = cluster.diagnose(state).causes().first();
+        QCOMPARE(cause.id, u"server.crash"_s);
+        QCOMPARE(cause.consequences.first().id, u"start.stopped"_s);
+    }
+
+    void dead_data_node_explains_hbase_only_if_it_was_the_last()
+    {
+        ObservedCluster cluster;
+        cluster.stop(ServiceKind::RegionServer);
+        cluster.services.append(
+            {.kind = ServiceKind::DataNode, .title = u"DataNode"_s, .health = ServiceHealth::Down});
+        QCOMPARE(cluster.diagnose().causes().size(), 1);
+        QCOMPARE(cluster.diagnose().causes().first().id, u"service.hdfs-datanode"_s);
+        cluster.services.append(
+            {.kind = ServiceKind::DataNode, .title = u"DataNode"_s, .health = ServiceHealth::Up});
+        QCOMPARE(cluster.diagnose().causes().first().id, u"service.hbase-region-server"_s);
+    }
+
+    void stopped_spark_keeps_its_remedy_beside_failing_executors()
+    {
+        ObservedCluster cluster;
+        cluster.log("analyzer1", "SparkDeploySchedulerBackend",
+                    "Master removed our application: FAILED");
+        ClusterState state = cluster.state();
+        std::ranges::find(state.nodes, u"analyzer2"_s, &NodeState::node)->exitedSparkExecutors = {
+            {u"a"_s, {}}, {u"b"_s, {}}};
+        QCOMPARE(cluster.diagnose(state).count(Severity::Error), 1);
+        QCOMPARE(cluster.diagnose(state).causes().first().fix.label, u"Restart the analyzers"_s);
     }
 };
 

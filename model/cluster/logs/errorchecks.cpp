@@ -119,7 +119,8 @@ bool isWithinItsTime(const LoggedError &error, const LogCheckInput &input)
 /// Returns true if the error would have occurred again by now, judging by its last occurrences.
 bool hasStoppedRecurring(const LoggedError &error, const LogCheckInput &input)
 {
-    const bool isOccasional = !isAboutUnreachableService(error) && !error.isSteady();
+    const bool isOccasional =
+        !isAboutUnreachableService(error) && (!error.isSteady() || error.isScheduled);
     const std::chrono::seconds interval(isOccasional ? error.lastRepeatIntervalSeconds : 0);
     return input.isDown() ||
            ageOfError(error, input) > std::max(kQuietTimeAfterBurst, 2 * interval);

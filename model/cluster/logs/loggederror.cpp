@@ -70,9 +70,8 @@ QString affectedArtifact(const KnownError &row, const LogEvent &event)
 
 QString signatureOf(const KnownError *known, const LogEvent &event)
 {
-    if (known == nullptr)
-        return errorSignature(event);
-    return known->searchTexts.isEmpty() ? event.logger : affectedArtifact(*known, event);
+    return known == nullptr || known->searchTexts.isEmpty() ? errorSignature(event)
+                                                            : affectedArtifact(*known, event);
 }
 
 /// Makes room for a new error by removing the least frequent one if the list is full. A recurring
@@ -109,7 +108,18 @@ bool isSeparateLoss(const LoggedError &error, const LogEvent &event, const Known
 {
     const std::chrono::seconds pause(secondsBetween(error.last.time, event.time));
     return error.losesEvents() && pause > kQuietTimeAfterBurst &&
-           (error.isSteady() || error.cause != cause || pause > kMaxPauseInLoss);
+           ((error.isSteady() && !error.isScheduled) || error.cause != cause ||
+            pause > kMaxPauseInLoss);
+}
+
+/// Returns true if `event` begins as long after `second` as that loss began after `first`, as the
+/// batches of a scheduled publisher do.
+bool continuesSchedule(const LoggedError &first, const LoggedError &second, const LogEvent &event)
+{
+    constexpr qint64 kToleranceDivisor = 10;
+    const qint64 interval = secondsBetween(first.lastBurstTime, second.lastBurstTime);
+    return std::abs(secondsBetween(second.lastBurstTime, event.time) - interval) <=
+           interval / kToleranceDivisor;
 }
 
 /// Returns the entry of `errors` that `event` repeats, or else adds one.
@@ -121,8 +131,16 @@ LoggedError &entryForEvent(QList<LoggedError> &errors, const KnownError *known,
         return error.known == known && error.signature == signature;
     };
     if (const auto latest = std::find_if(errors.rbegin(), errors.rend(), isSame);
-        latest != errors.rend() && !isSeparateLoss(*latest, event, cause))
-        return *latest;
+        latest != errors.rend()) {
+        if (!isSeparateLoss(*latest, event, cause))
+            return *latest;
+        const auto earlier = std::find_if(latest + 1, errors.rend(), isSame);
+        latest->isScheduled =
+            earlier != errors.rend() && continuesSchedule(*earlier, *latest, event);
+        if (!isSeparateLoss(*latest, event, cause))
+            return *latest;
+        latest->isScheduled = false;
+    }
     if (std::ranges::count_if(errors, isSame) >= kMaxLossesOfOneKind)
         errors.erase(std::ranges::find_if(errors, isSame));
     else if (!signature.isEmpty())

@@ -33,6 +33,8 @@ struct LoggedError {
     const KnownError *cause = nullptr;
     /// The least number of events that were lost. One line often stands for a whole batch.
     qint64 lostEventCount = 0;
+    /// True if steady bursts of this loss come at equal intervals, so that a pause does not end it.
+    bool isScheduled = false;
     bool isArtifactDeployedSince = false; ///< True if the log shows the affected artifact since.
 
     ErrorKind kind() const { return known == nullptr ? ErrorKind::Sporadic : known->kind; }
