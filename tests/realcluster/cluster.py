@@ -42,6 +42,11 @@ class Status(Outcome):
         return self.document['verdicts']
 
     @property
+    def newest_event_age(self):
+        """Returns the upper limit of the age of the newest event in seconds, or None if the status knows of no event."""
+        return min((table['maxAgeSeconds'] for table in self.document['tables'] if table['kind'] == 'events' and table['maxAgeSeconds']), default=None)
+
+    @property
     def nodes(self):
         return self.document['nodes']
 
@@ -161,7 +166,7 @@ class Cluster:
 
     def deploy_arguments(self, command):
         """Saves the plan, and returns the arguments for a command that changes the nodes, such as deploy or restart."""
-        confirmation = [] if command == 'start' else ['--yes']
+        confirmation = [] if command in ('start', 'reindex') else ['--yes']
         return command, self.save_plan(), '--user', 'root', '--owner', self.owner, '--new-keys', *confirmation
 
     def deploy(self, *options, exit_code=0, command='deploy'):
@@ -173,6 +178,9 @@ class Cluster:
     def status(self, *options):
         outcome = self.try_das_setup(*self.status_arguments(), *options)
         return Status(outcome.exit_code, outcome.output)
+
+    def status_text(self):
+        return self.try_das_setup(*(argument for argument in self.status_arguments() if argument != '--json')).output
 
     def status_from_logs(self, nodes):
         """Runs `das-setup status --logs` on the logs of the nodes with these IDs."""

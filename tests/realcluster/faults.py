@@ -83,23 +83,23 @@ def suspended_server(host):
 
 
 def create_disk(folder):
-    """Mounts a file system at the root folder of a future host, so that full_disk() affects only that host."""
+    """Mounts a file system at the folder of a future host or database, so that full_disk() affects nothing else."""
     folder.mkdir()
     run('mount', '-t', 'tmpfs', '-o', f'size={DISK_SIZE},mode=755', 'none', folder)
 
 
 @contextlib.contextmanager
-def full_disk(host):
-    """Fills a disk of create_disk(). It shrinks the disk first, because its files take up memory."""
-    filler, free_bytes = host.root / 'filler', 16 << 20
-    run('mount', '-o', f'remount,size={shutil.disk_usage(host.root).used + free_bytes}', host.root)
+def full_disk(folder):
+    """Fills the disk that create_disk() has mounted at the folder. It shrinks the disk first, because its files take up memory."""
+    filler, free_bytes = folder / 'filler', 16 << 20
+    run('mount', '-o', f'remount,size={shutil.disk_usage(folder).used + free_bytes}', folder)
     with contextlib.suppress(OSError):
         filler.write_bytes(bytes(2 * free_bytes))
     try:
         yield
     finally:
         filler.unlink()
-        run('mount', '-o', f'remount,size={DISK_SIZE}', host.root)
+        run('mount', '-o', f'remount,size={DISK_SIZE}', folder)
 
 
 @contextlib.contextmanager

@@ -1,4 +1,5 @@
 """The servers that a cluster depends on. They end together with the test's process namespace."""
+import contextlib
 import os
 import shutil
 import signal
@@ -32,6 +33,14 @@ class Database:
     def stop(self):
         self.process.terminate()
         self.process.wait()
+
+    @contextlib.contextmanager
+    def locked_tables(self):
+        """Holds the lock of a backup, which makes all writers wait without an error."""
+        with subprocess.Popen([*self.client, '--unbuffered'], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as client:
+            print('FLUSH TABLES WITH READ LOCK; SELECT 1;', file=client.stdin, flush=True)
+            client.stdout.readline()
+            yield
 
     def execute(self, statements):
         """Runs SQL statements, and returns the rows of their results without headings."""
@@ -102,6 +111,15 @@ class HBase:
         for process in self._processes(name):
             os.kill(process, signal.SIGKILL)
         wait_for(f'the {name} ends', lambda: not self._processes(name))
+
+    @contextlib.contextmanager
+    def suspended(self, name):
+        process, = self._processes(name)
+        os.kill(process, signal.SIGSTOP)
+        try:
+            yield
+        finally:
+            os.kill(process, signal.SIGCONT)
 
     def dead_servers(self):
         return [name for name in self.SERVERS if not self._processes(name)]

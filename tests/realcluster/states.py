@@ -105,8 +105,14 @@ class ClusterStates(EventCluster):
         return truth
 
     def expect_healthy(self):
+        def status_after_closing_gap():
+            if (status := self.status()).exit_code != 0 or not status.severities('index.gap'):
+                return status
+            report(f'  remedy for index.gap: "reindex" exits with {self.try_das_setup(*self.deploy_arguments("reindex")).exit_code}')
+            return self.status()
+
         expect_eventually('events are stored and found, and Spark counts them', self.measure_truth, Truth.works)
-        self.expect_status('the cluster works', is_healthy)
+        expect_eventually('status: the cluster works', status_after_closing_gap, is_healthy)
 
     def recover(self):
         """Follows the first remedy of the status until it reports no error, and checks that the cluster then works."""

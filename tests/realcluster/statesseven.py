@@ -8,13 +8,14 @@ from pack import ARTIFACT_FOLDER
 from seven import SevenNodes
 from states import ClusterStates, is_down, is_healthy, probe
 
-SERVICES = {'database', 'zookeeper', 'hbase-master', 'hbase-region-server', 'hdfs', 'subversion'}
+SERVICES = {'database', 'zookeeper', 'hbase-master', 'hbase-region-server', 'hdfs', 'hdfs-datanode', 'subversion'}
 ZOOKEEPER_OUTAGE_SECONDS = 35
 
 
 class SevenStates(ClusterStates, SevenNodes):
-    STEPS = ('deploy_and_store_events', 'hide_hbase', 'change_subversion_url', 'kill_subversion', 'kill_region_server', 'kill_hbase_master',
-             'enter_safe_mode', 'kill_name_node', 'kill_zookeeper', 'stop_database', 'restart_one_by_one', 'pause_active_receiver')
+    STEPS = ('deploy_and_store_events', 'hide_hbase', 'change_subversion_url', 'kill_subversion', 'kill_region_server', 'freeze_region_server',
+             'kill_hbase_master', 'enter_safe_mode', 'kill_name_node', 'kill_data_node', 'kill_zookeeper', 'stop_database', 'restart_one_by_one',
+             'pause_active_receiver')
 
     def deploy_and_store_events(self):
         self.plan['eventStore']['hdfs'] = self.hbase.hdfs_url
@@ -61,6 +62,21 @@ class SevenStates(ClusterStates, SevenNodes):
             self.hbase.start('regionserver')
             self.expect_healthy()
         self.expect_status('no script is blamed for the outage', lambda status: not status.severities('spark.no-table'))
+
+    def freeze_region_server(self):
+        with self.hbase.suspended('regionserver'):
+            self.expect_status('the region server is down, and the remedy allows that it runs',
+                               lambda status: is_down(status, 'hbase-region-server') and status.causes[0][1]['fix'].startswith('If it runs'))
+        self.restore_hbase()
+
+    def kill_data_node(self):
+        """HBase's servers abort at their next write, and cannot be started again before the DataNode."""
+        with self.steady_events():
+            self.hbase.kill('datanode')
+            self.expect_status('the DataNode is the first cause',
+                               lambda status: is_down(status, 'hdfs-datanode') and status.errors[0] == 'service.hdfs-datanode'
+                               and status.verdicts['storing'] != 'ok')
+        self.restore_hbase()
 
     def kill_hbase_master(self):
         self.hbase.kill('master')
