@@ -3211,14 +3211,6 @@
         <translation>قارن فئة الموفّر بما في الملف الأصلي</translation>
     </message>
     <message>
-        <source>The datasources of a file could not be loaded</source>
-        <translation>تعذر تحميل مصادر البيانات من أحد الملفات</translation>
-    </message>
-    <message>
-        <source>Read the reason at the end of this line</source>
-        <translation>اقرأ السبب في نهاية هذا السطر</translation>
-    </message>
-    <message>
         <source>HDFS was in safe mode when the node started</source>
         <translation>كان HDFS في الوضع الآمن عند بدء تشغيل العقدة</translation>
     </message>
@@ -3447,10 +3439,6 @@
         <translation>أعد تشغيل المحللات</translation>
     </message>
     <message>
-        <source>Spark failed to start</source>
-        <translation>فشل تشغيل Spark</translation>
-    </message>
-    <message>
         <source>A script was started on a node that is not an analyzer</source>
         <translation>شُغّل برنامج نصي على عقدة ليست محللًا</translation>
     </message>
@@ -3519,20 +3507,8 @@
         <translation>تعذر إنشاء المجلد في مستودع Subversion</translation>
     </message>
     <message>
-        <source>Artifacts could not be checked out from Subversion</source>
-        <translation>تعذر سحب العناصر البرمجية من Subversion</translation>
-    </message>
-    <message>
         <source>Artifacts could not be committed to Subversion</source>
         <translation>تعذر إيداع العناصر البرمجية في Subversion</translation>
-    </message>
-    <message>
-        <source>The deployment synchronizer failed to start</source>
-        <translation>فشل تشغيل مُزامِن النشر</translation>
-    </message>
-    <message>
-        <source>A run of the deployment synchronizer failed</source>
-        <translation>فشلت إحدى دورات مُزامِن النشر</translation>
     </message>
     <message>
         <source>Unversioned files block the checkout from Subversion</source>
@@ -4358,10 +4334,6 @@
         <translation>أحد أقراص العقدة ممتلئ</translation>
     </message>
     <message>
-        <source>An index is locked by a server that was killed</source>
-        <translation>أحد الفهارس أقفله خادم أُنهي قسرًا</translation>
-    </message>
-    <message>
         <source>A table is missing</source>
         <translation>أحد الجداول مفقود</translation>
     </message>
@@ -4422,10 +4394,6 @@
         <translation>لا تستطيع هذه العقدة الوصول إلى أي DataNode في HDFS</translation>
     </message>
     <message>
-        <source>Nothing to do, unless it is repeated</source>
-        <translation>لا يلزم أي إجراء، ما لم يتكرر</translation>
-    </message>
-    <message>
         <source>Increase the user&apos;s limit (nofile), then restart the server</source>
         <translation>ارفع حدّ المستخدم (nofile)، ثم أعد تشغيل الخادم</translation>
     </message>
@@ -4440,10 +4408,6 @@
     <message>
         <source>The host name leads to an address that this host does not have</source>
         <translation>يؤدي اسم المضيف إلى عنوان لا يملكه هذا المضيف</translation>
-    </message>
-    <message>
-        <source>Stop the node, delete the write.lock named in this line, then start the node</source>
-        <translation>أوقف العقدة، واحذف ملف write.lock المذكور في هذا السطر، ثم شغّل العقدة</translation>
     </message>
     <message>
         <source>The NameNode in the plan is on standby</source>
@@ -5371,10 +5335,6 @@
         <translation>لا يثق أحد طرفي اتصال بشهادة الطرف الآخر</translation>
     </message>
     <message>
-        <source>Spark has stopped, for example after a database outage</source>
-        <translation>توقف Spark، مثلًا بعد انقطاع قاعدة البيانات</translation>
-    </message>
-    <message>
         <source>The JDBC driver is missing</source>
         <translation>برنامج تشغيل JDBC مفقود</translation>
     </message>
@@ -5948,10 +5908,6 @@
     <message>
         <source>The password of a keystore is wrong</source>
         <translation>كلمة مرور أحد مخازن المفاتيح خاطئة</translation>
-    </message>
-    <message>
-        <source>The registry cannot use its database</source>
-        <translation>لا يستطيع سجل الموارد استخدام قاعدة بياناته</translation>
     </message>
     <message>
         <source>%1 is missing; use --secrets FILE</source>
@@ -6914,10 +6870,6 @@
         <translation>لا تستجيب واجهة REST API على %1 كما هو متوقع (حالة HTTP %2)</translation>
     </message>
     <message>
-        <source>Check that the server has deployed analytics.war and accepts the administrator&apos;s password, or open the table %1 in the console&apos;s Data Explorer</source>
-        <translation>تأكد من أن الخادم نشر analytics.war وأنه يقبل كلمة مرور المسؤول، أو افتح الجدول %1 في Data Explorer بوحدة التحكم</translation>
-    </message>
-    <message>
         <source>The test event could not be read back at the step &quot;%1&quot; on %2</source>
         <translation>تعذرت إعادة قراءة حدث الاختبار في الخطوة &quot;%1&quot; على %2</translation>
     </message>
@@ -6990,16 +6942,8 @@
         <translation>انشر الخطة مرة أخرى، فذلك يربط مجلدات تثبيت المحللات الأخرى بهذا المجلد</translation>
     </message>
     <message>
-        <source>Read the executor&apos;s log</source>
-        <translation>اقرأ سجل المنفِّذ</translation>
-    </message>
-    <message>
         <source>The disk has only %1 MB free</source>
         <translation>المساحة الخالية على القرص %1 ميغابايت فقط</translation>
-    </message>
-    <message>
-        <source>Free at least 2 GB for logs, indexes and Spark</source>
-        <translation>أخلِ 2 غيغابايت على الأقل للسجلات والفهارس وSpark</translation>
     </message>
     <message>
         <source>The server&apos;s certificate expired on %1</source>
@@ -7036,10 +6980,6 @@
     <message>
         <source>no response</source>
         <translation>لا استجابة</translation>
-    </message>
-    <message>
-        <source>Open port %1 for this computer in the firewall, or send the test event from a computer in the network of the nodes. The event does not use the SSH jump host</source>
-        <translation>افتح المنفذ %1 لهذا الحاسوب في جدار الحماية، أو أرسل حدث الاختبار من حاسوب في شبكة العقد. لا يمر الحدث عبر مضيف SSH الوسيط</translation>
     </message>
     <message>
         <source>The TLS handshake with %1 has failed: %2</source>
@@ -7506,10 +7446,6 @@
         <translation>قارن النطاق والأعضاء، ثم أعد تشغيل هذا المستقبِل</translation>
     </message>
     <message>
-        <source>Check where log4j.properties sends the log</source>
-        <translation>تحقق من الوجهة التي يرسل إليها log4j.properties السجل</translation>
-    </message>
-    <message>
         <source>Choose its log with --logs %1=FILE</source>
         <translation>اختر سجلها باستخدام --logs %1=FILE</translation>
     </message>
@@ -7653,10 +7589,6 @@
         <translation>أضف ذلك الاسم إلى الشهادة، أو اضبط hostname في portal/configs/designer.json على اسم موجود فيها</translation>
     </message>
     <message>
-        <source>Check that all indexers and the event store run, and read the cause below this line</source>
-        <translation>تأكد من أن كل المفهرسات ومخزن الأحداث تعمل، واقرأ السبب تحت هذا السطر</translation>
-    </message>
-    <message>
         <source>Check that receiver&apos;s address, certificate and password in the file in deployment/server/eventpublishers</source>
         <translation>تحقق من عنوان ذلك المستقبِل وشهادته وكلمة مروره في الملف الموجود في deployment/server/eventpublishers</translation>
     </message>
@@ -7691,10 +7623,6 @@
     <message>
         <source>If this continues although all nodes run, restart this node</source>
         <translation>إذا استمر هذا مع أن كل العقد تعمل، فأعد تشغيل هذه العقدة</translation>
-    </message>
-    <message>
-        <source>If you have removed both, or have cancelled a test event, nothing needs to be done</source>
-        <translation>إذا كنت قد أزلت كليهما، أو ألغيت حدث اختبار، فلا يلزم أي إجراء</translation>
     </message>
     <message>
         <source>Install Java 8, set JAVA_HOME to it, and start the server again</source>
@@ -9864,10 +9792,6 @@
         <translation>يطبع كائن JSON بهذه المفاتيح: %1</translation>
     </message>
     <message>
-        <source>It asks each node over SSH, or directly if all installation folders are on this computer and no SSH user is given. The databases and the other services are asked from the nodes, without a password. Exit code 1: a node or a service is down, there is an error, or the test event has not passed. With --logs, only an error in the logs counts.</source>
-        <translation>يستعلم من كل عقدة عبر SSH، أو مباشرة إذا كانت كل مجلدات التثبيت على هذا الحاسوب ولم يُحدَّد مستخدم SSH. يجري الاستعلام عن قواعد البيانات والخدمات الأخرى من العقد، دون كلمة مرور. رمز الخروج 1: توقفت عقدة أو خدمة، أو يوجد خطأ، أو لم ينجح حدث الاختبار. مع --logs، لا يُحتسب إلا خطأ في السجلات.</translation>
-    </message>
-    <message>
         <source>Split brain: the nodes form separate clusters (%1)</source>
         <translation>انقسام العنقود: تشكّل العقد عناقيد منفصلة (%1)</translation>
     </message>
@@ -9963,18 +9887,6 @@
         <translation>لا يلزم أي إجراء آخر. الدفق موجود الآن</translation>
     </message>
     <message>
-        <source>This happened while the server stopped. Send those events again if you need them</source>
-        <translation>حدث هذا أثناء إيقاف الخادم. أعد إرسال تلك الأحداث إذا كنت تحتاج إليها</translation>
-    </message>
-    <message>
-        <source>This happened during the start. Send those events again if you need them</source>
-        <translation>حدث هذا أثناء بدء التشغيل. أعد إرسال تلك الأحداث إذا كنت تحتاج إليها</translation>
-    </message>
-    <message>
-        <source>The loss has ended. Send those events again if you need them</source>
-        <translation>انتهى الفقدان. أعد إرسال تلك الأحداث إذا كنت تحتاج إليها</translation>
-    </message>
-    <message>
         <source>Searches through this node miss events, because it has no owner for %1 of %2 index shards</source>
         <translation>تُغفل عمليات البحث عبر هذه العقدة أحداثًا، لأنها لا تعرف مالكًا لـ %1 من أصل %2 من أجزاء الفهرس</translation>
     </message>
@@ -10001,10 +9913,6 @@
     <message>
         <source>Events may have been lost from the failure of the active receiver until this one took over at %1</source>
         <translation>ربما فُقدت أحداث منذ تعطل المستقبِل النشط حتى حلّ هذا المستقبِل محله في %1</translation>
-    </message>
-    <message>
-        <source>Send the events of that time again if you need them</source>
-        <translation>أعد إرسال أحداث تلك الفترة إذا كنت تحتاج إليها</translation>
     </message>
     <message>
         <source>With this plan, a failover takes up to about %1 s. The log does not show the number of events</source>
@@ -10139,10 +10047,6 @@
         <translation>شغّل ZooKeeper. ثم تحقق من HBase، إذ تتوقف خوادمه بعد انقطاع طويل للنصاب</translation>
     </message>
     <message>
-        <source>Start it: bin/hbase-daemon.sh start regionserver</source>
-        <translation>شغّله: bin/hbase-daemon.sh start regionserver</translation>
-    </message>
-    <message>
         <source>Start that server. If it runs, check its load, its address and the firewall</source>
         <translation>شغّل ذلك الخادم. إذا كان يعمل، فتحقق من حمله وعنوانه وجدار الحماية</translation>
     </message>
@@ -10217,10 +10121,6 @@
         <translation>عالج السبب الذي يذكره السجل، وجرّب البرنامج النصي في وحدة تحكم الإدارة</translation>
     </message>
     <message>
-        <source>Events are lost: they are accepted, but not stored or not indexed</source>
-        <translation>تُفقد أحداث: تُقبل، لكنها لا تُخزَّن أو لا تُفهرس</translation>
-    </message>
-    <message>
         <source>Events of the event publisher %1 were lost, because it could not deliver them</source>
         <translation>فُقدت أحداث لناشر الأحداث %1، لأنه لم يتمكن من تسليمها</translation>
     </message>
@@ -10237,20 +10137,12 @@
         <translation>فُقدت أحداث، لأن هذه العقدة لم تتمكن من تمريرها إلى العنوان المذكور في هذا السطر</translation>
     </message>
     <message>
-        <source>Events were lost: they were accepted, but not stored or not indexed</source>
-        <translation>فُقدت أحداث: قُبلت، لكنها لم تُخزَّن أو لم تُفهرس</translation>
-    </message>
-    <message>
         <source>Find the program that uses up the ports of the host (ss -tanp), or remove AUTO_SERVER from the URL of the H2 datasource</source>
         <translation>ابحث عن البرنامج الذي يستنفد منافذ المضيف (ss -tanp)، أو أزل AUTO_SERVER من عنوان URL لمصدر بيانات H2</translation>
     </message>
     <message>
         <source>Harmless: no browser had a live chart open</source>
         <translation>غير ضار: لم يكن أي متصفح يعرض مخططًا مباشرًا</translation>
-    </message>
-    <message>
-        <source>Read the cause below this line, and test the user with das-setup test</source>
-        <translation>اقرأ السبب أسفل هذا السطر، واختبر المستخدم باستخدام das-setup test</translation>
     </message>
     <message>
         <source>Read the cause in and below this line, correct it, then restart the node</source>
@@ -10577,10 +10469,6 @@
         <translation>تُبعد قاعدة جدار حماية مؤقتة عملاء Thrift والعملاء الثنائيين عن كل مستقبل يبدأ تشغيله. قد تُفقد أحداث إذا امتلأ طابور عميل أو وصلت بطريقة أخرى.</translation>
     </message>
     <message>
-        <source>Searches can miss events that arrive meanwhile until the index is rebuilt, and a running Spark script can fail.</source>
-        <translation>قد يفوت البحثَ أحداثٌ تصل في الأثناء حتى يُعاد بناء الفهرس، وقد يفشل برنامج Spark قيد التشغيل.</translation>
-    </message>
-    <message>
         <source>%1: %2 replaces the file %3 on %4, which holds %5.</source>
         <translation>%1: تحل %2 محل الملف %3 على %4، وحجمه %5.</translation>
     </message>
@@ -10808,16 +10696,8 @@
         <translation>فُقدت أحداث لأن خادم قاعدة البيانات كان احتياطيًا</translation>
     </message>
     <message>
-        <source>Rebuild the index, as the page &quot;What is supported&quot; of the guide describes</source>
-        <translation>أعد بناء الفهرس كما تصف صفحة &quot;What is supported&quot; في الدليل</translation>
-    </message>
-    <message>
         <source>Restart the server. If the database was restarted before, set testOnBorrow to true and validationInterval to 0 in the datasource. Otherwise increase its maxActive</source>
         <translation>أعد تشغيل الخادم. إذا أُعيد تشغيل قاعدة البيانات قبل ذلك فاضبط testOnBorrow على true و validationInterval على 0 في مصدر البيانات، وإلا فزد maxActive</translation>
-    </message>
-    <message>
-        <source>Restart this server. Then rebuild the index, as the page &quot;What is supported&quot; of the guide describes</source>
-        <translation>أعد تشغيل هذا الخادم، ثم أعد بناء الفهرس كما تصف صفحة &quot;What is supported&quot; في الدليل</translation>
     </message>
     <message>
         <source>Run das-setup test, which checks the privileges and the server&apos;s settings. If it passes after a switchover of the database, restart the server, whose pool still uses the old primary. Otherwise compare rdbms-config.xml with the original file</source>
@@ -12223,6 +12103,468 @@
         <source>Go to field</source>
         <translation>الانتقال إلى الحقل</translation>
     </message>
+    <message>
+        <source>Has the events indexed again that searches can miss</source>
+        <translation>يعيد فهرسة الأحداث التي قد يغفلها البحث</translation>
+    </message>
+    <message>
+        <source>Use it when the status warns of a gap in the search index. It needs the administrator&apos;s password, and all indexers must be running. It waits up to three minutes until searches find the events, and fails otherwise.</source>
+        <translation>استخدمه عندما تحذّر الحالة من فجوة في فهرس البحث. يحتاج إلى كلمة مرور المسؤول، ويجب أن تعمل كل المفهرسات. ينتظر حتى ثلاث دقائق إلى أن يجد البحث الأحداث، وإلا فإنه يفشل.</translation>
+    </message>
+    <message>
+        <source>Lists the tables, and prints all issues and hints in full</source>
+        <translation>يسرد الجداول ويطبع كل المشكلات والتلميحات كاملة</translation>
+    </message>
+    <message>
+        <source>It asks each node over SSH, or directly if all installation folders are on this computer and no SSH user is given. The databases and the other services are asked from the nodes, without a password. If this computer has the administrator&apos;s password, it also shows how recent the events and summaries are. Exit code 1: a node or a service is down, there is an error, or the test event has not passed. With --logs, only an error in the logs counts.</source>
+        <translation>يسأل كل عقدة عبر SSH، أو مباشرة إذا كانت كل مجلدات التثبيت على هذا الحاسوب ولم يُحدَّد مستخدم SSH. تُسأل قواعد البيانات والخدمات الأخرى من العقد دون كلمة مرور. وإذا كانت كلمة مرور المسؤول لدى هذا الحاسوب، يعرض أيضًا مدى حداثة الأحداث والملخصات. رمز الخروج 1: عقدة أو خدمة متوقفة، أو يوجد خطأ، أو لم ينجح حدث الاختبار. مع --logs لا يُحتسب إلا خطأ في السجلات.</translation>
+    </message>
+    <message>
+        <source>Waiting for the servers</source>
+        <translation>في انتظار الخوادم</translation>
+    </message>
+    <message numerus="yes">
+        <source>- %n further consequences</source>
+        <translation>
+            <numerusform>- نتائج أخرى: %n</numerusform>
+            <numerusform>- نتائج أخرى: %n</numerusform>
+            <numerusform>- نتائج أخرى: %n</numerusform>
+            <numerusform>- نتائج أخرى: %n</numerusform>
+            <numerusform>- نتائج أخرى: %n</numerusform>
+            <numerusform>- نتائج أخرى: %n</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Still working (%1 s): %2</source>
+        <translation>ما زال العمل جاريًا (%1 ث): %2</translation>
+    </message>
+    <message>
+        <source>Check the administrator&apos;s password (%1)</source>
+        <translation>تحقق من كلمة مرور المسؤول (%1)</translation>
+    </message>
+    <message>
+        <source>This computer does not have the administrator&apos;s password</source>
+        <translation>ليست لدى هذا الحاسوب كلمة مرور المسؤول</translation>
+    </message>
+    <message>
+        <source>No running server listens on its HTTPS port</source>
+        <translation>لا يستمع أي خادم عامل على منفذ HTTPS الخاص به</translation>
+    </message>
+    <message>
+        <source>The administrator&apos;s password was refused. It is tried again when it changes, or with a test event</source>
+        <translation>رُفضت كلمة مرور المسؤول. ستُجرَّب مجددًا عند تغييرها أو مع حدث اختبار</translation>
+    </message>
+    <message>
+        <source>This node needs %1 MB free</source>
+        <translation>تحتاج هذه العقدة إلى %1 ميغابايت خالية</translation>
+    </message>
+    <message>
+        <source>Add space, and add an indexer if this queue keeps growing. Do not delete it: it holds the events that are still to be indexed</source>
+        <translation>أضف مساحة، وأضف مفهرسًا إذا استمر هذا الطابور في النمو. لا تحذفه: فهو يحوي الأحداث التي لم تُفهرس بعد</translation>
+    </message>
+    <message>
+        <source>Add space, or delete the old files in that folder</source>
+        <translation>أضف مساحة أو احذف الملفات القديمة في ذلك المجلد</translation>
+    </message>
+    <message>
+        <source>Add space, or delete files that do not belong to the server</source>
+        <translation>أضف مساحة أو احذف ملفات لا تخص الخادم</translation>
+    </message>
+    <message>
+        <source>The server&apos;s largest data folder is %1, with %2 MB</source>
+        <translation>أكبر مجلد بيانات للخادم هو %1 بحجم %2 ميغابايت</translation>
+    </message>
+    <message>
+        <source>The server writes to a log that was deleted</source>
+        <translation>يكتب الخادم في سجل محذوف</translation>
+    </message>
+    <message>
+        <source>Restart the server, which then creates a new log</source>
+        <translation>أعد تشغيل الخادم لينشئ سجلًا جديدًا</translation>
+    </message>
+    <message>
+        <source>Java has crashed %1</source>
+        <translation>انهارت Java %1</translation>
+    </message>
+    <message>
+        <source>Its report is %1</source>
+        <translation>تقريرها هو %1</translation>
+    </message>
+    <message>
+        <source>Read the beginning of that report, and update Java 8 if it crashes again</source>
+        <translation>اقرأ بداية ذلك التقرير، وحدّث Java 8 إذا انهارت مجددًا</translation>
+    </message>
+    <message>
+        <source>Searches can miss the events %1</source>
+        <translation>قد يغفل البحث الأحداث %1</translation>
+    </message>
+    <message>
+        <source>When all indexers run, index them again: das-setup reindex</source>
+        <translation>عندما تعمل كل المفهرسات، أعد فهرستها: das-setup reindex</translation>
+    </message>
+    <message>
+        <source>This happened while the server stopped. %1</source>
+        <translation>حدث هذا أثناء توقف الخادم. %1</translation>
+    </message>
+    <message>
+        <source>This happened during the start. %1</source>
+        <translation>حدث هذا أثناء البدء. %1</translation>
+    </message>
+    <message>
+        <source>The loss has ended. %1</source>
+        <translation>انتهى الفقدان. %1</translation>
+    </message>
+    <message>
+        <source>The loss has ended. If it returns: %1</source>
+        <translation>انتهى الفقدان. إذا عاد: %1</translation>
+    </message>
+    <message>
+        <source>If you need the events of that time, send only those again that the event store lacks</source>
+        <translation>إذا احتجت إلى أحداث ذلك الوقت، فأعد إرسال ما ينقص مخزن الأحداث منها فقط</translation>
+    </message>
+    <message>
+        <source>Restart the server if its log was deleted. Otherwise check where log4j.properties sends the log</source>
+        <translation>أعد تشغيل الخادم إذا حُذف سجله. وإلا فتحقق إلى أين يرسل log4j.properties السجل</translation>
+    </message>
+    <message>
+        <source>The log ends before the start is complete</source>
+        <translation>ينتهي السجل قبل اكتمال البدء</translation>
+    </message>
+    <message>
+        <source>Check whether the server still runs. If not, it was killed, for example for lack of memory</source>
+        <translation>تحقق مما إذا كان الخادم ما زال يعمل. وإلا فقد أُنهي قسرًا، بسبب نقص الذاكرة مثلًا</translation>
+    </message>
+    <message>
+        <source>Check that the server has deployed analytics.war</source>
+        <translation>تحقق من أن الخادم نشر analytics.war</translation>
+    </message>
+    <message>
+        <source>Open port %1 for this computer in the firewall, or use a computer in the network of the nodes. This connection does not use the SSH jump host</source>
+        <translation>افتح المنفذ %1 لهذا الحاسوب في جدار الحماية، أو استخدم حاسوبًا في شبكة العقد. لا يستخدم هذا الاتصال مضيف القفز لـ SSH</translation>
+    </message>
+    <message>
+        <source>The newest event is less than a minute old</source>
+        <translation>عمر أحدث حدث أقل من دقيقة</translation>
+    </message>
+    <message>
+        <source>The newest event is between 1 and 10 minutes old</source>
+        <translation>عمر أحدث حدث بين 1 و10 دقائق</translation>
+    </message>
+    <message>
+        <source>The newest event is between 10 and 60 minutes old</source>
+        <translation>عمر أحدث حدث بين 10 و60 دقيقة</translation>
+    </message>
+    <message>
+        <source>The newest event is between 1 and 24 hours old</source>
+        <translation>عمر أحدث حدث بين 1 و24 ساعة</translation>
+    </message>
+    <message>
+        <source>The newest summary is less than a minute old</source>
+        <translation>عمر أحدث ملخص أقل من دقيقة</translation>
+    </message>
+    <message>
+        <source>The newest summary is between 1 and 10 minutes old</source>
+        <translation>عمر أحدث ملخص بين 1 و10 دقائق</translation>
+    </message>
+    <message>
+        <source>The newest summary is between 10 and 60 minutes old</source>
+        <translation>عمر أحدث ملخص بين 10 و60 دقيقة</translation>
+    </message>
+    <message>
+        <source>The newest summary is between 1 and 24 hours old</source>
+        <translation>عمر أحدث ملخص بين 1 و24 ساعة</translation>
+    </message>
+    <message>
+        <source>The age of the events was not measured</source>
+        <translation>لم يُقَس عمر الأحداث</translation>
+    </message>
+    <message>
+        <source>The age of the summaries was not measured</source>
+        <translation>لم يُقَس عمر الملخصات</translation>
+    </message>
+    <message>
+        <source>Not measured: %1</source>
+        <translation>لم يُقَس: %1</translation>
+    </message>
+    <message>
+        <source>Tables with a record of the last hour: %1 of %2</source>
+        <translation>الجداول التي فيها سجل من الساعة الأخيرة: %1 من %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>There was no time for %n further tables</source>
+        <translation>
+            <numerusform>جداول أخرى لم يتسع لها الوقت: %n</numerusform>
+            <numerusform>جداول أخرى لم يتسع لها الوقت: %n</numerusform>
+            <numerusform>جداول أخرى لم يتسع لها الوقت: %n</numerusform>
+            <numerusform>جداول أخرى لم يتسع لها الوقت: %n</numerusform>
+            <numerusform>جداول أخرى لم يتسع لها الوقت: %n</numerusform>
+            <numerusform>جداول أخرى لم يتسع لها الوقت: %n</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The event ports are open</source>
+        <translation>منافذ الأحداث مفتوحة</translation>
+    </message>
+    <message>
+        <source>The event store responds</source>
+        <translation>مخزن الأحداث يستجيب</translation>
+    </message>
+    <message>
+        <source>An indexer runs. No search was tried</source>
+        <translation>يعمل أحد المفهرسات. لم يُجرَّب أي بحث</translation>
+    </message>
+    <message>
+        <source>Spark has a leader</source>
+        <translation>لدى Spark قائد</translation>
+    </message>
+    <message>
+        <source>The portal is deployed. No page was opened</source>
+        <translation>البوابة منشورة. لم تُفتح أي صفحة</translation>
+    </message>
+    <message>
+        <source>Events are arriving</source>
+        <translation>الأحداث تصل</translation>
+    </message>
+    <message>
+        <source>Test event: %1</source>
+        <translation>حدث الاختبار: %1</translation>
+    </message>
+    <message>
+        <source>The last error in its log, which may be unrelated: %1</source>
+        <translation>آخر خطأ في سجله، وقد لا تكون له صلة: %1</translation>
+    </message>
+    <message>
+        <source>The gap in the search index is still open</source>
+        <translation>الفجوة في فهرس البحث ما زالت قائمة</translation>
+    </message>
+    <message>
+        <source>No gap in the search index is known</source>
+        <translation>لا توجد فجوة معروفة في فهرس البحث</translation>
+    </message>
+    <message>
+        <source>The indexer %1 is not known to be running</source>
+        <translation>لا يُعرف أن المفهرس %1 يعمل</translation>
+    </message>
+    <message>
+        <source>Indexing the events again</source>
+        <translation>جارٍ إعادة فهرسة الأحداث</translation>
+    </message>
+    <message>
+        <source>The servers were asked to index them again, but searches had not found all of them when the wait ended</source>
+        <translation>طُلب من الخوادم إعادة فهرستها، لكن البحث لم يجدها كلها عند انتهاء الانتظار</translation>
+    </message>
+    <message>
+        <source>The events %1 were indexed again, and searches find all of them.</source>
+        <translation>أُعيدت فهرسة الأحداث %1، والبحث يجدها كلها.</translation>
+    </message>
+    <message>
+        <source>The servers are indexing the events %1 again. The result was not checked, because HBase cannot count them.</source>
+        <translation>تعيد الخوادم فهرسة الأحداث %1. لم تُفحص النتيجة لأن HBase لا يستطيع عدّها.</translation>
+    </message>
+    <message>
+        <source>Searches can miss the events %1. %2.</source>
+        <translation>قد يغفل البحث الأحداث %1. %2.</translation>
+    </message>
+    <message>
+        <source>To index them later, run: das-setup reindex</source>
+        <translation>لفهرستها لاحقًا، شغّل: das-setup reindex</translation>
+    </message>
+    <message>
+        <source>To index them later, click Index again on the Cluster page.</source>
+        <translation>لفهرستها لاحقًا، انقر على «إعادة الفهرسة» في صفحة العنقود.</translation>
+    </message>
+    <message>
+        <source>If a stopping analyzer ends Spark&apos;s application, the leader restarts once more.</source>
+        <translation>إذا أنهى محلل أثناء توقفه تطبيق Spark، يُعاد تشغيل القائد مرة أخرى.</translation>
+    </message>
+    <message>
+        <source>At the end, the events that searches could miss are indexed again.</source>
+        <translation>في النهاية تُعاد فهرسة الأحداث التي قد يغفلها البحث.</translation>
+    </message>
+    <message>
+        <source>Without the administrator&apos;s password, the events of a restart cannot be indexed again. The nodes record that period.</source>
+        <translation>دون كلمة مرور المسؤول لا يمكن إعادة فهرسة أحداث إعادة التشغيل. تسجّل العقد تلك الفترة.</translation>
+    </message>
+    <message>
+        <source>restarted, because Spark&apos;s application had ended</source>
+        <translation>أُعيد تشغيله لأن تطبيق Spark كان قد انتهى</translation>
+    </message>
+    <message>
+        <source>%1 cannot index stored events again</source>
+        <translation>لا يستطيع %1 إعادة فهرسة الأحداث المخزنة</translation>
+    </message>
+    <message>
+        <source>Searches can miss events that arrive meanwhile, and this version cannot index them again.</source>
+        <translation>قد يغفل البحث الأحداث التي تصل في تلك الأثناء، ولا يستطيع هذا الإصدار إعادة فهرستها.</translation>
+    </message>
+    <message>
+        <source>A running Spark script can fail.</source>
+        <translation>قد يفشل برنامج Spark نصي قيد التشغيل.</translation>
+    </message>
+    <message>
+        <source>If it runs, check its load and its log. Otherwise start it: bin/hbase-daemon.sh start master</source>
+        <translation>إذا كان يعمل فتحقق من حمله وسجله. وإلا فشغّله: bin/hbase-daemon.sh start master</translation>
+    </message>
+    <message>
+        <source>If it runs, check its load and its log. Otherwise start it: bin/hbase-daemon.sh start regionserver</source>
+        <translation>إذا كان يعمل فتحقق من حمله وسجله. وإلا فشغّله: bin/hbase-daemon.sh start regionserver</translation>
+    </message>
+    <message>
+        <source>Start that DataNode. Then check HBase, whose servers stop if they cannot write</source>
+        <translation>شغّل DataNode ذلك. ثم تحقق من HBase، فخوادمه تتوقف إذا تعذرت عليها الكتابة</translation>
+    </message>
+    <message>
+        <source>It no longer reports to the NameNode</source>
+        <translation>لم يعد يرسل تقاريره إلى NameNode</translation>
+    </message>
+    <message>
+        <source>since %1</source>
+        <translation>منذ %1</translation>
+    </message>
+    <message>
+        <source>around %1</source>
+        <translation>نحو %1</translation>
+    </message>
+    <message>
+        <source>from %1 to %2</source>
+        <translation>من %1 إلى %2</translation>
+    </message>
+    <message>
+        <source>Tables</source>
+        <translation>الجداول</translation>
+    </message>
+    <message>
+        <source>When all indexers run, click Index again on the Cluster page</source>
+        <translation>عندما تعمل كل المفهرسات، انقر على «إعادة الفهرسة» في صفحة العنقود</translation>
+    </message>
+    <message>
+        <source>A datasource could not be loaded</source>
+        <translation>تعذّر تحميل مصدر بيانات</translation>
+    </message>
+    <message>
+        <source>An event receiver has logged an error</source>
+        <translation>سجّل أحد مستقبلات الأحداث خطأ</translation>
+    </message>
+    <message>
+        <source>Another running server holds the index, so new events are not indexed</source>
+        <translation>يحتجز خادم عامل آخر الفهرس، لذا لا تُفهرس الأحداث الجديدة</translation>
+    </message>
+    <message>
+        <source>Check that all indexers run, then index those events again: das-setup reindex</source>
+        <translation>تحقق من أن كل المفهرسات تعمل، ثم أعد فهرسة تلك الأحداث: das-setup reindex</translation>
+    </message>
+    <message>
+        <source>Check that the event store runs, and read the cause below this line</source>
+        <translation>تحقق من أن مخزن الأحداث يعمل، واقرأ السبب أسفل هذا السطر</translation>
+    </message>
+    <message>
+        <source>Correct the cause that the log names, and deploy the execution plan again</source>
+        <translation>صحّح السبب الذي يذكره السجل، وانشر خطة التنفيذ مجددًا</translation>
+    </message>
+    <message>
+        <source>Deploy the stream that this line names</source>
+        <translation>انشر التدفق الذي يذكره هذا السطر</translation>
+    </message>
+    <message>
+        <source>Events are lost: they are accepted, but not stored</source>
+        <translation>تُفقد الأحداث: تُقبل لكنها لا تُخزَّن</translation>
+    </message>
+    <message>
+        <source>Events are stored, but not indexed, so searches miss them</source>
+        <translation>تُخزَّن الأحداث لكنها لا تُفهرس، لذا يغفلها البحث</translation>
+    </message>
+    <message>
+        <source>Events were lost: they were accepted, but not stored</source>
+        <translation>فُقدت أحداث: قُبلت لكنها لم تُخزَّن</translation>
+    </message>
+    <message>
+        <source>Events were stored, but not indexed, so searches miss them</source>
+        <translation>خُزّنت أحداث لكنها لم تُفهرس، لذا يغفلها البحث</translation>
+    </message>
+    <message>
+        <source>Restart this server with DAS Setup, which then has those events indexed again</source>
+        <translation>أعد تشغيل هذا الخادم بواسطة DAS Setup، الذي يعيد بعدها فهرسة تلك الأحداث</translation>
+    </message>
+    <message>
+        <source>Restart this server. If the error returns, correct the reason at the end of this line</source>
+        <translation>أعد تشغيل هذا الخادم. إذا عاد الخطأ فصحّح السبب المذكور في نهاية هذا السطر</translation>
+    </message>
+    <message>
+        <source>Spark failed to start, and the server does not try again</source>
+        <translation>فشل بدء Spark، ولن يحاول الخادم مجددًا</translation>
+    </message>
+    <message>
+        <source>Spark has logged an error</source>
+        <translation>سجّل Spark خطأ</translation>
+    </message>
+    <message>
+        <source>Spark has stopped, for example because too many of its executors have failed</source>
+        <translation>توقف Spark، مثلًا لأن عددًا كبيرًا من منفّذاته فشل</translation>
+    </message>
+    <message>
+        <source>Stop the other server that uses this folder, then restart this one. Do not delete the lock</source>
+        <translation>أوقف الخادم الآخر الذي يستخدم هذا المجلد، ثم أعد تشغيل هذا الخادم. لا تحذف القفل</translation>
+    </message>
+    <message>
+        <source>The REST API has refused a request</source>
+        <translation>رفضت واجهة REST طلبًا</translation>
+    </message>
+    <message>
+        <source>The deployment synchronizer has failed</source>
+        <translation>فشل مزامن النشر</translation>
+    </message>
+    <message>
+        <source>The event processor has logged an error</source>
+        <translation>سجّل معالج الأحداث خطأ</translation>
+    </message>
+    <message>
+        <source>The event store has logged an error</source>
+        <translation>سجّل مخزن الأحداث خطأ</translation>
+    </message>
+    <message>
+        <source>The execution plan %1 could not be deployed, so its results are not written</source>
+        <translation>تعذّر نشر خطة التنفيذ %1، لذا لا تُكتب نتائجها</translation>
+    </message>
+    <message>
+        <source>The execution plan %1 waits for a stream, so its results are not written</source>
+        <translation>تنتظر خطة التنفيذ %1 تدفقًا، لذا لا تُكتب نتائجها</translation>
+    </message>
+    <message>
+        <source>The indexer has logged an error</source>
+        <translation>سجّل المفهرس خطأ</translation>
+    </message>
+    <message>
+        <source>The portal has logged an error</source>
+        <translation>سجّلت البوابة خطأ</translation>
+    </message>
+    <message>
+        <source>The registry has logged an error</source>
+        <translation>دوّن سجل WSO2 خطأ</translation>
+    </message>
+    <message>
+        <source>No event is less than 24 hours old</source>
+        <translation>لا يوجد حدث من آخر 24 ساعة</translation>
+    </message>
+    <message>
+        <source>No summary is less than 24 hours old</source>
+        <translation>لا يوجد ملخص من آخر 24 ساعة</translation>
+    </message>
+    <message>
+        <source>No table of events exists yet</source>
+        <translation>لا يوجد جدول أحداث بعد</translation>
+    </message>
+    <message>
+        <source>No table of summaries exists yet</source>
+        <translation>لا يوجد جدول ملخصات بعد</translation>
+    </message>
+    <message>
+        <source>No tables exist yet</source>
+        <translation>لا توجد جداول بعد</translation>
+    </message>
+    <message>
+        <source>Restart the analyzers. If the error returns, read the executor&apos;s log</source>
+        <translation>أعد تشغيل المحللات. إذا عاد الخطأ فاقرأ سجل المنفّذ</translation>
+    </message>
 </context>
 <context>
     <name>das::AccessPanel</name>
@@ -12744,6 +13086,10 @@ before: %2</source>
         <source>Select a node with the mouse or the arrow keys to see its issues, to read its log, or to start it. F8 selects the next node with an issue.</source>
         <translation>حدد عقدة بالفأرة أو بمفاتيح الأسهم لرؤية مشكلاتها أو قراءة سجلها أو تشغيلها. يحدد F8 العقدة التالية التي بها مشكلة.</translation>
     </message>
+    <message>
+        <source>The events are being indexed again.</source>
+        <translation>تجري إعادة فهرسة الأحداث.</translation>
+    </message>
 </context>
 <context>
     <name>das::ClusterPanel</name>
@@ -12770,10 +13116,6 @@ before: %2</source>
     <message>
         <source>Show &amp;log</source>
         <translation>عرض السجل(&amp;L)</translation>
-    </message>
-    <message>
-        <source>Addresses</source>
-        <translation>العناوين</translation>
     </message>
     <message>
         <source>Sending a test event...</source>
@@ -12818,6 +13160,18 @@ before: %2</source>
     <message>
         <source>&amp;Open console</source>
         <translation>فتح وحدة التحكم(&amp;O)</translation>
+    </message>
+    <message>
+        <source>I&amp;ndex again</source>
+        <translation>إعادة ال&amp;فهرسة</translation>
+    </message>
+    <message>
+        <source>Has the events indexed again that searches can miss.</source>
+        <translation>يعيد فهرسة الأحداث التي قد يغفلها البحث.</translation>
+    </message>
+    <message>
+        <source>Overview</source>
+        <translation>نظرة عامة</translation>
     </message>
 </context>
 <context>
@@ -16431,10 +16785,6 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>المساحة الفارغة في %1 هي %2 MB، لكن نسخة الفهرس تحتاج إلى %3 MB: حرّر مساحة على القرص</translation>
     </message>
     <message>
-        <source>%1 has %2 MB free: free at least 2 GB for logs, indexes and Spark</source>
-        <translation>المساحة الفارغة في %1 هي %2 MB: حرّر 2 GB على الأقل للسجلات والفهارس وSpark</translation>
-    </message>
-    <message>
         <source>%1 has the name %2 on this host, but %3 in the plan: correct its reverse lookup in DNS or /etc/hosts</source>
         <translation>اسم %1 على هذا المضيف هو %2، لكنه %3 في الخطة: صحّح البحث العكسي عنه في DNS أو /etc/hosts</translation>
     </message>
@@ -16591,10 +16941,6 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>تبقى منافذ الأحداث مفتوحة عندما تشغّل %1 الخادم من تلقاء نفسها: لا تغلقها إلا وحدة DAS Setup، مع systemd 231 أو أحدث ومن دون EnvironmentFile</translation>
     </message>
     <message>
-        <source>the heap size is %1 MB of this host&apos;s %2 MB: leave 1 GB for Java itself and the system</source>
-        <translation>حجم الكومة %1 MB من أصل %2 MB لدى هذا المضيف: اترك 1 GB لـ Java نفسها وللنظام</translation>
-    </message>
-    <message>
         <source>the heap size is %1 MB, but this host has %2 MB: add memory, or set a smaller heap size in the plan</source>
         <translation>حجم الكومة %1 MB، لكن لدى هذا المضيف %2 MB: أضف ذاكرة، أو اضبط حجم كومة أصغر في الخطة</translation>
     </message>
@@ -16649,6 +16995,18 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>the ports %1 are in use by other programs: stop them, or give this node another port offset in the plan</source>
         <translation>المنافذ %1 تستخدمها برامج أخرى: أوقفها أو امنح هذه العقدة إزاحة منافذ أخرى في الخطة</translation>
+    </message>
+    <message>
+        <source>%1 has %2 MB free, but the roles of this node need %3 MB: free some disk space</source>
+        <translation>في %1 مساحة خالية قدرها %2 ميغابايت، لكن أدوار هذه العقدة تحتاج إلى %3 ميغابايت: حرّر مساحة على القرص</translation>
+    </message>
+    <message>
+        <source>the heap needs %1 MB and Spark&apos;s executors %2 MB, but this host has %3 MB: add memory, or reduce spark.worker.memory and spark.executor.memory in spark-defaults.conf</source>
+        <translation>تحتاج الكومة إلى %1 ميغابايت ومنفّذات Spark إلى %2 ميغابايت، لكن لدى هذا المضيف %3 ميغابايت: أضف ذاكرة أو قلّل spark.worker.memory وspark.executor.memory في spark-defaults.conf</translation>
+    </message>
+    <message>
+        <source>the server may use %1 MB of this host&apos;s %2 MB: leave 1 GB for Java itself and the system</source>
+        <translation>قد يستخدم الخادم %1 ميغابايت من أصل %2 ميغابايت لدى هذا المضيف: اترك 1 غيغابايت لـ Java نفسها وللنظام</translation>
     </message>
 </context>
 <context>

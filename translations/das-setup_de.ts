@@ -3207,14 +3207,6 @@
         <translation>Vergleichen Sie die Klasse des Providers mit der Originaldatei</translation>
     </message>
     <message>
-        <source>The datasources of a file could not be loaded</source>
-        <translation>Die Datenquellen einer Datei konnten nicht geladen werden</translation>
-    </message>
-    <message>
-        <source>Read the reason at the end of this line</source>
-        <translation>Lesen Sie den Grund am Ende dieser Zeile</translation>
-    </message>
-    <message>
         <source>HDFS was in safe mode when the node started</source>
         <translation>HDFS war beim Start des Knotens im Safe Mode</translation>
     </message>
@@ -3443,10 +3435,6 @@
         <translation>Starten Sie die Analyzer neu</translation>
     </message>
     <message>
-        <source>Spark failed to start</source>
-        <translation>Spark konnte nicht gestartet werden</translation>
-    </message>
-    <message>
         <source>A script was started on a node that is not an analyzer</source>
         <translation>Ein Skript wurde auf einem Knoten gestartet, der kein Analyzer ist</translation>
     </message>
@@ -3515,20 +3503,8 @@
         <translation>Der Ordner im Subversion-Repository konnte nicht erstellt werden</translation>
     </message>
     <message>
-        <source>Artifacts could not be checked out from Subversion</source>
-        <translation>Artefakte konnten nicht aus Subversion ausgecheckt werden</translation>
-    </message>
-    <message>
         <source>Artifacts could not be committed to Subversion</source>
         <translation>Artefakte konnten nicht nach Subversion committet werden</translation>
-    </message>
-    <message>
-        <source>The deployment synchronizer failed to start</source>
-        <translation>Der Deployment Synchronizer konnte nicht gestartet werden</translation>
-    </message>
-    <message>
-        <source>A run of the deployment synchronizer failed</source>
-        <translation>Ein Lauf des Deployment Synchronizers ist fehlgeschlagen</translation>
     </message>
     <message>
         <source>Unversioned files block the checkout from Subversion</source>
@@ -4350,10 +4326,6 @@
         <translation>Ein Datenträger des Knotens ist voll</translation>
     </message>
     <message>
-        <source>An index is locked by a server that was killed</source>
-        <translation>Ein Index ist durch einen zwangsweise beendeten Server gesperrt</translation>
-    </message>
-    <message>
         <source>A table is missing</source>
         <translation>Eine Tabelle fehlt</translation>
     </message>
@@ -4414,10 +4386,6 @@
         <translation>Dieser Knoten erreicht keinen HDFS-DataNode</translation>
     </message>
     <message>
-        <source>Nothing to do, unless it is repeated</source>
-        <translation>Nichts zu tun, sofern es sich nicht wiederholt</translation>
-    </message>
-    <message>
         <source>Increase the user&apos;s limit (nofile), then restart the server</source>
         <translation>Erhöhen Sie das Limit des Benutzers (nofile) und starten Sie dann den Server neu</translation>
     </message>
@@ -4432,10 +4400,6 @@
     <message>
         <source>The host name leads to an address that this host does not have</source>
         <translation>Der Hostname führt zu einer Adresse, die dieser Host nicht hat</translation>
-    </message>
-    <message>
-        <source>Stop the node, delete the write.lock named in this line, then start the node</source>
-        <translation>Stoppen Sie den Knoten, löschen Sie die in dieser Zeile genannte write.lock und starten Sie dann den Knoten</translation>
     </message>
     <message>
         <source>The NameNode in the plan is on standby</source>
@@ -5351,10 +5315,6 @@
         <translation>Eine Seite einer Verbindung vertraut dem Zertifikat der anderen nicht</translation>
     </message>
     <message>
-        <source>Spark has stopped, for example after a database outage</source>
-        <translation>Spark wurde beendet, zum Beispiel nach einem Datenbankausfall</translation>
-    </message>
-    <message>
         <source>The JDBC driver is missing</source>
         <translation>Der JDBC-Treiber fehlt</translation>
     </message>
@@ -5924,10 +5884,6 @@
     <message>
         <source>The password of a keystore is wrong</source>
         <translation>Das Passwort eines Keystores ist falsch</translation>
-    </message>
-    <message>
-        <source>The registry cannot use its database</source>
-        <translation>Die Registry kann ihre Datenbank nicht verwenden</translation>
     </message>
     <message>
         <source>%1 is missing; use --secrets FILE</source>
@@ -6858,10 +6814,6 @@
         <translation>Die REST-API unter %1 antwortet nicht wie erwartet (HTTP-Status %2)</translation>
     </message>
     <message>
-        <source>Check that the server has deployed analytics.war and accepts the administrator&apos;s password, or open the table %1 in the console&apos;s Data Explorer</source>
-        <translation>Prüfen Sie, ob der Server analytics.war bereitgestellt hat und das Administratorpasswort akzeptiert, oder öffnen Sie die Tabelle %1 im Data Explorer der Konsole</translation>
-    </message>
-    <message>
         <source>The test event could not be read back at the step &quot;%1&quot; on %2</source>
         <translation>Das Testereignis konnte im Schritt „%1“ auf %2 nicht zurückgelesen werden</translation>
     </message>
@@ -6934,16 +6886,8 @@
         <translation>Stellen Sie den Plan erneut bereit; dabei werden die Installationsordner der anderen Analyzer auf diesen verlinkt</translation>
     </message>
     <message>
-        <source>Read the executor&apos;s log</source>
-        <translation>Lesen Sie das Log des Executors</translation>
-    </message>
-    <message>
         <source>The disk has only %1 MB free</source>
         <translation>Auf dem Datenträger sind nur %1 MB frei</translation>
-    </message>
-    <message>
-        <source>Free at least 2 GB for logs, indexes and Spark</source>
-        <translation>Geben Sie mindestens 2 GB für Logs, Indizes und Spark frei</translation>
     </message>
     <message>
         <source>The server&apos;s certificate expired on %1</source>
@@ -6980,10 +6924,6 @@
     <message>
         <source>no response</source>
         <translation>keine Antwort</translation>
-    </message>
-    <message>
-        <source>Open port %1 for this computer in the firewall, or send the test event from a computer in the network of the nodes. The event does not use the SSH jump host</source>
-        <translation>Öffnen Sie in der Firewall Port %1 für diesen Computer oder senden Sie das Testereignis von einem Computer im Netzwerk der Knoten. Das Ereignis läuft nicht über den SSH-Jump-Host</translation>
     </message>
     <message>
         <source>The TLS handshake with %1 has failed: %2</source>
@@ -7450,10 +7390,6 @@
         <translation>Vergleichen Sie Domäne und Mitglieder und starten Sie dann diesen Receiver neu</translation>
     </message>
     <message>
-        <source>Check where log4j.properties sends the log</source>
-        <translation>Prüfen Sie, wohin log4j.properties das Log leitet</translation>
-    </message>
-    <message>
         <source>Choose its log with --logs %1=FILE</source>
         <translation>Wählen Sie sein Log mit --logs %1=FILE</translation>
     </message>
@@ -7589,10 +7525,6 @@
         <translation>Fügen Sie diesen Namen dem Zertifikat hinzu oder setzen Sie hostname in portal/configs/designer.json auf einen Namen, den es enthält</translation>
     </message>
     <message>
-        <source>Check that all indexers and the event store run, and read the cause below this line</source>
-        <translation>Prüfen Sie, ob alle Indexer und der Ereignisspeicher laufen, und lesen Sie die Ursache unterhalb dieser Zeile</translation>
-    </message>
-    <message>
         <source>Check that receiver&apos;s address, certificate and password in the file in deployment/server/eventpublishers</source>
         <translation>Prüfen Sie Adresse, Zertifikat und Passwort dieses Receivers in der Datei in deployment/server/eventpublishers</translation>
     </message>
@@ -7627,10 +7559,6 @@
     <message>
         <source>If this continues although all nodes run, restart this node</source>
         <translation>Falls dies anhält, obwohl alle Knoten laufen, starten Sie diesen Knoten neu</translation>
-    </message>
-    <message>
-        <source>If you have removed both, or have cancelled a test event, nothing needs to be done</source>
-        <translation>Wenn Sie beide entfernt oder ein Testereignis abgebrochen haben, ist nichts zu tun</translation>
     </message>
     <message>
         <source>Install Java 8, set JAVA_HOME to it, and start the server again</source>
@@ -9744,10 +9672,6 @@
         <translation>Gibt ein JSON-Objekt mit diesen Schlüsseln aus: %1</translation>
     </message>
     <message>
-        <source>It asks each node over SSH, or directly if all installation folders are on this computer and no SSH user is given. The databases and the other services are asked from the nodes, without a password. Exit code 1: a node or a service is down, there is an error, or the test event has not passed. With --logs, only an error in the logs counts.</source>
-        <translation>Der Befehl fragt jeden Knoten über SSH ab, oder direkt, wenn alle Installationsordner auf diesem Computer liegen und kein SSH-Benutzer angegeben ist. Die Datenbanken und die anderen Dienste werden ohne Passwort von den Knoten aus abgefragt. Exit-Code 1: Ein Knoten oder Dienst ist ausgefallen, es liegt ein Fehler vor oder das Testereignis war nicht erfolgreich. Mit --logs zählt nur ein Fehler in den Logs.</translation>
-    </message>
-    <message>
         <source>Split brain: the nodes form separate clusters (%1)</source>
         <translation>Split-Brain: Die Knoten bilden getrennte Cluster (%1)</translation>
     </message>
@@ -9839,18 +9763,6 @@
         <translation>Es ist nichts mehr zu tun. Der Stream ist jetzt vorhanden</translation>
     </message>
     <message>
-        <source>This happened while the server stopped. Send those events again if you need them</source>
-        <translation>Dies geschah beim Stoppen des Servers. Senden Sie diese Ereignisse bei Bedarf erneut</translation>
-    </message>
-    <message>
-        <source>This happened during the start. Send those events again if you need them</source>
-        <translation>Dies geschah während des Starts. Senden Sie diese Ereignisse bei Bedarf erneut</translation>
-    </message>
-    <message>
-        <source>The loss has ended. Send those events again if you need them</source>
-        <translation>Es geht nichts mehr verloren. Senden Sie diese Ereignisse bei Bedarf erneut</translation>
-    </message>
-    <message>
         <source>Searches through this node miss events, because it has no owner for %1 of %2 index shards</source>
         <translation>Suchen über diesen Knoten finden nicht alle Ereignisse, da er für %1 von %2 Index-Shards keinen Besitzer kennt</translation>
     </message>
@@ -9877,10 +9789,6 @@
     <message>
         <source>Events may have been lost from the failure of the active receiver until this one took over at %1</source>
         <translation>Vom Ausfall des aktiven Receivers bis zur Übernahme durch diesen Knoten am %1 können Ereignisse verloren gegangen sein</translation>
-    </message>
-    <message>
-        <source>Send the events of that time again if you need them</source>
-        <translation>Senden Sie die Ereignisse dieses Zeitraums bei Bedarf erneut</translation>
     </message>
     <message>
         <source>With this plan, a failover takes up to about %1 s. The log does not show the number of events</source>
@@ -10015,10 +9923,6 @@
         <translation>Starten Sie ZooKeeper. Prüfen Sie dann HBase, dessen Server nach einem langen Ausfall des Quorums stoppen</translation>
     </message>
     <message>
-        <source>Start it: bin/hbase-daemon.sh start regionserver</source>
-        <translation>Starten Sie ihn: bin/hbase-daemon.sh start regionserver</translation>
-    </message>
-    <message>
         <source>Start that server. If it runs, check its load, its address and the firewall</source>
         <translation>Starten Sie diesen Server. Wenn er läuft, prüfen Sie seine Last, seine Adresse und die Firewall</translation>
     </message>
@@ -10093,10 +9997,6 @@
         <translation>Beheben Sie die im Log genannte Ursache und testen Sie das Skript in der Managementkonsole</translation>
     </message>
     <message>
-        <source>Events are lost: they are accepted, but not stored or not indexed</source>
-        <translation>Ereignisse gehen verloren: Sie werden angenommen, aber nicht gespeichert oder nicht indiziert</translation>
-    </message>
-    <message>
         <source>Events of the event publisher %1 were lost, because it could not deliver them</source>
         <translation>Ereignisse des Ereignis-Publishers %1 gingen verloren, da er sie nicht zustellen konnte</translation>
     </message>
@@ -10113,20 +10013,12 @@
         <translation>Ereignisse gingen verloren, da dieser Knoten sie nicht an die Adresse in dieser Zeile weitergeben konnte</translation>
     </message>
     <message>
-        <source>Events were lost: they were accepted, but not stored or not indexed</source>
-        <translation>Ereignisse gingen verloren: Sie wurden angenommen, aber nicht gespeichert oder nicht indiziert</translation>
-    </message>
-    <message>
         <source>Find the program that uses up the ports of the host (ss -tanp), or remove AUTO_SERVER from the URL of the H2 datasource</source>
         <translation>Suchen Sie das Programm, das die Ports des Hosts aufbraucht (ss -tanp), oder entfernen Sie AUTO_SERVER aus der URL der H2-Datenquelle</translation>
     </message>
     <message>
         <source>Harmless: no browser had a live chart open</source>
         <translation>Harmlos: In keinem Browser war ein Live-Diagramm geöffnet</translation>
-    </message>
-    <message>
-        <source>Read the cause below this line, and test the user with das-setup test</source>
-        <translation>Lesen Sie die Ursache unter dieser Zeile und testen Sie den Benutzer mit das-setup test</translation>
     </message>
     <message>
         <source>Read the cause in and below this line, correct it, then restart the node</source>
@@ -10437,10 +10329,6 @@
         <translation>Eine temporäre Firewall-Regel hält Thrift- und Binär-Clients von jedem startenden Receiver fern. Ereignisse können dennoch verloren gehen, wenn die Warteschlange eines Clients voll ist oder sie auf anderem Weg eintreffen.</translation>
     </message>
     <message>
-        <source>Searches can miss events that arrive meanwhile until the index is rebuilt, and a running Spark script can fail.</source>
-        <translation>Suchen können inzwischen eintreffende Ereignisse übersehen, bis der Index neu aufgebaut ist, und ein laufendes Spark-Skript kann fehlschlagen.</translation>
-    </message>
-    <message>
         <source>%1: %2 replaces the file %3 on %4, which holds %5.</source>
         <translation>%1: %2 ersetzt die Datei %3 auf %4, die %5 enthält.</translation>
     </message>
@@ -10664,16 +10552,8 @@
         <translation>Ereignisse gingen verloren, weil der Datenbankserver ein Standby war</translation>
     </message>
     <message>
-        <source>Rebuild the index, as the page &quot;What is supported&quot; of the guide describes</source>
-        <translation>Bauen Sie den Index neu auf, wie es die Seite „What is supported“ der Anleitung beschreibt</translation>
-    </message>
-    <message>
         <source>Restart the server. If the database was restarted before, set testOnBorrow to true and validationInterval to 0 in the datasource. Otherwise increase its maxActive</source>
         <translation>Starten Sie den Server neu. Wurde zuvor die Datenbank neu gestartet, setzen Sie in der Datenquelle testOnBorrow auf true und validationInterval auf 0. Erhöhen Sie sonst ihr maxActive</translation>
-    </message>
-    <message>
-        <source>Restart this server. Then rebuild the index, as the page &quot;What is supported&quot; of the guide describes</source>
-        <translation>Starten Sie diesen Server neu. Bauen Sie dann den Index neu auf, wie es die Seite „What is supported“ der Anleitung beschreibt</translation>
     </message>
     <message>
         <source>Run das-setup test, which checks the privileges and the server&apos;s settings. If it passes after a switchover of the database, restart the server, whose pool still uses the old primary. Otherwise compare rdbms-config.xml with the original file</source>
@@ -12063,6 +11943,460 @@
         <source>Go to field</source>
         <translation>Zum Feld</translation>
     </message>
+    <message>
+        <source>Has the events indexed again that searches can miss</source>
+        <translation>Lässt die Ereignisse neu indizieren, die Suchen übersehen können</translation>
+    </message>
+    <message>
+        <source>Use it when the status warns of a gap in the search index. It needs the administrator&apos;s password, and all indexers must be running. It waits up to three minutes until searches find the events, and fails otherwise.</source>
+        <translation>Verwenden Sie diesen Befehl, wenn der Status vor einer Lücke im Suchindex warnt. Er braucht das Passwort des Administrators, und alle Indexer müssen laufen. Er wartet bis zu drei Minuten, bis Suchen die Ereignisse finden, und schlägt andernfalls fehl.</translation>
+    </message>
+    <message>
+        <source>Lists the tables, and prints all issues and hints in full</source>
+        <translation>Listet die Tabellen auf und gibt alle Probleme und Hinweise vollständig aus</translation>
+    </message>
+    <message>
+        <source>It asks each node over SSH, or directly if all installation folders are on this computer and no SSH user is given. The databases and the other services are asked from the nodes, without a password. If this computer has the administrator&apos;s password, it also shows how recent the events and summaries are. Exit code 1: a node or a service is down, there is an error, or the test event has not passed. With --logs, only an error in the logs counts.</source>
+        <translation>Der Befehl fragt jeden Knoten über SSH, oder direkt, wenn alle Installationsordner auf diesem Computer liegen und kein SSH-Benutzer angegeben ist. Die Datenbanken und die anderen Dienste werden von den Knoten aus gefragt, ohne Passwort. Hat dieser Computer das Passwort des Administrators, zeigt er auch, wie aktuell die Ereignisse und Zusammenfassungen sind. Exit-Code 1: Ein Knoten oder ein Dienst ist ausgefallen, es gibt einen Fehler, oder das Testereignis hat nicht bestanden. Mit --logs zählt nur ein Fehler in den Logs.</translation>
+    </message>
+    <message>
+        <source>Waiting for the servers</source>
+        <translation>Warten auf die Server</translation>
+    </message>
+    <message numerus="yes">
+        <source>- %n further consequences</source>
+        <translation>
+            <numerusform>- %n weitere Folge</numerusform>
+            <numerusform>- %n weitere Folgen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Still working (%1 s): %2</source>
+        <translation>Noch in Arbeit (%1 s): %2</translation>
+    </message>
+    <message>
+        <source>Check the administrator&apos;s password (%1)</source>
+        <translation>Prüfen Sie das Passwort des Administrators (%1)</translation>
+    </message>
+    <message>
+        <source>This computer does not have the administrator&apos;s password</source>
+        <translation>Dieser Computer hat das Passwort des Administrators nicht</translation>
+    </message>
+    <message>
+        <source>No running server listens on its HTTPS port</source>
+        <translation>Kein laufender Server lauscht auf seinem HTTPS-Port</translation>
+    </message>
+    <message>
+        <source>The administrator&apos;s password was refused. It is tried again when it changes, or with a test event</source>
+        <translation>Das Passwort des Administrators wurde abgelehnt. Es wird erneut versucht, wenn es sich ändert, oder mit einem Testereignis</translation>
+    </message>
+    <message>
+        <source>This node needs %1 MB free</source>
+        <translation>Dieser Knoten braucht %1 MB freien Platz</translation>
+    </message>
+    <message>
+        <source>Add space, and add an indexer if this queue keeps growing. Do not delete it: it holds the events that are still to be indexed</source>
+        <translation>Schaffen Sie Platz, und fügen Sie einen Indexer hinzu, wenn diese Warteschlange weiter wächst. Löschen Sie sie nicht: Sie enthält die Ereignisse, die noch zu indizieren sind</translation>
+    </message>
+    <message>
+        <source>Add space, or delete the old files in that folder</source>
+        <translation>Schaffen Sie Platz, oder löschen Sie die alten Dateien in diesem Ordner</translation>
+    </message>
+    <message>
+        <source>Add space, or delete files that do not belong to the server</source>
+        <translation>Schaffen Sie Platz, oder löschen Sie Dateien, die nicht zum Server gehören</translation>
+    </message>
+    <message>
+        <source>The server&apos;s largest data folder is %1, with %2 MB</source>
+        <translation>Der größte Datenordner des Servers ist %1, mit %2 MB</translation>
+    </message>
+    <message>
+        <source>The server writes to a log that was deleted</source>
+        <translation>Der Server schreibt in ein Log, das gelöscht wurde</translation>
+    </message>
+    <message>
+        <source>Restart the server, which then creates a new log</source>
+        <translation>Starten Sie den Server neu, der dann ein neues Log anlegt</translation>
+    </message>
+    <message>
+        <source>Java has crashed %1</source>
+        <translation>Java ist %1 abgestürzt</translation>
+    </message>
+    <message>
+        <source>Its report is %1</source>
+        <translation>Der Bericht dazu ist %1</translation>
+    </message>
+    <message>
+        <source>Read the beginning of that report, and update Java 8 if it crashes again</source>
+        <translation>Lesen Sie den Anfang dieses Berichts, und aktualisieren Sie Java 8, wenn es erneut abstürzt</translation>
+    </message>
+    <message>
+        <source>Searches can miss the events %1</source>
+        <translation>Suchen können die Ereignisse %1 übersehen</translation>
+    </message>
+    <message>
+        <source>When all indexers run, index them again: das-setup reindex</source>
+        <translation>Wenn alle Indexer laufen, indizieren Sie sie neu: das-setup reindex</translation>
+    </message>
+    <message>
+        <source>This happened while the server stopped. %1</source>
+        <translation>Das geschah, während der Server anhielt. %1</translation>
+    </message>
+    <message>
+        <source>This happened during the start. %1</source>
+        <translation>Das geschah während des Starts. %1</translation>
+    </message>
+    <message>
+        <source>The loss has ended. %1</source>
+        <translation>Der Verlust hat aufgehört. %1</translation>
+    </message>
+    <message>
+        <source>The loss has ended. If it returns: %1</source>
+        <translation>Der Verlust hat aufgehört. Falls er wiederkehrt: %1</translation>
+    </message>
+    <message>
+        <source>If you need the events of that time, send only those again that the event store lacks</source>
+        <translation>Wenn Sie die Ereignisse dieser Zeit brauchen, senden Sie nur die erneut, die im Ereignisspeicher fehlen</translation>
+    </message>
+    <message>
+        <source>Restart the server if its log was deleted. Otherwise check where log4j.properties sends the log</source>
+        <translation>Starten Sie den Server neu, wenn sein Log gelöscht wurde. Prüfen Sie sonst, wohin log4j.properties das Log schreibt</translation>
+    </message>
+    <message>
+        <source>The log ends before the start is complete</source>
+        <translation>Das Log endet, bevor der Start abgeschlossen ist</translation>
+    </message>
+    <message>
+        <source>Check whether the server still runs. If not, it was killed, for example for lack of memory</source>
+        <translation>Prüfen Sie, ob der Server noch läuft. Wenn nicht, wurde er beendet, zum Beispiel aus Speichermangel</translation>
+    </message>
+    <message>
+        <source>Check that the server has deployed analytics.war</source>
+        <translation>Prüfen Sie, ob der Server analytics.war bereitgestellt hat</translation>
+    </message>
+    <message>
+        <source>Open port %1 for this computer in the firewall, or use a computer in the network of the nodes. This connection does not use the SSH jump host</source>
+        <translation>Öffnen Sie Port %1 in der Firewall für diesen Computer, oder verwenden Sie einen Computer im Netz der Knoten. Diese Verbindung nutzt den SSH-Jump-Host nicht</translation>
+    </message>
+    <message>
+        <source>The newest event is less than a minute old</source>
+        <translation>Das neueste Ereignis ist weniger als eine Minute alt</translation>
+    </message>
+    <message>
+        <source>The newest event is between 1 and 10 minutes old</source>
+        <translation>Das neueste Ereignis ist zwischen 1 und 10 Minuten alt</translation>
+    </message>
+    <message>
+        <source>The newest event is between 10 and 60 minutes old</source>
+        <translation>Das neueste Ereignis ist zwischen 10 und 60 Minuten alt</translation>
+    </message>
+    <message>
+        <source>The newest event is between 1 and 24 hours old</source>
+        <translation>Das neueste Ereignis ist zwischen 1 und 24 Stunden alt</translation>
+    </message>
+    <message>
+        <source>The newest summary is less than a minute old</source>
+        <translation>Die neueste Zusammenfassung ist weniger als eine Minute alt</translation>
+    </message>
+    <message>
+        <source>The newest summary is between 1 and 10 minutes old</source>
+        <translation>Die neueste Zusammenfassung ist zwischen 1 und 10 Minuten alt</translation>
+    </message>
+    <message>
+        <source>The newest summary is between 10 and 60 minutes old</source>
+        <translation>Die neueste Zusammenfassung ist zwischen 10 und 60 Minuten alt</translation>
+    </message>
+    <message>
+        <source>The newest summary is between 1 and 24 hours old</source>
+        <translation>Die neueste Zusammenfassung ist zwischen 1 und 24 Stunden alt</translation>
+    </message>
+    <message>
+        <source>The age of the events was not measured</source>
+        <translation>Das Alter der Ereignisse wurde nicht gemessen</translation>
+    </message>
+    <message>
+        <source>The age of the summaries was not measured</source>
+        <translation>Das Alter der Zusammenfassungen wurde nicht gemessen</translation>
+    </message>
+    <message>
+        <source>Not measured: %1</source>
+        <translation>Nicht gemessen: %1</translation>
+    </message>
+    <message>
+        <source>Tables with a record of the last hour: %1 of %2</source>
+        <translation>Tabellen mit einem Datensatz der letzten Stunde: %1 von %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>There was no time for %n further tables</source>
+        <translation>
+            <numerusform>Für %n weitere Tabelle blieb keine Zeit</numerusform>
+            <numerusform>Für %n weitere Tabellen blieb keine Zeit</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The event ports are open</source>
+        <translation>Die Ereignisports sind offen</translation>
+    </message>
+    <message>
+        <source>The event store responds</source>
+        <translation>Der Ereignisspeicher antwortet</translation>
+    </message>
+    <message>
+        <source>An indexer runs. No search was tried</source>
+        <translation>Ein Indexer läuft. Es wurde keine Suche versucht</translation>
+    </message>
+    <message>
+        <source>Spark has a leader</source>
+        <translation>Spark hat einen Leader</translation>
+    </message>
+    <message>
+        <source>The portal is deployed. No page was opened</source>
+        <translation>Das Portal ist bereitgestellt. Es wurde keine Seite geöffnet</translation>
+    </message>
+    <message>
+        <source>Events are arriving</source>
+        <translation>Ereignisse treffen ein</translation>
+    </message>
+    <message>
+        <source>Test event: %1</source>
+        <translation>Testereignis: %1</translation>
+    </message>
+    <message>
+        <source>The last error in its log, which may be unrelated: %1</source>
+        <translation>Der letzte Fehler in seinem Log, der nichts damit zu tun haben muss: %1</translation>
+    </message>
+    <message>
+        <source>The gap in the search index is still open</source>
+        <translation>Die Lücke im Suchindex ist noch offen</translation>
+    </message>
+    <message>
+        <source>No gap in the search index is known</source>
+        <translation>Im Suchindex ist keine Lücke bekannt</translation>
+    </message>
+    <message>
+        <source>The indexer %1 is not known to be running</source>
+        <translation>Es ist nicht bekannt, dass der Indexer %1 läuft</translation>
+    </message>
+    <message>
+        <source>Indexing the events again</source>
+        <translation>Die Ereignisse werden neu indiziert</translation>
+    </message>
+    <message>
+        <source>The servers were asked to index them again, but searches had not found all of them when the wait ended</source>
+        <translation>Die Server wurden gebeten, sie neu zu indizieren, aber Suchen fanden bis zum Ende der Wartezeit nicht alle</translation>
+    </message>
+    <message>
+        <source>The events %1 were indexed again, and searches find all of them.</source>
+        <translation>Die Ereignisse %1 wurden neu indiziert, und Suchen finden sie alle.</translation>
+    </message>
+    <message>
+        <source>The servers are indexing the events %1 again. The result was not checked, because HBase cannot count them.</source>
+        <translation>Die Server indizieren die Ereignisse %1 neu. Das Ergebnis wurde nicht geprüft, weil HBase sie nicht zählen kann.</translation>
+    </message>
+    <message>
+        <source>Searches can miss the events %1. %2.</source>
+        <translation>Suchen können die Ereignisse %1 übersehen. %2.</translation>
+    </message>
+    <message>
+        <source>To index them later, run: das-setup reindex</source>
+        <translation>Um sie später zu indizieren, führen Sie aus: das-setup reindex</translation>
+    </message>
+    <message>
+        <source>To index them later, click Index again on the Cluster page.</source>
+        <translation>Um sie später zu indizieren, klicken Sie auf der Seite Cluster auf Neu indizieren.</translation>
+    </message>
+    <message>
+        <source>If a stopping analyzer ends Spark&apos;s application, the leader restarts once more.</source>
+        <translation>Wenn ein anhaltender Analyzer die Anwendung von Spark beendet, startet der Leader noch einmal neu.</translation>
+    </message>
+    <message>
+        <source>At the end, the events that searches could miss are indexed again.</source>
+        <translation>Am Ende werden die Ereignisse neu indiziert, die Suchen übersehen könnten.</translation>
+    </message>
+    <message>
+        <source>Without the administrator&apos;s password, the events of a restart cannot be indexed again. The nodes record that period.</source>
+        <translation>Ohne das Passwort des Administrators können die Ereignisse eines Neustarts nicht neu indiziert werden. Die Knoten vermerken diesen Zeitraum.</translation>
+    </message>
+    <message>
+        <source>restarted, because Spark&apos;s application had ended</source>
+        <translation>neu gestartet, weil die Anwendung von Spark beendet war</translation>
+    </message>
+    <message>
+        <source>%1 cannot index stored events again</source>
+        <translation>%1 kann gespeicherte Ereignisse nicht neu indizieren</translation>
+    </message>
+    <message>
+        <source>Searches can miss events that arrive meanwhile, and this version cannot index them again.</source>
+        <translation>Suchen können Ereignisse übersehen, die währenddessen eintreffen, und diese Version kann sie nicht neu indizieren.</translation>
+    </message>
+    <message>
+        <source>A running Spark script can fail.</source>
+        <translation>Ein laufendes Spark-Skript kann fehlschlagen.</translation>
+    </message>
+    <message>
+        <source>If it runs, check its load and its log. Otherwise start it: bin/hbase-daemon.sh start master</source>
+        <translation>Wenn er läuft, prüfen Sie seine Last und sein Log. Starten Sie ihn sonst: bin/hbase-daemon.sh start master</translation>
+    </message>
+    <message>
+        <source>If it runs, check its load and its log. Otherwise start it: bin/hbase-daemon.sh start regionserver</source>
+        <translation>Wenn er läuft, prüfen Sie seine Last und sein Log. Starten Sie ihn sonst: bin/hbase-daemon.sh start regionserver</translation>
+    </message>
+    <message>
+        <source>Start that DataNode. Then check HBase, whose servers stop if they cannot write</source>
+        <translation>Starten Sie diesen DataNode. Prüfen Sie dann HBase, dessen Server anhalten, wenn sie nicht schreiben können</translation>
+    </message>
+    <message>
+        <source>It no longer reports to the NameNode</source>
+        <translation>Er meldet sich nicht mehr beim NameNode</translation>
+    </message>
+    <message>
+        <source>since %1</source>
+        <translation>seit %1</translation>
+    </message>
+    <message>
+        <source>around %1</source>
+        <translation>um %1</translation>
+    </message>
+    <message>
+        <source>from %1 to %2</source>
+        <translation>von %1 bis %2</translation>
+    </message>
+    <message>
+        <source>Tables</source>
+        <translation>Tabellen</translation>
+    </message>
+    <message>
+        <source>When all indexers run, click Index again on the Cluster page</source>
+        <translation>Wenn alle Indexer laufen, klicken Sie auf der Seite Cluster auf Neu indizieren</translation>
+    </message>
+    <message>
+        <source>A datasource could not be loaded</source>
+        <translation>Eine Datenquelle konnte nicht geladen werden</translation>
+    </message>
+    <message>
+        <source>An event receiver has logged an error</source>
+        <translation>Ein Ereignisempfänger hat einen Fehler protokolliert</translation>
+    </message>
+    <message>
+        <source>Another running server holds the index, so new events are not indexed</source>
+        <translation>Ein anderer laufender Server hält den Index, daher werden neue Ereignisse nicht indiziert</translation>
+    </message>
+    <message>
+        <source>Check that all indexers run, then index those events again: das-setup reindex</source>
+        <translation>Prüfen Sie, ob alle Indexer laufen, und indizieren Sie diese Ereignisse dann neu: das-setup reindex</translation>
+    </message>
+    <message>
+        <source>Check that the event store runs, and read the cause below this line</source>
+        <translation>Prüfen Sie, ob der Ereignisspeicher läuft, und lesen Sie die Ursache unter dieser Zeile</translation>
+    </message>
+    <message>
+        <source>Correct the cause that the log names, and deploy the execution plan again</source>
+        <translation>Beheben Sie die Ursache, die das Log nennt, und stellen Sie den Ausführungsplan erneut bereit</translation>
+    </message>
+    <message>
+        <source>Deploy the stream that this line names</source>
+        <translation>Stellen Sie den Stream bereit, den diese Zeile nennt</translation>
+    </message>
+    <message>
+        <source>Events are lost: they are accepted, but not stored</source>
+        <translation>Ereignisse gehen verloren: Sie werden angenommen, aber nicht gespeichert</translation>
+    </message>
+    <message>
+        <source>Events are stored, but not indexed, so searches miss them</source>
+        <translation>Ereignisse werden gespeichert, aber nicht indiziert, daher übersehen Suchen sie</translation>
+    </message>
+    <message>
+        <source>Events were lost: they were accepted, but not stored</source>
+        <translation>Ereignisse gingen verloren: Sie wurden angenommen, aber nicht gespeichert</translation>
+    </message>
+    <message>
+        <source>Events were stored, but not indexed, so searches miss them</source>
+        <translation>Ereignisse wurden gespeichert, aber nicht indiziert, daher übersehen Suchen sie</translation>
+    </message>
+    <message>
+        <source>Restart this server with DAS Setup, which then has those events indexed again</source>
+        <translation>Starten Sie diesen Server mit DAS Setup neu, das diese Ereignisse dann neu indizieren lässt</translation>
+    </message>
+    <message>
+        <source>Restart this server. If the error returns, correct the reason at the end of this line</source>
+        <translation>Starten Sie diesen Server neu. Wenn der Fehler wiederkehrt, beheben Sie den Grund am Ende dieser Zeile</translation>
+    </message>
+    <message>
+        <source>Spark failed to start, and the server does not try again</source>
+        <translation>Spark konnte nicht starten, und der Server versucht es nicht erneut</translation>
+    </message>
+    <message>
+        <source>Spark has logged an error</source>
+        <translation>Spark hat einen Fehler protokolliert</translation>
+    </message>
+    <message>
+        <source>Spark has stopped, for example because too many of its executors have failed</source>
+        <translation>Spark hat angehalten, zum Beispiel weil zu viele seiner Executors fehlgeschlagen sind</translation>
+    </message>
+    <message>
+        <source>Stop the other server that uses this folder, then restart this one. Do not delete the lock</source>
+        <translation>Halten Sie den anderen Server an, der diesen Ordner verwendet, und starten Sie dann diesen neu. Löschen Sie die Sperre nicht</translation>
+    </message>
+    <message>
+        <source>The REST API has refused a request</source>
+        <translation>Die REST-API hat eine Anfrage abgelehnt</translation>
+    </message>
+    <message>
+        <source>The deployment synchronizer has failed</source>
+        <translation>Der Deployment-Synchronizer ist fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>The event processor has logged an error</source>
+        <translation>Der Ereignisprozessor hat einen Fehler protokolliert</translation>
+    </message>
+    <message>
+        <source>The event store has logged an error</source>
+        <translation>Der Ereignisspeicher hat einen Fehler protokolliert</translation>
+    </message>
+    <message>
+        <source>The execution plan %1 could not be deployed, so its results are not written</source>
+        <translation>Der Ausführungsplan %1 konnte nicht bereitgestellt werden, daher werden seine Ergebnisse nicht geschrieben</translation>
+    </message>
+    <message>
+        <source>The execution plan %1 waits for a stream, so its results are not written</source>
+        <translation>Der Ausführungsplan %1 wartet auf einen Stream, daher werden seine Ergebnisse nicht geschrieben</translation>
+    </message>
+    <message>
+        <source>The indexer has logged an error</source>
+        <translation>Der Indexer hat einen Fehler protokolliert</translation>
+    </message>
+    <message>
+        <source>The portal has logged an error</source>
+        <translation>Das Portal hat einen Fehler protokolliert</translation>
+    </message>
+    <message>
+        <source>The registry has logged an error</source>
+        <translation>Die Registry hat einen Fehler protokolliert</translation>
+    </message>
+    <message>
+        <source>No event is less than 24 hours old</source>
+        <translation>Es gibt kein Ereignis der letzten 24 Stunden</translation>
+    </message>
+    <message>
+        <source>No summary is less than 24 hours old</source>
+        <translation>Es gibt keine Zusammenfassung der letzten 24 Stunden</translation>
+    </message>
+    <message>
+        <source>No table of events exists yet</source>
+        <translation>Es gibt noch keine Tabelle mit Ereignissen</translation>
+    </message>
+    <message>
+        <source>No table of summaries exists yet</source>
+        <translation>Es gibt noch keine Tabelle mit Zusammenfassungen</translation>
+    </message>
+    <message>
+        <source>No tables exist yet</source>
+        <translation>Es gibt noch keine Tabellen</translation>
+    </message>
+    <message>
+        <source>Restart the analyzers. If the error returns, read the executor&apos;s log</source>
+        <translation>Starten Sie die Analyzer neu. Wenn der Fehler wiederkehrt, lesen Sie das Log des Executors</translation>
+    </message>
 </context>
 <context>
     <name>das::AccessPanel</name>
@@ -12552,6 +12886,10 @@ vorher: %2</translation>
         <source>Select a node with the mouse or the arrow keys to see its issues, to read its log, or to start it. F8 selects the next node with an issue.</source>
         <translation>Wählen Sie einen Knoten mit der Maus oder den Pfeiltasten, um seine Probleme zu sehen, sein Log zu lesen oder ihn zu starten. F8 wählt den nächsten Knoten mit einem Problem.</translation>
     </message>
+    <message>
+        <source>The events are being indexed again.</source>
+        <translation>Die Ereignisse werden neu indiziert.</translation>
+    </message>
 </context>
 <context>
     <name>das::ClusterPanel</name>
@@ -12578,10 +12916,6 @@ vorher: %2</translation>
     <message>
         <source>Show &amp;log</source>
         <translation>&amp;Log anzeigen</translation>
-    </message>
-    <message>
-        <source>Addresses</source>
-        <translation>Adressen</translation>
     </message>
     <message>
         <source>Sending a test event...</source>
@@ -12626,6 +12960,18 @@ vorher: %2</translation>
     <message>
         <source>&amp;Open console</source>
         <translation>K&amp;onsole öffnen</translation>
+    </message>
+    <message>
+        <source>I&amp;ndex again</source>
+        <translation>&amp;Neu indizieren</translation>
+    </message>
+    <message>
+        <source>Has the events indexed again that searches can miss.</source>
+        <translation>Lässt die Ereignisse neu indizieren, die Suchen übersehen können.</translation>
+    </message>
+    <message>
+        <source>Overview</source>
+        <translation>Übersicht</translation>
     </message>
 </context>
 <context>
@@ -16023,10 +16369,6 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
         <translation>%1 hat %2 MB frei, aber die Kopie des Index braucht %3 MB: Geben Sie Speicherplatz frei</translation>
     </message>
     <message>
-        <source>%1 has %2 MB free: free at least 2 GB for logs, indexes and Spark</source>
-        <translation>%1 hat %2 MB frei: Geben Sie mindestens 2 GB für Logs, Indizes und Spark frei</translation>
-    </message>
-    <message>
         <source>%1 has the name %2 on this host, but %3 in the plan: correct its reverse lookup in DNS or /etc/hosts</source>
         <translation>%1 heißt auf diesem Host %2, im Plan aber %3: Korrigieren Sie die Rückwärtsauflösung im DNS oder in /etc/hosts</translation>
     </message>
@@ -16183,10 +16525,6 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
         <translation>Die Ereignis-Ports bleiben offen, wenn %1 den Server selbst startet: Nur die Unit von DAS Setup schließt sie, ab systemd 231 und ohne EnvironmentFile</translation>
     </message>
     <message>
-        <source>the heap size is %1 MB of this host&apos;s %2 MB: leave 1 GB for Java itself and the system</source>
-        <translation>Die Heap-Größe beträgt %1 MB von den %2 MB dieses Hosts: Lassen Sie 1 GB für Java selbst und das System frei</translation>
-    </message>
-    <message>
         <source>the heap size is %1 MB, but this host has %2 MB: add memory, or set a smaller heap size in the plan</source>
         <translation>Die Heap-Größe beträgt %1 MB, aber dieser Host hat %2 MB: Erweitern Sie den Arbeitsspeicher, oder setzen Sie im Plan eine kleinere Heap-Größe</translation>
     </message>
@@ -16241,6 +16579,18 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
     <message>
         <source>the ports %1 are in use by other programs: stop them, or give this node another port offset in the plan</source>
         <translation>Die Ports %1 werden von anderen Programmen verwendet: Beenden Sie diese oder geben Sie diesem Knoten im Plan einen anderen Port-Offset</translation>
+    </message>
+    <message>
+        <source>%1 has %2 MB free, but the roles of this node need %3 MB: free some disk space</source>
+        <translation>%1 hat %2 MB frei, aber die Rollen dieses Knotens brauchen %3 MB: Geben Sie Speicherplatz frei</translation>
+    </message>
+    <message>
+        <source>the heap needs %1 MB and Spark&apos;s executors %2 MB, but this host has %3 MB: add memory, or reduce spark.worker.memory and spark.executor.memory in spark-defaults.conf</source>
+        <translation>der Heap braucht %1 MB und die Executors von Spark %2 MB, aber dieser Host hat %3 MB: Erweitern Sie den Arbeitsspeicher, oder verringern Sie spark.worker.memory und spark.executor.memory in spark-defaults.conf</translation>
+    </message>
+    <message>
+        <source>the server may use %1 MB of this host&apos;s %2 MB: leave 1 GB for Java itself and the system</source>
+        <translation>der Server darf %1 MB der %2 MB dieses Hosts verwenden: Lassen Sie 1 GB für Java selbst und das System</translation>
     </message>
 </context>
 <context>

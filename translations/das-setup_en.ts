@@ -283,6 +283,20 @@
             <numerusform>%n databases are not ready</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>- %n further consequences</source>
+        <translation>
+            <numerusform>- %n further consequence</numerusform>
+            <numerusform>- %n further consequences</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>There was no time for %n further tables</source>
+        <translation>
+            <numerusform>There was no time for %n further table</numerusform>
+            <numerusform>There was no time for %n further tables</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>das::BundlesTarget</name>

@@ -3207,14 +3207,6 @@
         <translation>Compare la clase del proveedor con el archivo original</translation>
     </message>
     <message>
-        <source>The datasources of a file could not be loaded</source>
-        <translation>No se pudieron cargar las fuentes de datos de un archivo</translation>
-    </message>
-    <message>
-        <source>Read the reason at the end of this line</source>
-        <translation>Lea el motivo al final de esta línea</translation>
-    </message>
-    <message>
         <source>HDFS was in safe mode when the node started</source>
         <translation>HDFS estaba en modo seguro cuando se inició el nodo</translation>
     </message>
@@ -3443,10 +3435,6 @@
         <translation>Reinicie los analizadores</translation>
     </message>
     <message>
-        <source>Spark failed to start</source>
-        <translation>Spark no pudo iniciarse</translation>
-    </message>
-    <message>
         <source>A script was started on a node that is not an analyzer</source>
         <translation>Se inició un script en un nodo que no es un analizador</translation>
     </message>
@@ -3515,20 +3503,8 @@
         <translation>No se pudo crear la carpeta en el repositorio de Subversion</translation>
     </message>
     <message>
-        <source>Artifacts could not be checked out from Subversion</source>
-        <translation>No se pudo hacer checkout de los artefactos desde Subversion</translation>
-    </message>
-    <message>
         <source>Artifacts could not be committed to Subversion</source>
         <translation>No se pudo hacer commit de los artefactos en Subversion</translation>
-    </message>
-    <message>
-        <source>The deployment synchronizer failed to start</source>
-        <translation>El sincronizador de despliegues no pudo iniciarse</translation>
-    </message>
-    <message>
-        <source>A run of the deployment synchronizer failed</source>
-        <translation>Falló una ejecución del sincronizador de despliegues</translation>
     </message>
     <message>
         <source>Unversioned files block the checkout from Subversion</source>
@@ -4350,10 +4326,6 @@
         <translation>Un disco del nodo está lleno</translation>
     </message>
     <message>
-        <source>An index is locked by a server that was killed</source>
-        <translation>Un índice está bloqueado por un servidor que se terminó a la fuerza</translation>
-    </message>
-    <message>
         <source>A table is missing</source>
         <translation>Falta una tabla</translation>
     </message>
@@ -4414,10 +4386,6 @@
         <translation>Este nodo no puede acceder a ningún DataNode de HDFS</translation>
     </message>
     <message>
-        <source>Nothing to do, unless it is repeated</source>
-        <translation>No hay que hacer nada, salvo que se repita</translation>
-    </message>
-    <message>
         <source>Increase the user&apos;s limit (nofile), then restart the server</source>
         <translation>Aumente el límite del usuario (nofile) y reinicie el servidor</translation>
     </message>
@@ -4432,10 +4400,6 @@
     <message>
         <source>The host name leads to an address that this host does not have</source>
         <translation>El nombre de host apunta a una dirección que este host no tiene</translation>
-    </message>
-    <message>
-        <source>Stop the node, delete the write.lock named in this line, then start the node</source>
-        <translation>Detenga el nodo, elimine el write.lock indicado en esta línea e inicie el nodo</translation>
     </message>
     <message>
         <source>The NameNode in the plan is on standby</source>
@@ -5351,10 +5315,6 @@
         <translation>Un extremo de una conexión no confía en el certificado del otro</translation>
     </message>
     <message>
-        <source>Spark has stopped, for example after a database outage</source>
-        <translation>Spark se detuvo, por ejemplo, tras una caída de la base de datos</translation>
-    </message>
-    <message>
         <source>The JDBC driver is missing</source>
         <translation>Falta el controlador JDBC</translation>
     </message>
@@ -5924,10 +5884,6 @@
     <message>
         <source>The password of a keystore is wrong</source>
         <translation>La contraseña de un keystore es incorrecta</translation>
-    </message>
-    <message>
-        <source>The registry cannot use its database</source>
-        <translation>El registro no puede usar su base de datos</translation>
     </message>
     <message>
         <source>%1 is missing; use --secrets FILE</source>
@@ -6858,10 +6814,6 @@
         <translation>La API REST de %1 no responde como se esperaba (estado HTTP %2)</translation>
     </message>
     <message>
-        <source>Check that the server has deployed analytics.war and accepts the administrator&apos;s password, or open the table %1 in the console&apos;s Data Explorer</source>
-        <translation>Compruebe que el servidor desplegó analytics.war y acepta la contraseña del administrador, o abra la tabla %1 en Data Explorer de la consola</translation>
-    </message>
-    <message>
         <source>The test event could not be read back at the step &quot;%1&quot; on %2</source>
         <translation>No se pudo volver a leer el evento de prueba en el paso &quot;%1&quot; en %2</translation>
     </message>
@@ -6934,16 +6886,8 @@
         <translation>Vuelva a desplegar el plan, lo que enlaza las carpetas de instalación de los otros analizadores con esta</translation>
     </message>
     <message>
-        <source>Read the executor&apos;s log</source>
-        <translation>Lea el log del ejecutor</translation>
-    </message>
-    <message>
         <source>The disk has only %1 MB free</source>
         <translation>El disco solo tiene %1 MB libres</translation>
-    </message>
-    <message>
-        <source>Free at least 2 GB for logs, indexes and Spark</source>
-        <translation>Libere al menos 2 GB para logs, índices y Spark</translation>
     </message>
     <message>
         <source>The server&apos;s certificate expired on %1</source>
@@ -6980,10 +6924,6 @@
     <message>
         <source>no response</source>
         <translation>sin respuesta</translation>
-    </message>
-    <message>
-        <source>Open port %1 for this computer in the firewall, or send the test event from a computer in the network of the nodes. The event does not use the SSH jump host</source>
-        <translation>Abra el puerto %1 para este equipo en el firewall o envíe el evento de prueba desde un equipo de la red de los nodos. El evento no usa el host de salto SSH</translation>
     </message>
     <message>
         <source>The TLS handshake with %1 has failed: %2</source>
@@ -7450,10 +7390,6 @@
         <translation>Compare el dominio y los miembros, y reinicie este receptor</translation>
     </message>
     <message>
-        <source>Check where log4j.properties sends the log</source>
-        <translation>Compruebe adónde envía el log log4j.properties</translation>
-    </message>
-    <message>
         <source>Choose its log with --logs %1=FILE</source>
         <translation>Elija su log con --logs %1=FILE</translation>
     </message>
@@ -7589,10 +7525,6 @@
         <translation>Agregue ese nombre al certificado o establezca hostname de portal/configs/designer.json en un nombre que el certificado contenga</translation>
     </message>
     <message>
-        <source>Check that all indexers and the event store run, and read the cause below this line</source>
-        <translation>Compruebe que todos los indexadores y el almacén de eventos están en ejecución, y lea la causa después de esta línea</translation>
-    </message>
-    <message>
         <source>Check that receiver&apos;s address, certificate and password in the file in deployment/server/eventpublishers</source>
         <translation>Compruebe la dirección, el certificado y la contraseña de ese receptor en el archivo de deployment/server/eventpublishers</translation>
     </message>
@@ -7627,10 +7559,6 @@
     <message>
         <source>If this continues although all nodes run, restart this node</source>
         <translation>Si continúa aunque todos los nodos estén en ejecución, reinicie este nodo</translation>
-    </message>
-    <message>
-        <source>If you have removed both, or have cancelled a test event, nothing needs to be done</source>
-        <translation>Si quitó ambos o canceló un evento de prueba, no hay que hacer nada</translation>
     </message>
     <message>
         <source>Install Java 8, set JAVA_HOME to it, and start the server again</source>
@@ -9744,10 +9672,6 @@
         <translation>Muestra un objeto JSON con estas claves: %1</translation>
     </message>
     <message>
-        <source>It asks each node over SSH, or directly if all installation folders are on this computer and no SSH user is given. The databases and the other services are asked from the nodes, without a password. Exit code 1: a node or a service is down, there is an error, or the test event has not passed. With --logs, only an error in the logs counts.</source>
-        <translation>Consulta cada nodo por SSH, o directamente si todas las carpetas de instalación están en este equipo y no se indica un usuario SSH. Las bases de datos y los demás servicios se consultan desde los nodos, sin contraseña. Código de salida 1: un nodo o un servicio está caído, hay un error o el evento de prueba no tuvo éxito. Con --logs, solo cuenta un error en los logs.</translation>
-    </message>
-    <message>
         <source>Split brain: the nodes form separate clusters (%1)</source>
         <translation>Split brain: los nodos forman clústeres separados (%1)</translation>
     </message>
@@ -9839,18 +9763,6 @@
         <translation>No queda nada por hacer. El flujo ya existe</translation>
     </message>
     <message>
-        <source>This happened while the server stopped. Send those events again if you need them</source>
-        <translation>Ocurrió mientras se detenía el servidor. Vuelva a enviar esos eventos si los necesita</translation>
-    </message>
-    <message>
-        <source>This happened during the start. Send those events again if you need them</source>
-        <translation>Ocurrió durante el inicio. Vuelva a enviar esos eventos si los necesita</translation>
-    </message>
-    <message>
-        <source>The loss has ended. Send those events again if you need them</source>
-        <translation>La pérdida terminó. Vuelva a enviar esos eventos si los necesita</translation>
-    </message>
-    <message>
         <source>Searches through this node miss events, because it has no owner for %1 of %2 index shards</source>
         <translation>Las búsquedas a través de este nodo omiten eventos porque no tiene propietario para %1 de %2 fragmentos del índice</translation>
     </message>
@@ -9877,10 +9789,6 @@
     <message>
         <source>Events may have been lost from the failure of the active receiver until this one took over at %1</source>
         <translation>Pueden haberse perdido eventos desde que falló el receptor activo hasta que este nodo lo relevó el %1</translation>
-    </message>
-    <message>
-        <source>Send the events of that time again if you need them</source>
-        <translation>Vuelva a enviar los eventos de ese período si los necesita</translation>
     </message>
     <message>
         <source>With this plan, a failover takes up to about %1 s. The log does not show the number of events</source>
@@ -10015,10 +9923,6 @@
         <translation>Inicie ZooKeeper. Luego compruebe HBase, cuyos servidores se detienen tras una caída prolongada del cuórum</translation>
     </message>
     <message>
-        <source>Start it: bin/hbase-daemon.sh start regionserver</source>
-        <translation>Inícielo: bin/hbase-daemon.sh start regionserver</translation>
-    </message>
-    <message>
         <source>Start that server. If it runs, check its load, its address and the firewall</source>
         <translation>Inicie ese servidor. Si está en ejecución, compruebe su carga, su dirección y el firewall</translation>
     </message>
@@ -10093,10 +9997,6 @@
         <translation>Corrija la causa que indica el log y pruebe el script en la consola de administración</translation>
     </message>
     <message>
-        <source>Events are lost: they are accepted, but not stored or not indexed</source>
-        <translation>Se pierden eventos: se aceptan, pero no se almacenan o no se indexan</translation>
-    </message>
-    <message>
         <source>Events of the event publisher %1 were lost, because it could not deliver them</source>
         <translation>Se perdieron eventos del publicador de eventos %1 porque no pudo entregarlos</translation>
     </message>
@@ -10113,20 +10013,12 @@
         <translation>Se perdieron eventos porque este nodo no pudo pasarlos a la dirección de esta línea</translation>
     </message>
     <message>
-        <source>Events were lost: they were accepted, but not stored or not indexed</source>
-        <translation>Se perdieron eventos: se aceptaron, pero no se almacenaron o no se indexaron</translation>
-    </message>
-    <message>
         <source>Find the program that uses up the ports of the host (ss -tanp), or remove AUTO_SERVER from the URL of the H2 datasource</source>
         <translation>Busque el programa que agota los puertos del host (ss -tanp) o quite AUTO_SERVER de la URL de la fuente de datos de H2</translation>
     </message>
     <message>
         <source>Harmless: no browser had a live chart open</source>
         <translation>Inofensivo: ningún navegador tenía abierto un gráfico en vivo</translation>
-    </message>
-    <message>
-        <source>Read the cause below this line, and test the user with das-setup test</source>
-        <translation>Lea la causa debajo de esta línea y pruebe el usuario con das-setup test</translation>
     </message>
     <message>
         <source>Read the cause in and below this line, correct it, then restart the node</source>
@@ -10437,10 +10329,6 @@
         <translation>Una regla temporal del cortafuegos aparta a los clientes Thrift y binarios de cada receptor que se inicia. Aún pueden perderse eventos si se llena la cola de un cliente o si llegan por otra vía.</translation>
     </message>
     <message>
-        <source>Searches can miss events that arrive meanwhile until the index is rebuilt, and a running Spark script can fail.</source>
-        <translation>Las búsquedas pueden omitir los eventos que lleguen entretanto hasta reconstruir el índice, y un script de Spark en curso puede fallar.</translation>
-    </message>
-    <message>
         <source>%1: %2 replaces the file %3 on %4, which holds %5.</source>
         <translation>%1: %2 reemplaza al archivo %3 de %4, que contiene %5.</translation>
     </message>
@@ -10664,16 +10552,8 @@
         <translation>Se perdieron eventos porque el servidor de base de datos estaba en espera</translation>
     </message>
     <message>
-        <source>Rebuild the index, as the page &quot;What is supported&quot; of the guide describes</source>
-        <translation>Reconstruya el índice como describe la página «What is supported» de la guía</translation>
-    </message>
-    <message>
         <source>Restart the server. If the database was restarted before, set testOnBorrow to true and validationInterval to 0 in the datasource. Otherwise increase its maxActive</source>
         <translation>Reinicie el servidor. Si antes se reinició la base de datos, ponga testOnBorrow a true y validationInterval a 0 en la fuente de datos. Si no, aumente su maxActive</translation>
-    </message>
-    <message>
-        <source>Restart this server. Then rebuild the index, as the page &quot;What is supported&quot; of the guide describes</source>
-        <translation>Reinicie este servidor. Luego reconstruya el índice como describe la página «What is supported» de la guía</translation>
     </message>
     <message>
         <source>Run das-setup test, which checks the privileges and the server&apos;s settings. If it passes after a switchover of the database, restart the server, whose pool still uses the old primary. Otherwise compare rdbms-config.xml with the original file</source>
@@ -12063,6 +11943,460 @@
         <source>Go to field</source>
         <translation>Ir al campo</translation>
     </message>
+    <message>
+        <source>Has the events indexed again that searches can miss</source>
+        <translation>Vuelve a indexar los eventos que las búsquedas pueden omitir</translation>
+    </message>
+    <message>
+        <source>Use it when the status warns of a gap in the search index. It needs the administrator&apos;s password, and all indexers must be running. It waits up to three minutes until searches find the events, and fails otherwise.</source>
+        <translation>Úselo cuando el estado avise de una laguna en el índice de búsqueda. Necesita la contraseña del administrador, y todos los indexadores deben estar en ejecución. Espera hasta tres minutos a que las búsquedas encuentren los eventos; de lo contrario, falla.</translation>
+    </message>
+    <message>
+        <source>Lists the tables, and prints all issues and hints in full</source>
+        <translation>Enumera las tablas y muestra completos todos los problemas y sugerencias</translation>
+    </message>
+    <message>
+        <source>It asks each node over SSH, or directly if all installation folders are on this computer and no SSH user is given. The databases and the other services are asked from the nodes, without a password. If this computer has the administrator&apos;s password, it also shows how recent the events and summaries are. Exit code 1: a node or a service is down, there is an error, or the test event has not passed. With --logs, only an error in the logs counts.</source>
+        <translation>Consulta cada nodo por SSH, o directamente si todas las carpetas de instalación están en este equipo y no se indica un usuario SSH. Las bases de datos y los demás servicios se consultan desde los nodos, sin contraseña. Si este equipo tiene la contraseña del administrador, también muestra lo recientes que son los eventos y los resúmenes. Código de salida 1: un nodo o un servicio está caído, hay un error o el evento de prueba no ha pasado. Con --logs, solo cuenta un error en los registros.</translation>
+    </message>
+    <message>
+        <source>Waiting for the servers</source>
+        <translation>Esperando a los servidores</translation>
+    </message>
+    <message numerus="yes">
+        <source>- %n further consequences</source>
+        <translation>
+            <numerusform>- %n consecuencia más</numerusform>
+            <numerusform>- %n consecuencias más</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Still working (%1 s): %2</source>
+        <translation>Sigue en curso (%1 s): %2</translation>
+    </message>
+    <message>
+        <source>Check the administrator&apos;s password (%1)</source>
+        <translation>Compruebe la contraseña del administrador (%1)</translation>
+    </message>
+    <message>
+        <source>This computer does not have the administrator&apos;s password</source>
+        <translation>Este equipo no tiene la contraseña del administrador</translation>
+    </message>
+    <message>
+        <source>No running server listens on its HTTPS port</source>
+        <translation>Ningún servidor en ejecución escucha en su puerto HTTPS</translation>
+    </message>
+    <message>
+        <source>The administrator&apos;s password was refused. It is tried again when it changes, or with a test event</source>
+        <translation>Se rechazó la contraseña del administrador. Se vuelve a probar cuando cambie, o con un evento de prueba</translation>
+    </message>
+    <message>
+        <source>This node needs %1 MB free</source>
+        <translation>Este nodo necesita %1 MB libres</translation>
+    </message>
+    <message>
+        <source>Add space, and add an indexer if this queue keeps growing. Do not delete it: it holds the events that are still to be indexed</source>
+        <translation>Añada espacio, y añada un indexador si esta cola sigue creciendo. No la elimine: contiene los eventos que faltan por indexar</translation>
+    </message>
+    <message>
+        <source>Add space, or delete the old files in that folder</source>
+        <translation>Añada espacio o elimine los archivos antiguos de esa carpeta</translation>
+    </message>
+    <message>
+        <source>Add space, or delete files that do not belong to the server</source>
+        <translation>Añada espacio o elimine archivos que no pertenezcan al servidor</translation>
+    </message>
+    <message>
+        <source>The server&apos;s largest data folder is %1, with %2 MB</source>
+        <translation>La mayor carpeta de datos del servidor es %1, con %2 MB</translation>
+    </message>
+    <message>
+        <source>The server writes to a log that was deleted</source>
+        <translation>El servidor escribe en un registro que se eliminó</translation>
+    </message>
+    <message>
+        <source>Restart the server, which then creates a new log</source>
+        <translation>Reinicie el servidor, que creará entonces un registro nuevo</translation>
+    </message>
+    <message>
+        <source>Java has crashed %1</source>
+        <translation>Java se bloqueó %1</translation>
+    </message>
+    <message>
+        <source>Its report is %1</source>
+        <translation>Su informe es %1</translation>
+    </message>
+    <message>
+        <source>Read the beginning of that report, and update Java 8 if it crashes again</source>
+        <translation>Lea el principio de ese informe y actualice Java 8 si vuelve a bloquearse</translation>
+    </message>
+    <message>
+        <source>Searches can miss the events %1</source>
+        <translation>Las búsquedas pueden omitir los eventos %1</translation>
+    </message>
+    <message>
+        <source>When all indexers run, index them again: das-setup reindex</source>
+        <translation>Cuando todos los indexadores estén en ejecución, vuelva a indexarlos: das-setup reindex</translation>
+    </message>
+    <message>
+        <source>This happened while the server stopped. %1</source>
+        <translation>Ocurrió mientras el servidor se detenía. %1</translation>
+    </message>
+    <message>
+        <source>This happened during the start. %1</source>
+        <translation>Ocurrió durante el inicio. %1</translation>
+    </message>
+    <message>
+        <source>The loss has ended. %1</source>
+        <translation>La pérdida ha terminado. %1</translation>
+    </message>
+    <message>
+        <source>The loss has ended. If it returns: %1</source>
+        <translation>La pérdida ha terminado. Si se repite: %1</translation>
+    </message>
+    <message>
+        <source>If you need the events of that time, send only those again that the event store lacks</source>
+        <translation>Si necesita los eventos de ese periodo, reenvíe solo los que faltan en el almacén de eventos</translation>
+    </message>
+    <message>
+        <source>Restart the server if its log was deleted. Otherwise check where log4j.properties sends the log</source>
+        <translation>Reinicie el servidor si se eliminó su registro. Si no, compruebe adónde envía el registro log4j.properties</translation>
+    </message>
+    <message>
+        <source>The log ends before the start is complete</source>
+        <translation>El registro termina antes de completarse el inicio</translation>
+    </message>
+    <message>
+        <source>Check whether the server still runs. If not, it was killed, for example for lack of memory</source>
+        <translation>Compruebe si el servidor sigue en ejecución. Si no, se terminó a la fuerza, por ejemplo por falta de memoria</translation>
+    </message>
+    <message>
+        <source>Check that the server has deployed analytics.war</source>
+        <translation>Compruebe que el servidor ha desplegado analytics.war</translation>
+    </message>
+    <message>
+        <source>Open port %1 for this computer in the firewall, or use a computer in the network of the nodes. This connection does not use the SSH jump host</source>
+        <translation>Abra el puerto %1 para este equipo en el cortafuegos, o use un equipo de la red de los nodos. Esta conexión no usa el host de salto SSH</translation>
+    </message>
+    <message>
+        <source>The newest event is less than a minute old</source>
+        <translation>El evento más reciente tiene menos de un minuto</translation>
+    </message>
+    <message>
+        <source>The newest event is between 1 and 10 minutes old</source>
+        <translation>El evento más reciente tiene entre 1 y 10 minutos</translation>
+    </message>
+    <message>
+        <source>The newest event is between 10 and 60 minutes old</source>
+        <translation>El evento más reciente tiene entre 10 y 60 minutos</translation>
+    </message>
+    <message>
+        <source>The newest event is between 1 and 24 hours old</source>
+        <translation>El evento más reciente tiene entre 1 y 24 horas</translation>
+    </message>
+    <message>
+        <source>The newest summary is less than a minute old</source>
+        <translation>El resumen más reciente tiene menos de un minuto</translation>
+    </message>
+    <message>
+        <source>The newest summary is between 1 and 10 minutes old</source>
+        <translation>El resumen más reciente tiene entre 1 y 10 minutos</translation>
+    </message>
+    <message>
+        <source>The newest summary is between 10 and 60 minutes old</source>
+        <translation>El resumen más reciente tiene entre 10 y 60 minutos</translation>
+    </message>
+    <message>
+        <source>The newest summary is between 1 and 24 hours old</source>
+        <translation>El resumen más reciente tiene entre 1 y 24 horas</translation>
+    </message>
+    <message>
+        <source>The age of the events was not measured</source>
+        <translation>No se midió la antigüedad de los eventos</translation>
+    </message>
+    <message>
+        <source>The age of the summaries was not measured</source>
+        <translation>No se midió la antigüedad de los resúmenes</translation>
+    </message>
+    <message>
+        <source>Not measured: %1</source>
+        <translation>Sin medir: %1</translation>
+    </message>
+    <message>
+        <source>Tables with a record of the last hour: %1 of %2</source>
+        <translation>Tablas con un registro de la última hora: %1 de %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>There was no time for %n further tables</source>
+        <translation>
+            <numerusform>No hubo tiempo para %n tabla más</numerusform>
+            <numerusform>No hubo tiempo para %n tablas más</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The event ports are open</source>
+        <translation>Los puertos de eventos están abiertos</translation>
+    </message>
+    <message>
+        <source>The event store responds</source>
+        <translation>El almacén de eventos responde</translation>
+    </message>
+    <message>
+        <source>An indexer runs. No search was tried</source>
+        <translation>Hay un indexador en ejecución. No se probó ninguna búsqueda</translation>
+    </message>
+    <message>
+        <source>Spark has a leader</source>
+        <translation>Spark tiene un líder</translation>
+    </message>
+    <message>
+        <source>The portal is deployed. No page was opened</source>
+        <translation>El portal está desplegado. No se abrió ninguna página</translation>
+    </message>
+    <message>
+        <source>Events are arriving</source>
+        <translation>Están llegando eventos</translation>
+    </message>
+    <message>
+        <source>Test event: %1</source>
+        <translation>Evento de prueba: %1</translation>
+    </message>
+    <message>
+        <source>The last error in its log, which may be unrelated: %1</source>
+        <translation>El último error de su registro, que puede no estar relacionado: %1</translation>
+    </message>
+    <message>
+        <source>The gap in the search index is still open</source>
+        <translation>La laguna del índice de búsqueda sigue abierta</translation>
+    </message>
+    <message>
+        <source>No gap in the search index is known</source>
+        <translation>No se conoce ninguna laguna en el índice de búsqueda</translation>
+    </message>
+    <message>
+        <source>The indexer %1 is not known to be running</source>
+        <translation>No consta que el indexador %1 esté en ejecución</translation>
+    </message>
+    <message>
+        <source>Indexing the events again</source>
+        <translation>Volviendo a indexar los eventos</translation>
+    </message>
+    <message>
+        <source>The servers were asked to index them again, but searches had not found all of them when the wait ended</source>
+        <translation>Se pidió a los servidores que los volvieran a indexar, pero las búsquedas no los habían encontrado todos al acabar la espera</translation>
+    </message>
+    <message>
+        <source>The events %1 were indexed again, and searches find all of them.</source>
+        <translation>Los eventos %1 se volvieron a indexar, y las búsquedas los encuentran todos.</translation>
+    </message>
+    <message>
+        <source>The servers are indexing the events %1 again. The result was not checked, because HBase cannot count them.</source>
+        <translation>Los servidores están volviendo a indexar los eventos %1. No se comprobó el resultado, porque HBase no puede contarlos.</translation>
+    </message>
+    <message>
+        <source>Searches can miss the events %1. %2.</source>
+        <translation>Las búsquedas pueden omitir los eventos %1. %2.</translation>
+    </message>
+    <message>
+        <source>To index them later, run: das-setup reindex</source>
+        <translation>Para indexarlos más tarde, ejecute: das-setup reindex</translation>
+    </message>
+    <message>
+        <source>To index them later, click Index again on the Cluster page.</source>
+        <translation>Para indexarlos más tarde, haga clic en Volver a indexar en la página Clúster.</translation>
+    </message>
+    <message>
+        <source>If a stopping analyzer ends Spark&apos;s application, the leader restarts once more.</source>
+        <translation>Si un analizador que se detiene termina la aplicación de Spark, el líder se reinicia una vez más.</translation>
+    </message>
+    <message>
+        <source>At the end, the events that searches could miss are indexed again.</source>
+        <translation>Al final se vuelven a indexar los eventos que las búsquedas podrían omitir.</translation>
+    </message>
+    <message>
+        <source>Without the administrator&apos;s password, the events of a restart cannot be indexed again. The nodes record that period.</source>
+        <translation>Sin la contraseña del administrador no se pueden volver a indexar los eventos de un reinicio. Los nodos anotan ese periodo.</translation>
+    </message>
+    <message>
+        <source>restarted, because Spark&apos;s application had ended</source>
+        <translation>reiniciado, porque la aplicación de Spark había terminado</translation>
+    </message>
+    <message>
+        <source>%1 cannot index stored events again</source>
+        <translation>%1 no puede volver a indexar los eventos almacenados</translation>
+    </message>
+    <message>
+        <source>Searches can miss events that arrive meanwhile, and this version cannot index them again.</source>
+        <translation>Las búsquedas pueden omitir los eventos que lleguen mientras tanto, y esta versión no puede volver a indexarlos.</translation>
+    </message>
+    <message>
+        <source>A running Spark script can fail.</source>
+        <translation>Un script de Spark en ejecución puede fallar.</translation>
+    </message>
+    <message>
+        <source>If it runs, check its load and its log. Otherwise start it: bin/hbase-daemon.sh start master</source>
+        <translation>Si está en ejecución, compruebe su carga y su registro. Si no, inícielo: bin/hbase-daemon.sh start master</translation>
+    </message>
+    <message>
+        <source>If it runs, check its load and its log. Otherwise start it: bin/hbase-daemon.sh start regionserver</source>
+        <translation>Si está en ejecución, compruebe su carga y su registro. Si no, inícielo: bin/hbase-daemon.sh start regionserver</translation>
+    </message>
+    <message>
+        <source>Start that DataNode. Then check HBase, whose servers stop if they cannot write</source>
+        <translation>Inicie ese DataNode. Después compruebe HBase, cuyos servidores se detienen si no pueden escribir</translation>
+    </message>
+    <message>
+        <source>It no longer reports to the NameNode</source>
+        <translation>Ya no informa al NameNode</translation>
+    </message>
+    <message>
+        <source>since %1</source>
+        <translation>desde %1</translation>
+    </message>
+    <message>
+        <source>around %1</source>
+        <translation>hacia %1</translation>
+    </message>
+    <message>
+        <source>from %1 to %2</source>
+        <translation>de %1 a %2</translation>
+    </message>
+    <message>
+        <source>Tables</source>
+        <translation>Tablas</translation>
+    </message>
+    <message>
+        <source>When all indexers run, click Index again on the Cluster page</source>
+        <translation>Cuando todos los indexadores estén en ejecución, haga clic en Volver a indexar en la página Clúster</translation>
+    </message>
+    <message>
+        <source>A datasource could not be loaded</source>
+        <translation>No se pudo cargar una fuente de datos</translation>
+    </message>
+    <message>
+        <source>An event receiver has logged an error</source>
+        <translation>Un receptor de eventos ha registrado un error</translation>
+    </message>
+    <message>
+        <source>Another running server holds the index, so new events are not indexed</source>
+        <translation>Otro servidor en ejecución retiene el índice, por lo que los eventos nuevos no se indexan</translation>
+    </message>
+    <message>
+        <source>Check that all indexers run, then index those events again: das-setup reindex</source>
+        <translation>Compruebe que todos los indexadores están en ejecución y vuelva a indexar esos eventos: das-setup reindex</translation>
+    </message>
+    <message>
+        <source>Check that the event store runs, and read the cause below this line</source>
+        <translation>Compruebe que el almacén de eventos está en ejecución y lea la causa debajo de esta línea</translation>
+    </message>
+    <message>
+        <source>Correct the cause that the log names, and deploy the execution plan again</source>
+        <translation>Corrija la causa que indica el registro y vuelva a desplegar el plan de ejecución</translation>
+    </message>
+    <message>
+        <source>Deploy the stream that this line names</source>
+        <translation>Despliegue el flujo que indica esta línea</translation>
+    </message>
+    <message>
+        <source>Events are lost: they are accepted, but not stored</source>
+        <translation>Se pierden eventos: se aceptan, pero no se almacenan</translation>
+    </message>
+    <message>
+        <source>Events are stored, but not indexed, so searches miss them</source>
+        <translation>Los eventos se almacenan, pero no se indexan, por lo que las búsquedas los omiten</translation>
+    </message>
+    <message>
+        <source>Events were lost: they were accepted, but not stored</source>
+        <translation>Se perdieron eventos: se aceptaron, pero no se almacenaron</translation>
+    </message>
+    <message>
+        <source>Events were stored, but not indexed, so searches miss them</source>
+        <translation>Se almacenaron eventos, pero no se indexaron, por lo que las búsquedas los omiten</translation>
+    </message>
+    <message>
+        <source>Restart this server with DAS Setup, which then has those events indexed again</source>
+        <translation>Reinicie este servidor con DAS Setup, que después hace que esos eventos se vuelvan a indexar</translation>
+    </message>
+    <message>
+        <source>Restart this server. If the error returns, correct the reason at the end of this line</source>
+        <translation>Reinicie este servidor. Si el error se repite, corrija el motivo que figura al final de esta línea</translation>
+    </message>
+    <message>
+        <source>Spark failed to start, and the server does not try again</source>
+        <translation>Spark no pudo iniciarse, y el servidor no vuelve a intentarlo</translation>
+    </message>
+    <message>
+        <source>Spark has logged an error</source>
+        <translation>Spark ha registrado un error</translation>
+    </message>
+    <message>
+        <source>Spark has stopped, for example because too many of its executors have failed</source>
+        <translation>Spark se ha detenido, por ejemplo porque han fallado demasiados de sus ejecutores</translation>
+    </message>
+    <message>
+        <source>Stop the other server that uses this folder, then restart this one. Do not delete the lock</source>
+        <translation>Detenga el otro servidor que usa esta carpeta y reinicie este. No elimine el bloqueo</translation>
+    </message>
+    <message>
+        <source>The REST API has refused a request</source>
+        <translation>La API REST ha rechazado una solicitud</translation>
+    </message>
+    <message>
+        <source>The deployment synchronizer has failed</source>
+        <translation>El sincronizador de despliegue ha fallado</translation>
+    </message>
+    <message>
+        <source>The event processor has logged an error</source>
+        <translation>El procesador de eventos ha registrado un error</translation>
+    </message>
+    <message>
+        <source>The event store has logged an error</source>
+        <translation>El almacén de eventos ha registrado un error</translation>
+    </message>
+    <message>
+        <source>The execution plan %1 could not be deployed, so its results are not written</source>
+        <translation>No se pudo desplegar el plan de ejecución %1, por lo que no se escriben sus resultados</translation>
+    </message>
+    <message>
+        <source>The execution plan %1 waits for a stream, so its results are not written</source>
+        <translation>El plan de ejecución %1 espera un flujo, por lo que no se escriben sus resultados</translation>
+    </message>
+    <message>
+        <source>The indexer has logged an error</source>
+        <translation>El indexador ha registrado un error</translation>
+    </message>
+    <message>
+        <source>The portal has logged an error</source>
+        <translation>El portal ha registrado un error</translation>
+    </message>
+    <message>
+        <source>The registry has logged an error</source>
+        <translation>El registro de WSO2 ha anotado un error</translation>
+    </message>
+    <message>
+        <source>No event is less than 24 hours old</source>
+        <translation>No hay ningún evento de las últimas 24 horas</translation>
+    </message>
+    <message>
+        <source>No summary is less than 24 hours old</source>
+        <translation>No hay ningún resumen de las últimas 24 horas</translation>
+    </message>
+    <message>
+        <source>No table of events exists yet</source>
+        <translation>Todavía no hay ninguna tabla de eventos</translation>
+    </message>
+    <message>
+        <source>No table of summaries exists yet</source>
+        <translation>Todavía no hay ninguna tabla de resúmenes</translation>
+    </message>
+    <message>
+        <source>No tables exist yet</source>
+        <translation>Todavía no hay tablas</translation>
+    </message>
+    <message>
+        <source>Restart the analyzers. If the error returns, read the executor&apos;s log</source>
+        <translation>Reinicie los analizadores. Si el error se repite, lea el registro del ejecutor</translation>
+    </message>
 </context>
 <context>
     <name>das::AccessPanel</name>
@@ -12552,6 +12886,10 @@ antes: %2</translation>
         <source>Select a node with the mouse or the arrow keys to see its issues, to read its log, or to start it. F8 selects the next node with an issue.</source>
         <translation>Seleccione un nodo con el ratón o las flechas para ver sus problemas, leer su registro o iniciarlo. F8 selecciona el siguiente nodo con un problema.</translation>
     </message>
+    <message>
+        <source>The events are being indexed again.</source>
+        <translation>Se están volviendo a indexar los eventos.</translation>
+    </message>
 </context>
 <context>
     <name>das::ClusterPanel</name>
@@ -12578,10 +12916,6 @@ antes: %2</translation>
     <message>
         <source>Show &amp;log</source>
         <translation>&amp;Mostrar log</translation>
-    </message>
-    <message>
-        <source>Addresses</source>
-        <translation>Direcciones</translation>
     </message>
     <message>
         <source>Sending a test event...</source>
@@ -12626,6 +12960,18 @@ antes: %2</translation>
     <message>
         <source>&amp;Open console</source>
         <translation>A&amp;brir consola</translation>
+    </message>
+    <message>
+        <source>I&amp;ndex again</source>
+        <translation>Volver a inde&amp;xar</translation>
+    </message>
+    <message>
+        <source>Has the events indexed again that searches can miss.</source>
+        <translation>Vuelve a indexar los eventos que las búsquedas pueden omitir.</translation>
+    </message>
+    <message>
+        <source>Overview</source>
+        <translation>Resumen general</translation>
     </message>
 </context>
 <context>
@@ -16023,10 +16369,6 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
         <translation>%1 tiene %2 MB libres, pero la copia del índice necesita %3 MB: libere espacio en disco</translation>
     </message>
     <message>
-        <source>%1 has %2 MB free: free at least 2 GB for logs, indexes and Spark</source>
-        <translation>%1 tiene %2 MB libres: libere al menos 2 GB para los registros, los índices y Spark</translation>
-    </message>
-    <message>
         <source>%1 has the name %2 on this host, but %3 in the plan: correct its reverse lookup in DNS or /etc/hosts</source>
         <translation>%1 tiene el nombre %2 en este host, pero %3 en el plan: corrija su resolución inversa en el DNS o en /etc/hosts</translation>
     </message>
@@ -16183,10 +16525,6 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
         <translation>los puertos de eventos quedan abiertos cuando %1 inicia el servidor por sí misma: solo la unidad de DAS Setup los cierra, con systemd 231 o posterior y sin EnvironmentFile</translation>
     </message>
     <message>
-        <source>the heap size is %1 MB of this host&apos;s %2 MB: leave 1 GB for Java itself and the system</source>
-        <translation>el tamaño del heap es de %1 MB de los %2 MB de este host: deje 1 GB para el propio Java y el sistema</translation>
-    </message>
-    <message>
         <source>the heap size is %1 MB, but this host has %2 MB: add memory, or set a smaller heap size in the plan</source>
         <translation>el tamaño del heap es de %1 MB, pero este host tiene %2 MB: agregue memoria o establezca un heap menor en el plan</translation>
     </message>
@@ -16241,6 +16579,18 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
     <message>
         <source>the ports %1 are in use by other programs: stop them, or give this node another port offset in the plan</source>
         <translation>otros programas usan los puertos %1: deténgalos o asigne a este nodo otro desplazamiento de puertos en el plan</translation>
+    </message>
+    <message>
+        <source>%1 has %2 MB free, but the roles of this node need %3 MB: free some disk space</source>
+        <translation>%1 tiene %2 MB libres, pero los roles de este nodo necesitan %3 MB: libere espacio en disco</translation>
+    </message>
+    <message>
+        <source>the heap needs %1 MB and Spark&apos;s executors %2 MB, but this host has %3 MB: add memory, or reduce spark.worker.memory and spark.executor.memory in spark-defaults.conf</source>
+        <translation>el heap necesita %1 MB y los ejecutores de Spark %2 MB, pero este host tiene %3 MB: añada memoria o reduzca spark.worker.memory y spark.executor.memory en spark-defaults.conf</translation>
+    </message>
+    <message>
+        <source>the server may use %1 MB of this host&apos;s %2 MB: leave 1 GB for Java itself and the system</source>
+        <translation>el servidor puede usar %1 MB de los %2 MB de este host: deje 1 GB para el propio Java y el sistema</translation>
     </message>
 </context>
 <context>

@@ -3207,14 +3207,6 @@
         <translation>Compare a classe do provedor com o arquivo original</translation>
     </message>
     <message>
-        <source>The datasources of a file could not be loaded</source>
-        <translation>Não foi possível carregar os datasources de um arquivo</translation>
-    </message>
-    <message>
-        <source>Read the reason at the end of this line</source>
-        <translation>Leia o motivo no final desta linha</translation>
-    </message>
-    <message>
         <source>HDFS was in safe mode when the node started</source>
         <translation>O HDFS estava no modo de segurança quando o nó iniciou</translation>
     </message>
@@ -3443,10 +3435,6 @@
         <translation>Reinicie os analisadores</translation>
     </message>
     <message>
-        <source>Spark failed to start</source>
-        <translation>O Spark falhou ao iniciar</translation>
-    </message>
-    <message>
         <source>A script was started on a node that is not an analyzer</source>
         <translation>Um script foi iniciado em um nó que não é analisador</translation>
     </message>
@@ -3515,20 +3503,8 @@
         <translation>Não foi possível criar a pasta no repositório Subversion</translation>
     </message>
     <message>
-        <source>Artifacts could not be checked out from Subversion</source>
-        <translation>Não foi possível fazer checkout dos artefatos do Subversion</translation>
-    </message>
-    <message>
         <source>Artifacts could not be committed to Subversion</source>
         <translation>Não foi possível fazer commit dos artefatos no Subversion</translation>
-    </message>
-    <message>
-        <source>The deployment synchronizer failed to start</source>
-        <translation>O sincronizador de implantação falhou ao iniciar</translation>
-    </message>
-    <message>
-        <source>A run of the deployment synchronizer failed</source>
-        <translation>Uma execução do sincronizador de implantação falhou</translation>
     </message>
     <message>
         <source>Unversioned files block the checkout from Subversion</source>
@@ -4350,10 +4326,6 @@
         <translation>Um disco do nó está cheio</translation>
     </message>
     <message>
-        <source>An index is locked by a server that was killed</source>
-        <translation>Um índice está bloqueado por um servidor que foi encerrado à força</translation>
-    </message>
-    <message>
         <source>A table is missing</source>
         <translation>Falta uma tabela</translation>
     </message>
@@ -4414,10 +4386,6 @@
         <translation>Este nó não consegue acessar nenhum DataNode do HDFS</translation>
     </message>
     <message>
-        <source>Nothing to do, unless it is repeated</source>
-        <translation>Nada a fazer, a menos que se repita</translation>
-    </message>
-    <message>
         <source>Increase the user&apos;s limit (nofile), then restart the server</source>
         <translation>Aumente o limite do usuário (nofile) e reinicie o servidor</translation>
     </message>
@@ -4432,10 +4400,6 @@
     <message>
         <source>The host name leads to an address that this host does not have</source>
         <translation>O nome de host aponta para um endereço que este host não tem</translation>
-    </message>
-    <message>
-        <source>Stop the node, delete the write.lock named in this line, then start the node</source>
-        <translation>Pare o nó, exclua o write.lock indicado nesta linha e inicie o nó</translation>
     </message>
     <message>
         <source>The NameNode in the plan is on standby</source>
@@ -5351,10 +5315,6 @@
         <translation>Um lado de uma conexão não confia no certificado do outro</translation>
     </message>
     <message>
-        <source>Spark has stopped, for example after a database outage</source>
-        <translation>O Spark parou, por exemplo, após uma indisponibilidade do banco de dados</translation>
-    </message>
-    <message>
         <source>The JDBC driver is missing</source>
         <translation>Falta o driver JDBC</translation>
     </message>
@@ -5924,10 +5884,6 @@
     <message>
         <source>The password of a keystore is wrong</source>
         <translation>A senha de um keystore está incorreta</translation>
-    </message>
-    <message>
-        <source>The registry cannot use its database</source>
-        <translation>O registro não consegue usar seu banco de dados</translation>
     </message>
     <message>
         <source>%1 is missing; use --secrets FILE</source>
@@ -6858,10 +6814,6 @@
         <translation>A API REST em %1 não responde como esperado (status HTTP %2)</translation>
     </message>
     <message>
-        <source>Check that the server has deployed analytics.war and accepts the administrator&apos;s password, or open the table %1 in the console&apos;s Data Explorer</source>
-        <translation>Verifique se o servidor implantou o analytics.war e aceita a senha do administrador, ou abra a tabela %1 no Data Explorer do console</translation>
-    </message>
-    <message>
         <source>The test event could not be read back at the step &quot;%1&quot; on %2</source>
         <translation>Não foi possível ler de volta o evento de teste na etapa &quot;%1&quot; em %2</translation>
     </message>
@@ -6934,16 +6886,8 @@
         <translation>Implante o plano novamente, o que cria links das pastas de instalação dos outros analisadores para esta</translation>
     </message>
     <message>
-        <source>Read the executor&apos;s log</source>
-        <translation>Leia o log do executor</translation>
-    </message>
-    <message>
         <source>The disk has only %1 MB free</source>
         <translation>O disco tem apenas %1 MB livres</translation>
-    </message>
-    <message>
-        <source>Free at least 2 GB for logs, indexes and Spark</source>
-        <translation>Libere pelo menos 2 GB para logs, índices e o Spark</translation>
     </message>
     <message>
         <source>The server&apos;s certificate expired on %1</source>
@@ -6980,10 +6924,6 @@
     <message>
         <source>no response</source>
         <translation>sem resposta</translation>
-    </message>
-    <message>
-        <source>Open port %1 for this computer in the firewall, or send the test event from a computer in the network of the nodes. The event does not use the SSH jump host</source>
-        <translation>Abra a porta %1 no firewall para este computador ou envie o evento de teste de um computador na rede dos nós. O evento não usa o jump host do SSH</translation>
     </message>
     <message>
         <source>The TLS handshake with %1 has failed: %2</source>
@@ -7450,10 +7390,6 @@
         <translation>Compare o domínio e os membros e reinicie este receptor</translation>
     </message>
     <message>
-        <source>Check where log4j.properties sends the log</source>
-        <translation>Verifique para onde o log4j.properties envia o log</translation>
-    </message>
-    <message>
         <source>Choose its log with --logs %1=FILE</source>
         <translation>Escolha o log dele com --logs %1=FILE</translation>
     </message>
@@ -7589,10 +7525,6 @@
         <translation>Adicione esse nome ao certificado ou defina o hostname em portal/configs/designer.json como um nome que conste nele</translation>
     </message>
     <message>
-        <source>Check that all indexers and the event store run, and read the cause below this line</source>
-        <translation>Verifique se todos os indexadores e o armazenamento de eventos estão em execução e leia a causa abaixo desta linha</translation>
-    </message>
-    <message>
         <source>Check that receiver&apos;s address, certificate and password in the file in deployment/server/eventpublishers</source>
         <translation>Verifique o endereço, o certificado e a senha desse receptor no arquivo em deployment/server/eventpublishers</translation>
     </message>
@@ -7627,10 +7559,6 @@
     <message>
         <source>If this continues although all nodes run, restart this node</source>
         <translation>Se isso persistir mesmo com todos os nós em execução, reinicie este nó</translation>
-    </message>
-    <message>
-        <source>If you have removed both, or have cancelled a test event, nothing needs to be done</source>
-        <translation>Se você removeu ambos ou cancelou um evento de teste, não é preciso fazer nada</translation>
     </message>
     <message>
         <source>Install Java 8, set JAVA_HOME to it, and start the server again</source>
@@ -9744,10 +9672,6 @@
         <translation>Exibe um objeto JSON com estas chaves: %1</translation>
     </message>
     <message>
-        <source>It asks each node over SSH, or directly if all installation folders are on this computer and no SSH user is given. The databases and the other services are asked from the nodes, without a password. Exit code 1: a node or a service is down, there is an error, or the test event has not passed. With --logs, only an error in the logs counts.</source>
-        <translation>Consulta cada nó por SSH, ou diretamente se todas as pastas de instalação estiverem neste computador e nenhum usuário SSH for informado. Os bancos de dados e os outros serviços são consultados a partir dos nós, sem senha. Código de saída 1: um nó ou serviço está fora do ar, há um erro ou o evento de teste não passou. Com --logs, só conta um erro nos logs.</translation>
-    </message>
-    <message>
         <source>Split brain: the nodes form separate clusters (%1)</source>
         <translation>Split brain: os nós formam clusters separados (%1)</translation>
     </message>
@@ -9839,18 +9763,6 @@
         <translation>Não é preciso fazer mais nada. O stream já existe</translation>
     </message>
     <message>
-        <source>This happened while the server stopped. Send those events again if you need them</source>
-        <translation>Isso ocorreu enquanto o servidor parava. Reenvie esses eventos se precisar deles</translation>
-    </message>
-    <message>
-        <source>This happened during the start. Send those events again if you need them</source>
-        <translation>Isso ocorreu durante a inicialização. Reenvie esses eventos se precisar deles</translation>
-    </message>
-    <message>
-        <source>The loss has ended. Send those events again if you need them</source>
-        <translation>A perda terminou. Reenvie esses eventos se precisar deles</translation>
-    </message>
-    <message>
         <source>Searches through this node miss events, because it has no owner for %1 of %2 index shards</source>
         <translation>As pesquisas por meio deste nó omitem eventos, pois ele não tem proprietário para %1 de %2 shards do índice</translation>
     </message>
@@ -9877,10 +9789,6 @@
     <message>
         <source>Events may have been lost from the failure of the active receiver until this one took over at %1</source>
         <translation>Eventos podem ter sido perdidos desde a falha do receptor ativo até este nó assumir em %1</translation>
-    </message>
-    <message>
-        <source>Send the events of that time again if you need them</source>
-        <translation>Reenvie os eventos desse período se precisar deles</translation>
     </message>
     <message>
         <source>With this plan, a failover takes up to about %1 s. The log does not show the number of events</source>
@@ -10015,10 +9923,6 @@
         <translation>Inicie o ZooKeeper. Depois verifique o HBase, cujos servidores param após uma longa queda do quórum</translation>
     </message>
     <message>
-        <source>Start it: bin/hbase-daemon.sh start regionserver</source>
-        <translation>Inicie-o: bin/hbase-daemon.sh start regionserver</translation>
-    </message>
-    <message>
         <source>Start that server. If it runs, check its load, its address and the firewall</source>
         <translation>Inicie esse servidor. Se estiver em execução, verifique a carga, o endereço e o firewall</translation>
     </message>
@@ -10093,10 +9997,6 @@
         <translation>Corrija a causa indicada no log e teste o script no console de gerenciamento</translation>
     </message>
     <message>
-        <source>Events are lost: they are accepted, but not stored or not indexed</source>
-        <translation>Há perda de eventos: eles são aceitos, mas não são armazenados ou não são indexados</translation>
-    </message>
-    <message>
         <source>Events of the event publisher %1 were lost, because it could not deliver them</source>
         <translation>Eventos do publicador de eventos %1 foram perdidos, pois ele não conseguiu entregá-los</translation>
     </message>
@@ -10113,20 +10013,12 @@
         <translation>Eventos foram perdidos, pois este nó não conseguiu repassá-los ao endereço desta linha</translation>
     </message>
     <message>
-        <source>Events were lost: they were accepted, but not stored or not indexed</source>
-        <translation>Houve perda de eventos: eles foram aceitos, mas não foram armazenados ou não foram indexados</translation>
-    </message>
-    <message>
         <source>Find the program that uses up the ports of the host (ss -tanp), or remove AUTO_SERVER from the URL of the H2 datasource</source>
         <translation>Encontre o programa que esgota as portas do host (ss -tanp) ou remova AUTO_SERVER da URL do datasource do H2</translation>
     </message>
     <message>
         <source>Harmless: no browser had a live chart open</source>
         <translation>Inofensivo: nenhum navegador estava com um gráfico em tempo real aberto</translation>
-    </message>
-    <message>
-        <source>Read the cause below this line, and test the user with das-setup test</source>
-        <translation>Leia a causa abaixo desta linha e teste o usuário com das-setup test</translation>
     </message>
     <message>
         <source>Read the cause in and below this line, correct it, then restart the node</source>
@@ -10437,10 +10329,6 @@
         <translation>Uma regra temporária de firewall afasta os clientes Thrift e binários de cada receptor que inicia. Eventos ainda podem ser perdidos se a fila de um cliente encher ou se chegarem por outro meio.</translation>
     </message>
     <message>
-        <source>Searches can miss events that arrive meanwhile until the index is rebuilt, and a running Spark script can fail.</source>
-        <translation>As buscas podem omitir eventos que chegarem nesse período até o índice ser reconstruído, e um script do Spark em execução pode falhar.</translation>
-    </message>
-    <message>
         <source>%1: %2 replaces the file %3 on %4, which holds %5.</source>
         <translation>%1: %2 substitui o arquivo %3 em %4, que contém %5.</translation>
     </message>
@@ -10664,16 +10552,8 @@
         <translation>Eventos foram perdidos porque o servidor de banco de dados estava em espera</translation>
     </message>
     <message>
-        <source>Rebuild the index, as the page &quot;What is supported&quot; of the guide describes</source>
-        <translation>Reconstrua o índice como descreve a página “What is supported” do guia</translation>
-    </message>
-    <message>
         <source>Restart the server. If the database was restarted before, set testOnBorrow to true and validationInterval to 0 in the datasource. Otherwise increase its maxActive</source>
         <translation>Reinicie o servidor. Se o banco foi reiniciado antes, defina testOnBorrow como true e validationInterval como 0 na fonte de dados. Senão, aumente seu maxActive</translation>
-    </message>
-    <message>
-        <source>Restart this server. Then rebuild the index, as the page &quot;What is supported&quot; of the guide describes</source>
-        <translation>Reinicie este servidor. Depois reconstrua o índice como descreve a página “What is supported” do guia</translation>
     </message>
     <message>
         <source>Run das-setup test, which checks the privileges and the server&apos;s settings. If it passes after a switchover of the database, restart the server, whose pool still uses the old primary. Otherwise compare rdbms-config.xml with the original file</source>
@@ -12063,6 +11943,460 @@
         <source>Go to field</source>
         <translation>Ir para o campo</translation>
     </message>
+    <message>
+        <source>Has the events indexed again that searches can miss</source>
+        <translation>Indexa novamente os eventos que as pesquisas podem omitir</translation>
+    </message>
+    <message>
+        <source>Use it when the status warns of a gap in the search index. It needs the administrator&apos;s password, and all indexers must be running. It waits up to three minutes until searches find the events, and fails otherwise.</source>
+        <translation>Use-o quando o status avisar de uma lacuna no índice de pesquisa. Ele precisa da senha do administrador, e todos os indexadores devem estar em execução. Ele espera até três minutos até que as pesquisas encontrem os eventos; caso contrário, falha.</translation>
+    </message>
+    <message>
+        <source>Lists the tables, and prints all issues and hints in full</source>
+        <translation>Lista as tabelas e mostra todos os problemas e dicas por completo</translation>
+    </message>
+    <message>
+        <source>It asks each node over SSH, or directly if all installation folders are on this computer and no SSH user is given. The databases and the other services are asked from the nodes, without a password. If this computer has the administrator&apos;s password, it also shows how recent the events and summaries are. Exit code 1: a node or a service is down, there is an error, or the test event has not passed. With --logs, only an error in the logs counts.</source>
+        <translation>Consulta cada nó por SSH, ou diretamente se todas as pastas de instalação estiverem neste computador e nenhum usuário SSH for informado. Os bancos de dados e os outros serviços são consultados a partir dos nós, sem senha. Se este computador tiver a senha do administrador, também mostra quão recentes são os eventos e os resumos. Código de saída 1: um nó ou um serviço está fora do ar, há um erro ou o evento de teste não passou. Com --logs, só conta um erro nos logs.</translation>
+    </message>
+    <message>
+        <source>Waiting for the servers</source>
+        <translation>Aguardando os servidores</translation>
+    </message>
+    <message numerus="yes">
+        <source>- %n further consequences</source>
+        <translation>
+            <numerusform>- mais %n consequência</numerusform>
+            <numerusform>- mais %n consequências</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Still working (%1 s): %2</source>
+        <translation>Ainda em andamento (%1 s): %2</translation>
+    </message>
+    <message>
+        <source>Check the administrator&apos;s password (%1)</source>
+        <translation>Verifique a senha do administrador (%1)</translation>
+    </message>
+    <message>
+        <source>This computer does not have the administrator&apos;s password</source>
+        <translation>Este computador não tem a senha do administrador</translation>
+    </message>
+    <message>
+        <source>No running server listens on its HTTPS port</source>
+        <translation>Nenhum servidor em execução escuta na sua porta HTTPS</translation>
+    </message>
+    <message>
+        <source>The administrator&apos;s password was refused. It is tried again when it changes, or with a test event</source>
+        <translation>A senha do administrador foi recusada. Ela é tentada de novo quando mudar, ou com um evento de teste</translation>
+    </message>
+    <message>
+        <source>This node needs %1 MB free</source>
+        <translation>Este nó precisa de %1 MB livres</translation>
+    </message>
+    <message>
+        <source>Add space, and add an indexer if this queue keeps growing. Do not delete it: it holds the events that are still to be indexed</source>
+        <translation>Adicione espaço, e adicione um indexador se esta fila continuar crescendo. Não a exclua: ela contém os eventos que ainda serão indexados</translation>
+    </message>
+    <message>
+        <source>Add space, or delete the old files in that folder</source>
+        <translation>Adicione espaço ou exclua os arquivos antigos dessa pasta</translation>
+    </message>
+    <message>
+        <source>Add space, or delete files that do not belong to the server</source>
+        <translation>Adicione espaço ou exclua arquivos que não pertençam ao servidor</translation>
+    </message>
+    <message>
+        <source>The server&apos;s largest data folder is %1, with %2 MB</source>
+        <translation>A maior pasta de dados do servidor é %1, com %2 MB</translation>
+    </message>
+    <message>
+        <source>The server writes to a log that was deleted</source>
+        <translation>O servidor grava em um log que foi excluído</translation>
+    </message>
+    <message>
+        <source>Restart the server, which then creates a new log</source>
+        <translation>Reinicie o servidor, que então criará um novo log</translation>
+    </message>
+    <message>
+        <source>Java has crashed %1</source>
+        <translation>O Java travou %1</translation>
+    </message>
+    <message>
+        <source>Its report is %1</source>
+        <translation>O relatório é %1</translation>
+    </message>
+    <message>
+        <source>Read the beginning of that report, and update Java 8 if it crashes again</source>
+        <translation>Leia o início desse relatório e atualize o Java 8 se ele travar de novo</translation>
+    </message>
+    <message>
+        <source>Searches can miss the events %1</source>
+        <translation>As pesquisas podem omitir os eventos %1</translation>
+    </message>
+    <message>
+        <source>When all indexers run, index them again: das-setup reindex</source>
+        <translation>Quando todos os indexadores estiverem em execução, indexe-os novamente: das-setup reindex</translation>
+    </message>
+    <message>
+        <source>This happened while the server stopped. %1</source>
+        <translation>Isso ocorreu enquanto o servidor parava. %1</translation>
+    </message>
+    <message>
+        <source>This happened during the start. %1</source>
+        <translation>Isso ocorreu durante a inicialização. %1</translation>
+    </message>
+    <message>
+        <source>The loss has ended. %1</source>
+        <translation>A perda terminou. %1</translation>
+    </message>
+    <message>
+        <source>The loss has ended. If it returns: %1</source>
+        <translation>A perda terminou. Se voltar: %1</translation>
+    </message>
+    <message>
+        <source>If you need the events of that time, send only those again that the event store lacks</source>
+        <translation>Se precisar dos eventos desse período, reenvie apenas os que faltam no armazenamento de eventos</translation>
+    </message>
+    <message>
+        <source>Restart the server if its log was deleted. Otherwise check where log4j.properties sends the log</source>
+        <translation>Reinicie o servidor se o log foi excluído. Caso contrário, verifique para onde o log4j.properties envia o log</translation>
+    </message>
+    <message>
+        <source>The log ends before the start is complete</source>
+        <translation>O log termina antes de a inicialização ser concluída</translation>
+    </message>
+    <message>
+        <source>Check whether the server still runs. If not, it was killed, for example for lack of memory</source>
+        <translation>Verifique se o servidor ainda está em execução. Se não, ele foi encerrado à força, por exemplo por falta de memória</translation>
+    </message>
+    <message>
+        <source>Check that the server has deployed analytics.war</source>
+        <translation>Verifique se o servidor implantou o analytics.war</translation>
+    </message>
+    <message>
+        <source>Open port %1 for this computer in the firewall, or use a computer in the network of the nodes. This connection does not use the SSH jump host</source>
+        <translation>Abra a porta %1 para este computador no firewall, ou use um computador na rede dos nós. Esta conexão não usa o host de salto SSH</translation>
+    </message>
+    <message>
+        <source>The newest event is less than a minute old</source>
+        <translation>O evento mais recente tem menos de um minuto</translation>
+    </message>
+    <message>
+        <source>The newest event is between 1 and 10 minutes old</source>
+        <translation>O evento mais recente tem entre 1 e 10 minutos</translation>
+    </message>
+    <message>
+        <source>The newest event is between 10 and 60 minutes old</source>
+        <translation>O evento mais recente tem entre 10 e 60 minutos</translation>
+    </message>
+    <message>
+        <source>The newest event is between 1 and 24 hours old</source>
+        <translation>O evento mais recente tem entre 1 e 24 horas</translation>
+    </message>
+    <message>
+        <source>The newest summary is less than a minute old</source>
+        <translation>O resumo mais recente tem menos de um minuto</translation>
+    </message>
+    <message>
+        <source>The newest summary is between 1 and 10 minutes old</source>
+        <translation>O resumo mais recente tem entre 1 e 10 minutos</translation>
+    </message>
+    <message>
+        <source>The newest summary is between 10 and 60 minutes old</source>
+        <translation>O resumo mais recente tem entre 10 e 60 minutos</translation>
+    </message>
+    <message>
+        <source>The newest summary is between 1 and 24 hours old</source>
+        <translation>O resumo mais recente tem entre 1 e 24 horas</translation>
+    </message>
+    <message>
+        <source>The age of the events was not measured</source>
+        <translation>A idade dos eventos não foi medida</translation>
+    </message>
+    <message>
+        <source>The age of the summaries was not measured</source>
+        <translation>A idade dos resumos não foi medida</translation>
+    </message>
+    <message>
+        <source>Not measured: %1</source>
+        <translation>Não medido: %1</translation>
+    </message>
+    <message>
+        <source>Tables with a record of the last hour: %1 of %2</source>
+        <translation>Tabelas com um registro da última hora: %1 de %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>There was no time for %n further tables</source>
+        <translation>
+            <numerusform>Não houve tempo para mais %n tabela</numerusform>
+            <numerusform>Não houve tempo para mais %n tabelas</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The event ports are open</source>
+        <translation>As portas de eventos estão abertas</translation>
+    </message>
+    <message>
+        <source>The event store responds</source>
+        <translation>O armazenamento de eventos responde</translation>
+    </message>
+    <message>
+        <source>An indexer runs. No search was tried</source>
+        <translation>Um indexador está em execução. Nenhuma pesquisa foi tentada</translation>
+    </message>
+    <message>
+        <source>Spark has a leader</source>
+        <translation>O Spark tem um líder</translation>
+    </message>
+    <message>
+        <source>The portal is deployed. No page was opened</source>
+        <translation>O portal está implantado. Nenhuma página foi aberta</translation>
+    </message>
+    <message>
+        <source>Events are arriving</source>
+        <translation>Os eventos estão chegando</translation>
+    </message>
+    <message>
+        <source>Test event: %1</source>
+        <translation>Evento de teste: %1</translation>
+    </message>
+    <message>
+        <source>The last error in its log, which may be unrelated: %1</source>
+        <translation>O último erro no log, que pode não ter relação: %1</translation>
+    </message>
+    <message>
+        <source>The gap in the search index is still open</source>
+        <translation>A lacuna no índice de pesquisa continua aberta</translation>
+    </message>
+    <message>
+        <source>No gap in the search index is known</source>
+        <translation>Nenhuma lacuna é conhecida no índice de pesquisa</translation>
+    </message>
+    <message>
+        <source>The indexer %1 is not known to be running</source>
+        <translation>Não se sabe se o indexador %1 está em execução</translation>
+    </message>
+    <message>
+        <source>Indexing the events again</source>
+        <translation>Indexando os eventos novamente</translation>
+    </message>
+    <message>
+        <source>The servers were asked to index them again, but searches had not found all of them when the wait ended</source>
+        <translation>Foi pedido aos servidores que os indexassem novamente, mas as pesquisas não tinham encontrado todos ao fim da espera</translation>
+    </message>
+    <message>
+        <source>The events %1 were indexed again, and searches find all of them.</source>
+        <translation>Os eventos %1 foram indexados novamente, e as pesquisas encontram todos eles.</translation>
+    </message>
+    <message>
+        <source>The servers are indexing the events %1 again. The result was not checked, because HBase cannot count them.</source>
+        <translation>Os servidores estão indexando novamente os eventos %1. O resultado não foi verificado, porque o HBase não consegue contá-los.</translation>
+    </message>
+    <message>
+        <source>Searches can miss the events %1. %2.</source>
+        <translation>As pesquisas podem omitir os eventos %1. %2.</translation>
+    </message>
+    <message>
+        <source>To index them later, run: das-setup reindex</source>
+        <translation>Para indexá-los mais tarde, execute: das-setup reindex</translation>
+    </message>
+    <message>
+        <source>To index them later, click Index again on the Cluster page.</source>
+        <translation>Para indexá-los mais tarde, clique em Indexar novamente na página Cluster.</translation>
+    </message>
+    <message>
+        <source>If a stopping analyzer ends Spark&apos;s application, the leader restarts once more.</source>
+        <translation>Se um analisador que está parando encerrar a aplicação do Spark, o líder reinicia mais uma vez.</translation>
+    </message>
+    <message>
+        <source>At the end, the events that searches could miss are indexed again.</source>
+        <translation>No final, os eventos que as pesquisas poderiam omitir são indexados novamente.</translation>
+    </message>
+    <message>
+        <source>Without the administrator&apos;s password, the events of a restart cannot be indexed again. The nodes record that period.</source>
+        <translation>Sem a senha do administrador, os eventos de uma reinicialização não podem ser indexados novamente. Os nós registram esse período.</translation>
+    </message>
+    <message>
+        <source>restarted, because Spark&apos;s application had ended</source>
+        <translation>reiniciado, porque a aplicação do Spark havia terminado</translation>
+    </message>
+    <message>
+        <source>%1 cannot index stored events again</source>
+        <translation>%1 não consegue indexar novamente os eventos armazenados</translation>
+    </message>
+    <message>
+        <source>Searches can miss events that arrive meanwhile, and this version cannot index them again.</source>
+        <translation>As pesquisas podem omitir os eventos que chegarem nesse meio-tempo, e esta versão não consegue indexá-los novamente.</translation>
+    </message>
+    <message>
+        <source>A running Spark script can fail.</source>
+        <translation>Um script do Spark em execução pode falhar.</translation>
+    </message>
+    <message>
+        <source>If it runs, check its load and its log. Otherwise start it: bin/hbase-daemon.sh start master</source>
+        <translation>Se estiver em execução, verifique a carga e o log. Caso contrário, inicie-o: bin/hbase-daemon.sh start master</translation>
+    </message>
+    <message>
+        <source>If it runs, check its load and its log. Otherwise start it: bin/hbase-daemon.sh start regionserver</source>
+        <translation>Se estiver em execução, verifique a carga e o log. Caso contrário, inicie-o: bin/hbase-daemon.sh start regionserver</translation>
+    </message>
+    <message>
+        <source>Start that DataNode. Then check HBase, whose servers stop if they cannot write</source>
+        <translation>Inicie esse DataNode. Depois verifique o HBase, cujos servidores param se não conseguem gravar</translation>
+    </message>
+    <message>
+        <source>It no longer reports to the NameNode</source>
+        <translation>Ele não se reporta mais ao NameNode</translation>
+    </message>
+    <message>
+        <source>since %1</source>
+        <translation>desde %1</translation>
+    </message>
+    <message>
+        <source>around %1</source>
+        <translation>por volta de %1</translation>
+    </message>
+    <message>
+        <source>from %1 to %2</source>
+        <translation>de %1 a %2</translation>
+    </message>
+    <message>
+        <source>Tables</source>
+        <translation>Tabelas</translation>
+    </message>
+    <message>
+        <source>When all indexers run, click Index again on the Cluster page</source>
+        <translation>Quando todos os indexadores estiverem em execução, clique em Indexar novamente na página Cluster</translation>
+    </message>
+    <message>
+        <source>A datasource could not be loaded</source>
+        <translation>Não foi possível carregar uma fonte de dados</translation>
+    </message>
+    <message>
+        <source>An event receiver has logged an error</source>
+        <translation>Um receptor de eventos registrou um erro</translation>
+    </message>
+    <message>
+        <source>Another running server holds the index, so new events are not indexed</source>
+        <translation>Outro servidor em execução mantém o índice, por isso novos eventos não são indexados</translation>
+    </message>
+    <message>
+        <source>Check that all indexers run, then index those events again: das-setup reindex</source>
+        <translation>Verifique se todos os indexadores estão em execução e indexe esses eventos novamente: das-setup reindex</translation>
+    </message>
+    <message>
+        <source>Check that the event store runs, and read the cause below this line</source>
+        <translation>Verifique se o armazenamento de eventos está em execução e leia a causa abaixo desta linha</translation>
+    </message>
+    <message>
+        <source>Correct the cause that the log names, and deploy the execution plan again</source>
+        <translation>Corrija a causa que o log indica e implante o plano de execução novamente</translation>
+    </message>
+    <message>
+        <source>Deploy the stream that this line names</source>
+        <translation>Implante o fluxo que esta linha indica</translation>
+    </message>
+    <message>
+        <source>Events are lost: they are accepted, but not stored</source>
+        <translation>Eventos estão sendo perdidos: são aceitos, mas não armazenados</translation>
+    </message>
+    <message>
+        <source>Events are stored, but not indexed, so searches miss them</source>
+        <translation>Os eventos são armazenados, mas não indexados, por isso as pesquisas os omitem</translation>
+    </message>
+    <message>
+        <source>Events were lost: they were accepted, but not stored</source>
+        <translation>Eventos foram perdidos: foram aceitos, mas não armazenados</translation>
+    </message>
+    <message>
+        <source>Events were stored, but not indexed, so searches miss them</source>
+        <translation>Eventos foram armazenados, mas não indexados, por isso as pesquisas os omitem</translation>
+    </message>
+    <message>
+        <source>Restart this server with DAS Setup, which then has those events indexed again</source>
+        <translation>Reinicie este servidor com o DAS Setup, que depois faz esses eventos serem indexados novamente</translation>
+    </message>
+    <message>
+        <source>Restart this server. If the error returns, correct the reason at the end of this line</source>
+        <translation>Reinicie este servidor. Se o erro voltar, corrija o motivo no final desta linha</translation>
+    </message>
+    <message>
+        <source>Spark failed to start, and the server does not try again</source>
+        <translation>O Spark não conseguiu iniciar, e o servidor não tenta de novo</translation>
+    </message>
+    <message>
+        <source>Spark has logged an error</source>
+        <translation>O Spark registrou um erro</translation>
+    </message>
+    <message>
+        <source>Spark has stopped, for example because too many of its executors have failed</source>
+        <translation>O Spark parou, por exemplo porque muitos dos seus executores falharam</translation>
+    </message>
+    <message>
+        <source>Stop the other server that uses this folder, then restart this one. Do not delete the lock</source>
+        <translation>Pare o outro servidor que usa esta pasta e reinicie este. Não exclua o bloqueio</translation>
+    </message>
+    <message>
+        <source>The REST API has refused a request</source>
+        <translation>A API REST recusou uma solicitação</translation>
+    </message>
+    <message>
+        <source>The deployment synchronizer has failed</source>
+        <translation>O sincronizador de implantação falhou</translation>
+    </message>
+    <message>
+        <source>The event processor has logged an error</source>
+        <translation>O processador de eventos registrou um erro</translation>
+    </message>
+    <message>
+        <source>The event store has logged an error</source>
+        <translation>O armazenamento de eventos registrou um erro</translation>
+    </message>
+    <message>
+        <source>The execution plan %1 could not be deployed, so its results are not written</source>
+        <translation>Não foi possível implantar o plano de execução %1, por isso seus resultados não são gravados</translation>
+    </message>
+    <message>
+        <source>The execution plan %1 waits for a stream, so its results are not written</source>
+        <translation>O plano de execução %1 aguarda um fluxo, por isso seus resultados não são gravados</translation>
+    </message>
+    <message>
+        <source>The indexer has logged an error</source>
+        <translation>O indexador registrou um erro</translation>
+    </message>
+    <message>
+        <source>The portal has logged an error</source>
+        <translation>O portal registrou um erro</translation>
+    </message>
+    <message>
+        <source>The registry has logged an error</source>
+        <translation>O registro do WSO2 anotou um erro</translation>
+    </message>
+    <message>
+        <source>No event is less than 24 hours old</source>
+        <translation>Não há nenhum evento das últimas 24 horas</translation>
+    </message>
+    <message>
+        <source>No summary is less than 24 hours old</source>
+        <translation>Não há nenhum resumo das últimas 24 horas</translation>
+    </message>
+    <message>
+        <source>No table of events exists yet</source>
+        <translation>Ainda não há nenhuma tabela de eventos</translation>
+    </message>
+    <message>
+        <source>No table of summaries exists yet</source>
+        <translation>Ainda não há nenhuma tabela de resumos</translation>
+    </message>
+    <message>
+        <source>No tables exist yet</source>
+        <translation>Ainda não há tabelas</translation>
+    </message>
+    <message>
+        <source>Restart the analyzers. If the error returns, read the executor&apos;s log</source>
+        <translation>Reinicie os analisadores. Se o erro voltar, leia o log do executor</translation>
+    </message>
 </context>
 <context>
     <name>das::AccessPanel</name>
@@ -12552,6 +12886,10 @@ antes: %2</translation>
         <source>Select a node with the mouse or the arrow keys to see its issues, to read its log, or to start it. F8 selects the next node with an issue.</source>
         <translation>Selecione um nó com o mouse ou as setas para ver seus problemas, ler seu log ou iniciá-lo. F8 seleciona o próximo nó com um problema.</translation>
     </message>
+    <message>
+        <source>The events are being indexed again.</source>
+        <translation>Os eventos estão sendo indexados novamente.</translation>
+    </message>
 </context>
 <context>
     <name>das::ClusterPanel</name>
@@ -12578,10 +12916,6 @@ antes: %2</translation>
     <message>
         <source>Show &amp;log</source>
         <translation>&amp;Mostrar log</translation>
-    </message>
-    <message>
-        <source>Addresses</source>
-        <translation>Endereços</translation>
     </message>
     <message>
         <source>Sending a test event...</source>
@@ -12626,6 +12960,18 @@ antes: %2</translation>
     <message>
         <source>&amp;Open console</source>
         <translation>A&amp;brir console</translation>
+    </message>
+    <message>
+        <source>I&amp;ndex again</source>
+        <translation>Inde&amp;xar novamente</translation>
+    </message>
+    <message>
+        <source>Has the events indexed again that searches can miss.</source>
+        <translation>Indexa novamente os eventos que as pesquisas podem omitir.</translation>
+    </message>
+    <message>
+        <source>Overview</source>
+        <translation>Visão geral</translation>
     </message>
 </context>
 <context>
@@ -16023,10 +16369,6 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
         <translation>%1 tem %2 MB livres, mas a cópia do índice precisa de %3 MB: libere espaço em disco</translation>
     </message>
     <message>
-        <source>%1 has %2 MB free: free at least 2 GB for logs, indexes and Spark</source>
-        <translation>%1 tem %2 MB livres: libere pelo menos 2 GB para logs, índices e o Spark</translation>
-    </message>
-    <message>
         <source>%1 has the name %2 on this host, but %3 in the plan: correct its reverse lookup in DNS or /etc/hosts</source>
         <translation>%1 tem o nome %2 neste host, mas %3 no plano: corrija a resolução reversa no DNS ou em /etc/hosts</translation>
     </message>
@@ -16183,10 +16525,6 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
         <translation>as portas de eventos ficam abertas quando %1 inicia o servidor por conta própria: só a unidade do DAS Setup as fecha, com o systemd 231 ou posterior e sem EnvironmentFile</translation>
     </message>
     <message>
-        <source>the heap size is %1 MB of this host&apos;s %2 MB: leave 1 GB for Java itself and the system</source>
-        <translation>o tamanho do heap é de %1 MB dos %2 MB deste host: deixe 1 GB para o próprio Java e o sistema</translation>
-    </message>
-    <message>
         <source>the heap size is %1 MB, but this host has %2 MB: add memory, or set a smaller heap size in the plan</source>
         <translation>o tamanho do heap é de %1 MB, mas este host tem %2 MB: adicione memória ou defina um heap menor no plano</translation>
     </message>
@@ -16241,6 +16579,18 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
     <message>
         <source>the ports %1 are in use by other programs: stop them, or give this node another port offset in the plan</source>
         <translation>as portas %1 estão em uso por outros programas: encerre-os ou dê a este nó outro deslocamento de portas no plano</translation>
+    </message>
+    <message>
+        <source>%1 has %2 MB free, but the roles of this node need %3 MB: free some disk space</source>
+        <translation>%1 tem %2 MB livres, mas as funções deste nó precisam de %3 MB: libere espaço em disco</translation>
+    </message>
+    <message>
+        <source>the heap needs %1 MB and Spark&apos;s executors %2 MB, but this host has %3 MB: add memory, or reduce spark.worker.memory and spark.executor.memory in spark-defaults.conf</source>
+        <translation>o heap precisa de %1 MB e os executores do Spark de %2 MB, mas este host tem %3 MB: adicione memória ou reduza spark.worker.memory e spark.executor.memory em spark-defaults.conf</translation>
+    </message>
+    <message>
+        <source>the server may use %1 MB of this host&apos;s %2 MB: leave 1 GB for Java itself and the system</source>
+        <translation>o servidor pode usar %1 MB dos %2 MB deste host: deixe 1 GB para o próprio Java e o sistema</translation>
     </message>
 </context>
 <context>

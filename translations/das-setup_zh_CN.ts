@@ -3206,14 +3206,6 @@
         <translation>请将提供程序的类与原始文件比较</translation>
     </message>
     <message>
-        <source>The datasources of a file could not be loaded</source>
-        <translation>无法加载某个文件中的数据源</translation>
-    </message>
-    <message>
-        <source>Read the reason at the end of this line</source>
-        <translation>请查看此行末尾的原因</translation>
-    </message>
-    <message>
         <source>HDFS was in safe mode when the node started</source>
         <translation>节点启动时 HDFS 处于安全模式</translation>
     </message>
@@ -3442,10 +3434,6 @@
         <translation>请重启分析器</translation>
     </message>
     <message>
-        <source>Spark failed to start</source>
-        <translation>Spark 启动失败</translation>
-    </message>
-    <message>
         <source>A script was started on a node that is not an analyzer</source>
         <translation>脚本在非分析器节点上启动</translation>
     </message>
@@ -3514,20 +3502,8 @@
         <translation>无法在 Subversion 仓库中创建目录</translation>
     </message>
     <message>
-        <source>Artifacts could not be checked out from Subversion</source>
-        <translation>无法从 Subversion 检出工件</translation>
-    </message>
-    <message>
         <source>Artifacts could not be committed to Subversion</source>
         <translation>无法将工件提交到 Subversion</translation>
-    </message>
-    <message>
-        <source>The deployment synchronizer failed to start</source>
-        <translation>部署同步器启动失败</translation>
-    </message>
-    <message>
-        <source>A run of the deployment synchronizer failed</source>
-        <translation>部署同步器的一次运行失败</translation>
     </message>
     <message>
         <source>Unversioned files block the checkout from Subversion</source>
@@ -4348,10 +4324,6 @@
         <translation>节点的某个磁盘已满</translation>
     </message>
     <message>
-        <source>An index is locked by a server that was killed</source>
-        <translation>索引被已强制终止的服务器锁定</translation>
-    </message>
-    <message>
         <source>A table is missing</source>
         <translation>缺少表</translation>
     </message>
@@ -4412,10 +4384,6 @@
         <translation>此节点无法访问任何 HDFS DataNode</translation>
     </message>
     <message>
-        <source>Nothing to do, unless it is repeated</source>
-        <translation>除非反复出现，否则无需处理</translation>
-    </message>
-    <message>
         <source>Increase the user&apos;s limit (nofile), then restart the server</source>
         <translation>请提高该用户的上限（nofile），然后重启服务器</translation>
     </message>
@@ -4430,10 +4398,6 @@
     <message>
         <source>The host name leads to an address that this host does not have</source>
         <translation>主机名指向的地址不属于此主机</translation>
-    </message>
-    <message>
-        <source>Stop the node, delete the write.lock named in this line, then start the node</source>
-        <translation>请停止节点，删除此行指出的 write.lock，然后启动节点</translation>
     </message>
     <message>
         <source>The NameNode in the plan is on standby</source>
@@ -5346,10 +5310,6 @@
         <translation>连接的一方不信任另一方的证书</translation>
     </message>
     <message>
-        <source>Spark has stopped, for example after a database outage</source>
-        <translation>Spark 已停止，例如在数据库中断之后</translation>
-    </message>
-    <message>
         <source>The JDBC driver is missing</source>
         <translation>缺少 JDBC 驱动</translation>
     </message>
@@ -5918,10 +5878,6 @@
     <message>
         <source>The password of a keystore is wrong</source>
         <translation>密钥库密码错误</translation>
-    </message>
-    <message>
-        <source>The registry cannot use its database</source>
-        <translation>注册表无法使用其数据库</translation>
     </message>
     <message>
         <source>%1 is missing; use --secrets FILE</source>
@@ -6844,10 +6800,6 @@
         <translation>%1 上的 REST API 响应不符合预期（HTTP 状态 %2）</translation>
     </message>
     <message>
-        <source>Check that the server has deployed analytics.war and accepts the administrator&apos;s password, or open the table %1 in the console&apos;s Data Explorer</source>
-        <translation>请确认服务器已部署 analytics.war 且接受管理员密码，或在控制台的 Data Explorer 中打开表 %1</translation>
-    </message>
-    <message>
         <source>The test event could not be read back at the step &quot;%1&quot; on %2</source>
         <translation>在 %2 的“%1”步骤中未能读回测试事件</translation>
     </message>
@@ -6920,16 +6872,8 @@
         <translation>请重新部署方案，以将其他分析器的安装目录链接到此目录</translation>
     </message>
     <message>
-        <source>Read the executor&apos;s log</source>
-        <translation>请查看 Executor 的日志</translation>
-    </message>
-    <message>
         <source>The disk has only %1 MB free</source>
         <translation>磁盘仅剩 %1 MB 可用空间</translation>
-    </message>
-    <message>
-        <source>Free at least 2 GB for logs, indexes and Spark</source>
-        <translation>请为日志、索引和 Spark 腾出至少 2 GB 空间</translation>
     </message>
     <message>
         <source>The server&apos;s certificate expired on %1</source>
@@ -6966,10 +6910,6 @@
     <message>
         <source>no response</source>
         <translation>无响应</translation>
-    </message>
-    <message>
-        <source>Open port %1 for this computer in the firewall, or send the test event from a computer in the network of the nodes. The event does not use the SSH jump host</source>
-        <translation>请在防火墙中对本机开放端口 %1，或从节点所在网络中的计算机发送测试事件。事件不经过 SSH 跳板机</translation>
     </message>
     <message>
         <source>The TLS handshake with %1 has failed: %2</source>
@@ -7436,10 +7376,6 @@
         <translation>请比较集群域和成员，然后重启此接收器</translation>
     </message>
     <message>
-        <source>Check where log4j.properties sends the log</source>
-        <translation>请检查 log4j.properties 将日志输出到何处</translation>
-    </message>
-    <message>
         <source>Choose its log with --logs %1=FILE</source>
         <translation>请用 --logs %1=FILE 指定其日志</translation>
     </message>
@@ -7573,10 +7509,6 @@
         <translation>请将该名称添加到证书，或将 portal/configs/designer.json 中的 hostname 设为证书已有的名称</translation>
     </message>
     <message>
-        <source>Check that all indexers and the event store run, and read the cause below this line</source>
-        <translation>请确认所有索引器和事件存储都在运行，并查看此行之后的原因</translation>
-    </message>
-    <message>
         <source>Check that receiver&apos;s address, certificate and password in the file in deployment/server/eventpublishers</source>
         <translation>请在 deployment/server/eventpublishers 下的文件中检查该接收器的地址、证书和密码</translation>
     </message>
@@ -7611,10 +7543,6 @@
     <message>
         <source>If this continues although all nodes run, restart this node</source>
         <translation>如果所有节点都在运行但问题仍然存在，请重启此节点</translation>
-    </message>
-    <message>
-        <source>If you have removed both, or have cancelled a test event, nothing needs to be done</source>
-        <translation>如果您已将两者都移除，或取消过测试事件，则无需处理</translation>
     </message>
     <message>
         <source>Install Java 8, set JAVA_HOME to it, and start the server again</source>
@@ -9714,10 +9642,6 @@
         <translation>输出包含以下键的 JSON 对象：%1</translation>
     </message>
     <message>
-        <source>It asks each node over SSH, or directly if all installation folders are on this computer and no SSH user is given. The databases and the other services are asked from the nodes, without a password. Exit code 1: a node or a service is down, there is an error, or the test event has not passed. With --logs, only an error in the logs counts.</source>
-        <translation>通过 SSH 查询每个节点；如果所有安装目录都在本机且未指定 SSH 用户，则直接查询。数据库和其他服务从节点上查询，不使用密码。退出码 1：有节点或服务宕机、存在错误，或测试事件未通过。使用 --logs 时，仅计入日志中的错误。</translation>
-    </message>
-    <message>
         <source>Split brain: the nodes form separate clusters (%1)</source>
         <translation>脑裂：节点形成了相互独立的集群（%1）</translation>
     </message>
@@ -9808,18 +9732,6 @@
         <translation>无需再处理。现在流已存在</translation>
     </message>
     <message>
-        <source>This happened while the server stopped. Send those events again if you need them</source>
-        <translation>这发生在服务器停止的过程中。如有需要，请重新发送这些事件</translation>
-    </message>
-    <message>
-        <source>This happened during the start. Send those events again if you need them</source>
-        <translation>这发生在启动期间。如有需要，请重新发送这些事件</translation>
-    </message>
-    <message>
-        <source>The loss has ended. Send those events again if you need them</source>
-        <translation>事件已不再丢失。如有需要，请重新发送这些事件</translation>
-    </message>
-    <message>
         <source>Searches through this node miss events, because it has no owner for %1 of %2 index shards</source>
         <translation>通过此节点搜索会遗漏事件，因为在此节点上，%2 个索引分片中有 %1 个没有所有者</translation>
     </message>
@@ -9846,10 +9758,6 @@
     <message>
         <source>Events may have been lost from the failure of the active receiver until this one took over at %1</source>
         <translation>从主用接收器故障到此接收器于 %1 接管期间，可能有事件丢失</translation>
-    </message>
-    <message>
-        <source>Send the events of that time again if you need them</source>
-        <translation>如有需要，请重新发送该时段的事件</translation>
     </message>
     <message>
         <source>With this plan, a failover takes up to about %1 s. The log does not show the number of events</source>
@@ -9984,10 +9892,6 @@
         <translation>请启动 ZooKeeper，然后检查 HBase：仲裁组长时间中断后，其服务器会停止</translation>
     </message>
     <message>
-        <source>Start it: bin/hbase-daemon.sh start regionserver</source>
-        <translation>请启动它：bin/hbase-daemon.sh start regionserver</translation>
-    </message>
-    <message>
         <source>Start that server. If it runs, check its load, its address and the firewall</source>
         <translation>请启动该服务器。如果已在运行，请检查其负载、地址和防火墙</translation>
     </message>
@@ -10062,10 +9966,6 @@
         <translation>请排除日志指出的原因，并在管理控制台中试运行脚本</translation>
     </message>
     <message>
-        <source>Events are lost: they are accepted, but not stored or not indexed</source>
-        <translation>事件正在丢失：已被接受，但未存储或未建立索引</translation>
-    </message>
-    <message>
         <source>Events of the event publisher %1 were lost, because it could not deliver them</source>
         <translation>事件发布器 %1 有事件因无法投递而丢失</translation>
     </message>
@@ -10082,20 +9982,12 @@
         <translation>事件已丢失，因为此节点无法将其转发到此行中的地址</translation>
     </message>
     <message>
-        <source>Events were lost: they were accepted, but not stored or not indexed</source>
-        <translation>事件已丢失：已被接受，但未存储或未建立索引</translation>
-    </message>
-    <message>
         <source>Find the program that uses up the ports of the host (ss -tanp), or remove AUTO_SERVER from the URL of the H2 datasource</source>
         <translation>请找出耗尽主机端口的程序（ss -tanp），或从 H2 数据源的 URL 中移除 AUTO_SERVER</translation>
     </message>
     <message>
         <source>Harmless: no browser had a live chart open</source>
         <translation>无影响：当时没有浏览器打开实时图表</translation>
-    </message>
-    <message>
-        <source>Read the cause below this line, and test the user with das-setup test</source>
-        <translation>请查看此行下方的原因，并用 das-setup test 测试该用户</translation>
     </message>
     <message>
         <source>Read the cause in and below this line, correct it, then restart the node</source>
@@ -10402,10 +10294,6 @@
         <translation>临时防火墙规则会阻止 Thrift 和二进制客户端连接启动中的接收器。如果客户端队列已满或事件通过其他方式到达，仍可能丢失事件。</translation>
     </message>
     <message>
-        <source>Searches can miss events that arrive meanwhile until the index is rebuilt, and a running Spark script can fail.</source>
-        <translation>在重建索引之前，搜索可能遗漏此期间到达的事件，正在运行的 Spark 脚本也可能失败。</translation>
-    </message>
-    <message>
         <source>%1: %2 replaces the file %3 on %4, which holds %5.</source>
         <translation>%1：%2 将取代 %4 上的文件 %3（%5）。</translation>
     </message>
@@ -10628,16 +10516,8 @@
         <translation>数据库服务器曾是备用服务器，事件已丢失</translation>
     </message>
     <message>
-        <source>Rebuild the index, as the page &quot;What is supported&quot; of the guide describes</source>
-        <translation>请按指南中“What is supported”页面的说明重建索引</translation>
-    </message>
-    <message>
         <source>Restart the server. If the database was restarted before, set testOnBorrow to true and validationInterval to 0 in the datasource. Otherwise increase its maxActive</source>
         <translation>请重启服务器。如果数据库此前重启过，请在数据源中将 testOnBorrow 设为 true、validationInterval 设为 0，否则请增大 maxActive</translation>
-    </message>
-    <message>
-        <source>Restart this server. Then rebuild the index, as the page &quot;What is supported&quot; of the guide describes</source>
-        <translation>请重启此服务器，然后按指南中“What is supported”页面的说明重建索引</translation>
     </message>
     <message>
         <source>Run das-setup test, which checks the privileges and the server&apos;s settings. If it passes after a switchover of the database, restart the server, whose pool still uses the old primary. Otherwise compare rdbms-config.xml with the original file</source>
@@ -12023,6 +11903,458 @@
         <source>Go to field</source>
         <translation>转到字段</translation>
     </message>
+    <message>
+        <source>Has the events indexed again that searches can miss</source>
+        <translation>重新索引搜索可能遗漏的事件</translation>
+    </message>
+    <message>
+        <source>Use it when the status warns of a gap in the search index. It needs the administrator&apos;s password, and all indexers must be running. It waits up to three minutes until searches find the events, and fails otherwise.</source>
+        <translation>当状态警告搜索索引存在缺口时使用。此命令需要管理员密码，且所有索引器都必须正在运行。它最多等待三分钟，直到搜索能找到这些事件，否则失败。</translation>
+    </message>
+    <message>
+        <source>Lists the tables, and prints all issues and hints in full</source>
+        <translation>列出各表，并完整输出所有问题和提示</translation>
+    </message>
+    <message>
+        <source>It asks each node over SSH, or directly if all installation folders are on this computer and no SSH user is given. The databases and the other services are asked from the nodes, without a password. If this computer has the administrator&apos;s password, it also shows how recent the events and summaries are. Exit code 1: a node or a service is down, there is an error, or the test event has not passed. With --logs, only an error in the logs counts.</source>
+        <translation>通过 SSH 询问每个节点；如果所有安装目录都在本机且未指定 SSH 用户，则直接询问。数据库和其他服务从节点上询问，不使用密码。如果本机有管理员密码，还会显示事件和汇总的新旧程度。退出码 1：某个节点或服务已停止、存在错误，或测试事件未通过。使用 --logs 时，只计入日志中的错误。</translation>
+    </message>
+    <message>
+        <source>Waiting for the servers</source>
+        <translation>正在等待服务器</translation>
+    </message>
+    <message numerus="yes">
+        <source>- %n further consequences</source>
+        <translation>
+            <numerusform>- 另有 %n 个后果</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Still working (%1 s): %2</source>
+        <translation>仍在进行（%1 秒）：%2</translation>
+    </message>
+    <message>
+        <source>Check the administrator&apos;s password (%1)</source>
+        <translation>请检查管理员密码（%1）</translation>
+    </message>
+    <message>
+        <source>This computer does not have the administrator&apos;s password</source>
+        <translation>本机没有管理员密码</translation>
+    </message>
+    <message>
+        <source>No running server listens on its HTTPS port</source>
+        <translation>没有正在运行的服务器在监听其 HTTPS 端口</translation>
+    </message>
+    <message>
+        <source>The administrator&apos;s password was refused. It is tried again when it changes, or with a test event</source>
+        <translation>管理员密码被拒绝。密码更改后或发送测试事件时会再次尝试</translation>
+    </message>
+    <message>
+        <source>This node needs %1 MB free</source>
+        <translation>此节点需要 %1 MB 可用空间</translation>
+    </message>
+    <message>
+        <source>Add space, and add an indexer if this queue keeps growing. Do not delete it: it holds the events that are still to be indexed</source>
+        <translation>请增加空间；如果此队列持续增长，请添加索引器。不要删除它：其中保存着尚待索引的事件</translation>
+    </message>
+    <message>
+        <source>Add space, or delete the old files in that folder</source>
+        <translation>请增加空间，或删除该目录中的旧文件</translation>
+    </message>
+    <message>
+        <source>Add space, or delete files that do not belong to the server</source>
+        <translation>请增加空间，或删除不属于服务器的文件</translation>
+    </message>
+    <message>
+        <source>The server&apos;s largest data folder is %1, with %2 MB</source>
+        <translation>服务器最大的数据目录是 %1，占用 %2 MB</translation>
+    </message>
+    <message>
+        <source>The server writes to a log that was deleted</source>
+        <translation>服务器正在写入已被删除的日志</translation>
+    </message>
+    <message>
+        <source>Restart the server, which then creates a new log</source>
+        <translation>请重启服务器，它随后会创建新日志</translation>
+    </message>
+    <message>
+        <source>Java has crashed %1</source>
+        <translation>Java 于%1崩溃</translation>
+    </message>
+    <message>
+        <source>Its report is %1</source>
+        <translation>其报告为 %1</translation>
+    </message>
+    <message>
+        <source>Read the beginning of that report, and update Java 8 if it crashes again</source>
+        <translation>请阅读该报告的开头；如果再次崩溃，请更新 Java 8</translation>
+    </message>
+    <message>
+        <source>Searches can miss the events %1</source>
+        <translation>搜索可能遗漏%1的事件</translation>
+    </message>
+    <message>
+        <source>When all indexers run, index them again: das-setup reindex</source>
+        <translation>所有索引器都在运行后，请重新索引：das-setup reindex</translation>
+    </message>
+    <message>
+        <source>This happened while the server stopped. %1</source>
+        <translation>这发生在服务器停止期间。%1</translation>
+    </message>
+    <message>
+        <source>This happened during the start. %1</source>
+        <translation>这发生在启动期间。%1</translation>
+    </message>
+    <message>
+        <source>The loss has ended. %1</source>
+        <translation>丢失已结束。%1</translation>
+    </message>
+    <message>
+        <source>The loss has ended. If it returns: %1</source>
+        <translation>丢失已结束。如果再次出现：%1</translation>
+    </message>
+    <message>
+        <source>If you need the events of that time, send only those again that the event store lacks</source>
+        <translation>如果需要该时段的事件，请只重发事件存储中缺少的那些</translation>
+    </message>
+    <message>
+        <source>Restart the server if its log was deleted. Otherwise check where log4j.properties sends the log</source>
+        <translation>如果日志已被删除，请重启服务器。否则请检查 log4j.properties 将日志写到何处</translation>
+    </message>
+    <message>
+        <source>The log ends before the start is complete</source>
+        <translation>日志在启动完成之前结束</translation>
+    </message>
+    <message>
+        <source>Check whether the server still runs. If not, it was killed, for example for lack of memory</source>
+        <translation>请检查服务器是否仍在运行。如果不在运行，则它已被强制终止，例如因内存不足</translation>
+    </message>
+    <message>
+        <source>Check that the server has deployed analytics.war</source>
+        <translation>请检查服务器是否已部署 analytics.war</translation>
+    </message>
+    <message>
+        <source>Open port %1 for this computer in the firewall, or use a computer in the network of the nodes. This connection does not use the SSH jump host</source>
+        <translation>请在防火墙中为本机开放端口 %1，或使用节点所在网络中的计算机。此连接不使用 SSH 跳板机</translation>
+    </message>
+    <message>
+        <source>The newest event is less than a minute old</source>
+        <translation>最新事件距今不到一分钟</translation>
+    </message>
+    <message>
+        <source>The newest event is between 1 and 10 minutes old</source>
+        <translation>最新事件距今 1 到 10 分钟</translation>
+    </message>
+    <message>
+        <source>The newest event is between 10 and 60 minutes old</source>
+        <translation>最新事件距今 10 到 60 分钟</translation>
+    </message>
+    <message>
+        <source>The newest event is between 1 and 24 hours old</source>
+        <translation>最新事件距今 1 到 24 小时</translation>
+    </message>
+    <message>
+        <source>The newest summary is less than a minute old</source>
+        <translation>最新汇总距今不到一分钟</translation>
+    </message>
+    <message>
+        <source>The newest summary is between 1 and 10 minutes old</source>
+        <translation>最新汇总距今 1 到 10 分钟</translation>
+    </message>
+    <message>
+        <source>The newest summary is between 10 and 60 minutes old</source>
+        <translation>最新汇总距今 10 到 60 分钟</translation>
+    </message>
+    <message>
+        <source>The newest summary is between 1 and 24 hours old</source>
+        <translation>最新汇总距今 1 到 24 小时</translation>
+    </message>
+    <message>
+        <source>The age of the events was not measured</source>
+        <translation>未测量事件的新旧程度</translation>
+    </message>
+    <message>
+        <source>The age of the summaries was not measured</source>
+        <translation>未测量汇总的新旧程度</translation>
+    </message>
+    <message>
+        <source>Not measured: %1</source>
+        <translation>未测量：%1</translation>
+    </message>
+    <message>
+        <source>Tables with a record of the last hour: %1 of %2</source>
+        <translation>最近一小时内有记录的表：%1 个，共 %2 个</translation>
+    </message>
+    <message numerus="yes">
+        <source>There was no time for %n further tables</source>
+        <translation>
+            <numerusform>来不及测量另外 %n 个表</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The event ports are open</source>
+        <translation>事件端口已开放</translation>
+    </message>
+    <message>
+        <source>The event store responds</source>
+        <translation>事件存储有响应</translation>
+    </message>
+    <message>
+        <source>An indexer runs. No search was tried</source>
+        <translation>有索引器在运行。未尝试搜索</translation>
+    </message>
+    <message>
+        <source>Spark has a leader</source>
+        <translation>Spark 有主节点</translation>
+    </message>
+    <message>
+        <source>The portal is deployed. No page was opened</source>
+        <translation>门户已部署。未打开任何页面</translation>
+    </message>
+    <message>
+        <source>Events are arriving</source>
+        <translation>事件正在到达</translation>
+    </message>
+    <message>
+        <source>Test event: %1</source>
+        <translation>测试事件：%1</translation>
+    </message>
+    <message>
+        <source>The last error in its log, which may be unrelated: %1</source>
+        <translation>其日志中的最后一个错误（可能无关）：%1</translation>
+    </message>
+    <message>
+        <source>The gap in the search index is still open</source>
+        <translation>搜索索引的缺口仍未补上</translation>
+    </message>
+    <message>
+        <source>No gap in the search index is known</source>
+        <translation>搜索索引没有已知缺口</translation>
+    </message>
+    <message>
+        <source>The indexer %1 is not known to be running</source>
+        <translation>无法确认索引器 %1 正在运行</translation>
+    </message>
+    <message>
+        <source>Indexing the events again</source>
+        <translation>正在重新索引事件</translation>
+    </message>
+    <message>
+        <source>The servers were asked to index them again, but searches had not found all of them when the wait ended</source>
+        <translation>已要求服务器重新索引，但等待结束时搜索仍未找到全部事件</translation>
+    </message>
+    <message>
+        <source>The events %1 were indexed again, and searches find all of them.</source>
+        <translation>%1的事件已重新索引，搜索可以全部找到。</translation>
+    </message>
+    <message>
+        <source>The servers are indexing the events %1 again. The result was not checked, because HBase cannot count them.</source>
+        <translation>服务器正在重新索引%1的事件。由于 HBase 无法计数，结果未经检查。</translation>
+    </message>
+    <message>
+        <source>Searches can miss the events %1. %2.</source>
+        <translation>搜索可能遗漏%1的事件。%2。</translation>
+    </message>
+    <message>
+        <source>To index them later, run: das-setup reindex</source>
+        <translation>若要稍后索引，请运行：das-setup reindex</translation>
+    </message>
+    <message>
+        <source>To index them later, click Index again on the Cluster page.</source>
+        <translation>若要稍后索引，请在“集群”页面点击“重新索引”。</translation>
+    </message>
+    <message>
+        <source>If a stopping analyzer ends Spark&apos;s application, the leader restarts once more.</source>
+        <translation>如果正在停止的分析器导致 Spark 应用结束，主节点会再重启一次。</translation>
+    </message>
+    <message>
+        <source>At the end, the events that searches could miss are indexed again.</source>
+        <translation>最后会重新索引搜索可能遗漏的事件。</translation>
+    </message>
+    <message>
+        <source>Without the administrator&apos;s password, the events of a restart cannot be indexed again. The nodes record that period.</source>
+        <translation>没有管理员密码，就无法重新索引重启期间的事件。节点会记录该时段。</translation>
+    </message>
+    <message>
+        <source>restarted, because Spark&apos;s application had ended</source>
+        <translation>已重启，因为 Spark 应用已结束</translation>
+    </message>
+    <message>
+        <source>%1 cannot index stored events again</source>
+        <translation>%1 无法重新索引已存储的事件</translation>
+    </message>
+    <message>
+        <source>Searches can miss events that arrive meanwhile, and this version cannot index them again.</source>
+        <translation>搜索可能遗漏此期间到达的事件，而此版本无法重新索引它们。</translation>
+    </message>
+    <message>
+        <source>A running Spark script can fail.</source>
+        <translation>正在运行的 Spark 脚本可能失败。</translation>
+    </message>
+    <message>
+        <source>If it runs, check its load and its log. Otherwise start it: bin/hbase-daemon.sh start master</source>
+        <translation>如果它在运行，请检查其负载和日志。否则请启动它：bin/hbase-daemon.sh start master</translation>
+    </message>
+    <message>
+        <source>If it runs, check its load and its log. Otherwise start it: bin/hbase-daemon.sh start regionserver</source>
+        <translation>如果它在运行，请检查其负载和日志。否则请启动它：bin/hbase-daemon.sh start regionserver</translation>
+    </message>
+    <message>
+        <source>Start that DataNode. Then check HBase, whose servers stop if they cannot write</source>
+        <translation>请启动该 DataNode。然后检查 HBase，其服务器在无法写入时会停止</translation>
+    </message>
+    <message>
+        <source>It no longer reports to the NameNode</source>
+        <translation>它已不再向 NameNode 报告</translation>
+    </message>
+    <message>
+        <source>since %1</source>
+        <translation>自 %1 起</translation>
+    </message>
+    <message>
+        <source>around %1</source>
+        <translation>约 %1</translation>
+    </message>
+    <message>
+        <source>from %1 to %2</source>
+        <translation>从 %1 到 %2</translation>
+    </message>
+    <message>
+        <source>Tables</source>
+        <translation>表</translation>
+    </message>
+    <message>
+        <source>When all indexers run, click Index again on the Cluster page</source>
+        <translation>所有索引器都在运行后，请在“集群”页面点击“重新索引”</translation>
+    </message>
+    <message>
+        <source>A datasource could not be loaded</source>
+        <translation>无法加载某个数据源</translation>
+    </message>
+    <message>
+        <source>An event receiver has logged an error</source>
+        <translation>某个事件接收器记录了错误</translation>
+    </message>
+    <message>
+        <source>Another running server holds the index, so new events are not indexed</source>
+        <translation>另一个正在运行的服务器占用了索引，因此新事件不会被索引</translation>
+    </message>
+    <message>
+        <source>Check that all indexers run, then index those events again: das-setup reindex</source>
+        <translation>请确认所有索引器都在运行，然后重新索引这些事件：das-setup reindex</translation>
+    </message>
+    <message>
+        <source>Check that the event store runs, and read the cause below this line</source>
+        <translation>请检查事件存储是否在运行，并阅读此行下方的原因</translation>
+    </message>
+    <message>
+        <source>Correct the cause that the log names, and deploy the execution plan again</source>
+        <translation>请纠正日志指出的原因，然后重新部署执行计划</translation>
+    </message>
+    <message>
+        <source>Deploy the stream that this line names</source>
+        <translation>请部署此行指出的流</translation>
+    </message>
+    <message>
+        <source>Events are lost: they are accepted, but not stored</source>
+        <translation>事件正在丢失：已被接受，但未存储</translation>
+    </message>
+    <message>
+        <source>Events are stored, but not indexed, so searches miss them</source>
+        <translation>事件已存储但未被索引，因此搜索会遗漏它们</translation>
+    </message>
+    <message>
+        <source>Events were lost: they were accepted, but not stored</source>
+        <translation>事件曾丢失：已被接受，但未存储</translation>
+    </message>
+    <message>
+        <source>Events were stored, but not indexed, so searches miss them</source>
+        <translation>有事件已存储但未被索引，因此搜索会遗漏它们</translation>
+    </message>
+    <message>
+        <source>Restart this server with DAS Setup, which then has those events indexed again</source>
+        <translation>请用 DAS Setup 重启此服务器，它随后会重新索引这些事件</translation>
+    </message>
+    <message>
+        <source>Restart this server. If the error returns, correct the reason at the end of this line</source>
+        <translation>请重启此服务器。如果错误再次出现，请纠正此行末尾给出的原因</translation>
+    </message>
+    <message>
+        <source>Spark failed to start, and the server does not try again</source>
+        <translation>Spark 启动失败，且服务器不会重试</translation>
+    </message>
+    <message>
+        <source>Spark has logged an error</source>
+        <translation>Spark 记录了错误</translation>
+    </message>
+    <message>
+        <source>Spark has stopped, for example because too many of its executors have failed</source>
+        <translation>Spark 已停止，例如因为失败的执行器过多</translation>
+    </message>
+    <message>
+        <source>Stop the other server that uses this folder, then restart this one. Do not delete the lock</source>
+        <translation>请停止使用此目录的另一个服务器，然后重启此服务器。不要删除该锁</translation>
+    </message>
+    <message>
+        <source>The REST API has refused a request</source>
+        <translation>REST API 拒绝了一个请求</translation>
+    </message>
+    <message>
+        <source>The deployment synchronizer has failed</source>
+        <translation>部署同步器失败</translation>
+    </message>
+    <message>
+        <source>The event processor has logged an error</source>
+        <translation>事件处理器记录了错误</translation>
+    </message>
+    <message>
+        <source>The event store has logged an error</source>
+        <translation>事件存储记录了错误</translation>
+    </message>
+    <message>
+        <source>The execution plan %1 could not be deployed, so its results are not written</source>
+        <translation>无法部署执行计划 %1，因此不会写入其结果</translation>
+    </message>
+    <message>
+        <source>The execution plan %1 waits for a stream, so its results are not written</source>
+        <translation>执行计划 %1 正在等待某个流，因此不会写入其结果</translation>
+    </message>
+    <message>
+        <source>The indexer has logged an error</source>
+        <translation>索引器记录了错误</translation>
+    </message>
+    <message>
+        <source>The portal has logged an error</source>
+        <translation>门户记录了错误</translation>
+    </message>
+    <message>
+        <source>The registry has logged an error</source>
+        <translation>注册表记录了错误</translation>
+    </message>
+    <message>
+        <source>No event is less than 24 hours old</source>
+        <translation>最近 24 小时内没有事件</translation>
+    </message>
+    <message>
+        <source>No summary is less than 24 hours old</source>
+        <translation>最近 24 小时内没有汇总</translation>
+    </message>
+    <message>
+        <source>No table of events exists yet</source>
+        <translation>尚无事件表</translation>
+    </message>
+    <message>
+        <source>No table of summaries exists yet</source>
+        <translation>尚无汇总表</translation>
+    </message>
+    <message>
+        <source>No tables exist yet</source>
+        <translation>尚无任何表</translation>
+    </message>
+    <message>
+        <source>Restart the analyzers. If the error returns, read the executor&apos;s log</source>
+        <translation>请重启分析器。如果错误再次出现，请阅读执行器的日志</translation>
+    </message>
 </context>
 <context>
     <name>das::AccessPanel</name>
@@ -12504,6 +12836,10 @@ before: %2</source>
         <source>Select a node with the mouse or the arrow keys to see its issues, to read its log, or to start it. F8 selects the next node with an issue.</source>
         <translation>用鼠标或方向键选择节点，可查看其问题、阅读其日志或启动它。F8 选择下一个有问题的节点。</translation>
     </message>
+    <message>
+        <source>The events are being indexed again.</source>
+        <translation>正在重新索引事件。</translation>
+    </message>
 </context>
 <context>
     <name>das::ClusterPanel</name>
@@ -12530,10 +12866,6 @@ before: %2</source>
     <message>
         <source>Show &amp;log</source>
         <translation>显示日志(&amp;L)</translation>
-    </message>
-    <message>
-        <source>Addresses</source>
-        <translation>地址</translation>
     </message>
     <message>
         <source>Sending a test event...</source>
@@ -12578,6 +12910,18 @@ before: %2</source>
     <message>
         <source>&amp;Open console</source>
         <translation>打开控制台(&amp;O)</translation>
+    </message>
+    <message>
+        <source>I&amp;ndex again</source>
+        <translation>重新索引(&amp;N)</translation>
+    </message>
+    <message>
+        <source>Has the events indexed again that searches can miss.</source>
+        <translation>重新索引搜索可能遗漏的事件。</translation>
+    </message>
+    <message>
+        <source>Overview</source>
+        <translation>概览</translation>
     </message>
 </context>
 <context>
@@ -15921,10 +16265,6 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>%1 有 %2 MB 可用空间，但索引的副本需要 %3 MB：请释放磁盘空间</translation>
     </message>
     <message>
-        <source>%1 has %2 MB free: free at least 2 GB for logs, indexes and Spark</source>
-        <translation>%1 有 %2 MB 可用空间：请为日志、索引和 Spark 释放至少 2 GB</translation>
-    </message>
-    <message>
         <source>%1 has the name %2 on this host, but %3 in the plan: correct its reverse lookup in DNS or /etc/hosts</source>
         <translation>%1 在此主机上的名称是 %2，但在方案中是 %3：请在 DNS 或 /etc/hosts 中更正其反向解析</translation>
     </message>
@@ -16081,10 +16421,6 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>当 %1 自行启动服务器时，事件端口会保持开放：只有 DAS Setup 的单元才会关闭它们，且需要 systemd 231 或更高版本，并且没有 EnvironmentFile</translation>
     </message>
     <message>
-        <source>the heap size is %1 MB of this host&apos;s %2 MB: leave 1 GB for Java itself and the system</source>
-        <translation>堆大小为 %1 MB，而此主机共有 %2 MB：请为 Java 本身和系统留出 1 GB</translation>
-    </message>
-    <message>
         <source>the heap size is %1 MB, but this host has %2 MB: add memory, or set a smaller heap size in the plan</source>
         <translation>堆大小为 %1 MB，但此主机只有 %2 MB：请增加内存，或在方案中设置更小的堆大小</translation>
     </message>
@@ -16139,6 +16475,18 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>the ports %1 are in use by other programs: stop them, or give this node another port offset in the plan</source>
         <translation>端口 %1 已被其他程序占用：请停止这些程序，或在方案中为此节点设置其他端口偏移量</translation>
+    </message>
+    <message>
+        <source>%1 has %2 MB free, but the roles of this node need %3 MB: free some disk space</source>
+        <translation>%1 有 %2 MB 可用，但此节点的角色需要 %3 MB：请释放磁盘空间</translation>
+    </message>
+    <message>
+        <source>the heap needs %1 MB and Spark&apos;s executors %2 MB, but this host has %3 MB: add memory, or reduce spark.worker.memory and spark.executor.memory in spark-defaults.conf</source>
+        <translation>堆需要 %1 MB，Spark 执行器需要 %2 MB，但此主机只有 %3 MB：请增加内存，或减小 spark-defaults.conf 中的 spark.worker.memory 和 spark.executor.memory</translation>
+    </message>
+    <message>
+        <source>the server may use %1 MB of this host&apos;s %2 MB: leave 1 GB for Java itself and the system</source>
+        <translation>服务器可能使用此主机 %2 MB 中的 %1 MB：请为 Java 本身和系统留出 1 GB</translation>
     </message>
 </context>
 <context>
