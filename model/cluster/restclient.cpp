@@ -9,6 +9,8 @@
 #include <QUrl>
 #include <QXmlStreamReader>
 
+#include <algorithm>
+
 namespace das {
 
 namespace {
@@ -99,12 +101,12 @@ NodeResult<bool> RestClient::isIndexed(const QString &table) const
 {
     return request("GET " + pathOfTable(table) + "/schema", {}, QJsonValue::Object, QJsonObject())
         .map([](const QJsonValue &schema) {
-            for (const QJsonValue column : schema["columns"_L1].toObject()) {
-                if (column["isIndex"_L1].toBool() || column["isFacet"_L1].toBool() ||
-                    column["isScoreParam"_L1].toBool())
-                    return true;
-            }
-            return false;
+            return std::ranges::any_of(
+                schema["columns"_L1].toVariant().toMap(), [](const QVariant &value) {
+                    const QVariantMap column = value.toMap();
+                    return column[u"isIndex"_s].toBool() || column[u"isFacet"_s].toBool() ||
+                           column[u"isScoreParam"_s].toBool();
+                });
         });
 }
 
