@@ -8,8 +8,8 @@
 
 namespace das {
 
-/// The time before and after a gap that is indexed again too. An event is older than the moment of
-/// its indexing if it was queued, and its publisher's clock can differ from that of this computer.
+/// The seconds before and after a gap whose events are indexed again too. A queued event has an
+/// older timestamp, and a publisher's clock can differ from the clock of this computer.
 inline constexpr qint64 kReindexMarginSeconds = 600;
 
 /// Returns a translated phrase that names the first few of `periods`.

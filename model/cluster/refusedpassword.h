@@ -12,8 +12,8 @@ namespace das {
 bool isAdminPasswordRefused(const DeploymentInput &input);
 
 /// Records whether the cluster of `input` has refused the administrator's password of `input`. The
-/// record has only 32 bits of a slow hash, which tell that the password has changed, but not what
-/// it is. A failure to write the record is ignored.
+/// record has only 32 bits of a slow hash, which suffice to notice that the password has changed.
+/// A failure to write the record is ignored.
 void setAdminPasswordRefused(const DeploymentInput &input, bool isRefused);
 
 } // namespace das

@@ -19,7 +19,7 @@ enum class SparkAnswer : quint8 {
 };
 
 /// Sends requests to one server as its administrator. Each call blocks, and opens a new connection.
-/// It fails if the request fails, or if its response is not understood.
+/// A call fails if its request fails, or if the response is not understood.
 class RestClient {
 public:
     /// Each request may take `timeLimit`.

@@ -129,8 +129,8 @@ void rejoinDroppedIndexers(DeploymentRun &run, const QStringList &observerNodes)
 /// record of any one node suffices.
 void recordInHistory(DeploymentRun &run, const QString &lines);
 
-/// Records that the search index may lack the events from now on, if a receiver was running. Call
-/// it before a server starts or stops.
+/// Records on the nodes that the search index may lack the events from now on, if a receiver was
+/// running. This function must be called before a server starts or stops.
 void recordBeginningOfIndexGap(DeploymentRun &run);
 
 /// Adds to `review` the steps with which the run repairs Spark and the search index at its end.

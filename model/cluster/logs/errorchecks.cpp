@@ -229,7 +229,8 @@ bool hasRecovered(const LoggedError &error, const LogCheckInput &input)
         return false;
     if (error.isArtifactDeployedSince || isSparkTakenOver(error, input))
         return true;
-    if (error.losesEvents()) // Its cause does not matter.
+    // A loss of events ends when it is no longer logged, whatever has caused the loss.
+    if (error.losesEvents())
         return hasStoppedRecurring(error, input);
     if (isEndedByStoredEvents(error, input))
         return true;
