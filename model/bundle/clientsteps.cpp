@@ -374,7 +374,8 @@ constexpr const char *kStatisticsTitle = QT_TRANSLATE_NOOP("das", "Show statisti
 constexpr const char *kStatisticsNote =
     QT_TRANSLATE_NOOP("das", "On every API Manager node, replace this datasource in "
                              "repository/conf/datasources/master-datasources.xml. Enter "
-                             "the database password, then restart API Manager.");
+                             "the database password, then restart API Manager. With MySQL, it "
+                             "needs Connector/J 5.1.48 or later to show names that are not ASCII.");
 
 constexpr std::array kPublisherSettings{
     PublisherSetting{

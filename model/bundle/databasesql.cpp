@@ -76,8 +76,6 @@ QString creationSqlForServer(const ProductProfile &profile, const ClusterPlan &p
                                                     oneLine(serverAddressText(connection))) +
         QString(connection.type->creationSqlComment).replace(u"{user}"_s, oneLine(connection.user));
     for (const PlannedDatabase &database : plannedDatabases(plan)) {
-        const bool usesLatin1Charset =
-            mySqlCharacterSetForDatabase(profile, database.tables, true) == "latin1"_L1;
         sql += u"\n-- %1; %2\n"_s.arg(
             oneLine(database.purpose),
             sqlCommentOnTableCreation(*connection.type, profile, database.tables));
@@ -87,7 +85,8 @@ QString creationSqlForServer(const ProductProfile &profile, const ClusterPlan &p
         DatabaseConnection owner = connectionWithSchema(connection, database.schema);
         if (!connection.type->usesUserSchemasAsDatabases)
             owner.user = database.user;
-        sql += connection.type->creationSql(owner, database.name, usesLatin1Charset);
+        sql += connection.type->creationSql(
+            owner, database.name, mySqlCharacterSetForDatabase(profile, database.tables, true));
     }
     return sql;
 }
@@ -174,6 +173,8 @@ QString tableCreationNote(TableCreationMethod tables)
 QString mySqlCharacterSetForDatabase(const ProductProfile &profile, TableCreationMethod tables,
                                      bool allowsLongKeys)
 {
+    if (tables == TableCreationMethod::ScheduledSparkScripts)
+        return u"binary"_s;
     const bool storesUserNames = tables == TableCreationMethod::ServerScript;
     return storesUserNames && allowsLongKeys && profile.traits.hasMySqlStrictModeScript
                ? u"utf8"_s

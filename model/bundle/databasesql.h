@@ -41,8 +41,9 @@ QStringList splitSqlStatements(const ProductProfile &profile, const QString &scr
 QString tableCreationNote(TableCreationMethod tables);
 
 /// Returns the MySQL character set for a database. Registry and user databases get utf8 if the
-/// product's script supports it and the database server allows long index keys. All others get
-/// latin1, the only character set in which every product version can create its event tables.
+/// product's script supports it and the database server allows long index keys. API Manager's
+/// statistics get binary (facts: databases, names in statistics). All others get latin1, the only
+/// character set in which every product version can create its event tables.
 QString mySqlCharacterSetForDatabase(const ProductProfile &profile, TableCreationMethod tables,
                                      bool allowsLongKeys);
 

@@ -75,12 +75,13 @@ QString sqlServerClientCommand(const DatabaseConnection &connection, const QStri
 }
 
 QString mySqlCreationSql(const DatabaseConnection &connection, const QString &database,
-                         bool usesLatin1Charset)
+                         const QString &characterSet)
 {
     return u"CREATE DATABASE IF NOT EXISTS %1%2;\n"_s.arg(
         quotedIdentifier(*connection.type, database),
-        usesLatin1Charset ? u" CHARACTER SET latin1"_s
-                          : u" /*!50700 CHARACTER SET utf8 */ /*M!100200 CHARACTER SET utf8 */"_s);
+        characterSet != "utf8"_L1
+            ? u" CHARACTER SET %1"_s.arg(characterSet)
+            : u" /*!50700 CHARACTER SET utf8 */ /*M!100200 CHARACTER SET utf8 */"_s);
 }
 
 /// Returns `text` quoted and escaped as an SQL string literal.
@@ -90,7 +91,7 @@ QString quotedSqlString(const QString &text)
 }
 
 QString postgreSqlCreationSql(const DatabaseConnection &connection, const QString &database,
-                              bool /*usesLatin1Charset*/)
+                              const QString & /*characterSet*/)
 {
     const QString statement =
         u"CREATE DATABASE %1 OWNER %2"_s.arg(quotedIdentifier(*connection.type, database),
@@ -110,7 +111,7 @@ QString postgreSqlCreationSql(const DatabaseConnection &connection, const QStrin
 /// A user name with special characters is quoted and converted to upper case. Oracle treats a
 /// quoted name as case-sensitive, but looks for the upper-case name when the user signs in.
 QString oracleCreationSql(const DatabaseConnection &connection, const QString &user,
-                          bool /*usesLatin1Charset*/)
+                          const QString & /*characterSet*/)
 {
     static const QRegularExpression plainIdentifierPattern(u"\\A[A-Za-z][A-Za-z0-9_$#]*\\z"_s);
     const QString name = plainIdentifierPattern.match(user).hasMatch()
@@ -125,7 +126,7 @@ QString oracleCreationSql(const DatabaseConnection &connection, const QString &u
 /// Returns the statements that create a SQL Server database. They enable snapshot isolation, so
 /// that the nodes can read without locks while other nodes write.
 QString sqlServerCreationSql(const DatabaseConnection &connection, const QString &database,
-                             bool /*usesLatin1Charset*/)
+                             const QString & /*characterSet*/)
 {
     const QString name = quotedIdentifier(*connection.type, database);
     const QString user = quotedIdentifier(*connection.type, connection.user);

@@ -137,10 +137,10 @@ struct DatabaseType {
     /// `disablesStrictMode` turns off MySQL's strict mode.
     QString (*clientCommand)(const DatabaseConnection &connection, const QString &database,
                              const QString &script, bool disablesStrictMode);
-    /// Returns the SQL statements that create `database`. If `usesLatin1Charset` is true, MySQL
-    /// uses the character set latin1 instead of utf8.
+    /// Returns the SQL statements that create `database`. Only MySQL uses `characterSet`. The
+    /// value "utf8" takes effect only on server versions that allow long index keys.
     QString (*creationSql)(const DatabaseConnection &connection, const QString &database,
-                           bool usesLatin1Charset);
+                           const QString &characterSet);
     /// True if a user name in the JDBC URL overrides the user name that is configured in the
     /// datasource (facts: databases, sign-in).
     bool doesUserInUrlTakePrecedence = false;

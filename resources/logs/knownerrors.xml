@@ -55,8 +55,12 @@
          scripts (facts: clients, statistics). MySQL says "doesn't exist", and
          PostgreSQL "does not exist". -->
     <error id="statistics.key-too-long" signs="in WSO2AM_STATS_DB: " also="key was too long"
-           means="The statistics database of API Manager must use the character set latin1"
-           cure="Drop the database and create it with CHARACTER SET latin1. Its tables appear after some minutes"/>
+           means="The statistics database of API Manager must use the character set binary"
+           cure="Drop the database and create it with CHARACTER SET binary. Its tables appear after some minutes"/>
+    <!-- One value that a table refuses fails every later run of a script (facts: databases, names in statistics). -->
+    <error id="statistics.name" until="spark" logger="AnalyticsTask|CarbonAnalyticsProcessorService|SparkAnalyticsExecutor|TaskSetManager|Executor" signs="Incorrect string value"
+           means="A summary table cannot store the letters of a name, so every run of its script fails"
+           cure="Convert the table to the character set binary. For API Manager's statistics, das-setup test gives the statements"/>
     <error id="statistics.missing" signs="Datasource WSO2AM_STATS_DB not found"
            means="API Manager's statistics database is not available to Spark"
            cure="Find datasource errors above this line. Compare stats-datasources.xml with the plan: das-setup diff"/>

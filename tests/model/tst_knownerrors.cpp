@@ -186,6 +186,10 @@ const LogSample kSamples[] = {
     {"statistics.key-too-long", "ERROR", kAnalyticsLogger,
      "Error in executing task: Error while creating table 'API_FAULT_SUMMARY' in WSO2AM_STATS_DB: "
      "Specified key was too long; max key length is 3072 bytes"},
+    {"statistics.name", "ERROR", "org.apache.spark.executor.Executor",
+     "Exception in task 0.0 in stage 0.0 (TID 0)",
+     "java.sql.BatchUpdateException: Incorrect string value: '\\xC5\\x81ukasz' for column 'userId' "
+     "at row 1"},
     {"statistics.missing", "ERROR", kAnalyticsLogger,
      "Error in executing task: Datasource WSO2AM_STATS_DB not found for tenant -1234"},
     {"database.key-too-long", "ERROR", kUserCoreLogger, "Cannot start User Manager Core bundle",

@@ -270,6 +270,53 @@ private slots:
                     .hint.contains(u"ALTER DATABASE `regdb` CHARACTER SET latin1"_s));
     }
 
+    void new_statistics_database_keeps_all_names_apart()
+    {
+        m_plan.databases.statistics.name = u"newstats"_s;
+        m_plan.connection().urlOptions = u"useSSL=false&characterEncoding=UTF-8"_s;
+        QVERIFY_OK(createMissingDatabases(probeInput()));
+        QVERIFY(m_server.execute(
+            {u"CREATE TABLE newstats.API_REQUEST_SUMMARY (userId VARCHAR(254) PRIMARY KEY)"_s,
+             u"INSERT INTO newstats.API_REQUEST_SUMMARY VALUES ('alice'), ('Alice'), ('Łukasz'), ('张伟')"_s}));
+        QCOMPARE(reportForCheck(runProbe(), u"encoding"_s).status, ProbeStatus::Passed);
+        QVERIFY(createDatabasesSql(*profileById(m_plan.product), m_plan)
+                    .contains(u"`newstats` CHARACTER SET binary;"_s));
+
+        m_plan.connection().urlOptions = u"useSSL=false&characterEncoding=ISO-8859-1"_s;
+        const ProbeReport report = reportForCheck(runProbe(), u"encoding"_s);
+        QCOMPARE(report.status, ProbeStatus::Warned);
+        QVERIFY2(report.hint.contains(u"characterEncoding=UTF-8"_s), qPrintable(report.hint));
+    }
+
+    void latin1_statistics_get_a_conversion_that_keeps_their_rows()
+    {
+        m_plan.databases.statistics.name = u"oldstats"_s;
+        m_plan.connection().urlOptions = u"useSSL=false&characterEncoding=UTF-8"_s;
+        QVERIFY(m_server.execute({u"CREATE DATABASE oldstats CHARACTER SET latin1"_s}));
+        const ProbeReport withoutTables = reportForCheck(runProbe(), u"encoding"_s);
+        QCOMPARE(withoutTables.status, ProbeStatus::Warned);
+        QVERIFY2(withoutTables.hint.endsWith(u"ALTER DATABASE `oldstats` CHARACTER SET binary"_s),
+                 qPrintable(withoutTables.hint));
+
+        // A change of the database's character set does not reach its existing tables.
+        QVERIFY(m_server.execute(
+            {u"CREATE TABLE oldstats.API_REQUEST_SUMMARY (userId VARCHAR(254) PRIMARY KEY, total INT)"_s,
+             u"INSERT INTO oldstats.API_REQUEST_SUMMARY VALUES ('Müller', 1)"_s,
+             u"ALTER DATABASE oldstats CHARACTER SET binary"_s}));
+        const ProbeReport withTables = reportForCheck(runProbe(), u"encoding"_s);
+        QCOMPARE(withTables.status, ProbeStatus::Warned);
+
+        const QString conversion = withTables.facts.value(u"conversion"_s).toString();
+        QVERIFY(m_server.execute(conversion.split(u";\n"_s, Qt::SkipEmptyParts)));
+        QVERIFY(m_server.execute(
+            {u"INSERT INTO oldstats.API_REQUEST_SUMMARY VALUES ('müller', 2), ('张伟', 3)"_s}));
+        const QList<QStringList> expectedRows{
+            {u"Müller"_s, u"1"_s}, {u"müller"_s, u"2"_s}, {u"张伟"_s, u"3"_s}};
+        QCOMPARE(m_server.rows(u"SELECT * FROM oldstats.API_REQUEST_SUMMARY ORDER BY total"_s),
+                 expectedRows);
+        QCOMPARE(reportForCheck(runProbe(), u"encoding"_s).status, ProbeStatus::Passed);
+    }
+
     void no_zero_date_mode_is_accepted_if_the_tables_exist()
     {
         m_plan.nodes = {m_plan.nodes.first()};

@@ -145,6 +145,28 @@ bool readMyIsamTables(MySqlSession &session, MySqlServer &server)
     return rows.has_value();
 }
 
+bool readStatisticsColumns(MySqlSession &session, const ProbeInput &input, MySqlServer &server)
+{
+    for (const PlannedDatabase &database : plannedDatabases(input.plan)) {
+        const QString name = server.findSchemaName(database.name);
+        if (database.tables != TableCreationMethod::ScheduledSparkScripts || name.isEmpty())
+            continue;
+        // Numbers and binary strings have no collation.
+        const auto rows = session.query(
+            u"SELECT TABLE_NAME, COLUMN_NAME, COALESCE(COLLATION_NAME NOT REGEXP '^utf8.*_bin$', "
+            u"0) "
+            "FROM information_schema.COLUMNS WHERE TABLE_SCHEMA = %1 AND "
+            "UPPER(TABLE_NAME) REGEXP '^API_.*_SUMMARY$' ORDER BY ORDINAL_POSITION"_s.arg(
+                session.quoteString(name)));
+        if (!rows)
+            return false;
+        for (const QStringList &row : *rows)
+            server.statisticsColumns[row.value(0)].append(
+                MySqlStatisticsColumn{row.value(1), row.value(2) == "1"_L1});
+    }
+    return true;
+}
+
 void readAdministratorRow(MySqlSession &session, const ProbeInput &input, MySqlServer &server)
 {
     const QString name = server.findSchemaName(input.plan.databases.users.name);
@@ -198,7 +220,8 @@ std::optional<MySqlServer> readMySqlServer(MySqlSession &session, const ProbeInp
     if (!readUserAndServerTime(session, run, server) || !readMySqlVariables(session, server) ||
         !readCharacterSets(session, server) || !readSchemas(session, run, server) ||
         !readGrants(session, server) || !readTables(session, input, server) ||
-        !readPrimaryKeys(session, input, server) || !readMyIsamTables(session, server))
+        !readPrimaryKeys(session, input, server) || !readMyIsamTables(session, server) ||
+        !readStatisticsColumns(session, input, server))
         return {};
     readAdministratorRow(session, input, server);
     readAuthPlugin(session, run, server);

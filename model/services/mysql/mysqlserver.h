@@ -19,6 +19,14 @@ struct MySqlSchema {
     QString collation;
 };
 
+/// A column of one of API Manager's statistics tables.
+struct MySqlStatisticsColumn {
+    QString name;
+    /// True for a text column that cannot store every name, or that treats different names as
+    /// equal.
+    bool needsConversion = false;
+};
+
 /// The SQL definition of a primary key column that is added to tables that have none. The column is
 /// invisible, so it does not affect the product's queries. MySQL adds the same column itself if
 /// sql_generate_invisible_primary_key is on.
@@ -61,6 +69,8 @@ struct MySqlServer {
     /// The quoted, qualified names of the MyISAM tables in the planned databases. They are read
     /// only if the server cannot replicate them.
     QStringList myIsamTables;
+    /// The columns of API Manager's statistics tables in their order, keyed by table name.
+    QMap<QString, QList<MySqlStatisticsColumn>> statisticsColumns;
     /// The row of administratorQuery(). Empty if there is no administrator, or it cannot be read.
     QStringList administrator = {};
     MySqlTestWriteResult testWriteResult;
@@ -105,7 +115,9 @@ CheckResult checkDatabasesExist(const ProbeInput &input, const MySqlServer &serv
 /// Checks that the user has the privileges to create and use the tables.
 CheckResult checkPrivileges(const ProbeInput &input, const MySqlServer &server);
 /// Checks that the product's tables can be created with each database's character set. Multi-byte
-/// character sets can make index keys too long (facts: databases, character sets).
+/// character sets can make index keys too long (facts: databases, character sets). Also checks that
+/// API Manager's statistics can store every name. If they need a conversion, the fact "conversion"
+/// of the result contains its SQL statements.
 CheckResult checkCharacterSets(const ProbeInput &input, const MySqlServer &server);
 /// Checks the server for read-only mode, an unsuitable sql_mode, refused writes, clock
 /// skew and incomplete sets of tables.

@@ -81,8 +81,10 @@ std::optional<CheckResult> findEncodingIssue(const ProbeInput &input, const MySq
     const int bytesPerCharacter = server.maxBytesPerCharacterByCharset.value(characterSet, 1);
     if (bytesPerCharacter <= 1 || wasTableScriptRun(server, database))
         return {};
-    const QString hint = Text::tr("Before it has tables: ALTER DATABASE %1 CHARACTER SET latin1")
-                             .arg(u'`' + QString(name).replace(u'`', u"``"_s) + u'`');
+    const QString hint = Text::tr("Before it has tables: ALTER DATABASE %1 CHARACTER SET %2")
+                             .arg(quotedIdentifier(defaultDatabaseType(), name),
+                                  mySqlCharacterSetForDatabase(productProfileOrDefault(input),
+                                                               database.tables, false));
     const auto makeRowOrKeyTooLongError = [&](const QString &errorCode) {
         return CheckResult{ProbeStatus::Failed,
                            Text::tr("%1 is %2: its tables would fail with error %3")
@@ -115,6 +117,84 @@ std::optional<CheckResult> findEncodingIssue(const ProbeInput &input, const MySq
                                .arg(database.name, characterSet),
                            hint};
     return {};
+}
+
+/// Returns whether a driver sends texts as UTF-8 if its JDBC URL has the parameters `urlOptions`.
+bool driverSendsUtf8(const MySqlServer &server, const QString &urlOptions)
+{
+    const QString encoding = urlOption(urlOptions, u"characterEncoding"_s);
+    return (encoding.isEmpty() ? server.variables.value(u"character_set_server"_s) : encoding)
+        .startsWith("utf"_L1, Qt::CaseInsensitive);
+}
+
+/// Returns the SQL that converts the statistics database `name` and its tables to the character set
+/// binary, with one statement in each line. Returns an empty string if nothing needs to be
+/// converted.
+///
+/// Each table is copied, because ALTER TABLE would keep the bytes of latin1 instead of encoding the
+/// names as UTF-8. The original table remains, with the suffix _OLD.
+QString statisticsConversionSql(const MySqlServer &server, const QString &name)
+{
+    const DatabaseType &type = defaultDatabaseType();
+    const QString database = quotedIdentifier(type, name);
+    QString sql;
+    if (server.schemas.value(name).characterSet != "binary"_L1)
+        sql += u"ALTER DATABASE %1 CHARACTER SET binary;\n"_s.arg(database);
+    for (const QString &table : server.statisticsColumns.keys()) {
+        const QList<MySqlStatisticsColumn> columns = server.statisticsColumns.value(table);
+        if (std::ranges::none_of(columns, &MySqlStatisticsColumn::needsConversion))
+            continue;
+        QStringList values;
+        for (const MySqlStatisticsColumn &column : columns) {
+            const QString value = quotedIdentifier(type, column.name);
+            values.append(column.needsConversion ? u"CONVERT(%1 USING utf8mb4)"_s.arg(value)
+                                                 : value);
+        }
+        const auto tableWithSuffix = [&](const QString &suffix) {
+            return u"%1.%2"_s.arg(database, quotedIdentifier(type, table + suffix));
+        };
+        sql += u"CREATE TABLE %2 LIKE %1;\n"
+               "ALTER TABLE %2 CONVERT TO CHARACTER SET binary;\n"
+               "INSERT INTO %2 SELECT %4 FROM %1;\n"
+               "RENAME TABLE %1 TO %3, %2 TO %1;\n"_s.arg(
+                   tableWithSuffix({}), tableWithSuffix(u"_NEW"_s), tableWithSuffix(u"_OLD"_s),
+                   values.join(u", "_s));
+    }
+    return sql;
+}
+
+/// Warns if API Manager's statistics cannot store every name, or cannot keep names apart
+/// (facts: databases, names in statistics). `conversionSql` is the result of
+/// statisticsConversionSql().
+QList<CheckResult> findStatisticsNameIssues(const ProbeInput &input, const MySqlServer &server,
+                                            const QString &conversionSql)
+{
+    const Database &database = input.plan.databases.statistics;
+    const QString name = effectiveDatabaseName(input.plan, database);
+    QList<CheckResult> issues;
+    if (!conversionSql.isEmpty())
+        issues.append(
+            {ProbeStatus::Warned,
+             Text::tr("In %1, a Polish or Chinese name can stop all statistics, and names that "
+                      "differ only in case overwrite each other's counts")
+                 .arg(name),
+             server.statisticsColumns.isEmpty()
+                 ? Text::tr("Before it has tables: ALTER DATABASE %1 CHARACTER SET %2")
+                       .arg(quotedIdentifier(defaultDatabaseType(), server.findSchemaName(name)),
+                            u"binary"_s)
+                 : Text::tr(
+                       "Convert its tables with the SQL statements that das-setup test --json "
+                       "prints as “conversion”. The troubleshooting guide explains the steps")});
+    const std::optional<DatabaseUrl> url = readJdbcUrl(jdbcUrl(input.plan, database));
+    if (url && !driverSendsUtf8(server, url->options))
+        issues.append(
+            {ProbeStatus::Warned,
+             Text::tr(
+                 "The JDBC driver may replace Polish or Chinese letters with question marks in %1")
+                 .arg(name),
+             Text::tr(
+                 "Add characterEncoding=UTF-8 to the JDBC URL, in the plan and in API Manager")});
+    return issues;
 }
 
 /// Returns whether the user has a privilege that allows writing although read_only is on.
@@ -210,9 +290,7 @@ QString userNameEncodingHint(const ProbeInput &input, const MySqlServer &server)
                               "has tables: ALTER DATABASE %1 CHARACTER SET utf8")
                          .arg(quotedIdentifier(*input.plan.connection().type, usersDatabase))
                    : QString();
-    if (server.variables.value(u"character_set_server"_s).startsWith("utf8"_L1) ||
-        urlOption(input.plan.connection().urlOptions, u"characterEncoding"_s)
-            .startsWith("utf"_L1, Qt::CaseInsensitive))
+    if (driverSendsUtf8(server, input.plan.connection().urlOptions))
         return {};
     return Text::tr("User names can contain only Latin letters. To change this, add "
                     "characterEncoding=UTF-8 to the JDBC URL");
@@ -224,6 +302,7 @@ CheckResult checkCharacterSets(const ProbeInput &input, const MySqlServer &serve
 {
     QList<CheckResult> issues;
     QJsonObject databases;
+    QString conversionSql;
     for (const PlannedDatabase &database : plannedDatabases(input.plan)) {
         const QString name = server.findSchemaName(database.name);
         if (name.isEmpty())
@@ -231,14 +310,20 @@ CheckResult checkCharacterSets(const ProbeInput &input, const MySqlServer &serve
         const MySqlSchema schema = server.schemas.value(name);
         databases.insert(database.name, QJsonObject{{u"characterSet"_s, schema.characterSet},
                                                     {u"collation"_s, schema.collation}});
+        const bool holdsStatistics = database.tables == TableCreationMethod::ScheduledSparkScripts;
+        if (holdsStatistics)
+            conversionSql = statisticsConversionSql(server, name);
         if (const std::optional<CheckResult> issue = findEncodingIssue(input, server, database))
             issues.append(*issue);
+        else if (holdsStatistics)
+            issues += findStatisticsNameIssues(input, server, conversionSql);
     }
-    const QJsonObject facts{
-        {u"serverCharacterSet"_s, server.variables.value(u"character_set_server"_s)},
-        {u"serverCollation"_s, server.variables.value(u"collation_server"_s)},
-        {u"keyBytes"_s, server.supportsLongIndexKeys() ? 3072 : 767},
-        {u"databases"_s, databases}};
+    QJsonObject facts{{u"serverCharacterSet"_s, server.variables.value(u"character_set_server"_s)},
+                      {u"serverCollation"_s, server.variables.value(u"collation_server"_s)},
+                      {u"keyBytes"_s, server.supportsLongIndexKeys() ? 3072 : 767},
+                      {u"databases"_s, databases}};
+    if (!conversionSql.isEmpty())
+        facts.insert(u"conversion"_s, conversionSql);
     const QString successSummary =
         databases.isEmpty() ? Text::tr("The databases are missing. DAS Setup creates them "
                                        "with the correct character set")

@@ -22,8 +22,7 @@ QString createDatabaseIfMissingQuery(const DatabaseConnection &server,
     const auto datasource = std::ranges::find(datasources, database, &PlannedDatasource::database);
     if (datasource != datasources.end())
         ownerConnection.user = datasource->user;
-    return ownerConnection.type->creationSql(ownerConnection, database, false)
-        .remove(u"\\gexec\n"_s);
+    return ownerConnection.type->creationSql(ownerConnection, database, {}).remove(u"\\gexec\n"_s);
 }
 
 /// Signs in to PostgreSQL and runs SQL statements. An SQL error is stored in the returned value.
