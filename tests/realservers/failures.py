@@ -21,7 +21,7 @@ STOCK = Path(os.environ['DAS_SETUP_STOCK']).resolve() / 'wso2das-3.1.0'
 JAVA = world.STORE / 'java/bin'
 LIBRARIES = world.FOLDER / 'libraries'
 KERNEL_JARS = re.compile(r'/plugins/(org.wso2.carbon.(utils|base|user.api|ndatasource.\w+)|org.wso2.securevault|org.eclipse.osgi|axiom|'
-                         r'commons-(collections|io|lang))_|/bin/tomcat-juli|/lib/(xercesImpl|xml-apis)')
+                         r'tomcat-servlet-api|commons-(collections|io|lang))_|/bin/tomcat-juli|/lib/(xercesImpl|xml-apis)')
 Counts = collections.namedtuple('Counts', 'acknowledged failed borrowed')
 
 
@@ -142,13 +142,19 @@ def driver_jar(driver):
     return next((world.STORE / driver).glob('*.jar'))
 
 
-def compile_writers():
-    LIBRARIES.mkdir()
+def collect_libraries(folder, *components):
+    """Creates `folder` with the kernel's jars for datasources and servlets, and the jars of these components of carbon-analytics."""
+    folder.mkdir()
     with zipfile.ZipFile(next(world.STORE.glob('jars/wso2carbon-core-*.zip'))) as kernel:
         for path in filter(KERNEL_JARS.search, kernel.namelist()):
-            (LIBRARIES / Path(path).name).write_bytes(kernel.read(path))
-    for jar in world.STORE.glob('jars/org.wso2.carbon.analytics.datasource.*'):
-        shutil.copy(jar, LIBRARIES)
+            (folder / Path(path).name).write_bytes(kernel.read(path))
+    for component in components:
+        for jar in world.STORE.glob(f'jars/org.wso2.carbon.analytics.{component}.*'):
+            shutil.copy(jar, folder)
+
+
+def compile_writers():
+    collect_libraries(LIBRARIES, 'datasource')
     subprocess.run([JAVA / 'javac', '-cp', class_path(), '-d', LIBRARIES, world.HERE / 'java/store/Writers.java'], check=True)
 
 

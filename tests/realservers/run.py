@@ -9,12 +9,13 @@ import failures
 import hadoop
 import hazelcast
 import mysql
+import summaries
 import svn
 import world
 import writes
 
 SETS = {'mysql': mysql.run, 'writes': writes.run, 'hazelcast': hazelcast.run, 'hadoop': hadoop.run, 'svn': svn.run,
-        'namenodes': hadoop.run_failover, 'failures': failures.run}
+        'namenodes': hadoop.run_failover, 'failures': failures.run, 'summaries': summaries.run}
 
 world.set_up()
 print(f'  {"service":24} {"state":52} {"test":7} client')

@@ -30,9 +30,9 @@ for server in mysql=5.7.20 mysql-server=8.0.33 mysql-server=9.6.0; do
     micromamba create -y -q -p "$store/mysql-${server#*=}" -c conda-forge "$server"
     touch "$store/mysql-${server#*=}/.whole"
 done
-# The set "failures" takes Java 8 and WSO2's jars from the downloads of ../realcluster.
+# The sets "failures" and "summaries" take Java 8 and WSO2's jars from the downloads of ../realcluster.
 case ${*:-failures} in
-*failures*) python3 -B "$here/../realcluster/packages.py" "$store" "$program" ;;
+*failures* | *summaries*) python3 -B "$here/../realcluster/packages.py" "$store" "$program" ;;
 esac
 
 # The namespaces give the test a private network and its own /etc/hosts, and ensure that no server outlives it.

@@ -22,7 +22,8 @@ HOSTS = {'mysql5': '192.0.2.5', 'mysql8': '192.0.2.8', 'mysql9': '192.0.2.9',
          'mariadb': '192.0.2.10', 'zookeeper': '192.0.2.20',
          'namenode': '192.0.2.21', 'datanode': '192.0.2.22', 'master': '192.0.2.23', 'region': '192.0.2.24',
          'svn': '192.0.2.30', 'node1': '192.0.2.41', 'node2': '192.0.2.42', 'node3': '192.0.2.43',
-         'node4': '192.0.2.44', 'proxy': '192.0.2.50', **{f'db{number}': f'192.0.2.5{number}' for number in range(1, 6)}}
+         'node4': '192.0.2.44', 'summaries1': '192.0.2.61', 'summaries2': '192.0.2.62',
+         'proxy': '192.0.2.50', **{f'db{number}': f'192.0.2.5{number}' for number in range(1, 6)}}
 # Hadoop 2 uses reflection on these packages, which current Java versions allow only on request.
 OPENS = [f'--add-opens=java.base/{package}=ALL-UNNAMED' for package in
          ('java.lang', 'java.lang.reflect', 'java.nio', 'java.net', 'java.io', 'java.util', 'java.util.concurrent',
