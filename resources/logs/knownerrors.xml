@@ -61,6 +61,9 @@
     <error id="statistics.name" until="spark" logger="AnalyticsTask|CarbonAnalyticsProcessorService|SparkAnalyticsExecutor|TaskSetManager|Executor" signs="Incorrect string value"
            means="A summary table cannot store the letters of a name, so every run of its script fails"
            cure="Convert the table to the character set binary. For API Manager's statistics, das-setup test gives the statements"/>
+    <error id="statistics.long-value" until="spark" logger="AnalyticsTask|CarbonAnalyticsProcessorService|SparkAnalyticsExecutor|TaskSetManager|Executor" signs="Data too long for column|value too long for type"
+           means="One stored value is too long for a summary table, so every run of its script fails"
+           cure="Widen the column with ALTER TABLE. For a long endpoint address in API Manager, it is destination in API_DESTINATION_SUMMARY"/>
     <error id="statistics.missing" signs="Datasource WSO2AM_STATS_DB not found"
            means="API Manager's statistics database is not available to Spark"
            cure="Find datasource errors above this line. Compare stats-datasources.xml with the plan: das-setup diff"/>

@@ -190,6 +190,14 @@ const LogSample kSamples[] = {
      "Exception in task 0.0 in stage 0.0 (TID 0)",
      "java.sql.BatchUpdateException: Incorrect string value: '\\xC5\\x81ukasz' for column 'userId' "
      "at row 1"},
+    {"statistics.long-value", "ERROR", "org.apache.spark.executor.Executor",
+     "Exception in task 0.0 in stage 0.0 (TID 0)",
+     "java.sql.BatchUpdateException: Data truncation: Data too long for column 'destination' at "
+     "row 1"},
+    {"statistics.long-value", "WARN", "org.apache.spark.scheduler.TaskSetManager",
+     "Lost task 0.0 in stage 0.0 (TID 0, localhost)",
+     "Caused by: org.postgresql.util.PSQLException: ERROR: value too long for type character "
+     "varying(254)"},
     {"statistics.missing", "ERROR", kAnalyticsLogger,
      "Error in executing task: Datasource WSO2AM_STATS_DB not found for tenant -1234"},
     {"database.key-too-long", "ERROR", kUserCoreLogger, "Cannot start User Manager Core bundle",
