@@ -205,7 +205,7 @@
     <error id="store.hdfs-account" signs="Permission denied: user=" also="access=WRITE"
            means="Permission denied by HDFS for the server's user"
            cure="Create the folder /_data with that user as owner. Use the same user on all nodes"/>
-    <error id="store.hdfs-data" signs="could only be replicated to 0 nodes"
+    <error id="store.hdfs-data" signs="could only be replicated to 0 nodes|could only be written to 0 of the"
            means="This node cannot reach any HDFS DataNode"
            cure="Start the DataNodes, check their addresses, and open their port"/>
     <error id="store.hdfs-standby" signs="is not supported in state standby"

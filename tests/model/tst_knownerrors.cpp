@@ -254,6 +254,8 @@ const LogSample kSamples[] = {
      "inode=\"/\":hdfs:hdfs:drwxr-xr-x"},
     {"store.hdfs-data", "ERROR", kDataServiceLogger, "x",
      "Caused by: x.Y: File /a could only be replicated to 0 nodes instead of minReplication (=1)."},
+    {"store.hdfs-data", "ERROR", kDataServiceLogger, "x",
+     "Caused by: x.Y: File /a could only be written to 0 of the 1 minReplication nodes."},
     {"store.hdfs-standby", "ERROR", kDataServiceLogger, "x",
      "Caused by: x.Y: Operation category READ is not supported in state standby"},
     {"store.hbase-new-table", "ERROR", "org.apache.hadoop.hbase.client.AsyncProcess",
