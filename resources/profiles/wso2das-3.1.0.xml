@@ -12,6 +12,7 @@
             user-data-source="WSO2_DAS_UM" registry-data-source="WSO2_DAS_REG"/>
     <use part="platform"/>
     <use part="spark-dispatcher"/>
+    <use part="machine-learner"/>
     <use part="portal"/>
     <use part="purged-tables-das"/>
     <use part="statistics"/>

@@ -151,6 +151,8 @@ void TestPorts::effective_ports_list_every_port_of_a_node()
         for (const int port : {7077, 6066, 8081, 11000, 11500, 4040, 18080, 12000, 12500, 13000,
                                13500, 14000, 14500})
             expected.insert(port + 7, true);
+    if (roles.testFlag(kAnalyzer) && product == "wso2das-3.1.0"_L1)
+        expected.insert(54321 + 7, true);
     if (hasHa)
         for (const int port : {11224, 10005})
             expected.insert(isDas30x(product) ? port : port + 7, !isDas30x(product));
@@ -231,7 +233,7 @@ void TestPorts::each_port_error_is_reported_with_a_fix_data()
     QTest::addColumn<QString>("error");
     QTest::addColumn<QString>("text"); ///< A part of the issue's message.
 
-    // The other products have the ports of one of these two, as
+    // The other products have no port that these two lack, as
     // effective_ports_list_every_port_of_a_node() shows.
     const QStringList distinctProducts{u"wso2das-3.0.0"_s, u"wso2das-3.1.0"_s};
     for (const ProductProfile &profile : builtInProfiles()) {
