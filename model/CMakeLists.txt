@@ -22,6 +22,7 @@ set(sources
     plan/planjson.cpp
     plan/planjsonwriter.cpp
     plan/planvalues.cpp
+    plan/pooloptions.cpp
     plan/sampleplan.cpp
     plan/secrets.cpp
     plan/secretsfile.cpp

@@ -47,10 +47,6 @@ QString tableCreationNote(TableCreationMethod tables);
 QString mySqlCharacterSetForDatabase(const ProductProfile &profile, TableCreationMethod tables,
                                      bool allowsLongKeys);
 
-/// The maximum number of connections of one datasource (maxActive). It applies to the datasources
-/// of the product pack and to those that DAS Setup adds.
-inline constexpr int kConnectionsPerPool = 50;
-
 /// Returns the number of databases that each node uses: its local registry and the shared ones.
 int databaseCountPerNode(const ClusterPlan &plan);
 

@@ -16,6 +16,7 @@
 #include "pack/keytool.h"
 #include "plan/databaseservers.h"
 #include "plan/hdfs.h"
+#include "plan/pooloptions.h"
 #include "profile/purging.h"
 #include "profile/startline.h"
 #include "rules/ruletools.h"
@@ -131,8 +132,8 @@ QVariantList databaseServerValues(const ProductProfile &profile, const ClusterPl
             {u"address"_s, serverAddressText(connection)},
             {u"user"_s, connection.user},
             {u"poolCount"_s, poolCount},
-            {u"poolSize"_s, kConnectionsPerPool},
-            {u"connectionCount"_s, plan.nodes.size() * poolCount * kConnectionsPerPool},
+            {u"poolSize"_s, connectionsPerPool(connection)},
+            {u"connectionCount"_s, plan.nodes.size() * poolCount * connectionsPerPool(connection)},
             {u"limitSetting"_s, unsupportedJdbcScheme(plan, connection).isEmpty()
                                     ? QString(connection.type->connectionLimitSettingName)
                                     : QString()}});

@@ -3,6 +3,7 @@
 #include "change/peerfiles.h"
 #include "document/xmlpath.h"
 #include "pack/vaultinspection.h"
+#include "plan/pooloptions.h"
 #include "profile/poolsettings.h"
 #include "profile/profilecatalog.h"
 #include "support/shellquote.h"
@@ -127,7 +128,7 @@ QString maskingRules()
         op.location = QString::fromLatin1(place);
         exemptionRules += maskingExemptionsForXmlSetting(op);
     }
-    for (const QLatin1StringView name : kPoolSettingNames)
+    for (const QString &name : poolOptionPrototypes().keys())
         exemptionRules.append(
             u"xml /datasources-configuration/datasources/datasource/definition/configuration/"_s +
             name);

@@ -22,10 +22,17 @@ struct EarlierEdits {
     QList<FileEdits> files;
 };
 
-bool hasEditAt(const QList<FileEdits> &files, const QString &path, const QString &location)
+/// Returns true if `files` have an edit that takes the place of `op` in the file `path`. A
+/// recommended pool setting cannot take the place of a planned one, because it keeps any value that
+/// somebody has chosen.
+bool hasEditAt(const QList<FileEdits> &files, const QString &path, const EditOp &op)
 {
+    const auto replacesOp = [&op](const EditOp &other) {
+        return other.location == op.location &&
+               (op.subject != EditSubject::PlannedPoolSetting || other.subject == op.subject);
+    };
     return std::ranges::any_of(files, [&](const FileEdits &file) {
-        return file.path == path && std::ranges::count(file.ops, location, &EditOp::location) > 0;
+        return file.path == path && std::ranges::any_of(file.ops, replacesOp);
     });
 }
 
@@ -164,9 +171,9 @@ Result<> Withdrawal::withdrawFile(const QList<EarlierEdits> &history, qsizetype 
     bool isWithdrawn = false;
     for (const EditOp &op : file.ops) {
         const auto hasEdit = [&](const EarlierEdits &edits) {
-            return hasEditAt(edits.files, file.path, op.location);
+            return hasEditAt(edits.files, file.path, op);
         };
-        if (hasEditAt(m_plannedEdits, file.path, op.location) ||
+        if (hasEditAt(m_plannedEdits, file.path, op) ||
             std::ranges::any_of(history.sliced(step + 1), hasEdit))
             continue;
         // A password cannot be compared, so it goes together with the user before it.

@@ -201,7 +201,7 @@ void noteNewDatasourceSettings(Review &review, const QList<FileChange> &files)
             return file.after.count(text) > file.before.count(text);
         });
     };
-    if (gains("<maxAge>"))
+    if (gains("<maxAge>20000<"))
         review.notes.append(
             Text::tr(
                 "The datasources get these pool settings, to survive failures of the database: %1")

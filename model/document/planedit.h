@@ -51,7 +51,7 @@ enum class EditEffect : quint8 {
 };
 
 /// Marks the edits that belong to a secret which a deployed node may keep.
-enum class EditSubject : quint8 { Other, Key, AdminPassword };
+enum class EditSubject : quint8 { Other, Key, AdminPassword, PlannedPoolSetting };
 
 /// Java's option for the maximum heap size. Its value follows directly, without an equals sign.
 inline constexpr QLatin1StringView kMaxHeapJavaOption{"-Xmx"};

@@ -170,6 +170,20 @@ void reportUnconfirmedPlan(ImportState &state, const Homes &witnesses)
                  Text::tr("Check their addresses, and run `das-setup diff` when they respond")}});
 }
 
+/// Gives the imported connections the pool settings that all nodes have stored. The import does not
+/// read them from the files, and without them the next deployment would take them back.
+void keepStoredPoolSettings(ImportState &state)
+{
+    for (qsizetype i = 0; i < state.plan.connections.size(); ++i) {
+        const auto storedPool = [i](const ImportedInstallation &home) {
+            return home.storedPlan ? home.storedPlan->connections.value(i).pool : QVariantMap();
+        };
+        const QVariantMap pool = storedPool(state.homes.first());
+        if (std::ranges::count(state.homes, pool, storedPool) == state.homes.size())
+            state.plan.connections[i].pool = pool;
+    }
+}
+
 Issue contradictedPlanIssue(const QString &message)
 {
     return {.id = u"import.stored-plan"_s,
@@ -235,6 +249,7 @@ bool adoptStoredPlan(ImportState &state)
     }
     ClusterPlan plan = *(witnesses.isEmpty() ? *anyHome : *witnesses.first()).storedPlan;
     state.plan.name = plan.name;
+    keepStoredPoolSettings(state);
     if (!witnesses.isEmpty())
         removeUntrustedSignIn(state, witnesses, plan.ssh);
     if (witnesses.isEmpty() || !agreement.foreignNodes.isEmpty() ||

@@ -11,6 +11,7 @@
 #include <QList>
 #include <QString>
 #include <QStringList>
+#include <QVariantMap>
 
 #include <array>
 #include <optional>
@@ -105,6 +106,9 @@ struct DatabaseConnection {
     QString driverClass;
     /// The path of the JDBC driver jar. Empty if the administrator installs the driver manually.
     QString driverJar;
+    /// The pool settings of all datasources of this connection, by the names of
+    /// poolOptionPrototypes(). They override those that DAS Setup recommends.
+    QVariantMap pool;
     /// JSON keys that this program version does not recognize. Saving the plan preserves them.
     QJsonObject unknownKeys;
 

@@ -2,6 +2,7 @@
 
 #include "plan/closestword.h"
 #include "plan/jsontree.h"
+#include "plan/pooloptions.h"
 #include "plan/settings.h"
 #include "support/text.h"
 
@@ -72,7 +73,7 @@ public:
     ///
     /// Records an error if the value does not have the same type as `prototype`. If `allowedValues`
     /// is not empty, a value that it does not list is an error too.
-    QVariant value(QLatin1StringView key, const QVariant &prototype,
+    QVariant value(const QString &key, const QVariant &prototype,
                    const QStringList &allowedValues = {},
                    KeyPresence presence = KeyPresence::Required)
     {
@@ -88,6 +89,8 @@ public:
             return node->boolean;
         case QMetaType::QStringList:
             return readTextList(key, allowedValues);
+        case QMetaType::QVariantMap:
+            return readPoolOptions(key, *node);
         default:
             if (!allowedValues.isEmpty() && !allowedValues.contains(readText(key, *node)))
                 recordKeyError(key, *node,
@@ -255,6 +258,38 @@ private:
             texts.append(readText(keyPath, item));
         }
         return texts;
+    }
+    QVariant readPoolOption(const JsonMember &member)
+    {
+        // The server would replace ${name} with a system property (facts: files, values).
+        static const QRegularExpression invalidText(uR"(\A\s*\z|\p{C}|\$\{)"_s);
+        const QVariant option = value(member.key, poolOptionPrototypes()[member.key]);
+        if (member.key == "maxActive"_L1 && option.toInt() < 1)
+            recordKeyError(member.key, member.value, Text::tr("is out of range"));
+        else if (option.toString().contains(invalidText))
+            recordKeyError(member.key, member.value,
+                           Text::tr("must be one line of text without ${"));
+        return option;
+    }
+    /// Refuses an unknown name, because the server would silently ignore it.
+    QVariantMap readPoolOptions(const QString &key, const JsonNode &node)
+    {
+        PlanSectionReader reader(m_errorRecorder, node, path(key));
+        const QVariantMap &prototypes = poolOptionPrototypes();
+        QVariantMap options;
+        for (const JsonMember &member : node.members) {
+            const QString &name = member.key;
+            if (prototypes.contains(name))
+                options.insert(name, reader.readPoolOption(member));
+            else if (const QString meant = closestWord(name, prototypes.keys()); !meant.isEmpty())
+                reader.recordKeyError(name, member.value,
+                                      Text::tr("unknown key. Did you mean \"%1\"?").arg(meant));
+            else
+                reader.recordKeyError(name, member.value,
+                                      Text::tr("\"%1\" is not valid; use %2")
+                                          .arg(name, formatAllowedValues(prototypes.keys())));
+        }
+        return options;
     }
     const std::vector<JsonNode> &items(const QString &key, KeyPresence presence)
     {

@@ -123,6 +123,13 @@ const Setting *settingForPlanKey(const QString &planKey)
 
 QString valueToText(const QVariant &value)
 {
+    if (value.typeId() == QMetaType::QVariantMap) {
+        const QVariantMap options = value.toMap();
+        QStringList assignments;
+        for (const auto &[name, option] : options.asKeyValueRange())
+            assignments.append(name + u'=' + option.toString());
+        return assignments.join(u", "_s);
+    }
     return value.typeId() == QMetaType::QStringList ? value.toStringList().join(u',')
                                                     : value.toString();
 }

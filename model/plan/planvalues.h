@@ -34,7 +34,7 @@ void setValueAt(ClusterPlan &plan, const QString &planKey, const QVariant &value
 const Setting *settingForPlanKey(const QString &planKey);
 
 /// Formats a plan value for a configuration file: a decimal number, "true" or "false", plain text,
-/// or a comma-separated list.
+/// or a comma-separated list. The items of a map have the form NAME=VALUE.
 QString valueToText(const QVariant &value);
 
 /// Converts `text` to a value for a plan setting. This is the inverse of valueToText(). The result

@@ -14,8 +14,8 @@
 namespace das {
 
 /// Reads and writes one data member of a plan struct, such as NodePlan::port. The value is a
-/// QString, an int, a bool or a QStringList. An enumeration is represented by its keyword in the
-/// plan file.
+/// QString, an int, a bool, a QStringList, or a QVariantMap for the pool settings. An enumeration
+/// is represented by its keyword in the plan file.
 struct SettingAccessor {
     QVariant (*read)(const void *section);
     void (*write)(void *section, const QVariant &value);

@@ -63,7 +63,7 @@ QString displayedText(const PlanValue &value)
         value.setting->presence == KeyPresence::OmittedIfDefault)
         return {};
     return value.value.typeId() == QMetaType::QStringList ? value.value.toStringList().join(u", "_s)
-                                                          : value.value.toString();
+                                                          : valueToText(value.value);
 }
 
 /// Returns the name of the database or the connection that has the setting `key`. Returns an empty

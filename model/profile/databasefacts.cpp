@@ -121,7 +121,10 @@ void addDatasourceVariables(TemplateVariables &variables, const NodeDatabaseSett
     variables.texts[variablePrefix + u"driverClass"_s] =
         driverClassForUrl(connection, nodeDatabase.url);
     variables.texts[variablePrefix + u"validationQuery"_s] =
-        isDb2 ? kDb2ValidationQuery : type.validationQuery;
+        connection.pool
+            .value(u"validationQuery"_s,
+                   QString(isDb2 ? kDb2ValidationQuery : type.validationQuery))
+            .toString();
     variables.flags[variablePrefix + u"isPlanned"_s] =
         nodeDatabase.isConfiguredByPlan && datasource.file.isEmpty();
     // Replace the connection pool's validation query only if the database type changes. The query
@@ -154,16 +157,25 @@ bool isImportedDatasource(const ClusterPlan &plan, const NodeDatabaseSettings &n
     return mayBeImported(plan) || isSameUrl(withoutUrlPassword(datasource.url), nodeDatabase.url);
 }
 
-/// Adds the pool settings that `datasource` lacks to the list "`listKey`.poolSettings". The
-/// datasource leads to the database `databaseKey`.
+/// Adds the list "`listKey`.plannedPoolSettings" with the pool settings of `connection`, and the
+/// list "`listKey`.poolSettings" with the other recommended ones that `datasource` lacks.
 void addPoolSettings(TemplateVariables &variables, const QString &listKey,
-                     const QString &databaseKey, const DatasourceInfo &datasource)
+                     const DatabaseConnection &connection, const QString &validationQuery,
+                     const DatasourceInfo &datasource)
 {
-    const PoolSettings settings = missingPoolSettings(
-        datasource.poolSettings, variables.texts.value(databaseKey + u".validationQuery"_s));
-    QList<TextMap> &list = variables.lists[listKey + u".poolSettings"_s];
-    for (const auto &[name, value] : settings.asKeyValueRange())
-        list.append({{u"item.name"_s, name}, {u"item.value"_s, value}});
+    const auto addList = [&](const QString &listName, const PoolSettings &settings) {
+        QList<TextMap> &list = variables.lists[listKey + u'.' + listName];
+        for (const auto &[name, value] : settings.asKeyValueRange())
+            list.append({{u"item.name"_s, name}, {u"item.value"_s, value}});
+    };
+    PoolSettings planned;
+    PoolSettings recommended = missingPoolSettings(datasource.poolSettings, validationQuery);
+    for (const auto &[name, value] : connection.pool.asKeyValueRange()) {
+        planned.insert(name, value.toString());
+        recommended.remove(name);
+    }
+    addList(u"plannedPoolSettings"_s, planned);
+    addList(u"poolSettings"_s, recommended);
 }
 
 /// Adds the template variables for a <remoteInstance> element of registry.xml. Its cacheId is built
@@ -218,16 +230,19 @@ void addDatabaseVariables(TemplateVariables &variables, const ClusterPlan &plan,
             nodeDatabase.url = withFailoverParameters(nodeDatabase.url);
         addPasswordVariables(variables, nodeDatabase, datasource,
                              passwordToWrite(nodeDatabase, plan, secrets, datasource));
-        addDatasourceVariables(variables, nodeDatabase, datasource,
-                               plan.connectionForDatabase(nodeDatabase.database));
+        const DatabaseConnection &connection = plan.connectionForDatabase(nodeDatabase.database);
+        addDatasourceVariables(variables, nodeDatabase, datasource, connection);
         variables.flags[nodeDatabase.key + u".isImported"_s] = isImported;
-        addPoolSettings(variables, nodeDatabase.key, nodeDatabase.key, datasource);
+        addPoolSettings(variables, nodeDatabase.key, connection,
+                        variables.texts.value(nodeDatabase.key + u".validationQuery"_s),
+                        datasource);
     }
     const auto fileSystem = std::ranges::find(installedSettings.customDatasources,
                                               u"WSO2_ANALYTICS_FS_DB"_s, &DatasourceInfo::name);
-    addPoolSettings(variables, u"fileSystem"_s, u"eventStore"_s,
-                    fileSystem == installedSettings.customDatasources.end() ? DatasourceInfo()
-                                                                            : *fileSystem);
+    addPoolSettings(
+        variables, u"fileSystem"_s, plan.connectionForDatabase(plan.databases.eventStore),
+        variables.texts.value(u"eventStore.validationQuery"_s),
+        fileSystem == installedSettings.customDatasources.end() ? DatasourceInfo() : *fileSystem);
     addRegistryInstanceVariables(variables, u"registry"_s, installedSettings.sharedRegistry);
     addRegistryInstanceVariables(variables, u"configRegistry"_s, installedSettings.configRegistry);
     const QString &path = plan.registry.configPath;

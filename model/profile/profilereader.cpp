@@ -25,8 +25,9 @@ constexpr std::array kEditVerbKeywords{
 constexpr std::array kEditEffectKeywords{Keyword{EditEffect::NextStart, "next-start"_L1},
                                          Keyword{EditEffect::SplitsCluster, "splits-cluster"_L1}};
 
-constexpr std::array kEditSubjectKeywords{Keyword{EditSubject::Key, "key"_L1},
-                                          Keyword{EditSubject::AdminPassword, "admin-password"_L1}};
+constexpr std::array kEditSubjectKeywords{
+    Keyword{EditSubject::Key, "key"_L1}, Keyword{EditSubject::AdminPassword, "admin-password"_L1},
+    Keyword{EditSubject::PlannedPoolSetting, "planned-pool-setting"_L1}};
 
 /// The optional XML attributes that every rule accepts, whether it edits or only reads a setting.
 const QStringList kOptionalRuleAttributeNames{u"secret"_s, u"default"_s, u"trimmed"_s,

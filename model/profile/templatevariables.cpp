@@ -371,6 +371,7 @@ const TemplateVariables &exampleTemplateVariables()
     static const TemplateVariables variables = [] {
         ClusterPlan plan;
         plan.connection().driverJar = u"driver.jar"_s;
+        plan.connection().pool = {{u"maxActive"_s, 1}};
         plan.deploymentSync.kind = DeploymentSyncKind::Svn;
         plan.deploymentSync.clientJars = QStringList{u"svnkit-all.jar"_s, u"other.jar"_s};
         plan.eventStore.nameNodes = QStringList{u"first:8020"_s, u"second:8020"_s};

@@ -85,15 +85,23 @@ void checkDefaultAdminPassword(const RuleInput &input, Issues &issues)
                  "Password"));
 }
 
-/// Reports the pools of imported nodes, which a deployment leaves as they are.
+/// Reports the pools of imported nodes, which a deployment leaves as they are. A setting that the
+/// plan has is the choice of the user.
 void checkStorePools(const RuleInput &input, Issues &issues)
 {
+    const QVariantMap &planned =
+        input.plan.connectionForDatabase(input.plan.databases.processedData).pool;
+    const auto missingIn = [&planned](const PackInspectionResult &home) {
+        PoolSettings settings = home.missingStorePoolSettings;
+        settings.removeIf(
+            [&planned](PoolSettings::iterator it) { return planned.contains(it.key()); });
+        return settings;
+    };
     PoolSettings missing;
     for (const PackInspectionResult &home : input.packs.homes)
-        missing.insert(home.missingStorePoolSettings);
+        missing.insert(missingIn(home));
     addIssueForAffectedNodes(
-        input, issues,
-        [](const PackInspectionResult &home) { return !home.missingStorePoolSettings.isEmpty(); },
+        input, issues, [&](const PackInspectionResult &home) { return !missingIn(home).isEmpty(); },
         Text::tr(
             "The stores may not recover from restarts or a switchover of their database, on %1"),
         Text::tr("Their pools keep broken connections. A deployment corrects only the datasources "

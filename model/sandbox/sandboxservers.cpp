@@ -1,6 +1,7 @@
 #include "sandbox/sandboxservers.h"
 
 #include "bundle/databasesql.h"
+#include "plan/pooloptions.h"
 #include "sandbox/mariadb.h"
 #include "support/fileio.h"
 #include "support/text.h"
@@ -84,7 +85,8 @@ Result<> startSandboxDatabase(LocalServer &server, const QString &folder,
         input.plan.nodes.size() * connectionPoolCount(input.profile, input.plan);
     command.arguments +=
         {u"--init-file="_s + createUserSqlFile,
-         u"--max-connections=%1"_s.arg(poolCount * kConnectionsPerPool + kSpareConnections)};
+         u"--max-connections=%1"_s.arg(poolCount * connectionsPerPool(input.plan.connection()) +
+                                       kSpareConnections)};
     const Result<> started =
         createMariaDbData(dataFolder, {}, isCancelled)
             .and_then([&] {

@@ -126,6 +126,62 @@ private slots:
             QVERIFY2(last[path] == first[path], qPrintable(path));
     }
 
+    void pool_settings_of_the_plan_override_the_recommended_ones_until_they_leave_it()
+    {
+        const QString file = u"datasources/analytics-datasources.xml"_s;
+        DAS_RUN_STEP(deploy());
+        const QByteArray recommended = m_pair->file(file);
+        QCOMPARE(recommended.count("<maxAge>20000<"), 2);
+
+        m_pair->plan.connection().pool = {{u"maxAge"_s, 600000},
+                                          {u"maxActive"_s, 80},
+                                          {u"testWhileIdle"_s, true},
+                                          {u"validationInterval"_s, 30000}};
+        QVERIFY(m_pair->run(u"diff"_s).err.contains("Pool settings: none → maxActive=80, maxAge="));
+        DAS_RUN_STEP(deploy());
+        for (const char *setting : {"<maxAge>600000<", "<maxActive>80<", "<testWhileIdle>true<"}) {
+            QCOMPARE(m_pair->file(file).count(setting), 2);
+            QVERIFY(m_pair->file(u"datasources/master-datasources.xml"_s).contains(setting));
+        }
+        QVERIFY(!m_pair->file(file).contains("<validationInterval>0<"));
+        QCOMPARE(m_pair->run(u"diff"_s).exitCode, int(ExitDone));
+        QVERIFY(!m_pair->run(u"check"_s).out.contains("pack.pools"));
+
+        m_pair->plan.connection().pool.clear();
+        DAS_RUN_STEP(deploy());
+        QCOMPARE(m_pair->file(file), recommended);
+    }
+
+    void pool_settings_are_imported_from_nodes_that_contradict_their_stored_plan()
+    {
+        const QVariantMap pool{{u"maxActive"_s, 80}};
+        m_pair->plan.connection().pool = pool;
+        DAS_RUN_STEP(deploy());
+        m_pair->edit(u"axis2/axis2.xml"_s, m_pair->plan.cluster.domain, u"edited.domain"_s);
+        DAS_RUN_STEP(importSnapshots());
+        QCOMPARE(m_pair->plan.cluster.domain, u"edited.domain"_s);
+        QCOMPARE(m_pair->plan.connection().pool, pool);
+    }
+
+    void pool_settings_survive_a_bundle_and_an_import()
+    {
+        const QVariantMap pool{{u"maxActive"_s, 80}, {u"maxAge"_s, 600000}};
+        m_pair->plan.connection().pool = pool;
+        QCOMPARE(installBundle(u"node1"_s), 0);
+        QCOMPARE(installBundle(u"node2"_s), 0);
+        DAS_RUN_STEP(importSnapshots());
+        QCOMPARE(m_pair->plan.connection().pool, pool);
+        qunsetenv(kDatabasePasswordVariable);
+        const test::CliRun diff = m_pair->run(u"diff"_s);
+        QVERIFY2(diff.out.isEmpty(), (diff.err + diff.out).constData());
+
+        m_pair->plan.connection().pool.clear();
+        QCOMPARE(installBundle(u"node1"_s), 0);
+        const QByteArray datasources = m_pair->file(u"datasources/master-datasources.xml"_s);
+        QVERIFY(!datasources.contains("<maxAge>600000<") &&
+                !datasources.contains("<maxActive>80<"));
+    }
+
     void setting_returns_to_the_value_before_das_setup_set_it()
     {
         m_pair->edit(kLauncherFile, u"-Xmx\\w+"_s, u"-Xmx2500m"_s);

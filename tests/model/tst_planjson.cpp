@@ -195,6 +195,17 @@ void TestPlanJson::invalid_version_2_content_is_refused_data()
            u"21: databases/users/type: \"derby\" is not valid; use \"h2\""_s);
     addRow("external master", "\"masterCount\"", "\"master\": \"http://x\", \"masterCount\"",
            u"spark/master: \"http://x\" is not valid; use \"spark://host:port\""_s);
+    addRow("pool setting mistyped", "\"driverJar\"", "\"pool\": {\"maxactive\": 80}, \"driverJar\"",
+           u"connections/main/pool/maxactive: unknown key. Did you mean \"maxActive\"?"_s);
+    addRow("pool setting of another type", "\"driverJar\"",
+           "\"pool\": {\"maxAge\": \"1h\"}, \"driverJar\"",
+           u"connections/main/pool/maxAge: must be a whole number"_s);
+    addRow("pool without connections", "\"driverJar\"",
+           "\"pool\": {\"maxActive\": 0}, \"driverJar\"",
+           u"connections/main/pool/maxActive: is out of range"_s);
+    addRow("pool setting with a placeholder", "\"driverJar\"",
+           "\"pool\": {\"validationQuery\": \"${x}\"}, \"driverJar\"",
+           u"connections/main/pool/validationQuery: must be one line of text without ${"_s);
     addRow("relative znode", "\"/hbase\"", "\"hbase\"",
            u"eventStore/znodeParent: \"hbase\" is not valid; use \"/hbase\""_s);
     addRow("empty znode", "\"/hbase\"", "\"\"",

@@ -1,6 +1,7 @@
 #include "services/databases/databasecheck.h"
 
 #include "bundle/databasesql.h"
+#include "plan/pooloptions.h"
 #include "rules/urlproblems.h"
 #include "services/databases/databasefixes.h"
 #include "services/hostaddress.h"
@@ -171,8 +172,9 @@ CheckResult checkDatabasesExist(const ProbeInput &input,
 CheckResult checkConnectionLimits(const ProbeInput &input, const ConnectionLimits &limits)
 {
     const qsizetype nodeCount = input.plan.nodes.size();
+    const int poolSize = connectionsPerPool(input.plan.connection());
     const qsizetype connectionsNeededOnServer =
-        nodeCount * limits.connectionPoolsPerNode * kConnectionsPerPool;
+        nodeCount * limits.connectionPoolsPerNode * poolSize;
     const auto roundUpToNextHundred = [](qsizetype number) {
         constexpr qsizetype kRoundingStep = 100;
         return number / kRoundingStep * kRoundingStep + kRoundingStep;
@@ -181,13 +183,13 @@ CheckResult checkConnectionLimits(const ProbeInput &input, const ConnectionLimit
                       {u"needed"_s, connectionsNeededOnServer},
                       {u"nodes"_s, nodeCount},
                       {u"poolsPerNode"_s, limits.connectionPoolsPerNode},
-                      {u"maxActive"_s, kConnectionsPerPool},
+                      {u"maxActive"_s, poolSize},
                       {u"others"_s, limits.otherClientConnectionCount}};
-    const auto describePoolSizes = [nodeCount](int connectionPoolsPerNode) {
+    const auto describePoolSizes = [nodeCount, poolSize](int connectionPoolsPerNode) {
         return Text::tr("That is the number of nodes (%1) times their pools (%2) times the size of "
                         "a pool (%3). ")
             .arg(localizedNumber(nodeCount), localizedNumber(connectionPoolsPerNode),
-                 localizedNumber(kConnectionsPerPool));
+                 localizedNumber(poolSize));
     };
     if (limits.maxConnections < connectionsNeededOnServer + limits.otherClientConnectionCount) {
         const qsizetype recommendedMaxConnections =
@@ -205,7 +207,7 @@ CheckResult checkConnectionLimits(const ProbeInput &input, const ConnectionLimit
     }
     for (const UserOrDatabaseConnectionLimit &userOrDatabaseLimit : limits.userAndDatabaseLimits) {
         const qsizetype requiredConnectionCount =
-            nodeCount * userOrDatabaseLimit.connectionPoolsPerNode * kConnectionsPerPool;
+            nodeCount * userOrDatabaseLimit.connectionPoolsPerNode * poolSize;
         if (userOrDatabaseLimit.limit > 0 && userOrDatabaseLimit.limit < requiredConnectionCount)
             return {ProbeStatus::Warned,
                     Text::tr("The cluster needs up to %3 connections; %1 is limited to %2")

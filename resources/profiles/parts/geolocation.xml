@@ -15,5 +15,7 @@
              value="${geolocation.validationQuery}" when="geolocation.needsQuery" why="Test query for this type of database"/>
         <uncomment id="geolocationDb.pool" for-each="geolocation.poolSettings" at="/datasources-configuration/datasources/datasource[name='${geolocation.source}']/definition/configuration/${item.name}"
              value="${item.value}" when="!geolocation.isImported" why="The pool replaces connections that a failure of the database has broken"/>
+        <uncomment id="geolocationDb.plannedPool" for-each="geolocation.plannedPoolSettings" at="/datasources-configuration/datasources/datasource[name='${geolocation.source}']/definition/configuration/${item.name}"
+             value="${item.value}" subject="planned-pool-setting" why="A pool setting of the plan"/>
     </file>
 </part>

@@ -39,5 +39,7 @@
              value="${statistics.validationQuery}" when="statistics.needsQuery" why="Test query for this type of database"/>
         <uncomment id="statisticsDb.pool" for-each="statistics.poolSettings" at="/datasources-configuration/datasources/datasource[name='${statistics.source}']/definition/configuration/${item.name}"
              value="${item.value}" when="!statistics.isImported" why="The pool replaces connections that a failure of the database has broken"/>
+        <uncomment id="statisticsDb.plannedPool" for-each="statistics.plannedPoolSettings" at="/datasources-configuration/datasources/datasource[name='${statistics.source}']/definition/configuration/${item.name}"
+             value="${item.value}" subject="planned-pool-setting" why="A pool setting of the plan"/>
     </file>
 </part>
