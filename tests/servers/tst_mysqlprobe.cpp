@@ -116,7 +116,7 @@ private slots:
     {
         const QList<ProbeReport> reports = runProbe();
         QCOMPARE(checksWithStatus(reports, ProbeStatus::Passed).join(u' '),
-                 u"server tls sign-in databases rights encoding settings connections driver"_s);
+                 u"server sign-in databases rights encoding settings connections driver"_s);
         const ProbeReport server = reportForCheck(reports, u"server"_s);
         QCOMPARE(server.facts.value(u"product"_s).toString(), u"MariaDB"_s);
         QVERIFY(server.facts.value(u"offersTls"_s).toBool());
@@ -229,7 +229,7 @@ private slots:
         m_password = password;
         m_plan.connection().urlOptions = options;
         const QList<ProbeReport> reports = runProbe();
-        QCOMPARE(reportForCheck(reports, u"tls"_s).status, ProbeStatus::Passed);
+        QVERIFY(reportForCheck(reports, u"tls"_s).status != ProbeStatus::Failed);
         const ProbeReport signInReport = reportForCheck(reports, u"sign-in"_s);
         QCOMPARE(checksWithStatus(reports, ProbeStatus::Failed), QStringList{u"sign-in"_s});
         QCOMPARE(signInReport.facts.value(u"errorCode"_s).toInt(), 1045);
@@ -339,13 +339,12 @@ private slots:
     void url_parameters_control_encryption_data()
     {
         QTest::addColumn<QString>("options");
-        QTest::addColumn<ProbeStatus>("status");
         QTest::addColumn<bool>("isUsed");
-        QTest::newRow("no URL parameters") << QString() << ProbeStatus::Passed << false;
-        QTest::newRow("off") << u"useSSL=false"_s << ProbeStatus::Passed << false;
+        QTest::newRow("no URL parameters") << QString() << false;
+        QTest::newRow("off") << u"useSSL=false"_s << false;
         QTest::newRow("on, certificate not verified")
-            << u"useSSL=true&verifyServerCertificate=false"_s << ProbeStatus::Passed << true;
-        QTest::newRow("required") << u"sslMode=REQUIRED"_s << ProbeStatus::Passed << true;
+            << u"useSSL=true&verifyServerCertificate=false"_s << true;
+        QTest::newRow("required") << u"sslMode=REQUIRED"_s << true;
     }
     void url_parameters_control_encryption()
     {
@@ -360,7 +359,7 @@ private slots:
         if (options.isEmpty())
             isUsed = !version.startsWith("5.5.5-"_L1);
         const ProbeReport tls = reportForCheck(reports, u"tls"_s);
-        QTEST(tls.status, "status");
+        QCOMPARE(tls.status, isUsed ? ProbeStatus::Passed : ProbeStatus::Skipped);
         QCOMPARE(tls.facts.value(u"used"_s).toBool(), isUsed);
         QCOMPARE(tls.facts.value(u"version"_s).toString().startsWith("TLSv1."_L1), isUsed);
         QCOMPARE(reportForCheck(reports, u"sign-in"_s).status, ProbeStatus::Passed);
@@ -527,7 +526,8 @@ private slots:
         const QJsonArray reports = QJsonDocument::fromJson(passingTestRun.out).array();
         QCOMPARE(reports.size(), 9);
         for (const QJsonValue &report : reports)
-            QCOMPARE(report[u"status"_s].toString(), u"passed"_s);
+            QCOMPARE(report[u"status"_s].toString(),
+                     report[u"check"_s] == u"tls"_s ? u"skipped"_s : u"passed"_s);
         qputenv("DAS_SETUP_MYSQL_PASSWORD", "wrong");
         QCOMPARE(test::runCliCommand(arguments).exitCode, 1);
         const test::CliRun refusedRun = runCreateCommand();
@@ -578,7 +578,7 @@ private slots:
         m_plan.connection().urlOptions = u"useSSL=true"_s;
         QCOMPARE(reportForCheck(runProbe(), u"tls"_s).status, ProbeStatus::Warned);
         m_plan.connection().urlOptions.clear();
-        QCOMPARE(reportForCheck(runProbe(), u"tls"_s).status, ProbeStatus::Passed);
+        QCOMPARE(reportForCheck(runProbe(), u"tls"_s).status, ProbeStatus::Skipped);
     }
 
     void names_differing_by_case_collide_on_a_case_insensitive_server()

@@ -114,6 +114,12 @@ ProbeResult<QByteArray> startDatabaseTls(const ProbeRun &run, ProbeSocket &socke
             .arg(QLatin1StringView(kDatabaseCaVariable))});
 }
 
+void reportUnencryptedConnection(ProbeRun &run, const QString &reason, const QJsonObject &facts)
+{
+    run.report(kTlsCheckId, ProbeStatus::Skipped, Text::tr("The connection is not encrypted"),
+               reason, facts);
+}
+
 void reportEncryptedConnection(ProbeRun &run, const TlsMode &tlsMode, const QString &version,
                                const QJsonObject &facts)
 {

@@ -33,6 +33,9 @@ QString trustFileOnThisComputer(const TlsMode &tlsMode);
 ProbeResult<QByteArray> startDatabaseTls(const ProbeRun &run, ProbeSocket &socket,
                                          const DatabaseConnection &server, const TlsMode &tlsMode);
 
+/// Reports that the connection is not encrypted. The check counts as skipped: it has proved
+/// nothing, but the plan does not ask for encryption either. `reason` may be empty.
+void reportUnencryptedConnection(ProbeRun &run, const QString &reason, const QJsonObject &facts);
 /// Reports that the connection is encrypted with the TLS `version`, and whether the certificate was
 /// verified. Call it only after startDatabaseTls() has succeeded, if `tlsMode` demands
 /// verification.

@@ -32,8 +32,7 @@ void reportTlsNotOffered(ProbeRun &run, const TlsMode &tlsMode)
                    Text::tr("The connection is not encrypted: the server does not support it"),
                    hint, facts);
     else
-        run.report(kTlsCheckId, ProbeStatus::Passed, Text::tr("The connection is not encrypted"),
-                   {}, facts);
+        reportUnencryptedConnection(run, {}, facts);
 }
 
 /// Returns whether an error code comes from the client library rather than from the server.
@@ -56,13 +55,13 @@ void reportTlsOffered(ProbeRun &run, const TlsMode &tlsMode, bool driverUsesTls,
                             {u"version"_s, session.tlsVersion()},
                             {u"cipher"_s, session.tlsCipher()}};
     if (!driverUsesTls)
-        run.report(
-            kTlsCheckId, ProbeStatus::Passed,
+        reportUnencryptedConnection(
+            run,
             tlsMode.policy == TlsMode::Policy::NeverEncrypt
                 ? Text::tr("The URL parameters turn off encryption, which the server supports")
                 : Text::tr(
                       "Connector/J 5.1 encrypts the connection only if the JDBC URL requires it"),
-            {}, facts);
+            facts);
     else
         reportEncryptedConnection(run, tlsMode, version, facts);
 }

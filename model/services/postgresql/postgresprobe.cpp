@@ -43,11 +43,9 @@ bool checkReachabilityAndTls(ProbeRun &run, const DatabaseConnection &server,
                             {u"used"_s, !handshakeDetails.tlsVersion.isEmpty()},
                             {u"version"_s, handshakeDetails.tlsVersion}};
     if (tlsMode.policy == TlsMode::Policy::NeverEncrypt)
-        run.report(kTlsCheckId, ProbeStatus::Passed,
-                   Text::tr("The URL parameters turn off encryption"), {}, facts);
+        reportUnencryptedConnection(run, Text::tr("The URL parameters turn off encryption"), facts);
     else if (handshakeDetails.tlsVersion.isEmpty())
-        run.report(kTlsCheckId, ProbeStatus::Passed, Text::tr("The connection is not encrypted"),
-                   {}, facts);
+        reportUnencryptedConnection(run, {}, facts);
     else
         reportEncryptedConnection(run, tlsMode, handshakeDetails.tlsVersion, facts);
     return true;
