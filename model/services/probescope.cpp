@@ -66,6 +66,7 @@ ProbeScope hadoopTestScope(const ProbeInput &input)
     scope.plan.eventStore.hdfs = store.hdfs;
     scope.plan.eventStore.nameNodes = store.nameNodes;
     scope.plan.hosts = input.plan.hosts;
+    scope.plan.ssh.owner = input.plan.ssh.owner;
     scope.addresses = plannedAddressesOfHosts(store.zookeeperQuorum + store.nameNodes +
                                                   QStringList{store.hbaseMaster, store.hdfs},
                                               input.plan);

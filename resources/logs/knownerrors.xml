@@ -202,6 +202,9 @@
            means="The provider of a datasource could not be loaded"
            cure="Compare the provider's class with the original file"/>
     <!-- These errors come from the record stores and the analytics file system. -->
+    <error id="store.hbase-denied" signs="AccessDeniedException" also="Insufficient permissions"
+           means="HBase has access control, and refuses the server's user"
+           cure="Grant that user read, write and create on the namespace default, then restart the server. das-setup test prints the grant"/>
     <error id="store.hdfs-account" signs="Permission denied: user=" also="access=WRITE"
            means="Permission denied by HDFS for the server's user"
            cure="Create the folder /_data with that user as owner. Use the same user on all nodes"/>

@@ -249,6 +249,9 @@ const LogSample kSamples[] = {
      "Error in intializing system data sources: x"},
     {"datasource.errors", "ERROR", kDatasourceLogger,
      "Error in initializing system data sources at 'x' - y"},
+    {"store.hbase-denied", "ERROR", kDataServiceLogger, "x",
+     "Caused by: org.apache.hadoop.hbase.security.AccessDeniedException: Insufficient permissions "
+     "(user=wso2, scope=default, params=[namespace=default,table=default:A],action=CREATE)"},
     {"store.hdfs-account", "ERROR", kDataServiceLogger, "x",
      "Caused by: x.Y: Permission denied: user=wso2, access=WRITE, "
      "inode=\"/\":hdfs:hdfs:drwxr-xr-x"},

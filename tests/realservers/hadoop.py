@@ -85,13 +85,14 @@ def compare_hbase(state, timeout=25):
 class HBase:
     """A master and a region server, which keep their files in HDFS."""
 
-    def __init__(self, hdfs):
+    def __init__(self, hdfs, **settings):
+        self.settings = settings
         zookeeper = world.FOLDER / 'zoo.cfg'
         zookeeper.write_text(f'tickTime=1000\ndataDir={world.FOLDER}/zookeeper\nclientPort=2181\n'
                              f'clientPortAddress={world.HOSTS["zookeeper"]}\n')
         self.hdfs = hdfs
-        world.Server('zookeeper', world.java_command(hdfs.jars, 'org.apache.zookeeper.server.quorum.QuorumPeerMain', zookeeper,
-                                                     conf=hdfs.folder, heap='96m'), world.HOSTS['zookeeper'], 2181)
+        command = world.java_command(hdfs.jars, 'org.apache.zookeeper.server.quorum.QuorumPeerMain', zookeeper, conf=hdfs.folder, heap='96m')
+        self.zookeeper = world.Server('zookeeper', command, world.HOSTS['zookeeper'], 2181)
 
     def start(self):
         self.master = self.start_server('master', 16000, 'master.HMaster')
@@ -102,7 +103,7 @@ class HBase:
         folder = write_configuration(
             f'conf-{host}', 'hbase-site.xml', hbase_rootdir=f'{HDFS}/hbase', hbase_cluster_distributed='true',
             hbase_zookeeper_quorum='zookeeper', hbase_master_info_port=-1, hbase_regionserver_info_port=-1,
-            hbase_master_wait_on_regionservers_interval=500, hbase_master_wait_on_regionservers_timeout=1500,
+            hbase_master_wait_on_regionservers_interval=500, hbase_master_wait_on_regionservers_timeout=1500, **self.settings,
             **{f'hbase_{kind}_hostname': host, f'hbase_{kind}_ipc_address': world.HOSTS[host],
                f'hbase_{kind}_port': port})
         return world.Server(host, world.java_command(self.hdfs.jars, 'Old', f'org.apache.hadoop.hbase.{name}', 'start',
@@ -153,6 +154,38 @@ def run_failover():
     compare('the first is dead', 'warned')
     for server in servers.values():
         server.stop(signal.SIGKILL)
+
+
+def run_access_control():
+    """Runs an HBase that checks privileges without Kerberos. Its superuser is root, and the servers' user is wso2."""
+    hdfs = Hdfs('2.7.2', 50070)
+    hdfs.start_data_node('namenode')
+    controller = 'org.apache.hadoop.hbase.security.access.AccessController'
+    hbase = HBase(hdfs, hbase_security_authorization='true', hbase_coprocessor_master_classes=controller,
+                  hbase_coprocessor_region_classes=controller, hbase_coprocessor_regionserver_classes=controller)
+    hbase.start()
+    hbase.wait_until_ready()
+    plan = world.write_plan('access', ssh={'owner': 'wso2'})
+    datasources = world.datasource_folder(plan)
+
+    def compare(state, expected_status):
+        result = world.test_connection(plan, 'hbase')
+        client_result = world.run_client(world.java_command('hadoop-2.7.2', 'Tables', datasources), {'HADOOP_USER_NAME': 'wso2'})
+        world.print_row('HBase with access control', state, result, client_result)
+        world.rows[-1] = result[0] == expected_status and client_result.startswith('ok') == (expected_status == 'passed')
+
+    def grant(user):
+        world.wait_for(lambda: world.run_client(world.java_command('hadoop-2.7.2', 'Grant', datasources, user)) == 'ok', 90, 'the grant')
+
+    grant('other')
+    compare('a grant to another user', 'warned')
+    grant('wso2')
+    compare('the grant that the test proposes', 'passed')
+    for server in (hbase.region, hbase.master, hbase.zookeeper):
+        server.stop(signal.SIGKILL)
+    hdfs.stop()
+    shutil.rmtree(world.FOLDER / 'zookeeper')
+    shutil.rmtree(world.FOLDER / 'hdfs-2.7.2')
 
 
 def run():

@@ -14,7 +14,8 @@ import svn
 import world
 import writes
 
-SETS = {'mysql': mysql.run, 'writes': writes.run, 'hazelcast': hazelcast.run, 'hadoop': hadoop.run, 'svn': svn.run,
+SETS = {'mysql': mysql.run, 'writes': writes.run, 'hazelcast': hazelcast.run, 'hbase-access': hadoop.run_access_control,
+        'hadoop': hadoop.run, 'svn': svn.run,
         'namenodes': hadoop.run_failover, 'failures': failures.run, 'summaries': summaries.run}
 
 world.set_up()

@@ -75,6 +75,31 @@ private slots:
         QCOMPARE(test::reportForCheck(reports, u"version"_s).facts.value(u"version"_s), u"1.1.2"_s);
     }
 
+    void access_control_needs_a_grant_to_the_owner()
+    {
+        const auto privileges = [this] {
+            return test::reportForCheck(test::runProbeTask(hbaseProbeTask()), u"privileges"_s);
+        };
+        const auto grant = [this](const QByteArray &user, const QList<quint64> &actions) {
+            QByteArray permission = test::protobufBytesField(1, "default");
+            for (const quint64 action : actions)
+                permission += test::protobufVarintField(2, action);
+            const QByteArray entry =
+                test::protobufBytesField(1, user) +
+                test::protobufBytesField(2, test::protobufVarintField(1, 2) +
+                                                test::protobufBytesField(3, permission));
+            return writeTestZnode(u"/hbase/acl/@default"_s,
+                                  "PBUF" + test::protobufBytesField(1, entry));
+        };
+        QVERIFY(grant("other", {0, 1, 3}));
+        QCOMPARE(privileges().status, ProbeStatus::Warned);
+        QVERIFY(privileges().hint.endsWith(u"grant 'wso2', 'RWC', '@default'"_s));
+        QVERIFY(grant("wso2", {0, 1}));
+        QCOMPARE(privileges().status, ProbeStatus::Warned);
+        QVERIFY(grant("wso2", {0, 1, 3}));
+        QCOMPARE(privileges().status, ProbeStatus::Passed);
+    }
+
     void one_responding_quorum_member_is_enough()
     {
         const QList<ProbeReport> reports =
@@ -88,7 +113,7 @@ private slots:
         cleanup();
         QList<ProbeReport> reports = test::runProbeTask(hbaseProbeTask());
         QCOMPARE(describeChecksThatDidNotPass(reports),
-                 u"znodes:failed version:skipped names:skipped master:skipped "
+                 u"znodes:failed version:skipped privileges:skipped names:skipped master:skipped "
                  "region-servers:skipped"_s);
         QVERIFY(reports.first().summary.contains(u"/hbase is missing in ZooKeeper"_s));
         QVERIFY(writeTestZnode(u"/hbase-unsecure/master"_s, "PBUF"));
@@ -336,6 +361,7 @@ private:
     {
         ProbeInput input;
         input.plan.hosts = hosts;
+        input.plan.ssh.owner = u"wso2"_s;
         for (const char *name : {"hbase-master", "hbase-spare", "hbase-slave"})
             input.plan.hosts.append({QString::fromLatin1(name), u"127.0.0.1"_s});
         EventStorePlan &store = input.plan.eventStore;

@@ -38,6 +38,9 @@ constexpr std::array kWindowRemedies{
         "spark.meta-table",
         QT_TRANSLATE_NOOP("das", "Test the connection on the Databases page. If it passes after a "
                                  "switchover of the database, restart the server")},
+    WindowRemedy{"store.hbase-denied",
+                 QT_TRANSLATE_NOOP("das", "Test the connection on the Event store page, which "
+                                          "names the grant. Then restart the server")},
     WindowRemedy{"database.unknown",
                  QT_TRANSLATE_NOOP("das", "Create the database on the Databases page")},
     WindowRemedy{

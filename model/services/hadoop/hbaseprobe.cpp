@@ -222,7 +222,27 @@ void checkRegionServers(ProbeRun &run, const HBaseRegistry &registry)
                hint, {{u"regionServers"_s, servers.size()}});
 }
 
-void testHBase(ProbeRun &run, const EventStorePlan &store)
+/// Checks that `user`, who runs the servers, may use the tables. A missing grant is only a warning,
+/// because the user may be a superuser of HBase, or have the privileges through a group.
+void checkHBasePrivileges(ProbeRun &run, const HBaseRegistry &registry, const QString &user)
+{
+    const QString checkId = u"privileges"_s;
+    if (!registry.usersWithAccess)
+        return run.report(checkId, ProbeStatus::Passed, Text::tr("HBase has no access control"));
+    if (!user.isEmpty() && registry.usersWithAccess->contains(user))
+        return run.report(checkId, ProbeStatus::Passed,
+                          Text::tr("%1 may read, write and create tables").arg(user));
+    run.report(
+        checkId, ProbeStatus::Warned,
+        user.isEmpty()
+            ? Text::tr("HBase has access control, and the plan does not name the user who runs the "
+                       "servers")
+            : Text::tr("HBase has access control, and no grant to %1 was found").arg(user),
+        Text::tr("A server cannot start without these privileges. In the HBase shell, run: %1")
+            .arg(u"grant '%1', 'RWC', '@default'"_s.arg(user.isEmpty() ? u"USER"_s : user)));
+}
+
+void testHBase(ProbeRun &run, const EventStorePlan &store, const QString &user)
 {
     const auto registry = readHBaseRegistry(run, zooKeeperQuorumHosts(store), store);
     if (!registry) {
@@ -240,6 +260,7 @@ void testHBase(ProbeRun &run, const EventStorePlan &store)
                Text::tr("HBase is registered in ZooKeeper at %1").arg(store.znodeParent), {},
                {{u"znodeParent"_s, store.znodeParent}});
     checkHBaseVersion(run, *registry);
+    checkHBasePrivileges(run, *registry, user);
     if (!checkHostNamesResolve(run, *registry))
         return;
     checkHBaseMaster(run, *registry, store.hbaseMaster.trimmed());
@@ -259,12 +280,13 @@ QList<ProbeTask> createHBaseTestTasks(const ProbeInput &input)
              isMasterInPlan ? u"eventStore/hbaseMaster"_s : u"eventStore/zookeeperQuorum"_s,
              {{u"znodes"_s, Text::tr("Znodes")},
               {u"version"_s, Text::tr("Version")},
+              {u"privileges"_s, Text::tr("Privileges")},
               {u"names"_s, Text::tr("Names")},
               {u"master"_s, Text::tr("Master")},
               {u"region-servers"_s, Text::tr("Region servers")}},
              plannedHostAddresses(input.plan),
              {},
-             [store](ProbeRun &run) { testHBase(run, store); }}};
+             [store, user = input.plan.ssh.owner](ProbeRun &run) { testHBase(run, store, user); }}};
 }
 
 } // namespace

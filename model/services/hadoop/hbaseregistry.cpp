@@ -148,6 +148,19 @@ Result<> readMasters(ZooKeeperSession &session, const QString &parentZnode, HBas
     return {};
 }
 
+Result<> readAccessControl(ZooKeeperSession &session, const QString &parentZnode,
+                           HBaseRegistry &registry)
+{
+    registry.usersWithAccess.emplace();
+    for (const QString &scope : {u"hbase:acl"_s, u"@default"_s}) {
+        const auto znodeData = session.data(parentZnode + u"/acl/"_s + scope);
+        if (!znodeData)
+            return tl::unexpected(znodeData.error());
+        *registry.usersWithAccess += parseHBaseUsersWithAccess(znodeData->value_or(QByteArray()));
+    }
+    return {};
+}
+
 } // namespace
 
 QStringList HBaseRegistry::hosts() const
@@ -197,9 +210,11 @@ tl::expected<HBaseRegistry, CheckResult> readHBaseRegistryAt(ProbeRun &run, cons
     if (!*hbaseChildZnodes)
         return tl::unexpected(missingParentZnodeResult(session, parentZnode, run));
     HBaseRegistry registry;
-    const Result<> readResult = readMasters(session, parentZnode, registry).and_then([&] {
+    Result<> readResult = readMasters(session, parentZnode, registry).and_then([&] {
         return readRegionServers(session, parentZnode, registry);
     });
+    if (readResult && (*hbaseChildZnodes)->contains("acl"_L1))
+        readResult = readAccessControl(session, parentZnode, registry);
     if (!readResult)
         return tl::unexpected(zooKeeperErrorResult(readResult.error(), session));
     return registry;

@@ -23,6 +23,9 @@ struct HBaseRegistry {
     std::optional<HBaseServer> metaTableServer;
     /// The distinct HBase versions that the region servers report.
     QStringList regionServerVersions;
+    /// The users who were granted what a node needs, for all tables or for the namespace "default".
+    /// It is std::nullopt if HBase has no access control.
+    std::optional<QStringList> usersWithAccess;
 
     /// Returns the distinct host names of all masters and region servers.
     QStringList hosts() const;

@@ -4,6 +4,7 @@
 #include "support/text.h"
 
 #include <QRegularExpression>
+#include <QSet>
 #include <QStringList>
 #include <QtEndian>
 
@@ -88,6 +89,28 @@ QString parseHBaseVersion(const QByteArray &znodeData)
     if (!message || !node.ParseFromArray(message->constData(), int(message->size())))
         return {};
     return QString::fromStdString(node.version().version());
+}
+
+QStringList parseHBaseUsersWithAccess(const QByteArray &znodeData)
+{
+    static const QSet<int> readWriteAndCreate{0, 1, 3};
+    const std::optional<QByteArray> message = extractProtobuf(znodeData);
+    wire::HBaseAclNode node;
+    if (!message || !node.ParseFromArray(message->constData(), int(message->size())))
+        return {};
+    QStringList users;
+    for (const wire::HBaseUserPermissions &user : node.users()) {
+        QSet<int> actions;
+        for (const wire::HBasePermission &permission : user.permissions()) {
+            for (const int action : permission.global_permission().action())
+                actions.insert(action);
+            for (const int action : permission.namespace_permission().action())
+                actions.insert(action);
+        }
+        if (actions.contains(readWriteAndCreate))
+            users.append(QString::fromStdString(user.user()));
+    }
+    return users;
 }
 
 } // namespace das

@@ -6,7 +6,7 @@
 #include "support/result.h"
 
 #include <QByteArray>
-#include <QString>
+#include <QStringList>
 
 #include <optional>
 
@@ -44,5 +44,9 @@ Result<HBaseServer> parseHBaseServerZnode(const QByteArray &znodeData);
 
 /// Returns the HBase version in the data of a region server's znode, or an empty string.
 QString parseHBaseVersion(const QByteArray &znodeData);
+
+/// Returns the users who may read, write and create tables according to a znode below /hbase/acl
+/// (facts: event store, hbase access control). Returns an empty list if the data is invalid.
+QStringList parseHBaseUsersWithAccess(const QByteArray &znodeData);
 
 } // namespace das
