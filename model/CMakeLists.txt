@@ -248,6 +248,7 @@ set(sources
     deploy/schedulebuilder.cpp
     deploy/serverphases.cpp
     deploy/serverschedule.cpp
+    deploy/signinphase.cpp
     deploy/startcommand.cpp
     deploy/undoschedule.cpp
 )

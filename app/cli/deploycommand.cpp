@@ -20,8 +20,7 @@ void deployOverSsh(DeploymentInput input, DeploymentKind kind, CommandContext &c
         return context.reportError(ExitUsage, supported.error());
     // Only a new node needs the pack, and the deployment asks for the passwords that it needs.
     if ((QFileInfo::exists(input.source) && !openProductPack(input, input.source, context)) ||
-        !fetchMissingJars(input, context) ||
-        (kind != DeploymentKind::Check && !loadStoredSecrets(input, context)))
+        !fetchMissingJars(input, context) || !loadStoredSecrets(input, context))
         return;
     runDeployment(input,
                   {.kind = kind,
@@ -54,16 +53,14 @@ Result<QStringList> nodesToDeployLocally(const DeploymentInput &input,
     return nodes;
 }
 
-/// Loads the passwords, and prints the warnings about the folders of `nodes`. Returns what is known
+/// Prints the warnings about the folders of `nodes`. Returns what is known
 /// about the nodes' start, or std::nullopt after an error.
-std::optional<Readiness> prepareLocalFolders(DeploymentInput &input, const QStringList &nodes,
+std::optional<Readiness> prepareLocalFolders(const DeploymentInput &input, const QStringList &nodes,
                                              CommandContext &context)
 {
     QList<Baseline> baselines = folderBaselines(input);
     baselines.removeIf(
         [&nodes](const Baseline &baseline) { return !nodes.contains(baseline.node.id); });
-    if (!loadStoredSecrets(input, context))
-        return std::nullopt;
     std::optional<PackInspectionResults> packs = inspectBaselines(baselines, input, context);
     if (!packs)
         return std::nullopt;
@@ -79,6 +76,8 @@ void deployToLocalFolders(DeploymentInput input, DeploymentKind kind, CommandCon
     const Result<QStringList> nodes = nodesToDeployLocally(input, context.text(u"--node"_s));
     if (!nodes)
         return context.reportError(ExitUsage, nodes.error());
+    if (!loadStoredSecrets(input, context))
+        return;
     const std::optional<Readiness> readiness =
         kind == DeploymentKind::Check ? Readiness() : prepareLocalFolders(input, *nodes, context);
     if (!readiness)

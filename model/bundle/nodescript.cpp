@@ -48,7 +48,7 @@ const QStringList kAllParts =
     "originals java links hosts units service subversion firstsync databases transaction merge "
     "pack move change install bundle keep passwords secretformats secrets keystore fill undo job "
     "start partners restart removal status check networkcheck deployment inspect inspecthost "
-    "observe standby stream main"_s.split(u' ');
+    "observe standby stream signin main"_s.split(u' ');
 
 // These groups of files need each other, or are needed together.
 const QString kBaseParts = u" output owner common home server predecessor backups identity main"_s;
@@ -104,6 +104,8 @@ QString partsForTask(const ScriptTask &task, const ChangeSet &changes)
         return kUndoParts + host + folder + (task.isFilesOnly ? u" pack"_s : QString());
     if (command == "check"_L1)
         return kCheckParts + folder;
+    if (command == "signin"_L1)
+        return kCheckParts + folder + u" signin"_s;
     if (command == "start"_L1)
         return kStartParts + u" partners"_s;
     if (command == "stop"_L1 || command == "restart"_L1)

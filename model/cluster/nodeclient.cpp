@@ -290,6 +290,8 @@ HostCommand NodeClient::nodeScriptCommand(const NodeCommandLine &command)
             m_scripts.changeToSend(node(name), changes, m_documentsByNode.value(name))));
         result.arguments += {u"--files"_s, QString::number(result.input.first().size)};
     }
+    if (!command.input.isEmpty())
+        result.input.append(InputStream::fromBytes(command.input));
     if (command.pack) {
         result.input.append(*command.pack);
         result.arguments += {u"--pack"_s, u"-"_s};

@@ -54,6 +54,7 @@ struct NodeCommandLine {
     /// The files that the command installs, or nullptr. They must outlive the command.
     const ChangeSet *changes = nullptr;
     std::optional<InputStream> pack = {}; ///< The product pack to unpack first, as a tar archive.
+    QByteArray input = {}; ///< The standard input of a command that gets neither files nor a pack.
 };
 
 /// Runs node.sh on the nodes, either over SSH or on this computer, and reads their state from its

@@ -26,10 +26,11 @@ constexpr const char *kUpdatingSnapshots = QT_TRANSLATE_NOOP("das", "Updating th
 
 QList<Phase> dryRunPhases()
 {
-    return {{kInspecting, inspectNodes},      {kInspecting, inspectFormerNodes},
-            {kComparing, compareFiles},       {kComparing, scheduleChanges},
-            {kCheckingHosts, preparePack},    {kCheckingHosts, checkHosts},
-            {kCheckingHosts, checkFirewalls}, {kReviewing, reviewChanges}};
+    return {{kInspecting, inspectNodes},         {kInspecting, inspectFormerNodes},
+            {kComparing, compareFiles},          {kComparing, scheduleChanges},
+            {kCheckingHosts, preparePack},       {kCheckingHosts, checkHosts},
+            {kCheckingHosts, signInToDatabases}, {kCheckingHosts, checkFirewalls},
+            {kReviewing, reviewChanges}};
 }
 
 QList<Phase> deploymentPhases()
@@ -108,7 +109,9 @@ Result<> checkReachableHosts(DeploymentRun &run)
         }
         if (run.stopRequest() != StopRequest::None)
             return {};
-        return preparePack(run).and_then([&run] { return checkHosts(run); });
+        return preparePack(run).and_then([&run] { return checkHosts(run); }).and_then([&run] {
+            return signInToDatabases(run);
+        });
     });
 }
 

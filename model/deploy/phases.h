@@ -36,6 +36,13 @@ Result<> checkFirewalls(DeploymentRun &run);
 /// Shows the scheduled actions, and asks the user for each confirmation that they need.
 Result<> reviewChanges(DeploymentRun &run);
 
+// The phase of signinphase.cpp.
+
+/// Signs in to each database server from the checked hosts, with the plan's driver and the node's
+/// Java, so that the node's address and time zone count (facts: databases, time zone). A server
+/// whose password or driver is not at hand is left out.
+Result<> signInToDatabases(DeploymentRun &run);
+
 // The phases of comparephase.cpp.
 
 /// Compares the nodes with the plan, over SSH or in folders. A deployment also asks for the

@@ -106,6 +106,9 @@
     <error id="database.prepared-statement" signs="ERROR: prepared statement &quot;S_|, but prepared statement &quot;S_"
            means="A pooler such as PgBouncer shares prepared statements among clients, so events are lost"
            cure="Add the URL parameter prepareThreshold=0, then deploy"/>
+    <error id="database.time-zone" signs="invalid value for parameter &quot;TimeZone&quot;"
+           means="PostgreSQL does not know the time zone of this node"
+           cure="Install tzdata-legacy on the database server, or give this host a time zone with a current name"/>
     <error id="database.startup-parameter" signs="unsupported startup parameter"
            means="PgBouncer refuses a parameter that the JDBC driver sends when it connects"
            cure="Run das-setup test, which names the setting that is needed"/>

@@ -114,7 +114,7 @@ main() {
     [ $# = 0 ] || shift
     case $command in
     help | -h | --help) print_help ;;
-    check | install | start | stop | restart | status | undo | service | lock | unlock | prune | inspect | log | keystore | stream | standby)
+    check | install | start | stop | restart | status | undo | service | lock | unlock | prune | inspect | log | keystore | stream | standby | signin)
         is_included "run_$command" || refuse "this copy of the script does not have the command $command"
         read_options "$@"
         "run_$command"

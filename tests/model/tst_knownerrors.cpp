@@ -69,6 +69,8 @@ const LogSample kSamples[] = {
      "PSQLException: ERROR: prepared statement \"S_1\" already exists"},
     {"database.prepared-statement", "ERROR", "a.B", "x",
      "ERROR: bind message supplies 4 parameters, but prepared statement \"S_2\" requires 0"},
+    {"database.time-zone", "ERROR", "a.B", "x",
+     "PSQLException: FATAL: invalid value for parameter \"TimeZone\": \"US/Eastern\""},
     {"database.startup-parameter", "ERROR", "a.B", "x",
      "PSQLException: FATAL: unsupported startup parameter: extra_float_digits"},
     {"database.sessions", "ERROR", "a.B", "x", "ORA-00018: maximum number of sessions exceeded"},

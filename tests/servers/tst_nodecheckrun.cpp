@@ -4,12 +4,15 @@
 #include "support/faultserver.h"
 #include "support/fileio.h"
 #include "support/networksandbox.h"
+#include "support/postgresprocess.h"
 #include "support/resultmacros.h"
 #include "support/scenario.h"
 #include "support/sshcluster.h"
 #include "support/testmain.h"
 
 #include <QDir>
+#include <QScopeGuard>
+#include <QStandardPaths>
 #include <QTcpServer>
 #include <QTest>
 
@@ -73,6 +76,7 @@ private slots:
     {
         DAS_RUN_STEP(new_host_key_is_shown_and_trusted_only_on_request());
         DAS_RUN_STEP(node_reports_its_missing_requirements());
+        DAS_RUN_STEP(node_signs_in_with_its_own_java());
         DAS_RUN_STEP(changed_key_is_never_trusted());
     }
 
@@ -105,6 +109,54 @@ private:
         QVERIFY2(passingCheckRun.exitCode == ExitDone,
                  (passingCheckRun.out + passingCheckRun.err).constData());
         QVERIFY2(passingCheckRun.out.contains("Java 1.8."), passingCheckRun.out.constData());
+        QCOMPARE(m_cluster.changesSinceSnapshot(), QString());
+    }
+
+    void node_signs_in_with_its_own_java()
+    {
+        DAS_NEEDS_PROGRAM("java");
+        const QString jar = u"/usr/share/java/postgresql.jar"_s;
+        if (!QFile::exists(jar) || !test::PostgresProcess::isInstalled())
+            DAS_SKIP_MISSING_DEPENDENCY("PostgreSQL or its JDBC driver is not installed");
+        test::PostgresProcess server;
+        QVERIFY2(server.start({}), server.output().constData());
+        QVERIFY(!server.run({u"CREATE ROLE das LOGIN PASSWORD 'right, one'"_s}).isEmpty());
+        ClusterPlan plan = m_cluster.plan;
+        server.configurePlan(plan, u"das"_s);
+        plan.connection().driverJar = jar;
+        plan.cluster.javaHome = m_cluster.path(u"zoned-java"_s);
+        m_cluster.createFile(u"cluster.dasplan"_s, planToJson(plan));
+        const auto restorePlan = qScopeGuard([this] {
+            qunsetenv(kDatabasePasswordVariable);
+            m_cluster.createFile(u"cluster.dasplan"_s, planToJson(m_cluster.plan));
+        });
+        // The installed Java plays Java 8 on a host with the time zone `zone`.
+        const auto checkInZone = [this](const QByteArray &zone) {
+            m_cluster.createFile(
+                u"zoned-java/bin/java"_s,
+                "#!/bin/sh\n[ \"$1\" != -version ] || exec echo 'java version \"1.8.0\"'\nexec " +
+                    QStandardPaths::findExecutable(u"java"_s).toUtf8() +
+                    " -Duser.timezone=" + zone + " \"$@\"\n");
+            QFile::setPermissions(m_cluster.path(u"zoned-java/bin/java"_s),
+                                  QFile::Permissions(0x7755));
+            const test::CliRun run = runNodeCheck();
+            return QByteArray(run.err + run.out + "exit code " + QByteArray::number(run.exitCode));
+        };
+
+        QByteArray output = checkInZone("UTC");
+        QVERIFY2(output.contains("sign-in to the database not tested"), output.constData());
+        qputenv(kDatabasePasswordVariable, "right, one");
+        output = checkInZone("UTC"); // The databases do not exist yet.
+        QVERIFY2(output.contains("signs in to the database") && output.endsWith("exit code 0"),
+                 output.constData());
+        output = checkInZone("ACT"); // Java knows this name, but PostgreSQL does not.
+        QVERIFY2(output.contains("\"TimeZone\": \"ACT\"") && output.contains("tzdata-legacy") &&
+                     output.endsWith("exit code 1"),
+                 output.constData());
+        qputenv(kDatabasePasswordVariable, "wrong-one");
+        output = checkInZone("UTC");
+        QVERIFY2(output.contains("password authentication failed") && !output.contains("wrong-one"),
+                 output.constData());
         QCOMPARE(m_cluster.changesSinceSnapshot(), QString());
     }
 

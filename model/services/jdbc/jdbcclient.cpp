@@ -3,6 +3,7 @@
 #include "services/blocking.h"
 #include "services/databases/databasehosts.h"
 #include "services/helperpath.h"
+#include "support/fileio.h"
 #include "support/text.h"
 
 #include <QDir>
@@ -75,7 +76,75 @@ CheckResult jdbcFailureResult(const ProbeRun &run, const QString &jar,
                   .arg(run.redacted(datasource.url))};
 }
 
+/// Returns the datasources with which a node signs in: one of the plan, and one for a database that
+/// every server has, because the first one may not exist yet.
+QList<PlannedDatasource> datasourcesForNodeSignIn(ProbeInput server)
+{
+    DatabaseConnection &connection = server.plan.connection();
+    // The node's hosts file gets the names of the plan only during the deployment.
+    connection.host = plannedHostAddresses(server.plan).value(connection.host, connection.host);
+    QList<PlannedDatasource> datasources = plannedDatasources(server);
+    datasources.removeIf([&connection](const PlannedDatasource &datasource) {
+        return datasource.user != connection.user;
+    });
+    datasources = datasources.mid(0, 1);
+    if (datasources.isEmpty() || !canCreateDatabases(*connection.type))
+        return datasources;
+    PlannedDatasource standard = datasources.first();
+    standard.url = jdbcUrl(
+        server.plan, {.connection = connection.name,
+                      .name = isMySql(*connection.type) ? u"information_schema"_s : u"postgres"_s});
+    return datasources << standard;
+}
+
 } // namespace
+
+QByteArray nodeSignInInput(const ProbeInput &server)
+{
+    const DatabaseConnection &connection = server.plan.connection();
+    const QList<PlannedDatasource> datasources = datasourcesForNodeSignIn(server);
+    if (datasources.isEmpty() || !server.secrets.contains(kDatabasePasswordName))
+        return {};
+    const Result<QByteArray> helper = readRegularFile(helperProgramPath(u"DasSetupJdbc.class"_s));
+    const Result<QByteArray> jar = readRegularFile(connection.driverJar);
+    if (!helper || !jar)
+        return {};
+    return encodeJdbcHelperInput(connection, datasources).replace('\n', ',') + '\n' +
+           helper->toBase64() + '\n' + *jar;
+}
+
+CheckResult nodeSignInResult(const ProbeInput &server, const QByteArray &output)
+{
+    // These are the SQL states of a database that does not exist yet, on PostgreSQL and on MySQL.
+    static const QStringList missingDatabaseStates{u"3D000"_s, u"42000"_s};
+    QStringList lines = QString::fromUtf8(output).split(u'\n');
+    lines.removeIf([](const QString &line) {
+        return !line.startsWith("ok\t"_L1) && !line.startsWith("failed\t"_L1);
+    });
+    const bool isDatabaseMissing =
+        missingDatabaseStates.contains(lines.value(0).section(u'\t', 1, 1));
+    const QStringList fields = lines.value(isDatabaseMissing ? 1 : 0).split(u'\t');
+    const QString state = fields.value(1);
+    // A user need not have access to any database but those of the plan.
+    if (fields.first().isEmpty() || (isDatabaseMissing && state.startsWith("28"_L1)))
+        return {ProbeStatus::Skipped, {}};
+    if (fields.first() == "ok"_L1)
+        return {ProbeStatus::Passed, {}};
+
+    const DatabaseConnection &connection = server.plan.connection();
+    ProbeTask task;
+    task.secrets = allPasswords(server);
+    const QString message = ProbeRun(task, {}, {}).redacted(fields.value(2));
+    // The class 08 of SQL states stands for the network, which the host check has tested already.
+    return {state.startsWith("08"_L1) ? ProbeStatus::Warned : ProbeStatus::Failed,
+            Text::tr("The driver cannot sign in to %1 as %2 from this host: %3")
+                .arg(serverAddressText(connection), connection.user, message),
+            message.contains("\"TimeZone\""_L1)
+                ? Text::tr("Install tzdata-legacy on the database server, or give this host a time "
+                           "zone with a current name")
+                : Text::tr("Check the password, that the user may sign in from this host, and that "
+                           "the driver suits its Java")};
+}
 
 std::optional<CheckResult> testWithJdbcDriver(const ProbeRun &run, const ProbeInput &input,
                                               const QStringList &databasesToSkip, int relayPort)

@@ -2,7 +2,8 @@
 
 /// \file
 /// Tests database connections with the plan's own JDBC driver, by running DasSetupJdbc.java. The
-/// connection tests for PostgreSQL, SQL Server and Oracle call it.
+/// connection tests for PostgreSQL, SQL Server and Oracle run it on this computer, and the host
+/// check runs it on the nodes.
 
 #include "services/databases/databasecheck.h"
 
@@ -19,5 +20,14 @@ namespace das {
 std::optional<CheckResult> testWithJdbcDriver(const ProbeRun &run, const ProbeInput &input,
                                               const QStringList &databasesToSkip = {},
                                               int relayPort = 0);
+
+/// Returns the standard input with which `node.sh signin` signs in to one database server, a result
+/// of splitInputByServer(). It contains the password. Returns an empty array if the password, the
+/// driver jar or DasSetupJdbc.class is not at hand.
+QByteArray nodeSignInInput(const ProbeInput &server);
+
+/// Returns the result of `node.sh signin` with this `output`. Its status is Skipped if the node
+/// could not run the driver, and Warned if a failure may have a cause that a deployment removes.
+CheckResult nodeSignInResult(const ProbeInput &server, const QByteArray &output);
 
 } // namespace das
