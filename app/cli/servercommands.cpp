@@ -11,7 +11,8 @@ namespace das {
 
 namespace {
 
-void controlServers(DeploymentKind kind, CommandContext &context)
+void controlServers(DeploymentKind kind, CommandContext &context,
+                    const QDateTime &reindexSince = {})
 {
     std::optional<DeploymentInput> input = loadValidPlan(context);
     if (!input || (kind != DeploymentKind::Stop && !loadAdminPassword(*input, context)))
@@ -29,7 +30,22 @@ void controlServers(DeploymentKind kind, CommandContext &context)
                          areNodesOnThisComputer(input->plan, *access);
     if (!isLocal && isStandalone(input->plan))
         return context.reportError(ExitUsage, checkSshDeploymentSupport(input->plan).error());
-    runDeployment(*input, {.kind = kind, .isLocal = isLocal, .selectedNode = node}, context);
+    runDeployment(
+        *input,
+        {.kind = kind, .isLocal = isLocal, .selectedNode = node, .reindexSince = reindexSince},
+        context);
+}
+
+void runReindex(CommandContext &context)
+{
+    const QString text = context.text(u"--since"_s);
+    const QDateTime since = QDateTime::fromString(text, Qt::ISODate);
+    if (!text.isEmpty() && (!since.isValid() || since > QDateTime::currentDateTime()))
+        return context.reportError(
+            ExitUsage,
+            {Text::tr("--since: %1 is not valid; enter a past time, such as 2026-05-04T11:15")
+                 .arg(text)});
+    controlServers(DeploymentKind::Reindex, context, since.toUTC());
 }
 
 QList<CommandOption> serverCommandOptions(const QList<CommandOption> &ownOptions)
@@ -87,14 +103,21 @@ Command restartCommand()
 
 Command reindexCommand()
 {
-    return {u"reindex"_s,
-            Text::tr("Has the events indexed again that searches can miss"),
-            Text::tr("Use it when the status warns of a gap in the search index. It needs the "
-                     "administrator's password, and all indexers must be running. It waits up to "
-                     "three minutes until searches find the events, and fails otherwise."),
-            {u"das-setup reindex orders.dasplan"_s},
-            QList{planOption(), takeOverOption()} + signInOptions(),
-            [](CommandContext &context) { controlServers(DeploymentKind::Reindex, context); }};
+    return {
+        u"reindex"_s,
+        Text::tr("Has the events indexed again that searches can miss"),
+        Text::tr("Use it when the status warns of a gap in the search index. It needs the "
+                 "administrator's password, and all indexers must be running. It waits up to "
+                 "three minutes until searches find the events, and fails otherwise."),
+        {u"das-setup reindex orders.dasplan"_s},
+        QList<CommandOption>{
+            planOption(),
+            {u"--since"_s, OptionKind::Text,
+             Text::tr("Also indexes all events since this local time, such as 2026-05-04T11:15"),
+             u"TIME"_s},
+            takeOverOption()} +
+            signInOptions(),
+        runReindex};
 }
 
 } // namespace das

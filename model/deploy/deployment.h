@@ -47,6 +47,9 @@ struct RunRequest {
     QStringList skippedNodes = {};
     /// The only node to start, stop or restart. If it is empty, all nodes are meant.
     QString selectedNode = {};
+    /// For DeploymentKind::Reindex, the time from which all events are indexed again, in addition
+    /// to those of the known gaps. It may be invalid.
+    QDateTime reindexSince = {};
     /// The known state of the databases, the other services and the jars. A deployment in folders
     /// writes it into START-HERE.txt and the runbook.
     Readiness readiness = {};

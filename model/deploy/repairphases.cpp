@@ -246,7 +246,12 @@ Result<> reindexOnRequest(DeploymentRun &run)
         run.result.status = DeploymentResult::Status::Failed;
         return {};
     }
-    const QList<TimeSpan> gaps = findIndexGaps(run, run.state);
+    QList<TimeSpan> gaps = findIndexGaps(run, run.state);
+    if (QDateTime since = run.request.reindexSince; since.isValid()) {
+        while (!gaps.isEmpty() && (!gaps.last().to.isValid() || gaps.last().to >= since))
+            since = std::min(since, gaps.takeLast().from);
+        gaps.append({since});
+    }
     if (gaps.isEmpty())
         return {};
     if (!run.input.secrets.contains(kAdminPasswordName) && run.callbacks.requestPasswords) {

@@ -203,12 +203,15 @@ private:
         const QByteArray restart =
             runAs("3.1.0", {u"restart"_s, u"--yes"_s, u"--node"_s, u"indexer2"_s});
         const QByteArray status = runAs("3.1.0", {u"status"_s});
+        const QByteArray since = runAs("3.1.0", {u"reindex"_s, u"--since=2020-05-04T11:15"_s});
         const QByteArray unsupported = runAs("3.0.0", {u"reindex"_s});
         takeServerStartsAndStops();
         QVERIFY2(restart.contains("Searches can miss the events") &&
                      restart.endsWith("das-setup reindex\nexit code 0"),
                  restart.constData());
         QVERIFY2(status.contains("[index.gap]"), status.constData());
+        QVERIFY2(since.contains("Searches can miss the events from 2020-05-04 11:15"),
+                 since.constData());
         QVERIFY2(unsupported.contains("cannot index stored events again"), unsupported.constData());
     }
 
