@@ -119,6 +119,8 @@ set(sources
     rules/unusedrules.cpp
     rules/urlproblems.cpp
     rules/validate.cpp
+    defaults/derivedvalues.cpp
+    defaults/initialplan.cpp
     drawing/cards.cpp
     drawing/diagrampage.cpp
     drawing/groupgrid.cpp

@@ -88,7 +88,6 @@ add_library(das_wizard STATIC
     security/securitypage.cpp
     session/clusterkeys.cpp
     session/deploymentstate.cpp
-    session/derivedvalues.cpp
     session/generatedpasswords.cpp
     session/planrecovery.cpp
     session/plansession.cpp

@@ -1,6 +1,7 @@
 #include "cli/commands.h"
 
 #include "bundle/samplepackzip.h"
+#include "defaults/initialplan.h"
 #include "pack/packsource.h"
 #include "plan/planjson.h"
 #include "plan/sampleplan.h"
@@ -37,7 +38,10 @@ void writeSamplePlanAndPack(ClusterPlan plan, const QString &folder, CommandCont
 
 void runSample(CommandContext &context)
 {
-    const QString productId = context.text(u"--product"_s);
+    const QString folder = context.text(u"--out"_s);
+    QString productId = context.text(u"--product"_s);
+    if (productId.isEmpty())
+        productId = folder.isEmpty() ? kDefaultProductId : QString(kSamplePackProductId);
     const ProductProfile *profile = profileById(productId);
     if (profile == nullptr)
         return context.reportError(
@@ -60,15 +64,19 @@ void runSample(CommandContext &context)
                                             .arg(profile->title, name, names.join(u", "_s))});
         return;
     }
-    ClusterPlan plan = samplePlan(*pattern, productId);
+    // The sample pack comes with the cluster of the blog that it was modelled on.
+    ClusterPlan plan =
+        folder.isEmpty() ? createExamplePlan(*pattern, productId) : samplePlan(*pattern, productId);
     plan.security.hasCustomAdminPassword = true;
-    if (context.text(u"--out"_s).isEmpty())
+    if (const QString clusterName = context.text(u"--name"_s); !clusterName.isEmpty())
+        nameNewCluster(plan, clusterName);
+    if (folder.isEmpty())
         return context.printJson(planToJson(plan));
     if (productId != kSamplePackProductId)
         return context.reportError(
             ExitUsage, {Text::tr("--out: the sample pack is always %1; remove --product")
                             .arg(kSamplePackProductId)});
-    writeSamplePlanAndPack(plan, context.text(u"--out"_s), context);
+    writeSamplePlanAndPack(plan, folder, context);
 }
 
 QStringList deploymentPatternNames()
@@ -83,20 +91,27 @@ QStringList deploymentPatternNames()
 
 Command sampleCommand()
 {
-    return {u"sample"_s,
-            Text::tr("Prints a complete sample plan"),
-            Text::tr("Replace its hosts, addresses and names with your own."),
-            {u"das-setup sample > orders.dasplan"_s,
-             u"das-setup sample --pattern minimum-ha --product wso2das-3.1.0 > pair.dasplan"_s},
-            {{u"--pattern"_s, OptionKind::Text,
-              Text::tr("fully-distributed, minimum-ha or custom. Default: depends on the product"),
-              u"NAME"_s, Completion::oneOf(deploymentPatternNames)},
-             {u"--product"_s, OptionKind::Text, Text::tr("A product id. See `das-setup products`"),
-              u"ID"_s, Completion::oneOf(productIds), u"wso2das-3.0.0"_s},
-             {u"--out"_s, OptionKind::Text,
-              Text::tr("Creates the plan and a small sample pack in this folder"), u"DIR"_s,
-              Completion::folder()}},
-            runSample};
+    return {
+        u"sample"_s,
+        Text::tr("Prints a complete sample plan"),
+        Text::tr("It has the same defaults as a new cluster in the window. Replace its addresses "
+                 "and hosts with your own."),
+        {u"das-setup sample > orders.dasplan"_s,
+         u"das-setup sample --pattern minimum-ha --name orders > orders.dasplan"_s},
+        {{u"--name"_s, OptionKind::Text,
+          Text::tr("The name of the cluster. Its domain and its databases are named after it"),
+          u"NAME"_s},
+         {u"--pattern"_s, OptionKind::Text,
+          Text::tr("fully-distributed, minimum-ha or custom. Default: depends on the product"),
+          u"NAME"_s, Completion::oneOf(deploymentPatternNames)},
+         {u"--product"_s, OptionKind::Text,
+          Text::tr("A product id. See `das-setup products`. Default: %1").arg(kDefaultProductId),
+          u"ID"_s, Completion::oneOf(productIds)},
+         {u"--out"_s, OptionKind::Text,
+          Text::tr("Creates a demonstration in this folder instead: a small sample pack of DAS "
+                   "3.0.0, and a plan for it"),
+          u"DIR"_s, Completion::folder()}},
+        runSample};
 }
 
 } // namespace das

@@ -17,7 +17,7 @@ NodePlan newNode(const QString &id, Roles roles, const QString &ip)
     return node;
 }
 
-/// Returns the seven example nodes of WSO2's guide "DAS fully distributed", in the guide's order.
+/// Returns the seven example nodes of the blog post "DAS fully distributed", in its order.
 QList<NodePlan> fullyDistributedNodes()
 {
     return {newNode(u"receiver1"_s, Role::Receiver, u"192.0.2.205"_s),

@@ -10,7 +10,7 @@ namespace das {
 inline constexpr int kRecommendedFailoverSeconds = 20;
 
 /// Returns a complete plan with the given deployment pattern and product. The fully distributed
-/// plan has the seven nodes of WSO2's guide "DAS fully distributed".
+/// plan has the seven nodes of the blog post "DAS fully distributed".
 ///
 /// All addresses and host names are reserved for documentation (RFC 5737, RFC 2606), so that
 /// testing or deploying the unchanged plan cannot reach anybody's hosts.

@@ -1,5 +1,7 @@
 #include "cli/cli.h"
+#include "defaults/initialplan.h"
 #include "plan/planjson.h"
+#include "plan/planvalues.h"
 #include "plan/sampleplan.h"
 #include "support/clirun.h"
 #include "support/fileio.h"
@@ -66,20 +68,28 @@ void TestCheckCommand::sample_command_prints_the_default_plan()
 {
     const Run result = run({u"sample"_s});
     QCOMPARE(result.exitCode, int(ExitDone));
-    ClusterPlan plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
-    plan.security.hasCustomAdminPassword = true;
-    QCOMPARE(result.out, planToJson(plan));
+    const ClusterPlan plan = planFromJson(result.out, {}).value();
+    const ClusterPlan initial = createInitialPlan(Pattern::FullyDistributed, u"wso2das-3.1.0"_s);
+    for (const PlanValue &value : allPlanValues(initial)) {
+        if (!valueToText(value.value).isEmpty())
+            QCOMPARE(value.key + valueToText(valueAt(plan, value.key)->value),
+                     value.key + valueToText(value.value));
+    }
     QCOMPARE(result.err, QByteArray());
 }
 
 void TestCheckCommand::sample_command_accepts_pattern_and_product_options()
 {
-    const Run result =
-        run({u"sample"_s, u"--pattern"_s, u"minimum-ha"_s, u"--product"_s, u"wso2das-3.1.0"_s});
+    const Run result = run({u"sample"_s, u"--pattern"_s, u"minimum-ha"_s, u"--product"_s,
+                            u"wso2ei-6.1.1"_s, u"--name"_s, u"Orders"_s});
     QCOMPARE(result.exitCode, int(ExitDone));
-    ClusterPlan plan = samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s);
-    plan.security.hasCustomAdminPassword = true;
-    QCOMPARE(result.out, planToJson(plan));
+    const ClusterPlan plan = planFromJson(result.out, {}).value();
+    QCOMPARE(plan.product, u"wso2ei-6.1.1"_s);
+    QCOMPARE(plan.nodes.size(), 2);
+    QCOMPARE(plan.cluster.domain, u"orders.das.domain"_s);
+    QCOMPARE(plan.databases.users.name, u"orders_userdb"_s);
+    QCOMPARE(plan.nodes.first().home, u"/opt/wso2ei-6.1.1"_s);
+    QVERIFY(!result.out.contains("example.com"));
 }
 
 void TestCheckCommand::invalid_sample_option_is_a_usage_error_data()

@@ -113,6 +113,11 @@ class Cluster:
         self.plan['source'] = str(pack)
         self.plan['connections']['main'].update(host=GATEWAY, driverJar=str(next(store.fetched_jars.glob('mysql-*'))))
         self.plan['spark']['symbolicLink'] = SPARK_LINK
+        # The scenario "readme" keeps the sample's local registries in H2. All others test them in MySQL.
+        self.plan['databases']['local'] = {'connection': 'main'}
+        for node in self.plan['nodes']:
+            name = node['id']
+            node.update(database=f'das{name}', hostName=f'{name}.example.com', managementHostName=f'mgt.{name}.example.com')
         self.use_new_database_user('das', 'first & <password>')
         self._create_ssh_wrapper()
 
@@ -131,6 +136,7 @@ class Cluster:
     def use_subversion(self):
         """Starts a Subversion server, points the plan's synchronizer to it, and returns it."""
         sync = self.plan['deploymentSync']
+        sync.update(kind='svn', user='das', autoCommitNode=self.plan['nodes'][0]['id'], appendTenantId=True)
         subversion = Subversion(self.folder, sync['user'], SVN_PASSWORD)
         sync['url'] = subversion.url
         sync['clientJars'] = [str(jar) for jar in sorted(self.store.fetched_jars.glob('*.jar')) if not jar.name.startswith('mysql-')]

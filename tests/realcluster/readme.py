@@ -57,9 +57,8 @@ class ReadmePair(Cluster):
         """Changes only the values that the README names."""
         plan['source'] = str(self.pack)
         plan['connections']['main'].update(host=GATEWAY, user='das')
-        plan['deploymentSync'] = {'kind': 'none'}
         for node, host in zip(plan['nodes'], self.hosts.values()):
-            node.update(ip=host.address, home='/opt/wso2das-3.1.0')
+            node['ip'] = host.address
 
     def edit_plan(self, edit):
         self.plan = json.loads(self.plan_file.read_text())

@@ -34,7 +34,6 @@ class SevenNodes(EventCluster):
 
     def __init__(self, program, store, pack, folder):
         super().__init__(program, store, pack, folder, 'fully-distributed')
-        # This test must show that the built-in sample plan works, so change only its addresses, users and paths.
         self.hbase = HBase(folder, store)
         hbase = self.hbase.host
         self.plan['eventStore'].update(hbaseMaster=f'{hbase.name}:{HBase.MASTER_PORT}', zookeeperQuorum=[hbase.name])

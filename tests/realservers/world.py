@@ -111,7 +111,9 @@ def write_plan(name, product='wso2das-3.0.0', **changes):
     plan['source'] = next(file.name for file in folder.iterdir() if file.suffix == '.zip')
     plan['hosts'] = {host: HOSTS[host] for host in ('zookeeper', 'namenode', 'datanode', 'master', 'region')}
     for number, node in enumerate(plan['nodes'], 1):
-        node['ip'] = HOSTS[f'node{number}']
+        node.update(ip=HOSTS[f'node{number}'], database=f'das{node["id"]}')
+    plan['databases']['local'] = {'connection': 'main'}
+    plan['connections']['main']['user'] = 'root'
     if product == 'wso2das-3.0.0':
         plan['eventStore'].update(kind='hbase', hbaseMaster='master:16000', zookeeperQuorum=['zookeeper'],
                                   hdfs='hdfs://namenode:8020')

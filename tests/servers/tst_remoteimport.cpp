@@ -168,7 +168,7 @@ private slots:
 
     void window_imports_remotely_and_shows_changes_without_a_pack()
     {
-        test::WizardDriver driver(createInitialPlan(Pattern::FullyDistributed, defaultProductId()));
+        test::WizardDriver driver(createStartPlan(Pattern::FullyDistributed, kDefaultProductId));
         driver.click(u"allClustersButton"_s);
         driver.click(u"readClusterButton"_s);
         driver.find<QLineEdit>(u"readAddressEdit"_s)->setText(firstNodeAddress());

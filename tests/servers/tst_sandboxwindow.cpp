@@ -26,8 +26,7 @@ constexpr int kSandboxTimeoutMs = 4 * test::kBackgroundWorkTimeoutMs;
 /// Simulates a first-time user who has just opened the wizard, and counts the user's clicks.
 class FirstTimeUser : public test::SimulatedUser {
 public:
-    FirstTimeUser()
-        : SimulatedUser(createInitialPlan(Pattern::FullyDistributed, defaultProductId()))
+    FirstTimeUser() : SimulatedUser(createStartPlan(Pattern::FullyDistributed, kDefaultProductId))
     {
         connectionTests().setTaskFactory([](const ProbeInput &input) { return probeTasks(input); });
         driver().wizard().resize(1024, 700);

@@ -578,7 +578,7 @@ void TestDatabasesPage::empty_host_is_not_an_error_until_it_was_edited()
 
 void TestDatabasesPage::host_field_has_the_initial_focus()
 {
-    test::WizardDriver driver(createInitialPlan(Pattern::FullyDistributed, defaultProductId()));
+    test::WizardDriver driver(createStartPlan(Pattern::FullyDistributed, kDefaultProductId));
     QApplication::setActiveWindow(&driver.wizard());
     QVERIFY(driver.wizard().goToStep(u"databases"_s));
     QTRY_COMPARE(QApplication::focusWidget(), driver.find(u"mysqlHostEdit"_s));

@@ -129,7 +129,7 @@ private slots:
     void value_not_yet_entered_is_reported_as_missing_not_as_an_error()
     {
         PlanSession session;
-        session.start(createInitialPlan(Pattern::FullyDistributed, defaultProductId()));
+        session.start(createStartPlan(Pattern::FullyDistributed, kDefaultProductId));
         QCOMPARE(countIssues(session.issues()).errors, 0);
         const auto isMissing = [&session](const QString &where) {
             return std::ranges::any_of(session.missingValueIssues(), [&where](const Issue &issue) {
@@ -157,7 +157,7 @@ private slots:
     void derived_values_update_until_they_are_edited()
     {
         PlanSession session;
-        session.start(createInitialPlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s));
+        session.start(createStartPlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s));
         const auto editPlan = [&session](const PlanSession::PlanEdit &edit) {
             session.update(u"x"_s, edit);
         };
@@ -187,7 +187,7 @@ private slots:
         const test::TemporarySettings settings;
         const QString path = settings.path(u"orders.dasplan"_s);
         PlanSession originalSession;
-        originalSession.start(createInitialPlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s));
+        originalSession.start(createStartPlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s));
         originalSession.update(u"x"_s,
                                [](ClusterPlan &plan) { plan.nodes[1].hostName = u"own"_s; });
         QVERIFY_OK(originalSession.save(path));
@@ -223,7 +223,7 @@ private slots:
     {
         const test::TemporarySettings settings;
         PlanSession session;
-        const ClusterPlan plan = createInitialPlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
+        const ClusterPlan plan = createStartPlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
         session.start(plan, false, u"/srv/orders.dasplan"_s);
         session.update(u"x"_s,
                        [](ClusterPlan &editedPlan) { editedPlan.nodes[0].id = u"intake"_s; });
@@ -235,7 +235,7 @@ private slots:
     void new_plan_uses_the_jars_found_on_this_computer()
     {
         PlanSession session;
-        session.start(createInitialPlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s));
+        session.start(createStartPlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s));
         const JarInfo driverJarInfo{.path = u"/home/me/Downloads/mysql-connector-java-5.1.49.jar"_s,
                                     .kind = JarKind::ConnectorJ,
                                     .version = QVersionNumber(5, 1, 49),
@@ -273,7 +273,7 @@ private slots:
     {
         const test::TemporarySettings settings;
         PlanSession session;
-        session.start(createInitialPlan(Pattern::FullyDistributed, defaultProductId()));
+        session.start(createStartPlan(Pattern::FullyDistributed, kDefaultProductId));
         QVERIFY_OK(session.save(settings.path(u"Orders cluster.dasplan"_s)));
         QCOMPARE(session.plan().cluster.domain, u"orders-cluster.das.domain"_s);
         QVERIFY(!session.isModified());
@@ -284,7 +284,7 @@ private slots:
     void plan_from_a_file_shows_missing_values_as_errors()
     {
         PlanSession session;
-        session.start(createInitialPlan(Pattern::FullyDistributed, defaultProductId()), false,
+        session.start(createStartPlan(Pattern::FullyDistributed, kDefaultProductId), false,
                       u"/srv/orders.dasplan"_s);
         QVERIFY(session.missingValueIssues().isEmpty());
         QVERIFY(countIssues(session.issues()).errors > 0);
@@ -432,7 +432,7 @@ private slots:
     {
         PlanSession session;
         session.update({}, [](ClusterPlan &plan) {
-            plan = createInitialPlan(Pattern::MinimumHa, defaultProductId());
+            plan = createStartPlan(Pattern::MinimumHa, kDefaultProductId);
             plan.databases.users.name = u"shared"_s;
         });
         session.rename(u"Web"_s);

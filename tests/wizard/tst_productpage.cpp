@@ -21,7 +21,7 @@ namespace {
 
 ClusterPlan initialPlanWithPattern(Pattern pattern)
 {
-    return createInitialPlan(pattern, defaultProductId());
+    return createStartPlan(pattern, kDefaultProductId);
 }
 
 } // namespace
@@ -95,7 +95,7 @@ private slots:
 
     void chosen_pack_is_kept_when_the_pattern_changes()
     {
-        ClusterPlan plan = createInitialPlan(Pattern::FullyDistributed, u"wso2das-3.1.0"_s);
+        ClusterPlan plan = createStartPlan(Pattern::FullyDistributed, u"wso2das-3.1.0"_s);
         plan.source = u"/packs/wso2das-3.1.0.zip"_s;
         test::WizardDriver driver(plan);
         driver.click(u"minimum-haRadio"_s);
@@ -105,7 +105,7 @@ private slots:
 
     void changing_the_deployment_pattern_keeps_entered_values()
     {
-        ClusterPlan plan = samplePlan(Pattern::FullyDistributed, defaultProductId());
+        ClusterPlan plan = samplePlan(Pattern::FullyDistributed, kDefaultProductId);
         plan.nodes[0].ip = u"10.0.0.1"_s;
         test::WizardDriver driver(plan);
         driver.click(u"customRadio"_s);
@@ -126,7 +126,7 @@ private slots:
         // Choosing a product selects its newest version, and switches the plan to a deployment
         // pattern that this version supports (here, minimum high availability).
         QCOMPARE(driver.session().plan(),
-                 createInitialPlan(Pattern::MinimumHa, u"wso2am-analytics-2.2.0"_s));
+                 createStartPlan(Pattern::MinimumHa, u"wso2am-analytics-2.2.0"_s));
         QVERIFY(!driver.find(u"fully-distributedRadio"_s)->isEnabled());
         versionBox->setFocus();
         QTest::keyClick(versionBox, Qt::Key_End);
@@ -151,9 +151,9 @@ private slots:
     {
         ClusterPlan plan = initialPlanWithPattern(Pattern::Custom);
         changeProduct(plan, u"wso2ei-6.3.0"_s);
-        QCOMPARE(plan, createInitialPlan(Pattern::Custom, u"wso2ei-6.3.0"_s));
+        QCOMPARE(plan, createStartPlan(Pattern::Custom, u"wso2ei-6.3.0"_s));
 
-        plan = samplePlan(Pattern::FullyDistributed, defaultProductId());
+        plan = samplePlan(Pattern::FullyDistributed, kDefaultProductId);
         plan.nodes[0].ip = u"10.0.0.1"_s;
         ClusterPlan expected = plan;
         expected.product = u"wso2das-3.0.1"_s;

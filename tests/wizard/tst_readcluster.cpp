@@ -263,7 +263,7 @@ private slots:
 private:
     static ClusterPlan newInitialPlan()
     {
-        return createInitialPlan(Pattern::FullyDistributed, defaultProductId());
+        return createStartPlan(Pattern::FullyDistributed, kDefaultProductId);
     }
 
     static void importFolders(WizardDriver &driver, const QStringList &homes)

@@ -69,7 +69,7 @@ private:
 void TestWalkthrough::initTestCase()
 {
     m_user = std::make_unique<SimulatedUser>(
-        createInitialPlan(Pattern::FullyDistributed, defaultProductId()));
+        createStartPlan(Pattern::FullyDistributed, kDefaultProductId));
     const QString folder = m_user->path(u"sample"_s);
     QCOMPARE(test::runCliCommand({u"sample"_s, u"--out"_s, folder}).exitCode, 0);
     const Result<QByteArray> bytes = readFile(folder + u"/sample.dasplan"_s);

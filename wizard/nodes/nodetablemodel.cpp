@@ -1,10 +1,10 @@
 #include "nodes/nodetablemodel.h"
 
+#include "defaults/derivedvalues.h"
 #include "look/colours.h"
 #include "look/icons.h"
 #include "nodes/nodeedits.h"
 #include "profile/ports.h"
-#include "session/derivedvalues.h"
 #include "widgets/fieldhelp.h"
 #include "widgets/statedelegate.h"
 

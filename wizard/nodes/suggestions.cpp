@@ -1,7 +1,7 @@
 #include "nodes/suggestions.h"
 
+#include "defaults/derivedvalues.h"
 #include "rules/ruletools.h"
-#include "session/derivedvalues.h"
 
 #include <QRegularExpression>
 

@@ -1,7 +1,7 @@
 #include "page/planpage.h"
 
 #include "connections/connectionpanel.h"
-#include "session/derivedvalues.h"
+#include "defaults/derivedvalues.h"
 #include "steps/stepnames.h"
 #include "widgets/controls.h"
 #include "widgets/form.h"

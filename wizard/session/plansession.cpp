@@ -3,6 +3,8 @@
 #include "change/keptsnapshots.h"
 #include "change/keypair.h"
 #include "change/planpaths.h"
+#include "defaults/derivedvalues.h"
+#include "defaults/initialplan.h"
 #include "pack/keystoreinspection.h"
 #include "pack/snapshot.h"
 #include "plan/databases.h"
@@ -10,7 +12,6 @@
 #include "plan/planvalues.h"
 #include "profile/profilecatalog.h"
 #include "rules/validate.h"
-#include "session/derivedvalues.h"
 #include "session/recentplans.h"
 #include "session/windowremedy.h"
 #include "support/fileio.h"
@@ -60,18 +61,6 @@ Secrets withDatabasePasswordsRenamed(Secrets secrets, const ClusterPlan &before,
     renameSecret(kDatabasePasswordName, passwordName(after, before.connection()));
     renameSecret(name, kDatabasePasswordName);
     return secrets;
-}
-
-/// Returns the Hazelcast clustering domain for a cluster name: "Sales" yields "sales.das.domain".
-/// The name is included because clusters in the same network need different domains.
-QString clusteringDomainForName(const QString &clusterName)
-{
-    static const QRegularExpression invalidCharacters(u"[^a-z0-9.]+"_s);
-    static const QRegularExpression leadingOrTrailingPunctuation(u"\\A[-.]+|[-.]+\\z"_s);
-    const QString name = clusterName.toLower()
-                             .replace(invalidCharacters, u"-"_s)
-                             .remove(leadingOrTrailingPunctuation);
-    return name.isEmpty() ? QString(kDefaultClusteringDomain) : name + u".das.domain"_s;
 }
 
 /// Returns the index of the node to which `file` belongs, or -1 if there is none. The file may be
@@ -354,7 +343,7 @@ void PlanSession::rename(const QString &clusterName)
 {
     const auto change = [&, derivesDomain = shouldDomainFollowClusterName()](ClusterPlan &plan) {
         if (derivesDomain && isNew())
-            renameDefaultDatabases(plan, clusterName);
+            return nameNewCluster(plan, clusterName);
         plan.name = clusterName;
         if (derivesDomain)
             plan.cluster.domain = clusteringDomainForName(clusterName);

@@ -3,9 +3,7 @@
 #include "pack/keystoreinspection.h"
 #include "pack/keytool.h"
 #include "plan/databases.h"
-#include "plan/sampleplan.h"
 #include "profile/profilecatalog.h"
-#include "session/derivedvalues.h"
 
 #include <QSettings>
 
@@ -35,7 +33,7 @@ QList<Pattern> supportedPatterns(const QString &productId)
 ClusterPlan newPlanKeepingUserChoices(const ClusterPlan &previousPlan, const QString &productId,
                                       Pattern pattern)
 {
-    ClusterPlan plan = createInitialPlan(pattern, productId);
+    ClusterPlan plan = createStartPlan(pattern, productId);
     copyJarSettings(previousPlan, plan);
     plan.source = previousPlan.source;
     plan.security.keystore = previousPlan.security.keystore;
@@ -48,38 +46,11 @@ ClusterPlan newPlanKeepingUserChoices(const ClusterPlan &previousPlan, const QSt
 
 } // namespace
 
-ClusterPlan createInitialPlan(Pattern pattern, const QString &productId)
+ClusterPlan createStartPlan(Pattern pattern, const QString &productId)
 {
-    const ClusterPlan sample = samplePlan(pattern, productId);
-    ClusterPlan plan;
-    plan.product = productId;
-    plan.pattern = pattern;
-    plan.connection().user = u"wso2"_s;
-    plan.connection().urlOptions = sample.connection().urlOptions;
-    plan.connection().driverClass = sample.connection().driverClass;
-    plan.databases = sample.databases;
-    plan.databases.local = {.isEmbedded = true};
-    plan.registry = sample.registry;
-    plan.cluster.domain = kDefaultClusteringDomain;
+    ClusterPlan plan = createInitialPlan(pattern, productId);
     if (findKeytool())
         plan.security.keystore = kNewKeystorePathPlaceholder;
-    plan.security.hasCustomAdminPassword = true;
-    plan.cluster.failoverSeconds = sample.cluster.failoverSeconds;
-    plan.eventStore.kind = sample.eventStore.kind;
-    plan.eventStore.dfsDataDir = sample.eventStore.dfsDataDir;
-    plan.deploymentSync.kind =
-        pattern == Pattern::MinimumHa ? DeploymentSyncKind::None : sample.deploymentSync.kind;
-    if (pattern == Pattern::Custom)
-        return plan;
-    for (const NodePlan &node : sample.nodes) {
-        NodePlan &newNode = plan.nodes.emplaceBack();
-        newNode.id = node.id;
-        newNode.roles = node.roles;
-        newNode.port = node.port;
-        newNode.portOffset = node.portOffset;
-    }
-    plan.spark.masterCount = 0;
-    fillDerivedValues(plan);
     return plan;
 }
 
@@ -106,18 +77,13 @@ bool isUneditedInitialPlan(const ClusterPlan &plan)
     return plan == recreatePlanForPattern(plan, plan.pattern);
 }
 
-QString defaultProductId()
-{
-    return u"wso2das-3.1.0"_s;
-}
-
 ClusterPlan createDefaultPlan()
 {
-    const QString productId = QSettings().value(kLastUsedProductKey, defaultProductId()).toString();
+    const QString productId = QSettings().value(kLastUsedProductKey, kDefaultProductId).toString();
     // The default deployment pattern is hard-coded here instead of being read from the product
     // profile, because loading the profiles would delay the appearance of the window.
     const bool isDas = productId.startsWith("wso2das-"_L1);
-    return createInitialPlan(isDas ? Pattern::FullyDistributed : Pattern::MinimumHa, productId);
+    return createStartPlan(isDas ? Pattern::FullyDistributed : Pattern::MinimumHa, productId);
 }
 
 void saveLastUsedProduct(const QString &productId)

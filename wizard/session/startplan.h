@@ -1,12 +1,12 @@
 #pragma once
 
-#include "plan/clusterplan.h"
+#include "defaults/initialplan.h"
 
 namespace das {
 
-/// Creates the plan that the user starts from, with the nodes and roles of a deployment pattern.
-/// Addresses and hosts are left empty, and the Custom pattern has no nodes.
-ClusterPlan createInitialPlan(Pattern pattern, const QString &productId);
+/// Returns the result of createInitialPlan(), with the request for a key pair if Java's keytool can
+/// create one.
+ClusterPlan createStartPlan(Pattern pattern, const QString &productId);
 
 /// Creates a fresh plan for another deployment pattern. The cluster's name, the product version and
 /// the paths of the product pack, the keystore and the jars are copied from `previousPlan`.
@@ -19,10 +19,6 @@ void changeProduct(ClusterPlan &plan, const QString &productId);
 /// Returns whether the plan still has its initial values. Choosing a product pack or jars does not
 /// count as an edit.
 bool isUneditedInitialPlan(const ClusterPlan &plan);
-
-/// Returns the ID of the product that a new plan uses if no last-used product is saved in
-/// QSettings.
-QString defaultProductId();
 
 /// Returns an empty plan for the most recently used product, in that product's default pattern.
 ClusterPlan createDefaultPlan();

@@ -10,10 +10,6 @@
 
 namespace das {
 
-/// The default Hazelcast clustering domain of a new plan. It is replaced with a domain based on the
-/// cluster's name or file name when the user names the cluster or first saves the plan.
-inline constexpr QLatin1StringView kDefaultClusteringDomain{"wso2.das.domain"};
-
 /// Fills in each empty setting of the plan and its nodes that can be computed from other settings.
 void fillDerivedValues(ClusterPlan &plan);
 /// Fills in the empty host names and installation folder of a node that is not yet in the plan.

@@ -1,4 +1,4 @@
-#include "session/derivedvalues.h"
+#include "defaults/derivedvalues.h"
 
 #include "plan/databases.h"
 #include "plan/hdfs.h"
