@@ -214,6 +214,36 @@ void checkInvalidNodeHostNames(const ClusterPlan &plan, qsizetype index, Issues 
     reportInvalidHostName("managementHostName"_L1, plan.nodes[index].managementHostName);
 }
 
+/// Reports the hosts of a sample plan that are left although the nodes have real addresses.
+void checkLeftoverSampleNames(const RuleInput &input, Issues &issues)
+{
+    static const QRegularExpression sampleName(
+        uR"((?<![\w.-])((mgt\.)?((node|receiver|analyzer|indexer|intake|evaluation|hbase)\d|dashboard)|svn)\.example\.com\b|\b192\.0\.2\.53\b)"_s);
+    const auto hasSampleAddress = [](const NodePlan &node) {
+        return node.ip.startsWith("192.0.2."_L1) || isLoopback(node.ip);
+    };
+    if (input.plan.nodes.isEmpty() || std::ranges::any_of(input.plan.nodes, hasSampleAddress))
+        return;
+    QString firstKey;
+    QStringList names;
+    for (const PlanValue &value : input.values) {
+        for (const QRegularExpressionMatch &match :
+             sampleName.globalMatch(value.key + u' ' + valueToText(value.value))) {
+            if (names.isEmpty())
+                firstKey = value.key;
+            names.append(match.captured());
+        }
+    }
+    names.removeDuplicates();
+    if (!names.isEmpty())
+        issues.add(
+            firstKey,
+            Text::tr("The plan still has these hosts of the sample: %1")
+                .arg(joinFirstFewNames(names)),
+            Text::tr("They would be written into the nodes' files and into the certificate."),
+            manualFix(Text::tr("Replace them with your own hosts")));
+}
+
 /// Returns an automatic correction that stores `name` in the plan as the load balancer's host name.
 /// Dashboard nodes that used `name` as their own host name get their IP address instead.
 Fix makeLoadBalancerNameFix(const QString &name)
@@ -464,6 +494,8 @@ constexpr Rule kNodeRules[] = {
     {"node.host-name.missing", Severity::Warning, checkEachNode<checkMissingNodeHostNames>,
      "clustering, host names"},
     {"node.host-name.invalid", Severity::Error, checkEachNode<checkInvalidNodeHostNames>,
+     "clustering, host names"},
+    {"node.host-name.sample", Severity::Warning, checkLeftoverSampleNames,
      "clustering, host names"},
     {"node.host-name.duplicate", Severity::Hint, checkDuplicateNodeHostNames,
      "clustering, host names"},

@@ -347,6 +347,10 @@ QList<Mistake> mistakes()
            [](ClusterPlan &plan) { plan.nodes[0].hostName = u"https://das"_s; });
     addRow("error node.host-name.invalid nodes/0/managementHostName",
            [](ClusterPlan &plan) { plan.nodes[0].managementHostName = u"mgt_das"_s; });
+    addRow("warning node.host-name.sample connections/main/host", [](ClusterPlan &plan) {
+        for (NodePlan &node : plan.nodes)
+            node.ip.replace("192.0.2."_L1, "10.0.0."_L1);
+    });
     addRow("hint node.host-name.duplicate nodes/1/hostName",
            [](ClusterPlan &plan) { plan.nodes[1].hostName = plan.nodes[0].hostName; });
     addRow("hint node.home.missing nodes/0/home",
