@@ -40,5 +40,6 @@ int main(int argc, char *argv[])
     const das::Secrets environment = das::secretsFromEnvironment();
     das::clearPasswordVariables();
     return das::runCli(QCoreApplication::arguments(),
-                       {std::cin, std::cout, std::cerr, environment, &keyring});
+                       {std::cin, std::cout, std::cerr, environment, &keyring,
+                        das::terminalOf(STDOUT_FILENO), das::terminalOf(STDERR_FILENO)});
 }

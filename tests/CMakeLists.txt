@@ -291,6 +291,7 @@ das_add_test(cli_tests cli/tst_skippedlist)
 das_add_test(cli_tests cli/tst_snapshots EXHAUSTIVE)
 das_add_test(cli_tests cli/tst_statuscommand)
 das_add_test(cli_tests cli/tst_statuslogs)
+das_add_test(cli_tests cli/tst_terminal)
 das_add_test(cli_tests cli/tst_terminaloutput)
 das_add_test(cli_tests cli/tst_testfolder)
 

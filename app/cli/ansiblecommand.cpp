@@ -25,13 +25,17 @@ void runAnsible(CommandContext &context)
         return;
     input->newPasswordNames = context.streams.environment.keys();
     input->replacesKey = isRiskAccepted(Risk::KeyChange, context);
+    Readiness readiness = rememberedReadiness(*input, packsBehindBundles(input->plan, *packs));
     const Result<ExportResult> written =
-        writeAnsible(*input, context.text(u"--out"_s), {}, ForeignExportPolicy::Refuse,
-                     rememberedReadiness(*input, packsBehindBundles(input->plan, *packs)));
+        writeAnsible(*input, context.text(u"--out"_s), {}, ForeignExportPolicy::Refuse, readiness);
     if (!written)
         return context.reportError(ExitFailure, written.error());
     context.printWrittenPaths(written->paths, written->notes);
     printKeptKeyNotice(*input, context);
+    // The playbook itself checks the hosts and the connections.
+    readiness.rows.removeIf(
+        [](const ReadinessRow &row) { return row.subject != ReadinessRow::Subject::Jars; });
+    printOpenRows(readiness, context);
 }
 
 } // namespace

@@ -50,12 +50,15 @@ void runCheck(CommandContext &context)
     const bool isPackMissing = !packs.source && !packPath.isEmpty();
     if (isPackMissing)
         issues.insert(errorCount, missingPackIssue(packPath));
-    for (const Issue &issue : issues)
-        context.printListItem(formatIssue(issue), issueToJson(issue));
+    const QList<Row> rows = issueRows(issues);
+    for (const Issue &issue : std::as_const(issues))
+        context.jsonItems.append(issueToJson(issue));
     context.printJsonItems();
+    if (!context.wantsJson())
+        context.printRows(rows);
 
-    const auto formatIssueCount = [&issues](Severity severity) {
-        return QString::number(std::ranges::count(issues, severity, &Issue::severity));
+    const auto formatIssueCount = [&rows](Severity severity) {
+        return QString::number(std::ranges::count(rows, severityName(severity), &Row::state));
     };
     context.printMessage(Text::tr("errors: %1, warnings: %2, hints: %3")
                              .arg(formatIssueCount(Severity::Error),
@@ -64,7 +67,7 @@ void runCheck(CommandContext &context)
     if (errorCount > 0)
         context.exitCode = ExitIssuesFound;
     else if (!isPackMissing)
-        context.suggestNextCommand(u"test"_s, context.planFile());
+        context.suggestNextCommand(u"test"_s);
 }
 
 } // namespace
@@ -74,8 +77,8 @@ Command checkCommand()
     return {
         u"check"_s,
         Text::tr("Checks the plan, the product pack, the keystore and the installation folders"),
-        Text::tr("Prints one line for each issue: severity, rule, key, message, fix. Exit code "
-                 "1: an error was found."),
+        Text::tr("Prints each issue with its plan key and its ID, and its remedy below it. Exit "
+                 "code 1: an error was found."),
         {u"das-setup check orders.dasplan"_s},
         {planOption(), secretsOption(), jsonOption(u"rule, severity, where, message, fix"_s)},
         runCheck};

@@ -3,6 +3,7 @@
 /// \file
 /// Declares the entry point of the das-setup command line. main() calls runCli() with the standard
 /// streams, and tests call it with string streams.
+#include "cli/terminal.h"
 #include "plan/secrets.h"
 
 #include <QStringList>
@@ -20,6 +21,8 @@ struct CliStreams {
     std::ostream &err;          ///< Receives errors, warnings and prompts.
     Secrets environment = {};   ///< The passwords from environment variables, keyed by name.
     Keyring *keyring = nullptr; ///< The keyring with saved passwords. May be nullptr.
+    Terminal outTerminal = {};
+    Terminal errTerminal = {};
 };
 
 /// The exit codes of the das-setup program.

@@ -1,6 +1,7 @@
 #include "cli/commandcontext.h"
 
 #include "change/planpaths.h"
+#include "cli/commands.h"
 #include "pack/jardownloads.h"
 #include "pack/partialhome.h"
 #include "plan/planjson.h"
@@ -13,6 +14,7 @@
 
 #include <QFileInfo>
 #include <QJsonDocument>
+#include <QRegularExpression>
 
 #include <unistd.h>
 
@@ -21,14 +23,80 @@
 
 namespace das {
 
-void CommandContext::print(const QString &line) const
+namespace {
+
+/// Returns the arguments that the command `name` takes over from the running one, each after a
+/// space. It gets none if it has no plan, or needs further arguments that are unknown.
+QString argumentsForCommand(const QString &name, const CommandContext &context)
 {
-    streams.out << oneLine(line).toStdString() << '\n';
+    const QList<Command> all = commands();
+    const auto command = std::ranges::find(all, name, &Command::name);
+    if (command == all.end() || !QFileInfo(context.planFile()).isFile())
+        return {};
+    QString arguments;
+    for (const CommandOption &option : command->options) {
+        if (option.name == "PLAN"_L1)
+            arguments += u' ' + shellQuoted(context.planFile());
+        else if (option.kind == OptionKind::Required)
+            return {};
+        else if (option.name == "--secrets"_L1 && !context.text(option.name).isEmpty())
+            arguments += u" --secrets "_s + shellQuoted(context.text(option.name));
+    }
+    return arguments;
 }
 
-void CommandContext::printMessage(const QString &line) const
+/// Returns `text` as one line, in which each command of das-setup is complete and unbreakable.
+QString displayedText(const QString &text, const CommandContext &context)
 {
-    streams.err << oneLine(line).toStdString() << '\n';
+    static const QRegularExpression proposal(
+        uR"((?<![A-Za-z0-9/.-])das-setup ([a-z]+)(?![A-Za-z/-])((?: --[a-z-]+)*))"_s);
+    QString result;
+    qsizetype end = 0;
+    for (const QRegularExpressionMatch &match : proposal.globalMatch(text)) {
+        result += text.sliced(end, match.capturedStart() - end) +
+                  unbreakable(u"das-setup "_s + match.captured(1) +
+                              argumentsForCommand(match.captured(1), context) + match.captured(2));
+        end = match.capturedEnd();
+    }
+    return oneLine(result + text.sliced(end));
+}
+
+void writeRows(QList<Row> rows, std::ostream &stream, const Terminal &terminal,
+               const CommandContext &context)
+{
+    for (Row &row : rows) {
+        row.subject = oneLine(row.subject);
+        row.text = displayedText(row.text, context);
+        for (QString &line : row.linesBelow)
+            line = displayedText(line, context);
+        stream << formatRow(row, terminal).toStdString();
+    }
+}
+
+} // namespace
+
+void CommandContext::print(const QString &paragraph) const
+{
+    streams.out
+        << wrapText(displayedText(paragraph, *this), streams.outTerminal.width).toStdString() +
+               '\n';
+}
+
+void CommandContext::printMessage(const QString &paragraph) const
+{
+    streams.err
+        << wrapText(displayedText(paragraph, *this), streams.errTerminal.width).toStdString() +
+               '\n';
+}
+
+void CommandContext::printRows(const QList<Row> &rows) const
+{
+    writeRows(rows, streams.out, streams.outTerminal, *this);
+}
+
+void CommandContext::printMessageRows(const QList<Row> &rows) const
+{
+    writeRows(rows, streams.err, streams.errTerminal, *this);
 }
 
 void CommandContext::printMultilineText(const QString &lines) const
@@ -51,7 +119,7 @@ void CommandContext::printListItem(const QString &line, const QJsonObject &objec
     if (wantsJson())
         jsonItems.append(object);
     else
-        print(line);
+        print(unbreakable(line));
 }
 
 void CommandContext::printJsonItems() const
@@ -67,7 +135,7 @@ void CommandContext::printWrittenPaths(const QStringList &paths,
         printMessage(note);
     for (const QString &path : paths) {
         if (!path.endsWith(kBackupCopySuffix))
-            print(path);
+            print(unbreakable(path));
         else if (QFileInfo::exists(path.chopped(kBackupCopySuffix.size())))
             printMessage(Text::tr("%1: backup of the previous file").arg(path));
         else
@@ -75,13 +143,10 @@ void CommandContext::printWrittenPaths(const QStringList &paths,
     }
 }
 
-void CommandContext::suggestNextCommand(const QString &command, const QString &plan) const
+void CommandContext::suggestNextCommand(const QString &command) const
 {
-    QString line = u"das-setup %1 %2"_s.arg(command, shellQuoted(plan));
-    if (const QString secrets = text(u"--secrets"_s); !secrets.isEmpty())
-        line += u" --secrets "_s + shellQuoted(secrets);
     if (!wantsJson())
-        printMessage(Text::tr("Next: %1").arg(line));
+        printMessage(Text::tr("Next: %1").arg(u"das-setup "_s + command));
 }
 
 bool CommandContext::write(const QString &path, const QByteArray &bytes)
@@ -103,7 +168,9 @@ bool CommandContext::askYesNo(const QString &question) const
 {
     if (!isInteractive())
         return false;
-    streams.err << question.toStdString() << " [y/N] " << std::flush;
+    streams.err
+        << wrapText(oneLine(question) + u" [y/N]"_s, streams.errTerminal.width).toStdString() << ' '
+        << std::flush;
     std::string answer;
     return std::getline(streams.in, answer) && (answer == "y" || answer == "Y");
 }
@@ -154,7 +221,8 @@ std::optional<DeploymentInput> loadSupportedPlan(const QString &file, CommandCon
     }
     const QStringList addedJars =
         input ? addDownloadedJars(input->plan, input->source) : QStringList();
-    if (!addedJars.isEmpty())
+    // The jars matter only to the commands that install them, which can also download them.
+    if (!addedJars.isEmpty() && context.arguments.contains(u"--fetch-jars"_s))
         context.printMessage(Text::tr("Using these downloaded jars from %1: %2")
                                  .arg(jarDownloadFolder(), addedJars.join(u", "_s)));
     return input;
@@ -180,10 +248,11 @@ QList<Issue> findPlanErrors(const DeploymentInput &input)
 
 bool requireValidPlan(const DeploymentInput &input, CommandContext &context)
 {
-    for (const Issue &issue : findPlanErrors(input)) {
-        const QString text =
-            u"%1: %2 (%3: %4)"_s.arg(issue.where, issue.message, issue.id, issue.fix.label);
-        context.reportError(ExitUsage, {text, input.planFile});
+    if (const QList<Issue> errors = findPlanErrors(input); !errors.isEmpty()) {
+        context.printMessageRows(issueRows(errors));
+        context.reportError(
+            ExitUsage,
+            {Text::tr("Correct these errors in %1, and repeat the command.").arg(input.planFile)});
     }
     return context.exitCode == ExitDone;
 }
@@ -257,17 +326,44 @@ std::optional<PackInspectionResults> inspectBaselines(const QList<Baseline> &bas
 void printPackWarnings(const DeploymentInput &input, const PackInspectionResults &packs,
                        const CommandContext &context)
 {
-    for (const Issue &issue : validate(input.plan, input.profile, packs)) {
-        if (isPackContentRule(issue.id) && issue.severity == Severity::Warning)
-            context.printMessage(formatIssue(issue));
-    }
+    QList<Issue> issues = validate(input.plan, input.profile, packs);
+    issues.removeIf([](const Issue &issue) {
+        return !isPackContentRule(issue.id) || issue.severity != Severity::Warning ||
+               reportsMissingJar(issue);
+    });
+    context.printMessageRows(issueRows(issues));
 }
 
-QString formatIssue(const Issue &issue)
+QList<Row> issueRows(const QList<Issue> &issues)
 {
-    const QString line = severityName(issue.severity) + u"  "_s + issue.id + u"  "_s + issue.where +
-                         u"  "_s + issue.message + u". "_s + issue.fix.label;
-    return Error{line, issue.place.file, static_cast<int>(issue.place.line)}.text();
+    QList<Row> rows;
+    for (QList<Issue> remaining = issues; !remaining.isEmpty();) {
+        const Issue first = remaining.first();
+        const auto isAlike = [&first](const Issue &issue) {
+            return issue.id == first.id && issue.severity == first.severity &&
+                   issue.fix.label == first.fix.label;
+        };
+        QList<Row> findings;
+        for (const Issue &issue : std::as_const(remaining)) {
+            if (isAlike(issue))
+                findings.append(
+                    {{},
+                     issue.where,
+                     issue.message,
+                     {unbreakable(issue.place.line > 0 ? issue.place.text() : issue.place.file)}});
+        }
+        remaining.removeIf(isAlike);
+        QStringList lines;
+        for (const Row &finding : withEqualRowsMerged(findings))
+            lines << (finding.subject.isEmpty() ? finding.text
+                                                : u"%1: %2"_s.arg(finding.subject, finding.text))
+                  << finding.linesBelow;
+        rows.append({severityName(first.severity),
+                     {},
+                     u"%1 [%2]"_s.arg(lines.first(), first.id),
+                     lines.sliced(1) << first.fix.label});
+    }
+    return rows;
 }
 
 QJsonObject issueToJson(const Issue &issue)

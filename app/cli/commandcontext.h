@@ -33,10 +33,19 @@ struct CommandContext {
     QString planFile() const { return text(u"PLAN"_s); }
     bool wantsJson() const { return hasFlag(u"--json"_s); }
 
-    /// Prints one line to standard output, without control characters that could affect a terminal.
-    void print(const QString &line) const;
-    /// Prints one line to standard error, without control characters that could affect a terminal.
-    void printMessage(const QString &line) const;
+    /// Lets the proposed commands name a plan that the running command has created.
+    void setPlanFile(const QString &path) { arguments[u"PLAN"_s] = {path}; }
+
+    /// Prints a paragraph to standard output, without control characters that could affect a
+    /// terminal. It is wrapped to the terminal's width. A command that it proposes, such as
+    /// "das-setup diff", gets the plan file and the option --secrets, so that it can be pasted.
+    void print(const QString &paragraph) const;
+    /// Prints a paragraph like print(), but to standard error.
+    void printMessage(const QString &paragraph) const;
+    /// Prints `rows` to standard output. Their texts are treated as in print().
+    void printRows(const QList<Row> &rows) const;
+    /// Prints `rows` like printRows(), but to standard error.
+    void printMessageRows(const QList<Row> &rows) const;
     /// Prints `lines` to standard output. Unlike print(), it keeps line breaks and appends none.
     /// Control characters that could affect a terminal are replaced.
     void printMultilineText(const QString &lines) const;
@@ -52,9 +61,8 @@ struct CommandContext {
     /// backup copies go to standard error.
     void printWrittenPaths(const QStringList &paths, const QStringList &notesForUser = {}) const;
     /// Prints a hint to standard error that suggests which subcommand to run next, such as "test".
-    /// The suggested command line includes the plan file `plan` and any --secrets option. Does
-    /// nothing if --json was given.
-    void suggestNextCommand(const QString &command, const QString &plan) const;
+    /// Does nothing if --json was given.
+    void suggestNextCommand(const QString &command) const;
     /// Writes `bytes` to the file `path`. If the file exists with different content, it is first
     /// saved as "PATH~". On failure, prints the error, sets the exit code and returns false.
     bool write(const QString &path, const QByteArray &bytes);
@@ -109,12 +117,13 @@ std::optional<PackInspectionResults> inspectBaselines(const QList<Baseline> &bas
                                                       CommandContext &context);
 
 /// Prints the warnings about the product pack and the installation folders to standard error.
+/// Missing jars are left out, because `check` and the list "Will the nodes start?" name them.
 void printPackWarnings(const DeploymentInput &input, const PackInspectionResults &packs,
                        const CommandContext &context);
 
-/// Formats a validation issue as one line: severity, rule ID, affected plan field, message and
-/// suggested fix. The line starts with "FILE:LINE: " if the issue has a location in a file.
-QString formatIssue(const Issue &issue);
+/// Returns a row for each issue of a plan: its plan key, its message and its ID, and below them its
+/// place in a file and its remedy. Issues of one kind that have the same remedy share a row.
+QList<Row> issueRows(const QList<Issue> &issues);
 /// Returns the JSON object that represents an issue in the output of --json.
 QJsonObject issueToJson(const Issue &issue);
 

@@ -53,7 +53,7 @@ void printSqlForAdministrators(const DeploymentInput &input, const CommandContex
         context.printMessage(
             Text::tr("%1 on %2: the administrator must save the SQL below as %3 and run: %4")
                 .arg(connection.type->title, connection.host, file,
-                     createDatabasesCommand(planForDatabaseServer, file).trimmed()));
+                     unbreakable(createDatabasesCommand(planForDatabaseServer, file).trimmed())));
         context.printMessage(Text::tr("To create the tables as well, run %1 of `das-setup bundle`")
                                  .arg(kDatabaseScriptFileName));
         context.printMultilineText(createDatabasesSql(*input.profile, planForDatabaseServer));
@@ -75,7 +75,7 @@ void createDatabases(DeploymentInput &input, CommandContext &context)
         return context.reportError(ExitFailure, preparedDatabases.error());
     printDatabaseCreationResults(input.plan, *preparedDatabases, context);
     printSqlForAdministrators(input, context);
-    context.suggestNextCommand(u"test"_s, context.planFile());
+    context.suggestNextCommand(u"test"_s);
 }
 
 void runDatabases(CommandContext &context)

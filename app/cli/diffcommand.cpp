@@ -75,7 +75,7 @@ void printDiffs(Review review, const ClusterPlan &plan, const QString &deployCom
         return;
     context.printMessage(Text::tr("files to change: %1").arg(review.changedFileCount()));
     if (review.changedFileCount() > 0 && review.revertedKeys.isEmpty() && !review.hasRefusedNodes())
-        context.suggestNextCommand(deployCommand, context.planFile());
+        context.suggestNextCommand(deployCommand);
 }
 
 /// Compares the plan with the nodes over SSH, or with their folders on this computer.

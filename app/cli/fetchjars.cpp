@@ -50,7 +50,7 @@ Result<> downloadMissingJars(ClusterPlan &plan, const PackInspectionResults &pac
                                          : findManuallyDownloadedJar(jars[i], downloads[i].error());
         if (!path)
             return tl::unexpected(path.error());
-        context.printMessage(*path);
+        context.printMessage(unbreakable(*path));
         addJarToPlan(plan, *path);
     }
     return {};
@@ -79,10 +79,11 @@ bool fetchMissingJars(DeploymentInput &input, CommandContext &context)
     }
     // Validate the plan again, because some database settings can only be checked once the JDBC
     // driver jar is known.
-    for (const Issue &issue : validate(input.plan, nullptr)) {
-        if (issue.severity == Severity::Warning && issue.where.startsWith("connections/"_L1))
-            context.printMessage(formatIssue(issue));
-    }
+    QList<Issue> issues = validate(input.plan, nullptr);
+    issues.removeIf([](const Issue &issue) {
+        return issue.severity != Severity::Warning || !issue.where.startsWith("connections/"_L1);
+    });
+    context.printMessageRows(issueRows(issues));
     return true;
 }
 

@@ -1,5 +1,6 @@
 #include "cli/help.h"
 
+#include "cli/terminal.h"
 #include "plan/secrets.h"
 #include "support/text.h"
 
@@ -11,26 +12,9 @@ namespace {
 
 constexpr qsizetype kHelpWidth = 80;
 
-/// Word-wraps `text` to the width of the help output. Every line except the first is indented by
-/// `indentWidth` spaces; the caller indents the first line.
-QString wrapText(const QString &text, qsizetype indentWidth)
-{
-    QString lines;
-    qsizetype lineLength = indentWidth;
-    for (const QString &word : text.split(u' ')) {
-        const bool wordFitsOnLine = lineLength + 1 + word.size() <= kHelpWidth;
-        if (!lines.isEmpty())
-            lines += wordFitsOnLine ? u" "_s : u'\n' + QString(indentWidth, u' ');
-        lineLength = lines.isEmpty() || !wordFitsOnLine ? indentWidth + word.size()
-                                                        : lineLength + 1 + word.size();
-        lines += word;
-    }
-    return lines;
-}
-
 QString formatParagraph(const QString &text)
 {
-    return text.isEmpty() ? QString() : wrapText(text, 0) + u"\n\n"_s;
+    return text.isEmpty() ? QString() : wrapText(text, kHelpWidth) + u"\n\n"_s;
 }
 
 QString formatSection(const QString &title, const QList<HelpRow> &rows)
@@ -41,7 +25,7 @@ QString formatSection(const QString &title, const QList<HelpRow> &rows)
     QString text = title + u'\n';
     for (const HelpRow &row : rows) {
         text += u"  "_s + row.name.leftJustified(row.text.isEmpty() ? 0 : width + 2);
-        text += wrapText(row.text, width + 4) + u'\n';
+        text += wrapText(row.text, kHelpWidth, width + 4, width + 4) + u'\n';
     }
     return text + u'\n';
 }
@@ -168,8 +152,15 @@ QString subcommandHelp(const Command &command)
     for (const CommandOption &option : command.options)
         (option.isPositional() ? positionalRows : options).append(optionRow(option));
     options.append(helpOptionRow());
-    QString text = usageLine(subcommandSynopsis(command)) + formatParagraph(command.description) +
-                   formatParagraph(command.longDescription);
+    // The list below the usage line has the options that may be omitted.
+    Command mandatory = command;
+    mandatory.options.removeIf([](const CommandOption &option) {
+        return !option.isPositional() && option.kind != OptionKind::Required;
+    });
+    const QString ending =
+        mandatory.options.size() < command.options.size() ? u" [OPTION...]"_s : QString();
+    QString text = usageLine(subcommandSynopsis(mandatory) + ending) +
+                   formatParagraph(command.description) + formatParagraph(command.longDescription);
     if (!positionalRows.isEmpty())
         text += formatSection(Text::tr("Arguments:"), positionalRows);
     text += formatSection(Text::tr("Options:"), options);

@@ -16,21 +16,23 @@ namespace das {
 
 namespace {
 
-void reportIssues(const QList<Issue> &issues, CommandContext &context)
+void reportIssues(const ImportedCluster &imported, CommandContext &context)
 {
-    for (const Issue &issue : issues) {
+    for (const Issue &issue : imported.issues) {
         if (issue.severity == Severity::Error)
             context.exitCode = ExitIssuesFound;
-        if (!context.wantsJson()) {
-            context.printMessage(formatIssue(issue));
-            continue;
-        }
         QJsonObject object = issueToJson(issue);
         object.insert(u"file"_s, issue.place.file);
         object.insert(u"line"_s, issue.place.line);
         context.jsonItems.append(object);
     }
-    context.printJsonItems();
+    if (context.wantsJson())
+        return context.printJsonItems();
+    const QList<Row> rows = issueRows(imported.issues);
+    context.printMessageRows(rows);
+    context.printMessage(Text::tr("imported nodes: %1, issues: %2")
+                             .arg(imported.plan.nodes.size())
+                             .arg(rows.size()));
 }
 
 /// Asks for the password of SSH, of sudo or of a jump host. Returns false if the user enters none.
@@ -58,10 +60,10 @@ bool askForImportPassword(RemoteImport &remoteImport, const CommandContext &cont
 bool askUserToContinueImport(RemoteImport &remoteImport, const CommandContext &context)
 {
     const auto count = static_cast<int>(remoteImport.hostsAwaitingAnswer().size());
-    const auto askForConfirmation = [&](const QString &linePrefix, const QString &autoConfirmFlag,
+    const auto askForConfirmation = [&](const QString &state, const QString &autoConfirmFlag,
                                         const QString &question) {
         for (const QString &hostDescription : remoteImport.hostsAwaitingAnswer())
-            context.printMessage(linePrefix.leftJustified(12) + hostDescription);
+            context.printMessageRows({{state, hostDescription}});
         const bool isAnsweredYes = context.hasFlag(autoConfirmFlag) || context.askYesNo(question);
         if (!isAnsweredYes && !context.isInteractive())
             context.printMessage(
@@ -149,13 +151,10 @@ void runImport(CommandContext &context)
     } else if (!context.wantsJson()) {
         context.printJson(planToJson(imported->plan));
     }
-    reportIssues(imported->issues, context);
-    if (!context.wantsJson())
-        context.printMessage(Text::tr("imported nodes: %1, issues: %2")
-                                 .arg(imported->plan.nodes.size())
-                                 .arg(imported->issues.size()));
+    context.setPlanFile(planPath);
+    reportIssues(*imported, context);
     if (!planPath.isEmpty())
-        context.suggestNextCommand(u"diff"_s, planPath);
+        context.suggestNextCommand(u"diff"_s);
 }
 
 } // namespace
@@ -168,7 +167,7 @@ Command importCommand()
         Text::tr("The plan takes the value that most nodes have. Passwords are not imported. "
                  "Exit code 1: an error was found."),
         {u"das-setup import admin@192.0.2.11 --out found.dasplan"_s,
-         u"das-setup import /srv/receiver1/das /srv/receiver2/das --out found.dasplan"_s,
+         u"das-setup import /srv/receiver1 /srv/receiver2 --out found.dasplan"_s,
          u"das-setup diff found.dasplan"_s},
         {{u"HOME"_s,
           OptionKind::PositionalList,

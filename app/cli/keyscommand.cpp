@@ -115,14 +115,15 @@ void printKeyPair(const ClusterPlan &plan, const KeyPair &keyPair, const Command
     context.print(
         Text::tr("Valid until: %1").arg(certificate.expiryTime.date().toString(Qt::ISODate)));
     context.print(Text::tr("Copy the certificate to each publisher, and import it there:"));
-    context.print(u"  "_s + certificateImportCommand(plan, QFileInfo(certificateFile).fileName()));
+    context.print(unbreakable(
+        u"  "_s + certificateImportCommand(plan, QFileInfo(certificateFile).fileName())));
     for (const QString &name : certificateNames(plan)) {
         if (!isValidCertificateName(name))
             context.printMessage(Text::tr("The certificate cannot contain %1, because a name in it "
                                           "may only have letters, digits, hyphens and dots.")
                                      .arg(name));
     }
-    context.suggestNextCommand(u"check"_s, context.planFile());
+    context.suggestNextCommand(u"check"_s);
 }
 
 /// Saves the password of the nodes' keystore beside the plan. A different one that is saved there

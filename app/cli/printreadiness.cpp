@@ -1,19 +1,15 @@
 #include "cli/printreadiness.h"
 
 #include "services/assessreadiness.h"
-#include "support/shellquote.h"
 #include "support/text.h"
 
 namespace das {
 
 namespace {
 
-QString remedyForAction(ReadinessRow::Action action, const CommandContext &context)
+QString remedyForAction(ReadinessRow::Action action)
 {
-    QString arguments = shellQuoted(context.planFile());
-    if (const QString secrets = context.text(u"--secrets"_s); !secrets.isEmpty())
-        arguments += u" --secrets "_s + shellQuoted(secrets);
-    const QString testCommand = u"das-setup test "_s + arguments;
+    const QString testCommand = u"das-setup test"_s;
     switch (action) {
     case ReadinessRow::Action::Test:
         return Text::tr("To test the connections, run: %1").arg(testCommand);
@@ -24,8 +20,7 @@ QString remedyForAction(ReadinessRow::Action action, const CommandContext &conte
         return Text::tr("To give the nodes the tested password, repeat this command with it in "
                         "--secrets or in the environment.");
     case ReadinessRow::Action::CreateDatabases:
-        return Text::tr("To create them, run: %1")
-            .arg(u"das-setup databases %1 --create --tables"_s.arg(arguments));
+        return Text::tr("To create them, run: %1").arg(u"das-setup databases --create --tables"_s);
     case ReadinessRow::Action::AddJars:
         return Text::tr(
             "Add these jars to the plan, and repeat this command. Otherwise, each node's "
@@ -48,7 +43,6 @@ Readiness rememberedReadiness(const DeploymentInput &input, const PackInspection
 
 void printOpenRows(const Readiness &readiness, const CommandContext &context)
 {
-    constexpr qsizetype kStateWidth = 13;
     const QList<ReadinessRow> rows = readiness.openRows();
     if (rows.isEmpty())
         return;
@@ -56,11 +50,12 @@ void printOpenRows(const Readiness &readiness, const CommandContext &context)
     context.printMessage(Text::tr("Will the nodes start?"));
     for (qsizetype i = 0; i < rows.size(); ++i) {
         const ReadinessRow &row = rows[i];
-        context.printMessage(row.stateKeyword().leftJustified(kStateWidth) + row.title() + u": "_s +
-                             row.description());
-        if (i + 1 == rows.size() || rows[i + 1].action() != row.action())
-            context.printMessage(QString(kStateWidth, u' ') +
-                                 remedyForAction(row.action(), context));
+        const bool isLastWithAction = i + 1 == rows.size() || rows[i + 1].action() != row.action();
+        context.printMessageRows(
+            {{row.stateKeyword(),
+              {},
+              row.title() + u": "_s + row.description(),
+              {isLastWithAction ? remedyForAction(row.action()) : QString()}}});
     }
 }
 

@@ -18,8 +18,6 @@ namespace das {
 
 namespace {
 
-constexpr int kStateColumnWidth = 12;
-
 /// Returns true for a node that was removed from the plan and that this deployment leaves alone,
 /// for example because its host cannot be reached.
 bool isRemovedNodeSkipped(const NodeProgress &node)
@@ -31,7 +29,7 @@ bool isRemovedNodeSkipped(const NodeProgress &node)
 /// The keyword is not translated.
 QString progressKeyword(const NodeProgress &node)
 {
-    static const QStringList words{u"waiting"_s,  u"reached"_s, u"configured"_s,
+    static const QStringList words{u"waiting"_s,  u"checked"_s, u"configured"_s,
                                    u"starting"_s, u"started"_s, u"joined"_s,
                                    u"restored"_s, u"removed"_s, u"stopped"_s};
     if (node.hasFailed)
@@ -39,15 +37,40 @@ QString progressKeyword(const NodeProgress &node)
     return isRemovedNodeSkipped(node) ? u"skipped"_s : words[qsizetype(node.step)];
 }
 
-QString formatProgressLine(const NodeProgress &node)
+Row rowOfNode(const NodeProgress &node)
 {
-    QString line = progressKeyword(node).leftJustified(kStateColumnWidth) + node.node;
     const bool showsPlannedAction =
         node.message.isEmpty() && (node.step <= DeploymentStep::Reached || node.group == 0);
-    if (const QString &text = showsPlannedAction ? node.plannedAction : node.message;
-        !text.isEmpty())
-        line += u"  "_s + text;
-    return node.remedy.isEmpty() ? line : line + u". "_s + node.remedy;
+    return {progressKeyword(node),
+            node.node,
+            showsPlannedAction ? node.plannedAction : node.message,
+            {node.remedy}};
+}
+
+QList<Row> warningRows(const QList<NodeProgress> &nodes)
+{
+    QList<Row> rows;
+    for (const NodeProgress &node : nodes) {
+        for (const QString &warning : node.warnings)
+            rows.append({u"warning"_s, node.node, warning});
+    }
+    return rows;
+}
+
+/// Returns the rows of the nodes that have failed. A host check gets one for each of its errors.
+QList<Row> failureRows(const QList<NodeProgress> &nodes)
+{
+    QList<Row> rows;
+    for (const NodeProgress &node : nodes) {
+        const qsizetype previousCount = rows.size();
+        for (const HostCheckMessage &message : node.checkMessages) {
+            if (node.hasFailed && message.isError)
+                rows.append({progressKeyword(node), node.node, message.text});
+        }
+        if (node.hasFailed && rows.size() == previousCount)
+            rows.append(rowOfNode(node));
+    }
+    return withEqualRowsMerged(rows);
 }
 
 /// Prints the progress of the nodes to standard error while a deployment runs.
@@ -62,46 +85,40 @@ public:
 
     void operator()(const QList<NodeProgress> &nodes)
     {
-        for (const NodeProgress &node : nodes) {
-            printWarnings(node);
-            if (m_printsStates)
-                printState(node);
-        }
+        if (!m_context.hasFlag(u"--check"_s)) // The warnings are the result of a check.
+            printNewWarnings(nodes);
+        for (const NodeProgress &node : m_printsStates ? nodes : QList<NodeProgress>())
+            printState(node);
     }
 
 private:
-    struct ProgressLine {
-        QString text;
-        bool isPrinted = false;
+    struct PendingRow {
+        Row row;
+        bool isPrinted = true;
     };
 
-    /// Prints each warning once, unless it is part of the result.
-    void printWarnings(const NodeProgress &node)
+    void printNewWarnings(const QList<NodeProgress> &nodes)
     {
-        for (const QString &warning :
-             m_context.hasFlag(u"--check"_s) ? QStringList() : node.warnings) {
-            const QString line =
-                u"warning"_s.leftJustified(kStateColumnWidth) + node.node + u"  "_s + warning;
-            if (!m_printedWarnings.contains(line))
-                m_context.printMessage(line);
-            m_printedWarnings.insert(line);
-        }
+        QList<Row> rows = warningRows(nodes);
+        rows.removeIf([this](const Row &row) { return m_printedWarnings.contains(row); });
+        m_context.printMessageRows(withEqualRowsMerged(rows));
+        m_printedWarnings += rows;
     }
 
     /// Prints a state of the node as soon as the node moves on from it. The last state is therefore
-    /// not printed here, but only as the result.
+    /// not printed here, but only as the result. Nothing is printed before the node has changed.
     void printState(const NodeProgress &node)
     {
-        if (node.step == DeploymentStep::Waiting)
+        if (node.step <= DeploymentStep::Reached)
             return;
-        ProgressLine &line = m_lineByNode[node.node];
+        PendingRow &pending = m_rowByNode[node.node];
         const auto print = [&] {
-            if (!line.text.isEmpty() && !std::exchange(line.isPrinted, true))
-                m_context.printMessage(line.text);
+            if (!std::exchange(pending.isPrinted, true))
+                m_context.printMessageRows({pending.row});
         };
-        if (const QString text = formatProgressLine(node); text != line.text) {
+        if (const Row row = rowOfNode(node); row != pending.row) {
             print();
-            line = {text};
+            pending = {row, false};
         }
         if (node.isBusy() && !node.hasFailed)
             print();
@@ -109,8 +126,8 @@ private:
 
     const CommandContext &m_context;
     bool m_printsStates;
-    QHash<QString, ProgressLine> m_lineByNode;
-    QSet<QString> m_printedWarnings;
+    QHash<QString, PendingRow> m_rowByNode;
+    QList<Row> m_printedWarnings;
 };
 
 /// Returns what the busy nodes are doing, or else the title of the `phase`.
@@ -219,36 +236,34 @@ bool confirmChanges(const Review &review, CommandContext &context)
     return false;
 }
 
-void printCauses(const ClusterDiagnosis &diagnosis, const CommandContext &context)
-{
-    for (const QString &line : formatCauses(diagnosis, ReportLength::Short))
-        context.print(line);
-}
-
 /// Prints the URLs of the management console and the dashboards, and suggests the test event.
 void printNextSteps(const DeploymentInput &input, const CommandContext &context)
 {
     context.print(Text::tr("Management console: %1").arg(consoleUrl(*input.profile, input.plan)));
     if (const QString url = dashboardUrl(*input.profile, input.plan); !url.isEmpty())
         context.print(Text::tr("Dashboards: %1").arg(url));
-    context.print(
-        Text::tr("To check that events arrive, run the command \"status\" with --event."));
+    context.print(Text::tr("To check that events arrive, run: das-setup status --event"));
 }
 
 void printNodes(const DeploymentResult &result, const RunRequest &request, CommandContext &context)
 {
-    const QString indent(kStateColumnWidth, u' ');
     const bool isCheck = request.kind == DeploymentKind::Check;
-    // In local folders, the details are the paths of the files that change.
-    const bool listsFiles =
-        changesOnlyFiles(request) && result.status == DeploymentResult::Status::Done;
+    const bool isDone = result.status == DeploymentResult::Status::Done;
     for (const NodeProgress &node : result.nodes) {
-        context.print(formatProgressLine(node));
-        for (const QString &line : isCheck || listsFiles ? node.details : QStringList())
-            context.print(indent + line);
-        for (const QString &warning : isCheck ? node.warnings : QStringList())
-            context.print(indent + u"warning  "_s + warning);
+        Row row = rowOfNode(node);
+        if (node.step == DeploymentStep::Reached && isDone && !isCheck &&
+            request.kind != DeploymentKind::DryRun)
+            row.state = u"unchanged"_s;
+        // In local folders, the details are the paths of the files that change.
+        for (const QString &path :
+             changesOnlyFiles(request) && isDone ? node.details : QStringList())
+            row.linesBelow.append(unbreakable(path));
+        if (!node.hasFailed)
+            context.printRows({row});
     }
+    context.printRows(failureRows(result.nodes));
+    if (isCheck)
+        context.printRows(withEqualRowsMerged(warningRows(result.nodes)));
 }
 
 /// Enters the values of --user and --owner in the plan file if it has none, so that later commands
@@ -287,7 +302,7 @@ void printResult(const DeploymentResult &result, const RunRequest &request,
     context.print({});
     // The lines of the nodes and of their issues already contain the cause of an error.
     if (result.status != DeploymentResult::Status::Failed)
-        printCauses(result.diagnosis, context);
+        context.printRows(formatCauses(result.diagnosis, ReportLength::Short));
     context.print(result.outcome.headline);
     for (const QString &sentence : result.outcome.details + result.outcome.handover)
         context.print(sentence);
@@ -402,10 +417,7 @@ void runDeployment(const DeploymentInput &input, const RunRequest &request, Comm
 
 bool reportFailedNodes(const DeploymentResult &result, CommandContext &context)
 {
-    for (const NodeProgress &node : result.nodes) {
-        if (node.hasFailed)
-            context.printMessage(formatProgressLine(node));
-    }
+    context.printMessageRows(failureRows(result.nodes));
     if (!result.outcome.isComplete())
         context.exitCode = ExitFailure;
     return !result.outcome.isComplete();

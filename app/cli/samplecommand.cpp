@@ -33,7 +33,8 @@ void writeSamplePlanAndPack(ClusterPlan plan, const QString &folder, CommandCont
             return context.reportError(ExitFailure, saved.error());
     }
     context.printWrittenPaths({*zipPath, planPath, secretsFilePathForPlan(planPath)});
-    context.suggestNextCommand(u"check"_s, planPath);
+    context.setPlanFile(planPath);
+    context.suggestNextCommand(u"check"_s);
 }
 
 void runSample(CommandContext &context)

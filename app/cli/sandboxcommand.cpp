@@ -60,14 +60,15 @@ void printSandboxSummary(const Sandbox &sandbox, const CommandContext &context)
 }
 
 Result<> waitForInterruption(Sandbox &sandbox, const Interruption &interruption,
-                             const CommandContext &context)
+                             CommandContext &context)
 {
-    const QString plan = shellQuoted(shortSandboxPath(sandbox.input().planFile));
+    context.setPlanFile(shortSandboxPath(sandbox.input().planFile));
     context.print(Text::tr("The sandbox runs until you press Ctrl-C. In another terminal, try:"));
     context.print(sandbox.packContainsServer()
-                      ? u"  das-setup status "_s + plan
-                      : u"  das-setup test %1 --secrets %2"_s.arg(
-                            plan, shellQuoted(shortSandboxPath(sandbox.secretsFile()))));
+                      ? u"  das-setup status"_s
+                      : u"  das-setup test"_s +
+                            unbreakable(u" --secrets "_s +
+                                        shellQuoted(shortSandboxPath(sandbox.secretsFile()))));
     context.streams.out.flush();
     while (!interruption.isStopRequested()) {
         if (const Result<> running = sandbox.checkDatabaseAndSvnRunning(); !running)

@@ -46,7 +46,7 @@ SignInCallbacks terminalSignInCallbacks(const CommandContext &context)
 {
     const auto trustHostKeys = [&context](const QList<HostKey> &keys) {
         for (const HostKey &key : keys)
-            context.printMessage(u"new key     %1  %2"_s.arg(key.host, key.fingerprint));
+            context.printMessageRows({{u"new key"_s, key.host, key.fingerprint}});
         if (context.hasFlag(u"--new-keys"_s) ||
             context.askYesNo(
                 Text::tr("%n unknown host keys. Trust them?", nullptr, int(keys.size()))))

@@ -90,7 +90,7 @@ Result<NodeAccess> readNodeAccess(const ClusterPlan &plan, const CommandContext 
     });
 }
 
-QStringList statusLines(const ClusterDiagnosis &diagnosis, const CommandContext &context)
+QList<Row> statusRows(const ClusterDiagnosis &diagnosis, const CommandContext &context)
 {
     return formatClusterStatus(diagnosis, context.hasFlag(u"--verbose"_s) ? ReportLength::Verbose
                                                                           : ReportLength::Short);
@@ -101,8 +101,8 @@ void printStatus(const ClusterDiagnosis &diagnosis, const CommandContext &contex
 {
     if (context.wantsJson())
         return context.printJson(QJsonDocument(clusterStatusToJson(diagnosis, event)).toJson());
-    for (const QString &line : statusLines(diagnosis, context))
-        context.print(line);
+    context.printRows(statusRows(diagnosis, context));
+    context.print(diagnosis.summary());
 }
 
 /// Refreshes the status until the user interrupts the command, and returns the last complete
@@ -117,7 +117,7 @@ ClusterDiagnosis watchCluster(ClusterMonitor &monitor, const Interruption &inter
             return lastDiagnosis;
         if (context.wantsJson()) {
             printStatus(diagnosis, context);
-        } else if (statusLines(diagnosis, context) != statusLines(lastDiagnosis, context)) {
+        } else if (statusRows(diagnosis, context) != statusRows(lastDiagnosis, context)) {
             context.print(u"--- "_s +
                           QDateTime::currentDateTime().toString(u"yyyy-MM-dd HH:mm:ss"_s));
             printStatus(diagnosis, context);
@@ -225,7 +225,7 @@ Command statusCommand()
                  "error in the logs counts."),
         {u"das-setup status orders.dasplan"_s, u"das-setup status orders.dasplan --watch"_s,
          u"das-setup status orders.dasplan --event"_s,
-         u"das-setup status orders.dasplan --logs receiver1=receiver1.log analyzer1=analyzer1.log"_s},
+         u"das-setup status orders.dasplan --logs node1=node1.log node2=node2.log"_s},
         options + signInOptions(),
         runStatus};
 }

@@ -14,16 +14,15 @@ constexpr int kDurationColumnWidth = 5;
 
 /// Formats one step of the test event as a table row with its outcome, title, node, duration and
 /// message.
-QString formatEventStepLine(const TestEventStep &eventStep, qsizetype nodeColumnWidth)
+Row rowOfEventStep(const TestEventStep &eventStep, qsizetype nodeColumnWidth)
 {
-    const QString line = u"%1%2%3 %4 s  %5"_s.arg(
-        eventStepOutcomeName(eventStep.outcome).leftJustified(kEventStepColumnWidth),
+    const QString subject = u"%1%2 %3 s"_s.arg(
         (eventStepTitle(eventStep.kind) + u' ').leftJustified(kEventStepColumnWidth),
         eventStep.node.leftJustified(nodeColumnWidth),
         QString::number(double(eventStep.milliseconds) / 1000, 'f', 1)
-            .rightJustified(kDurationColumnWidth),
-        eventStep.message);
-    return eventStep.remedy.isEmpty() ? line : line + u". "_s + eventStep.remedy;
+            .rightJustified(kDurationColumnWidth));
+    return {
+        eventStepOutcomeName(eventStep.outcome), subject, eventStep.message, {eventStep.remedy}};
 }
 
 std::function<void(const TestEventStep &)> eventStepPrinter(const ClusterPlan &plan,
@@ -34,7 +33,7 @@ std::function<void(const TestEventStep &)> eventStepPrinter(const ClusterPlan &p
         nodeColumnWidth = std::max(nodeColumnWidth, node.id.size());
     return [&context, nodeColumnWidth](const TestEventStep &eventStep) {
         if (eventStep.outcome != TestEventStepOutcome::Running && !context.wantsJson())
-            context.print(formatEventStepLine(eventStep, nodeColumnWidth));
+            context.printRows({rowOfEventStep(eventStep, nodeColumnWidth)});
         context.streams.out.flush();
     };
 }

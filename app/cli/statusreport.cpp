@@ -8,8 +8,6 @@ namespace das {
 
 namespace {
 
-constexpr int kStatusColumnWidth = 13;
-
 QString messageWithDetail(const Issue &issue)
 {
     return issue.detail.isEmpty() ? issue.message : u"%1: %2"_s.arg(issue.message, issue.detail);
@@ -26,12 +24,6 @@ QStringList detailsWithLogTime(const NodeDiagnosis &node)
         details.append(
             Text::tr("the log ends at %1").arg(node.observedAt.toString(u"yyyy-MM-dd HH:mm:ss"_s)));
     return details;
-}
-
-QString statusRow(const QString &state, const QString &subject, const QString &detail = {})
-{
-    return state.leftJustified(kStatusColumnWidth) + subject +
-           (detail.isEmpty() ? QString() : u"  "_s + detail);
 }
 
 /// Returns one item for each distinct consequence of `cause`, with the nodes that have it. A short
@@ -65,28 +57,39 @@ QString headlineOf(const ClusterIssue &cause)
                            : headline;
 }
 
-QStringList formatInFull(const ClusterIssue &cause, const ClusterDiagnosis &diagnosis,
-                         ReportLength length)
+Row formatInFull(const ClusterIssue &cause, const ClusterDiagnosis &diagnosis, ReportLength length)
 {
     QStringList texts{cause.detail, cause.place.line > 0 ? cause.place.text() : QString(),
                       diagnosis.failuresCausedBy(cause).join(u' ')};
-    texts << formatConsequences(cause, length) << cause.fix.label;
-    texts.removeAll(QString());
-    QStringList lines{statusRow(severityName(cause.severity), headlineOf(cause))};
-    for (const QString &text : std::as_const(texts))
-        lines.append(statusRow({}, text));
-    return lines;
+    return {severityName(cause.severity),
+            {},
+            headlineOf(cause),
+            texts << formatConsequences(cause, length) << cause.fix.label};
 }
 
-QString formatInOneLine(const ClusterIssue &cause)
+Row formatBriefly(const ClusterIssue &cause)
 {
-    QStringList sentences{cause.detail, cause.fix.label};
-    sentences.removeAll(QString());
-    if (sentences.size() > 1 && sentences.first().endsWith(u'.'))
-        sentences.first().chop(1);
-    const QString place = cause.place.line > 0 ? u" (%1)"_s.arg(cause.place.text()) : QString();
-    return statusRow(severityName(cause.severity), headlineOf(cause),
-                     sentences.join(u". "_s) + place);
+    QStringList parts{headlineOf(cause), cause.detail,
+                      cause.place.line > 0 ? u"(%1)"_s.arg(cause.place.text()) : QString()};
+    parts.removeAll(QString());
+    return {severityName(cause.severity), {}, parts.join(u' '), {cause.fix.label}};
+}
+
+/// Returns a row for each verdict. A reason for which several are unknown is not repeated.
+QList<Row> formatVerdicts(const QList<FunctionVerdict> &verdicts)
+{
+    qsizetype titleWidth = 0;
+    for (const FunctionVerdict &job : verdicts)
+        titleWidth = std::max(titleWidth, job.title().size());
+    QList<Row> rows;
+    QString previousReason;
+    for (const FunctionVerdict &job : verdicts) {
+        const bool isRepeated = std::exchange(previousReason, job.reason) == job.reason &&
+                                job.verdict == Verdict::Unknown;
+        rows.append({verdictName(job.verdict), job.title().leftJustified(titleWidth),
+                     isRepeated ? Text::tr("For the same reason") : job.reason});
+    }
+    return rows;
 }
 
 /// Returns the causes about which the user can do something. Equal ones of several nodes become
@@ -100,10 +103,10 @@ QList<ClusterIssue> causesOfShortReport(const ClusterDiagnosis &diagnosis)
     return withEqualIssuesMerged(causes);
 }
 
-QStringList formatServices(const QList<ServiceState> &services, ReportLength length)
+QList<Row> formatServices(const QList<ServiceState> &services, ReportLength length)
 {
     QStringList working;
-    QStringList lines;
+    QList<Row> rows;
     for (const ServiceState &service : services) {
         // A service with a remedy has its message among the causes.
         const QString message = service.remedy.isEmpty() ? service.message : QString();
@@ -111,21 +114,20 @@ QStringList formatServices(const QList<ServiceState> &services, ReportLength len
             message.isEmpty())
             working.append(service.displayName());
         else
-            lines.append(
-                statusRow(serviceHealthName(service.health), service.displayName(), message));
+            rows.append({serviceHealthName(service.health), service.displayName(), message});
     }
     if (!working.isEmpty())
-        lines.prepend(statusRow(serviceHealthName(ServiceHealth::Up), working.join(u", "_s)));
-    return lines;
+        rows.prepend({serviceHealthName(ServiceHealth::Up), {}, working.join(u", "_s)});
+    return rows;
 }
 
-QString formatNode(const NodeDiagnosis &node, qsizetype nodeCount)
+Row formatNode(const NodeDiagnosis &node, qsizetype nodeCount)
 {
     QStringList details = detailsWithLogTime(node);
     if (!node.members.isEmpty())
         details.prepend(
             Text::tr("sees %1 of %2 peers").arg(node.members.size()).arg(nodeCount - 1));
-    return statusRow(serverStateName(node.state), node.node, details.join(u", "_s));
+    return {serverStateName(node.state), node.node, details.join(u", "_s)};
 }
 
 QJsonObject loggedIssueToJson(const Issue &issue)
@@ -188,40 +190,32 @@ QJsonArray tablesToJson(const TableMeasurement &measurement)
 
 } // namespace
 
-QStringList formatCauses(const ClusterDiagnosis &diagnosis, ReportLength length)
+QList<Row> formatCauses(const ClusterDiagnosis &diagnosis, ReportLength length)
 {
     const bool isShort = length == ReportLength::Short;
-    QStringList lines;
+    QList<Row> rows;
     for (const ClusterIssue &cause :
          isShort ? causesOfShortReport(diagnosis) : diagnosis.causes()) {
-        if (!isShort || (lines.isEmpty() && cause.isError()))
-            lines += formatInFull(cause, diagnosis, length);
-        else
-            lines.append(formatInOneLine(cause));
+        const bool isInFull = !isShort || (rows.isEmpty() && cause.isError());
+        rows.append(isInFull ? formatInFull(cause, diagnosis, length) : formatBriefly(cause));
     }
-    return lines;
+    return rows;
 }
 
-QStringList formatClusterStatus(const ClusterDiagnosis &diagnosis, ReportLength length)
+QList<Row> formatClusterStatus(const ClusterDiagnosis &diagnosis, ReportLength length)
 {
-    qsizetype titleWidth = 0;
-    for (const FunctionVerdict &job : diagnosis.verdicts)
-        titleWidth = std::max(titleWidth, job.title().size());
-    QStringList lines;
-    for (const FunctionVerdict &job : diagnosis.verdicts)
-        lines.append(
-            statusRow(verdictName(job.verdict), job.title().leftJustified(titleWidth), job.reason));
+    QList<Row> rows = formatVerdicts(diagnosis.verdicts);
     if (diagnosis.isObserved())
-        lines.append(statusRow(u"tables"_s, diagnosis.tables.summary()));
+        rows.append({u"tables"_s, {}, diagnosis.tables.summary()});
     for (const MeasuredTable &table :
          length == ReportLength::Verbose ? diagnosis.tables.tables : QList<MeasuredTable>())
-        lines.append(statusRow({}, table.name, diagnosis.tables.describeTable(table)));
-    if (const QStringList causes = formatCauses(diagnosis, length); !causes.isEmpty())
-        lines << QString() << causes;
-    lines.append(QString());
+        rows.append({{}, table.name, diagnosis.tables.describeTable(table)});
+    if (const QList<Row> causes = formatCauses(diagnosis, length); !causes.isEmpty())
+        rows << Row() << causes;
+    rows << Row();
     for (const NodeDiagnosis &node : diagnosis.nodes)
-        lines.append(formatNode(node, diagnosis.nodes.size()));
-    return lines << formatServices(diagnosis.services, length) << diagnosis.summary();
+        rows.append(formatNode(node, diagnosis.nodes.size()));
+    return rows << formatServices(diagnosis.services, length);
 }
 
 QJsonObject clusterStatusToJson(const ClusterDiagnosis &diagnosis, const TestEventResult *event)

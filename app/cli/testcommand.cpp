@@ -36,17 +36,14 @@ QString hintWithCommand(const ProbeReport &report)
     return report.hint + (report.hint.endsWith(u'.') ? u" "_s : u". "_s) + command;
 }
 
-QString formatProbeReport(const ProbeReport &report)
+Row rowOfReport(const ProbeReport &report)
 {
     // Print "warning" in the text output. The JSON output keeps the spelling "warned" from
     // probeStatusName(), because existing scripts expect it.
-    const QString status =
-        report.status == ProbeStatus::Warned ? u"warning"_s : probeStatusName(report.status);
-    QString line = status + u"  "_s + report.probe + u"  "_s + report.target + u"  "_s +
-                   report.title + u": "_s + report.summary;
-    if (const QString hint = hintWithCommand(report); !hint.isEmpty())
-        line += u". "_s + hint;
-    return line;
+    return {report.status == ProbeStatus::Warned ? u"warning"_s : probeStatusName(report.status),
+            report.target,
+            report.title + u": "_s + report.summary,
+            {hintWithCommand(report)}};
 }
 
 QJsonObject probeReportToJson(const ProbeReport &report)
@@ -112,9 +109,8 @@ QStringList requiredPasswordNames(const ClusterPlan &plan, const QStringList &se
     return passwordNames;
 }
 
-/// Summarizes all passed connection tests of one service, such as the database, in a single line of
-/// output.
-QString formatPassedChecks(const QList<ProbeReport> &passedReports)
+/// Summarizes all passed connection tests of one service, such as the database, in a single row.
+Row rowOfPassedChecks(const QList<ProbeReport> &passedReports)
 {
     constexpr qsizetype kMaxListedTargets = 3;
     QStringList targets;
@@ -127,9 +123,8 @@ QString formatPassedChecks(const QList<ProbeReport> &passedReports)
     titles.removeDuplicates();
     const QString targetText = targets.size() > kMaxListedTargets
                                    ? Text::tr("%n targets", nullptr, int(targets.size()))
-                                   : targets.join(u',');
-    return u"%1  %2  %3  %4"_s.arg(probeStatusName(ProbeStatus::Passed),
-                                   passedReports.first().probe, targetText, titles.join(u", "_s));
+                                   : targets.join(u", "_s);
+    return {probeStatusName(ProbeStatus::Passed), targetText, titles.join(u", "_s)};
 }
 
 /// Prints the results of the connection tests for one service, such as the database. To keep the
@@ -149,10 +144,15 @@ void printServiceReports(const QList<ProbeReport> &reports, const CommandContext
         else
             reportsToPrintIndividually.append(report);
     }
+    QList<Row> rows;
     if (!passedReports.isEmpty())
-        context.print(formatPassedChecks(passedReports));
+        rows.append(rowOfPassedChecks(passedReports));
     for (const ProbeReport &report : std::as_const(reportsToPrintIndividually))
-        context.print(formatProbeReport(report));
+        rows.append(rowOfReport(report));
+    rows = withEqualRowsMerged(rows);
+    for (Row &row : rows)
+        row.subject.prepend(reports.first().probe + u"  "_s);
+    context.printRows(rows);
 }
 
 void printProbeReports(const QList<ProbeReport> &reports, CommandContext &context)
@@ -194,7 +194,7 @@ void runProbeTasks(const ProbeInput &input, const QList<ProbeTask> &tasks,
     if (std::ranges::count(reports, ProbeStatus::Failed, &ProbeReport::status) > 0)
         context.exitCode = ExitIssuesFound;
     else
-        context.suggestNextCommand(u"diff"_s, context.planFile());
+        context.suggestNextCommand(u"diff"_s);
 }
 
 void runProbe(CommandContext &context)
@@ -213,11 +213,10 @@ void runProbe(CommandContext &context)
     const QList<ProbeTask> tasks = probeTasks(probeInput, *probesToRun);
     for (const QString &name : *probesToRun) {
         if (std::ranges::count(tasks, name, &ProbeTask::probe) == 0)
-            context.printMessage(
-                name == hostsProbe().name
-                    ? Text::tr(
-                          "No node is on this computer. To check other hosts, use deploy --check.")
-                    : Text::tr("The plan has nothing to test for %1.").arg(name));
+            context.printMessage(name == hostsProbe().name
+                                     ? Text::tr("No node is on this computer. To check other "
+                                                "hosts, run: das-setup deploy --check")
+                                     : Text::tr("The plan has nothing to test for %1.").arg(name));
     }
     if (tasks.isEmpty() && !probesToRun->isEmpty())
         return context.reportError(ExitUsage, {Text::tr("--only: nothing was tested")});
@@ -228,27 +227,26 @@ void runProbe(CommandContext &context)
 
 Command testCommand()
 {
-    return {
-        u"test"_s,
-        Text::tr(
-            "Tests the connections to databases, ZooKeeper, HBase, HDFS, Subversion and hosts"),
-        Text::tr("Prints one line for the passed checks of each service, and one for each other "
-                 "check: status, service, target, result, fix. Exit code 1: a test failed."),
-        {u"das-setup test orders.dasplan"_s,
-         u"das-setup test orders.dasplan --only databases,svn --timeout 10"_s},
-        {planOption(),
-         secretsOption(),
-         jsonOption(u"probe, check, target, where, status, summary, hint, facts, tookMs"_s),
-         {u"--only"_s, OptionKind::Text,
-          Text::tr("Only these services: databases, zookeeper, hbase, hdfs, svn, hosts"),
-          u"NAME,..."_s, Completion::multipleChoice(probeNames)},
-         {u"--timeout"_s,
-          OptionKind::Text,
-          Text::tr("Timeout for each target, in seconds"),
-          u"S"_s,
-          {},
-          u"5"_s}},
-        runProbe};
+    return {u"test"_s,
+            Text::tr(
+                "Tests the connections to databases, ZooKeeper, HBase, HDFS, Subversion and hosts"),
+            Text::tr("Prints one line for the passed checks of each service. Each other check has "
+                     "its result, and its remedy below it. Exit code 1: a test failed."),
+            {u"das-setup test orders.dasplan"_s,
+             u"das-setup test orders.dasplan --only databases,svn --timeout 10"_s},
+            {planOption(),
+             secretsOption(),
+             jsonOption(u"probe, check, target, where, status, summary, hint, facts, tookMs"_s),
+             {u"--only"_s, OptionKind::Text,
+              Text::tr("Only these services: databases, zookeeper, hbase, hdfs, svn, hosts"),
+              u"NAME,..."_s, Completion::multipleChoice(probeNames)},
+             {u"--timeout"_s,
+              OptionKind::Text,
+              Text::tr("Timeout for each target, in seconds"),
+              u"S"_s,
+              {},
+              u"5"_s}},
+            runProbe};
 }
 
 } // namespace das

@@ -92,7 +92,7 @@ void undoInLocalFolders(DeploymentInput input, CommandContext &context)
         if (!removedPaths)
             return context.reportError(ExitFailure, removedPaths.error());
         for (const QString &path : *removedPaths)
-            context.print(path);
+            context.print(unbreakable(path));
         return;
     }
     runDeployment(input,
@@ -132,7 +132,7 @@ void printHistory(const DeploymentInput &input, CommandContext &context)
                               deploymentToJson(deployment));
         for (const QString &line :
              context.wantsJson() ? QStringList() : deployment.describeChanges())
-            context.print(u"    "_s + line);
+            context.print(unbreakable(u"    "_s + line));
     }
     context.printJsonItems();
     if (result->hasInterruptedUndo)

@@ -341,9 +341,13 @@ QString ClusterDiagnosis::summary() const
         !failure.isEmpty() &&
         std::ranges::count(nodes, ServerState::Running, &NodeDiagnosis::state) == nodes.size())
         sentences = {failure};
-    if (const int errors = count(Severity::Error); errors > 0)
+    const QList<ClusterIssue> shownCauses = withEqualIssuesMerged(causes());
+    const auto countShown = [&shownCauses](Severity severity) {
+        return int(std::ranges::count(shownCauses, severity, &Issue::severity));
+    };
+    if (const int errors = countShown(Severity::Error); errors > 0)
         sentences.append(Text::tr("There are %n errors.", nullptr, errors));
-    else if (const int warnings = count(Severity::Warning); warnings > 0)
+    else if (const int warnings = countShown(Severity::Warning); warnings > 0)
         sentences.append(Text::tr("There are %n warnings.", nullptr, warnings));
     return sentences.join(u' ');
 }

@@ -60,12 +60,6 @@ std::vector<qsizetype> sortKeyForPlanKey(const QString &planKey)
     return sortKey;
 }
 
-bool reportsMissingJar(const Issue &issue)
-{
-    return issue.id == "pack.driver"_L1 || issue.id == "pack.svn-client"_L1 ||
-           issue.id == "mysql.driver-jar.missing"_L1 || issue.id == "sync.client-jars.missing"_L1;
-}
-
 bool concernsOnlyStartedServers(const Issue &issue)
 {
     return issue.id.endsWith(".loopback"_L1) || issue.id == "spark.symbolic-link.missing"_L1 ||
@@ -140,6 +134,12 @@ QList<Issue> validate(const ClusterPlan &plan, const ProductProfile *profile,
         issues.m_issues.removeIf(concernsOnlyStartedServers);
     std::ranges::stable_sort(issues.m_issues, isIssueOrderedBefore);
     return issues.m_issues;
+}
+
+bool reportsMissingJar(const Issue &issue)
+{
+    return issue.id == "pack.driver"_L1 || issue.id == "pack.svn-client"_L1 ||
+           issue.id == "mysql.driver-jar.missing"_L1 || issue.id == "sync.client-jars.missing"_L1;
 }
 
 QStringList ruleIds()

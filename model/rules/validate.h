@@ -26,6 +26,9 @@ QList<Issue> validate(const ClusterPlan &plan, const ProductProfile *profile,
 /// or installation folder.
 bool isPackContentRule(const QString &ruleId);
 
+/// Returns true if `issue` is about a missing JDBC driver or SVN client library.
+bool reportsMissingJar(const Issue &issue);
+
 /// Returns the IDs of all rules, in the order in which they run.
 QStringList ruleIds();
 

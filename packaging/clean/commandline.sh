@@ -12,4 +12,4 @@ test -s bundles/receiver1.zip
 # Check that the connection test can be run. It is expected to fail, because no server listens on 127.0.0.1.
 sed 's/"host": "[^"]*"/"host": "127.0.0.1"/' sample/sample.dasplan >local.dasplan
 DAS_SETUP_MYSQL_PASSWORD=sample das-setup test local.dasplan --only databases >report && exit 1
-grep -q '^failed  databases  127.0.0.1:3306' report
+grep -q '^failed  *databases  127.0.0.1:3306' report

@@ -98,7 +98,7 @@ private slots:
     void first_deployment_generates_and_saves_the_password()
     {
         LocalPair pair;
-        QVERIFY(pair.run(u"check"_s).out.contains("warning  security.admin-password"));
+        QVERIFY(pair.run(u"check"_s).out.contains("[security.admin-password]"));
         pair.plan.security.hasCustomAdminPassword = true;
         QVERIFY(!pair.run(u"check"_s).out.contains("security.admin-password"));
         const QString file = pair.path(u"pair.secrets.json"_s);

@@ -339,11 +339,9 @@ private slots:
         plan.source = u"pack"_s;
         const QString file = savePlan(plan);
         const QByteArrayList packWarnings{
-            "warning  pack.pid  source  The product pack has been started",
-            "warning  pack.datasources  source  The product pack: "
-            "the server also loads old-datasources.xml, which defines WSO2_CARBON_DB",
-            "warning  pack.driver  connections/main/driverJar  ",
-            "warning  pack.svn-client  deploymentSync/clientJars  "};
+            "warning      source: The product pack has been started",
+            "warning      source: The product pack: "
+            "the server also loads old-datasources.xml, which defines WSO2_CARBON_DB"};
         const CliRun check = runCliCommand({u"check"_s, file});
         QCOMPARE(check.exitCode, int(ExitDone));
         const CliRun diff = runCliCommand({u"diff"_s, file});
@@ -355,20 +353,24 @@ private slots:
             QVERIFY2(diff.err.contains(line), diff.err.constData());
             QVERIFY2(bundle.err.contains(line), bundle.err.constData());
         }
+        // Missing jars are named by `check`, and once more among the reasons why no node starts.
+        QVERIFY(check.out.contains("[pack.driver]") && check.out.contains("[pack.svn-client]"));
+        QVERIFY(!(diff.err + bundle.err).contains("[pack.driver]"));
+        QVERIFY2(bundle.err.contains("Jars: The nodes will lack"), bundle.err.constData());
 
         // The pack's folder contains the extra file old-datasources.xml. Make that folder the
         // installation folder of node2. The warning about the extra file must then name node2.
         plan.nodes[1].home = root;
         const QString planFileWithInstallation = savePlan(plan);
         const QByteArray installationFolderWarning =
-            "warning  pack.datasources  nodes/1/home  The installation folder of node2: "
+            "nodes/1/home: The installation folder of node2: "
             "the server also loads old-datasources.xml";
         const QByteArray checkOutput = runCliCommand({u"check"_s, planFileWithInstallation}).out;
         QVERIFY2(checkOutput.contains(installationFolderWarning), checkOutput.constData());
         const CliRun nodeDiffRun =
             runCliCommand({u"diff"_s, u"--node"_s, u"node2"_s, planFileWithInstallation});
         QVERIFY2(nodeDiffRun.err.contains(installationFolderWarning), nodeDiffRun.err.constData());
-        QVERIFY2(!nodeDiffRun.err.contains("  source  "), nodeDiffRun.err.constData());
+        QVERIFY2(!nodeDiffRun.err.contains("  source: "), nodeDiffRun.err.constData());
         QVERIFY(!runCliCommand({u"bundle"_s, planFileWithInstallation, u"--out"_s, path(u"out"_s)})
                      .err.contains(installationFolderWarning));
     }
@@ -380,16 +382,15 @@ private slots:
         plan.source = u"wso2das-3.0.0-sample.zip"_s;
         const CliRun wrongProductRun = runCliCommand({u"check"_s, savePlan(plan)});
         QCOMPARE(wrongProductRun.exitCode, int(ExitIssuesFound));
-        QVERIFY2(wrongProductRun.out.contains(
-                     "error  pack.product  source  The product pack is WSO2 DAS "
-                     "3.0.0, but the plan is for WSO2 DAS 3.1.0. Change the plan"),
+        QVERIFY2(wrongProductRun.out.contains("error        source: The product pack is WSO2 DAS "
+                                              "3.0.0, but the plan is for WSO2 DAS 3.1.0 "
+                                              "[pack.product]\n             Change the plan"),
                  wrongProductRun.out.constData());
         QVERIFY_OK(writeFile(path(u"bad.zip"_s), "PK", kPublicFileMode));
         plan.source = u"bad.zip"_s;
         const CliRun invalidZipRun = runCliCommand({u"check"_s, savePlan(plan)});
         QCOMPARE(invalidZipRun.exitCode, int(ExitIssuesFound));
-        QVERIFY2(invalidZipRun.out.contains("error  pack.unusable  source  "),
-                 invalidZipRun.out.constData());
+        QVERIFY2(invalidZipRun.out.contains("[pack.unusable]"), invalidZipRun.out.constData());
         // A missing product pack is no error for `check`, because it may be on another computer.
         plan.source = u"absent.zip"_s;
         QCOMPARE(runCliCommand({u"check"_s, savePlan(plan)}).exitCode, int(ExitDone));

@@ -143,9 +143,9 @@ void TestCheckCommand::plan_with_an_error_exits_with_1()
     plan.nodes[4].portOffset = 1;
     const Run result = run({u"check"_s, savePlan(plan)});
     QCOMPARE(result.exitCode, int(ExitIssuesFound));
-    QVERIFY2(result.out.contains(
-                 "error  cluster.port.shared  nodes/4/port  receiver1 and indexer1 have the same "
-                 "address and port, 192.0.2.205:4000. Use port 4001 for indexer1\n"),
+    QVERIFY2(result.out.contains("error        nodes/4/port: receiver1 and indexer1 have the same "
+                                 "address and port, 192.0.2.205:4000 [cluster.port.shared]\n       "
+                                 "      Use port 4001 for indexer1\n"),
              result.out.constData());
 }
 
@@ -169,7 +169,7 @@ void TestCheckCommand::each_issue_stays_on_one_line()
     plan.hosts.append({u"a\nb\x1b[31m"_s, u"10.0.0.1"_s});
     const Run result = run({u"check"_s, savePlan(plan)});
     QCOMPARE(result.exitCode, int(ExitIssuesFound));
-    QVERIFY(result.out.startsWith("error  hosts.name.invalid  hosts/a b [31m  "));
+    QVERIFY(result.out.startsWith("error        hosts/a b [31m: "));
 }
 
 void TestCheckCommand::driver_of_each_connection_is_checked()
@@ -179,7 +179,7 @@ void TestCheckCommand::driver_of_each_connection_is_checked()
     plan.connections.last().name = u"second"_s;
     plan.connections.last().driverJar = u"/nowhere/driver.jar"_s;
     QVERIFY(run({u"check"_s, savePlan(plan)})
-                .out.contains("warning  jar.unreadable  connections/second/driverJar  "));
+                .out.contains("warning      connections/second/driverJar: "));
 }
 
 void TestCheckCommand::unreadable_plan_is_a_usage_error()
@@ -208,7 +208,7 @@ void TestCheckCommand::missing_pack_is_a_warning()
     QVERIFY(runWithPack.err.endsWith("Next: das-setup test " + plan.toUtf8() + '\n'));
     QVERIFY(QFile::remove(m_folder.filePath(u"wso2das-3.0.0-sample.zip"_s)));
     const Run runWithoutPack = run({u"check"_s, plan});
-    QVERIFY2(runWithoutPack.out.startsWith("warning  source.missing  source  "),
+    QVERIFY2(runWithoutPack.out.startsWith("warning      source: "),
              runWithoutPack.out.constData());
     QVERIFY(!runWithoutPack.err.contains("Next:"));
 }
@@ -229,7 +229,8 @@ void TestCheckCommand::mistyped_keys_in_the_plan_file_are_reported()
     QVERIFY(
         checkOutputAfterEditingPlan(R"("portOffset":)", R"("heapsize": "4g", "portOffset":)")
             .contains(
-                R"(nodes/1/heapsize  The unknown key "heapsize" is ignored. Did you mean "heapSize"?)"));
+                R"(nodes/0/heapsize, nodes/1/heapsize: The unknown key "heapsize" is ignored [key.mistyped])"
+                "\n             Did you mean \"heapSize\"?"));
     QVERIFY(
         checkOutputAfterEditingPlan(R"("port": 4000,)", "").contains("nodes/0/port: is missing"));
 }

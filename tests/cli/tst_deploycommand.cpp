@@ -112,7 +112,7 @@ class TestDeployCommand : public QObject {
         createFile(u"lose"_s, {});
         QVERIFY(QFile::remove(m_folder->filePath(u"lost"_s)));
         QVERIFY2(failedRun.exitCode == ExitIssuesFound &&
-                     failedRun.out.contains("failed      receiver2  "),
+                     failedRun.out.contains("failed       receiver2  "),
                  (failedRun.out + failedRun.err).constData());
     }
 
@@ -260,7 +260,7 @@ private slots:
         const test::FakeNodes nodes;
         nodes.setCheckOutput(m_plan.nodes[1].ip, "warning=ps is missing\n");
         const test::CliRun result = runOnFakeNodes(nodes, u"deploy"_s);
-        QVERIFY2(result.err.count("warning     receiver2  ps is missing\n") == 1,
+        QVERIFY2(result.err.count("warning      receiver2  ps is missing\n") == 1,
                  (result.out + result.err).constData());
     }
 
@@ -386,7 +386,7 @@ private:
     {
         const test::CliRun stopRun = control(u"stop"_s, {u"--node"_s, u"receiver2"_s, u"--yes"_s});
         QVERIFY2(stopRun.exitCode == ExitDone &&
-                     stopRun.out.startsWith("stopped     receiver2\n\n"),
+                     stopRun.out.startsWith("stopped      receiver2\n\n"),
                  (stopRun.out + stopRun.err).constData());
         const test::CliRun refusedRun =
             control(u"restart"_s, {u"--node"_s, u"receiver1"_s, u"--yes"_s});
@@ -414,7 +414,7 @@ private:
         createFile(u"lost"_s, {});
         const test::CliRun stopRun = control(u"stop"_s, {u"--yes"_s});
         QVERIFY2(stopRun.exitCode == ExitIssuesFound &&
-                     stopRun.out.contains("failed      receiver2  "),
+                     stopRun.out.contains("failed       receiver2  "),
                  (stopRun.out + stopRun.err).constData());
         QCOMPARE(m_fakeJava->runningServerCount(), 1);
         QCOMPARE(control(u"start"_s, {u"--node"_s, u"receiver1"_s}).exitCode, int(ExitDone));
@@ -602,7 +602,7 @@ private:
         simulateServerStartupFault(u"dropouts"_s, 9);
         const test::CliRun failedRun = deployWithDatabaseUser(u"fifth"_s);
         QVERIFY2(failedRun.exitCode == ExitIssuesFound &&
-                     failedRun.out.contains("failed      receiver1  It is still not in the group"),
+                     failedRun.out.contains("failed       receiver1  It is still not in the group"),
                  (failedRun.out + failedRun.err).constData());
         QCOMPARE(m_firstNodeStartCount, 3);
         QVERIFY(hasDatabaseUser(0, "fifth"));

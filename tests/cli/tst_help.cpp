@@ -126,7 +126,9 @@ void TestHelp::every_command_has_help()
         const CliRun run = runCliCommand({command.name, u"--help"_s});
         QCOMPARE(run.exitCode, 0);
         const QString help = QString::fromUtf8(run.out);
-        QVERIFY(help.startsWith(u"Usage: "_s + subcommandSynopsis(command)));
+        QVERIFY(help.startsWith(u"Usage: das-setup "_s + command.name));
+        for (const QString &line : help.split(u'\n'))
+            QVERIFY2(line.size() <= 80, qPrintable(line));
         QVERIFY2(!command.examples.isEmpty(), qPrintable(command.name));
         QCOMPARE(longOptionsIn(help), acceptedLongOptions(command) + QSet{u"--help"_s});
         for (const CommandOption &option : command.options) {

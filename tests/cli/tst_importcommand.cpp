@@ -174,9 +174,9 @@ private slots:
         const Result<ClusterPlan> plan = planFromJson(run.out, u"output"_s);
         QVERIFY_OK(plan);
         QCOMPARE(plan->nodes.size(), qsizetype(1));
-        QVERIFY2(run.err.startsWith(folder.filePath(u"one: "_s).toUtf8() +
-                                    "error  import.home.stock  nodes/0  one is an original WSO2 "
-                                    "DAS 3.0.0."),
+        QVERIFY2(run.err.startsWith("error        nodes/0: one is an original WSO2 DAS 3.0.0 "
+                                    "[import.home.stock]\n             " +
+                                    folder.filePath(u"one"_s).toUtf8()),
                  run.err.constData());
     }
 

@@ -59,7 +59,7 @@ private slots:
     {
         const CliRun run = runDeploy();
         QVERIFY2(run.exitCode == ExitDone, run.err.constData());
-        QCOMPARE(run.out.count("configured  "), m_plan.nodes.size());
+        QCOMPARE(run.out.count("configured   "), m_plan.nodes.size());
         QVERIFY(run.out.contains(home(u"receiver1"_s).toUtf8() + "/repository/conf/carbon.xml\n"));
         QCOMPARE(runCliCommand({u"diff"_s, planFile()}).exitCode, int(ExitDone));
     }

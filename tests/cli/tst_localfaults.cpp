@@ -243,7 +243,7 @@ private slots:
         const test::FolderSnapshot before = files();
         const test::CliRun failedRun = run(u"deploy"_s);
         QVERIFY2(failedRun.exitCode == ExitIssuesFound &&
-                     failedRun.out.contains("failed      receiver2") &&
+                     failedRun.out.contains("failed       receiver2") &&
                      failedRun.out.contains("space"),
                  (failedRun.out + failedRun.err).constData());
         QCOMPARE(test::firstDifference(files(), before), QString());

@@ -178,7 +178,7 @@ private slots:
         VERIFY_RUN(run(u"diff"_s, {}), ExitIssuesFound);
         VERIFY_OUTPUT("analyzer1: moves from " + m_oldHome.toUtf8() + " to " + m_newHome.toUtf8());
         VERIFY_RUN(run(u"deploy"_s), ExitDone);
-        VERIFY_OUTPUT("configured  analyzer1  moves from");
+        VERIFY_OUTPUT("configured   analyzer1  moves from");
         // The link is outside the folders, so the user is only told how to change it.
         QCOMPARE(QFileInfo(m_plan.spark.symbolicLink).symLinkTarget(), m_oldHome);
         VERIFY_OUTPUT("ln -sfn '" + m_newHome.toUtf8());

@@ -561,7 +561,7 @@ private slots:
         QVERIFY(node.hasIssue("log.deleted"_L1) && !node.hasIssue("log.missing"_L1));
     }
 
-    void short_report_has_one_line_for_each_further_cause()
+    void short_report_has_only_the_message_and_the_remedy_of_each_further_cause()
     {
         for (const QString &error : {u"Too many open files"_s, u"No space left on device"_s,
                                      u"Event dropped at Output Adapter: No clients registered"_s})
@@ -569,8 +569,8 @@ private slots:
         const QByteArray report = test::runCliCommand({u"status"_s, planFile()}).out;
         const QByteArray verbose =
             test::runCliCommand({u"status"_s, planFile(), u"--verbose"_s}).out;
-        QVERIFY2(report.count("\n    ") == 3 && !report.contains("\nhint") &&
-                     report.contains(". Free disk space, then restart the server ("),
+        QVERIFY2(report.count("\n    ") == 4 && !report.contains("\nhint") &&
+                     report.contains(")\n             Free disk space, then restart the server\n"),
                  report.constData());
         QVERIFY2(verbose.count("\n    ") == 8 && verbose.contains("\nhint"), verbose.constData());
     }

@@ -172,7 +172,7 @@ def only_witness_is_replaced(computer):
     cluster.deploy_passwords('second')
     n1.restore(old_disk)
     cluster.plan = cluster.plan_for(n1, n3)
-    cluster.deploy(says=['according to n2 (192.0.2.12)', 'removed     n2'])
+    cluster.deploy(says=['according to n2 (192.0.2.12)', 'removed      n2'])
     cluster.expect_passwords('second', n1, n3)
 
 
@@ -248,7 +248,7 @@ def dead_hosts(computer):
     cluster.deploy(says=['n3 (192.0.2.13)  is no longer in the plan, but cannot be reached', '--give-up'])
     cluster.expect(cluster.status_has('cluster.former-node'), 'status names the former nodes')
     n3.switch_on()
-    cluster.deploy(says=['removed     n3 (192.0.2.13)', 'n4 (192.0.2.14)  is no longer in the plan, but cannot be reached'])
+    cluster.deploy(says=['removed      n3 (192.0.2.13)', 'n4 (192.0.2.14)  is no longer in the plan, but cannot be reached'])
     cluster.expect('first-admin' not in (n3.installation / CONFIGURATION / 'user-mgt.xml').read_text(), 'n3 has lost the passwords')
     cluster.deploy('--give-up', says=['n4 (192.0.2.14)  cannot be reached, and is given up'])
     cluster.expect('n4' not in cluster.deploy() and not cluster.status_has('cluster.former-node'), 'n4 is forgotten')
@@ -270,7 +270,7 @@ def ten_deployments(computer):
 
     n2.restore(old_disk)
     del cluster.plan['nodes'][2]
-    cluster.deploy(says=['removed     n3'])
+    cluster.deploy(says=['removed      n3'])
     cluster.expect_passwords('second', n1, n2)
     cluster.expect(all((n3.installation / path).read_bytes() == text for path, text in originals.items()), 'n3 has its original files')
     cluster.expect(not any(b'second-admin' in path.read_bytes() for path in n3.installation.rglob('*') if path.is_file()),

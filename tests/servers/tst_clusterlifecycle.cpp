@@ -207,7 +207,9 @@ private:
         const QByteArray unsupported = runAs("3.0.0", {u"reindex"_s});
         takeServerStartsAndStops();
         QVERIFY2(restart.contains("Searches can miss the events") &&
-                     restart.endsWith("das-setup reindex\nexit code 0"),
+                     restart.contains("das-setup reindex " +
+                                      m_cluster.path(u"cluster.dasplan"_s).toUtf8()) &&
+                     restart.endsWith("exit code 0"),
                  restart.constData());
         QVERIFY2(status.contains("[index.gap]"), status.constData());
         QVERIFY2(since.contains("Searches can miss the events from 2020-05-04 11:15"),
@@ -305,7 +307,7 @@ private:
         QCOMPARE(takeServerStartsAndStops(), QString());
         const test::CliRun deployRun = runCommand(u"deploy"_s, {u"--yes"_s});
         QVERIFY2(deployRun.exitCode == ExitDone, (deployRun.out + deployRun.err).constData());
-        QVERIFY2(deployRun.out.contains("removed     receiver2 (192.0.2.21)"),
+        QVERIFY2(deployRun.out.contains("removed      receiver2 (192.0.2.21)"),
                  deployRun.out.constData());
         verifyAllNodesRunWithCurrentFiles();
         QCOMPARE(takeServerStartsAndStops(), u"-receiver2 +receiver2-new -indexer2"_s);
@@ -345,7 +347,7 @@ private:
         setPassword("refused-Passw0rd");
         const test::CliRun failedRun = runCommand(u"deploy"_s, {u"--yes"_s});
         QCOMPARE(failedRun.exitCode, int(ExitIssuesFound));
-        QVERIFY2(failedRun.out.contains("failed      analyzer1"), failedRun.out.constData());
+        QVERIFY2(failedRun.out.contains("failed       analyzer1"), failedRun.out.constData());
         QCOMPARE(m_cluster.java.runningServerCount(), m_plan.nodes.size());
         const QStringList updatedNodeIds{u"dashboard"_s, u"indexer3"_s, u"indexer1"_s};
         for (const NodePlan &node : std::as_const(m_plan.nodes))

@@ -114,9 +114,9 @@ private:
         m_cluster.servers.emplace(std::next(m_cluster.servers.begin()));
         const test::CliRun refusedRun = runCommand();
         QCOMPARE(refusedRun.exitCode, int(ExitIssuesFound));
-        QVERIFY2(refusedRun.out.contains("failed      receiver2  "), refusedRun.out.constData());
+        QVERIFY2(refusedRun.out.contains("failed       receiver2  "), refusedRun.out.constData());
         QVERIFY2(refusedRun.out.contains("refused"), refusedRun.out.constData());
-        QVERIFY2(refusedRun.out.contains("reached     receiver1"), refusedRun.out.constData());
+        QVERIFY2(refusedRun.out.contains("checked      receiver1"), refusedRun.out.constData());
         QCOMPARE(m_cluster.changesSinceSnapshot(), QString());
         QCOMPARE(m_cluster.java.runningServerCount(), 0);
         verifyNoLeakedPasswordOrTempFile(refusedRun);
@@ -129,7 +129,7 @@ private:
     {
         const test::CliRun refusedRun = runCommand();
         QCOMPARE(refusedRun.exitCode, int(ExitIssuesFound));
-        QVERIFY2(refusedRun.out.contains("failed      receiver1  "), refusedRun.out.constData());
+        QVERIFY2(refusedRun.out.contains("failed       receiver1  "), refusedRun.out.constData());
         QVERIFY2(refusedRun.out.contains("Access denied for das"), refusedRun.out.constData());
         QCOMPARE(m_cluster.changesSinceSnapshot(), QString());
         QCOMPARE(m_cluster.java.startedServerFolders(), QStringList());
@@ -194,7 +194,7 @@ private:
             const test::CliRun splitBrainRun = runCommand();
             QCOMPARE(splitBrainRun.exitCode, int(ExitIssuesFound));
             QVERIFY2(splitBrainRun.out.contains(
-                         "failed      receiver2  It runs, but is not in one cluster"),
+                         "failed       receiver2  It runs, but is not in one cluster"),
                      splitBrainRun.out.constData());
             QCOMPARE(m_cluster.java.runningServerCount(), 2);
         }
@@ -209,12 +209,12 @@ private:
         m_cluster.java.injectServerFailure(u"port-taken"_s, analyzer.home);
         const test::CliRun failedRun = runCommand();
         QCOMPARE(failedRun.exitCode, int(ExitIssuesFound));
-        QVERIFY2(failedRun.out.contains("joined      receiver2  started in 1 s"),
+        QVERIFY2(failedRun.out.contains("joined       receiver2  started in 1 s"),
                  failedRun.out.constData());
         QVERIFY2(failedRun.out.contains(
-                     "failed      analyzer1  the server has ended. According to the log: A port"),
+                     "failed       analyzer1  the server has ended. According to the log: A port"),
                  failedRun.out.constData());
-        QVERIFY2(failedRun.out.contains("configured  dashboard"), failedRun.out.constData());
+        QVERIFY2(failedRun.out.contains("configured   dashboard"), failedRun.out.constData());
         QCOMPARE(m_cluster.java.runningServerCount(), 2);
         verifyNoLeakedPasswordOrTempFile(failedRun);
         m_cluster.java.injectServerFailure(u"port-taken"_s, {});
@@ -261,7 +261,7 @@ private:
         QVERIFY(!home.exists());
         const QStringList renamedFolders = home.dir().entryList({home.fileName() + u".*"_s});
         QCOMPARE(renamedFolders.size(), 1);
-        QVERIFY2(undoRun.out.contains("restored    dashboard  its folder is now " +
+        QVERIFY2(undoRun.out.contains("restored     dashboard  its folder is now " +
                                       home.dir().filePath(renamedFolders.first()).toUtf8()),
                  undoRun.out.constData());
         QVERIFY(home.dir().exists(renamedFolders.first() + u"/repository/logs/wso2carbon.log"_s));

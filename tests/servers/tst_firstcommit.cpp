@@ -115,7 +115,7 @@ private slots:
         m_cluster->java.injectServerFailure(u"no-subversion"_s,
                                             m_cluster->plan.node(u"indexer1"_s)->home);
         const test::CliRun run = deploy();
-        QVERIFY2(run.out.contains("joined      indexer1") &&
+        QVERIFY2(run.out.contains("joined       indexer1") &&
                      !run.out.contains("artifacts.reverted"),
                  run.out.constData());
         // The node that cannot reach Subversion gets its own application back.

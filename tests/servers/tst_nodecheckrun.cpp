@@ -87,7 +87,7 @@ private:
     {
         const test::CliRun untrustedKeyRun = runNodeCheck();
         QVERIFY2(untrustedKeyRun.exitCode == ExitIssuesFound, untrustedKeyRun.err.constData());
-        QVERIFY2(untrustedKeyRun.err.contains("new key     10.0.0.1  SHA256:"),
+        QVERIFY2(untrustedKeyRun.err.contains("new key      10.0.0.1  SHA256:"),
                  untrustedKeyRun.err.constData());
         QVERIFY(!QFile::exists(m_cluster.path(u"known"_s)));
         const test::CliRun trustedKeyRun = runNodeCheck({u"--new-keys"_s});
@@ -101,7 +101,7 @@ private:
         const test::CliRun missingDatabaseRun = runNodeCheck();
         QCOMPARE(missingDatabaseRun.exitCode, int(ExitIssuesFound));
         const QByteArray port = QByteArray::number(m_cluster.plan.connection().port);
-        QVERIFY2(missingDatabaseRun.out.contains("failed      receiver1  127.0.0.1:" + port +
+        QVERIFY2(missingDatabaseRun.out.contains("failed       receiver1  127.0.0.1:" + port +
                                                  " refuses connections (MySQL)"),
                  (missingDatabaseRun.out + missingDatabaseRun.err).constData());
         QVERIFY(m_fakeDatabaseListener.listen(QHostAddress::LocalHost, quint16(port.toInt())));

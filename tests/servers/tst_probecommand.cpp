@@ -188,9 +188,9 @@ private slots:
     {
         m_plan.databases.users.name = u"not_created"_s;
         const QStringList options{u"--only"_s, u"databases"_s};
-        QVERIFY(runTestCommand(options).out.contains("`das-setup databases --create`"));
+        QVERIFY(runTestCommand(options).out.contains("cluster.dasplan --create`"));
         useUserWithoutCreatePrivilege();
-        QVERIFY(runTestCommand(options).out.contains("`das-setup databases` prints that SQL"));
+        QVERIFY(runTestCommand(options).out.contains("cluster.dasplan` prints that SQL"));
     }
 
     /// Oracle databases must be created by an administrator, so "databases --create" only prints a
@@ -243,7 +243,7 @@ private slots:
         m_plan.deploymentSync = {};
         const CliRun run = runTestCommand({u"--only"_s, u"hosts,svn,hdfs"_s});
         QVERIFY2(run.err.contains(
-                     "No node is on this computer. To check other hosts, use deploy --check"),
+                     "No node is on this computer. To check other hosts, run: das-setup deploy "),
                  run.err.constData());
         QVERIFY2(run.err.contains("The plan has nothing to test for svn."), run.err.constData());
         QVERIFY(!run.err.contains("nothing to test for hdfs"));

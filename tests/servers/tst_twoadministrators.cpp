@@ -553,7 +553,7 @@ private:
         VERIFY_EXIT(unconfirmedRun, ExitUsage);
         QCOMPARE(signInCount(), countBefore);
         const test::CliRun deployRun = run(m_alice, u"deploy"_s, {kYes});
-        VERIFY_PRINTS(deployRun, "removed     receiver2 (" + second.ip.toUtf8());
+        VERIFY_PRINTS(deployRun, "removed      receiver2 (" + second.ip.toUtf8());
         QCOMPARE(m_cluster.java.runningServerCount(), 1);
     }
 

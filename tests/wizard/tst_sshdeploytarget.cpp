@@ -35,7 +35,7 @@ namespace {
 
 /// The simulated nodes have no logs, which gives each of them a warning. The state of the six
 /// servers around them is unknown.
-const QString kDeployedHeadline = u"All 7 nodes are running. There are 13 warnings."_s;
+const QString kDeployedHeadline = u"All 7 nodes are running. There are 7 warnings."_s;
 
 /// A wizard on the Review page, with the sample plan and simulated nodes.
 class WizardWithFakeNodes {
@@ -350,7 +350,7 @@ private slots:
         fixture.page()->validatePage();
         // Without the host checks, the services are not asked either.
         QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(),
-                                  u"All 7 nodes are running. There are 7 warnings."_s,
+                                  u"All 7 nodes are running. There is 1 warning."_s,
                                   test::kBackgroundWorkTimeoutMs);
     }
 

@@ -75,7 +75,7 @@ QList<IssueRow> rowsForCluster(const ClusterDiagnosis &cluster)
     if (!cluster.isObserved())
         return rowsForUnobservedNodes(cluster.nodes);
     QList<IssueRow> rows;
-    for (const ClusterIssue &cause : cluster.causes()) {
+    for (const ClusterIssue &cause : withEqualIssuesMerged(cluster.causes())) {
         if (cause.severity != Severity::Hint)
             rows += rowsForCause(cause, cluster, {});
     }
