@@ -123,8 +123,11 @@ Error missingPasswordError(const QString &name)
 {
     const char *environmentVariable = environmentVariableForPassword(name);
     if (environmentVariable == nullptr)
-        return {Text::tr("%1 is missing. Enter it when prompted, or use --secrets FILE").arg(name)};
-    return {Text::tr("%1 is missing. Enter it when prompted, or use --secrets FILE or %2")
+        return {Text::tr("%1 is missing. Use --secrets FILE, or enter it when this command runs in "
+                         "a terminal")
+                    .arg(name)};
+    return {Text::tr("%1 is missing. Use --secrets FILE or %2, or enter it when this command runs "
+                     "in a terminal")
                 .arg(name, QLatin1StringView(environmentVariable))};
 }
 

@@ -121,7 +121,8 @@ FunctionVerdict judgeFunction(ClusterFunction function, const ClusterDiagnosis &
     if (std::ranges::none_of(diagnosis.nodes, [function](const NodeDiagnosis &node) {
             return node.functions.testFlag(function);
         }))
-        return {function, Verdict::Unknown, Text::tr("No running server was observed to do this")};
+        return {function, Verdict::Unknown,
+                Text::tr("No server with this job is known to be running")};
     if (!state.services)
         return {function, Verdict::Unknown, Text::tr("The services were not asked")};
     for (const ServiceState &service : *state.services) {

@@ -105,9 +105,10 @@ Fix missingDriverFix(const RuleInput &input, const DatabaseConnection &connectio
     const JarInfo *jar = findDriverOnThisComputer(input, *connection.type);
     if (jar == nullptr) {
         const JarDownloadInfo &source = connection.type->recommendedDriver;
-        return manualFix(remedyText(Text::tr("Download %1 (%2) with --fetch-jars")
-                                        .arg(source.name, source.mavenCoordinates),
-                                    Text::tr("Download %1").arg(source.name)));
+        return manualFix(remedyText(
+            Text::tr("To download %1 (%2), add --fetch-jars when you deploy or create bundles")
+                .arg(source.name, source.mavenCoordinates),
+            Text::tr("Download %1").arg(source.name)));
     }
     return {Text::tr("Use %1").arg(jar->path),
             [name = connection.name, path = jar->path,
@@ -134,8 +135,9 @@ Fix missingSvnClientFix(const RuleInput &input)
         const auto matchingJar =
             std::ranges::find(jarsOnThisComputer, QString(missingJar.name), &JarInfo::name);
         if (matchingJar == jarsOnThisComputer.end())
-            return manualFix(
-                remedyText(Text::tr("Download them with --fetch-jars"), Text::tr("Download them")));
+            return manualFix(remedyText(
+                Text::tr("To download them, add --fetch-jars when you deploy or create bundles"),
+                Text::tr("Download them")));
         jars.append(matchingJar->path);
     }
     return {Text::tr("Use the SVN client libraries in %1").arg(jars.first().section(u'/', 0, -2)),

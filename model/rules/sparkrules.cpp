@@ -93,7 +93,8 @@ void checkAnalyzersNeedExtraSymlinks(const RuleInput &input, Issues &issues)
                 .arg(node.id, linkPaths.first()),
             Text::tr("Spark uses the leading analyzer's folder on all analyzers. A deployment over "
                      "SSH and the bundles create such links."),
-            manualFix(Text::tr("To avoid them, give all analyzers the same installation folder")));
+            manualFix(
+                Text::tr("To need no link, give all analyzers the same installation folder")));
         return;
     }
 }

@@ -44,7 +44,7 @@ void checkInvalidQuorumHosts(const RuleInput &input, Issues &issues)
             continue;
         Fix fix = manualFix(Text::tr("Enter host names only"));
         if (isEndpoint(entry))
-            fix = {Text::tr("Use %1").arg(hostFromEndpoint(entry)), [entry](ClusterPlan &plan) {
+            fix = {Text::tr("Remove the port from %1").arg(entry), [entry](ClusterPlan &plan) {
                        std::ranges::replace(plan.eventStore.zookeeperQuorum, entry,
                                             hostFromEndpoint(entry));
                    }};
@@ -229,7 +229,7 @@ void checkUnlistedHadoopHostNames(const RuleInput &input, Issues &issues)
             return;
         listedOrReportedHosts.insert(name); // Report each host name only once.
         issues.add(
-            u"hosts/"_s + name, Text::tr("Enter the IP address of %1").arg(name),
+            u"hosts/"_s + name, Text::tr("The plan has no IP address for %1").arg(name),
             Text::tr("Every node must resolve every Hadoop host, through DNS or its hosts file."),
             manualFix(instruction));
     };

@@ -106,7 +106,7 @@ void checkMissingSvnUser(const RuleInput &input, Issues &issues)
     if (usesSvn(input) && input.plan.deploymentSync.user.isEmpty())
         issues.add(u"deploymentSync/user"_s, Text::tr("The repository user is missing"),
                    Text::tr("The committing node needs a user with write access."),
-                   manualFix(Text::tr("Enter the repository user")));
+                   manualFix(Text::tr("Enter a user who may commit to the repository")));
 }
 
 /// Returns a correction that selects the first receiver as the node that commits to Subversion. If

@@ -132,9 +132,8 @@ void TestSecretSource::error_names_the_missing_password()
     const Result<Secrets> secrets =
         readFromFileOrEnvironment(saveSecretsFile(R"({"mysql.password": "s3cret"})"),
                                   {u"mysql.password"_s, u"svn.password"_s});
-    QVERIFY_ERROR(secrets,
-                  u"svn.password is missing. Enter it when prompted, or use --secrets FILE or "
-                  "DAS_SETUP_SVN_PASSWORD"_s);
+    QVERIFY_ERROR(secrets, u"svn.password is missing. Use --secrets FILE or "
+                           "DAS_SETUP_SVN_PASSWORD"_s);
 }
 
 void TestSecretSource::each_user_can_have_a_separate_password()
@@ -149,7 +148,7 @@ void TestSecretSource::each_user_can_have_a_separate_password()
                                 {u"databases.users.password"_s, u"third"_s}}));
     QVERIFY_ERROR(
         readFromFileOrEnvironment(file, {u"mysql.password"_s, u"connections.other.password"_s}),
-        u"connections.other.password is missing. Enter it when prompted, or use --secrets FILE"_s);
+        u"connections.other.password is missing. Use --secrets FILE"_s);
 }
 
 void TestSecretSource::file_that_others_can_read_is_refused_data()

@@ -48,8 +48,7 @@ private:
     test::KeyringSession m_session;
 };
 
-constexpr const char *kMissingPasswordMessage =
-    "mysql.password is missing. Enter it when prompted, or use --secrets FILE";
+constexpr const char *kMissingPasswordMessage = "mysql.password is missing. Use --secrets FILE";
 
 void TestKeyringPasswords::initTestCase()
 {
