@@ -29,7 +29,8 @@ void runCheck(CommandContext &context)
     if (!input)
         return;
     const bool hasKeystore = hasKeystoreFile(input->plan);
-    if (hasKeystore && !loadSecrets(*input, {}, context, {kKeystorePasswordName}))
+    if (!loadSecrets(*input, {}, context,
+                     hasKeystore ? QStringList{kKeystorePasswordName} : QStringList()))
         return;
     const QString &packPath = input->source;
     addDownloadedJars(input->plan, packPath); // A deployment uses them too.

@@ -186,6 +186,50 @@ void CommandContext::reportError(const Error &error)
     reportError(error.file.isEmpty() ? ExitUsage : ExitFailure, error);
 }
 
+bool rejectOptions(const QStringList &options, const QString &conflictingOption,
+                   CommandContext &context)
+{
+    for (const QString &option : options) {
+        if (!context.text(option).isEmpty()) {
+            context.reportError(
+                ExitUsage, {Text::tr("%1 cannot be used with %2").arg(option, conflictingOption)});
+            return true;
+        }
+    }
+    return false;
+}
+
+void warnOfIgnoredOptions(const QStringList &options, const QString &reason,
+                          const CommandContext &context)
+{
+    QStringList given = options;
+    given.removeIf([&context](const QString &option) { return context.text(option).isEmpty(); });
+    if (!given.isEmpty())
+        context.printMessageRows({{severityName(Severity::Warning), given.join(u", "_s), reason}});
+}
+
+QString noEffectWith(const QString &option)
+{
+    return Text::tr("This has no effect with %1").arg(option);
+}
+
+QString noEffectWithout(const QString &option)
+{
+    return Text::tr("This has no effect without %1").arg(option);
+}
+
+bool rejectOtherFileEnding(const QStringList &suffixes, const QString &remedy,
+                           CommandContext &context)
+{
+    const QString suffix = QFileInfo(context.text(u"--out"_s)).suffix();
+    if (suffix.isEmpty() || suffixes.contains(suffix, Qt::CaseInsensitive))
+        return false;
+    context.reportError(
+        ExitUsage,
+        {Text::tr("--out: this command cannot create a .%1 file. %2").arg(suffix, remedy)});
+    return true;
+}
+
 std::optional<DeploymentInput> loadPlan(const QString &file, CommandContext &context)
 {
     Result<ClusterPlan> plan = readFile(file).and_then(

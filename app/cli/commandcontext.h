@@ -78,6 +78,23 @@ struct CommandContext {
     void reportError(const Error &error);
 };
 
+/// Reports a usage error and returns true if one of `options` was given, because they cannot be
+/// combined with `conflictingOption`.
+bool rejectOptions(const QStringList &options, const QString &conflictingOption,
+                   CommandContext &context);
+
+/// Prints a warning with `reason` if any of `options` was given, and lets the command continue.
+void warnOfIgnoredOptions(const QStringList &options, const QString &reason,
+                          const CommandContext &context);
+/// These functions return the usual reasons for warnOfIgnoredOptions().
+QString noEffectWith(const QString &option);
+QString noEffectWithout(const QString &option);
+
+/// Reports a usage error with `remedy` and returns true if the file name of --out has an ending
+/// other than `suffixes`, which have no dot. A name without an ending is accepted.
+bool rejectOtherFileEnding(const QStringList &suffixes, const QString &remedy,
+                           CommandContext &context);
+
 /// Reads a plan file and makes its relative paths absolute. Passwords are not loaded. If the plan's
 /// product is not supported, DeploymentInput::profile is nullptr.
 ///

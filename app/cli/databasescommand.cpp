@@ -85,6 +85,7 @@ void runDatabases(CommandContext &context)
         return;
     if (context.hasFlag(u"--create"_s))
         return createDatabases(*input, context);
+    warnOfIgnoredOptions({u"--tables"_s, u"--secrets"_s}, noEffectWithout(u"--create"_s), context);
     context.printMultilineText(createDatabasesSql(*input->profile, input->plan));
 }
 

@@ -109,6 +109,13 @@ void runDeploy(CommandContext &context)
         return;
     if (!isLocal && !context.text(u"--node"_s).isEmpty())
         return context.reportError(ExitUsage, {Text::tr("--node can only be used with --local")});
+    if (kind == DeploymentKind::Check)
+        warnOfIgnoredOptions({u"--yes"_s, u"--accept"_s, u"--take-over"_s, u"--give-up"_s,
+                              u"--close-event-ports"_s, u"--no-databases"_s},
+                             noEffectWith(u"--check"_s), context);
+    else if (kind == DeploymentKind::DryRun)
+        warnOfIgnoredOptions({u"--accept"_s, u"--take-over"_s}, noEffectWith(u"--dry-run"_s),
+                             context);
     const std::optional<DeploymentInput> input = loadValidPlan(context);
     if (input && isLocal)
         deployToLocalFolders(*input, kind, context);

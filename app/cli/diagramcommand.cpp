@@ -12,6 +12,10 @@ namespace {
 
 void drawDiagram(CommandContext &context)
 {
+    if (rejectOtherFileEnding(
+            {u"svg"_s}, Text::tr("Use a name that ends in .svg. The window can export PNG too"),
+            context))
+        return;
     const QString file = context.planFile();
     const std::optional<DeploymentInput> input = loadPlan(file, context);
     if (!input)

@@ -124,10 +124,13 @@ void runDiff(CommandContext &context)
     }
     if (!loadStoredSecrets(*input, context))
         return;
-    if (!shouldAskNodes(input->plan, context))
+    if (!shouldAskNodes(input->plan, context)) {
+        warnOfIgnoredOptions(sshOptionNames(),
+                             Text::tr("This has no effect, because SSH is not used"), context);
         compareOnThisComputer(*input, context);
-    else if (requireValidPlan(*input, context))
+    } else if (requireValidPlan(*input, context)) {
         compareInRun(*input, false, context);
+    }
 }
 
 } // namespace

@@ -130,6 +130,9 @@ void runImport(CommandContext &context)
         else
             paths += installationFoldersIn(location);
     }
+    if (addresses.isEmpty())
+        warnOfIgnoredOptions({u"--yes"_s, u"--new-keys"_s},
+                             Text::tr("This has no effect, because SSH is not used"), context);
     const QString planPath = context.text(u"--out"_s);
     const QString folder = newSnapshotFolder();
     // An import over SSH downloads the nodes' configuration files to `folder`. With --out, that

@@ -1,7 +1,6 @@
 #include "cli/commands.h"
 
 #include "change/keypair.h"
-#include "cli/rundeployment.h"
 #include "cli/secretsource.h"
 #include "cli/signin.h"
 #include "cluster/nodekeystore.h"

@@ -11,6 +11,9 @@ namespace {
 
 void writeReport(CommandContext &context)
 {
+    if (rejectOtherFileEnding({u"html"_s, u"htm"_s}, Text::tr("Use a name that ends in .html"),
+                              context))
+        return;
     std::optional<DeploymentInput> input = loadPlan(context.planFile(), context);
     // The passwords are needed only to recognize the results that were obtained with them.
     if (!input || !loadStoredSecrets(*input, context))

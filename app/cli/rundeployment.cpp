@@ -340,8 +340,7 @@ QList<CommandOption> deploymentOptions()
 
 QStringList optionsThatNeedHosts()
 {
-    return {u"--close-event-ports"_s, u"--no-databases"_s, u"--user"_s, u"--owner"_s,
-            u"--new-keys"_s};
+    return QStringList{u"--close-event-ports"_s, u"--no-databases"_s} + sshOptionNames();
 }
 
 std::optional<DeploymentResult> askNodes(DeploymentInput input, RunRequest request,
@@ -421,19 +420,6 @@ bool reportFailedNodes(const DeploymentResult &result, CommandContext &context)
     if (!result.outcome.isComplete())
         context.exitCode = ExitFailure;
     return !result.outcome.isComplete();
-}
-
-bool rejectOptions(const QStringList &options, const QString &conflictingOption,
-                   CommandContext &context)
-{
-    for (const QString &option : options) {
-        if (!context.text(option).isEmpty()) {
-            context.reportError(
-                ExitUsage, {Text::tr("%1 cannot be used with %2").arg(option, conflictingOption)});
-            return true;
-        }
-    }
-    return false;
 }
 
 } // namespace das

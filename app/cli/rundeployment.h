@@ -31,9 +31,4 @@ void runDeployment(const DeploymentInput &input, const RunRequest &request,
 /// end, sets the exit code to ExitFailure and returns true.
 bool reportFailedNodes(const DeploymentResult &result, CommandContext &context);
 
-/// Reports a usage error and returns true if one of `options` was given, because they cannot be
-/// combined with `conflictingOption`.
-bool rejectOptions(const QStringList &options, const QString &conflictingOption,
-                   CommandContext &context);
-
 } // namespace das

@@ -27,6 +27,11 @@ QList<CommandOption> signInOptions()
             secretsOption()};
 }
 
+QStringList sshOptionNames()
+{
+    return {u"--user"_s, u"--owner"_s, u"--new-keys"_s};
+}
+
 Result<SshAccess> sshAccessFromPlan(const ClusterPlan &plan, const CommandContext &context)
 {
     ClusterPlan planWithSshOverrides = plan;

@@ -11,6 +11,8 @@
 namespace das {
 
 QList<CommandOption> signInOptions();
+/// Returns the names of those of signInOptions() that concern only SSH.
+QStringList sshOptionNames();
 
 /// Returns the plan's SSH settings, overridden by the command line options. Fails if the secrets
 /// file cannot be used.

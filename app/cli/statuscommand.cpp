@@ -157,6 +157,17 @@ void sendTestEventAndPrintStatus(const ClusterDiagnosis &diagnosis, ClusterMonit
         context.exitCode = ExitIssuesFound;
 }
 
+void warnOfIgnoredStatusOptions(const CommandContext &context)
+{
+    if (!context.hasFlag(u"--event"_s))
+        warnOfIgnoredOptions({u"--yes"_s}, noEffectWithout(u"--event"_s), context);
+    if (context.wantsJson())
+        warnOfIgnoredOptions({u"--verbose"_s}, noEffectWith(u"--json"_s), context);
+    if (!context.text(u"--logs"_s).isEmpty())
+        warnOfIgnoredOptions(sshOptionNames() << u"--secrets"_s, noEffectWith(u"--logs"_s),
+                             context);
+}
+
 void runStatus(CommandContext &context)
 {
     QStringList mutuallyExclusiveOptions{u"--watch"_s, u"--event"_s, u"--logs"_s};
@@ -166,6 +177,7 @@ void runStatus(CommandContext &context)
         return context.reportError(
             ExitUsage, {Text::tr("%1 cannot be used with %2")
                             .arg(mutuallyExclusiveOptions[0], mutuallyExclusiveOptions[1])});
+    warnOfIgnoredStatusOptions(context);
     std::optional<DeploymentInput> input = loadNonEmptyPlan(context);
     if (!input)
         return;

@@ -176,8 +176,16 @@ void runUndo(CommandContext &context)
     const bool isPlanFile = arguments.size() == 1 && QFileInfo(arguments.first()).isFile();
     if (rejectOptionsThatDoNotApply(context))
         return;
+    for (const QString &task : {u"--list"_s, u"--remove-restored"_s}) {
+        if (context.hasFlag(task))
+            warnOfIgnoredOptions({u"--yes"_s, u"--accept"_s, u"--take-over"_s,
+                                  u"--close-event-ports"_s, u"--no-databases"_s},
+                                 noEffectWith(task), context);
+    }
     if (isPlanFile && !context.hasFlag(u"--local"_s))
         return undoOverSsh(context);
+    warnOfIgnoredOptions({u"--secrets"_s}, Text::tr("This has no effect, because SSH is not used"),
+                         context);
     if (rejectOptions(optionsThatNeedHosts(), isPlanFile ? u"--local"_s : u"FOLDER"_s, context))
         return;
     if (isPlanFile) {

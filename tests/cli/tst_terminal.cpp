@@ -81,6 +81,37 @@ private slots:
         QCOMPARE(run(u"deploy"_s, {}).split(u'\n').first(2), lines.first(2));
     }
 
+    void no_option_is_silently_ignored_data()
+    {
+        QTest::addColumn<QString>("commandLine");
+        QTest::addColumn<QString>("message");
+        const auto addRow = [](const char *commandLine, const char *message) {
+            QTest::newRow(commandLine)
+                << QString::fromUtf8(commandLine) << QString::fromUtf8(message);
+        };
+        addRow("databases --tables", "--tables  This has no effect without --create");
+        addRow("status --yes --logs node1=none", "--yes  This has no effect without --event");
+        addRow("status --user admin --logs node1=none", "--user  This has no effect with --logs");
+        addRow("deploy --check --yes --give-up",
+               "--yes, --give-up  This has no effect with --check");
+        addRow("deploy --dry-run --take-over", "--take-over  This has no effect with --dry-run");
+        addRow("undo --local --list --yes", "--yes  This has no effect with --list");
+        addRow("diff --offline --user admin",
+               "--user  This has no effect, because SSH is not used");
+        addRow("check --secrets none.json", "none.json: ");
+        addRow("diagram --out cluster.png", "cannot create a .png file");
+        addRow("report --out cluster.pdf", "cannot create a .pdf file");
+        addRow("reindex --since tomorrow", "--since: tomorrow is not valid");
+    }
+    void no_option_is_silently_ignored()
+    {
+        QFETCH(const QString, commandLine);
+        QFETCH(const QString, message);
+        const QStringList words = commandLine.split(u' ');
+        const QString output = run(words.first(), {}, words.sliced(1));
+        QVERIFY2(output.contains(message), qPrintable(output));
+    }
+
     void proposed_command_has_the_plan_and_stays_on_one_line()
     {
         const QString secrets = m_folder.filePath(u"secrets.json"_s);
