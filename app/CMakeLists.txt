@@ -11,6 +11,7 @@ add_library(das_cli STATIC
     cli/reportcommand.cpp
     cli/diffcommand.cpp
     cli/explaincommand.cpp
+    cli/explanations.cpp
     cli/fetchjars.cpp
     cli/help.cpp
     cli/importcommand.cpp
@@ -35,7 +36,7 @@ add_library(das_cli STATIC
     cli/waitreporter.cpp
 )
 target_include_directories(das_cli PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
-target_link_libraries(das_cli PUBLIC das_sandbox das_keyring PRIVATE das_options CLI11::CLI11)
+target_link_libraries(das_cli PUBLIC das_sandbox das_keyring PRIVATE das_options das_resources CLI11::CLI11)
 target_compile_definitions(das_cli PRIVATE DAS_SETUP_VERSION="${PROJECT_VERSION}")
 target_precompile_headers(das_cli REUSE_FROM das_support)
 

@@ -1,6 +1,7 @@
 #include "cli/commands.h"
 
-#include "rules/rulefacts.h"
+#include "cli/explanations.h"
+#include "plan/closestword.h"
 #include "support/text.h"
 
 #include <QJsonObject>
@@ -9,25 +10,50 @@ namespace das {
 
 namespace {
 
+QStringList explainedIds()
+{
+    QStringList ids;
+    for (const Explanation &explanation : explanations())
+        ids.append(explanation.id);
+    return ids;
+}
+
+void printExplanation(const Explanation &explanation, const CommandContext &context)
+{
+    context.print(explanation.title);
+    context.print({});
+    for (const QString &paragraph : plainParagraphs(explanation.text)) {
+        const qsizetype indent = paragraph.startsWith("- "_L1) ? 2 : 0;
+        context.printMultilineText(
+            wrapText(paragraph, context.streams.outTerminal.width, 0, indent) + u'\n');
+    }
+}
+
+void reportUnknownId(const QString &id, CommandContext &context)
+{
+    context.reportError(ExitUsage,
+                        {Text::tr("Unknown ID %1. `das-setup explain` lists all IDs.").arg(id)});
+    if (const QString meant = closestWord(id, explainedIds()); !meant.isEmpty())
+        context.printMessage(Text::tr("Did you mean \"%1\"?").arg(meant));
+}
+
 void runExplain(CommandContext &context)
 {
-    const QString requestedRuleId = context.text(u"RULE"_s);
-    if (!requestedRuleId.isEmpty() && !ruleIds().contains(requestedRuleId))
-        return context.reportError(
-            ExitUsage, {Text::tr("Unknown rule %1. `das-setup explain` lists all rules.")
-                            .arg(requestedRuleId)});
-    for (const QString &ruleId :
-         requestedRuleId.isEmpty() ? ruleIds() : QStringList{requestedRuleId}) {
-        const ProductFact *ruleDocumentation = documentationForRule(ruleId);
-        if (requestedRuleId.isEmpty() || context.wantsJson())
-            context.printListItem(ruleId + u'\t' + ruleDocumentation->name,
-                                  {{u"rule"_s, ruleId},
-                                   {u"fact"_s, ruleDocumentation->name},
-                                   {u"text"_s, ruleDocumentation->text}});
-        else
-            context.printMultilineText(ruleDocumentation->title + u"\n\n"_s +
-                                       ruleDocumentation->text + u'\n');
+    const QString id = context.text(u"ID"_s).remove(u'[').remove(u']');
+    QList<Explanation> shown = explanations();
+    if (!id.isEmpty()) {
+        const auto found = std::ranges::find(shown, id, &Explanation::id);
+        if (found == shown.end())
+            return reportUnknownId(id, context);
+        if (!context.wantsJson())
+            return printExplanation(*found, context);
+        shown = QList<Explanation>{*found};
     }
+    for (const Explanation &explanation : std::as_const(shown))
+        context.printListItem(explanation.id + u'\t' + explanation.title,
+                              {{u"rule"_s, explanation.id},
+                               {u"fact"_s, explanation.fact},
+                               {u"text"_s, explanation.text}});
     context.printJsonItems();
 }
 
@@ -36,14 +62,14 @@ void runExplain(CommandContext &context)
 Command explainCommand()
 {
     return {u"explain"_s,
-            Text::tr("Explains a rule, or lists all rules"),
-            Text::tr("Shows the fact behind the rule, and its source."),
+            Text::tr("Explains an issue, or lists the IDs of all issues"),
+            {},
             {u"das-setup explain cluster.receiver.too-many"_s},
-            {{u"RULE"_s,
+            {{u"ID"_s,
               OptionKind::Text,
-              Text::tr("The rule's id, from the output of check"),
+              Text::tr("The ID that a command has printed in square brackets"),
               {},
-              Completion::oneOf(ruleIds)},
+              Completion::oneOf(explainedIds)},
              jsonOption(u"rule, fact, text"_s)},
             runExplain};
 }

@@ -239,14 +239,12 @@ void TestCheckCommand::explain_command_describes_every_validation_rule()
 {
     const Run listAllRulesRun = run({u"explain"_s});
     QCOMPARE(listAllRulesRun.exitCode, int(ExitDone));
-    QVERIFY(listAllRulesRun.out.contains(
-        "\ncluster.receiver.too-many\tevent processing, two receivers\n"));
+    QVERIFY(listAllRulesRun.out.contains("\ncluster.receiver.too-many\tTwo receivers\n"));
     const Run explainOneRuleRun = run({u"explain"_s, u"cluster.receiver.too-many"_s});
     QCOMPARE(explainOneRuleRun.exitCode, int(ExitDone));
     QVERIFY2(explainOneRuleRun.out.startsWith(
                  "Two receivers\n\nThe high availability (HA) mode has one active"),
              explainOneRuleRun.out.constData());
-    QVERIFY(explainOneRuleRun.out.contains("\nRead: "));
     const Run json = run({u"explain"_s, u"--json"_s});
     QCOMPARE(QJsonDocument::fromJson(json.out).array().size(), listAllRulesRun.out.count('\n'));
     const Run explainUnknownRuleRun = run({u"explain"_s, u"receiver"_s});
