@@ -3,7 +3,7 @@ project(das-setup VERSION 3.0.0 LANGUAGES CXX
         DESCRIPTION "Sets up clusters of WSO2 DAS and EI Analytics")
 
 option(DAS_WERROR "Treat warnings as errors" OFF)
-option(DAS_BUILD_TESTS "Build the tests" ON)
+option(BUILD_TESTING "Build the tests" ON)
 option(DAS_FUZZ "Build the fuzz targets, too; the compiler must be clang" OFF)
 set(DAS_SANITIZE "" CACHE STRING "Sanitizers to build with, such as address,undefined")
 
@@ -70,9 +70,8 @@ add_subdirectory(wizard)
 add_subdirectory(app)
 add_subdirectory(packaging)
 
-add_subdirectory(tests/bench)
-
-if(DAS_BUILD_TESTS)
+if(BUILD_TESTING)
     enable_testing()
+    add_subdirectory(tests/bench)
     add_subdirectory(tests)
 endif()

@@ -27,7 +27,7 @@ java8() (
     . tests/realcluster/requirements.sh
     folder=$(mktemp -d)
     trap 'rm -r "$folder"' EXIT
-    JAVA_HOME=$store/java cmake -G Ninja -B "$folder" -DDAS_BUILD_TESTS=OFF >/dev/null
+    JAVA_HOME=$store/java cmake -G Ninja -B "$folder" -DBUILD_TESTING=OFF >/dev/null
     grep -F "Java_JAVAC_EXECUTABLE:FILEPATH=$store/java/" "$folder/CMakeCache.txt"
     cmake --build "$folder" --target das_jdbc
 )

@@ -9,7 +9,8 @@ install_missing packaging/packages-build
 configure_release
 cmake --build --preset release
 rm -rf build/release/packages
-# Use the time of the last commit for all files, so that the packages of a commit are reproducible.
-export SOURCE_DATE_EPOCH="${SOURCE_DATE_EPOCH:-$(git log -1 --format=%ct)}"
+# Use the time of the last commit for all files, so that the packages of a commit are reproducible. In a source archive, that is the
+# time of its files.
+export SOURCE_DATE_EPOCH="${SOURCE_DATE_EPOCH:-$(git log -1 --format=%ct 2>/dev/null || stat -c %Y CMakeLists.txt)}"
 umask 022
 (cd build/release && cpack)

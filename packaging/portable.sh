@@ -27,7 +27,7 @@ if [ ! -f "$toolchain/complete" ]; then
 fi
 
 export PATH="$toolchain/bin:$PATH" PKG_CONFIG_LIBDIR="$toolchain/lib/pkgconfig:$toolchain/share/pkgconfig"
-cmake --preset release -B build/portable -DDAS_BUILD_TESTS=OFF -DDAS_WERROR=ON -DCMAKE_REQUIRE_FIND_PACKAGE_Java=ON \
+cmake --preset release -B build/portable -DBUILD_TESTING=OFF -DDAS_WERROR=ON -DCMAKE_REQUIRE_FIND_PACKAGE_Java=ON \
     -DCMAKE_CXX_COMPILER="$toolchain/bin/x86_64-conda-linux-gnu-g++" -DCMAKE_CXX_FLAGS="-isystem $toolchain/include" \
     -DCMAKE_EXE_LINKER_FLAGS="-L$toolchain/lib -Wl,--as-needed,-rpath-link,$toolchain/lib" \
     -DCMAKE_PREFIX_PATH="$toolchain" -DCMAKE_IGNORE_PREFIX_PATH="/usr;/" -DQt6Keychain_DIR="$PWD/packaging/portable"
