@@ -30,7 +30,7 @@ constexpr FunctionRule kFunctionRules[] = {
     {ClusterFunction::Storing, QT_TRANSLATE_NOOP("das", "Storing"),
      QT_TRANSLATE_NOOP("das", "Events are not being stored."),
      QT_TRANSLATE_NOOP("das", "The event store responds"), Role::Receiver,
-     "events.dispatcher events.not-processed events.no-store events.on-standby ha.disconnected ha.none-stores"_L1,
+     "events.dispatcher events.not-processed events.no-store events.on-standby store.hbase-log ha.disconnected ha.none-stores"_L1,
      "store.* ha.two-active ha.missing"_L1},
     {ClusterFunction::Searching, QT_TRANSLATE_NOOP("das", "Searching"),
      QT_TRANSLATE_NOOP("das", "Searches miss events."),

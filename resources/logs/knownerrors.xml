@@ -205,6 +205,10 @@
            means="The provider of a datasource could not be loaded"
            cure="Compare the provider's class with the original file"/>
     <!-- These errors come from the record stores and the analytics file system. -->
+    <!-- The client logs each attempt at the level INFO, and gives up only after minutes (facts: event store, dead datanode). -->
+    <error id="store.hbase-log" until="event-store" kind="connection" logger="AsyncProcess" signs="DamagedWALException"
+           means="A region server of HBase refuses events, because an outage of HDFS has damaged its write-ahead log"
+           cure="Make sure that the DataNodes run, then restart the region servers"/>
     <error id="store.hbase-denied" signs="AccessDeniedException" also="Insufficient permissions"
            means="HBase has access control, and refuses the server's user"
            cure="Grant that user read, write and create on the namespace default, then restart the server. das-setup test prints the grant"/>

@@ -251,6 +251,11 @@ const LogSample kSamples[] = {
      "Error in intializing system data sources: x"},
     {"datasource.errors", "ERROR", kDatasourceLogger,
      "Error in initializing system data sources at 'x' - y"},
+    {"store.hbase-log", "INFO", "org.apache.hadoop.hbase.client.AsyncProcess",
+     "#29, table=T1234_ORDERS, attempt=10/31 failed=1ops, last exception: java.io.IOException: "
+     "java.lang.ClassNotFoundException: "
+     "org.apache.hadoop.hbase.regionserver.wal.DamagedWALException",
+     ""},
     {"store.hbase-denied", "ERROR", kDataServiceLogger, "x",
      "Caused by: org.apache.hadoop.hbase.security.AccessDeniedException: Insufficient permissions "
      "(user=wso2, scope=default, params=[namespace=default,table=default:A],action=CREATE)"},

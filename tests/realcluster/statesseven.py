@@ -70,12 +70,17 @@ class SevenStates(ClusterStates, SevenNodes):
         self.restore_hbase()
 
     def kill_data_node(self):
-        """HBase's servers abort at their next write, and cannot be started again before the DataNode."""
+        """The region server aborts, or goes on refusing events after the DataNode is back. The remedy must cure both."""
         with self.steady_events():
             self.hbase.kill('datanode')
             self.expect_status('the DataNode is the first cause',
                                lambda status: is_down(status, 'hdfs-datanode') and status.errors[0] == 'service.hdfs-datanode'
                                and status.verdicts['storing'] != 'ok')
+            self.hbase.start('datanode')
+            wait_for('the region server has ended or works, or the status names its damaged log',
+                     lambda: 'regionserver' in self.hbase.dead_servers() or self.status().severities('store.hbase-log') or self.is_storing())
+            report(f'  errors before the restart of the region server: {", ".join(self.status().errors)}')
+        self.hbase.kill('regionserver')
         self.restore_hbase()
 
     def kill_hbase_master(self):

@@ -68,8 +68,8 @@ QString adviceToStart(ServiceKind kind)
         return Text::tr("If it runs, check its load and its log. Otherwise start it: "
                         "bin/hbase-daemon.sh start regionserver");
     case ServiceKind::DataNode:
-        return Text::tr(
-            "Start that DataNode. Then check HBase, whose servers stop if they cannot write");
+        return Text::tr("Start that DataNode. Then restart HBase's region servers, which can keep "
+                        "refusing events, and its master if that has stopped");
     case ServiceKind::Database:
     case ServiceKind::Hdfs:
     case ServiceKind::Subversion:
