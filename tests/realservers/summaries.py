@@ -63,7 +63,7 @@ def check_server(server, driver):
     write_summary(plan, driver, WESTERN_COUNTS)
     result = write_summary(plan, driver, OTHER_COUNTS)
     failures.print_result(server.title, 'latin1 refuses Polish and Chinese names', 'Incorrect string value' in result, result)
-    server.sql(expect_character_set_check(server, 'latin1', plan, 'warned').get('conversion', 'DO 0'))
+    server.sql('\n'.join(expect_character_set_check(server, 'latin1', plan, 'warned').get('conversion', ['DO 0'])))
     expect_all_counts(server, f'Connector/J {driver}, a converted database', write_summary(plan, driver, OTHER_COUNTS))
     expect_character_set_check(server, 'a converted database', plan, 'passed')
     server.server.stop()

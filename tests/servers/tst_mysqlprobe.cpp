@@ -306,8 +306,8 @@ private slots:
         const ProbeReport withTables = reportForCheck(runProbe(), u"encoding"_s);
         QCOMPARE(withTables.status, ProbeStatus::Warned);
 
-        const QString conversion = withTables.facts.value(u"conversion"_s).toString();
-        QVERIFY(m_server.execute(conversion.split(u";\n"_s, Qt::SkipEmptyParts)));
+        QVERIFY(
+            m_server.execute(withTables.facts.value(u"conversion"_s).toVariant().toStringList()));
         QVERIFY(m_server.execute(
             {u"INSERT INTO oldstats.API_REQUEST_SUMMARY VALUES ('müller', 2), ('张伟', 3)"_s}));
         const QList<QStringList> expectedRows{

@@ -31,7 +31,7 @@ constexpr std::array kWindowRemedies{
             "das",
             "Deploy the cluster again. Its review names any line that you must add yourself")},
     WindowRemedy{"database.group-replication database.startup-parameter database.denied "
-                 "store.database-lookup",
+                 "store.database-lookup statistics.name",
                  QT_TRANSLATE_NOOP(
                      "das", "Test the connection on the Databases page, which names the cause")},
     WindowRemedy{

@@ -323,7 +323,8 @@ CheckResult checkCharacterSets(const ProbeInput &input, const MySqlServer &serve
                       {u"keyBytes"_s, server.supportsLongIndexKeys() ? 3072 : 767},
                       {u"databases"_s, databases}};
     if (!conversionSql.isEmpty())
-        facts.insert(u"conversion"_s, conversionSql);
+        facts.insert(u"conversion"_s,
+                     QJsonArray::fromStringList(conversionSql.split(u'\n', Qt::SkipEmptyParts)));
     const QString successSummary =
         databases.isEmpty() ? Text::tr("The databases are missing. DAS Setup creates them "
                                        "with the correct character set")
