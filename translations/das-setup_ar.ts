@@ -83,10 +83,6 @@
         <translation>في انتظار حلقة المفاتيح. قد يلزمك فتح قفلها.</translation>
     </message>
     <message>
-        <source>%1 is missing. Enter it when prompted, or use --secrets FILE or %2</source>
-        <translation>%1 مفقودة. أدخلها عند طلبها، أو استخدم --secrets FILE أو %2</translation>
-    </message>
-    <message>
         <source>--logs: &quot;%1&quot; is not valid; use NODE=FILE with a node of the plan</source>
         <translation>--logs: القيمة &quot;%1&quot; غير صالحة؛ استخدم NODE=FILE مع عقدة من الخطة</translation>
     </message>
@@ -1653,10 +1649,6 @@
     <message>
         <source>Increase MAX_USER_CONNECTIONS of the user to %1</source>
         <translation>ارفع MAX_USER_CONNECTIONS للمستخدم إلى %1</translation>
-    </message>
-    <message>
-        <source>Before it has tables: ALTER DATABASE %1 CHARACTER SET latin1</source>
-        <translation>قبل إنشاء جداولها: ALTER DATABASE %1 CHARACTER SET latin1</translation>
     </message>
     <message>
         <source>%1 is %2, but the script of this version expects latin1</source>
@@ -3754,10 +3746,6 @@
         <translation>يضمّن حزمة المنتج كاملة، ويجب أن تكون ملف zip</translation>
     </message>
     <message>
-        <source>Prints one line for each issue: severity, rule, key, message, fix. Exit code 1: an error was found.</source>
-        <translation>يطبع سطرًا لكل مشكلة: الخطورة، القاعدة، المفتاح، الرسالة، الحل. رمز الخروج 1: عُثر على خطأ.</translation>
-    </message>
-    <message>
         <source>unknown argument: %1</source>
         <translation>وسيطة غير معروفة: %1</translation>
     </message>
@@ -3914,20 +3902,8 @@
         <translation>يطبع خطة نموذجية كاملة</translation>
     </message>
     <message>
-        <source>Replace its hosts, addresses and names with your own.</source>
-        <translation>ضع مضيفاتك وعناوينك وأسماءك مكان ما فيها.</translation>
-    </message>
-    <message>
         <source>fully-distributed, minimum-ha or custom. Default: depends on the product</source>
         <translation>fully-distributed أو minimum-ha أو custom. الافتراضي: حسب المنتج</translation>
-    </message>
-    <message>
-        <source>A product id. See `das-setup products`</source>
-        <translation>معرّف منتج. راجع `das-setup products`</translation>
-    </message>
-    <message>
-        <source>Creates the plan and a small sample pack in this folder</source>
-        <translation>ينشئ الخطة وحزمة نموذجية صغيرة في هذا المجلد</translation>
     </message>
     <message>
         <source>Cannot create the folder %1.</source>
@@ -4434,10 +4410,6 @@
         <translation>انتظر حتى يصبح HBase جاهزًا ويخرج HDFS من الوضع الآمن، ثم أعد تشغيل العقدة</translation>
     </message>
     <message>
-        <source>%1 is missing. Enter it when prompted, or use --secrets FILE</source>
-        <translation>%1 مفقودة. أدخلها عند طلبها، أو استخدم --secrets FILE</translation>
-    </message>
-    <message>
         <source>the external Spark master</source>
         <translation>خادم Spark الرئيسي الخارجي</translation>
     </message>
@@ -4572,10 +4544,6 @@
     <message>
         <source>Show statistics in API Manager</source>
         <translation>عرض الإحصاءات في API Manager</translation>
-    </message>
-    <message>
-        <source>On every API Manager node, replace this datasource in repository/conf/datasources/master-datasources.xml. Enter the database password, then restart API Manager.</source>
-        <translation>على كل عقدة API Manager، استبدل مصدر البيانات هذا في repository/conf/datasources/master-datasources.xml. أدخل كلمة مرور قاعدة البيانات، ثم أعد تشغيل API Manager.</translation>
     </message>
     <message>
         <source>Send events from Identity Server</source>
@@ -4870,16 +4838,8 @@
         <translation>أدخل خادم البريد نفسه في output-event-adapters.xml على كلتيهما</translation>
     </message>
     <message>
-        <source>Drop the database and create it with CHARACTER SET latin1. Its tables appear after some minutes</source>
-        <translation>احذف قاعدة البيانات وأنشئها مع CHARACTER SET latin1. تظهر جداولها بعد بضع دقائق</translation>
-    </message>
-    <message>
         <source>Find datasource errors above this line. Compare stats-datasources.xml with the plan: das-setup diff</source>
         <translation>ابحث عن أخطاء مصادر البيانات فوق هذا السطر. قارن stats-datasources.xml بالخطة: das-setup diff</translation>
-    </message>
-    <message>
-        <source>The statistics database of API Manager must use the character set latin1</source>
-        <translation>يجب أن تستخدم قاعدة بيانات إحصاءات API Manager مجموعة الأحرف latin1</translation>
     </message>
     <message>
         <source>API Manager&apos;s statistics database is not available to Spark</source>
@@ -5083,22 +5043,6 @@
         <source>More Spark masters than analyzers: %1 for %2</source>
         <translation>خوادم Spark الرئيسية أكثر من المحللات: %1 مقابل %2</translation>
     </message>
-    <message>
-        <source>Unknown rule %1. `das-setup explain` lists all rules.</source>
-        <translation>القاعدة %1 غير معروفة. يسرد `das-setup explain` كل القواعد.</translation>
-    </message>
-    <message>
-        <source>Explains a rule, or lists all rules</source>
-        <translation>يشرح قاعدة، أو يسرد كل القواعد</translation>
-    </message>
-    <message>
-        <source>Shows the fact behind the rule, and its source.</source>
-        <translation>يعرض الحقيقة التي تستند إليها القاعدة، ومصدرها.</translation>
-    </message>
-    <message>
-        <source>The rule&apos;s id, from the output of check</source>
-        <translation>معرّف القاعدة، من مخرجات check</translation>
-    </message>
     <message numerus="yes">
         <source>%n nodes are not in the plan. Stop their servers and restore the original files?</source>
         <translation>
@@ -5189,10 +5133,6 @@
     <message>
         <source>Enter the database user</source>
         <translation>أدخل مستخدم قاعدة البيانات</translation>
-    </message>
-    <message>
-        <source>Enter the repository user</source>
-        <translation>أدخل مستخدم المستودع</translation>
     </message>
     <message>
         <source>Another deployment has not finished (%1). Continue anyway?</source>
@@ -6168,10 +6108,6 @@
         <translation>تحتاج %1 إلى %2 رابطًا إلى مجلد تثبيتها</translation>
     </message>
     <message>
-        <source>To avoid them, give all analyzers the same installation folder</source>
-        <translation>لتجنبها، عيّن لكل المحللات مجلد التثبيت نفسه</translation>
-    </message>
-    <message>
         <source>Using these downloaded jars from %1: %2</source>
         <translation>تُستخدم ملفات jar المنزَّلة التالية من %1: %2</translation>
     </message>
@@ -6568,10 +6504,6 @@
         <translation>لوحات المعلومات: %1</translation>
     </message>
     <message>
-        <source>To check that events arrive, run the command &quot;status&quot; with --event.</source>
-        <translation>للتحقق من وصول الأحداث، شغّل الأمر &quot;status&quot; مع --event.</translation>
-    </message>
-    <message>
         <source>files to change: %1</source>
         <translation>الملفات التي ستتغير: %1</translation>
     </message>
@@ -6598,10 +6530,6 @@
     <message>
         <source>failed: %1, warnings: %2, skipped: %3, passed: %4</source>
         <translation>الفاشلة: %1، التحذيرات: %2، المتخطاة: %3، الناجحة: %4</translation>
-    </message>
-    <message>
-        <source>Prints one line for the passed checks of each service, and one for each other check: status, service, target, result, fix. Exit code 1: a test failed.</source>
-        <translation>يطبع سطرًا واحدًا للفحوص الناجحة لكل خدمة، وسطرًا لكل فحص آخر: الحالة، الخدمة، الهدف، النتيجة، الحل. رمز الخروج 1: فشل اختبار.</translation>
     </message>
     <message>
         <source>%1 has failed</source>
@@ -7356,18 +7284,6 @@
     <message>
         <source>%1 commits</source>
         <translation>الإيداع من %1</translation>
-    </message>
-    <message>
-        <source>Download %1 (%2) with --fetch-jars</source>
-        <translation>نزّل %1 (%2) باستخدام --fetch-jars</translation>
-    </message>
-    <message>
-        <source>Download them with --fetch-jars</source>
-        <translation>نزّلها باستخدام --fetch-jars</translation>
-    </message>
-    <message>
-        <source>Enter the IP address of %1</source>
-        <translation>أدخل عنوان IP لـ %1</translation>
     </message>
     <message>
         <source>Add it under Host names, or to DNS</source>
@@ -10019,10 +9935,6 @@
         <translation>لا تتضمن حزمة المنتج هذه بوابة</translation>
     </message>
     <message>
-        <source>No running server was observed to do this</source>
-        <translation>لم يُرصد خادم قيد التشغيل يؤدي هذه المهمة</translation>
-    </message>
-    <message>
         <source>The services were not asked</source>
         <translation>لم يُستعلم عن الخدمات</translation>
     </message>
@@ -10814,10 +10726,6 @@
     <message>
         <source>the command or the plan is not valid, or a confirmation is missing</source>
         <translation>الأمر أو الخطة غير صالحين، أو ينقص تأكيد</translation>
-    </message>
-    <message>
-        <source>No node is on this computer. To check other hosts, use deploy --check.</source>
-        <translation>لا توجد عقدة على هذا الحاسوب. لفحص المضيفين الآخرين، استخدم deploy --check.</translation>
     </message>
     <message>
         <source>The plan has nothing to test for %1.</source>
@@ -12410,10 +12318,6 @@
         <translation>إذا كان يعمل فتحقق من حمله وسجله. وإلا فشغّله: bin/hbase-daemon.sh start regionserver</translation>
     </message>
     <message>
-        <source>Start that DataNode. Then check HBase, whose servers stop if they cannot write</source>
-        <translation>شغّل DataNode ذلك. ثم تحقق من HBase، فخوادمه تتوقف إذا تعذرت عليها الكتابة</translation>
-    </message>
-    <message>
         <source>It no longer reports to the NameNode</source>
         <translation>لم يعد يرسل تقاريره إلى NameNode</translation>
     </message>
@@ -12564,6 +12468,270 @@
     <message>
         <source>Restart the analyzers. If the error returns, read the executor&apos;s log</source>
         <translation>أعد تشغيل المحللات. إذا عاد الخطأ فاقرأ سجل المنفّذ</translation>
+    </message>
+    <message>
+        <source>Prints each issue with its plan key and its ID, and its remedy below it. Exit code 1: an error was found.</source>
+        <translation>يطبع كل مشكلة مع مفتاحها في الخطة ومعرّفها، وتحتها حلّها. رمز الخروج 1: عُثر على خطأ.</translation>
+    </message>
+    <message>
+        <source>This has no effect with %1</source>
+        <translation>لا تأثير لهذا مع %1</translation>
+    </message>
+    <message>
+        <source>This has no effect without %1</source>
+        <translation>لا تأثير لهذا دون %1</translation>
+    </message>
+    <message>
+        <source>--out: this command cannot create a .%1 file. %2</source>
+        <translation>--out: لا يمكن لهذا الأمر إنشاء ملف بالامتداد %1. %2</translation>
+    </message>
+    <message>
+        <source>Correct these errors in %1, and repeat the command.</source>
+        <translation>صحّح هذه الأخطاء في %1، ثم أعد الأمر.</translation>
+    </message>
+    <message>
+        <source>Use a name that ends in .svg. The window can export PNG too</source>
+        <translation>استخدم اسمًا ينتهي بـ .svg. يمكن للنافذة تصدير PNG أيضًا</translation>
+    </message>
+    <message>
+        <source>This has no effect, because SSH is not used</source>
+        <translation>لا تأثير لهذا، لأن SSH غير مستخدم</translation>
+    </message>
+    <message>
+        <source>Unknown ID %1. `das-setup explain` lists all IDs.</source>
+        <translation>المعرّف %1 غير معروف. يسرد `das-setup explain` كل المعرّفات.</translation>
+    </message>
+    <message>
+        <source>Explains an issue, or lists the IDs of all issues</source>
+        <translation>يشرح مشكلة، أو يسرد معرّفات كل المشكلات</translation>
+    </message>
+    <message>
+        <source>The ID that a command has printed in square brackets</source>
+        <translation>المعرّف الذي طبعه أحد الأوامر بين قوسين معقوفين</translation>
+    </message>
+    <message>
+        <source>The log of the server contains: %1</source>
+        <translation>يحتوي سجل الخادم على: %1</translation>
+    </message>
+    <message>
+        <source>DAS Setup does not know this error, but only the part of the server that has logged it.</source>
+        <translation>لا يعرف DAS Setup هذا الخطأ، بل يعرف فقط جزء الخادم الذي سجّله.</translation>
+    </message>
+    <message>
+        <source>Use a name that ends in .html</source>
+        <translation>استخدم اسمًا ينتهي بـ .html</translation>
+    </message>
+    <message>
+        <source>To check that events arrive, run: das-setup status --event</source>
+        <translation>للتحقق من وصول الأحداث، شغّل: das-setup status --event</translation>
+    </message>
+    <message>
+        <source>It has the same defaults as a new cluster in the window. Replace its addresses and hosts with your own.</source>
+        <translation>لها الإعدادات الافتراضية نفسها لعنقود جديد في النافذة. استبدل عناوينها ومضيفيها بما لديك.</translation>
+    </message>
+    <message>
+        <source>The name of the cluster. Its domain and its databases are named after it</source>
+        <translation>اسم العنقود. يُسمّى نطاقه وقواعد بياناته باسمه</translation>
+    </message>
+    <message>
+        <source>A product id. See `das-setup products`. Default: %1</source>
+        <translation>معرّف منتج. انظر `das-setup products`. الافتراضي: %1</translation>
+    </message>
+    <message>
+        <source>Creates a demonstration in this folder instead: a small sample pack of DAS 3.0.0, and a plan for it</source>
+        <translation>ينشئ بدلًا من ذلك عرضًا توضيحيًا في هذا المجلد: حزمة نموذجية صغيرة من DAS 3.0.0 وخطة لها</translation>
+    </message>
+    <message>
+        <source>%1 is missing. Use --secrets FILE, or enter it when this command runs in a terminal</source>
+        <translation>%1 مفقودة. استخدم --secrets FILE، أو أدخلها عند تشغيل هذا الأمر في طرفية</translation>
+    </message>
+    <message>
+        <source>%1 is missing. Use --secrets FILE or %2, or enter it when this command runs in a terminal</source>
+        <translation>%1 مفقودة. استخدم --secrets FILE أو %2، أو أدخلها عند تشغيل هذا الأمر في طرفية</translation>
+    </message>
+    <message>
+        <source>--since: %1 is not valid; enter a past time, such as 2026-05-04T11:15</source>
+        <translation>--since: القيمة %1 غير صالحة؛ أدخل وقتًا ماضيًا، مثل 2026-05-04T11:15</translation>
+    </message>
+    <message>
+        <source>Also indexes all events since this local time, such as 2026-05-04T11:15</source>
+        <translation>يفهرس أيضًا كل الأحداث منذ هذا الوقت المحلي، مثل 2026-05-04T11:15</translation>
+    </message>
+    <message>
+        <source>No node is on this computer. To check other hosts, run: das-setup deploy --check</source>
+        <translation>لا توجد عقدة على هذا الحاسوب. لفحص مضيفين آخرين، شغّل: das-setup deploy --check</translation>
+    </message>
+    <message>
+        <source>Prints one line for the passed checks of each service. Each other check has its result, and its remedy below it. Exit code 1: a test failed.</source>
+        <translation>يطبع سطرًا واحدًا للفحوص الناجحة لكل خدمة. ولكل فحص آخر نتيجته، وتحتها حلّه. رمز الخروج 1: فشل اختبار.</translation>
+    </message>
+    <message>
+        <source>On every API Manager node, replace this datasource in repository/conf/datasources/master-datasources.xml. Enter the database password, then restart API Manager. With MySQL, it needs Connector/J 5.1.48 or later to show names that are not ASCII.</source>
+        <translation>في كل عقدة من API Manager، استبدل مصدر البيانات هذا في repository/conf/datasources/master-datasources.xml. أدخل كلمة مرور قاعدة البيانات، ثم أعد تشغيل API Manager. مع MySQL، يلزمه Connector/J 5.1.48 أو أحدث لعرض الأسماء التي ليست بترميز ASCII.</translation>
+    </message>
+    <message>
+        <source>No server with this job is known to be running</source>
+        <translation>لا يُعرف خادم قيد التشغيل يؤدي هذه المهمة</translation>
+    </message>
+    <message>
+        <source>sign-in to the database not tested</source>
+        <translation>لم يُختبر تسجيل الدخول إلى قاعدة البيانات</translation>
+    </message>
+    <message>
+        <source>signs in to the database</source>
+        <translation>يسجّل الدخول إلى قاعدة البيانات</translation>
+    </message>
+    <message>
+        <source>Pool settings</source>
+        <translation>إعدادات مجمع الاتصالات</translation>
+    </message>
+    <message>
+        <source>To download %1 (%2), add --fetch-jars when you deploy or create bundles</source>
+        <translation>لتنزيل %1 (%2)، أضف --fetch-jars عند النشر أو إنشاء الحزم</translation>
+    </message>
+    <message>
+        <source>To download them, add --fetch-jars when you deploy or create bundles</source>
+        <translation>لتنزيلها، أضف --fetch-jars عند النشر أو إنشاء الحزم</translation>
+    </message>
+    <message>
+        <source>They would be written into the nodes&apos; files and into the certificate.</source>
+        <translation>ستُكتب في ملفات العقد وفي الشهادة.</translation>
+    </message>
+    <message>
+        <source>To need no link, give all analyzers the same installation folder</source>
+        <translation>للاستغناء عن الرابط، أعطِ كل المحلّلات مجلد التثبيت نفسه</translation>
+    </message>
+    <message>
+        <source>Remove the port from %1</source>
+        <translation>أزل المنفذ من %1</translation>
+    </message>
+    <message>
+        <source>The plan has no IP address for %1</source>
+        <translation>لا تحتوي الخطة على عنوان IP لـ %1</translation>
+    </message>
+    <message>
+        <source>Enter a user who may commit to the repository</source>
+        <translation>أدخل مستخدمًا يحق له الإيداع في المستودع</translation>
+    </message>
+    <message>
+        <source>HBase has no access control</source>
+        <translation>لا يوجد تحكم في الوصول في HBase</translation>
+    </message>
+    <message>
+        <source>%1 may read, write and create tables</source>
+        <translation>يحق لـ %1 قراءة الجداول وكتابتها وإنشاؤها</translation>
+    </message>
+    <message>
+        <source>HBase has access control, and the plan does not name the user who runs the servers</source>
+        <translation>يطبّق HBase التحكم في الوصول، ولا تذكر الخطة المستخدم الذي يشغّل الخوادم</translation>
+    </message>
+    <message>
+        <source>HBase has access control, and no grant to %1 was found</source>
+        <translation>يطبّق HBase التحكم في الوصول، ولم يُعثر على منح لـ %1</translation>
+    </message>
+    <message>
+        <source>A server cannot start without these privileges. In the HBase shell, run: %1</source>
+        <translation>لا يمكن أن يبدأ الخادم دون هذه الامتيازات. في صدفة HBase، شغّل: %1</translation>
+    </message>
+    <message>
+        <source>The driver cannot sign in to %1 as %2 from this host: %3</source>
+        <translation>يتعذر على برنامج التشغيل تسجيل الدخول إلى %1 باسم %2 من هذا المضيف: %3</translation>
+    </message>
+    <message>
+        <source>Install tzdata-legacy on the database server, or give this host a time zone with a current name</source>
+        <translation>ثبّت tzdata-legacy على خادم قاعدة البيانات، أو عيّن لهذا المضيف منطقة زمنية باسم حديث</translation>
+    </message>
+    <message>
+        <source>Check the password, that the user may sign in from this host, and that the driver suits its Java</source>
+        <translation>تحقق من كلمة المرور، ومن أن المستخدم يحق له تسجيل الدخول من هذا المضيف، وأن برنامج التشغيل يناسب إصدار Java فيه</translation>
+    </message>
+    <message>
+        <source>Before it has tables: ALTER DATABASE %1 CHARACTER SET %2</source>
+        <translation>قبل أن تحتوي على جداول: ALTER DATABASE %1 CHARACTER SET %2</translation>
+    </message>
+    <message>
+        <source>In %1, a Polish or Chinese name can stop all statistics, and names that differ only in case overwrite each other&apos;s counts</source>
+        <translation>في %1، قد يوقف اسم بولندي أو صيني كل الإحصاءات، والأسماء التي تختلف في حالة الأحرف فقط تستبدل أعداد بعضها</translation>
+    </message>
+    <message>
+        <source>Convert its tables with the SQL statements that das-setup test --json prints as “conversion”. The troubleshooting guide explains the steps</source>
+        <translation>حوّل جداولها بعبارات SQL التي يطبعها das-setup test --json باسم conversion. يشرح دليل استكشاف الأخطاء الخطوات</translation>
+    </message>
+    <message>
+        <source>The JDBC driver may replace Polish or Chinese letters with question marks in %1</source>
+        <translation>قد يستبدل برنامج تشغيل JDBC الأحرف البولندية أو الصينية بعلامات استفهام في %1</translation>
+    </message>
+    <message>
+        <source>Add characterEncoding=UTF-8 to the JDBC URL, in the plan and in API Manager</source>
+        <translation>أضف characterEncoding=UTF-8 إلى عنوان JDBC، في الخطة وفي API Manager</translation>
+    </message>
+    <message>
+        <source>A region server of HBase refuses events, because an outage of HDFS has damaged its write-ahead log</source>
+        <translation>يرفض أحد خوادم المناطق في HBase الأحداث، لأن انقطاع HDFS أتلف سجل الكتابة المسبقة فيه</translation>
+    </message>
+    <message>
+        <source>A summary table cannot store the letters of a name, so every run of its script fails</source>
+        <translation>يتعذر على جدول ملخصات تخزين أحرف أحد الأسماء، لذا يفشل كل تشغيل لبرنامجه النصي</translation>
+    </message>
+    <message>
+        <source>Convert the table to the character set binary. For API Manager&apos;s statistics, das-setup test gives the statements</source>
+        <translation>حوّل الجدول إلى مجموعة الأحرف binary. لإحصاءات API Manager، يعطي das-setup test العبارات</translation>
+    </message>
+    <message>
+        <source>Drop the database and create it with CHARACTER SET binary. Its tables appear after some minutes</source>
+        <translation>احذف قاعدة البيانات وأنشئها باستخدام CHARACTER SET binary. تظهر جداولها بعد بضع دقائق</translation>
+    </message>
+    <message>
+        <source>Grant that user read, write and create on the namespace default, then restart the server. das-setup test prints the grant</source>
+        <translation>امنح ذلك المستخدم القراءة والكتابة والإنشاء في مساحة الأسماء default، ثم أعد تشغيل الخادم. يطبع das-setup test أمر المنح</translation>
+    </message>
+    <message>
+        <source>HBase has access control, and refuses the server&apos;s user</source>
+        <translation>يطبّق HBase التحكم في الوصول، ويرفض مستخدم الخادم</translation>
+    </message>
+    <message>
+        <source>Make sure that the DataNodes run, then restart the region servers</source>
+        <translation>تأكد من أن عقد DataNode تعمل، ثم أعد تشغيل خوادم المناطق</translation>
+    </message>
+    <message>
+        <source>One stored value is too long for a summary table, so every run of its script fails</source>
+        <translation>إحدى القيم المخزنة أطول مما يسعه جدول ملخصات، لذا يفشل كل تشغيل لبرنامجه النصي</translation>
+    </message>
+    <message>
+        <source>PostgreSQL does not know the time zone of this node</source>
+        <translation>لا يعرف PostgreSQL المنطقة الزمنية لهذه العقدة</translation>
+    </message>
+    <message>
+        <source>The statistics database of API Manager must use the character set binary</source>
+        <translation>يجب أن تستخدم قاعدة بيانات إحصاءات API Manager مجموعة الأحرف binary</translation>
+    </message>
+    <message>
+        <source>Widen the column with ALTER TABLE. For a long endpoint address in API Manager, it is destination in API_DESTINATION_SUMMARY</source>
+        <translation>وسّع العمود باستخدام ALTER TABLE. لعنوان نقطة نهاية طويل في API Manager، هو destination في API_DESTINATION_SUMMARY</translation>
+    </message>
+    <message>
+        <source>For the same reason</source>
+        <translation>للسبب نفسه</translation>
+    </message>
+    <message>
+        <source>Test the connection on the Event store page, which names the grant. Then restart the server</source>
+        <translation>اختبر الاتصال في صفحة مخزن الأحداث، فهي تذكر أمر المنح. ثم أعد تشغيل الخادم</translation>
+    </message>
+    <message>
+        <source>Start that DataNode. Then restart HBase&apos;s region servers, which can keep refusing events, and its master if that has stopped</source>
+        <translation>شغّل DataNode ذلك. ثم أعد تشغيل خوادم المناطق في HBase، فقد تواصل رفض الأحداث، وكذلك خادمه الرئيسي إن كان قد توقف</translation>
+    </message>
+    <message>
+        <source>must be one line of text without ${</source>
+        <translation>يجب أن يكون سطرًا نصيًا واحدًا دون ${</translation>
+    </message>
+    <message>
+        <source>The plan still has these hosts of the sample: %1</source>
+        <translation>ما زالت الخطة تحتوي على هؤلاء المضيفين من النموذج: %1</translation>
+    </message>
+    <message>
+        <source>Replace them with your own hosts</source>
+        <translation>استبدلها بمضيفيك</translation>
     </message>
 </context>
 <context>
@@ -17650,6 +17818,14 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>The pool replaces connections that a failure of the database has broken</source>
         <translation>يستبدل المجمّع الاتصالات التي قطعها عطل في قاعدة البيانات</translation>
+    </message>
+    <message>
+        <source>A pool setting of the plan</source>
+        <translation>أحد إعدادات مجمع الاتصالات في الخطة</translation>
+    </message>
+    <message>
+        <source>Machine learner (H2O), if enabled</source>
+        <translation>متعلّم الآلة (H2O)، إن كان مفعّلًا</translation>
     </message>
 </context>
 </TS>

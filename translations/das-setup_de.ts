@@ -79,10 +79,6 @@
         <translation>Es wird auf den Schlüsselbund gewartet. Möglicherweise müssen Sie ihn entsperren.</translation>
     </message>
     <message>
-        <source>%1 is missing. Enter it when prompted, or use --secrets FILE or %2</source>
-        <translation>%1 fehlt. Geben Sie es bei der Abfrage ein oder verwenden Sie --secrets FILE oder %2</translation>
-    </message>
-    <message>
         <source>--logs: &quot;%1&quot; is not valid; use NODE=FILE with a node of the plan</source>
         <translation>--logs: „%1“ ist ungültig; verwenden Sie NODE=FILE mit einem Knoten des Plans</translation>
     </message>
@@ -1649,10 +1645,6 @@
     <message>
         <source>Increase MAX_USER_CONNECTIONS of the user to %1</source>
         <translation>Erhöhen Sie MAX_USER_CONNECTIONS des Benutzers auf %1</translation>
-    </message>
-    <message>
-        <source>Before it has tables: ALTER DATABASE %1 CHARACTER SET latin1</source>
-        <translation>Bevor sie Tabellen enthält: ALTER DATABASE %1 CHARACTER SET latin1</translation>
     </message>
     <message>
         <source>%1 is %2, but the script of this version expects latin1</source>
@@ -3746,10 +3738,6 @@
         <translation>Nimmt das gesamte Produktpaket auf, das als ZIP-Datei vorliegen muss</translation>
     </message>
     <message>
-        <source>Prints one line for each issue: severity, rule, key, message, fix. Exit code 1: an error was found.</source>
-        <translation>Gibt pro Problem eine Zeile aus: Schweregrad, Regel, Schlüssel, Meldung, Abhilfe. Exit-Code 1: Ein Fehler wurde gefunden.</translation>
-    </message>
-    <message>
         <source>unknown argument: %1</source>
         <translation>unbekanntes Argument: %1</translation>
     </message>
@@ -3906,20 +3894,8 @@
         <translation>Gibt einen vollständigen Beispielplan aus</translation>
     </message>
     <message>
-        <source>Replace its hosts, addresses and names with your own.</source>
-        <translation>Ersetzen Sie die Hosts, Adressen und Namen darin durch Ihre eigenen.</translation>
-    </message>
-    <message>
         <source>fully-distributed, minimum-ha or custom. Default: depends on the product</source>
         <translation>fully-distributed, minimum-ha oder custom. Standard: je nach Produkt</translation>
-    </message>
-    <message>
-        <source>A product id. See `das-setup products`</source>
-        <translation>Eine Produkt-ID. Siehe `das-setup products`</translation>
-    </message>
-    <message>
-        <source>Creates the plan and a small sample pack in this folder</source>
-        <translation>Erstellt den Plan und ein kleines Beispielpaket in diesem Ordner</translation>
     </message>
     <message>
         <source>Cannot create the folder %1.</source>
@@ -4426,10 +4402,6 @@
         <translation>Warten Sie, bis HBase bereit ist und HDFS den Safe Mode verlassen hat, und starten Sie dann den Knoten neu</translation>
     </message>
     <message>
-        <source>%1 is missing. Enter it when prompted, or use --secrets FILE</source>
-        <translation>%1 fehlt. Geben Sie es bei der Abfrage ein oder verwenden Sie --secrets FILE</translation>
-    </message>
-    <message>
         <source>the external Spark master</source>
         <translation>der externe Spark-Master</translation>
     </message>
@@ -4564,10 +4536,6 @@
     <message>
         <source>Show statistics in API Manager</source>
         <translation>Statistiken in API Manager anzeigen</translation>
-    </message>
-    <message>
-        <source>On every API Manager node, replace this datasource in repository/conf/datasources/master-datasources.xml. Enter the database password, then restart API Manager.</source>
-        <translation>Ersetzen Sie auf jedem Knoten von API Manager diese Datenquelle in repository/conf/datasources/master-datasources.xml. Tragen Sie das Datenbankpasswort ein und starten Sie dann API Manager neu.</translation>
     </message>
     <message>
         <source>Send events from Identity Server</source>
@@ -4862,16 +4830,8 @@
         <translation>Tragen Sie bei beiden denselben Mailserver in output-event-adapters.xml ein</translation>
     </message>
     <message>
-        <source>Drop the database and create it with CHARACTER SET latin1. Its tables appear after some minutes</source>
-        <translation>Löschen Sie die Datenbank und erstellen Sie sie mit CHARACTER SET latin1. Ihre Tabellen erscheinen nach einigen Minuten</translation>
-    </message>
-    <message>
         <source>Find datasource errors above this line. Compare stats-datasources.xml with the plan: das-setup diff</source>
         <translation>Suchen Sie oberhalb dieser Zeile nach Datenquellenfehlern. Vergleichen Sie stats-datasources.xml mit dem Plan: das-setup diff</translation>
-    </message>
-    <message>
-        <source>The statistics database of API Manager must use the character set latin1</source>
-        <translation>Die Statistikdatenbank von API Manager muss den Zeichensatz latin1 verwenden</translation>
     </message>
     <message>
         <source>API Manager&apos;s statistics database is not available to Spark</source>
@@ -5067,22 +5027,6 @@
         <source>More Spark masters than analyzers: %1 for %2</source>
         <translation>Mehr Spark-Master als Analyzer: %1 gegenüber %2</translation>
     </message>
-    <message>
-        <source>Unknown rule %1. `das-setup explain` lists all rules.</source>
-        <translation>Unbekannte Regel %1. `das-setup explain` listet alle Regeln auf.</translation>
-    </message>
-    <message>
-        <source>Explains a rule, or lists all rules</source>
-        <translation>Erklärt eine Regel oder listet alle Regeln auf</translation>
-    </message>
-    <message>
-        <source>Shows the fact behind the rule, and its source.</source>
-        <translation>Zeigt den Sachverhalt hinter der Regel und seine Quelle.</translation>
-    </message>
-    <message>
-        <source>The rule&apos;s id, from the output of check</source>
-        <translation>Die ID der Regel aus der Ausgabe von check</translation>
-    </message>
     <message numerus="yes">
         <source>%n nodes are not in the plan. Stop their servers and restore the original files?</source>
         <translation>
@@ -5169,10 +5113,6 @@
     <message>
         <source>Enter the database user</source>
         <translation>Geben Sie den Datenbankbenutzer ein</translation>
-    </message>
-    <message>
-        <source>Enter the repository user</source>
-        <translation>Geben Sie den Repository-Benutzer ein</translation>
     </message>
     <message>
         <source>Another deployment has not finished (%1). Continue anyway?</source>
@@ -6136,10 +6076,6 @@
         <translation>%1 benötigt %2 als Link auf seinen Installationsordner</translation>
     </message>
     <message>
-        <source>To avoid them, give all analyzers the same installation folder</source>
-        <translation>Um sie zu vermeiden, geben Sie allen Analyzern denselben Installationsordner</translation>
-    </message>
-    <message>
         <source>Using these downloaded jars from %1: %2</source>
         <translation>Diese heruntergeladenen JAR-Dateien aus %1 werden verwendet: %2</translation>
     </message>
@@ -6536,10 +6472,6 @@
         <translation>Dashboards: %1</translation>
     </message>
     <message>
-        <source>To check that events arrive, run the command &quot;status&quot; with --event.</source>
-        <translation>Um zu prüfen, ob Ereignisse ankommen, führen Sie den Befehl &quot;status&quot; mit --event aus.</translation>
-    </message>
-    <message>
         <source>files to change: %1</source>
         <translation>zu ändernde Dateien: %1</translation>
     </message>
@@ -6566,10 +6498,6 @@
     <message>
         <source>failed: %1, warnings: %2, skipped: %3, passed: %4</source>
         <translation>fehlgeschlagen: %1, Warnungen: %2, übersprungen: %3, bestanden: %4</translation>
-    </message>
-    <message>
-        <source>Prints one line for the passed checks of each service, and one for each other check: status, service, target, result, fix. Exit code 1: a test failed.</source>
-        <translation>Gibt pro Dienst eine Zeile für die bestandenen Prüfungen aus und je eine für jede andere Prüfung: Status, Dienst, Ziel, Ergebnis, Abhilfe. Exit-Code 1: Ein Test ist fehlgeschlagen.</translation>
     </message>
     <message>
         <source>%1 has failed</source>
@@ -7300,18 +7228,6 @@
     <message>
         <source>%1 commits</source>
         <translation>%1 committet</translation>
-    </message>
-    <message>
-        <source>Download %1 (%2) with --fetch-jars</source>
-        <translation>Laden Sie %1 (%2) mit --fetch-jars herunter</translation>
-    </message>
-    <message>
-        <source>Download them with --fetch-jars</source>
-        <translation>Laden Sie sie mit --fetch-jars herunter</translation>
-    </message>
-    <message>
-        <source>Enter the IP address of %1</source>
-        <translation>Geben Sie die IP-Adresse von %1 ein</translation>
     </message>
     <message>
         <source>Add it under Host names, or to DNS</source>
@@ -9895,10 +9811,6 @@
         <translation>Dieses Produktpaket hat kein Portal</translation>
     </message>
     <message>
-        <source>No running server was observed to do this</source>
-        <translation>Es wurde kein laufender Server erkannt, der dies übernimmt</translation>
-    </message>
-    <message>
         <source>The services were not asked</source>
         <translation>Die Dienste wurden nicht abgefragt</translation>
     </message>
@@ -10670,10 +10582,6 @@
     <message>
         <source>the command or the plan is not valid, or a confirmation is missing</source>
         <translation>der Befehl oder der Plan ist ungültig, oder eine Bestätigung fehlt</translation>
-    </message>
-    <message>
-        <source>No node is on this computer. To check other hosts, use deploy --check.</source>
-        <translation>Kein Knoten liegt auf diesem Computer. Prüfen Sie andere Hosts mit deploy --check.</translation>
     </message>
     <message>
         <source>The plan has nothing to test for %1.</source>
@@ -12242,10 +12150,6 @@
         <translation>Wenn er läuft, prüfen Sie seine Last und sein Log. Starten Sie ihn sonst: bin/hbase-daemon.sh start regionserver</translation>
     </message>
     <message>
-        <source>Start that DataNode. Then check HBase, whose servers stop if they cannot write</source>
-        <translation>Starten Sie diesen DataNode. Prüfen Sie dann HBase, dessen Server anhalten, wenn sie nicht schreiben können</translation>
-    </message>
-    <message>
         <source>It no longer reports to the NameNode</source>
         <translation>Er meldet sich nicht mehr beim NameNode</translation>
     </message>
@@ -12396,6 +12300,270 @@
     <message>
         <source>Restart the analyzers. If the error returns, read the executor&apos;s log</source>
         <translation>Starten Sie die Analyzer neu. Wenn der Fehler wiederkehrt, lesen Sie das Log des Executors</translation>
+    </message>
+    <message>
+        <source>Prints each issue with its plan key and its ID, and its remedy below it. Exit code 1: an error was found.</source>
+        <translation>Gibt jedes Problem mit seinem Planschlüssel und seiner ID aus, darunter die Abhilfe. Exit-Code 1: Ein Fehler wurde gefunden.</translation>
+    </message>
+    <message>
+        <source>This has no effect with %1</source>
+        <translation>Dies hat mit %1 keine Wirkung</translation>
+    </message>
+    <message>
+        <source>This has no effect without %1</source>
+        <translation>Dies hat ohne %1 keine Wirkung</translation>
+    </message>
+    <message>
+        <source>--out: this command cannot create a .%1 file. %2</source>
+        <translation>--out: Dieser Befehl kann keine .%1-Datei erstellen. %2</translation>
+    </message>
+    <message>
+        <source>Correct these errors in %1, and repeat the command.</source>
+        <translation>Beheben Sie diese Fehler in %1, und wiederholen Sie den Befehl.</translation>
+    </message>
+    <message>
+        <source>Use a name that ends in .svg. The window can export PNG too</source>
+        <translation>Verwenden Sie einen Namen, der auf .svg endet. Das Fenster kann auch PNG exportieren</translation>
+    </message>
+    <message>
+        <source>This has no effect, because SSH is not used</source>
+        <translation>Dies hat keine Wirkung, weil SSH nicht verwendet wird</translation>
+    </message>
+    <message>
+        <source>Unknown ID %1. `das-setup explain` lists all IDs.</source>
+        <translation>Unbekannte ID %1. `das-setup explain` listet alle IDs auf.</translation>
+    </message>
+    <message>
+        <source>Explains an issue, or lists the IDs of all issues</source>
+        <translation>Erklärt ein Problem oder listet die IDs aller Probleme auf</translation>
+    </message>
+    <message>
+        <source>The ID that a command has printed in square brackets</source>
+        <translation>Die ID, die ein Befehl in eckigen Klammern ausgegeben hat</translation>
+    </message>
+    <message>
+        <source>The log of the server contains: %1</source>
+        <translation>Das Protokoll des Servers enthält: %1</translation>
+    </message>
+    <message>
+        <source>DAS Setup does not know this error, but only the part of the server that has logged it.</source>
+        <translation>DAS Setup kennt diesen Fehler nicht, sondern nur den Teil des Servers, der ihn protokolliert hat.</translation>
+    </message>
+    <message>
+        <source>Use a name that ends in .html</source>
+        <translation>Verwenden Sie einen Namen, der auf .html endet</translation>
+    </message>
+    <message>
+        <source>To check that events arrive, run: das-setup status --event</source>
+        <translation>So prüfen Sie, ob Ereignisse ankommen: das-setup status --event</translation>
+    </message>
+    <message>
+        <source>It has the same defaults as a new cluster in the window. Replace its addresses and hosts with your own.</source>
+        <translation>Er hat dieselben Vorgaben wie ein neuer Cluster im Fenster. Ersetzen Sie seine Adressen und Hosts durch Ihre eigenen.</translation>
+    </message>
+    <message>
+        <source>The name of the cluster. Its domain and its databases are named after it</source>
+        <translation>Der Name des Clusters. Seine Domäne und seine Datenbanken werden danach benannt</translation>
+    </message>
+    <message>
+        <source>A product id. See `das-setup products`. Default: %1</source>
+        <translation>Eine Produkt-ID. Siehe `das-setup products`. Standard: %1</translation>
+    </message>
+    <message>
+        <source>Creates a demonstration in this folder instead: a small sample pack of DAS 3.0.0, and a plan for it</source>
+        <translation>Erstellt stattdessen eine Vorführung in diesem Ordner: ein kleines Beispielpaket von DAS 3.0.0 und einen Plan dafür</translation>
+    </message>
+    <message>
+        <source>%1 is missing. Use --secrets FILE, or enter it when this command runs in a terminal</source>
+        <translation>%1 fehlt. Verwenden Sie --secrets FILE, oder geben Sie es ein, wenn dieser Befehl in einem Terminal läuft</translation>
+    </message>
+    <message>
+        <source>%1 is missing. Use --secrets FILE or %2, or enter it when this command runs in a terminal</source>
+        <translation>%1 fehlt. Verwenden Sie --secrets FILE oder %2, oder geben Sie es ein, wenn dieser Befehl in einem Terminal läuft</translation>
+    </message>
+    <message>
+        <source>--since: %1 is not valid; enter a past time, such as 2026-05-04T11:15</source>
+        <translation>--since: %1 ist ungültig; geben Sie eine vergangene Zeit ein, etwa 2026-05-04T11:15</translation>
+    </message>
+    <message>
+        <source>Also indexes all events since this local time, such as 2026-05-04T11:15</source>
+        <translation>Indiziert außerdem alle Ereignisse seit dieser Ortszeit, etwa 2026-05-04T11:15</translation>
+    </message>
+    <message>
+        <source>No node is on this computer. To check other hosts, run: das-setup deploy --check</source>
+        <translation>Kein Knoten ist auf diesem Computer. So prüfen Sie andere Hosts: das-setup deploy --check</translation>
+    </message>
+    <message>
+        <source>Prints one line for the passed checks of each service. Each other check has its result, and its remedy below it. Exit code 1: a test failed.</source>
+        <translation>Gibt für die bestandenen Prüfungen jedes Dienstes eine Zeile aus. Jede andere Prüfung hat ihr Ergebnis und darunter die Abhilfe. Exit-Code 1: Ein Test ist fehlgeschlagen.</translation>
+    </message>
+    <message>
+        <source>On every API Manager node, replace this datasource in repository/conf/datasources/master-datasources.xml. Enter the database password, then restart API Manager. With MySQL, it needs Connector/J 5.1.48 or later to show names that are not ASCII.</source>
+        <translation>Ersetzen Sie auf jedem Knoten von API Manager diese Datenquelle in repository/conf/datasources/master-datasources.xml. Geben Sie das Datenbankpasswort ein, und starten Sie API Manager dann neu. Mit MySQL braucht er Connector/J 5.1.48 oder neuer, um Namen außerhalb von ASCII anzuzeigen.</translation>
+    </message>
+    <message>
+        <source>No server with this job is known to be running</source>
+        <translation>Es ist kein laufender Server mit dieser Aufgabe bekannt</translation>
+    </message>
+    <message>
+        <source>sign-in to the database not tested</source>
+        <translation>Anmeldung an der Datenbank nicht getestet</translation>
+    </message>
+    <message>
+        <source>signs in to the database</source>
+        <translation>meldet sich an der Datenbank an</translation>
+    </message>
+    <message>
+        <source>Pool settings</source>
+        <translation>Pool-Einstellungen</translation>
+    </message>
+    <message>
+        <source>To download %1 (%2), add --fetch-jars when you deploy or create bundles</source>
+        <translation>Um %1 (%2) herunterzuladen, fügen Sie beim Bereitstellen oder beim Erstellen der Bundles --fetch-jars hinzu</translation>
+    </message>
+    <message>
+        <source>To download them, add --fetch-jars when you deploy or create bundles</source>
+        <translation>Um sie herunterzuladen, fügen Sie beim Bereitstellen oder beim Erstellen der Bundles --fetch-jars hinzu</translation>
+    </message>
+    <message>
+        <source>They would be written into the nodes&apos; files and into the certificate.</source>
+        <translation>Sie würden in die Dateien der Knoten und in das Zertifikat geschrieben.</translation>
+    </message>
+    <message>
+        <source>To need no link, give all analyzers the same installation folder</source>
+        <translation>Damit kein Link nötig ist, geben Sie allen Analyzern denselben Installationsordner</translation>
+    </message>
+    <message>
+        <source>Remove the port from %1</source>
+        <translation>Entfernen Sie den Port aus %1</translation>
+    </message>
+    <message>
+        <source>The plan has no IP address for %1</source>
+        <translation>Der Plan hat keine IP-Adresse für %1</translation>
+    </message>
+    <message>
+        <source>Enter a user who may commit to the repository</source>
+        <translation>Geben Sie einen Benutzer ein, der in das Repository schreiben darf</translation>
+    </message>
+    <message>
+        <source>HBase has no access control</source>
+        <translation>HBase hat keine Zugriffskontrolle</translation>
+    </message>
+    <message>
+        <source>%1 may read, write and create tables</source>
+        <translation>%1 darf Tabellen lesen, schreiben und erstellen</translation>
+    </message>
+    <message>
+        <source>HBase has access control, and the plan does not name the user who runs the servers</source>
+        <translation>HBase hat eine Zugriffskontrolle, und der Plan nennt den Benutzer nicht, der die Server ausführt</translation>
+    </message>
+    <message>
+        <source>HBase has access control, and no grant to %1 was found</source>
+        <translation>HBase hat eine Zugriffskontrolle, und für %1 wurde keine Berechtigung gefunden</translation>
+    </message>
+    <message>
+        <source>A server cannot start without these privileges. In the HBase shell, run: %1</source>
+        <translation>Ohne diese Berechtigungen kann ein Server nicht starten. Führen Sie in der HBase-Shell aus: %1</translation>
+    </message>
+    <message>
+        <source>The driver cannot sign in to %1 as %2 from this host: %3</source>
+        <translation>Der Treiber kann sich von diesem Host aus nicht als %2 bei %1 anmelden: %3</translation>
+    </message>
+    <message>
+        <source>Install tzdata-legacy on the database server, or give this host a time zone with a current name</source>
+        <translation>Installieren Sie tzdata-legacy auf dem Datenbankserver, oder geben Sie diesem Host eine Zeitzone mit aktuellem Namen</translation>
+    </message>
+    <message>
+        <source>Check the password, that the user may sign in from this host, and that the driver suits its Java</source>
+        <translation>Prüfen Sie das Passwort, ob sich der Benutzer von diesem Host anmelden darf, und ob der Treiber zu dessen Java passt</translation>
+    </message>
+    <message>
+        <source>Before it has tables: ALTER DATABASE %1 CHARACTER SET %2</source>
+        <translation>Bevor sie Tabellen hat: ALTER DATABASE %1 CHARACTER SET %2</translation>
+    </message>
+    <message>
+        <source>In %1, a Polish or Chinese name can stop all statistics, and names that differ only in case overwrite each other&apos;s counts</source>
+        <translation>In %1 kann ein polnischer oder chinesischer Name alle Statistiken anhalten, und Namen, die sich nur in der Groß- und Kleinschreibung unterscheiden, überschreiben gegenseitig ihre Zählwerte</translation>
+    </message>
+    <message>
+        <source>Convert its tables with the SQL statements that das-setup test --json prints as “conversion”. The troubleshooting guide explains the steps</source>
+        <translation>Wandeln Sie ihre Tabellen mit den SQL-Anweisungen um, die das-setup test --json als „conversion“ ausgibt. Die Anleitung zur Fehlerbehebung erklärt die Schritte</translation>
+    </message>
+    <message>
+        <source>The JDBC driver may replace Polish or Chinese letters with question marks in %1</source>
+        <translation>Der JDBC-Treiber kann in %1 polnische oder chinesische Buchstaben durch Fragezeichen ersetzen</translation>
+    </message>
+    <message>
+        <source>Add characterEncoding=UTF-8 to the JDBC URL, in the plan and in API Manager</source>
+        <translation>Fügen Sie der JDBC-URL characterEncoding=UTF-8 hinzu, im Plan und in API Manager</translation>
+    </message>
+    <message>
+        <source>A region server of HBase refuses events, because an outage of HDFS has damaged its write-ahead log</source>
+        <translation>Ein Region-Server von HBase lehnt Ereignisse ab, weil ein Ausfall von HDFS sein Write-Ahead-Log beschädigt hat</translation>
+    </message>
+    <message>
+        <source>A summary table cannot store the letters of a name, so every run of its script fails</source>
+        <translation>Eine Zusammenfassungstabelle kann die Buchstaben eines Namens nicht speichern, daher schlägt jeder Lauf ihres Skripts fehl</translation>
+    </message>
+    <message>
+        <source>Convert the table to the character set binary. For API Manager&apos;s statistics, das-setup test gives the statements</source>
+        <translation>Wandeln Sie die Tabelle in den Zeichensatz binary um. Für die Statistiken von API Manager liefert das-setup test die Anweisungen</translation>
+    </message>
+    <message>
+        <source>Drop the database and create it with CHARACTER SET binary. Its tables appear after some minutes</source>
+        <translation>Löschen Sie die Datenbank, und erstellen Sie sie mit CHARACTER SET binary. Ihre Tabellen erscheinen nach einigen Minuten</translation>
+    </message>
+    <message>
+        <source>Grant that user read, write and create on the namespace default, then restart the server. das-setup test prints the grant</source>
+        <translation>Erteilen Sie diesem Benutzer Lesen, Schreiben und Erstellen im Namensraum default, und starten Sie den Server neu. das-setup test gibt die Anweisung aus</translation>
+    </message>
+    <message>
+        <source>HBase has access control, and refuses the server&apos;s user</source>
+        <translation>HBase hat eine Zugriffskontrolle und lehnt den Benutzer des Servers ab</translation>
+    </message>
+    <message>
+        <source>Make sure that the DataNodes run, then restart the region servers</source>
+        <translation>Stellen Sie sicher, dass die DataNodes laufen, und starten Sie dann die Region-Server neu</translation>
+    </message>
+    <message>
+        <source>One stored value is too long for a summary table, so every run of its script fails</source>
+        <translation>Ein gespeicherter Wert ist zu lang für eine Zusammenfassungstabelle, daher schlägt jeder Lauf ihres Skripts fehl</translation>
+    </message>
+    <message>
+        <source>PostgreSQL does not know the time zone of this node</source>
+        <translation>PostgreSQL kennt die Zeitzone dieses Knotens nicht</translation>
+    </message>
+    <message>
+        <source>The statistics database of API Manager must use the character set binary</source>
+        <translation>Die Statistikdatenbank von API Manager muss den Zeichensatz binary verwenden</translation>
+    </message>
+    <message>
+        <source>Widen the column with ALTER TABLE. For a long endpoint address in API Manager, it is destination in API_DESTINATION_SUMMARY</source>
+        <translation>Verbreitern Sie die Spalte mit ALTER TABLE. Bei einer langen Endpunktadresse in API Manager ist es destination in API_DESTINATION_SUMMARY</translation>
+    </message>
+    <message>
+        <source>For the same reason</source>
+        <translation>Aus demselben Grund</translation>
+    </message>
+    <message>
+        <source>Test the connection on the Event store page, which names the grant. Then restart the server</source>
+        <translation>Testen Sie die Verbindung auf der Seite Ereignisspeicher, die die Berechtigung nennt. Starten Sie dann den Server neu</translation>
+    </message>
+    <message>
+        <source>Start that DataNode. Then restart HBase&apos;s region servers, which can keep refusing events, and its master if that has stopped</source>
+        <translation>Starten Sie diesen DataNode. Starten Sie dann die Region-Server von HBase neu, die weiterhin Ereignisse ablehnen können, und den Master, falls er beendet ist</translation>
+    </message>
+    <message>
+        <source>must be one line of text without ${</source>
+        <translation>muss eine Textzeile ohne ${ sein</translation>
+    </message>
+    <message>
+        <source>The plan still has these hosts of the sample: %1</source>
+        <translation>Der Plan enthält noch diese Hosts des Beispiels: %1</translation>
+    </message>
+    <message>
+        <source>Replace them with your own hosts</source>
+        <translation>Ersetzen Sie sie durch Ihre eigenen Hosts</translation>
     </message>
 </context>
 <context>
@@ -17234,6 +17402,14 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
     <message>
         <source>The pool replaces connections that a failure of the database has broken</source>
         <translation>Der Pool ersetzt Verbindungen, die ein Ausfall der Datenbank unterbrochen hat</translation>
+    </message>
+    <message>
+        <source>A pool setting of the plan</source>
+        <translation>Eine Pool-Einstellung des Plans</translation>
+    </message>
+    <message>
+        <source>Machine learner (H2O), if enabled</source>
+        <translation>Machine Learner (H2O), falls aktiviert</translation>
     </message>
 </context>
 </TS>

@@ -79,10 +79,6 @@
         <translation>Esperando al llavero. Puede que tenga que desbloquearlo.</translation>
     </message>
     <message>
-        <source>%1 is missing. Enter it when prompted, or use --secrets FILE or %2</source>
-        <translation>Falta %1. Introduzca el valor cuando se le pida, o use --secrets FILE o %2</translation>
-    </message>
-    <message>
         <source>--logs: &quot;%1&quot; is not valid; use NODE=FILE with a node of the plan</source>
         <translation>--logs: &quot;%1&quot; no es válido; use NODE=FILE con un nodo del plan</translation>
     </message>
@@ -1649,10 +1645,6 @@
     <message>
         <source>Increase MAX_USER_CONNECTIONS of the user to %1</source>
         <translation>Aumente MAX_USER_CONNECTIONS del usuario a %1</translation>
-    </message>
-    <message>
-        <source>Before it has tables: ALTER DATABASE %1 CHARACTER SET latin1</source>
-        <translation>Antes de que tenga tablas: ALTER DATABASE %1 CHARACTER SET latin1</translation>
     </message>
     <message>
         <source>%1 is %2, but the script of this version expects latin1</source>
@@ -3746,10 +3738,6 @@
         <translation>Incluye la distribución completa del producto, que debe ser un zip</translation>
     </message>
     <message>
-        <source>Prints one line for each issue: severity, rule, key, message, fix. Exit code 1: an error was found.</source>
-        <translation>Muestra una línea por problema: gravedad, regla, clave, mensaje, solución. Código de salida 1: se encontró un error.</translation>
-    </message>
-    <message>
         <source>unknown argument: %1</source>
         <translation>argumento desconocido: %1</translation>
     </message>
@@ -3906,20 +3894,8 @@
         <translation>Muestra un plan de ejemplo completo</translation>
     </message>
     <message>
-        <source>Replace its hosts, addresses and names with your own.</source>
-        <translation>Reemplace sus hosts, direcciones y nombres por los suyos.</translation>
-    </message>
-    <message>
         <source>fully-distributed, minimum-ha or custom. Default: depends on the product</source>
         <translation>fully-distributed, minimum-ha o custom. Predeterminado: depende del producto</translation>
-    </message>
-    <message>
-        <source>A product id. See `das-setup products`</source>
-        <translation>Un ID de producto. Consulte `das-setup products`</translation>
-    </message>
-    <message>
-        <source>Creates the plan and a small sample pack in this folder</source>
-        <translation>Crea el plan y una pequeña distribución de ejemplo en esta carpeta</translation>
     </message>
     <message>
         <source>Cannot create the folder %1.</source>
@@ -4426,10 +4402,6 @@
         <translation>Espere a que HBase esté listo y HDFS salga del modo seguro, y después reinicie el nodo</translation>
     </message>
     <message>
-        <source>%1 is missing. Enter it when prompted, or use --secrets FILE</source>
-        <translation>Falta %1. Introduzca el valor cuando se le pida o use --secrets FILE</translation>
-    </message>
-    <message>
         <source>the external Spark master</source>
         <translation>el maestro externo de Spark</translation>
     </message>
@@ -4564,10 +4536,6 @@
     <message>
         <source>Show statistics in API Manager</source>
         <translation>Mostrar estadísticas en API Manager</translation>
-    </message>
-    <message>
-        <source>On every API Manager node, replace this datasource in repository/conf/datasources/master-datasources.xml. Enter the database password, then restart API Manager.</source>
-        <translation>En cada nodo de API Manager, reemplace esta fuente de datos en repository/conf/datasources/master-datasources.xml. Introduzca la contraseña de la base de datos y reinicie API Manager.</translation>
     </message>
     <message>
         <source>Send events from Identity Server</source>
@@ -4862,16 +4830,8 @@
         <translation>Introduzca el mismo servidor de correo en output-event-adapters.xml de ambos</translation>
     </message>
     <message>
-        <source>Drop the database and create it with CHARACTER SET latin1. Its tables appear after some minutes</source>
-        <translation>Elimine la base de datos y créela con CHARACTER SET latin1. Sus tablas aparecen al cabo de unos minutos</translation>
-    </message>
-    <message>
         <source>Find datasource errors above this line. Compare stats-datasources.xml with the plan: das-setup diff</source>
         <translation>Busque errores de fuentes de datos antes de esta línea. Compare stats-datasources.xml con el plan: das-setup diff</translation>
-    </message>
-    <message>
-        <source>The statistics database of API Manager must use the character set latin1</source>
-        <translation>La base de datos de estadísticas de API Manager debe usar el juego de caracteres latin1</translation>
     </message>
     <message>
         <source>API Manager&apos;s statistics database is not available to Spark</source>
@@ -5067,22 +5027,6 @@
         <source>More Spark masters than analyzers: %1 for %2</source>
         <translation>Hay más maestros de Spark que analizadores: %1 para %2</translation>
     </message>
-    <message>
-        <source>Unknown rule %1. `das-setup explain` lists all rules.</source>
-        <translation>Regla desconocida: %1. `das-setup explain` enumera todas las reglas.</translation>
-    </message>
-    <message>
-        <source>Explains a rule, or lists all rules</source>
-        <translation>Explica una regla o enumera todas las reglas</translation>
-    </message>
-    <message>
-        <source>Shows the fact behind the rule, and its source.</source>
-        <translation>Muestra el hecho en que se basa la regla y su fuente.</translation>
-    </message>
-    <message>
-        <source>The rule&apos;s id, from the output of check</source>
-        <translation>El ID de la regla, según la salida de check</translation>
-    </message>
     <message numerus="yes">
         <source>%n nodes are not in the plan. Stop their servers and restore the original files?</source>
         <translation>
@@ -5169,10 +5113,6 @@
     <message>
         <source>Enter the database user</source>
         <translation>Introduzca el usuario de la base de datos</translation>
-    </message>
-    <message>
-        <source>Enter the repository user</source>
-        <translation>Introduzca el usuario del repositorio</translation>
     </message>
     <message>
         <source>Another deployment has not finished (%1). Continue anyway?</source>
@@ -6136,10 +6076,6 @@
         <translation>%1 necesita %2 como enlace a su carpeta de instalación</translation>
     </message>
     <message>
-        <source>To avoid them, give all analyzers the same installation folder</source>
-        <translation>Para evitarlos, asigne a todos los analizadores la misma carpeta de instalación</translation>
-    </message>
-    <message>
         <source>Using these downloaded jars from %1: %2</source>
         <translation>Se usan estos jars descargados de %1: %2</translation>
     </message>
@@ -6536,10 +6472,6 @@
         <translation>Paneles: %1</translation>
     </message>
     <message>
-        <source>To check that events arrive, run the command &quot;status&quot; with --event.</source>
-        <translation>Para comprobar que los eventos llegan, ejecute el comando &quot;status&quot; con --event.</translation>
-    </message>
-    <message>
         <source>files to change: %1</source>
         <translation>archivos por cambiar: %1</translation>
     </message>
@@ -6566,10 +6498,6 @@
     <message>
         <source>failed: %1, warnings: %2, skipped: %3, passed: %4</source>
         <translation>fallidas: %1, advertencias: %2, omitidas: %3, superadas: %4</translation>
-    </message>
-    <message>
-        <source>Prints one line for the passed checks of each service, and one for each other check: status, service, target, result, fix. Exit code 1: a test failed.</source>
-        <translation>Muestra una línea para las comprobaciones superadas de cada servicio y una por cada comprobación restante: estado, servicio, destino, resultado, solución. Código de salida 1: falló una prueba.</translation>
     </message>
     <message>
         <source>%1 has failed</source>
@@ -7300,18 +7228,6 @@
     <message>
         <source>%1 commits</source>
         <translation>%1 hace commit</translation>
-    </message>
-    <message>
-        <source>Download %1 (%2) with --fetch-jars</source>
-        <translation>Descargue %1 (%2) con --fetch-jars</translation>
-    </message>
-    <message>
-        <source>Download them with --fetch-jars</source>
-        <translation>Descárguelas con --fetch-jars</translation>
-    </message>
-    <message>
-        <source>Enter the IP address of %1</source>
-        <translation>Introduzca la dirección IP de %1</translation>
     </message>
     <message>
         <source>Add it under Host names, or to DNS</source>
@@ -9895,10 +9811,6 @@
         <translation>Esta distribución del producto no tiene portal</translation>
     </message>
     <message>
-        <source>No running server was observed to do this</source>
-        <translation>No se detectó ningún servidor en ejecución que haga esto</translation>
-    </message>
-    <message>
         <source>The services were not asked</source>
         <translation>No se consultaron los servicios</translation>
     </message>
@@ -10670,10 +10582,6 @@
     <message>
         <source>the command or the plan is not valid, or a confirmation is missing</source>
         <translation>el comando o el plan no es válido, o falta una confirmación</translation>
-    </message>
-    <message>
-        <source>No node is on this computer. To check other hosts, use deploy --check.</source>
-        <translation>Ningún nodo está en este equipo. Para comprobar otros hosts, use deploy --check.</translation>
     </message>
     <message>
         <source>The plan has nothing to test for %1.</source>
@@ -12242,10 +12150,6 @@
         <translation>Si está en ejecución, compruebe su carga y su registro. Si no, inícielo: bin/hbase-daemon.sh start regionserver</translation>
     </message>
     <message>
-        <source>Start that DataNode. Then check HBase, whose servers stop if they cannot write</source>
-        <translation>Inicie ese DataNode. Después compruebe HBase, cuyos servidores se detienen si no pueden escribir</translation>
-    </message>
-    <message>
         <source>It no longer reports to the NameNode</source>
         <translation>Ya no informa al NameNode</translation>
     </message>
@@ -12396,6 +12300,270 @@
     <message>
         <source>Restart the analyzers. If the error returns, read the executor&apos;s log</source>
         <translation>Reinicie los analizadores. Si el error se repite, lea el registro del ejecutor</translation>
+    </message>
+    <message>
+        <source>Prints each issue with its plan key and its ID, and its remedy below it. Exit code 1: an error was found.</source>
+        <translation>Muestra cada problema con su clave del plan y su ID, y debajo su solución. Código de salida 1: se encontró un error.</translation>
+    </message>
+    <message>
+        <source>This has no effect with %1</source>
+        <translation>Esto no tiene efecto con %1</translation>
+    </message>
+    <message>
+        <source>This has no effect without %1</source>
+        <translation>Esto no tiene efecto sin %1</translation>
+    </message>
+    <message>
+        <source>--out: this command cannot create a .%1 file. %2</source>
+        <translation>--out: este comando no puede crear un archivo .%1. %2</translation>
+    </message>
+    <message>
+        <source>Correct these errors in %1, and repeat the command.</source>
+        <translation>Corrija estos errores en %1 y repita el comando.</translation>
+    </message>
+    <message>
+        <source>Use a name that ends in .svg. The window can export PNG too</source>
+        <translation>Use un nombre que termine en .svg. La ventana también puede exportar PNG</translation>
+    </message>
+    <message>
+        <source>This has no effect, because SSH is not used</source>
+        <translation>Esto no tiene efecto, porque no se usa SSH</translation>
+    </message>
+    <message>
+        <source>Unknown ID %1. `das-setup explain` lists all IDs.</source>
+        <translation>ID desconocido %1. `das-setup explain` enumera todos los ID.</translation>
+    </message>
+    <message>
+        <source>Explains an issue, or lists the IDs of all issues</source>
+        <translation>Explica un problema o enumera los ID de todos los problemas</translation>
+    </message>
+    <message>
+        <source>The ID that a command has printed in square brackets</source>
+        <translation>El ID que un comando ha mostrado entre corchetes</translation>
+    </message>
+    <message>
+        <source>The log of the server contains: %1</source>
+        <translation>El registro del servidor contiene: %1</translation>
+    </message>
+    <message>
+        <source>DAS Setup does not know this error, but only the part of the server that has logged it.</source>
+        <translation>DAS Setup no conoce este error, solo la parte del servidor que lo ha registrado.</translation>
+    </message>
+    <message>
+        <source>Use a name that ends in .html</source>
+        <translation>Use un nombre que termine en .html</translation>
+    </message>
+    <message>
+        <source>To check that events arrive, run: das-setup status --event</source>
+        <translation>Para comprobar que llegan eventos, ejecute: das-setup status --event</translation>
+    </message>
+    <message>
+        <source>It has the same defaults as a new cluster in the window. Replace its addresses and hosts with your own.</source>
+        <translation>Tiene los mismos valores predeterminados que un clúster nuevo en la ventana. Sustituya sus direcciones y hosts por los suyos.</translation>
+    </message>
+    <message>
+        <source>The name of the cluster. Its domain and its databases are named after it</source>
+        <translation>El nombre del clúster. Su dominio y sus bases de datos toman este nombre</translation>
+    </message>
+    <message>
+        <source>A product id. See `das-setup products`. Default: %1</source>
+        <translation>Un ID de producto. Consulte `das-setup products`. Predeterminado: %1</translation>
+    </message>
+    <message>
+        <source>Creates a demonstration in this folder instead: a small sample pack of DAS 3.0.0, and a plan for it</source>
+        <translation>Crea en su lugar una demostración en esta carpeta: un pequeño paquete de ejemplo de DAS 3.0.0 y un plan para él</translation>
+    </message>
+    <message>
+        <source>%1 is missing. Use --secrets FILE, or enter it when this command runs in a terminal</source>
+        <translation>Falta %1. Use --secrets FILE o introdúzcala al ejecutar este comando en un terminal</translation>
+    </message>
+    <message>
+        <source>%1 is missing. Use --secrets FILE or %2, or enter it when this command runs in a terminal</source>
+        <translation>Falta %1. Use --secrets FILE o %2, o introdúzcala al ejecutar este comando en un terminal</translation>
+    </message>
+    <message>
+        <source>--since: %1 is not valid; enter a past time, such as 2026-05-04T11:15</source>
+        <translation>--since: %1 no es válido; introduzca un momento pasado, como 2026-05-04T11:15</translation>
+    </message>
+    <message>
+        <source>Also indexes all events since this local time, such as 2026-05-04T11:15</source>
+        <translation>También indexa todos los eventos desde esta hora local, como 2026-05-04T11:15</translation>
+    </message>
+    <message>
+        <source>No node is on this computer. To check other hosts, run: das-setup deploy --check</source>
+        <translation>Ningún nodo está en este equipo. Para comprobar otros hosts, ejecute: das-setup deploy --check</translation>
+    </message>
+    <message>
+        <source>Prints one line for the passed checks of each service. Each other check has its result, and its remedy below it. Exit code 1: a test failed.</source>
+        <translation>Muestra una línea con las comprobaciones superadas de cada servicio. Cada una de las demás tiene su resultado y debajo su solución. Código de salida 1: falló una prueba.</translation>
+    </message>
+    <message>
+        <source>On every API Manager node, replace this datasource in repository/conf/datasources/master-datasources.xml. Enter the database password, then restart API Manager. With MySQL, it needs Connector/J 5.1.48 or later to show names that are not ASCII.</source>
+        <translation>En cada nodo de API Manager, sustituya esta fuente de datos en repository/conf/datasources/master-datasources.xml. Introduzca la contraseña de la base de datos y reinicie API Manager. Con MySQL, necesita Connector/J 5.1.48 o posterior para mostrar nombres que no son ASCII.</translation>
+    </message>
+    <message>
+        <source>No server with this job is known to be running</source>
+        <translation>No consta ningún servidor en ejecución con esta tarea</translation>
+    </message>
+    <message>
+        <source>sign-in to the database not tested</source>
+        <translation>inicio de sesión en la base de datos no probado</translation>
+    </message>
+    <message>
+        <source>signs in to the database</source>
+        <translation>inicia sesión en la base de datos</translation>
+    </message>
+    <message>
+        <source>Pool settings</source>
+        <translation>Ajustes del pool</translation>
+    </message>
+    <message>
+        <source>To download %1 (%2), add --fetch-jars when you deploy or create bundles</source>
+        <translation>Para descargar %1 (%2), añada --fetch-jars al desplegar o al crear los paquetes de nodo</translation>
+    </message>
+    <message>
+        <source>To download them, add --fetch-jars when you deploy or create bundles</source>
+        <translation>Para descargarlas, añada --fetch-jars al desplegar o al crear los paquetes de nodo</translation>
+    </message>
+    <message>
+        <source>They would be written into the nodes&apos; files and into the certificate.</source>
+        <translation>Se escribirían en los archivos de los nodos y en el certificado.</translation>
+    </message>
+    <message>
+        <source>To need no link, give all analyzers the same installation folder</source>
+        <translation>Para no necesitar enlaces, dé a todos los analizadores la misma carpeta de instalación</translation>
+    </message>
+    <message>
+        <source>Remove the port from %1</source>
+        <translation>Quite el puerto de %1</translation>
+    </message>
+    <message>
+        <source>The plan has no IP address for %1</source>
+        <translation>El plan no tiene una dirección IP para %1</translation>
+    </message>
+    <message>
+        <source>Enter a user who may commit to the repository</source>
+        <translation>Introduzca un usuario que pueda confirmar cambios en el repositorio</translation>
+    </message>
+    <message>
+        <source>HBase has no access control</source>
+        <translation>HBase no tiene control de acceso</translation>
+    </message>
+    <message>
+        <source>%1 may read, write and create tables</source>
+        <translation>%1 puede leer, escribir y crear tablas</translation>
+    </message>
+    <message>
+        <source>HBase has access control, and the plan does not name the user who runs the servers</source>
+        <translation>HBase tiene control de acceso, y el plan no indica el usuario que ejecuta los servidores</translation>
+    </message>
+    <message>
+        <source>HBase has access control, and no grant to %1 was found</source>
+        <translation>HBase tiene control de acceso, y no se encontró ninguna concesión para %1</translation>
+    </message>
+    <message>
+        <source>A server cannot start without these privileges. In the HBase shell, run: %1</source>
+        <translation>Un servidor no puede iniciarse sin estos privilegios. En el shell de HBase, ejecute: %1</translation>
+    </message>
+    <message>
+        <source>The driver cannot sign in to %1 as %2 from this host: %3</source>
+        <translation>El controlador no puede iniciar sesión en %1 como %2 desde este host: %3</translation>
+    </message>
+    <message>
+        <source>Install tzdata-legacy on the database server, or give this host a time zone with a current name</source>
+        <translation>Instale tzdata-legacy en el servidor de bases de datos, o dé a este host una zona horaria con un nombre actual</translation>
+    </message>
+    <message>
+        <source>Check the password, that the user may sign in from this host, and that the driver suits its Java</source>
+        <translation>Compruebe la contraseña, que el usuario pueda iniciar sesión desde este host y que el controlador sea adecuado para su Java</translation>
+    </message>
+    <message>
+        <source>Before it has tables: ALTER DATABASE %1 CHARACTER SET %2</source>
+        <translation>Antes de que tenga tablas: ALTER DATABASE %1 CHARACTER SET %2</translation>
+    </message>
+    <message>
+        <source>In %1, a Polish or Chinese name can stop all statistics, and names that differ only in case overwrite each other&apos;s counts</source>
+        <translation>En %1, un nombre polaco o chino puede detener todas las estadísticas, y los nombres que solo difieren en mayúsculas se sobrescriben los recuentos</translation>
+    </message>
+    <message>
+        <source>Convert its tables with the SQL statements that das-setup test --json prints as “conversion”. The troubleshooting guide explains the steps</source>
+        <translation>Convierta sus tablas con las sentencias SQL que muestra das-setup test --json como «conversion». La guía de solución de problemas explica los pasos</translation>
+    </message>
+    <message>
+        <source>The JDBC driver may replace Polish or Chinese letters with question marks in %1</source>
+        <translation>El controlador JDBC puede sustituir letras polacas o chinas por signos de interrogación en %1</translation>
+    </message>
+    <message>
+        <source>Add characterEncoding=UTF-8 to the JDBC URL, in the plan and in API Manager</source>
+        <translation>Añada characterEncoding=UTF-8 a la URL JDBC, en el plan y en API Manager</translation>
+    </message>
+    <message>
+        <source>A region server of HBase refuses events, because an outage of HDFS has damaged its write-ahead log</source>
+        <translation>Un servidor de regiones de HBase rechaza eventos, porque una caída de HDFS ha dañado su registro de escritura anticipada</translation>
+    </message>
+    <message>
+        <source>A summary table cannot store the letters of a name, so every run of its script fails</source>
+        <translation>Una tabla de resumen no puede almacenar las letras de un nombre, por lo que cada ejecución de su script falla</translation>
+    </message>
+    <message>
+        <source>Convert the table to the character set binary. For API Manager&apos;s statistics, das-setup test gives the statements</source>
+        <translation>Convierta la tabla al juego de caracteres binary. Para las estadísticas de API Manager, das-setup test da las sentencias</translation>
+    </message>
+    <message>
+        <source>Drop the database and create it with CHARACTER SET binary. Its tables appear after some minutes</source>
+        <translation>Elimine la base de datos y créela con CHARACTER SET binary. Sus tablas aparecen al cabo de unos minutos</translation>
+    </message>
+    <message>
+        <source>Grant that user read, write and create on the namespace default, then restart the server. das-setup test prints the grant</source>
+        <translation>Conceda a ese usuario lectura, escritura y creación en el espacio de nombres default y reinicie el servidor. das-setup test muestra la concesión</translation>
+    </message>
+    <message>
+        <source>HBase has access control, and refuses the server&apos;s user</source>
+        <translation>HBase tiene control de acceso y rechaza al usuario del servidor</translation>
+    </message>
+    <message>
+        <source>Make sure that the DataNodes run, then restart the region servers</source>
+        <translation>Asegúrese de que los DataNodes estén en ejecución y reinicie los servidores de regiones</translation>
+    </message>
+    <message>
+        <source>One stored value is too long for a summary table, so every run of its script fails</source>
+        <translation>Un valor almacenado es demasiado largo para una tabla de resumen, por lo que cada ejecución de su script falla</translation>
+    </message>
+    <message>
+        <source>PostgreSQL does not know the time zone of this node</source>
+        <translation>PostgreSQL no conoce la zona horaria de este nodo</translation>
+    </message>
+    <message>
+        <source>The statistics database of API Manager must use the character set binary</source>
+        <translation>La base de datos de estadísticas de API Manager debe usar el juego de caracteres binary</translation>
+    </message>
+    <message>
+        <source>Widen the column with ALTER TABLE. For a long endpoint address in API Manager, it is destination in API_DESTINATION_SUMMARY</source>
+        <translation>Amplíe la columna con ALTER TABLE. Para una dirección de endpoint larga en API Manager, es destination en API_DESTINATION_SUMMARY</translation>
+    </message>
+    <message>
+        <source>For the same reason</source>
+        <translation>Por el mismo motivo</translation>
+    </message>
+    <message>
+        <source>Test the connection on the Event store page, which names the grant. Then restart the server</source>
+        <translation>Pruebe la conexión en la página Almacén de eventos, que indica la concesión. Después reinicie el servidor</translation>
+    </message>
+    <message>
+        <source>Start that DataNode. Then restart HBase&apos;s region servers, which can keep refusing events, and its master if that has stopped</source>
+        <translation>Inicie ese DataNode. Después reinicie los servidores de regiones de HBase, que pueden seguir rechazando eventos, y su maestro si se ha detenido</translation>
+    </message>
+    <message>
+        <source>must be one line of text without ${</source>
+        <translation>debe ser una línea de texto sin ${</translation>
+    </message>
+    <message>
+        <source>The plan still has these hosts of the sample: %1</source>
+        <translation>El plan aún tiene estos hosts del ejemplo: %1</translation>
+    </message>
+    <message>
+        <source>Replace them with your own hosts</source>
+        <translation>Sustitúyalos por sus propios hosts</translation>
     </message>
 </context>
 <context>
@@ -17234,6 +17402,14 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
     <message>
         <source>The pool replaces connections that a failure of the database has broken</source>
         <translation>El pool reemplaza las conexiones rotas por un fallo de la base de datos</translation>
+    </message>
+    <message>
+        <source>A pool setting of the plan</source>
+        <translation>Un ajuste del pool del plan</translation>
+    </message>
+    <message>
+        <source>Machine learner (H2O), if enabled</source>
+        <translation>Machine Learner (H2O), si está activado</translation>
     </message>
 </context>
 </TS>

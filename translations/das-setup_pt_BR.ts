@@ -79,10 +79,6 @@
         <translation>Aguardando o chaveiro. Talvez seja necessário desbloqueá-lo.</translation>
     </message>
     <message>
-        <source>%1 is missing. Enter it when prompted, or use --secrets FILE or %2</source>
-        <translation>Falta %1. Informe-a quando solicitado ou use --secrets FILE ou %2</translation>
-    </message>
-    <message>
         <source>--logs: &quot;%1&quot; is not valid; use NODE=FILE with a node of the plan</source>
         <translation>--logs: &quot;%1&quot; não é válido; use NODE=FILE com um nó do plano</translation>
     </message>
@@ -1649,10 +1645,6 @@
     <message>
         <source>Increase MAX_USER_CONNECTIONS of the user to %1</source>
         <translation>Aumente o MAX_USER_CONNECTIONS do usuário para %1</translation>
-    </message>
-    <message>
-        <source>Before it has tables: ALTER DATABASE %1 CHARACTER SET latin1</source>
-        <translation>Antes que ele tenha tabelas: ALTER DATABASE %1 CHARACTER SET latin1</translation>
     </message>
     <message>
         <source>%1 is %2, but the script of this version expects latin1</source>
@@ -3746,10 +3738,6 @@
         <translation>Inclui o pacote completo do produto, que deve ser um zip</translation>
     </message>
     <message>
-        <source>Prints one line for each issue: severity, rule, key, message, fix. Exit code 1: an error was found.</source>
-        <translation>Exibe uma linha por problema: gravidade, regra, chave, mensagem, correção. Código de saída 1: foi encontrado um erro.</translation>
-    </message>
-    <message>
         <source>unknown argument: %1</source>
         <translation>argumento desconhecido: %1</translation>
     </message>
@@ -3906,20 +3894,8 @@
         <translation>Exibe um plano de exemplo completo</translation>
     </message>
     <message>
-        <source>Replace its hosts, addresses and names with your own.</source>
-        <translation>Substitua os hosts, endereços e nomes dele pelos seus.</translation>
-    </message>
-    <message>
         <source>fully-distributed, minimum-ha or custom. Default: depends on the product</source>
         <translation>fully-distributed, minimum-ha ou custom. Padrão: depende do produto</translation>
-    </message>
-    <message>
-        <source>A product id. See `das-setup products`</source>
-        <translation>Um ID de produto. Consulte `das-setup products`</translation>
-    </message>
-    <message>
-        <source>Creates the plan and a small sample pack in this folder</source>
-        <translation>Cria o plano e um pequeno pacote de exemplo nesta pasta</translation>
     </message>
     <message>
         <source>Cannot create the folder %1.</source>
@@ -4426,10 +4402,6 @@
         <translation>Aguarde até que o HBase esteja pronto e o HDFS saia do modo de segurança e reinicie o nó</translation>
     </message>
     <message>
-        <source>%1 is missing. Enter it when prompted, or use --secrets FILE</source>
-        <translation>Falta %1. Informe-a quando solicitado ou use --secrets FILE</translation>
-    </message>
-    <message>
         <source>the external Spark master</source>
         <translation>o master externo do Spark</translation>
     </message>
@@ -4564,10 +4536,6 @@
     <message>
         <source>Show statistics in API Manager</source>
         <translation>Mostrar estatísticas no API Manager</translation>
-    </message>
-    <message>
-        <source>On every API Manager node, replace this datasource in repository/conf/datasources/master-datasources.xml. Enter the database password, then restart API Manager.</source>
-        <translation>Em cada nó do API Manager, substitua este datasource em repository/conf/datasources/master-datasources.xml. Informe a senha do banco de dados e reinicie o API Manager.</translation>
     </message>
     <message>
         <source>Send events from Identity Server</source>
@@ -4862,16 +4830,8 @@
         <translation>Informe o mesmo servidor de e-mail no output-event-adapters.xml de ambos</translation>
     </message>
     <message>
-        <source>Drop the database and create it with CHARACTER SET latin1. Its tables appear after some minutes</source>
-        <translation>Exclua o banco de dados e crie-o com CHARACTER SET latin1. As tabelas aparecem após alguns minutos</translation>
-    </message>
-    <message>
         <source>Find datasource errors above this line. Compare stats-datasources.xml with the plan: das-setup diff</source>
         <translation>Procure erros de datasource acima desta linha. Compare o stats-datasources.xml com o plano: das-setup diff</translation>
-    </message>
-    <message>
-        <source>The statistics database of API Manager must use the character set latin1</source>
-        <translation>O banco de dados de estatísticas do API Manager deve usar o charset latin1</translation>
     </message>
     <message>
         <source>API Manager&apos;s statistics database is not available to Spark</source>
@@ -5067,22 +5027,6 @@
         <source>More Spark masters than analyzers: %1 for %2</source>
         <translation>Mais masters do Spark do que analisadores: %1 para %2</translation>
     </message>
-    <message>
-        <source>Unknown rule %1. `das-setup explain` lists all rules.</source>
-        <translation>Regra desconhecida: %1. `das-setup explain` lista todas as regras.</translation>
-    </message>
-    <message>
-        <source>Explains a rule, or lists all rules</source>
-        <translation>Explica uma regra ou lista todas as regras</translation>
-    </message>
-    <message>
-        <source>Shows the fact behind the rule, and its source.</source>
-        <translation>Mostra o fato em que a regra se baseia e sua fonte.</translation>
-    </message>
-    <message>
-        <source>The rule&apos;s id, from the output of check</source>
-        <translation>O ID da regra, conforme a saída de check</translation>
-    </message>
     <message numerus="yes">
         <source>%n nodes are not in the plan. Stop their servers and restore the original files?</source>
         <translation>
@@ -5169,10 +5113,6 @@
     <message>
         <source>Enter the database user</source>
         <translation>Informe o usuário do banco de dados</translation>
-    </message>
-    <message>
-        <source>Enter the repository user</source>
-        <translation>Informe o usuário do repositório</translation>
     </message>
     <message>
         <source>Another deployment has not finished (%1). Continue anyway?</source>
@@ -6136,10 +6076,6 @@
         <translation>%1 precisa de %2 como link para sua pasta de instalação</translation>
     </message>
     <message>
-        <source>To avoid them, give all analyzers the same installation folder</source>
-        <translation>Para evitá-los, use a mesma pasta de instalação em todos os analisadores</translation>
-    </message>
-    <message>
         <source>Using these downloaded jars from %1: %2</source>
         <translation>Usando estes jars baixados, de %1: %2</translation>
     </message>
@@ -6536,10 +6472,6 @@
         <translation>Dashboards: %1</translation>
     </message>
     <message>
-        <source>To check that events arrive, run the command &quot;status&quot; with --event.</source>
-        <translation>Para verificar se os eventos chegam, execute o comando &quot;status&quot; com --event.</translation>
-    </message>
-    <message>
         <source>files to change: %1</source>
         <translation>arquivos a alterar: %1</translation>
     </message>
@@ -6566,10 +6498,6 @@
     <message>
         <source>failed: %1, warnings: %2, skipped: %3, passed: %4</source>
         <translation>falhas: %1, avisos: %2, ignorados: %3, aprovados: %4</translation>
-    </message>
-    <message>
-        <source>Prints one line for the passed checks of each service, and one for each other check: status, service, target, result, fix. Exit code 1: a test failed.</source>
-        <translation>Exibe uma linha para as verificações aprovadas de cada serviço e uma para cada uma das demais: status, serviço, destino, resultado, correção. Código de saída 1: um teste falhou.</translation>
     </message>
     <message>
         <source>%1 has failed</source>
@@ -7300,18 +7228,6 @@
     <message>
         <source>%1 commits</source>
         <translation>%1 faz commit</translation>
-    </message>
-    <message>
-        <source>Download %1 (%2) with --fetch-jars</source>
-        <translation>Baixe %1 (%2) com --fetch-jars</translation>
-    </message>
-    <message>
-        <source>Download them with --fetch-jars</source>
-        <translation>Baixe os arquivos com --fetch-jars</translation>
-    </message>
-    <message>
-        <source>Enter the IP address of %1</source>
-        <translation>Informe o endereço IP de %1</translation>
     </message>
     <message>
         <source>Add it under Host names, or to DNS</source>
@@ -9895,10 +9811,6 @@
         <translation>Este pacote do produto não tem portal</translation>
     </message>
     <message>
-        <source>No running server was observed to do this</source>
-        <translation>Nenhum servidor em execução foi visto fazendo isso</translation>
-    </message>
-    <message>
         <source>The services were not asked</source>
         <translation>Os serviços não foram consultados</translation>
     </message>
@@ -10670,10 +10582,6 @@
     <message>
         <source>the command or the plan is not valid, or a confirmation is missing</source>
         <translation>o comando ou o plano não é válido, ou falta uma confirmação</translation>
-    </message>
-    <message>
-        <source>No node is on this computer. To check other hosts, use deploy --check.</source>
-        <translation>Nenhum nó está neste computador. Para verificar outros hosts, use deploy --check.</translation>
     </message>
     <message>
         <source>The plan has nothing to test for %1.</source>
@@ -12242,10 +12150,6 @@
         <translation>Se estiver em execução, verifique a carga e o log. Caso contrário, inicie-o: bin/hbase-daemon.sh start regionserver</translation>
     </message>
     <message>
-        <source>Start that DataNode. Then check HBase, whose servers stop if they cannot write</source>
-        <translation>Inicie esse DataNode. Depois verifique o HBase, cujos servidores param se não conseguem gravar</translation>
-    </message>
-    <message>
         <source>It no longer reports to the NameNode</source>
         <translation>Ele não se reporta mais ao NameNode</translation>
     </message>
@@ -12396,6 +12300,270 @@
     <message>
         <source>Restart the analyzers. If the error returns, read the executor&apos;s log</source>
         <translation>Reinicie os analisadores. Se o erro voltar, leia o log do executor</translation>
+    </message>
+    <message>
+        <source>Prints each issue with its plan key and its ID, and its remedy below it. Exit code 1: an error was found.</source>
+        <translation>Mostra cada problema com sua chave do plano e seu ID, e abaixo a solução. Código de saída 1: foi encontrado um erro.</translation>
+    </message>
+    <message>
+        <source>This has no effect with %1</source>
+        <translation>Isto não tem efeito com %1</translation>
+    </message>
+    <message>
+        <source>This has no effect without %1</source>
+        <translation>Isto não tem efeito sem %1</translation>
+    </message>
+    <message>
+        <source>--out: this command cannot create a .%1 file. %2</source>
+        <translation>--out: este comando não pode criar um arquivo .%1. %2</translation>
+    </message>
+    <message>
+        <source>Correct these errors in %1, and repeat the command.</source>
+        <translation>Corrija estes erros em %1 e repita o comando.</translation>
+    </message>
+    <message>
+        <source>Use a name that ends in .svg. The window can export PNG too</source>
+        <translation>Use um nome que termine em .svg. A janela também pode exportar PNG</translation>
+    </message>
+    <message>
+        <source>This has no effect, because SSH is not used</source>
+        <translation>Isto não tem efeito, porque o SSH não é usado</translation>
+    </message>
+    <message>
+        <source>Unknown ID %1. `das-setup explain` lists all IDs.</source>
+        <translation>ID desconhecido %1. `das-setup explain` lista todos os IDs.</translation>
+    </message>
+    <message>
+        <source>Explains an issue, or lists the IDs of all issues</source>
+        <translation>Explica um problema ou lista os IDs de todos os problemas</translation>
+    </message>
+    <message>
+        <source>The ID that a command has printed in square brackets</source>
+        <translation>O ID que um comando mostrou entre colchetes</translation>
+    </message>
+    <message>
+        <source>The log of the server contains: %1</source>
+        <translation>O log do servidor contém: %1</translation>
+    </message>
+    <message>
+        <source>DAS Setup does not know this error, but only the part of the server that has logged it.</source>
+        <translation>O DAS Setup não conhece este erro, apenas a parte do servidor que o registrou.</translation>
+    </message>
+    <message>
+        <source>Use a name that ends in .html</source>
+        <translation>Use um nome que termine em .html</translation>
+    </message>
+    <message>
+        <source>To check that events arrive, run: das-setup status --event</source>
+        <translation>Para verificar se os eventos chegam, execute: das-setup status --event</translation>
+    </message>
+    <message>
+        <source>It has the same defaults as a new cluster in the window. Replace its addresses and hosts with your own.</source>
+        <translation>Ele tem os mesmos padrões de um novo cluster na janela. Substitua os endereços e hosts pelos seus.</translation>
+    </message>
+    <message>
+        <source>The name of the cluster. Its domain and its databases are named after it</source>
+        <translation>O nome do cluster. Seu domínio e seus bancos de dados recebem esse nome</translation>
+    </message>
+    <message>
+        <source>A product id. See `das-setup products`. Default: %1</source>
+        <translation>Um ID de produto. Veja `das-setup products`. Padrão: %1</translation>
+    </message>
+    <message>
+        <source>Creates a demonstration in this folder instead: a small sample pack of DAS 3.0.0, and a plan for it</source>
+        <translation>Cria, em vez disso, uma demonstração nesta pasta: um pequeno pacote de exemplo do DAS 3.0.0 e um plano para ele</translation>
+    </message>
+    <message>
+        <source>%1 is missing. Use --secrets FILE, or enter it when this command runs in a terminal</source>
+        <translation>Falta %1. Use --secrets FILE ou digite-a ao executar este comando em um terminal</translation>
+    </message>
+    <message>
+        <source>%1 is missing. Use --secrets FILE or %2, or enter it when this command runs in a terminal</source>
+        <translation>Falta %1. Use --secrets FILE ou %2, ou digite-a ao executar este comando em um terminal</translation>
+    </message>
+    <message>
+        <source>--since: %1 is not valid; enter a past time, such as 2026-05-04T11:15</source>
+        <translation>--since: %1 não é válido; digite um horário passado, como 2026-05-04T11:15</translation>
+    </message>
+    <message>
+        <source>Also indexes all events since this local time, such as 2026-05-04T11:15</source>
+        <translation>Também indexa todos os eventos desde este horário local, como 2026-05-04T11:15</translation>
+    </message>
+    <message>
+        <source>No node is on this computer. To check other hosts, run: das-setup deploy --check</source>
+        <translation>Nenhum nó está neste computador. Para verificar outros hosts, execute: das-setup deploy --check</translation>
+    </message>
+    <message>
+        <source>Prints one line for the passed checks of each service. Each other check has its result, and its remedy below it. Exit code 1: a test failed.</source>
+        <translation>Mostra uma linha para as verificações aprovadas de cada serviço. Cada uma das outras tem seu resultado e, abaixo, a solução. Código de saída 1: um teste falhou.</translation>
+    </message>
+    <message>
+        <source>On every API Manager node, replace this datasource in repository/conf/datasources/master-datasources.xml. Enter the database password, then restart API Manager. With MySQL, it needs Connector/J 5.1.48 or later to show names that are not ASCII.</source>
+        <translation>Em cada nó do API Manager, substitua esta fonte de dados em repository/conf/datasources/master-datasources.xml. Digite a senha do banco de dados e reinicie o API Manager. Com o MySQL, ele precisa do Connector/J 5.1.48 ou posterior para mostrar nomes que não são ASCII.</translation>
+    </message>
+    <message>
+        <source>No server with this job is known to be running</source>
+        <translation>Não se conhece nenhum servidor em execução com esta tarefa</translation>
+    </message>
+    <message>
+        <source>sign-in to the database not tested</source>
+        <translation>login no banco de dados não testado</translation>
+    </message>
+    <message>
+        <source>signs in to the database</source>
+        <translation>faz login no banco de dados</translation>
+    </message>
+    <message>
+        <source>Pool settings</source>
+        <translation>Configurações do pool</translation>
+    </message>
+    <message>
+        <source>To download %1 (%2), add --fetch-jars when you deploy or create bundles</source>
+        <translation>Para baixar %1 (%2), acrescente --fetch-jars ao implantar ou ao criar os pacotes de nó</translation>
+    </message>
+    <message>
+        <source>To download them, add --fetch-jars when you deploy or create bundles</source>
+        <translation>Para baixá-las, acrescente --fetch-jars ao implantar ou ao criar os pacotes de nó</translation>
+    </message>
+    <message>
+        <source>They would be written into the nodes&apos; files and into the certificate.</source>
+        <translation>Eles seriam gravados nos arquivos dos nós e no certificado.</translation>
+    </message>
+    <message>
+        <source>To need no link, give all analyzers the same installation folder</source>
+        <translation>Para não precisar de link, dê a todos os analisadores a mesma pasta de instalação</translation>
+    </message>
+    <message>
+        <source>Remove the port from %1</source>
+        <translation>Remova a porta de %1</translation>
+    </message>
+    <message>
+        <source>The plan has no IP address for %1</source>
+        <translation>O plano não tem um endereço IP para %1</translation>
+    </message>
+    <message>
+        <source>Enter a user who may commit to the repository</source>
+        <translation>Digite um usuário que possa fazer commit no repositório</translation>
+    </message>
+    <message>
+        <source>HBase has no access control</source>
+        <translation>O HBase não tem controle de acesso</translation>
+    </message>
+    <message>
+        <source>%1 may read, write and create tables</source>
+        <translation>%1 pode ler, gravar e criar tabelas</translation>
+    </message>
+    <message>
+        <source>HBase has access control, and the plan does not name the user who runs the servers</source>
+        <translation>O HBase tem controle de acesso, e o plano não indica o usuário que executa os servidores</translation>
+    </message>
+    <message>
+        <source>HBase has access control, and no grant to %1 was found</source>
+        <translation>O HBase tem controle de acesso, e não foi encontrada nenhuma concessão para %1</translation>
+    </message>
+    <message>
+        <source>A server cannot start without these privileges. In the HBase shell, run: %1</source>
+        <translation>Um servidor não pode iniciar sem esses privilégios. No shell do HBase, execute: %1</translation>
+    </message>
+    <message>
+        <source>The driver cannot sign in to %1 as %2 from this host: %3</source>
+        <translation>O driver não consegue fazer login em %1 como %2 a partir deste host: %3</translation>
+    </message>
+    <message>
+        <source>Install tzdata-legacy on the database server, or give this host a time zone with a current name</source>
+        <translation>Instale o tzdata-legacy no servidor de banco de dados, ou dê a este host um fuso horário com um nome atual</translation>
+    </message>
+    <message>
+        <source>Check the password, that the user may sign in from this host, and that the driver suits its Java</source>
+        <translation>Verifique a senha, se o usuário pode fazer login a partir deste host e se o driver é adequado ao Java dele</translation>
+    </message>
+    <message>
+        <source>Before it has tables: ALTER DATABASE %1 CHARACTER SET %2</source>
+        <translation>Antes que ele tenha tabelas: ALTER DATABASE %1 CHARACTER SET %2</translation>
+    </message>
+    <message>
+        <source>In %1, a Polish or Chinese name can stop all statistics, and names that differ only in case overwrite each other&apos;s counts</source>
+        <translation>Em %1, um nome polonês ou chinês pode parar todas as estatísticas, e nomes que diferem apenas em maiúsculas sobrescrevem as contagens uns dos outros</translation>
+    </message>
+    <message>
+        <source>Convert its tables with the SQL statements that das-setup test --json prints as “conversion”. The troubleshooting guide explains the steps</source>
+        <translation>Converta as tabelas com as instruções SQL que das-setup test --json mostra como “conversion”. O guia de solução de problemas explica os passos</translation>
+    </message>
+    <message>
+        <source>The JDBC driver may replace Polish or Chinese letters with question marks in %1</source>
+        <translation>O driver JDBC pode substituir letras polonesas ou chinesas por pontos de interrogação em %1</translation>
+    </message>
+    <message>
+        <source>Add characterEncoding=UTF-8 to the JDBC URL, in the plan and in API Manager</source>
+        <translation>Acrescente characterEncoding=UTF-8 à URL JDBC, no plano e no API Manager</translation>
+    </message>
+    <message>
+        <source>A region server of HBase refuses events, because an outage of HDFS has damaged its write-ahead log</source>
+        <translation>Um servidor de região do HBase recusa eventos, porque uma queda do HDFS danificou seu log de gravação antecipada</translation>
+    </message>
+    <message>
+        <source>A summary table cannot store the letters of a name, so every run of its script fails</source>
+        <translation>Uma tabela de resumo não consegue armazenar as letras de um nome, por isso toda execução do seu script falha</translation>
+    </message>
+    <message>
+        <source>Convert the table to the character set binary. For API Manager&apos;s statistics, das-setup test gives the statements</source>
+        <translation>Converta a tabela para o conjunto de caracteres binary. Para as estatísticas do API Manager, das-setup test fornece as instruções</translation>
+    </message>
+    <message>
+        <source>Drop the database and create it with CHARACTER SET binary. Its tables appear after some minutes</source>
+        <translation>Exclua o banco de dados e crie-o com CHARACTER SET binary. As tabelas aparecem após alguns minutos</translation>
+    </message>
+    <message>
+        <source>Grant that user read, write and create on the namespace default, then restart the server. das-setup test prints the grant</source>
+        <translation>Conceda a esse usuário leitura, gravação e criação no namespace default e reinicie o servidor. das-setup test mostra a concessão</translation>
+    </message>
+    <message>
+        <source>HBase has access control, and refuses the server&apos;s user</source>
+        <translation>O HBase tem controle de acesso e recusa o usuário do servidor</translation>
+    </message>
+    <message>
+        <source>Make sure that the DataNodes run, then restart the region servers</source>
+        <translation>Certifique-se de que os DataNodes estejam em execução e reinicie os servidores de região</translation>
+    </message>
+    <message>
+        <source>One stored value is too long for a summary table, so every run of its script fails</source>
+        <translation>Um valor armazenado é longo demais para uma tabela de resumo, por isso toda execução do seu script falha</translation>
+    </message>
+    <message>
+        <source>PostgreSQL does not know the time zone of this node</source>
+        <translation>O PostgreSQL não conhece o fuso horário deste nó</translation>
+    </message>
+    <message>
+        <source>The statistics database of API Manager must use the character set binary</source>
+        <translation>O banco de dados de estatísticas do API Manager deve usar o conjunto de caracteres binary</translation>
+    </message>
+    <message>
+        <source>Widen the column with ALTER TABLE. For a long endpoint address in API Manager, it is destination in API_DESTINATION_SUMMARY</source>
+        <translation>Amplie a coluna com ALTER TABLE. Para um endereço de endpoint longo no API Manager, é destination em API_DESTINATION_SUMMARY</translation>
+    </message>
+    <message>
+        <source>For the same reason</source>
+        <translation>Pelo mesmo motivo</translation>
+    </message>
+    <message>
+        <source>Test the connection on the Event store page, which names the grant. Then restart the server</source>
+        <translation>Teste a conexão na página Armazenamento, que indica a concessão. Depois reinicie o servidor</translation>
+    </message>
+    <message>
+        <source>Start that DataNode. Then restart HBase&apos;s region servers, which can keep refusing events, and its master if that has stopped</source>
+        <translation>Inicie esse DataNode. Depois reinicie os servidores de região do HBase, que podem continuar recusando eventos, e o mestre, se ele tiver parado</translation>
+    </message>
+    <message>
+        <source>must be one line of text without ${</source>
+        <translation>deve ser uma linha de texto sem ${</translation>
+    </message>
+    <message>
+        <source>The plan still has these hosts of the sample: %1</source>
+        <translation>O plano ainda tem estes hosts do exemplo: %1</translation>
+    </message>
+    <message>
+        <source>Replace them with your own hosts</source>
+        <translation>Substitua-os pelos seus próprios hosts</translation>
     </message>
 </context>
 <context>
@@ -17234,6 +17402,14 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
     <message>
         <source>The pool replaces connections that a failure of the database has broken</source>
         <translation>O pool substitui conexões interrompidas por uma falha do banco</translation>
+    </message>
+    <message>
+        <source>A pool setting of the plan</source>
+        <translation>Uma configuração de pool do plano</translation>
+    </message>
+    <message>
+        <source>Machine learner (H2O), if enabled</source>
+        <translation>Machine Learner (H2O), se ativado</translation>
     </message>
 </context>
 </TS>

@@ -78,10 +78,6 @@
         <translation>正在等待密钥环。您可能需要将其解锁。</translation>
     </message>
     <message>
-        <source>%1 is missing. Enter it when prompted, or use --secrets FILE or %2</source>
-        <translation>缺少 %1。请在提示时输入，或使用 --secrets FILE 或 %2</translation>
-    </message>
-    <message>
         <source>--logs: &quot;%1&quot; is not valid; use NODE=FILE with a node of the plan</source>
         <translation>--logs：“%1”无效；请使用 NODE=FILE，且节点须在方案中</translation>
     </message>
@@ -1648,10 +1644,6 @@
     <message>
         <source>Increase MAX_USER_CONNECTIONS of the user to %1</source>
         <translation>请将该用户的 MAX_USER_CONNECTIONS 增加到 %1</translation>
-    </message>
-    <message>
-        <source>Before it has tables: ALTER DATABASE %1 CHARACTER SET latin1</source>
-        <translation>请在建表之前运行：ALTER DATABASE %1 CHARACTER SET latin1</translation>
     </message>
     <message>
         <source>%1 is %2, but the script of this version expects latin1</source>
@@ -3744,10 +3736,6 @@
         <translation>包含完整的产品包（必须是 zip）</translation>
     </message>
     <message>
-        <source>Prints one line for each issue: severity, rule, key, message, fix. Exit code 1: an error was found.</source>
-        <translation>每个问题输出一行：严重级别、规则、键、消息、解决方法。退出码 1：发现错误。</translation>
-    </message>
-    <message>
         <source>unknown argument: %1</source>
         <translation>未知参数：%1</translation>
     </message>
@@ -3904,20 +3892,8 @@
         <translation>输出完整的示例方案</translation>
     </message>
     <message>
-        <source>Replace its hosts, addresses and names with your own.</source>
-        <translation>请将其中的主机、地址和名称替换为您自己的。</translation>
-    </message>
-    <message>
         <source>fully-distributed, minimum-ha or custom. Default: depends on the product</source>
         <translation>fully-distributed、minimum-ha 或 custom。默认：取决于产品</translation>
-    </message>
-    <message>
-        <source>A product id. See `das-setup products`</source>
-        <translation>产品 ID。参见 `das-setup products`</translation>
-    </message>
-    <message>
-        <source>Creates the plan and a small sample pack in this folder</source>
-        <translation>在此目录中创建方案和一个小型示例产品包</translation>
     </message>
     <message>
         <source>Cannot create the folder %1.</source>
@@ -4424,10 +4400,6 @@
         <translation>请等待 HBase 就绪且 HDFS 退出安全模式，然后重启节点</translation>
     </message>
     <message>
-        <source>%1 is missing. Enter it when prompted, or use --secrets FILE</source>
-        <translation>缺少 %1。请在提示时输入，或使用 --secrets FILE</translation>
-    </message>
-    <message>
         <source>the external Spark master</source>
         <translation>外部 Spark Master</translation>
     </message>
@@ -4562,10 +4534,6 @@
     <message>
         <source>Show statistics in API Manager</source>
         <translation>在 API Manager 中显示统计数据</translation>
-    </message>
-    <message>
-        <source>On every API Manager node, replace this datasource in repository/conf/datasources/master-datasources.xml. Enter the database password, then restart API Manager.</source>
-        <translation>在每个 API Manager 节点上，替换 repository/conf/datasources/master-datasources.xml 中的此数据源。填写数据库密码，然后重启 API Manager。</translation>
     </message>
     <message>
         <source>Send events from Identity Server</source>
@@ -4860,16 +4828,8 @@
         <translation>请在两者的 output-event-adapters.xml 中填入相同的邮件服务器</translation>
     </message>
     <message>
-        <source>Drop the database and create it with CHARACTER SET latin1. Its tables appear after some minutes</source>
-        <translation>请删除数据库，并用 CHARACTER SET latin1 重新创建。其中的表会在几分钟后出现</translation>
-    </message>
-    <message>
         <source>Find datasource errors above this line. Compare stats-datasources.xml with the plan: das-setup diff</source>
         <translation>请查找此行之前的数据源错误，并将 stats-datasources.xml 与方案比较：das-setup diff</translation>
-    </message>
-    <message>
-        <source>The statistics database of API Manager must use the character set latin1</source>
-        <translation>API Manager 的统计数据库必须使用字符集 latin1</translation>
     </message>
     <message>
         <source>API Manager&apos;s statistics database is not available to Spark</source>
@@ -5063,22 +5023,6 @@
         <source>More Spark masters than analyzers: %1 for %2</source>
         <translation>Spark Master 多于分析器：%1 个 Master，%2 个分析器</translation>
     </message>
-    <message>
-        <source>Unknown rule %1. `das-setup explain` lists all rules.</source>
-        <translation>未知规则 %1。`das-setup explain` 可列出所有规则。</translation>
-    </message>
-    <message>
-        <source>Explains a rule, or lists all rules</source>
-        <translation>解释一条规则，或列出所有规则</translation>
-    </message>
-    <message>
-        <source>Shows the fact behind the rule, and its source.</source>
-        <translation>显示规则所依据的事实及其出处。</translation>
-    </message>
-    <message>
-        <source>The rule&apos;s id, from the output of check</source>
-        <translation>规则的 ID，见 check 的输出</translation>
-    </message>
     <message numerus="yes">
         <source>%n nodes are not in the plan. Stop their servers and restore the original files?</source>
         <translation>
@@ -5164,10 +5108,6 @@
     <message>
         <source>Enter the database user</source>
         <translation>请输入数据库用户</translation>
-    </message>
-    <message>
-        <source>Enter the repository user</source>
-        <translation>请输入仓库用户</translation>
     </message>
     <message>
         <source>Another deployment has not finished (%1). Continue anyway?</source>
@@ -6128,10 +6068,6 @@
         <translation>%1 需要将 %2 作为指向其安装目录的链接</translation>
     </message>
     <message>
-        <source>To avoid them, give all analyzers the same installation folder</source>
-        <translation>若要避免使用链接，请让所有分析器使用相同的安装目录</translation>
-    </message>
-    <message>
         <source>Using these downloaded jars from %1: %2</source>
         <translation>使用 %1 中以下已下载的 jar：%2</translation>
     </message>
@@ -6528,10 +6464,6 @@
         <translation>仪表板：%1</translation>
     </message>
     <message>
-        <source>To check that events arrive, run the command &quot;status&quot; with --event.</source>
-        <translation>若要检查事件能否到达，请运行带 --event 的 &quot;status&quot; 命令。</translation>
-    </message>
-    <message>
         <source>files to change: %1</source>
         <translation>待更改的文件：%1</translation>
     </message>
@@ -6558,10 +6490,6 @@
     <message>
         <source>failed: %1, warnings: %2, skipped: %3, passed: %4</source>
         <translation>失败：%1，警告：%2，跳过：%3，通过：%4</translation>
-    </message>
-    <message>
-        <source>Prints one line for the passed checks of each service, and one for each other check: status, service, target, result, fix. Exit code 1: a test failed.</source>
-        <translation>每项服务已通过的检查合并输出为一行，其余检查各输出一行：状态、服务、目标、结果、解决方法。退出码 1：有测试失败。</translation>
     </message>
     <message>
         <source>%1 has failed</source>
@@ -7286,18 +7214,6 @@
     <message>
         <source>%1 commits</source>
         <translation>由 %1 提交</translation>
-    </message>
-    <message>
-        <source>Download %1 (%2) with --fetch-jars</source>
-        <translation>请用 --fetch-jars 下载 %1（%2）</translation>
-    </message>
-    <message>
-        <source>Download them with --fetch-jars</source>
-        <translation>请用 --fetch-jars 下载</translation>
-    </message>
-    <message>
-        <source>Enter the IP address of %1</source>
-        <translation>请输入 %1 的 IP 地址</translation>
     </message>
     <message>
         <source>Add it under Host names, or to DNS</source>
@@ -9864,10 +9780,6 @@
         <translation>此产品包没有门户</translation>
     </message>
     <message>
-        <source>No running server was observed to do this</source>
-        <translation>未发现有运行中的服务器承担此工作</translation>
-    </message>
-    <message>
         <source>The services were not asked</source>
         <translation>未查询服务</translation>
     </message>
@@ -10634,10 +10546,6 @@
     <message>
         <source>the command or the plan is not valid, or a confirmation is missing</source>
         <translation>命令或方案无效，或缺少确认</translation>
-    </message>
-    <message>
-        <source>No node is on this computer. To check other hosts, use deploy --check.</source>
-        <translation>此计算机上没有节点。要检查其他主机，请使用 deploy --check。</translation>
     </message>
     <message>
         <source>The plan has nothing to test for %1.</source>
@@ -12200,10 +12108,6 @@
         <translation>如果它在运行，请检查其负载和日志。否则请启动它：bin/hbase-daemon.sh start regionserver</translation>
     </message>
     <message>
-        <source>Start that DataNode. Then check HBase, whose servers stop if they cannot write</source>
-        <translation>请启动该 DataNode。然后检查 HBase，其服务器在无法写入时会停止</translation>
-    </message>
-    <message>
         <source>It no longer reports to the NameNode</source>
         <translation>它已不再向 NameNode 报告</translation>
     </message>
@@ -12354,6 +12258,270 @@
     <message>
         <source>Restart the analyzers. If the error returns, read the executor&apos;s log</source>
         <translation>请重启分析器。如果错误再次出现，请阅读执行器的日志</translation>
+    </message>
+    <message>
+        <source>Prints each issue with its plan key and its ID, and its remedy below it. Exit code 1: an error was found.</source>
+        <translation>输出每个问题及其计划键和 ID，并在下方给出解决办法。退出码 1：发现了错误。</translation>
+    </message>
+    <message>
+        <source>This has no effect with %1</source>
+        <translation>与 %1 一起使用时无效</translation>
+    </message>
+    <message>
+        <source>This has no effect without %1</source>
+        <translation>没有 %1 时无效</translation>
+    </message>
+    <message>
+        <source>--out: this command cannot create a .%1 file. %2</source>
+        <translation>--out：此命令无法创建 .%1 文件。%2</translation>
+    </message>
+    <message>
+        <source>Correct these errors in %1, and repeat the command.</source>
+        <translation>请更正 %1 中的这些错误，然后重新运行命令。</translation>
+    </message>
+    <message>
+        <source>Use a name that ends in .svg. The window can export PNG too</source>
+        <translation>请使用以 .svg 结尾的名称。窗口还可以导出 PNG</translation>
+    </message>
+    <message>
+        <source>This has no effect, because SSH is not used</source>
+        <translation>由于未使用 SSH，此项无效</translation>
+    </message>
+    <message>
+        <source>Unknown ID %1. `das-setup explain` lists all IDs.</source>
+        <translation>未知的 ID %1。`das-setup explain` 会列出所有 ID。</translation>
+    </message>
+    <message>
+        <source>Explains an issue, or lists the IDs of all issues</source>
+        <translation>解释一个问题，或列出所有问题的 ID</translation>
+    </message>
+    <message>
+        <source>The ID that a command has printed in square brackets</source>
+        <translation>命令在方括号中输出的 ID</translation>
+    </message>
+    <message>
+        <source>The log of the server contains: %1</source>
+        <translation>服务器的日志包含：%1</translation>
+    </message>
+    <message>
+        <source>DAS Setup does not know this error, but only the part of the server that has logged it.</source>
+        <translation>DAS Setup 不认识此错误，只知道记录它的服务器组件。</translation>
+    </message>
+    <message>
+        <source>Use a name that ends in .html</source>
+        <translation>请使用以 .html 结尾的名称</translation>
+    </message>
+    <message>
+        <source>To check that events arrive, run: das-setup status --event</source>
+        <translation>要检查事件是否到达，请运行：das-setup status --event</translation>
+    </message>
+    <message>
+        <source>It has the same defaults as a new cluster in the window. Replace its addresses and hosts with your own.</source>
+        <translation>其默认值与窗口中的新集群相同。请将其中的地址和主机替换为您自己的。</translation>
+    </message>
+    <message>
+        <source>The name of the cluster. Its domain and its databases are named after it</source>
+        <translation>集群的名称。其域和数据库以此命名</translation>
+    </message>
+    <message>
+        <source>A product id. See `das-setup products`. Default: %1</source>
+        <translation>产品 ID。参见 `das-setup products`。默认值：%1</translation>
+    </message>
+    <message>
+        <source>Creates a demonstration in this folder instead: a small sample pack of DAS 3.0.0, and a plan for it</source>
+        <translation>改为在此文件夹中创建演示：一个 DAS 3.0.0 的小型示例包及其计划</translation>
+    </message>
+    <message>
+        <source>%1 is missing. Use --secrets FILE, or enter it when this command runs in a terminal</source>
+        <translation>缺少 %1。请使用 --secrets FILE，或在终端中运行此命令时输入</translation>
+    </message>
+    <message>
+        <source>%1 is missing. Use --secrets FILE or %2, or enter it when this command runs in a terminal</source>
+        <translation>缺少 %1。请使用 --secrets FILE 或 %2，或在终端中运行此命令时输入</translation>
+    </message>
+    <message>
+        <source>--since: %1 is not valid; enter a past time, such as 2026-05-04T11:15</source>
+        <translation>--since：%1 无效；请输入过去的时间，例如 2026-05-04T11:15</translation>
+    </message>
+    <message>
+        <source>Also indexes all events since this local time, such as 2026-05-04T11:15</source>
+        <translation>同时为自此本地时间以来的所有事件建立索引，例如 2026-05-04T11:15</translation>
+    </message>
+    <message>
+        <source>No node is on this computer. To check other hosts, run: das-setup deploy --check</source>
+        <translation>此计算机上没有节点。要检查其他主机，请运行：das-setup deploy --check</translation>
+    </message>
+    <message>
+        <source>Prints one line for the passed checks of each service. Each other check has its result, and its remedy below it. Exit code 1: a test failed.</source>
+        <translation>每个服务已通过的检查输出为一行。其他每项检查会给出结果，并在下方给出解决办法。退出码 1：有测试失败。</translation>
+    </message>
+    <message>
+        <source>On every API Manager node, replace this datasource in repository/conf/datasources/master-datasources.xml. Enter the database password, then restart API Manager. With MySQL, it needs Connector/J 5.1.48 or later to show names that are not ASCII.</source>
+        <translation>在每个 API Manager 节点上，替换 repository/conf/datasources/master-datasources.xml 中的此数据源。输入数据库密码，然后重启 API Manager。使用 MySQL 时，需要 Connector/J 5.1.48 或更高版本才能显示非 ASCII 名称。</translation>
+    </message>
+    <message>
+        <source>No server with this job is known to be running</source>
+        <translation>不知道是否有承担此任务的服务器在运行</translation>
+    </message>
+    <message>
+        <source>sign-in to the database not tested</source>
+        <translation>未测试数据库登录</translation>
+    </message>
+    <message>
+        <source>signs in to the database</source>
+        <translation>可登录数据库</translation>
+    </message>
+    <message>
+        <source>Pool settings</source>
+        <translation>连接池设置</translation>
+    </message>
+    <message>
+        <source>To download %1 (%2), add --fetch-jars when you deploy or create bundles</source>
+        <translation>要下载 %1（%2），请在部署或创建节点包时加上 --fetch-jars</translation>
+    </message>
+    <message>
+        <source>To download them, add --fetch-jars when you deploy or create bundles</source>
+        <translation>要下载它们，请在部署或创建节点包时加上 --fetch-jars</translation>
+    </message>
+    <message>
+        <source>They would be written into the nodes&apos; files and into the certificate.</source>
+        <translation>它们会被写入节点的文件和证书。</translation>
+    </message>
+    <message>
+        <source>To need no link, give all analyzers the same installation folder</source>
+        <translation>要避免使用链接，请为所有分析器指定相同的安装文件夹</translation>
+    </message>
+    <message>
+        <source>Remove the port from %1</source>
+        <translation>请删除 %1 中的端口</translation>
+    </message>
+    <message>
+        <source>The plan has no IP address for %1</source>
+        <translation>计划中没有 %1 的 IP 地址</translation>
+    </message>
+    <message>
+        <source>Enter a user who may commit to the repository</source>
+        <translation>请输入可以向仓库提交的用户</translation>
+    </message>
+    <message>
+        <source>HBase has no access control</source>
+        <translation>HBase 没有访问控制</translation>
+    </message>
+    <message>
+        <source>%1 may read, write and create tables</source>
+        <translation>%1 可以读取、写入和创建表</translation>
+    </message>
+    <message>
+        <source>HBase has access control, and the plan does not name the user who runs the servers</source>
+        <translation>HBase 有访问控制，而计划未指定运行服务器的用户</translation>
+    </message>
+    <message>
+        <source>HBase has access control, and no grant to %1 was found</source>
+        <translation>HBase 有访问控制，且未找到对 %1 的授权</translation>
+    </message>
+    <message>
+        <source>A server cannot start without these privileges. In the HBase shell, run: %1</source>
+        <translation>没有这些权限，服务器无法启动。请在 HBase shell 中运行：%1</translation>
+    </message>
+    <message>
+        <source>The driver cannot sign in to %1 as %2 from this host: %3</source>
+        <translation>驱动无法从此主机以 %2 身份登录 %1：%3</translation>
+    </message>
+    <message>
+        <source>Install tzdata-legacy on the database server, or give this host a time zone with a current name</source>
+        <translation>请在数据库服务器上安装 tzdata-legacy，或为此主机设置使用现行名称的时区</translation>
+    </message>
+    <message>
+        <source>Check the password, that the user may sign in from this host, and that the driver suits its Java</source>
+        <translation>请检查密码、该用户是否可以从此主机登录，以及驱动是否适合其 Java</translation>
+    </message>
+    <message>
+        <source>Before it has tables: ALTER DATABASE %1 CHARACTER SET %2</source>
+        <translation>在它有表之前：ALTER DATABASE %1 CHARACTER SET %2</translation>
+    </message>
+    <message>
+        <source>In %1, a Polish or Chinese name can stop all statistics, and names that differ only in case overwrite each other&apos;s counts</source>
+        <translation>在 %1 中，波兰语或中文名称可能使所有统计停止，仅大小写不同的名称会相互覆盖计数</translation>
+    </message>
+    <message>
+        <source>Convert its tables with the SQL statements that das-setup test --json prints as “conversion”. The troubleshooting guide explains the steps</source>
+        <translation>请使用 das-setup test --json 在“conversion”中输出的 SQL 语句转换其表。故障排除指南说明了步骤</translation>
+    </message>
+    <message>
+        <source>The JDBC driver may replace Polish or Chinese letters with question marks in %1</source>
+        <translation>JDBC 驱动可能会把 %1 中的波兰语或中文字符替换为问号</translation>
+    </message>
+    <message>
+        <source>Add characterEncoding=UTF-8 to the JDBC URL, in the plan and in API Manager</source>
+        <translation>请在计划和 API Manager 的 JDBC URL 中添加 characterEncoding=UTF-8</translation>
+    </message>
+    <message>
+        <source>A region server of HBase refuses events, because an outage of HDFS has damaged its write-ahead log</source>
+        <translation>HBase 的一个区域服务器拒绝事件，因为 HDFS 中断损坏了其预写日志</translation>
+    </message>
+    <message>
+        <source>A summary table cannot store the letters of a name, so every run of its script fails</source>
+        <translation>某个汇总表无法存储一个名称的字符，因此其脚本每次运行都会失败</translation>
+    </message>
+    <message>
+        <source>Convert the table to the character set binary. For API Manager&apos;s statistics, das-setup test gives the statements</source>
+        <translation>请将该表转换为字符集 binary。对于 API Manager 的统计，das-setup test 会给出语句</translation>
+    </message>
+    <message>
+        <source>Drop the database and create it with CHARACTER SET binary. Its tables appear after some minutes</source>
+        <translation>请删除该数据库，并用 CHARACTER SET binary 重新创建。其表会在几分钟后出现</translation>
+    </message>
+    <message>
+        <source>Grant that user read, write and create on the namespace default, then restart the server. das-setup test prints the grant</source>
+        <translation>请授予该用户对命名空间 default 的读取、写入和创建权限，然后重启服务器。das-setup test 会输出授权命令</translation>
+    </message>
+    <message>
+        <source>HBase has access control, and refuses the server&apos;s user</source>
+        <translation>HBase 有访问控制，并拒绝了服务器的用户</translation>
+    </message>
+    <message>
+        <source>Make sure that the DataNodes run, then restart the region servers</source>
+        <translation>请确保 DataNode 正在运行，然后重启区域服务器</translation>
+    </message>
+    <message>
+        <source>One stored value is too long for a summary table, so every run of its script fails</source>
+        <translation>某个已存储的值对汇总表来说过长，因此其脚本每次运行都会失败</translation>
+    </message>
+    <message>
+        <source>PostgreSQL does not know the time zone of this node</source>
+        <translation>PostgreSQL 不认识此节点的时区</translation>
+    </message>
+    <message>
+        <source>The statistics database of API Manager must use the character set binary</source>
+        <translation>API Manager 的统计数据库必须使用字符集 binary</translation>
+    </message>
+    <message>
+        <source>Widen the column with ALTER TABLE. For a long endpoint address in API Manager, it is destination in API_DESTINATION_SUMMARY</source>
+        <translation>请用 ALTER TABLE 加宽该列。对于 API Manager 中过长的端点地址，该列是 API_DESTINATION_SUMMARY 中的 destination</translation>
+    </message>
+    <message>
+        <source>For the same reason</source>
+        <translation>原因同上</translation>
+    </message>
+    <message>
+        <source>Test the connection on the Event store page, which names the grant. Then restart the server</source>
+        <translation>请在“事件存储”页面测试连接，它会给出授权命令。然后重启服务器</translation>
+    </message>
+    <message>
+        <source>Start that DataNode. Then restart HBase&apos;s region servers, which can keep refusing events, and its master if that has stopped</source>
+        <translation>请启动该 DataNode。然后重启 HBase 的区域服务器（它们可能继续拒绝事件）；如果主服务器已停止，也请将其重启</translation>
+    </message>
+    <message>
+        <source>must be one line of text without ${</source>
+        <translation>必须是不含 ${ 的一行文本</translation>
+    </message>
+    <message>
+        <source>The plan still has these hosts of the sample: %1</source>
+        <translation>计划中仍有示例的这些主机：%1</translation>
+    </message>
+    <message>
+        <source>Replace them with your own hosts</source>
+        <translation>请将它们替换为您自己的主机</translation>
     </message>
 </context>
 <context>
@@ -17130,6 +17298,14 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>The pool replaces connections that a failure of the database has broken</source>
         <translation>连接池会替换因数据库故障而中断的连接</translation>
+    </message>
+    <message>
+        <source>A pool setting of the plan</source>
+        <translation>计划中的连接池设置</translation>
+    </message>
+    <message>
+        <source>Machine learner (H2O), if enabled</source>
+        <translation>机器学习器（H2O），如已启用</translation>
     </message>
 </context>
 </TS>

@@ -92,7 +92,7 @@ QList<IssueRow> rowsForEvidence(const ClusterDiagnosis &cluster)
         return {};
     QList<IssueRow> rows;
     for (const FunctionVerdict &job : cluster.verdicts) {
-        if (job.verdict != Verdict::Failing) // Its cause is among the issues.
+        if (job.verdict != Verdict::Failing) // The cause of a failure has its own row.
             rows.append(createIssueRow(statusMarkIconName(diagramStateForVerdict(job).mark),
                                        job.title(), job.reason));
     }
