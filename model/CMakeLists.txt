@@ -10,6 +10,7 @@ set(sources
     support/shellquote.cpp
     support/timespan.cpp
     plan/closestword.cpp
+    plan/clustername.cpp
     plan/clusterplan.cpp
     plan/databases.cpp
     plan/databaseservers.cpp

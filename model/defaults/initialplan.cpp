@@ -1,6 +1,7 @@
 #include "defaults/initialplan.h"
 
 #include "defaults/derivedvalues.h"
+#include "plan/clustername.h"
 #include "plan/databases.h"
 #include "plan/sampleplan.h"
 
@@ -78,7 +79,7 @@ QString clusteringDomainForName(const QString &clusterName)
 {
     static const QRegularExpression invalidCharacters(u"[^a-z0-9.]+"_s);
     static const QRegularExpression leadingOrTrailingPunctuation(u"\\A[-.]+|[-.]+\\z"_s);
-    const QString name = clusterName.toLower()
+    const QString name = distinctClusterName(clusterName)
                              .replace(invalidCharacters, u"-"_s)
                              .remove(leadingOrTrailingPunctuation);
     return (name.isEmpty() ? u"wso2"_s : name) + u".das.domain"_s;

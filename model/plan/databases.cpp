@@ -1,10 +1,10 @@
 #include "plan/databases.h"
 
+#include "plan/clustername.h"
 #include "plan/databaseurls.h"
 #include "support/text.h"
 
 #include <QCoreApplication>
-#include <QCryptographicHash>
 #include <QRegularExpression>
 
 #include <algorithm>
@@ -357,19 +357,13 @@ QString databaseNameInCluster(const QString &clusterName, const QString &name)
 {
     constexpr qsizetype kMaxPrefixLength =
         30; // PostgreSQL allows 63 characters for the whole name.
-    constexpr qsizetype kHashLength = 6;
     static const QRegularExpression separators(u"[^a-z0-9]+"_s);
     if (clusterName.trimmed().isEmpty())
         return name;
-    QString prefix = clusterName.toLower()
-                         .split(separators, Qt::SkipEmptyParts)
-                         .join(u'_')
-                         .left(kMaxPrefixLength);
-    if (prefix.isEmpty()) // The name has no Latin letter.
-        prefix = u"das"_s + QString::fromLatin1(QCryptographicHash::hash(clusterName.toUtf8(),
-                                                                         QCryptographicHash::Sha256)
-                                                    .toHex()
-                                                    .first(kHashLength));
+    const QString prefix = distinctClusterName(clusterName)
+                               .split(separators, Qt::SkipEmptyParts)
+                               .join(u'_')
+                               .left(kMaxPrefixLength);
     return prefix + u'_' + name;
 }
 

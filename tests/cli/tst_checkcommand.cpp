@@ -90,6 +90,14 @@ void TestCheckCommand::sample_command_accepts_pattern_and_product_options()
     QCOMPARE(plan.databases.users.name, u"orders_userdb"_s);
     QCOMPARE(plan.nodes.first().home, u"/opt/wso2ei-6.1.1"_s);
     QVERIFY(!result.out.contains("example.com"));
+
+    const auto planNamed = [this](const QString &name) {
+        return planFromJson(run({u"sample"_s, u"--name"_s, name}).out, {}).value();
+    };
+    const ClusterPlan one = planNamed(u"заказы prod"_s);
+    const ClusterPlan other = planNamed(u"склад prod"_s);
+    QVERIFY(one.cluster.domain != other.cluster.domain);
+    QVERIFY(one.databases.users.name != other.databases.users.name);
 }
 
 void TestCheckCommand::invalid_sample_option_is_a_usage_error_data()
