@@ -80,7 +80,11 @@ class ReadmePair(Cluster):
                 elif re.search(rb'(?i)password[^\n]*: $', output[-200:]) and not output.endswith(b'\n'):
                     os.write(terminal, self.password.encode() + b'\n')
         os.close(terminal)
-        return Outcome(process.returncode, output.decode())
+        # The terminal reports no size, so the output is wrapped to 80 columns. Only commands and paths may be longer.
+        text = re.sub(r'\033\[\d+m', '', output.decode())
+        long_lines = [line for line in text.splitlines() if len(line) > 80 and not re.search('das-setup |keytool |/', line)]
+        expect('the output fits the terminal', not long_lines, long_lines)
+        return Outcome(process.returncode, ' '.join(text.split()))
 
 
 def read_terminal(terminal):
