@@ -21,7 +21,7 @@ Terminal terminalOf(int fileDescriptor);
 /// One item of a report, such as an issue, a verdict or the result of a node.
 struct Row {
     QString state = {};   ///< An untranslated keyword, such as "error" or "passed".
-    QString subject = {}; ///< What the row is about, such as a node. It may be empty.
+    QString subject = {}; ///< The node, server or option that the row describes, if any.
     QString text = {};
     QStringList linesBelow = {}; ///< Further lines, such as the remedy. Empty ones are left out.
 

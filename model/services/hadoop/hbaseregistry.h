@@ -24,7 +24,7 @@ struct HBaseRegistry {
     /// The distinct HBase versions that the region servers report.
     QStringList regionServerVersions;
     /// The users who were granted what a node needs, for all tables or for the namespace "default".
-    /// It is std::nullopt if HBase has no access control.
+    /// Without access control in HBase, this member is std::nullopt.
     std::optional<QStringList> usersWithAccess;
 
     /// Returns the distinct host names of all masters and region servers.

@@ -22,8 +22,8 @@ std::optional<CheckResult> testWithJdbcDriver(const ProbeRun &run, const ProbeIn
                                               int relayPort = 0);
 
 /// Returns the standard input with which `node.sh signin` signs in to one database server, a result
-/// of splitInputByServer(). It contains the password. Returns an empty array if the password, the
-/// driver jar or DasSetupJdbc.class is not at hand.
+/// of splitInputByServer(). The input contains the password. Returns an empty array if the
+/// password, the driver jar or DasSetupJdbc.class is not at hand.
 QByteArray nodeSignInInput(const ProbeInput &server);
 
 /// Returns the result of `node.sh signin` with this `output`. Its status is Skipped if the node

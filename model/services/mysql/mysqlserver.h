@@ -116,8 +116,8 @@ CheckResult checkDatabasesExist(const ProbeInput &input, const MySqlServer &serv
 CheckResult checkPrivileges(const ProbeInput &input, const MySqlServer &server);
 /// Checks that the product's tables can be created with each database's character set. Multi-byte
 /// character sets can make index keys too long (facts: databases, character sets). Also checks that
-/// API Manager's statistics can store every name. If they need a conversion, the fact "conversion"
-/// of the result contains its SQL statements.
+/// API Manager's statistics can store every name. If the tables must be converted, the result
+/// lists the SQL statements in CheckResult::facts, under the key "conversion".
 CheckResult checkCharacterSets(const ProbeInput &input, const MySqlServer &server);
 /// Checks the server for read-only mode, an unsuitable sql_mode, refused writes, clock
 /// skew and incomplete sets of tables.
