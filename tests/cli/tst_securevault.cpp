@@ -25,7 +25,7 @@ const QByteArray kBackupAdvice = "still has passwords of Secure Vault in plain t
 } // namespace
 
 /// Tests that DAS Setup never turns Secure Vault on, and leaves an existing vault intact.
-/// tst_keyscommand tests the key that opens the vault.
+/// tst_keydeployment tests the key that opens the vault.
 class TestSecureVault : public QObject {
     Q_OBJECT
 
