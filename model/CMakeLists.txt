@@ -253,6 +253,7 @@ set(sources
     deploy/serverschedule.cpp
     deploy/signinphase.cpp
     deploy/startcommand.cpp
+    deploy/stepcommands.cpp
     deploy/undoschedule.cpp
 )
 
