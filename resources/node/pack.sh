@@ -161,7 +161,8 @@ delete_unchanged_pack() {
     [ "$pack_checksum" = incomplete ] || [ "$pack_checksum" = "$(checksum_of_pack)" ] || return 1
     # The marks of an incomplete folder come first and go last, so that the next run finishes a deletion that was killed.
     sed '1s/.*/incomplete/' "$backups/unpacked" >"$backups/unpacked.tmp" && mv -f -- "$backups/unpacked.tmp" "$backups/unpacked" &&
-        : >"$backups/deleting" && delete_product && rm -rf -- "$backups"
+        : >"$backups/deleting" && delete_product && find "$backups/." ! -name . -prune ! -name unpacked -exec rm -rf -- {} + &&
+        rm -rf -- "$backups"
 }
 
 delete_product() {

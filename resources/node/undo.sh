@@ -76,10 +76,11 @@ keep_current_file() { # BEFORE AFTER PATH
 }
 
 # Deletes the copy of this script from the installation folder once no backup is left, unless a bundle was unzipped there.
+# node.sh goes last, because it lists the other files for the next run if this one is killed.
 remove_script_copy() (
     has_no_backup && cd -- "$home/das-setup" 2>/dev/null && [ ! -e manifest.json ] || exit 0
     # shellcheck disable=SC2046 # The list must be split into names.
-    rm -f -- node.sh $(print_copied_parts) && rmdir -- "$home/das-setup" 2>/dev/null
+    rm -f -- $(print_copied_parts) && rm -f -- node.sh && rmdir -- "$home/das-setup" 2>/dev/null
 )
 
 restore_last_backup() {

@@ -9,6 +9,7 @@
 #include "support/treesnapshot.h"
 
 #include <QDir>
+#include <QDirIterator>
 #include <QProcess>
 #include <QStorageInfo>
 #include <QTemporaryDir>
@@ -31,6 +32,18 @@ folder=${0%/*}
 echo >>"$folder/calls"
 [ "$(wc -l <"$folder/calls")" -lt "$(cat "$folder/limit")" ] || kill -KILL -1
 exec "/bin/${0##*/}" "$@"
+)sh";
+
+/// A wrapper for rm that is killed in the middle of its work. When it is to delete the file whose
+/// path is in the file "limit", it deletes that one first, and kills every process of the
+/// namespace.
+const QByteArray kKilledRm = R"sh(#!/bin/sh
+for operand; do
+    case $operand in -*) continue ;; [!/]*) operand=$PWD/$operand ;; esac
+    file=$(find "$operand" -path "${0%/bin/rm}/homes/receiver?/$(cat "${0%/rm}/limit")" 2>/dev/null)
+    [ -z "$file" ] || { /bin/rm "$file"; kill -KILL -1; exit; }
+done
+exec /bin/rm "$@"
 )sh";
 
 } // namespace
@@ -68,15 +81,43 @@ class TestLocalFaults : public QObject {
         QCOMPARE(QProcess::execute(u"cp"_s, {u"-a"_s, path(u"contents/."_s), folder}), 0);
     }
 
+    /// Returns the paths of all files in the installation folders, including those of the backups.
+    QString remainingFiles() const
+    {
+        QStringList paths;
+        QDirIterator iterator(path(u"homes"_s), QDir::Files | QDir::Hidden,
+                              QDirIterator::Subdirectories);
+        while (iterator.hasNext())
+            paths.append(iterator.next());
+        return paths.join(u' ');
+    }
+
+    /// Changes the plan so that a deployment creates both installation folders.
+    void useMissingFolders()
+    {
+        m_plan.source = path(u"pack"_s);
+        QVERIFY(QDir().rename(m_plan.nodes.first().home, m_plan.source));
+        QVERIFY(QDir(m_plan.nodes.last().home).removeRecursively());
+        QVERIFY_OK(
+            writeFile(test::samplePlanPath(m_folder->path()), planToJson(m_plan), kPublicFileMode));
+    }
+
     /// Runs `command`, and kills it with all its processes at the call `limit` of `program`.
     /// Returns false if the command has ended before that call.
     bool runUntilKilled(const QString &command, int limit, const QString &program = u"mv"_s) const
     {
+        return runWithWrapper(command, program, kKillingWrapper, QByteArray::number(limit));
+    }
+
+    /// Runs `command` with the script `wrapper` in place of `program`, and with `limit` in the file
+    /// "limit". Returns true if the wrapper has killed it.
+    bool runWithWrapper(const QString &command, const QString &program, const QByteArray &wrapper,
+                        const QByteArray &limit) const
+    {
         QDir().mkpath(path(u"bin"_s));
         QFile::remove(path(u"bin/calls"_s));
-        if (!writeFile(path(u"bin/"_s + program), kKillingWrapper,
-                       kPrivateFileMode | QFile::ExeOwner) ||
-            !writeFile(path(u"bin/limit"_s), QByteArray::number(limit), kPrivateFileMode))
+        if (!writeFile(path(u"bin/"_s + program), wrapper, kPrivateFileMode | QFile::ExeOwner) ||
+            !writeFile(path(u"bin/limit"_s), limit, kPrivateFileMode))
             qFatal("cannot write the wrapper");
         QProcess process;
         process.start(u"unshare"_s, QStringList{u"--pid"_s, u"--fork"_s, u"--mount-proc"_s, u"sh"_s,
@@ -184,11 +225,7 @@ private slots:
     {
         QFETCH(const QString, killed);
         QFETCH(const int, stride);
-        m_plan.source = path(u"pack"_s);
-        QVERIFY(QDir().rename(m_plan.nodes.first().home, m_plan.source));
-        QVERIFY(QDir(m_plan.nodes.last().home).removeRecursively());
-        QVERIFY_OK(
-            writeFile(test::samplePlanPath(m_folder->path()), planToJson(m_plan), kPublicFileMode));
+        useMissingFolders();
         QCOMPARE(run(u"deploy"_s).exitCode, int(ExitDone));
         const test::FolderSnapshot newFiles = test::withoutScriptCopies(files());
         int killCount = 0;
@@ -198,12 +235,30 @@ private slots:
                 break;
             const test::CliRun nextRun = run(killed);
             QVERIFY2(nextRun.exitCode == ExitDone, (nextRun.out + nextRun.err).constData());
-            QCOMPARE(
-                test::firstDifference(test::withoutScriptCopies(files()),
-                                      killed == "deploy"_L1 ? newFiles : test::FolderSnapshot()),
-                QString());
+            // The other node is killed at any moment. After its last file is gone, nothing records
+            // that its empty folder was to be removed.
+            QCOMPARE(killed == "deploy"_L1
+                         ? test::firstDifference(test::withoutScriptCopies(files()), newFiles)
+                         : remainingFiles(),
+                     QString());
         }
         QVERIFY(killCount > 3);
+    }
+
+    void undo_finishes_a_deletion_that_was_killed_data()
+    {
+        QTest::addColumn<QByteArray>("deletedFile");
+        QTest::newRow("the script that lists its parts") << "das-setup/node.sh"_ba;
+        QTest::newRow("the record of the unpacked product") << "das-setup-backup/unpacked"_ba;
+    }
+    void undo_finishes_a_deletion_that_was_killed()
+    {
+        QFETCH(const QByteArray, deletedFile);
+        useMissingFolders();
+        QCOMPARE(run(u"deploy"_s).exitCode, int(ExitDone));
+        QVERIFY(runWithWrapper(u"undo"_s, u"rm"_s, kKilledRm, deletedFile));
+        QCOMPARE(run(u"undo"_s).exitCode, int(ExitDone));
+        QCOMPARE(remainingFiles(), QString());
     }
 
     void repeated_undo_goes_back_only_one_deployment()
