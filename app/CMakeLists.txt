@@ -36,7 +36,7 @@ add_library(das_cli STATIC
     cli/waitreporter.cpp
 )
 target_include_directories(das_cli PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
-target_link_libraries(das_cli PUBLIC das_sandbox das_keyring PRIVATE das_options das_resources CLI11::CLI11)
+target_link_libraries(das_cli PUBLIC das_model das_sandbox das_keyring PRIVATE das_options das_resources CLI11::CLI11)
 target_compile_definitions(das_cli PRIVATE DAS_SETUP_VERSION="${PROJECT_VERSION}")
 target_precompile_headers(das_cli REUSE_FROM das_support)
 
@@ -47,7 +47,7 @@ target_link_libraries(das-setup PRIVATE das_cli das_options)
 
 add_executable(das-setup-wizard main.cpp wizardcommand.cpp)
 target_include_directories(das-setup-wizard PRIVATE ${CMAKE_CURRENT_SOURCE_DIR})
-target_link_libraries(das-setup-wizard PRIVATE das_wizard das_resources das_options)
+target_link_libraries(das-setup-wizard PRIVATE das_wizard das_options)
 target_compile_definitions(das-setup-wizard PRIVATE DAS_SETUP_VERSION="${PROJECT_VERSION}")
 
 install(TARGETS das-setup RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR} COMPONENT das-setup)

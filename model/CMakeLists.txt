@@ -1,301 +1,358 @@
-set(sources
-    support/fileio.cpp
-    support/frontend.cpp
-    support/languages.cpp
-    support/oneline.cpp
-    support/posixfile.cpp
-    support/process.cpp
-    support/result.cpp
-    support/sha256.cpp
-    support/shellquote.cpp
-    support/timespan.cpp
-    plan/closestword.cpp
-    plan/clustername.cpp
-    plan/clusterplan.cpp
-    plan/databases.cpp
-    plan/databaseservers.cpp
-    plan/databasetypes.cpp
-    plan/databaseurls.cpp
-    plan/hdfs.cpp
-    plan/hostnames.cpp
-    plan/issue.cpp
-    plan/jsontree.cpp
-    plan/planjson.cpp
-    plan/planjsonwriter.cpp
-    plan/planvalues.cpp
-    plan/pooloptions.cpp
-    plan/sampleplan.cpp
-    plan/secrets.cpp
-    plan/secretsfile.cpp
-    plan/serverlists.cpp
-    plan/settings.cpp
-    plan/sparklinks.cpp
-    plan/sshvalues.cpp
-    plan/storedplan.cpp
-    document/jsonedit.cpp
-    document/planedit.cpp
-    document/propertiesedit.cpp
-    document/secretvalues.cpp
-    document/shelledit.cpp
-    document/shellwords.cpp
-    document/sourcetext.cpp
-    document/textlines.cpp
-    document/xmlcost.cpp
-    document/xmledit.cpp
-    document/xmlescape.cpp
-    document/xmlfragment.cpp
-    document/xmlindex.cpp
-    document/xmlpath.cpp
-    document/xmlreconcile.cpp
-    document/xmlvalue.cpp
-    profile/databasefacts.cpp
-    profile/expand.cpp
-    profile/hostneeds.cpp
-    profile/poolsettings.cpp
-    profile/ports.cpp
-    profile/productfacts.cpp
-    profile/productprofile.cpp
-    profile/profilecatalog.cpp
-    profile/profilereader.cpp
-    profile/purging.cpp
-    profile/startline.cpp
-    profile/strictxmlreader.cpp
-    profile/templatevariables.cpp
-    pack/applications.cpp
-    pack/home.cpp
-    pack/jardownloads.cpp
-    pack/jars.cpp
-    pack/keystore.cpp
-    pack/keystoreinspection.cpp
-    pack/keytool.cpp
-    pack/missingdrivers.cpp
-    pack/packarchive.cpp
-    pack/packfiles.cpp
-    pack/packinspection.cpp
-    pack/packproduct.cpp
-    pack/packsource.cpp
-    pack/partialhome.cpp
-    pack/snapshot.cpp
-    pack/unpack.cpp
-    pack/vaultinspection.cpp
-    pack/ziparchive.cpp
-    pack/zippack.cpp
-    node/nodeagreement.cpp
-    node/nodefiles.cpp
-    node/nodehistory.cpp
-    node/previoushome.cpp
-    change/adminpassword.cpp
-    change/baseline.cpp
-    change/changecalculator.cpp
-    change/clusterkey.cpp
-    change/computechanges.cpp
-    change/fileeditor.cpp
-    change/fileedits.cpp
-    change/keptsnapshots.cpp
-    change/keypair.cpp
-    change/leftbehind.cpp
-    change/linediff.cpp
-    change/ownfiles.cpp
-    change/peerfiles.cpp
-    change/planpaths.cpp
-    change/secretchoice.cpp
-    change/settingeffects.cpp
-    change/vaultnotes.cpp
-    change/withdrawal.cpp
-    rules/clusterrules.cpp
-    rules/connectionrules.cpp
-    rules/databaserules.cpp
-    rules/jarrules.cpp
-    rules/keystorerules.cpp
-    rules/noderules.cpp
-    rules/packrules.cpp
-    rules/portrules.cpp
-    rules/ruletools.cpp
-    rules/sparkrules.cpp
-    rules/sshrules.cpp
-    rules/stockrules.cpp
-    rules/storerules.cpp
-    rules/syncrules.cpp
-    rules/textrules.cpp
-    rules/unusedrules.cpp
-    rules/urlproblems.cpp
-    rules/validate.cpp
-    defaults/derivedvalues.cpp
-    defaults/initialplan.cpp
-    drawing/cards.cpp
-    drawing/diagrampage.cpp
-    drawing/groupgrid.cpp
-    drawing/groups.cpp
-    drawing/portsummary.cpp
-    drawing/primitives.cpp
-    drawing/services.cpp
-    drawing/textmeasure.cpp
-    drawing/topologycolours.cpp
-    drawing/topologylayout.cpp
-    drawing/topologystate.cpp
-    drawing/topologysvg.cpp
-    bundle/ansible.cpp
-    bundle/ansiblevars.cpp
-    bundle/bundle.cpp
-    bundle/clientsteps.cpp
-    bundle/clusterfiles.cpp
-    bundle/connections.cpp
-    bundle/databasescript.cpp
-    bundle/databasesql.cpp
-    bundle/documenttemplate.cpp
-    bundle/handover.cpp
-    bundle/nodebundles.cpp
-    bundle/nodescript.cpp
-    bundle/readiness.cpp
-    bundle/rootfiles.cpp
-    bundle/runbook.cpp
-    bundle/samplepackzip.cpp
-    bundle/snapshotscript.cpp
-    bundle/stagedfolder.cpp
-    bundle/starthere.cpp
-    bundle/wholepack.cpp
-    bundle/zipcopy.cpp
-    bundle/zipentries.cpp
-    bundle/zipwriter.cpp
-    network/blockingsocket.cpp
-    network/http.cpp
-    transport/hostshell.cpp
-    transport/lastingshell.cpp
-    transport/localtransport.cpp
-    transport/processcalls.cpp
-    transport/runfolder.cpp
-    transport/sshconfig.cpp
-    transport/sshrefusal.cpp
-    transport/sshtransport.cpp
-    import/applicationchecks.cpp
-    import/differences.cpp
-    import/filesettings.cpp
-    import/homebalancer.cpp
-    import/homechecks.cpp
-    import/homedatabases.cpp
-    import/homemembers.cpp
-    import/homepurging.cpp
-    import/homeroles.cpp
-    import/homesettings.cpp
-    import/importedhome.cpp
-    import/importhomes.cpp
-    import/peercomparison.cpp
-    import/remainingchanges.cpp
-    import/remoteimport.cpp
-    import/storedplans.cpp
-    cluster/adminaccess.cpp
-    cluster/agreementchecks.cpp
-    cluster/causes.cpp
-    cluster/nodeclient.cpp
-    cluster/clusterissue.cpp
-    cluster/clustermonitor.cpp
-    cluster/clusterstate.cpp
-    cluster/diagnosis.cpp
-    cluster/diagnosismarks.cpp
-    cluster/eventclient.cpp
-    cluster/hostchecks.cpp
-    cluster/indexgap.cpp
-    cluster/measuretables.cpp
-    cluster/nodekeystore.cpp
-    cluster/refusedpassword.cpp
-    cluster/reindex.cpp
-    cluster/remotelog.cpp
-    cluster/restclient.cpp
-    cluster/serverconnection.cpp
-    cluster/servicechecks.cpp
-    cluster/tablemeasurement.cpp
-    cluster/testevent.cpp
-    cluster/testeventrecorder.cpp
-    cluster/testeventstep.cpp
-    cluster/teststream.cpp
-    cluster/verdicts.cpp
-    cluster/workingcopy.cpp
-    cluster/logs/clusterlinks.cpp
-    cluster/logs/clusterverdict.cpp
-    cluster/logs/errorchecks.cpp
-    cluster/logs/indexchecks.cpp
-    cluster/logs/knownerrors.cpp
-    cluster/logs/logfacts.cpp
-    cluster/logs/loggederror.cpp
-    cluster/logs/logreader.cpp
-    cluster/logs/memberchecks.cpp
-    cluster/logs/nodelog.cpp
-    cluster/logs/rolechecks.cpp
-    cluster/logs/startchecks.cpp
-    deploy/batches.cpp
-    deploy/catchup.cpp
-    deploy/changephases.cpp
-    deploy/clones.cpp
-    deploy/comparephase.cpp
-    deploy/deployment.cpp
-    deploy/deploymenthistory.cpp
-    deploy/deploymentrun.cpp
-    deploy/folderdocuments.cpp
-    deploy/folderphases.cpp
-    deploy/formernodes.cpp
-    deploy/indexowners.cpp
-    deploy/localfolders.cpp
-    deploy/nodeprogress.cpp
-    deploy/offlinereview.cpp
-    deploy/outcome.cpp
-    deploy/pendingchanges.cpp
-    deploy/progressmarks.cpp
-    deploy/repairphases.cpp
-    deploy/resumption.cpp
-    deploy/review.cpp
-    deploy/reviewphases.cpp
-    deploy/reviewtexts.cpp
-    deploy/risk.cpp
-    deploy/runidentity.cpp
-    deploy/schedule.cpp
-    deploy/schedulebuilder.cpp
-    deploy/serverphases.cpp
-    deploy/serverschedule.cpp
-    deploy/signinphase.cpp
-    deploy/startcommand.cpp
-    deploy/stepcommands.cpp
-    deploy/undoschedule.cpp
-)
-
-# Each folder becomes a library das_<folder> that links the libraries of the folders listed before it.
-# A test therefore builds only the folders that it needs.
-set(folders ${sources})
-list(TRANSFORM folders REPLACE "/.*" "")
-list(REMOVE_DUPLICATES folders)
-list(FIND folders cluster position)
-list(INSERT folders ${position} services) # This folder lists its own sources, because it also builds helper programs.
-set(below Qt6::Core)
-foreach(folder IN LISTS folders)
-    if(folder STREQUAL "services")
-        add_subdirectory(services)
-        target_link_libraries(das_services PUBLIC ${below})
-        set(below das_services)
-        continue()
-    endif()
-    set(files ${sources})
-    list(FILTER files INCLUDE REGEX "^${folder}/")
+# das_add_model_library(FOLDER FILE...) defines the library das_<FOLDER> from files in that folder, and adds the folder to
+# DAS_MODEL_FOLDERS. A library may use only those that are defined before it; README.md lists them.
+macro(das_add_model_library folder)
+    set(files ${ARGN})
+    list(TRANSFORM files PREPEND ${folder}/)
     add_library(das_${folder} STATIC ${files})
     target_include_directories(das_${folder} PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
-    target_link_libraries(das_${folder} PUBLIC ${below} PRIVATE das_options)
-    if(folder STREQUAL "support")
-        target_precompile_headers(das_support PRIVATE
-            <QByteArray> <QCoreApplication> <QFile> <QHash> <QList> <QMap> <QString> <QStringList> <QStringView>
-            <algorithm> <functional> <memory> <optional>)
-    else()
+    target_link_libraries(das_${folder} PRIVATE das_options)
+    if(DAS_MODEL_FOLDERS)
         target_precompile_headers(das_${folder} REUSE_FROM das_support)
     endif()
-    set(below das_${folder})
-endforeach()
-add_library(das_model INTERFACE) # Links the libraries of all folders.
-target_link_libraries(das_model INTERFACE ${below})
-set(DAS_MODEL_FOLDERS ${folders} PARENT_SCOPE)
+    list(APPEND DAS_MODEL_FOLDERS ${folder})
+endmacro()
 
-target_link_libraries(das_support PRIVATE das_translations)
-target_link_libraries(das_profile PRIVATE das_resources Qt6::Xml)
-target_link_libraries(das_pack PUBLIC PkgConfig::LIBZIP PRIVATE PkgConfig::LIBARCHIVE)
-target_link_libraries(das_bundle PRIVATE yaml-cpp)
-target_link_libraries(das_network PRIVATE Qt6::Network)
-target_link_libraries(das_cluster PRIVATE Qt6::Network Qt6::Xml PkgConfig::SQLITE3)
+das_add_model_library(support
+    fileio.cpp
+    frontend.cpp
+    languages.cpp
+    oneline.cpp
+    posixfile.cpp
+    process.cpp
+    result.cpp
+    sha256.cpp
+    shellquote.cpp
+    timespan.cpp
+)
+target_link_libraries(das_support PUBLIC Qt6::Core PRIVATE das_translations)
+target_precompile_headers(das_support PRIVATE
+    <QByteArray> <QCoreApplication> <QFile> <QHash> <QList> <QMap> <QString> <QStringList> <QStringView>
+    <algorithm> <functional> <memory> <optional>)
+
+das_add_model_library(plan
+    closestword.cpp
+    clustername.cpp
+    clusterplan.cpp
+    databases.cpp
+    databaseservers.cpp
+    databasetypes.cpp
+    databaseurls.cpp
+    hdfs.cpp
+    hostnames.cpp
+    issue.cpp
+    jsontree.cpp
+    planjson.cpp
+    planjsonwriter.cpp
+    planvalues.cpp
+    pooloptions.cpp
+    sampleplan.cpp
+    secrets.cpp
+    secretsfile.cpp
+    serverlists.cpp
+    settings.cpp
+    sparklinks.cpp
+    sshvalues.cpp
+    storedplan.cpp
+)
+target_link_libraries(das_plan PUBLIC das_support)
+
+das_add_model_library(document
+    jsonedit.cpp
+    planedit.cpp
+    propertiesedit.cpp
+    secretvalues.cpp
+    shelledit.cpp
+    shellwords.cpp
+    sourcetext.cpp
+    textlines.cpp
+    xmlcost.cpp
+    xmledit.cpp
+    xmlescape.cpp
+    xmlfragment.cpp
+    xmlindex.cpp
+    xmlpath.cpp
+    xmlreconcile.cpp
+    xmlvalue.cpp
+)
+target_link_libraries(das_document PUBLIC das_support PRIVATE das_plan)
+
+das_add_model_library(profile
+    databasefacts.cpp
+    expand.cpp
+    hostneeds.cpp
+    poolsettings.cpp
+    ports.cpp
+    productfacts.cpp
+    productprofile.cpp
+    profilecatalog.cpp
+    profilereader.cpp
+    purging.cpp
+    startline.cpp
+    strictxmlreader.cpp
+    templatevariables.cpp
+)
+target_link_libraries(das_profile PUBLIC das_support das_plan das_document PRIVATE das_resources Qt6::Xml)
+
+das_add_model_library(pack
+    applications.cpp
+    home.cpp
+    jardownloads.cpp
+    jars.cpp
+    keystore.cpp
+    keystoreinspection.cpp
+    keytool.cpp
+    missingdrivers.cpp
+    packarchive.cpp
+    packfiles.cpp
+    packinspection.cpp
+    packproduct.cpp
+    packsource.cpp
+    partialhome.cpp
+    snapshot.cpp
+    unpack.cpp
+    vaultinspection.cpp
+    ziparchive.cpp
+    zippack.cpp
+)
+target_link_libraries(das_pack
+    PUBLIC das_support das_plan das_document das_profile PkgConfig::LIBZIP
+    PRIVATE das_resources PkgConfig::LIBARCHIVE)
+
+das_add_model_library(node
+    nodeagreement.cpp
+    nodefiles.cpp
+    nodehistory.cpp
+    previoushome.cpp
+)
+target_link_libraries(das_node PUBLIC das_support das_plan das_profile das_pack)
+
+das_add_model_library(change
+    adminpassword.cpp
+    baseline.cpp
+    changecalculator.cpp
+    clusterkey.cpp
+    computechanges.cpp
+    fileeditor.cpp
+    fileedits.cpp
+    keptsnapshots.cpp
+    keypair.cpp
+    leftbehind.cpp
+    linediff.cpp
+    ownfiles.cpp
+    peerfiles.cpp
+    planpaths.cpp
+    secretchoice.cpp
+    settingeffects.cpp
+    vaultnotes.cpp
+    withdrawal.cpp
+)
+target_link_libraries(das_change PUBLIC das_support das_plan das_document das_profile das_pack das_node)
+
+das_add_model_library(rules
+    clusterrules.cpp
+    connectionrules.cpp
+    databaserules.cpp
+    jarrules.cpp
+    keystorerules.cpp
+    noderules.cpp
+    packrules.cpp
+    portrules.cpp
+    ruletools.cpp
+    sparkrules.cpp
+    sshrules.cpp
+    stockrules.cpp
+    storerules.cpp
+    syncrules.cpp
+    textrules.cpp
+    unusedrules.cpp
+    urlproblems.cpp
+    validate.cpp
+)
+target_link_libraries(das_rules PUBLIC das_plan das_profile das_pack PRIVATE das_support das_change)
+
+das_add_model_library(defaults
+    derivedvalues.cpp
+    initialplan.cpp
+)
+target_link_libraries(das_defaults PUBLIC das_plan PRIVATE das_profile das_rules)
+
+das_add_model_library(drawing
+    cards.cpp
+    diagrampage.cpp
+    groupgrid.cpp
+    groups.cpp
+    portsummary.cpp
+    primitives.cpp
+    services.cpp
+    textmeasure.cpp
+    topologycolours.cpp
+    topologylayout.cpp
+    topologystate.cpp
+    topologysvg.cpp
+)
+target_link_libraries(das_drawing PUBLIC das_plan das_profile PRIVATE das_support das_resources)
+
+das_add_model_library(bundle
+    ansible.cpp
+    ansiblevars.cpp
+    bundle.cpp
+    clientsteps.cpp
+    clusterfiles.cpp
+    connections.cpp
+    databasescript.cpp
+    databasesql.cpp
+    documenttemplate.cpp
+    handover.cpp
+    nodebundles.cpp
+    nodescript.cpp
+    readiness.cpp
+    rootfiles.cpp
+    runbook.cpp
+    samplepackzip.cpp
+    snapshotscript.cpp
+    stagedfolder.cpp
+    starthere.cpp
+    wholepack.cpp
+    zipcopy.cpp
+    zipentries.cpp
+    zipwriter.cpp
+)
+target_link_libraries(das_bundle
+    PUBLIC das_support das_plan das_profile das_pack das_change das_drawing
+    PRIVATE das_document das_node das_rules das_resources yaml-cpp)
+
+das_add_model_library(network
+    blockingsocket.cpp
+    http.cpp
+)
+target_link_libraries(das_network PUBLIC das_support PRIVATE Qt6::Network)
+
+das_add_model_library(transport
+    hostshell.cpp
+    lastingshell.cpp
+    localtransport.cpp
+    processcalls.cpp
+    runfolder.cpp
+    sshconfig.cpp
+    sshrefusal.cpp
+    sshtransport.cpp
+)
+target_link_libraries(das_transport PUBLIC das_support PRIVATE das_plan)
+
+das_add_model_library(import
+    applicationchecks.cpp
+    differences.cpp
+    filesettings.cpp
+    homebalancer.cpp
+    homechecks.cpp
+    homedatabases.cpp
+    homemembers.cpp
+    homepurging.cpp
+    homeroles.cpp
+    homesettings.cpp
+    importedhome.cpp
+    importhomes.cpp
+    peercomparison.cpp
+    remainingchanges.cpp
+    remoteimport.cpp
+    storedplans.cpp
+)
+target_link_libraries(das_import
+    PUBLIC das_support das_plan das_profile das_pack das_node das_transport
+    PRIVATE das_document das_change das_rules das_bundle)
+
+add_subdirectory(services) # This folder has its own file, because it also builds helper programs.
+list(APPEND DAS_MODEL_FOLDERS services)
+
+das_add_model_library(cluster
+    adminaccess.cpp
+    agreementchecks.cpp
+    causes.cpp
+    nodeclient.cpp
+    clusterissue.cpp
+    clustermonitor.cpp
+    clusterstate.cpp
+    diagnosis.cpp
+    diagnosismarks.cpp
+    eventclient.cpp
+    hostchecks.cpp
+    indexgap.cpp
+    measuretables.cpp
+    nodekeystore.cpp
+    refusedpassword.cpp
+    reindex.cpp
+    remotelog.cpp
+    restclient.cpp
+    serverconnection.cpp
+    servicechecks.cpp
+    tablemeasurement.cpp
+    testevent.cpp
+    testeventrecorder.cpp
+    testeventstep.cpp
+    teststream.cpp
+    verdicts.cpp
+    workingcopy.cpp
+    logs/clusterlinks.cpp
+    logs/clusterverdict.cpp
+    logs/errorchecks.cpp
+    logs/indexchecks.cpp
+    logs/knownerrors.cpp
+    logs/logfacts.cpp
+    logs/loggederror.cpp
+    logs/logreader.cpp
+    logs/memberchecks.cpp
+    logs/nodelog.cpp
+    logs/rolechecks.cpp
+    logs/startchecks.cpp
+)
+target_link_libraries(das_cluster
+    PUBLIC das_support das_plan das_profile das_pack das_node das_change das_drawing das_bundle das_network das_transport das_services
+    PRIVATE das_rules das_resources Qt6::Network Qt6::Xml PkgConfig::SQLITE3)
+
+das_add_model_library(deploy
+    batches.cpp
+    catchup.cpp
+    changephases.cpp
+    clones.cpp
+    comparephase.cpp
+    deployment.cpp
+    deploymenthistory.cpp
+    deploymentrun.cpp
+    folderdocuments.cpp
+    folderphases.cpp
+    formernodes.cpp
+    indexowners.cpp
+    localfolders.cpp
+    nodeprogress.cpp
+    offlinereview.cpp
+    outcome.cpp
+    pendingchanges.cpp
+    progressmarks.cpp
+    repairphases.cpp
+    resumption.cpp
+    review.cpp
+    reviewphases.cpp
+    reviewtexts.cpp
+    risk.cpp
+    runidentity.cpp
+    schedule.cpp
+    schedulebuilder.cpp
+    serverphases.cpp
+    serverschedule.cpp
+    signinphase.cpp
+    startcommand.cpp
+    stepcommands.cpp
+    undoschedule.cpp
+)
+target_link_libraries(das_deploy
+    PUBLIC das_plan das_profile das_change das_drawing das_bundle das_transport das_cluster
+    PRIVATE das_support das_pack das_services)
+
+# The programs and the tests use nearly all folders, so they link them through this one target.
+add_library(das_model INTERFACE)
+list(TRANSFORM DAS_MODEL_FOLDERS PREPEND das_ OUTPUT_VARIABLE libraries)
+target_link_libraries(das_model INTERFACE ${libraries})
+set(DAS_MODEL_FOLDERS ${DAS_MODEL_FOLDERS} PARENT_SCOPE)
 
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 15)
     # The diff library dtl 1.20 has an error in a template function that is never called. GCC reports it since version 15.

@@ -160,7 +160,7 @@ add_library(das_wizard STATIC
     window/wizardwindow.cpp
 )
 target_include_directories(das_wizard PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
-target_link_libraries(das_wizard PUBLIC das_sandbox das_keyring Qt6::Widgets PRIVATE das_options das_resources
+target_link_libraries(das_wizard PUBLIC das_model das_sandbox das_keyring Qt6::Widgets PRIVATE das_options das_resources
                       Qt6::Concurrent Qt6::Svg)
 target_precompile_headers(das_wizard PRIVATE
     <QApplication> <QBoxLayout> <QHash> <QLabel> <QList> <QPainter> <QString> <QStringList> <QWidget>

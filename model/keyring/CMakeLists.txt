@@ -3,4 +3,4 @@ add_library(das_keyring STATIC
     desktopkeyring.cpp
     keyringkeys.cpp
 )
-target_link_libraries(das_keyring PUBLIC das_plan PRIVATE das_options qt6keychain)
+target_link_libraries(das_keyring PUBLIC das_plan PRIVATE das_support das_options qt6keychain)

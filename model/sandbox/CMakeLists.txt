@@ -4,4 +4,6 @@ add_library(das_localserver STATIC localserver.cpp mariadb.cpp)
 target_link_libraries(das_localserver PUBLIC das_support PRIVATE das_options Qt6::Network)
 
 add_library(das_sandbox STATIC sandbox.cpp sandboxnodes.cpp sandboxplan.cpp sandboxservers.cpp)
-target_link_libraries(das_sandbox PUBLIC das_model das_localserver PRIVATE das_options Qt6::Network)
+target_link_libraries(das_sandbox
+    PUBLIC das_support das_plan das_profile das_change das_localserver
+    PRIVATE das_pack das_node das_rules das_bundle das_services das_options Qt6::Network)

@@ -68,8 +68,10 @@ add_library(das_services STATIC
     svn/svnurl.cpp
 )
 # libsvn_subr is linked without pkg-config, because its .pc file requires development packages that we do not need.
-target_link_libraries(das_services PRIVATE das_options das_wire das_zookeeper
-                      Qt6::Concurrent Qt6::Network PkgConfig::LIBMARIADB PkgConfig::LIBSVN_RA svn_subr-1)
+target_link_libraries(das_services
+    PUBLIC das_support das_plan das_profile das_pack das_change das_drawing das_bundle das_network
+    PRIVATE das_rules das_options das_wire das_zookeeper
+            Qt6::Concurrent Qt6::Network PkgConfig::LIBMARIADB PkgConfig::LIBSVN_RA svn_subr-1)
 target_precompile_headers(das_services PRIVATE
     <QByteArray> <QCoreApplication> <QHash> <QList> <QString> <QStringList> <algorithm> <functional> <memory> <optional>)
 

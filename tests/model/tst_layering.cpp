@@ -12,9 +12,14 @@ namespace das::tst_layering {
 
 namespace {
 
-/// The folders of model/, from the lowest layer to the highest. A source file may include headers
-/// only from its own folder and from earlier ones. CMake defines DAS_MODEL_FOLDERS.
-const QStringList kModelLayers = QStringLiteral(DAS_MODEL_FOLDERS " sandbox keyring").split(u' ');
+/// The folders of model/, from the lowest layer to the highest, each with the libraries that it
+/// links, as in "plan:das_support,das_options". CMake defines DAS_MODEL_LAYERS.
+const QStringList kModelLinks = QStringLiteral(DAS_MODEL_LAYERS).split(u' ', Qt::SkipEmptyParts);
+
+/// The folders of model/ in the same order. A source file may include headers only from its own
+/// folder and from earlier ones.
+const QStringList kModelLayers =
+    QStringList(kModelLinks).replaceInStrings(QRegularExpression(u":.*"_s), {});
 
 /// The folders of wizard/, from the lowest layer to the highest.
 const QStringList kWizardLayers =
@@ -77,6 +82,26 @@ private slots:
                 if (QFile::exists(test::projectRootFolder() + u'/' + top + u'/' + name))
                     QVERIFY2(order.indexOf(name.section(u'/', 0, 0)) <= fileLayerIndex,
                              qPrintable(path + u" includes "_s + name));
+            }
+        }
+    }
+
+    void libraries_link_exactly_the_folders_that_they_include()
+    {
+        for (const QString &entry : kModelLinks) {
+            const QString folder = entry.section(u':', 0, 0);
+            const QStringList libraries = entry.section(u':', 1).split(u',');
+            QSet<QString> includedFolders;
+            for (const QString &path : sourcesBelow(u"model/"_s + folder)) {
+                for (const QString &name : includedHeaders(path))
+                    includedFolders.insert(name.section(u'/', 0, 0));
+            }
+            for (const QString &other : kModelLayers) {
+                QVERIFY2(
+                    other == folder ||
+                        libraries.contains(u"das_"_s + other) == includedFolders.contains(other),
+                    qPrintable(u"%1 must link das_%2 if and only if it includes its headers"_s.arg(
+                        folder, other)));
             }
         }
     }
