@@ -1,6 +1,13 @@
 # Installs the documentation and desktop files, and configures CPack. packaging/package.sh builds the Debian packages.
 set(CMAKE_SKIP_INSTALL_ALL_DEPENDENCY ON) # Packaging must not build the tests.
 set(desktop ${CMAKE_CURRENT_SOURCE_DIR}/desktop)
+set(CPACK_PACKAGE_CONTACT "DAS Setup maintainers <maintainers@das-setup.example>")
+
+# These two files get the version and its date from the top CMakeLists.txt.
+execute_process(COMMAND date -u -R -d ${DAS_RELEASE_DATE} OUTPUT_VARIABLE rfc_release_date OUTPUT_STRIP_TRAILING_WHITESPACE)
+configure_file(debian/changelog.in changelog @ONLY)
+set(metainfo io.github.das_setup.wizard.metainfo.xml)
+configure_file(desktop/${metainfo}.in ${metainfo} @ONLY)
 
 # The installed programs use the system's shared libraries, so they need no RPATH.
 set_target_properties(das-setup das-setup-wizard PROPERTIES INSTALL_RPATH "")
@@ -21,7 +28,7 @@ endfunction()
 
 foreach(program das-setup das-setup-wizard)
     install(FILES debian/copyright DESTINATION share/doc/${program} COMPONENT ${program})
-    das_install_gz(share/doc/${program} ${program} ${CMAKE_CURRENT_SOURCE_DIR}/debian/changelog)
+    das_install_gz(share/doc/${program} ${program} ${CMAKE_CURRENT_BINARY_DIR}/changelog)
     das_install_gz(share/man/man1 ${program} ${DAS_DOCS_DIR}/${program}.1)
     install(FILES ${DAS_DOCS_DIR}/${program} DESTINATION share/bash-completion/completions COMPONENT ${program})
     install(FILES ${DAS_DOCS_DIR}/_${program} DESTINATION share/zsh/vendor-completions COMPONENT ${program})
@@ -31,7 +38,7 @@ endforeach()
 install(DIRECTORY ${PROJECT_SOURCE_DIR}/resources/guide DESTINATION share/doc/das-setup COMPONENT das-setup)
 
 install(FILES ${desktop}/das-setup-wizard.desktop DESTINATION share/applications COMPONENT das-setup-wizard)
-install(FILES ${desktop}/io.github.das_setup.wizard.metainfo.xml DESTINATION share/metainfo COMPONENT das-setup-wizard)
+install(FILES ${CMAKE_CURRENT_BINARY_DIR}/${metainfo} DESTINATION share/metainfo COMPONENT das-setup-wizard)
 install(FILES ${desktop}/das-setup-wizard.xml DESTINATION share/mime/packages COMPONENT das-setup-wizard)
 install(FILES ${PROJECT_SOURCE_DIR}/resources/appicon/das-setup-wizard.svg
         DESTINATION share/icons/hicolor/scalable/apps COMPONENT das-setup-wizard)
@@ -39,7 +46,6 @@ install(FILES ${desktop}/das-setup-wizard-symbolic.svg
         DESTINATION share/icons/hicolor/symbolic/apps COMPONENT das-setup-wizard)
 
 set(CPACK_PACKAGE_VENDOR "The DAS Setup authors")
-set(CPACK_PACKAGE_CONTACT "DAS Setup maintainers <maintainers@das-setup.example>")
 set(CPACK_RESOURCE_FILE_LICENSE ${PROJECT_SOURCE_DIR}/LICENSE)
 set(CPACK_PACKAGE_DIRECTORY ${PROJECT_BINARY_DIR}/packages)
 set(CPACK_COMPONENTS_ALL das-setup das-setup-wizard)

@@ -15,13 +15,8 @@ hardening-check --nocfprotection build/release/app/das-setup build/release/app/d
 # fortified calls.
 hardening-check --nocfprotection --nofortify build/release/libexec/das-setup/das-sql
 
-version=$(dpkg-deb -f build/release/packages/das-setup_*.deb Version)
-for file in packaging/debian/changelog packaging/desktop/*.metainfo.xml; do
-    grep -Eq "^das-setup \\($version\\)|<release version=\"$version\"" "$file" || { echo "$file lacks version $version." >&2; exit 1; }
-done
-
 desktop-file-validate packaging/desktop/*.desktop
-appstreamcli validate --no-net --strict --pedantic packaging/desktop/*.metainfo.xml
+appstreamcli validate --no-net --strict --pedantic build/release/packaging/*.metainfo.xml
 xmllint --noout packaging/desktop/*.xml packaging/desktop/*.svg resources/appicon/*.svg
 
 shellcheck -s bash build/release/docs/das-setup build/release/docs/das-setup-wizard
