@@ -49,12 +49,14 @@ pictures() {
     rm -r "$folder"
 }
 
-# Builds and lints the Debian packages, and tries them in a clean Debian.
+# Builds and lints the Debian packages.
 packages() {
     sh packaging/package.sh
     sh packaging/checkpackage.sh
-    sh packaging/trypackage.sh
 }
+
+# Installs the packages in a clean Debian, and deploys with them.
+installation() { sh packaging/trypackage.sh; }
 
 # Builds the portable download, and tries it in a clean Debian 11.
 portable() {
@@ -99,13 +101,13 @@ readme() {
 # Runs the tests that packaging/test.sh leaves out because they take minutes.
 slow() {
     build_with release all
-    ctest --preset release -L slow -E _exhaustive -j 4
+    ctest --preset release -L slow -LE long -j 4
 }
 
-# Repeats some of the quick tests with other shells, awks, products and sizes.
-exhaustive() {
+# Runs the longest scenarios, and repeats some of the quick tests with other shells, awks, products and sizes.
+long() {
     build_with release all
-    ctest --preset release -R _exhaustive -j "$(nproc)"
+    ctest --preset release -L long -j "$(nproc)"
 }
 
 # Checks that the quick tests depend neither on their order nor on the speed of this computer. They run twice, each time with the

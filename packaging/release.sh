@@ -4,9 +4,8 @@
 # Usage: sh packaging/release.sh
 set -eu
 cd "$(dirname "$0")/.."
-sh packaging/check.sh exhaustive shuffled more_sanitizers threads fuzz readme
-sh packaging/package.sh
-sh packaging/check.sh portable pictures servers years more_clusters reproducible
+sh packaging/check.sh long shuffled more_sanitizers threads fuzz readme
+sh packaging/check.sh packages installation portable pictures servers years more_clusters reproducible
 
 sh packaging/translations.sh
 if grep -c 'type="unfinished"' translations/*.ts | grep -v ':0$'; then

@@ -1,7 +1,7 @@
 /// \file
 /// packaging/test.sh runs each behaviour once. A test that can repeat a behaviour with other
 /// shells, awks, products or sizes does so only in its exhaustive run. The option EXHAUSTIVE of
-/// das_add_test() adds that run, which `packaging/check.sh exhaustive` starts.
+/// das_add_test() adds that run, which `packaging/check.sh long` starts.
 #pragma once
 
 #include <QStringList>
