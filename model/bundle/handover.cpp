@@ -32,7 +32,9 @@ QList<HandoverStep> stepsForServices(const ClusterPlan &plan, const RemainingWor
     if (work.areDatabasesDone)
         steps.append({{},
                       Text::tr("Databases"),
-                      Text::tr("Nothing is left to do. The test found all of them.")});
+                      work.hasDatabaseWarnings
+                          ? Text::tr("The test found all of them, but check its warnings.")
+                          : Text::tr("Nothing is left to do. The test found all of them.")});
     if (!work.startGroups.isEmpty())
         steps.append({u"firewall"_s,
                       Text::tr("Firewall administrator"),
@@ -126,6 +128,10 @@ RemainingWork remainingWork(const ProductProfile &profile, const ClusterPlan &pl
     RemainingWork work{.existingNodes = existingNodes,
                        .isNewCluster = existingNodes.isEmpty(),
                        .areDatabasesDone = readiness.isReady(Databases)};
+    work.hasDatabaseWarnings = std::ranges::any_of(readiness.rows, [](const ReadinessRow &row) {
+        return row.subject == Databases &&
+               row.observation == ReadinessRow::Observation::ReadyWithWarnings;
+    });
     for (QStringList group : firstStartOrder(plan)) {
         group.removeIf([&existingNodes](const QString &id) { return existingNodes.contains(id); });
         if (!group.isEmpty())

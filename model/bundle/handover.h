@@ -16,6 +16,7 @@ struct RemainingWork {
     QList<QStringList> startGroups = {};
     bool isNewCluster = false;
     bool areDatabasesDone = false;
+    bool hasDatabaseWarnings = false;
     bool needsDatabases = false;
     bool needsHBase = false;
     bool needsHdfsFolder = false;

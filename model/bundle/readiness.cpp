@@ -20,6 +20,10 @@ QString observationSentence(const ReadinessRow &row)
         return row.subject == ReadinessRow::Subject::Jars ? Text::tr("No jar is missing.")
                                                           : Text::tr("The connection test passed.");
     case ReadyWithWarnings:
+        if (row.advisedMaxConnections > 0)
+            return Text::tr("The connection test passed with warnings. The server allows too few "
+                            "connections: set max_connections to %1.")
+                .arg(row.advisedMaxConnections);
         return Text::tr("The connection test passed with warnings.");
     case DatabasesNotChecked:
         return Text::tr("The password is right, but the databases were not checked.");

@@ -44,6 +44,8 @@ struct ReadinessRow {
     QStringList names = {};
     QStringList passwordNames = {}; ///< The passwords with which the nodes sign in to the subject.
     QDateTime testedAt = {};        ///< Invalid if the row does not rest on a connection test.
+    /// The value of max_connections that the test recommends, or 0 if the server allows enough.
+    int advisedMaxConnections = 0;
 
     State state() const;
     Action action() const;

@@ -67,6 +67,9 @@ ReadinessRow databaseServerRow(const ClusterPlan &plan, const QList<ProbeReport>
         if (report.check == "databases"_L1 && report.status != ProbeStatus::Skipped &&
             !std::exchange(wereDatabasesChecked, true))
             row.names = unpreparedDatabases(plan, report);
+        if (report.check == "connections"_L1)
+            row.advisedMaxConnections =
+                std::max(row.advisedMaxConnections, report.facts[u"advised"_s].toInt());
     }
     const ProbeReport *driver = reportOfCheck(reports, u"driver"_s);
     if (!row.names.isEmpty())

@@ -97,6 +97,15 @@ private slots:
         QCOMPARE(row.state(), ReadinessRow::State::Failing);
     }
 
+    void database_row_names_a_low_connection_limit()
+    {
+        const ProbeReport limit =
+            databaseReport(u"connections"_s, ProbeStatus::Warned, {{u"advised"_s, 600}});
+        const ReadinessRow row = assess(m_passedReports + QList{limit}).rows.first();
+        QCOMPARE(row.observation, Observation::ReadyWithWarnings);
+        QVERIFY(row.description().contains("set max_connections to 600."_L1));
+    }
+
     void jars_of_a_folder_do_not_count_for_a_bundle_from_the_pack()
     {
         ProbeInput input = m_input;

@@ -89,6 +89,9 @@ private slots:
         QCOMPARE(stepsOf(htmlOf(plan, details)).first(2),
                  QStringList({u"firewall"_s, u"start-receiver1"_s}));
         QVERIFY(textOf(plan, details).contains("Nothing is left to do"_L1));
+        details.readiness.rows[0].observation = ReadinessRow::Observation::ReadyWithWarnings;
+        QVERIFY(!textOf(plan, details).contains("Nothing is left to do"_L1));
+        QVERIFY(textOf(plan, details).contains("check its warnings"_L1));
         details.readiness.rows[0].observation = ReadinessRow::Observation::NotChecked;
         QVERIFY(stepsOf(htmlOf(plan, details)).contains("databases"_L1));
         QVERIFY(!textOf(plan, details).contains("Nothing is left to do"_L1));
