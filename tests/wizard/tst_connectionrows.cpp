@@ -117,6 +117,19 @@ private slots:
         QTEST(formatRows(tests), "rows");
     }
 
+    void unencrypted_connection_has_a_hint()
+    {
+        ConnectionTest test = createConnectionTest(fakeMysqlTest({{u"Server"_s}, {u"TLS"_s}}),
+                                                   ConnectionTestState::Done, {Passed, Skipped});
+        test.reports[1].check = u"tls"_s;
+        QCOMPARE(formatRows({test}), QStringList{u"ok|found 0"_s});
+        test.reports[1].facts = {{u"used"_s, false}};
+        const QList<CheckRow> rows = progressRows({test});
+        QCOMPARE(rows.size(), 2);
+        QCOMPARE(rows.last().state, CheckRow::State::Hint);
+        QCOMPARE(rows.last().title, u"found 1"_s);
+    }
+
     void issues_with_different_advice_are_not_merged()
     {
         QList<ProbeReport> reports;

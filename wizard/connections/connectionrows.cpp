@@ -1,5 +1,6 @@
 #include "connections/connectionrows.h"
 
+#include "services/databases/databasecheck.h"
 #include "services/databases/databasefixes.h"
 #include "services/probecatalog.h"
 #include "services/probestate.h"
@@ -79,6 +80,24 @@ QList<CheckRow> confirmationRows(const ConnectionTest &test)
                      report.check == "sign-in"_L1 && mayCreateDatabases
                          ? Text::tr("The user can sign in and create the databases")
                          : report.summary});
+    }
+    return rows;
+}
+
+/// Returns a hint for each server whose connection is not encrypted. Such a check counts as
+/// skipped, so it has no row among the problems.
+QList<CheckRow> unencryptedConnectionRows(const QList<ConnectionTest> &tests)
+{
+    QList<CheckRow> rows;
+    for (const ConnectionTest &test : tests) {
+        for (const ProbeReport &report : test.reports) {
+            // A check that was skipped after a failure does not have the fact "used".
+            if (report.check == kTlsCheckId && report.status == ProbeStatus::Skipped &&
+                !report.facts[u"used"_s].toBool(true))
+                rows.append({u"unencrypted%1"_s.arg(rows.size()), CheckRow::State::Hint,
+                             tests.size() == 1 ? report.summary : summaryWithServer(report),
+                             withFullStop(report.hint)});
+        }
     }
     return rows;
 }
@@ -174,7 +193,7 @@ QList<CheckRow> progressRows(const QList<ConnectionTest> &tests)
         addRow(u"Unfinished"_s, CheckRow::State::NotChecked, Text::tr("%1: not tested"),
                isTestUnfinished);
     }
-    return rows;
+    return rows + unencryptedConnectionRows(tests);
 }
 
 int advisedMaxConnections(const ProbeReport &report)

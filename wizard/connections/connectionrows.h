@@ -17,7 +17,8 @@ QList<ProbeReport> mergedProblems(const QList<ProbeReport> &reports);
 CheckRow problemRow(const ProbeReport &problem);
 
 /// Returns the rows that say what has passed, what is still running and what was not tested. A
-/// service with several servers has one row for each of these states.
+/// service with several servers has one row for each of these states. A hint follows for each
+/// connection that is not encrypted.
 QList<CheckRow> progressRows(const QList<ConnectionTest> &tests);
 
 /// Returns the value of max_connections that `report` recommends, or 0 if it recommends none.
