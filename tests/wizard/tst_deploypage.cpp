@@ -270,6 +270,7 @@ private slots:
 
         fixture.driver.click(u"returnToReviewButton"_s);
         QVERIFY(fixture.driver.find(u"replaceKeyCheck"_s)->isVisible());
+        QVERIFY(!fixture.driver.detail().contains("Nothing has been"_L1));
     }
 
     void mistyped_password_is_tested_before_any_bundle_is_written()

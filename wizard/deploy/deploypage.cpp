@@ -449,10 +449,10 @@ QString DeployPage::reviewSubtitle() const
 {
     const Review *review = comparison();
     if (review == nullptr || !hasDeployedNodes(*review))
-        return tr("Nothing has been written yet.");
+        return tr("This review changes nothing on the nodes.");
     if (review->isFilesOnly)
         return review->describeBaselines();
-    return tr("Compared with the nodes at %1. Nothing has been changed yet.")
+    return tr("Compared with the nodes at %1. This review changes nothing on them.")
         .arg(review->observedAt.toLocalTime().toString(u"HH:mm"_s));
 }
 
