@@ -35,7 +35,8 @@ struct NodeFailure {
     QString remedy = {}; ///< May be empty.
     /// True if ssh or sudo has failed, rather than the command that was to run on the node.
     bool isUnreachable = false;
-    bool isAccessDenied = false; ///< True if a server has refused the administrator's password.
+    bool isAccessDenied = false;   ///< True if a server has refused the administrator's password.
+    bool dependsOnSshUser = false; ///< True if ssh or sudo has refused the SSH user.
 };
 
 /// A Spark executor process that has exited in the last ten minutes although the WSO2 server on its

@@ -47,9 +47,17 @@ bool hasLoggedFailedConnection(const NodeState &state)
 /// reason.
 NodeOutput toNodeOutput(const HostResult &hostResult)
 {
-    if (!hostResult)
-        return {.failure = NodeFailure{hostResult.error().cause, hostResult.error().remedy, true},
-                .wasConnectionLost = hostResult.error().kind == SshRefusal::Kind::ConnectionLost};
+    if (!hostResult) {
+        using enum SshRefusal::Kind;
+        const SshRefusal &refusal = hostResult.error();
+        return {.failure = NodeFailure{.cause = refusal.cause,
+                                       .remedy = refusal.remedy,
+                                       .isUnreachable = true,
+                                       .dependsOnSshUser = refusal.kind == AccessDenied ||
+                                                           refusal.kind == NeedsSshPassword ||
+                                                           refusal.kind == NeedsSudoPassword},
+                .wasConnectionLost = refusal.kind == ConnectionLost};
+    }
     const auto &[exitCode, output, otherErrors, inputError] = *hostResult;
     NodeOutput result{.exitCode = exitCode, .output = output};
     if (exitCode == 0)

@@ -62,6 +62,7 @@ void NodeProgress::fail(const NodeFailure &failure)
     hasFailed = true;
     message = failure.cause;
     remedy = failure.remedy;
+    dependsOnSshUser = failure.dependsOnSshUser;
     NodeLog log;
     log.beginFile({});
     log.feed((details.join(u'\n') + u'\n').toUtf8());

@@ -60,6 +60,7 @@ struct NodeProgress {
     bool isHostChecked = false;
     QList<HostCheckMessage> checkMessages = {};
     HostKey newHostKey = {}; ///< The key of its host or jump host, if the user has not trusted it.
+    bool dependsOnSshUser = false; ///< True if the failure is that ssh or sudo refused the user.
 
     bool isBusy() const { return !activity.isEmpty(); }
     bool isUnreachable() const { return hasFailed && step == DeploymentStep::Waiting; }

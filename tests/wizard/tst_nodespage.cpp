@@ -493,6 +493,11 @@ void TestNodesPage::host_check_shows_all_obstacles_at_once()
     hostRows()[2].actions.first().trigger();
     QVERIFY(m_driver->find(u"sshOwnerEdit"_s)->hasFocus());
 
+    hosts.setSshError(nodes[0].ip, "ssh: connect to host 10.0.0.1 port 22: Connection refused");
+    clickAndWaitForHostCheck(u"checkHostsButton"_s);
+    QVERIFY2(hostRows()[0].detail.contains("SSH port"_L1), qPrintable(hostRows()[0].detail));
+    QVERIFY(hostRows()[0].actions.isEmpty()); // Another SSH user would not help.
+
     hosts.setSshError(nodes[0].ip, {});
     for (const int index : {1, 2})
         hosts.setCommandFailure(nodes[index].ip, u"check"_s, {});

@@ -295,7 +295,9 @@ private slots:
         fixture.nodes.setSshError(fixture.nodeAddress(u"indexer2"_s),
                                   "ssh: connect to host 10.0.0.6 port 22: Connection refused");
         fixture.checkAgain();
-        fixture.driver.waitForDetail(u"indexer1, indexer2: Cannot sign in"_s);
+        // The hosts have separate rows, because another SSH user can help only on the first.
+        fixture.driver.waitForDetail(u"indexer1: Cannot sign in"_s);
+        fixture.driver.waitForDetail(u"indexer2: Cannot sign in"_s);
         QVERIFY(!fixture.page()->isComplete());
         QVERIFY(fixture.detail().contains(u"ssh-add"_s));
         fixture.driver.saveScreenshot(u"ssh-not-reached"_s);

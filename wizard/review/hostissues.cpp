@@ -133,6 +133,8 @@ QList<HostIssue> issuesOfHost(const NodeProgress &node, qsizetype nodeIndex)
     if (node.hasNewHostKey())
         return {issueForHostKey(node.newHostKey)};
     const QString failure = withFullStop(withFixInstructions(node.message, {node.remedy}));
+    if (node.isUnreachable() && !node.dependsOnSshUser)
+        return {{.summary = Text::tr("Cannot sign in"), .detail = failure}};
     if (node.isUnreachable())
         return {{.summary = Text::tr("Cannot sign in"),
                  .detail = failure,
