@@ -68,6 +68,7 @@ private slots:
         for (
             const QString &part :
             {u"A JDK of Java 8"_s, u"The product pack wso2das-3.0.0.zip"_s,
+             u"Skip this command if the installation folder already contains the product"_s,
              u"for the other nodes (192.0.2.205, 192.0.2.22,"_s,
              u"for the programs that send events: 7611, 7711, 9611, 9711."_s,
              u"repository/components/dropins/svnkit-all-1.8.7.wso2v1.jar"_s,
