@@ -450,6 +450,10 @@ Review reviewOfRun(const DeploymentRun &run)
                   .eventLossWarning = eventLossWarning(run)};
     if (!run.isUndo() && !run.isControllingServers())
         addComparisonOfRun(review, run);
+    if (run.schedule.mixesDatabasePasswords)
+        review.notes.prepend(
+            Text::tr("Stop all servers before you continue. Otherwise they restart one at a time, "
+                     "and the change of the database password can block their start."));
     const QList<PastDeployment> history =
         run.isUndo() ? historyOfPlanNodes(run.state, run.input.plan) : QList<PastDeployment>();
     for (const StepBatch &batch : run.schedule.batches) {

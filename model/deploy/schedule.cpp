@@ -399,6 +399,8 @@ Result<Schedule> schedule(const ClusterPlan &plan, const ClusterState &state,
     result.deployment = scheduleWithDeploymentId.deployment;
     result.resumesDeployment = scheduleWithDeploymentId.resumesDeployment;
     result.stopsAllServers = restartsAllServersAtOnce;
+    result.mixesDatabasePasswords = nodes.replacesPassword && !restartsAllServersAtOnce &&
+                                    builder.nodesInStartOrder().size() > 1;
     result.removedNodes = formerNodes.toForget;
     result.unreachableFormerNodes = formerNodes.unreachable;
     return result;

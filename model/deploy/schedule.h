@@ -105,6 +105,9 @@ struct Schedule {
     bool resumesOperation = false;  ///< True if it only finishes an interrupted undo or restart.
     bool stopsServers = false;      ///< True if a running server stops, even for a restart.
     bool stopsAllServers = false;   ///< True if the whole cluster is down for a while.
+    /// True if a server starts with another database password while others still run with theirs.
+    /// They can block its start (facts: databases, a changed password).
+    bool mixesDatabasePasswords = false;
 };
 
 /// The input of schedule(), besides the plan and the cluster's state.

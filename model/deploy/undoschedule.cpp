@@ -259,6 +259,9 @@ Schedule scheduleUndo(const ClusterPlan &plan, const ClusterState &state, bool m
     Schedule result = builder.takeSchedule(!interrupted.isEmpty());
     result.resumesOperation = !interrupted.isEmpty();
     result.stopsAllServers = restartsAllServersAtOnce;
+    result.mixesDatabasePasswords = nodes.restoresDatabasePassword && !restartsAllServersAtOnce &&
+                                    nodes.nodesToRestart.size() > 1 &&
+                                    std::ranges::any_of(state.nodes, &NodeState::isRunning);
     result.removedNodes = removedNodes;
     return result;
 }

@@ -317,6 +317,14 @@ private slots:
                  u"install r1 r2 i1, stop r1 r2 i1, start r1, start r1 r2, start i1"_s);
     }
 
+    void rolling_restart_with_a_new_database_password_is_marked()
+    {
+        changeFileOnAllNodes({u"master-datasources.xml"_s, EditEffect::NeedsRestart, true});
+        QVERIFY(currentSchedule().mixesDatabasePasswords);
+        m_input.areDatabasePasswordsTested = true;
+        QVERIFY(!currentSchedule().mixesDatabasePasswords);
+    }
+
     void change_that_splits_a_running_cluster_stops_all_servers()
     {
         changeFileOnAllNodes({u"axis2.xml"_s, EditEffect::SplitsCluster});
@@ -382,6 +390,8 @@ private slots:
         }
         QCOMPARE(describeBatches(scheduleUndo(m_plan, m_state, true)),
                  u"lock r1 r2 i1, stop r1 r2, restore r1 r2, start r1 r2"_s);
+        QVERIFY(!scheduleUndo(m_plan, m_state, true).mixesDatabasePasswords);
+        QVERIFY(scheduleUndo(m_plan, m_state, false).mixesDatabasePasswords);
     }
 
     void manual_installation_is_undone_before_the_earlier_deployment()

@@ -338,6 +338,7 @@ private:
                                            u"deploy"_s, {kYes, u"--no-databases"_s});
         VERIFY_EXIT(deployRun, ExitIssuesFound);
         VERIFY_PRINTS(deployRun, "The database password changes.");
+        VERIFY_PRINTS(deployRun, "Stop all servers before you continue.");
         VERIFY_PRINTS(deployRun, "The new database password was not written");
         QVERIFY(!(deployRun.out + deployRun.err).contains("Passw0rd"));
         QCOMPARE(startAndStopCount(), countBefore);
