@@ -1,6 +1,7 @@
 #include "bundle/databasescript.h"
 
 #include "bundle/databasesql.h"
+#include "plan/databases.h"
 #include "plan/databaseservers.h"
 #include "support/shellquote.h"
 
@@ -47,6 +48,31 @@ QString commentedOutCommands(const QString &title, const QString &commands)
            QString(commands).replace(nonEmptyLineStartRegex, u"# "_s);
 }
 
+/// Returns a command that prints a warning if a JDBC URL of the plan turns on TLS, or else an empty
+/// string. The script cannot demand TLS itself, because the clients of MySQL and MariaDB have the
+/// same name but different options, and no client reads Java's truststores.
+QString unenforcedTlsWarning(const ClusterPlan &plan)
+{
+    static const QRegularExpression tlsParameterRegex(
+        u"[?&;](sslMode=(require|verify)|(useSSL|requireSSL|ssl|encrypt)=(true|yes|strict))"_s,
+        QRegularExpression::CaseInsensitiveOption);
+    QStringList urls;
+    for (const NodePlan &node : plan.nodes) {
+        if (!node.database.isEmpty())
+            urls.append(jdbcUrl(plan, node));
+    }
+    for (const SharedDatabase &shared : sharedDatabases()) {
+        const Database &database = plan.databases.*shared.member;
+        if (shared.isNeededBy(plan) && database.isPlanned())
+            urls.append(jdbcUrl(plan, database));
+    }
+    if (urls.filter(tlsParameterRegex).isEmpty())
+        return {};
+    return u"echo 'Warning: Before you enter the password, set up your database client to require "
+           "TLS, for example in ~/.my.cnf or with PGSSLMODE. The plan asks for TLS, but this "
+           "script does not enforce it.' >&2\n"_s;
+}
+
 QString commandsForDatabaseServer(const ProductProfile &profile, ClusterPlan plan,
                                   const QString &sqlFile)
 {
@@ -64,7 +90,7 @@ QString commandsForDatabaseServer(const ProductProfile &profile, ClusterPlan pla
                   shellQuoted(u"%1, %2"_s.arg(connection.host, connection.user)),
                   environmentVariable);
     const QString commands =
-        passwordPrompt +
+        unenforcedTlsWarning(plan) + passwordPrompt +
         withoutPasswordPrompt(createDatabasesCommand(plan, u"\"$here\"/"_s + sqlFile)) + u'\n' +
         tableCreationCommands(profile, plan);
     return hasHost ? u"\n# %1\n"_s.arg(connection.type->title) + commands

@@ -205,6 +205,31 @@ private slots:
                             u"-i dbscripts/mssql.sql"_s);
     }
 
+    void script_warns_before_the_password_prompt_that_it_does_not_enforce_tls_data()
+    {
+        QTest::addColumn<QString>("type");
+        QTest::addColumn<QString>("parameters");
+        QTest::addColumn<bool>("warns");
+        QTest::newRow("MySQL without TLS") << u"mysql"_s << u"useSSL=false"_s << false;
+        QTest::newRow("Connector/J 5") << u"mysql"_s << u"useSSL=true&requireSSL=true"_s << true;
+        QTest::newRow("Connector/J 8") << u"mysql"_s << u"sslMode=VERIFY_IDENTITY"_s << true;
+        QTest::newRow("optional TLS") << u"postgresql"_s << u"sslmode=prefer"_s << false;
+        QTest::newRow("PostgreSQL") << u"postgresql"_s << u"sslmode=require"_s << true;
+        QTest::newRow("SQL Server") << u"sqlserver"_s << u"encrypt=true"_s << true;
+    }
+    void script_warns_before_the_password_prompt_that_it_does_not_enforce_tls()
+    {
+        QFETCH(const QString, type);
+        QFETCH(const QString, parameters);
+        QFETCH(const bool, warns);
+        ClusterPlan plan = planWithDatabaseType(type);
+        plan.connection().urlOptions = parameters;
+        const QString script = databaseCreationScript(*profileById(plan.product), plan);
+        const qsizetype prompt = script.indexOf("\nask "_L1);
+        QVERIFY2(prompt > 0, qPrintable(script));
+        QCOMPARE(script.first(prompt).contains("this script does not enforce it"_L1), warns);
+    }
+
     /// The generated script must always pass a host to the database client. Otherwise, a client
     /// such as mysql would create the databases on localhost.
     void script_never_creates_databases_on_the_wrong_server()
