@@ -91,6 +91,9 @@ struct ChangeSet {
     /// True if a bundle leaves a node that was deployed before its administrator's password.
     bool keepsAdminPassword = false;
     bool keepsKey = false; ///< True if a bundle leaves such a node its key.
+    /// The Secure Vault aliases of the datasources that keep their passwords while a new datasource
+    /// gets its own.
+    QStringList keptDatasourceAliases = {};
 
     /// True if the node gets its whole configuration, because it has none of this cluster so far.
     bool isNew = false;

@@ -336,7 +336,7 @@ Result<ChangeSet> NodeChangeCalculator::applyEdits(const NodePlan &node)
     changes.nodeId = node.id;
     changes.isNew = m_origin.isNew;
     QList<FileEdits> edits = applicableEdits(templateVariables);
-    const QStringList refusedAliases = removeVaultedPasswords(node, edits);
+    const QStringList refusedAliases = removeVaultedPasswords(node, edits, changes);
     for (const FileEdits &file : std::as_const(edits)) {
         if (const Result<> applyResult = applyEditsToFile(file, roleSystemProperties, changes);
             !applyResult)
@@ -353,11 +353,7 @@ Result<ChangeSet> NodeChangeCalculator::applyEdits(const NodePlan &node)
     if (const Result<> addResult = addKeystoreChanges(changes); !addResult)
         return tl::unexpected(addResult.error());
     if (!refusedAliases.isEmpty())
-        changes.refusalReason =
-            Text::tr("%1 has these passwords in Secure Vault, where DAS Setup cannot change or "
-                     "compare them: %2. Change them, and any new user, on the node, and run "
-                     "ciphertool.sh. Then deploy without passing these passwords")
-                .arg(node.id, refusedAliases.join(u", "_s));
+        changes.refusalReason = describeVaultedPasswords(node.id, refusedAliases);
     if (!m_origin.isNew && !changes.files.isEmpty())
         changes.effects = compareSettings(m_profile, m_pack, withChanges(m_pack, changes.files));
     changes.notes +=
@@ -425,9 +421,11 @@ bool NodeChangeCalculator::needsOnlyPlainDatabasePasswords(const NodePlan &node)
 
 /// Removes the edits that write a password into an element with a Secure Vault alias, where the
 /// server would ignore it. Returns the aliases whose passwords were meant to change. A password
-/// that was only given because another datasource needs it is not meant to change.
+/// that was only given because another datasource needs it is not meant to change, and its
+/// aliases are recorded in `changes` instead.
 QStringList NodeChangeCalculator::removeVaultedPasswords(const NodePlan &node,
-                                                         QList<FileEdits> &files)
+                                                         QList<FileEdits> &files,
+                                                         ChangeSet &changes)
 {
     QStringList aliases;
     QStringList datasourceAliases;
@@ -446,9 +444,18 @@ QStringList NodeChangeCalculator::removeVaultedPasswords(const NodePlan &node,
             return !alias.isEmpty();
         });
     }
-    return datasourceAliases.isEmpty() || (!m_origin.isNew && needsOnlyPlainDatabasePasswords(node))
-               ? aliases
-               : aliases + datasourceAliases;
+    if (datasourceAliases.isEmpty() || m_origin.isNew || !needsOnlyPlainDatabasePasswords(node))
+        return aliases + datasourceAliases;
+    changes.keptDatasourceAliases = datasourceAliases;
+    return aliases;
+}
+
+QString describeVaultedPasswords(const QString &nodeId, const QStringList &aliases)
+{
+    return Text::tr("%1 has these passwords in Secure Vault, where DAS Setup cannot change or "
+                    "compare them: %2. Change them, and any new user, on the node, and run "
+                    "ciphertool.sh. Then deploy without passing these passwords")
+        .arg(nodeId, aliases.join(u", "_s));
 }
 
 Result<> NodeChangeCalculator::addKeystoreChanges(ChangeSet &changes)

@@ -72,7 +72,8 @@ private:
     Result<> prepareKeystoreEdits(TemplateVariables &templateVariables);
     QList<FileEdits> applicableEdits(const TemplateVariables &templateVariables);
     bool needsOnlyPlainDatabasePasswords(const NodePlan &node);
-    QStringList removeVaultedPasswords(const NodePlan &node, QList<FileEdits> &files);
+    QStringList removeVaultedPasswords(const NodePlan &node, QList<FileEdits> &files,
+                                       ChangeSet &changes);
     Result<> addKeystoreChanges(ChangeSet &changes);
     Result<> applyEditsToFile(const FileEdits &file, const QStringList &roleSystemProperties,
                               ChangeSet &nodeChanges);
@@ -118,5 +119,8 @@ QStringList missingRequiredPasswordNames(const ClusterPlan &plan, const Secrets 
 
 /// Returns the names of the passwords that are optional because a node may already have them.
 QStringList optionalSecretNames(const ClusterPlan &plan);
+
+/// Returns the reason for refusing to change the passwords that a node has in Secure Vault.
+QString describeVaultedPasswords(const QString &nodeId, const QStringList &aliases);
 
 } // namespace das

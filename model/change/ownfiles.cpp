@@ -212,6 +212,10 @@ Result<ChangeSet> OwnFilesComparison::changesWith(const ChosenSecrets &secrets) 
     if (m_storedPlan && changes->refusalReason.isEmpty())
         changes->refusalReason = reasonToKeepDatabase(m_input, *m_storedPlan, after);
     describePasswordChanges(*changes);
+    if (!changes->keptDatasourceAliases.isEmpty() &&
+        changes->effects.changedPasswordNames.contains(kDatabasePasswordName))
+        changes->refusalReason =
+            describeVaultedPasswords(m_node.id, changes->keptDatasourceAliases);
     changes->notes += secureVaultNotes(m_profile, m_input.plan, m_files.current(), *changes);
     for (const FileChange &file : std::as_const(changes->files)) {
         if (overwritesEdit(file, files, m_profile, m_origin.isManaged))

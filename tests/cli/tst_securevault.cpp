@@ -182,6 +182,16 @@ private slots:
         DAS_RUN_STEP(verifyVaultIsIntact());
     }
 
+    void new_datasource_does_not_allow_a_change_of_a_password_in_the_vault()
+    {
+        DAS_RUN_STEP(deployAndEncrypt());
+        m_pair->plan.databases.configRegistry.name = u"config_db"_s;
+        qputenv(kDatabasePasswordVariable, "another");
+        DAS_RUN_STEP(verifyRefusal(u"deploy --local --yes"_s, "compare them: Shared."));
+        qputenv(kDatabasePasswordVariable, kDatabasePassword);
+        DAS_RUN_STEP(succeed(u"deploy --local --yes"_s));
+    }
+
     void setting_with_an_alias_is_not_withdrawn()
     {
         m_pair->plan.databases.configRegistry.name = u"config_db"_s;
