@@ -30,6 +30,22 @@ bool hasDeploymentUnknownTo(const NodeHistory &history, const NodeState &other)
     });
 }
 
+/// Returns, by node, the passwords in those folders on this computer that the user has skipped.
+QMap<QString, Secrets> passwordsInSkippedFolders(const DeploymentRun &run)
+{
+    QMap<QString, Secrets> passwordsByNode;
+    for (const Baseline &baseline : run.baselines) {
+        if (baseline.kind != BaselineKind::Folder ||
+            !run.request.skippedNodes.contains(baseline.node.id))
+            continue;
+        if (const Result<NodeFiles> files = openBaseline(baseline, *run.input.profile);
+            files && !files->isMasked())
+            passwordsByNode[baseline.node.id] =
+                installedPasswords(run.input, baseline.node, *files);
+    }
+    return passwordsByNode;
+}
+
 class PasswordComparison {
 public:
     explicit PasswordComparison(DeploymentRun &run);
@@ -194,10 +210,12 @@ void PasswordComparison::noteRemainingDifferences()
     const auto copiesPeer = [](const PendingChanges &pending) {
         return !pending.changes.peerId.isEmpty();
     };
+    QMap<QString, Secrets> passwordsByNode = m_passwordsByNode;
+    passwordsByNode.insert(passwordsInSkippedFolders(m_run));
     for (const QString &name : std::as_const(m_names)) {
         QHash<QString, QStringList> nodesByValue;
         for (const Baseline &baseline : std::as_const(m_run.baselines)) {
-            const QString value = m_passwordsByNode.value(baseline.node.id).value(name);
+            const QString value = passwordsByNode.value(baseline.node.id).value(name);
             if (!value.isEmpty() && !baseline.missedPasswords.contains(name))
                 nodesByValue[value].append(baseline.node.id);
         }

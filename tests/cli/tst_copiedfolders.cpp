@@ -174,6 +174,19 @@ private slots:
         verify(m_pair->deploy(), ExitUsage, "use --yes to confirm");
     }
 
+    void single_folder_is_told_that_its_password_differs_from_a_skipped_one()
+    {
+        const QStringList options{u"--local"_s, u"--yes"_s, u"--node"_s};
+        const CliRun sameRun = m_pair->run(u"deploy"_s, options + QStringList{u"node2"_s});
+        QVERIFY(!(sameRun.out + sameRun.err).contains("different values"));
+        qputenv("DAS_SETUP_ADMIN_PASSWORD", "second-secret");
+        verify(m_pair->run(u"deploy"_s, options + QStringList{u"node1"_s}));
+        qunsetenv("DAS_SETUP_ADMIN_PASSWORD");
+        verify(m_pair->run(u"deploy"_s, options + QStringList{u"node2"_s}), ExitDone,
+               "different values for admin.password (node1 | node2)");
+        QVERIFY(m_pair->file(u"user-mgt.xml"_s, u"node2"_s).contains("first-secret"));
+    }
+
     void folder_that_needed_no_change_has_missed_nothing()
     {
         m_pair->plan.nodes.last().hostName = u"another.example.com"_s;
