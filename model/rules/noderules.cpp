@@ -470,7 +470,8 @@ void checkNewNodeLacksTemplate(const RuleInput &input, Issues &issues)
                                             ? existingNodes.first().id
                                             : nodeWithSameRoles->id;
         issues.add(nodePlanKey(i, "like"_L1),
-                   Text::tr("%1 would start from the original files").arg(nodeLabel(input.plan, i)),
+                   Text::tr("If %1 is a new node, it would start from the original files")
+                       .arg(nodeLabel(input.plan, i)),
                    Text::tr("It would lack the keystores, user stores and jars of the others."),
                    makeNodeFix(Text::tr("Take the settings of %1").arg(suggestedNodeId), i,
                                [suggestedNodeId](NodePlan &changed) {

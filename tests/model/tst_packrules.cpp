@@ -293,7 +293,8 @@ QList<Trace> tracesOfEarlierUse()
                addInspectionForNode(plan, packs, 0).editedFiles = {u"a"_s};
            });
     addRow("a new node beside nodes that were set up by hand",
-           {u"warning node.like.missing nodes/3/like"_s}, u"original files"_s,
+           {u"warning node.like.missing nodes/3/like"_s},
+           u"is a new node, it would start from the original files"_s,
            [addInspectionForNode](ClusterPlan &plan, PackInspectionResults &packs) {
                for (const int index : {0, 1, 2}) {
                    PackInspectionResult &home = addInspectionForNode(plan, packs, index);
