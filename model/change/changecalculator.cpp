@@ -381,6 +381,8 @@ Result<ChangeSet> ChangeCalculator::changesFromPeer(const NodePlan &node, const 
                     bytesOrEmpty(original.current(), m_profile.launcher))
                 changes.notes.append(Text::tr("%1 is not copied, because %2 has other roles")
                                          .arg(m_profile.launcher, peerNode.id));
+            changes.notes +=
+                uncopiedEmptyFileNotes(m_profile, peerNode.id, *peerFiles, original.current());
             return addCopiedFiles(m_profile, m_input.plan, peerNode, *copies, original.current(),
                                   changes)
                 .map([&changes] { return changes; });

@@ -312,6 +312,33 @@ Result<Snapshot> filesToCopyFromPeer(const ProductProfile &profile, const Cluste
     return files;
 }
 
+QStringList uncopiedEmptyFileNotes(const ProductProfile &profile, const QString &peerId,
+                                   const NodeFiles &peerFiles, const PackSource &originalPack)
+{
+    QStringList paths;
+    if (peerFiles.snapshot() == nullptr) {
+        const QDir root(peerFiles.current().describe({}));
+        QDirIterator files(root.filePath(profile.configuration), QDir::Files,
+                           QDirIterator::Subdirectories);
+        while (files.hasNext()) {
+            if (const QFileInfo file = files.nextFileInfo(); file.size() == 0)
+                paths.append(root.relativeFilePath(file.filePath()));
+        }
+        paths.sort();
+    } else if (!peerFiles.isMasked()) {
+        paths = peerFiles.snapshot()->files.keys(QByteArray());
+    }
+    QStringList notes;
+    for (const QString &path : std::as_const(paths)) {
+        const std::optional<PackFile> original = originalPack.read(path).value_or(std::nullopt);
+        if (path.startsWith(profile.configuration + u'/') &&
+            isCopiedFromTemplateNode(profile, path) && (!original || !original->bytes.isEmpty()))
+            notes.append(
+                Text::tr("The empty file %1 is not copied; copy it from %2").arg(path, peerId));
+    }
+    return notes;
+}
+
 Result<> addCopiedFiles(const ProductProfile &profile, const ClusterPlan &plan,
                         const NodePlan &peer, const Snapshot &files, const PackSource &originalPack,
                         ChangeSet &changes)

@@ -30,6 +30,11 @@ Result<Snapshot> filesToCopyFromPeer(const ProductProfile &profile, const Cluste
                                      const NodePlan &peer, const NodeFiles &peerFiles,
                                      const QList<FileChange> &withdrawn, const NodePlan &node);
 
+/// Returns a note for each empty configuration file of a peer, unless `originalPack` has it empty
+/// too. Such a file cannot be copied, because a FileChange without content deletes its file.
+QStringList uncopiedEmptyFileNotes(const ProductProfile &profile, const QString &peerId,
+                                   const NodeFiles &peerFiles, const PackSource &originalPack);
+
 /// Makes `changes`, which start from the copied `files` of `peer`, start from `originalPack`, and
 /// adds notes about what is not copied. Masked files cannot be copied, so `changes` then only
 /// show how the node differs from its peer. Fails if a file cannot be read.

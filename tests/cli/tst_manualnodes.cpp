@@ -263,6 +263,18 @@ private slots:
         QCOMPARE((run.out + run.err).count("is not copied; copy it from indexer1"), 1);
     }
 
+    void empty_file_not_copied_to_a_new_node_is_reported()
+    {
+        simulateManualSetup();
+        addNewNodeCopiedFrom(u"indexer1"_s);
+        createFile(home(u"indexer1"_s) + kConfFolder + u"empty.properties"_s, {});
+        savePlan();
+        const CliRun run = runCliCommand({u"deploy"_s, u"--local"_s, planFile()});
+        QCOMPARE((run.out + run.err)
+                     .count("The empty file repository/conf/empty.properties is not copied"),
+                 1);
+    }
+
     void unmasked_snapshot_gives_bundles_for_both_nodes_without_stray_files()
     {
         simulateManualSetup();
