@@ -151,6 +151,13 @@ void CommandContext::suggestNextCommand(const QString &command) const
 
 bool CommandContext::write(const QString &path, const QByteArray &bytes)
 {
+    if (path == "-"_L1) {
+        reportError(
+            ExitUsage,
+            {Text::tr(
+                "--out: enter a file name. The name \"-\" for standard output is not supported")});
+        return false;
+    }
     const Result<bool> wasBackupCopyMade = writeFileWithBackupCopy(path, bytes);
     if (!wasBackupCopyMade)
         reportError(ExitFailure, wasBackupCopyMade.error());
