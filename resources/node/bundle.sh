@@ -197,7 +197,8 @@ review_with_administrator() {
     if [ -z "$skips_host_check" ]; then
         results=$(find_java && is_for_deployment=1 && print_checks)
         say "$results" | grep -v '^ok '
-        ! say "$results" | grep -q '^failed ' || say "Fix the failed checks before you start the server."
+        failed_host_checks=$(say "$results" | grep '^failed ')
+        [ -z "$failed_host_checks" ] || say "Fix the failed checks before you start the server."
     fi
     [ -z "$is_confirmed" ] && [ -t 0 ] || return 0
     call_as_owner list_pending
@@ -237,4 +238,6 @@ finish_with_administrator() {
     offer_root_steps
     [ -n "$porcelain" ] || [ -z "$(server_process)" ] || say "The server is running. It reads changed files when it restarts."
     if_included note_kept_key
+    # The failed checks are repeated, because the list of changed files has pushed them out of view.
+    [ -z "${failed_host_checks:-}" ] || say "The host check has failed. Fix this before you start the server:$newline$failed_host_checks"
 }

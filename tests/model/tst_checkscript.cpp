@@ -271,6 +271,23 @@ private slots:
                  qPrintable(deployment.output));
     }
 
+    void installation_ends_with_the_failed_host_checks()
+    {
+        m_fixture->isRunByDasSetup = false;
+        m_fixture->chownInstallationFolder(1); // The server's user needs a name.
+        m_fixture->regenerateBundle();
+        QProcess install; // The fixture would skip the host check.
+        install.start(u"sh"_s, {m_fixture->script(), u"install"_s, u"--java-home"_s,
+                                u"/missing/jdk"_s, m_fixture->home});
+        QVERIFY(install.waitForFinished(-1));
+        QCOMPARE(install.exitCode(), 0);
+        const QString output = QString::fromUtf8(install.readAll());
+        const QString ending = output.section("The host check has failed."_L1, 1);
+        QVERIFY2(ending.contains("/missing/jdk/bin/java is missing"_L1) &&
+                     !ending.contains("Backup: "_L1),
+                 qPrintable(output));
+    }
+
     void java_of_the_installation_is_remembered_until_the_plan_names_another_data()
     {
         test::addShellRows();
