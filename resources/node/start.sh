@@ -94,6 +94,12 @@ is_waiting_for_leader() {
     [ $((now - leader_found_at)) -gt $((timeout < 240 ? timeout / 2 : 120)) ]
 }
 
+# An administrator is told where to look. DAS Setup adds its own advice, which it derives from the log.
+report_ended_server() {
+    [ -n "$porcelain" ] && log_advice='' || log_advice=". To see why, read $log_file"
+    print_error "the server has ended$log_advice"
+}
+
 watch_start() {
     begin=$(date +%s)
     last_progress=$begin leader_found_at=$begin was_server_seen=0
@@ -108,7 +114,7 @@ watch_start() {
         elif [ -n "$server" ]; then
             was_server_seen=1
         elif [ "$was_server_seen" = 1 ] || [ -n "$log_matches" ]; then
-            print_error "the server has ended" && return 1
+            report_ended_server && return 1
         elif [ $((now - begin)) -gt 60 ]; then
             start_advice="run this in $home without \"start\": $current_command"
             [ -z "$unit" ] || start_advice="run: journalctl -u $unit"
@@ -163,7 +169,7 @@ wait_until_ready() {
         now=$(date +%s) deployment_count=$(print_new_log | grep -a -c -i 'deploy\(ed\|ing\) ')
         [ "$deployment_count" = "$previous_count" ] || previous_count=$deployment_count last_progress=$now
         if [ -z "$(server_process)" ]; then
-            print_error "the server has ended" && return 1
+            report_ended_server && return 1
         elif [ $((now - last_progress)) -gt $((timeout < 180 ? timeout : 180)) ] || [ $((now - begin)) -gt $((2 * timeout)) ]; then
             print_result warning "the server runs, but its log does not show that it $awaited_part" && return 0
         fi
