@@ -35,11 +35,10 @@ namespace {
 QVariantList nodeTableValues(const ProductProfile *profile, const ClusterPlan &plan,
                              const QList<ChangeSet> &changes)
 {
-    QList<QList<EffectivePort>> ports = effectivePortsPerNode(plan, profile);
     QVariantList rows;
     for (const NodePlan &node : plan.nodes) {
-        QList<EffectivePort> &nodePorts = ports[rows.size()];
-        nodePorts.removeIf([](const EffectivePort &port) { return port.peerKind == "local"_L1; });
+        const QList<EffectivePort> nodePorts =
+            profile != nullptr ? portsToOpen(*profile, plan, node) : QList<EffectivePort>();
         const auto own = std::ranges::find(changes, node.id, &ChangeSet::nodeId);
         const bool areRolesInScript = own != changes.end() && own->areRolesSetInStartScript;
         rows.append(QVariantMap{

@@ -97,6 +97,11 @@ private slots:
         QVERIFY(!textOf(plan, details).contains("Nothing is left to do"_L1));
     }
 
+    void node_table_has_both_ports_of_the_spark_block_manager()
+    {
+        QVERIFY(textOf(m_plan, {}).contains("12000, 12001, "_L1));
+    }
+
     void existing_cluster_is_only_changed()
     {
         ClusterPlan plan = m_plan;
