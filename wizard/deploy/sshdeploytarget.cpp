@@ -187,7 +187,7 @@ QList<CheckRow> SshDeployTarget::rowsForChangesToHosts() const
     if (sentences.isEmpty() || DeploymentState::of(session()).isKnownAsDeployed())
         return {};
     return {{u"changesToHosts"_s, CheckRow::State::Hint,
-             tr("The hosts are changed where they allow it"), sentences.join(u' ')}};
+             tr("With root or sudo, the deployment also changes the hosts"), sentences.join(u' ')}};
 }
 
 /// Deployed nodes have their jars already, unless the kind of a service changes. A failed check can
