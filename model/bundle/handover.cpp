@@ -1,9 +1,11 @@
 #include "bundle/handover.h"
 
+#include "bundle/clientsteps.h"
 #include "bundle/databasescript.h"
 #include "bundle/databasesql.h"
 #include "bundle/runbook.h"
 #include "node/previoushome.h"
+#include "pack/keystoreinspection.h"
 #include "pack/keytool.h"
 #include "plan/databaseservers.h"
 #include "profile/startline.h"
