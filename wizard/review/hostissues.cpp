@@ -53,7 +53,8 @@ constexpr std::array kHostMessageWordings{
                        "nodes/%1/heapSize"},
     HostMessageWording{"the clock ", QT_TRANSLATE_NOOP("das", "Clock is not synchronized")},
     HostMessageWording{"are in use by other programs", kPortInUse, "nodes/%1/portOffset"},
-    HostMessageWording{"is in use by another program", kPortInUse, "nodes/%1/port"},
+    // The cluster port and the other ports have different settings, and this can be either.
+    HostMessageWording{"is in use by another program", kPortInUse},
     HostMessageWording{
         "this host does not have the address", QT_TRANSLATE_NOOP("das", "Address does not match"),
         "nodes/%1/ip",
