@@ -139,7 +139,7 @@ watch_start() {
             is_cluster_stuck=1
             print_error "the start is stuck, but not because of this node's files: stop all nodes, then start them" && return 1
         elif [ $((now - begin)) -gt "$timeout" ]; then
-            print_error "the server has not logged \"$goal\" within $timeout s. If it needs longer, increase ssh/timeoutSeconds in the plan" && return 1
+            print_error "the server has not logged \"$goal\" within $timeout s. If it needs longer, increase ssh/timeoutSeconds in the plan file" && return 1
         fi
     done
 }
