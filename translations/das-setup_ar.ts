@@ -5398,10 +5398,6 @@
         <translation>تأخذ %1 إعدادات %2، وهي ليست عقدة أخرى</translation>
     </message>
     <message>
-        <source>%1 would start from the original files</source>
-        <translation>ستبدأ %1 من الملفات الأصلية</translation>
-    </message>
-    <message>
         <source>It would lack the keystores, user stores and jars of the others.</source>
         <translation>ستنقصها مخازن المفاتيح ومخازن المستخدمين وملفات jar الموجودة في العقد الأخرى.</translation>
     </message>
@@ -12733,6 +12729,30 @@
         <source>Replace them with your own hosts</source>
         <translation>استبدلها بمضيفيك</translation>
     </message>
+    <message>
+        <source>--out: enter a file name. The name &quot;-&quot; for standard output is not supported</source>
+        <translation>--out: أدخل اسم ملف. الاسم &quot;-&quot; للإخراج القياسي غير مدعوم</translation>
+    </message>
+    <message>
+        <source>The test found all of them, but check its warnings.</source>
+        <translation>وجدها الاختبار كلها، لكن راجع تحذيراته.</translation>
+    </message>
+    <message>
+        <source>The connection test passed with warnings. The server allows too few connections: set max_connections to %1.</source>
+        <translation>نجح اختبار الاتصال مع تحذيرات. يسمح الخادم باتصالات قليلة جدًا: اضبط max_connections على %1.</translation>
+    </message>
+    <message>
+        <source>The empty file %1 is not copied; copy it from %2</source>
+        <translation>لا يُنسخ الملف الفارغ %1؛ انسخه من %2</translation>
+    </message>
+    <message>
+        <source>Stop all servers before you continue. Otherwise they restart one at a time, and the change of the database password can block their start.</source>
+        <translation>أوقف كل الخوادم قبل المتابعة. وإلا فسيُعاد تشغيلها واحدًا تلو الآخر، وقد يمنع تغيير كلمة مرور قاعدة البيانات بدء تشغيلها.</translation>
+    </message>
+    <message>
+        <source>If %1 is a new node, it would start from the original files</source>
+        <translation>إذا كانت %1 عقدة جديدة، فستبدأ من الملفات الأصلية</translation>
+    </message>
 </context>
 <context>
     <name>das::AccessPanel</name>
@@ -13888,16 +13908,16 @@ If the databases are on several servers, add connections under &quot;More option
         </translation>
     </message>
     <message>
-        <source>Nothing has been written yet.</source>
-        <translation>لم يُكتب شيء بعد.</translation>
-    </message>
-    <message>
-        <source>Compared with the nodes at %1. Nothing has been changed yet.</source>
-        <translation>تمت المقارنة بالعقد في %1. لم يتغير شيء بعد.</translation>
-    </message>
-    <message>
         <source>Chec&amp;k again</source>
         <translation>إعادة الفحص(&amp;K)</translation>
+    </message>
+    <message>
+        <source>This review changes nothing on the nodes.</source>
+        <translation>لا تغيّر هذه المراجعة شيئًا في العقد.</translation>
+    </message>
+    <message>
+        <source>Compared with the nodes at %1. This review changes nothing on them.</source>
+        <translation>تمت المقارنة بالعقد في %1. لا تغيّر هذه المراجعة شيئًا فيها.</translation>
     </message>
 </context>
 <context>
@@ -16731,10 +16751,6 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>يصبح كل خادم خدمة systemd.</translation>
     </message>
     <message>
-        <source>The hosts are changed where they allow it</source>
-        <translation>تُغيَّر المضيفات حيثما تسمح بذلك</translation>
-    </message>
-    <message>
         <source>What was done, and what comes next</source>
         <translation>ما تم إنجازه، وما يليه</translation>
     </message>
@@ -16756,6 +16772,10 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>Send a test event on the Cluster page</source>
         <translation>أرسل حدث اختبار من صفحة العنقود</translation>
+    </message>
+    <message>
+        <source>With root or sudo, the deployment also changes the hosts</source>
+        <translation>باستخدام root أو sudo، يغيّر النشر المضيفات أيضًا</translation>
     </message>
 </context>
 <context>

@@ -5374,10 +5374,6 @@
         <translation>%1 übernimmt die Einstellungen von %2, doch das ist kein anderer Knoten</translation>
     </message>
     <message>
-        <source>%1 would start from the original files</source>
-        <translation>%1 würde mit den Originaldateien beginnen</translation>
-    </message>
-    <message>
         <source>It would lack the keystores, user stores and jars of the others.</source>
         <translation>Ihm würden die Keystores, Benutzerspeicher und JAR-Dateien der anderen fehlen.</translation>
     </message>
@@ -12565,6 +12561,30 @@
         <source>Replace them with your own hosts</source>
         <translation>Ersetzen Sie sie durch Ihre eigenen Hosts</translation>
     </message>
+    <message>
+        <source>--out: enter a file name. The name &quot;-&quot; for standard output is not supported</source>
+        <translation>--out: Geben Sie einen Dateinamen an. Der Name „-“ für die Standardausgabe wird nicht unterstützt</translation>
+    </message>
+    <message>
+        <source>The test found all of them, but check its warnings.</source>
+        <translation>Der Test hat alle gefunden, aber prüfen Sie seine Warnungen.</translation>
+    </message>
+    <message>
+        <source>The connection test passed with warnings. The server allows too few connections: set max_connections to %1.</source>
+        <translation>Der Verbindungstest wurde mit Warnungen bestanden. Der Server erlaubt zu wenige Verbindungen: Setzen Sie max_connections auf %1.</translation>
+    </message>
+    <message>
+        <source>The empty file %1 is not copied; copy it from %2</source>
+        <translation>Die leere Datei %1 wird nicht kopiert; kopieren Sie sie von %2</translation>
+    </message>
+    <message>
+        <source>Stop all servers before you continue. Otherwise they restart one at a time, and the change of the database password can block their start.</source>
+        <translation>Stoppen Sie alle Server, bevor Sie fortfahren. Sonst werden sie nacheinander neu gestartet, und die Änderung des Datenbankpassworts kann ihren Start blockieren.</translation>
+    </message>
+    <message>
+        <source>If %1 is a new node, it would start from the original files</source>
+        <translation>Falls %1 ein neuer Knoten ist, würde er mit den Originaldateien beginnen</translation>
+    </message>
 </context>
 <context>
     <name>das::AccessPanel</name>
@@ -13648,16 +13668,16 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
         </translation>
     </message>
     <message>
-        <source>Nothing has been written yet.</source>
-        <translation>Es wurde noch nichts geschrieben.</translation>
-    </message>
-    <message>
-        <source>Compared with the nodes at %1. Nothing has been changed yet.</source>
-        <translation>Um %1 mit den Knoten verglichen. Es wurde noch nichts geändert.</translation>
-    </message>
-    <message>
         <source>Chec&amp;k again</source>
         <translation>Erneut prü&amp;fen</translation>
+    </message>
+    <message>
+        <source>This review changes nothing on the nodes.</source>
+        <translation>Diese Übersicht ändert nichts auf den Knoten.</translation>
+    </message>
+    <message>
+        <source>Compared with the nodes at %1. This review changes nothing on them.</source>
+        <translation>Um %1 mit den Knoten verglichen. Diese Übersicht ändert dort nichts.</translation>
     </message>
 </context>
 <context>
@@ -16323,10 +16343,6 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
         <translation>Jeder Server wird ein systemd-Dienst.</translation>
     </message>
     <message>
-        <source>The hosts are changed where they allow it</source>
-        <translation>Die Hosts werden geändert, soweit sie es zulassen</translation>
-    </message>
-    <message>
         <source>What was done, and what comes next</source>
         <translation>Was getan wurde und was als Nächstes kommt</translation>
     </message>
@@ -16344,6 +16360,10 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
     <message>
         <source>Send a test event on the Cluster page</source>
         <translation>Senden Sie auf der Seite „Cluster“ ein Testereignis</translation>
+    </message>
+    <message>
+        <source>With root or sudo, the deployment also changes the hosts</source>
+        <translation>Mit root oder sudo ändert die Bereitstellung auch die Hosts</translation>
     </message>
 </context>
 <context>

@@ -5374,10 +5374,6 @@
         <translation>%1 toma la configuración de %2, que no es otro nodo</translation>
     </message>
     <message>
-        <source>%1 would start from the original files</source>
-        <translation>%1 partiría de los archivos originales</translation>
-    </message>
-    <message>
         <source>It would lack the keystores, user stores and jars of the others.</source>
         <translation>Le faltarían los keystores, los almacenes de usuarios y los jars de los demás.</translation>
     </message>
@@ -12565,6 +12561,30 @@
         <source>Replace them with your own hosts</source>
         <translation>Sustitúyalos por sus propios hosts</translation>
     </message>
+    <message>
+        <source>--out: enter a file name. The name &quot;-&quot; for standard output is not supported</source>
+        <translation>--out: indique un nombre de archivo. No se admite el nombre «-» para la salida estándar</translation>
+    </message>
+    <message>
+        <source>The test found all of them, but check its warnings.</source>
+        <translation>La prueba las encontró todas, pero revise sus advertencias.</translation>
+    </message>
+    <message>
+        <source>The connection test passed with warnings. The server allows too few connections: set max_connections to %1.</source>
+        <translation>Se superó la prueba de conexión con advertencias. El servidor permite muy pocas conexiones: establezca max_connections en %1.</translation>
+    </message>
+    <message>
+        <source>The empty file %1 is not copied; copy it from %2</source>
+        <translation>El archivo vacío %1 no se copia; cópielo de %2</translation>
+    </message>
+    <message>
+        <source>Stop all servers before you continue. Otherwise they restart one at a time, and the change of the database password can block their start.</source>
+        <translation>Detenga todos los servidores antes de continuar. De lo contrario, se reinician de uno en uno, y el cambio de la contraseña de la base de datos puede bloquear su inicio.</translation>
+    </message>
+    <message>
+        <source>If %1 is a new node, it would start from the original files</source>
+        <translation>Si %1 es un nodo nuevo, partiría de los archivos originales</translation>
+    </message>
 </context>
 <context>
     <name>das::AccessPanel</name>
@@ -13648,16 +13668,16 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
         </translation>
     </message>
     <message>
-        <source>Nothing has been written yet.</source>
-        <translation>Aún no se ha escrito nada.</translation>
-    </message>
-    <message>
-        <source>Compared with the nodes at %1. Nothing has been changed yet.</source>
-        <translation>Comparado con los nodos a las %1. Aún no se ha cambiado nada.</translation>
-    </message>
-    <message>
         <source>Chec&amp;k again</source>
         <translation>&amp;Volver a comprobar</translation>
+    </message>
+    <message>
+        <source>This review changes nothing on the nodes.</source>
+        <translation>Esta revisión no cambia nada en los nodos.</translation>
+    </message>
+    <message>
+        <source>Compared with the nodes at %1. This review changes nothing on them.</source>
+        <translation>Comparado con los nodos a las %1. Esta revisión no cambia nada en ellos.</translation>
     </message>
 </context>
 <context>
@@ -16323,10 +16343,6 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
         <translation>Cada servidor se convierte en un servicio de systemd.</translation>
     </message>
     <message>
-        <source>The hosts are changed where they allow it</source>
-        <translation>Los hosts se modifican donde lo permiten</translation>
-    </message>
-    <message>
         <source>What was done, and what comes next</source>
         <translation>Qué se hizo y qué sigue</translation>
     </message>
@@ -16344,6 +16360,10 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
     <message>
         <source>Send a test event on the Cluster page</source>
         <translation>Envíe un evento de prueba en la página Clúster</translation>
+    </message>
+    <message>
+        <source>With root or sudo, the deployment also changes the hosts</source>
+        <translation>Con root o sudo, el despliegue también modifica los hosts</translation>
     </message>
 </context>
 <context>

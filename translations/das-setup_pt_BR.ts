@@ -5374,10 +5374,6 @@
         <translation>%1 recebe as configurações de %2, que não é outro nó</translation>
     </message>
     <message>
-        <source>%1 would start from the original files</source>
-        <translation>%1 partiria dos arquivos originais</translation>
-    </message>
-    <message>
         <source>It would lack the keystores, user stores and jars of the others.</source>
         <translation>Ele ficaria sem os keystores, os repositórios de usuários e os jars dos outros.</translation>
     </message>
@@ -12565,6 +12561,30 @@
         <source>Replace them with your own hosts</source>
         <translation>Substitua-os pelos seus próprios hosts</translation>
     </message>
+    <message>
+        <source>--out: enter a file name. The name &quot;-&quot; for standard output is not supported</source>
+        <translation>--out: informe um nome de arquivo. O nome “-” para a saída padrão não é aceito</translation>
+    </message>
+    <message>
+        <source>The test found all of them, but check its warnings.</source>
+        <translation>O teste encontrou todos, mas verifique os avisos.</translation>
+    </message>
+    <message>
+        <source>The connection test passed with warnings. The server allows too few connections: set max_connections to %1.</source>
+        <translation>O teste de conexão foi aprovado com avisos. O servidor permite poucas conexões: defina max_connections como %1.</translation>
+    </message>
+    <message>
+        <source>The empty file %1 is not copied; copy it from %2</source>
+        <translation>O arquivo vazio %1 não é copiado; copie-o de %2</translation>
+    </message>
+    <message>
+        <source>Stop all servers before you continue. Otherwise they restart one at a time, and the change of the database password can block their start.</source>
+        <translation>Pare todos os servidores antes de continuar. Caso contrário, eles reiniciam um de cada vez, e a alteração da senha do banco de dados pode bloquear a inicialização.</translation>
+    </message>
+    <message>
+        <source>If %1 is a new node, it would start from the original files</source>
+        <translation>Se %1 for um nó novo, ele partiria dos arquivos originais</translation>
+    </message>
 </context>
 <context>
     <name>das::AccessPanel</name>
@@ -13648,16 +13668,16 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
         </translation>
     </message>
     <message>
-        <source>Nothing has been written yet.</source>
-        <translation>Nada foi gravado ainda.</translation>
-    </message>
-    <message>
-        <source>Compared with the nodes at %1. Nothing has been changed yet.</source>
-        <translation>Comparado com os nós às %1. Nada foi alterado ainda.</translation>
-    </message>
-    <message>
         <source>Chec&amp;k again</source>
         <translation>Veri&amp;ficar de novo</translation>
+    </message>
+    <message>
+        <source>This review changes nothing on the nodes.</source>
+        <translation>Esta revisão não altera nada nos nós.</translation>
+    </message>
+    <message>
+        <source>Compared with the nodes at %1. This review changes nothing on them.</source>
+        <translation>Comparado com os nós às %1. Esta revisão não altera nada neles.</translation>
     </message>
 </context>
 <context>
@@ -16323,10 +16343,6 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
         <translation>Cada servidor se torna um serviço do systemd.</translation>
     </message>
     <message>
-        <source>The hosts are changed where they allow it</source>
-        <translation>Os hosts são alterados onde permitirem</translation>
-    </message>
-    <message>
         <source>What was done, and what comes next</source>
         <translation>O que foi feito e o que vem a seguir</translation>
     </message>
@@ -16344,6 +16360,10 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
     <message>
         <source>Send a test event on the Cluster page</source>
         <translation>Envie um evento de teste na página Cluster</translation>
+    </message>
+    <message>
+        <source>With root or sudo, the deployment also changes the hosts</source>
+        <translation>Com root ou sudo, a implantação também altera os hosts</translation>
     </message>
 </context>
 <context>

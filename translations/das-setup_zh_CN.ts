@@ -5368,10 +5368,6 @@
         <translation>%1 沿用 %2 的设置，但后者不是另一个节点</translation>
     </message>
     <message>
-        <source>%1 would start from the original files</source>
-        <translation>%1 将以原始文件为基础</translation>
-    </message>
-    <message>
         <source>It would lack the keystores, user stores and jars of the others.</source>
         <translation>它将缺少其他节点的密钥库、用户存储和 jar。</translation>
     </message>
@@ -12523,6 +12519,30 @@
         <source>Replace them with your own hosts</source>
         <translation>请将它们替换为您自己的主机</translation>
     </message>
+    <message>
+        <source>--out: enter a file name. The name &quot;-&quot; for standard output is not supported</source>
+        <translation>--out：请输入文件名。不支持用“-”表示标准输出</translation>
+    </message>
+    <message>
+        <source>The test found all of them, but check its warnings.</source>
+        <translation>测试已找到全部数据库，但请检查其警告。</translation>
+    </message>
+    <message>
+        <source>The connection test passed with warnings. The server allows too few connections: set max_connections to %1.</source>
+        <translation>连接测试已通过，但有警告。服务器允许的连接数太少：请将 max_connections 设为 %1。</translation>
+    </message>
+    <message>
+        <source>The empty file %1 is not copied; copy it from %2</source>
+        <translation>不会复制空文件 %1；请从 %2 复制它</translation>
+    </message>
+    <message>
+        <source>Stop all servers before you continue. Otherwise they restart one at a time, and the change of the database password can block their start.</source>
+        <translation>请先停止所有服务器再继续。否则它们会逐个重启，而数据库密码的更改可能会阻止其启动。</translation>
+    </message>
+    <message>
+        <source>If %1 is a new node, it would start from the original files</source>
+        <translation>如果 %1 是新节点，它将以原始文件为基础</translation>
+    </message>
 </context>
 <context>
     <name>das::AccessPanel</name>
@@ -13588,16 +13608,16 @@ If the databases are on several servers, add connections under &quot;More option
         </translation>
     </message>
     <message>
-        <source>Nothing has been written yet.</source>
-        <translation>尚未写入任何内容。</translation>
-    </message>
-    <message>
-        <source>Compared with the nodes at %1. Nothing has been changed yet.</source>
-        <translation>已于 %1 与节点比较。尚未做任何更改。</translation>
-    </message>
-    <message>
         <source>Chec&amp;k again</source>
         <translation>重新检查(&amp;K)</translation>
+    </message>
+    <message>
+        <source>This review changes nothing on the nodes.</source>
+        <translation>此审阅不会更改节点上的任何内容。</translation>
+    </message>
+    <message>
+        <source>Compared with the nodes at %1. This review changes nothing on them.</source>
+        <translation>已于 %1 与节点比较。此审阅不会更改节点上的任何内容。</translation>
     </message>
 </context>
 <context>
@@ -16221,10 +16241,6 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>每台服务器都将成为 systemd 服务。</translation>
     </message>
     <message>
-        <source>The hosts are changed where they allow it</source>
-        <translation>将在主机允许的范围内对其进行更改</translation>
-    </message>
-    <message>
         <source>What was done, and what comes next</source>
         <translation>已完成的操作和后续步骤</translation>
     </message>
@@ -16241,6 +16257,10 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>Send a test event on the Cluster page</source>
         <translation>请在“集群”页面发送测试事件</translation>
+    </message>
+    <message>
+        <source>With root or sudo, the deployment also changes the hosts</source>
+        <translation>如有 root 或 sudo 权限，部署还会更改主机</translation>
     </message>
 </context>
 <context>
