@@ -116,7 +116,12 @@ struct WrittenBundlesSummary {
 PackInspectionResults packsBehindBundles(const ClusterPlan &plan, PackInspectionResults packs)
 {
     for (const NodePlan &node : plan.nodes) {
-        if (node.snapshot.isEmpty())
+        const PackInspectionResult home = packs.homes.value(node.folderOnThisComputer());
+        // The bundle adds the files of a folder that was configured by hand to an unchanged pack.
+        const bool isCopied = node.wasImported() && !home.wasDeployed &&
+                              !home.editedFiles.isEmpty() && packs.source &&
+                              packs.source->editedFiles.isEmpty();
+        if (node.snapshot.isEmpty() && !isCopied)
             packs.homes.remove(node.folderOnThisComputer());
     }
     return packs;

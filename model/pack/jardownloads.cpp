@@ -164,11 +164,22 @@ bool hasOnlySampleNodes(const ClusterPlan &plan)
            });
 }
 
+bool takesJarsFromTemplateNode(const NodePlan &node, const PackInspectionResult &home)
+{
+    return !node.templateNodeId.isEmpty() && home.editedFiles.isEmpty();
+}
+
 QList<JarDownloadInfo> missingJars(const ClusterPlan &plan, const PackInspectionResults &packs)
 {
     if (usesSamplePack(plan))
         return {};
-    QList<PackInspectionResult> packInspections = packs.homes.values();
+    QHash<QString, PackInspectionResult> homes = packs.homes;
+    for (const NodePlan &node : plan.nodes) {
+        const auto home = homes.constFind(node.currentConfigurationPath());
+        if (home != homes.cend() && takesJarsFromTemplateNode(node, *home))
+            homes.erase(home);
+    }
+    QList<PackInspectionResult> packInspections = homes.values();
     const auto startsFromExistingInstallation = [&packs](const NodePlan &node) {
         return packs.homes.contains(node.currentConfigurationPath()) ||
                !node.templateNodeId.isEmpty();

@@ -15,6 +15,10 @@ bool usesSamplePack(const ClusterPlan &plan);
 /// Returns true if the nodes are only folders of the sample pack, with loopback addresses.
 bool hasOnlySampleNodes(const ClusterPlan &plan);
 
+/// Returns true if `node` gets the jars of the node that it names in "like", so that those of its
+/// own installation folder `home` do not count.
+bool takesJarsFromTemplateNode(const NodePlan &node, const PackInspectionResult &home);
+
 /// Returns the JDBC drivers and SVN client libraries that the nodes need but that are neither in
 /// the plan nor in the product pack or installation folders.
 QList<JarDownloadInfo> missingJars(const ClusterPlan &plan, const PackInspectionResults &packs);

@@ -1,3 +1,4 @@
+#include "pack/jardownloads.h"
 #include "pack/vaultinspection.h"
 #include "plan/databases.h"
 #include "plan/databaseservers.h"
@@ -413,8 +414,7 @@ void checkPreconfiguredProductPack(const RuleInput &input, Issues &issues)
 bool suppliesJarsToNode(const RuleInput &input, const InspectedProductFiles &pack)
 {
     if (pack.isInstallationFolder())
-        return input.plan.nodes[pack.nodeIndex].templateNodeId.isEmpty() ||
-               !pack.contents.editedFiles.isEmpty();
+        return !takesJarsFromTemplateNode(input.plan.nodes[pack.nodeIndex], pack.contents);
     return std::ranges::any_of(input.plan.nodes, [&input](const NodePlan &node) {
         return !input.packs.homes.contains(node.currentConfigurationPath()) &&
                node.templateNodeId.isEmpty();

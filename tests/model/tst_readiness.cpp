@@ -124,6 +124,29 @@ private slots:
         QVERIFY(hasJars(packsBehindReport(input.plan, packs)));
     }
 
+    void jars_that_a_node_copies_are_not_missing()
+    {
+        ProbeInput input = m_input;
+        input.plan.deploymentSync = {};
+        PackInspectionResults packs{PackInspectionResult(), {}};
+        for (NodePlan &node : input.plan.nodes) {
+            node.importedSettings = {u"hostName=das.example.com"_s};
+            packs.homes[node.home].editedFiles = {u"repository/conf/carbon.xml"_s};
+            packs.homes[node.home].driverJarByDatabaseType = {
+                {input.plan.connection().type->name, u"driver.jar"_s}};
+        }
+        const auto hasJars = [&input](const PackInspectionResults &known) {
+            return assessReadiness(input, known, {}).isReady(ReadinessRow::Subject::Jars);
+        };
+        QVERIFY(hasJars(packsBehindBundles(input.plan, packs)));
+
+        NodePlan &replaced = input.plan.nodes.first();
+        packs.homes[replaced.home] = {};
+        QVERIFY(!hasJars(packs));
+        replaced.templateNodeId = input.plan.nodes.last().id;
+        QVERIFY(hasJars(packs));
+    }
+
     void passed_test_does_not_count_for_nodes_with_another_password()
     {
         Readiness readiness = assess(m_passedReports);
