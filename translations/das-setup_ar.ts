@@ -10604,10 +10604,6 @@
         <translation>فُقدت أحداث لأن خادم قاعدة البيانات كان احتياطيًا</translation>
     </message>
     <message>
-        <source>Restart the server. If the database was restarted before, set testOnBorrow to true and validationInterval to 0 in the datasource. Otherwise increase its maxActive</source>
-        <translation>أعد تشغيل الخادم. إذا أُعيد تشغيل قاعدة البيانات قبل ذلك فاضبط testOnBorrow على true و validationInterval على 0 في مصدر البيانات، وإلا فزد maxActive</translation>
-    </message>
-    <message>
         <source>Run das-setup test, which checks the privileges and the server&apos;s settings. If it passes after a switchover of the database, restart the server, whose pool still uses the old primary. Otherwise compare rdbms-config.xml with the original file</source>
         <translation>شغّل das-setup test لفحص الامتيازات وإعدادات الخادم. إذا نجح بعد تبديل قاعدة البيانات فأعد تشغيل الخادم لأن مجمّعه ما زال يستخدم الخادم الأساسي القديم، وإلا فقارن rdbms-config.xml بالملف الأصلي</translation>
     </message>
@@ -12752,6 +12748,10 @@
     <message>
         <source>If %1 is a new node, it would start from the original files</source>
         <translation>إذا كانت %1 عقدة جديدة، فستبدأ من الملفات الأصلية</translation>
+    </message>
+    <message>
+        <source>Restart the server. If the database was restarted before, set testOnBorrow to true and validationInterval to 0 in the datasource. Otherwise increase its maxActive, and the connection limit of the database server with it</source>
+        <translation>أعد تشغيل الخادم. إذا أُعيد تشغيل قاعدة البيانات قبل ذلك فاضبط testOnBorrow على true و validationInterval على 0 في مصدر البيانات، وإلا فزد maxActive ومعه حد الاتصالات في خادم قاعدة البيانات</translation>
     </message>
 </context>
 <context>

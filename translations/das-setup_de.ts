@@ -10460,10 +10460,6 @@
         <translation>Ereignisse gingen verloren, weil der Datenbankserver ein Standby war</translation>
     </message>
     <message>
-        <source>Restart the server. If the database was restarted before, set testOnBorrow to true and validationInterval to 0 in the datasource. Otherwise increase its maxActive</source>
-        <translation>Starten Sie den Server neu. Wurde zuvor die Datenbank neu gestartet, setzen Sie in der Datenquelle testOnBorrow auf true und validationInterval auf 0. Erhöhen Sie sonst ihr maxActive</translation>
-    </message>
-    <message>
         <source>Run das-setup test, which checks the privileges and the server&apos;s settings. If it passes after a switchover of the database, restart the server, whose pool still uses the old primary. Otherwise compare rdbms-config.xml with the original file</source>
         <translation>Führen Sie das-setup test aus, das Rechte und Servereinstellungen prüft. Besteht der Test nach einem Umschalten der Datenbank, starten Sie den Server neu, dessen Pool noch den alten primären Server nutzt. Vergleichen Sie sonst rdbms-config.xml mit der Originaldatei</translation>
     </message>
@@ -12584,6 +12580,10 @@
     <message>
         <source>If %1 is a new node, it would start from the original files</source>
         <translation>Falls %1 ein neuer Knoten ist, würde er mit den Originaldateien beginnen</translation>
+    </message>
+    <message>
+        <source>Restart the server. If the database was restarted before, set testOnBorrow to true and validationInterval to 0 in the datasource. Otherwise increase its maxActive, and the connection limit of the database server with it</source>
+        <translation>Starten Sie den Server neu. Wurde zuvor die Datenbank neu gestartet, setzen Sie in der Datenquelle testOnBorrow auf true und validationInterval auf 0. Erhöhen Sie sonst ihr maxActive und damit auch das Verbindungslimit des Datenbankservers</translation>
     </message>
 </context>
 <context>

@@ -10460,10 +10460,6 @@
         <translation>Se perdieron eventos porque el servidor de base de datos estaba en espera</translation>
     </message>
     <message>
-        <source>Restart the server. If the database was restarted before, set testOnBorrow to true and validationInterval to 0 in the datasource. Otherwise increase its maxActive</source>
-        <translation>Reinicie el servidor. Si antes se reinició la base de datos, ponga testOnBorrow a true y validationInterval a 0 en la fuente de datos. Si no, aumente su maxActive</translation>
-    </message>
-    <message>
         <source>Run das-setup test, which checks the privileges and the server&apos;s settings. If it passes after a switchover of the database, restart the server, whose pool still uses the old primary. Otherwise compare rdbms-config.xml with the original file</source>
         <translation>Ejecute das-setup test, que comprueba los privilegios y los ajustes del servidor. Si pasa tras una conmutación de la base de datos, reinicie el servidor, cuyo pool aún usa el primario anterior. Si no, compare rdbms-config.xml con el archivo original</translation>
     </message>
@@ -12584,6 +12580,10 @@
     <message>
         <source>If %1 is a new node, it would start from the original files</source>
         <translation>Si %1 es un nodo nuevo, partiría de los archivos originales</translation>
+    </message>
+    <message>
+        <source>Restart the server. If the database was restarted before, set testOnBorrow to true and validationInterval to 0 in the datasource. Otherwise increase its maxActive, and the connection limit of the database server with it</source>
+        <translation>Reinicie el servidor. Si antes se reinició la base de datos, ponga testOnBorrow a true y validationInterval a 0 en la fuente de datos. Si no, aumente su maxActive y, con él, el límite de conexiones del servidor de base de datos</translation>
     </message>
 </context>
 <context>

@@ -10460,10 +10460,6 @@
         <translation>Eventos foram perdidos porque o servidor de banco de dados estava em espera</translation>
     </message>
     <message>
-        <source>Restart the server. If the database was restarted before, set testOnBorrow to true and validationInterval to 0 in the datasource. Otherwise increase its maxActive</source>
-        <translation>Reinicie o servidor. Se o banco foi reiniciado antes, defina testOnBorrow como true e validationInterval como 0 na fonte de dados. Senão, aumente seu maxActive</translation>
-    </message>
-    <message>
         <source>Run das-setup test, which checks the privileges and the server&apos;s settings. If it passes after a switchover of the database, restart the server, whose pool still uses the old primary. Otherwise compare rdbms-config.xml with the original file</source>
         <translation>Execute das-setup test, que verifica os privilégios e as configurações do servidor. Se passar após uma troca do banco primário, reinicie o servidor, cujo pool ainda usa o antigo. Senão, compare rdbms-config.xml com o arquivo original</translation>
     </message>
@@ -12584,6 +12580,10 @@
     <message>
         <source>If %1 is a new node, it would start from the original files</source>
         <translation>Se %1 for um nó novo, ele partiria dos arquivos originais</translation>
+    </message>
+    <message>
+        <source>Restart the server. If the database was restarted before, set testOnBorrow to true and validationInterval to 0 in the datasource. Otherwise increase its maxActive, and the connection limit of the database server with it</source>
+        <translation>Reinicie o servidor. Se o banco foi reiniciado antes, defina testOnBorrow como true e validationInterval como 0 na fonte de dados. Senão, aumente seu maxActive e, com ele, o limite de conexões do servidor de banco de dados</translation>
     </message>
 </context>
 <context>

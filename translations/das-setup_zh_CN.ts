@@ -10424,10 +10424,6 @@
         <translation>数据库服务器曾是备用服务器，事件已丢失</translation>
     </message>
     <message>
-        <source>Restart the server. If the database was restarted before, set testOnBorrow to true and validationInterval to 0 in the datasource. Otherwise increase its maxActive</source>
-        <translation>请重启服务器。如果数据库此前重启过，请在数据源中将 testOnBorrow 设为 true、validationInterval 设为 0，否则请增大 maxActive</translation>
-    </message>
-    <message>
         <source>Run das-setup test, which checks the privileges and the server&apos;s settings. If it passes after a switchover of the database, restart the server, whose pool still uses the old primary. Otherwise compare rdbms-config.xml with the original file</source>
         <translation>请运行 das-setup test 检查权限和服务器设置。如果数据库切换后测试通过，请重启服务器，因为其连接池仍在使用旧主库。否则请将 rdbms-config.xml 与原始文件比较</translation>
     </message>
@@ -12542,6 +12538,10 @@
     <message>
         <source>If %1 is a new node, it would start from the original files</source>
         <translation>如果 %1 是新节点，它将以原始文件为基础</translation>
+    </message>
+    <message>
+        <source>Restart the server. If the database was restarted before, set testOnBorrow to true and validationInterval to 0 in the datasource. Otherwise increase its maxActive, and the connection limit of the database server with it</source>
+        <translation>请重启服务器。如果数据库此前重启过，请在数据源中将 testOnBorrow 设为 true、validationInterval 设为 0，否则请增大 maxActive，并相应提高数据库服务器的连接数上限</translation>
     </message>
 </context>
 <context>

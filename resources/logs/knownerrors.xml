@@ -122,7 +122,7 @@
     <!-- The log text of the next entry comes from a user report on GitHub: wso2/product-iots#831 and wso2/product-is#15672. -->
     <error id="database.pool" until="database" kind="connection" signs="Pool empty. Unable to fetch a connection"
            means="All connections of a datasource are in use"
-           cure="Restart the server. If the database was restarted before, set testOnBorrow to true and validationInterval to 0 in the datasource. Otherwise increase its maxActive"/>
+           cure="Restart the server. If the database was restarted before, set testOnBorrow to true and validationInterval to 0 in the datasource. Otherwise increase its maxActive, and the connection limit of the database server with it"/>
     <error id="database.row-size" signs="Row size too large"
            means="The event store does not support the character sets utf8 and utf8mb4"
            cure="Drop the database and create it with CHARACTER SET latin1"/>
