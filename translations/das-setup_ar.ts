@@ -5916,18 +5916,6 @@
         <translation>%1 على %2</translation>
     </message>
     <message>
-        <source>Testing %1 of %2. You can keep working.</source>
-        <translation>جارٍ اختبار %1 من %2. يمكنك متابعة العمل.</translation>
-    </message>
-    <message>
-        <source>Changed since the test at %1</source>
-        <translation>تغيّر منذ الاختبار عند %1</translation>
-    </message>
-    <message>
-        <source>Stopped at %1. %2</source>
-        <translation>أُوقف عند %1. %2</translation>
-    </message>
-    <message>
         <source>Duplicate name: %1</source>
         <translation>اسم مكرر: %1</translation>
     </message>
@@ -7412,10 +7400,6 @@
     <message>
         <source>Test outdated</source>
         <translation>اختبار قديم</translation>
-    </message>
-    <message>
-        <source>Tested at %1. %2</source>
-        <translation>اختُبر عند %1. %2</translation>
     </message>
     <message>
         <source>%1 → %2</source>

@@ -5884,18 +5884,6 @@
         <translation>%1 auf %2</translation>
     </message>
     <message>
-        <source>Testing %1 of %2. You can keep working.</source>
-        <translation>Test %1 von %2 läuft. Sie können weiterarbeiten.</translation>
-    </message>
-    <message>
-        <source>Changed since the test at %1</source>
-        <translation>Seit dem Test um %1 geändert</translation>
-    </message>
-    <message>
-        <source>Stopped at %1. %2</source>
-        <translation>Um %1 gestoppt. %2</translation>
-    </message>
-    <message>
         <source>Duplicate name: %1</source>
         <translation>Doppelter Name: %1</translation>
     </message>
@@ -7356,10 +7344,6 @@
     <message>
         <source>Test outdated</source>
         <translation>Test veraltet</translation>
-    </message>
-    <message>
-        <source>Tested at %1. %2</source>
-        <translation>Um %1 getestet. %2</translation>
     </message>
     <message>
         <source>%1 → %2</source>

@@ -5884,18 +5884,6 @@
         <translation>%1 en %2</translation>
     </message>
     <message>
-        <source>Testing %1 of %2. You can keep working.</source>
-        <translation>Probando %1 de %2. Puede seguir trabajando.</translation>
-    </message>
-    <message>
-        <source>Changed since the test at %1</source>
-        <translation>Hay cambios desde la prueba de las %1</translation>
-    </message>
-    <message>
-        <source>Stopped at %1. %2</source>
-        <translation>Detenida a las %1. %2</translation>
-    </message>
-    <message>
         <source>Duplicate name: %1</source>
         <translation>Nombre duplicado: %1</translation>
     </message>
@@ -7356,10 +7344,6 @@
     <message>
         <source>Test outdated</source>
         <translation>Prueba obsoleta</translation>
-    </message>
-    <message>
-        <source>Tested at %1. %2</source>
-        <translation>Probado a las %1. %2</translation>
     </message>
     <message>
         <source>%1 → %2</source>

@@ -5884,18 +5884,6 @@
         <translation>%1 em %2</translation>
     </message>
     <message>
-        <source>Testing %1 of %2. You can keep working.</source>
-        <translation>Testando %1 de %2. Você pode continuar trabalhando.</translation>
-    </message>
-    <message>
-        <source>Changed since the test at %1</source>
-        <translation>Alterado desde o teste das %1</translation>
-    </message>
-    <message>
-        <source>Stopped at %1. %2</source>
-        <translation>Interrompido às %1. %2</translation>
-    </message>
-    <message>
         <source>Duplicate name: %1</source>
         <translation>Nome duplicado: %1</translation>
     </message>
@@ -7356,10 +7344,6 @@
     <message>
         <source>Test outdated</source>
         <translation>Teste desatualizado</translation>
-    </message>
-    <message>
-        <source>Tested at %1. %2</source>
-        <translation>Testado às %1. %2</translation>
     </message>
     <message>
         <source>%1 → %2</source>

@@ -5876,18 +5876,6 @@
         <translation>%2 上的 %1</translation>
     </message>
     <message>
-        <source>Testing %1 of %2. You can keep working.</source>
-        <translation>正在测试第 %1 项，共 %2 项。您可以继续操作。</translation>
-    </message>
-    <message>
-        <source>Changed since the test at %1</source>
-        <translation>自 %1 测试后已有更改</translation>
-    </message>
-    <message>
-        <source>Stopped at %1. %2</source>
-        <translation>已于 %1 停止。%2</translation>
-    </message>
-    <message>
         <source>Duplicate name: %1</source>
         <translation>名称重复：%1</translation>
     </message>
@@ -7342,10 +7330,6 @@
     <message>
         <source>Test outdated</source>
         <translation>测试已过时</translation>
-    </message>
-    <message>
-        <source>Tested at %1. %2</source>
-        <translation>已于 %1 测试。%2</translation>
     </message>
     <message>
         <source>%1 → %2</source>

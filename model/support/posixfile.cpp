@@ -30,16 +30,6 @@ tl::unexpected<Error> systemCallError(const QString &messagePrefix, const QStrin
     return fail(messagePrefix + u": "_s + QString::fromLocal8Bit(std::strerror(error)), path);
 }
 
-Result<std::optional<struct stat>> readFileStatus(const QString &path)
-{
-    struct stat status {};
-    if (::lstat(nativePath(path).c_str(), &status) == 0)
-        return status;
-    if (errno == ENOENT || errno == ENOTDIR)
-        return std::nullopt;
-    return systemCallError(Text::tr("cannot be read"), path, errno);
-}
-
 QString findSymlinkLeavingFolder(const QString &root, const QString &path)
 {
     QString currentPath = root;

@@ -8,19 +8,11 @@
 
 #include <QString>
 
-#include <optional>
-
-#include <sys/stat.h>
-
 namespace das {
 
 /// Returns the error for a system call on `path` that failed with the errno value `error`. The
 /// message starts with `messagePrefix`, such as "cannot be written".
 tl::unexpected<Error> systemCallError(const QString &messagePrefix, const QString &path, int error);
-
-/// Returns the result of lstat(), or std::nullopt if the file does not exist. Fails on any other
-/// error, such as a missing permission.
-Result<std::optional<struct stat>> readFileStatus(const QString &path);
 
 /// Checks each component of `path`, which is relative to the folder `root`. Returns the first
 /// symbolic link that is dangling or points outside `root`, as a path that starts with `root`.

@@ -160,7 +160,7 @@ private slots:
         IssueStripWindow fixture(0);
         fixture.session.update(u"x"_s, [](ClusterPlan &plan) { plan.nodes.clear(); });
         QVERIFY(fixture.strip->isVisible());
-        fixture.strip->setSettingPathPrefixes({u"nothing"_s});
+        fixture.session.start(samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s));
         QVERIFY(fixture.strip->isHidden());
     }
 

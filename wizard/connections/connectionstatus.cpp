@@ -38,21 +38,4 @@ StepStatus statusWithPendingTests(const StepStatus &pageStatus, const Connection
     return {.summary = text, .state = StepState::NotVisited, .subject = text};
 }
 
-QString connectionTestStatusLine(const ConnectionTestCounts &counts, qsizetype finishedCount,
-                                 qsizetype totalCount, const QString &nothingChangedMessage)
-{
-    if (counts.runningCount > 0)
-        return Text::tr("Testing %1 of %2. You can keep working.")
-            .arg(finishedCount)
-            .arg(totalCount);
-    if (!counts.lastTestEndedAt.isValid())
-        return {};
-    const QString endTimeText = counts.lastTestEndedAt.time().toString(u"HH:mm"_s);
-    if (counts.isStale)
-        return Text::tr("Changed since the test at %1").arg(endTimeText);
-    if (counts.stoppedCount > 0)
-        return Text::tr("Stopped at %1. %2").arg(endTimeText, nothingChangedMessage);
-    return Text::tr("Tested at %1. %2").arg(endTimeText, nothingChangedMessage);
-}
-
 } // namespace das

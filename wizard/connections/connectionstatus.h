@@ -14,11 +14,4 @@ QString serviceTitlesForPasswords(const ClusterPlan &plan, const QStringList &pa
 /// tested". Otherwise, the result is `pageStatus`.
 StepStatus statusWithPendingTests(const StepStatus &pageStatus, const ConnectionTestCounts &counts);
 
-/// Returns the status line of a connection test, such as "Testing 2 of 4. You can keep working."
-///
-/// Returns an empty string if no test has run. `nothingChangedMessage` is a sentence such as
-/// "Nothing was changed." It is appended after a test has ended, unless the results are outdated.
-QString connectionTestStatusLine(const ConnectionTestCounts &counts, qsizetype finishedCount,
-                                 qsizetype totalCount, const QString &nothingChangedMessage);
-
 } // namespace das

@@ -30,16 +30,8 @@ ReviewSummaryView::ReviewSummaryView(int maxVisibleLineCount)
 
 void ReviewSummaryView::setLines(const QStringList &lines)
 {
-    setCurrentCharFormat({});
     setPlainText(lines.join(u'\n'));
     setVisible(!lines.isEmpty());
-}
-
-void ReviewSummaryView::emphasize(const QString &text)
-{
-    QTextCharFormat format;
-    format.setFontWeight(QFont::DemiBold);
-    document()->find(text).mergeCharFormat(format);
 }
 
 void ReviewSummaryView::setMaxVisibleLineCount(int count)

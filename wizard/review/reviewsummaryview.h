@@ -14,8 +14,6 @@ public:
 
     /// Shows `lines`, and hides the view if there are none.
     void setLines(const QStringList &lines);
-    /// Shows the first occurrence of `text` in bold.
-    void emphasize(const QString &text);
     void setMaxVisibleLineCount(int count);
 
 protected:

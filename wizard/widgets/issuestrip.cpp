@@ -31,12 +31,6 @@ IssueStrip::IssueStrip(PlanSession &session, QStringList settingPathPrefixes, QW
     rebuildRows();
 }
 
-void IssueStrip::setSettingPathPrefixes(const QStringList &settingPathPrefixes)
-{
-    m_settingPathPrefixes = settingPathPrefixes;
-    rebuildRows();
-}
-
 void IssueStrip::paintEvent(QPaintEvent * /*event*/)
 {
     QPainter painter(this);

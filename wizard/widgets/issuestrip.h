@@ -18,7 +18,6 @@ public:
     /// Creates a strip that lists the validation issues whose setting paths start with one of
     /// `settingPathPrefixes`, such as "nodes". The strip updates itself when the issues change.
     IssueStrip(PlanSession &session, QStringList settingPathPrefixes, QWidget *parent);
-    void setSettingPathPrefixes(const QStringList &settingPathPrefixes);
 
 signals:
     /// Emitted when the user activates an issue. The page should focus the field of the affected
