@@ -12,18 +12,18 @@ fi
 [ -n "$files" ] || exit 0
 
 # The sources include generated headers, so the programs must be built first.
-cmake --preset asan >/dev/null
-case $files in
-*app/main.cpp* | *wizard*) cmake --build --preset asan --target das-setup das-setup-wizard ;;
-*) cmake --build --preset asan --target das-setup ;;
-esac
+cmake --preset release >/dev/null
+cmake --build --preset release
 
-# A unity build has one compile command for several sources, but clang-tidy needs a command for each source.
+# A unity build has one compile command for several sources, but clang-tidy needs a command for each source. It also cannot read
+# the headers that GCC has precompiled.
 mkdir -p build/tidy
 python3 - <<'END'
 import json, re
-with open("build/asan/compile_commands.json") as database:
+with open("build/release/compile_commands.json") as database:
     commands = json.load(database)
+for command in commands:
+    command["command"] = re.sub(r" -include \S+/cmake_pch.hxx", "", command["command"]) + " -Wno-unknown-warning-option"
 for batch in [command for command in commands if "/Unity/unity_" in command["file"]]:
     with open(batch["file"]) as unity:
         for source in re.findall(r'#include "(.+\.cpp)"', unity.read()):
