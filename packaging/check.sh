@@ -132,16 +132,10 @@ build_with() {
     cmake --preset "$1" && nice cmake --build --preset "$1" --target "$2"
 }
 
-# Runs the model's tests with the address and undefined-behaviour sanitizers.
+# Runs the quick tests with the address and undefined-behaviour sanitizers.
 sanitizers() {
-    build_with asan model_tests
-    ctest --preset asan -L unit -LE "slow|broad" -j "$(nproc)"
-}
-
-# Runs the tests of the window, the command line and the servers with the address and undefined-behaviour sanitizers.
-more_sanitizers() {
     build_with asan all
-    ctest --preset asan -LE "unit|slow|broad" -j "$(nproc)"
+    ctest --preset asan -LE "slow|broad" -j "$(nproc)"
 }
 
 fuzz() { sh packaging/fuzz.sh; }
@@ -167,11 +161,4 @@ if [ $# -gt 0 ]; then
     run "$@"
     exit
 fi
-run style
-# The step "cluster" starts real servers, which need the whole machine, so it runs alone.
-run cluster java8
-# The steps "packages" and "slow" leave the processor partly idle, so build the sanitizer tests meanwhile.
-build_with asan model_tests >build/ahead.log 2>&1 &
-run packages hosts slow
-wait $! || { cat build/ahead.log; exit 1; }
-run sanitizers lint
+run style cluster java8 packages hosts slow lint

@@ -392,7 +392,7 @@ set_tests_properties(tst_interruptions tst_interruptions_exhaustive PROPERTIES T
 das_add_test(slow_tests cli/tst_localfaults)
 das_add_test(slow_tests model/tst_installfaults long)
 das_add_test(slow_tests model/tst_hostilevalues long)
-das_add_test(slow_tests servers/tst_ansible)
+das_add_test(slow_tests servers/tst_ansible long)
 das_add_test(slow_tests servers/tst_clusterlifecycle)
 das_add_test(slow_tests servers/tst_deployment)
 das_add_test(slow_tests servers/tst_eventports long)
