@@ -25,7 +25,7 @@ void runAnsible(CommandContext &context)
         return;
     input->newPasswordNames = context.streams.environment.keys();
     input->replacesKey = isRiskAccepted(Risk::KeyChange, context);
-    Readiness readiness = rememberedReadiness(*input, packsBehindBundles(input->plan, *packs));
+    Readiness readiness = readinessOfBundles(*input, *packs);
     const Result<ExportResult> written =
         writeAnsible(*input, context.text(u"--out"_s), {}, ForeignExportPolicy::Refuse, readiness);
     if (!written)

@@ -66,8 +66,7 @@ void runBundle(CommandContext &context)
     if (!reviewBundles(*input, context))
         return;
 
-    const Readiness readiness =
-        rememberedReadiness(*input, packsBehindBundles(input->plan, *packs));
+    const Readiness readiness = readinessOfBundles(*input, *packs);
     const Interruption interruption;
     const auto shouldContinue = [&](int /*doneCount*/) { return !interruption.isStopRequested(); };
     const Result<ExportResult> exportResult =

@@ -1,5 +1,6 @@
 #include "cli/printreadiness.h"
 
+#include "bundle/bundle.h"
 #include "services/assessreadiness.h"
 #include "support/text.h"
 
@@ -39,6 +40,18 @@ Readiness rememberedReadiness(const DeploymentInput &input, const PackInspection
 {
     const ProbeInput probeInput{input.plan, input.profile, input.secrets};
     return assessReadiness(probeInput, packs, rememberedTestResults(probeInput));
+}
+
+Readiness readinessOfBundles(const DeploymentInput &input, PackInspectionResults packs)
+{
+    // An imported folder is no baseline of a bundle, but the bundle can copy its jars.
+    QStringList folders;
+    for (const NodePlan &node : input.plan.nodes) {
+        if (node.wasImported() && node.snapshot.isEmpty())
+            folders.append(node.folderOnThisComputer());
+    }
+    packs.homes.insert(inspectInstallationFolders(folders, input.plan.product));
+    return rememberedReadiness(input, packsBehindBundles(input.plan, packs));
 }
 
 void printOpenRows(const Readiness &readiness, const CommandContext &context)

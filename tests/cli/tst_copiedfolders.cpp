@@ -241,6 +241,22 @@ private slots:
         QCOMPARE(m_pair->plan.nodes, deployed.nodes);
     }
 
+    void driver_that_a_bundle_copies_from_an_imported_folder_is_not_missing()
+    {
+        verify(runShell(u"rm -r node?/das-setup*"_s));
+        m_pair->import({u"node1"_s, u"node2"_s});
+        m_pair->plan.source = m_pair->path(u"pack"_s);
+        const QStringList options{u"--out"_s, m_pair->path(u"bundles"_s)};
+        verify(m_pair->run(u"bundle"_s, options), ExitDone, "will lack mysql-connector");
+
+        verify(runShell(
+            u"for lib in node1/repository/components/lib node2/repository/components/lib; do "
+            "mkdir -p $lib; echo jar >$lib/mysql-connector-java-5.1.38-bin.jar; done"_s));
+        const CliRun bundle = m_pair->run(u"bundle"_s, options);
+        verify(bundle, ExitDone, "lib/mysql-connector-java-5.1.38-bin.jar");
+        QVERIFY2(!bundle.err.contains("will lack mysql-connector"), bundle.err.constData());
+    }
+
     void ssh_user_that_only_one_node_names_is_not_imported()
     {
         m_pair->plan.ssh.user = u"admin"_s;
