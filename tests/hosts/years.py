@@ -185,7 +185,7 @@ def forged_deployment(computer):
     append_to_history(n1, 'finished=29990101T000000000Z')
     users = n1.installation / CONFIGURATION / 'user-mgt.xml'
     users.write_text(users.read_text().replace('first-admin', 'forged-admin'))
-    cluster.deploy(exit_code=2, says=['n2  Another node reports newer passwords', 'must be entered: admin.password'])
+    cluster.deploy(exit_code=2, says=['n2, n3  Another node reports newer passwords', 'must be entered: admin.password'])
     cluster.expect_passwords('first', n2, n3)
     cluster.deploy_passwords('first')
     cluster.expect_passwords('first', n1, n2, n3)
