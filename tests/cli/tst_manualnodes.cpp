@@ -5,6 +5,7 @@
 #include "support/clirun.h"
 #include "support/fileio.h"
 #include "support/resultmacros.h"
+#include "support/serverprocess.h"
 #include "support/snapshotfixture.h"
 #include "support/standinpack.h"
 #include "support/testmain.h"
@@ -370,7 +371,7 @@ private slots:
         QFETCH(const uint, owner);
         QFETCH(const QFile::Permissions, others);
         if (::geteuid() != 0)
-            QSKIP("only root has such files");
+            DAS_SKIP_UNPRIVILEGED("only root can give a file to another user");
         simulateManualSetup();
         const QString file = kConfFolder + u"datasources/master-datasources.xml"_s;
         const QStringList nodes{u"receiver1"_s, u"receiver2"_s};
