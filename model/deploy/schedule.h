@@ -106,7 +106,7 @@ struct Schedule {
     bool stopsServers = false;      ///< True if a running server stops, even for a restart.
     bool stopsAllServers = false;   ///< True if the whole cluster is down for a while.
     /// True if a server starts with another database password while others still run with theirs.
-    /// They can block its start (facts: databases, a changed password).
+    /// The running servers can then block that start (facts: databases, a changed password).
     bool mixesDatabasePasswords = false;
 };
 

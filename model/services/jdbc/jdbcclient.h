@@ -21,9 +21,9 @@ std::optional<CheckResult> testWithJdbcDriver(const ProbeRun &run, const ProbeIn
                                               const QStringList &databasesToSkip = {},
                                               int relayPort = 0);
 
-/// Returns the standard input with which `node.sh signin` signs in to one database server, a result
-/// of splitInputByServer(). The input contains the password. Returns an empty array if the
-/// password, the driver jar or DasSetupJdbc.class is not at hand.
+/// Returns the standard input with which `node.sh signin` signs in to one database server. That
+/// server is a result of splitInputByServer(). The returned text contains the password. Returns an
+/// empty array if the password, the driver jar or DasSetupJdbc.class is not at hand.
 QByteArray nodeSignInInput(const ProbeInput &server);
 
 /// Returns the result of `node.sh signin` with this `output`. Its status is Skipped if the node
