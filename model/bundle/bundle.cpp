@@ -6,6 +6,7 @@
 #include "bundle/zipcopy.h"
 #include "bundle/zipwriter.h"
 #include "change/changecalculator.h"
+#include "profile/profilecatalog.h"
 #include "support/fileio.h"
 #include "support/text.h"
 
@@ -111,16 +112,26 @@ struct WrittenBundlesSummary {
     }
 };
 
+/// Returns true if the settings in `home` were edited before any deployment. For a folder that has
+/// been deployed, the function reads the backups.
+bool wasConfiguredByHand(const PackInspectionResult &home)
+{
+    if (!home.wasDeployed)
+        return !home.editedFiles.isEmpty();
+    const ProductProfile *profile = profileById(home.productId);
+    const Result<NodeFiles> files = openPack(home.path).and_then(NodeFiles::read);
+    return profile != nullptr && files && !wasSetUpFromPack(*files, *profile);
+}
+
 } // namespace
 
 PackInspectionResults packsBehindBundles(const ClusterPlan &plan, PackInspectionResults packs)
 {
     for (const NodePlan &node : plan.nodes) {
-        const PackInspectionResult home = packs.homes.value(node.folderOnThisComputer());
         // The bundle adds the files of a folder that was configured by hand to an unchanged pack.
-        const bool isCopied = node.wasImported() && !home.wasDeployed &&
-                              !home.editedFiles.isEmpty() && packs.source &&
-                              packs.source->editedFiles.isEmpty();
+        const bool isCopied = node.wasImported() && packs.source &&
+                              packs.source->editedFiles.isEmpty() &&
+                              wasConfiguredByHand(packs.homes.value(node.folderOnThisComputer()));
         if (node.snapshot.isEmpty() && !isCopied)
             packs.homes.remove(node.folderOnThisComputer());
     }

@@ -1,5 +1,6 @@
 #include "change/baseline.h"
 
+#include "pack/packfiles.h"
 #include "pack/packproduct.h"
 #include "pack/partialhome.h"
 #include "support/text.h"
@@ -152,6 +153,12 @@ Result<std::unique_ptr<PackSource>> openPackOfProduct(const ProductProfile &prof
     if (*mismatchError)
         return tl::unexpected(**mismatchError);
     return pack;
+}
+
+bool wasSetUpFromPack(const NodeFiles &files, const ProductProfile &profile)
+{
+    const OverlayPack original = files.original();
+    return PackFiles(original, profile).editedFiles().isEmpty();
 }
 
 bool isMissingOrEmpty(const QString &folder)

@@ -252,9 +252,15 @@ private slots:
         verify(runShell(
             u"for lib in node1/repository/components/lib node2/repository/components/lib; do "
             "mkdir -p $lib; echo jar >$lib/mysql-connector-java-5.1.38-bin.jar; done"_s));
-        const CliRun bundle = m_pair->run(u"bundle"_s, options);
-        verify(bundle, ExitDone, "lib/mysql-connector-java-5.1.38-bin.jar");
-        QVERIFY2(!bundle.err.contains("will lack mysql-connector"), bundle.err.constData());
+        const auto verifyBundleHasDriver = [&] {
+            const CliRun bundle = m_pair->run(u"bundle"_s, options);
+            verify(bundle, ExitDone, "lib/mysql-connector-java-5.1.38-bin.jar");
+            QVERIFY2(!bundle.err.contains("will lack mysql-connector"), bundle.err.constData());
+        };
+        verifyBundleHasDriver();
+
+        deployAdminPassword("second-secret");
+        verifyBundleHasDriver();
     }
 
     void ssh_user_that_only_one_node_names_is_not_imported()
