@@ -7,30 +7,32 @@ namespace das {
 
 namespace {
 
-QStringList riskNames()
+QStringList riskNames(std::span<const Risk> risks)
 {
     QStringList names;
-    for (const Risk risk : kAllRisks)
+    for (const Risk risk : risks)
         names.append(riskTexts(risk).name);
     return names;
 }
 
 } // namespace
 
-CommandOption acceptOption()
+CommandOption acceptOption(std::span<const Risk> risks)
 {
-    return {u"--accept"_s, OptionKind::Repeatable,
-            Text::tr("Accepts a risk without a question. The names are: %1")
-                .arg(riskNames().join(u", "_s)),
-            u"NAME"_s, Completion::oneOf(riskNames)};
+    const QStringList names = riskNames(risks);
+    return {
+        u"--accept"_s, OptionKind::Repeatable,
+        Text::tr("Accepts a risk without a question. The names are: %1").arg(names.join(u", "_s)),
+        u"NAME"_s, Completion::oneOf([names] { return names; })};
 }
 
 bool rejectUnknownRiskNames(CommandContext &context)
 {
+    const QStringList knownNames = riskNames(kAllRisks);
     for (const QString &name : context.optionValues(u"--accept"_s)) {
-        if (!riskNames().contains(name)) {
+        if (!knownNames.contains(name)) {
             context.reportError(ExitUsage, {Text::tr("--accept: unknown risk %1; use %2")
-                                                .arg(name, riskNames().join(u", "_s))});
+                                                .arg(name, knownNames.join(u", "_s))});
             return true;
         }
     }

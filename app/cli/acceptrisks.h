@@ -4,10 +4,12 @@
 #include "cli/commandcontext.h"
 #include "deploy/risk.h"
 
+#include <span>
+
 namespace das {
 
-/// Returns the option --accept, for each command that calls acceptRisks().
-CommandOption acceptOption();
+/// Returns the option --accept, for a command that can call acceptRisks() with these `risks`.
+CommandOption acceptOption(std::span<const Risk> risks);
 
 /// Reports a usage error and returns true if --accept was given a name that no risk has.
 bool rejectUnknownRiskNames(CommandContext &context);

@@ -53,7 +53,7 @@ Command ansibleCommand()
           Text::tr("The output folder. It is created if it is missing"), u"DIR"_s,
           Completion::folder()},
          fetchJarsOption(),
-         acceptOption()},
+         acceptOption(kExportRisks)},
         runAnsible};
 }
 

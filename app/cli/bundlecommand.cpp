@@ -103,7 +103,7 @@ Command bundleCommand()
              {u"--full"_s, OptionKind::Flag,
               Text::tr("Includes the whole product pack, which must be a zip")},
              fetchJarsOption(),
-             acceptOption(),
+             acceptOption(kExportRisks),
              secretsOption()},
             runBundle};
 }

@@ -3,6 +3,8 @@
 #include <QList>
 #include <QStringList>
 
+#include <functional>
+
 namespace das {
 
 struct CommandContext;
@@ -27,19 +29,19 @@ struct Completion {
         NodeFile,   ///< A node ID and a file, in the form NODE=FILE.
         User,       ///< The name of a user on this computer.
     };
-    using ChoiceProvider = QStringList (*)();
+    using ChoiceProvider = std::function<QStringList()>;
 
     Kind kind = Kind::Nothing;
     QString suffix = {}; ///< The file extension without the dot, such as "dasplan".
     /// Returns the words to offer for tab completion. The list is computed on demand, because that
     /// can be slow and only the generator of the completion scripts needs it.
-    ChoiceProvider listChoices = nullptr;
+    ChoiceProvider listChoices = {};
 
     static Completion file(const QString &extension) { return {Kind::File, extension}; }
     static Completion folder() { return {Kind::Folder}; }
     static Completion oneOf(ChoiceProvider choiceProvider)
     {
-        return {Kind::Choice, {}, choiceProvider};
+        return {Kind::Choice, {}, std::move(choiceProvider)};
     }
     static Completion multipleChoice(ChoiceProvider choiceProvider)
     {

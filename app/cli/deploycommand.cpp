@@ -148,7 +148,7 @@ Command deployCommand()
         {u"--give-up"_s, OptionKind::Flag,
          Text::tr("Gives up the nodes that are no longer in the plan and cannot be reached. "
                   "Otherwise, each deployment tries to remove them")},
-        acceptOption(),
+        acceptOption(kDeploymentRisks),
         fetchJarsOption()};
     return {
         u"deploy"_s,

@@ -215,7 +215,7 @@ Command undoCommand()
         {u"--yes"_s, OptionKind::Flag, Text::tr("Does not ask for confirmation")},
         {u"--list"_s, OptionKind::Flag,
          Text::tr("Only lists the deployments that can be undone, or the backups in folders")},
-        acceptOption(),
+        acceptOption(kUndoRisks),
         {u"--force"_s, OptionKind::Flag,
          Text::tr("Also replaces files that were edited since. A backup of them is kept")},
         {u"--remove-restored"_s, OptionKind::Flag,

@@ -24,6 +24,12 @@ enum class Risk : quint8 {
 inline constexpr std::array kAllRisks{Risk::RegistryLoss, Risk::RootServer, Risk::OtherCluster,
                                       Risk::OtherNode,    Risk::KeyChange,  Risk::DataLeftBehind,
                                       Risk::RemoveCluster};
+/// The subsets that a deployment, an undo, and the export of bundles or a playbook can have.
+inline constexpr std::array kDeploymentRisks{Risk::RegistryLoss, Risk::RootServer,
+                                             Risk::OtherCluster, Risk::OtherNode,
+                                             Risk::KeyChange,    Risk::DataLeftBehind};
+inline constexpr std::array kUndoRisks{Risk::KeyChange, Risk::RemoveCluster};
+inline constexpr std::array kExportRisks{Risk::RegistryLoss, Risk::KeyChange};
 
 /// The texts with which the command line and the window ask the user to accept a risk.
 struct RiskTexts {
