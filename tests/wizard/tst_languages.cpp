@@ -28,6 +28,32 @@ namespace {
 constexpr QSize kDefaultWindowSize(1180, 800);
 constexpr QSize kSmallWindowSize(1024, 700);
 
+/// Notices whether any widget is laid out while the object exists.
+class LayoutRequestSpy : public QObject {
+public:
+    LayoutRequestSpy() { qApp->installEventFilter(this); }
+
+    bool hasSeenRequest = false;
+
+protected:
+    bool eventFilter(QObject * /*watched*/, QEvent *event) override
+    {
+        hasSeenRequest |= event->type() == QEvent::LayoutRequest;
+        return false;
+    }
+};
+
+/// Processes events until the layouts are at rest. That can take several passes, because a layout
+/// whose size changes asks the layout around it for another one.
+void settleLayouts()
+{
+    QVERIFY(QTest::qWaitFor([] {
+        LayoutRequestSpy spy;
+        QTest::qWait(0);
+        return !spy.hasSeenRequest;
+    }));
+}
+
 /// Shows the pages of the wizard one after the other, with the sample plan.
 class PageWalker {
 public:
@@ -51,14 +77,14 @@ public:
             session.markStepVisited(id);
             QVERIFY(wizard.goToStep(id));
             QTRY_VERIFY(wizard.page(id)->status().state != StepState::Running);
-            QTest::qWait(0); // Let the layouts settle.
+            settleLayouts();
             inspect(wizard, id);
         }
         wizard.goToField(u"cluster/domain"_s);
-        QTest::qWait(0);
+        settleLayouts();
         inspect(wizard, u"nodes"_s);
         wizard.showStartPage();
-        QTest::qWait(0);
+        settleLayouts();
         inspect(wizard, u"all clusters"_s);
     }
 
@@ -159,11 +185,14 @@ private slots:
         PageWalker pageWalker;
         QSettings().setValue(u"window/language"_s, code.isEmpty() ? u"en"_s : code);
         applySavedLanguage();
+        // The text about missing jars is longest on a computer without Maven.
+        const auto restorePath = qScopeGuard([path = qgetenv("PATH")] { qputenv("PATH", path); });
+        qputenv("PATH", QFile::encodeName(pageWalker.settings.path(u"no-programs"_s)));
         QString clippedTextsReport;
         pageWalker.visitPages([&clippedTextsReport](SetupWizard &wizard, const QString &page) {
             for (const QSize &size : {kDefaultWindowSize, kSmallWindowSize, wizard.minimumSize()}) {
                 wizard.resize(size);
-                QTest::qWait(0); // Let the layouts settle.
+                settleLayouts();
                 clippedTextsReport += describeTexts(page, test::truncatedTexts(wizard));
             }
         });
