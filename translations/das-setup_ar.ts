@@ -14956,8 +14956,8 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>اختيار الملفات...</translation>
     </message>
     <message>
-        <source>Maven, which downloads them, is not installed</source>
-        <translation>Maven، الذي ينزّلها، غير مثبّت</translation>
+        <source>Maven, which downloads jars, is not installed</source>
+        <translation>Maven، الذي ينزّل ملفات jar، غير مثبّت</translation>
     </message>
     <message>
         <source>Open download pages</source>

@@ -14656,8 +14656,8 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
         <translation>Dateien wählen...</translation>
     </message>
     <message>
-        <source>Maven, which downloads them, is not installed</source>
-        <translation>Maven, das sie herunterlädt, ist nicht installiert</translation>
+        <source>Maven, which downloads jars, is not installed</source>
+        <translation>Maven, das JAR-Dateien herunterlädt, ist nicht installiert</translation>
     </message>
     <message>
         <source>Open download pages</source>

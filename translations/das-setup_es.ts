@@ -14656,8 +14656,8 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
         <translation>Elegir archivos...</translation>
     </message>
     <message>
-        <source>Maven, which downloads them, is not installed</source>
-        <translation>Maven, que los descarga, no está instalado</translation>
+        <source>Maven, which downloads jars, is not installed</source>
+        <translation>Maven, que descarga los jars, no está instalado</translation>
     </message>
     <message>
         <source>Open download pages</source>

@@ -14656,8 +14656,8 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
         <translation>Escolher arquivos...</translation>
     </message>
     <message>
-        <source>Maven, which downloads them, is not installed</source>
-        <translation>O Maven, que os baixa, não está instalado</translation>
+        <source>Maven, which downloads jars, is not installed</source>
+        <translation>O Maven, que baixa os jars, não está instalado</translation>
     </message>
     <message>
         <source>Open download pages</source>

@@ -14581,8 +14581,8 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>选择文件...</translation>
     </message>
     <message>
-        <source>Maven, which downloads them, is not installed</source>
-        <translation>未安装用于下载它们的 Maven</translation>
+        <source>Maven, which downloads jars, is not installed</source>
+        <translation>未安装用于下载 jar 的 Maven</translation>
     </message>
     <message>
         <source>Open download pages</source>

@@ -69,7 +69,7 @@ private slots:
         test::WizardDriver &driver = window.driver;
         QVERIFY(driver.wizard().goToStep(step));
         driver.waitForDetail(u"Warning: 1 jar is missing"_s);
-        QVERIFY(driver.detail().contains(u"Maven, which downloads them, is not installed"_s));
+        QVERIFY(driver.detail().contains(u"Maven, which downloads jars, is not installed"_s));
         QCOMPARE(driver.wizard().findChild<QWidget *>(u"downloadJarsButton"_s), nullptr);
         driver.saveScreenshot(u"jars-without-maven-"_s + step);
 

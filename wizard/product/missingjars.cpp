@@ -123,7 +123,7 @@ CheckRow MissingJars::row(const PackInspectionResults &packs)
     row.actions.append({tr("Choose files..."), u"chooseJarsButton"_s, [this] { chooseFiles(); }});
     QStringList obstacles{withFullStop(m_obstacle)};
     if (!hasMaven)
-        obstacles.append(withFullStop(tr("Maven, which downloads them, is not installed")));
+        obstacles.append(withFullStop(tr("Maven, which downloads jars, is not installed")));
     if (const QString text = obstacles.join(u' ').trimmed(); !text.isEmpty()) {
         row.detail += u' ' + text + u'\n' + names.join(u'\n');
         row.actions.append(
