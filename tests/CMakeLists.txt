@@ -405,6 +405,11 @@ das_add_test(slow_tests servers/tst_service)
 das_add_test(slow_tests servers/tst_twoadministrators long)
 das_add_test(slow_tests servers/tst_windowchanges)
 das_add_test(slow_tests servers/tst_windowdeployment)
+# Without root, these tests share the computer's network. The first three open the product's ports, which the others must find free.
+# tst_planlaw takes longest and starts first, so that the others do not wait for it at the end.
+set_property(TEST tst_planlaw tst_deploycommand tst_interruptions tst_probecommand tst_sandbox tst_sandboxwindow tst_passwordleaks
+             APPEND PROPERTY RESOURCE_LOCK product_ports)
+set_tests_properties(tst_planlaw PROPERTIES COST 1000)
 # tst_remoteimport searches this computer for running servers. It runs alone, so that it cannot find a server that another test
 # has started.
 set_tests_properties(tst_remoteimport PROPERTIES RUN_SERIAL ON)

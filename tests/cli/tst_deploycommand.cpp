@@ -140,8 +140,7 @@ class TestDeployCommand : public QObject {
 private slots:
     void initTestCase()
     {
-        // Hide the servers' ports from other tests. Only root can do this, but the tests that look
-        // for used ports need root too.
+        // Only root can hide the servers' ports. For other users, CTest keeps the tests apart.
         std::ignore = m_network.enterNamespaces();
     }
 
