@@ -42,7 +42,7 @@ QStringList shuffledFunctions(const QMetaObject &testClass, unsigned seed)
     QStringList functions;
     for (int i = QObject::staticMetaObject.methodCount(); i < testClass.methodCount(); ++i) {
         const QString name = QString::fromLatin1(testClass.method(i).name());
-        if (!name.contains(otherSlots))
+        if (testClass.method(i).access() == QMetaMethod::Private && !name.contains(otherSlots))
             functions.append(name);
     }
     std::ranges::shuffle(functions, QRandomGenerator(seed));
