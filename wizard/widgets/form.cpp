@@ -99,11 +99,6 @@ void Form::addWidget(QWidget *widget, int stretch)
     m_rowsLayout->insertWidget(m_rowsLayout->count() - 1, widget, stretch);
 }
 
-void Form::addLayout(QLayout *layout)
-{
-    m_rowsLayout->insertLayout(m_rowsLayout->count() - 1, layout);
-}
-
 void Form::addGap()
 {
     m_rowsLayout->insertSpacing(m_rowsLayout->count() - 1, Grid(this).lines(3.0 / 5));

@@ -37,7 +37,6 @@ public:
     /// Adds a widget that spans the full width of the form. With a positive `stretch`, the widget
     /// also takes the remaining height, which suits a table.
     void addWidget(QWidget *widget, int stretch = 0);
-    void addLayout(QLayout *layout);
     /// Adds vertical space that separates groups of rows.
     void addGap();
 
