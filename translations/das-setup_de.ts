@@ -12569,6 +12569,10 @@
         <source>Restart the server. If the database was restarted before, set testOnBorrow to true and validationInterval to 0 in the datasource. Otherwise increase its maxActive, and the connection limit of the database server with it</source>
         <translation>Starten Sie den Server neu. Wurde zuvor die Datenbank neu gestartet, setzen Sie in der Datenquelle testOnBorrow auf true und validationInterval auf 0. Erhöhen Sie sonst ihr maxActive und damit auch das Verbindungslimit des Datenbankservers</translation>
     </message>
+    <message>
+        <source>ODBC cannot pass on a closing brace in a name or a password. The check Driver signs in if this computer has Java, and the plan has the JDBC driver</source>
+        <translation>ODBC kann eine schließende geschweifte Klammer in einem Namen oder Passwort nicht weitergeben. Die Prüfung „Treiber“ meldet sich an, wenn dieser Computer Java und der Plan den JDBC-Treiber hat</translation>
+    </message>
 </context>
 <context>
     <name>das::AccessPanel</name>

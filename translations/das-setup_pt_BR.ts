@@ -12569,6 +12569,10 @@
         <source>Restart the server. If the database was restarted before, set testOnBorrow to true and validationInterval to 0 in the datasource. Otherwise increase its maxActive, and the connection limit of the database server with it</source>
         <translation>Reinicie o servidor. Se o banco foi reiniciado antes, defina testOnBorrow como true e validationInterval como 0 na fonte de dados. Senão, aumente seu maxActive e, com ele, o limite de conexões do servidor de banco de dados</translation>
     </message>
+    <message>
+        <source>ODBC cannot pass on a closing brace in a name or a password. The check Driver signs in if this computer has Java, and the plan has the JDBC driver</source>
+        <translation>O ODBC não consegue repassar uma chave de fechamento em um nome ou em uma senha. A verificação Driver faz login se este computador tiver o Java e o plano tiver o driver JDBC</translation>
+    </message>
 </context>
 <context>
     <name>das::AccessPanel</name>

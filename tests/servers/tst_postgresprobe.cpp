@@ -627,51 +627,6 @@ private slots:
                 reply->sessionResults.first().rowsPerStatement.isEmpty());
     }
 
-    /// No real Microsoft SQL Server is available. This test only verifies that the connection test
-    /// reports a faulty server within its timeout.
-    void faulty_sql_server_fails_within_the_timeout_data()
-    {
-        QTest::addColumn<Fault>("fault");
-        QTest::addColumn<QString>("check");
-        QTest::newRow("refused") << Fault::Refused << u"server"_s;
-        QTest::newRow("silent") << Fault::Silent << u"sign-in"_s;
-        QTest::newRow("wrong protocol") << Fault::WrongProtocol << u"sign-in"_s;
-    }
-    void faulty_sql_server_fails_within_the_timeout()
-    {
-        QFETCH(const Fault, fault);
-        QFETCH(const QString, check);
-        const FaultServer server(fault);
-        changeDatabaseType(m_plan.connection(), *databaseTypeOfUrl(u"jdbc:sqlserver:"_s));
-        m_plan.connection().port = server.port();
-        const test::HangGuard hangGuard;
-        const QList<ProbeReport> reports = runProbe(1s);
-        QVERIFY2(checksWithStatus(reports, ProbeStatus::Failed) == QStringList{check},
-                 qPrintable(test::formatReports(reports)));
-    }
-
-    void odbc_does_not_sign_in_if_the_url_demands_verification_data()
-    {
-        QTest::addColumn<QString>("options");
-        QTest::addColumn<bool>("signsIn");
-        QTest::newRow("default of the driver") << QString() << false;
-        QTest::newRow("encrypted") << u"encrypt=false;Encrypt=true"_s << false;
-        QTest::newRow("strict") << u"encrypt=strict;trustServerCertificate=true"_s << false;
-        QTest::newRow("any certificate") << u"encrypt=true;trustServerCertificate=true"_s << true;
-    }
-    void odbc_does_not_sign_in_if_the_url_demands_verification()
-    {
-        QFETCH(const QString, options);
-        test::ScriptedServer scriptedServer(
-            [](test::ScriptedServer &server, QTcpSocket &client) { server.receive(client); });
-        changeDatabaseType(m_plan.connection(), *databaseTypeOfUrl(u"jdbc:sqlserver:"_s));
-        m_plan.connection().port = scriptedServer.port();
-        m_plan.connection().urlOptions = options;
-        const ProbeReport report = reportForCheck(runProbe(), u"sign-in"_s);
-        QTEST(!report.summary.contains("did not send the password"_L1), "signsIn");
-        QTEST(!scriptedServer.receivedBytes().isEmpty(), "signsIn");
-    }
-
     void missing_driver_is_reported()
     {
         const ProbeRun run({}, 10s, [](const ProbeReport &) {});

@@ -9,8 +9,8 @@
 
 #include <algorithm>
 
-// This connection test follows the SQL Server manuals. It was only tested against servers that
-// simulate failures, not against a real SQL Server.
+// This connection test follows the SQL Server manuals. It was tested with FreeTDS and a stand-in
+// server, but not with a real SQL Server.
 namespace das {
 
 namespace {
@@ -45,21 +45,24 @@ bool sqlServerUrlDemandsVerification(const QString &url)
     return encrypt == "strict"_L1 || parameter(u"trustServerCertificate"_s) != "true"_L1;
 }
 
-/// Returns an ODBC connection string. It always requires TLS, but accepts any certificate.
+/// Returns true if the ODBC drivers would disagree about the values of `datasource`, so that one of
+/// them would send a wrong password (facts: databases, odbc connection strings).
+bool hasClosingBrace(const PlannedDatasource &datasource)
+{
+    return QString(datasource.database + datasource.user + datasource.password).contains(u'}');
+}
+
+/// Returns an ODBC connection string. It always requires TLS, but accepts any certificate. FreeTDS
+/// needs the semicolon after the last value (facts: databases, odbc connection strings).
 QString odbcConnectionString(const QString &driver, const QString &address, int port,
                              const PlannedDatasource &datasource)
 {
-    // An ODBC value in braces may contain any character, but a closing brace must be doubled.
-    const auto quoteWithBraces = [](const QString &value) {
-        return u'{' + QString(value).replace(u'}', u"}}"_s) + u'}';
-    };
     const QString odbcAddressTemplate =
         driver == "FreeTDS"_L1 ? u"SERVER=%1;PORT=%2;TDS_Version=7.4;Encryption=require;"_s
                                : u"SERVER=%1,%2;Encrypt=yes;TrustServerCertificate=yes;"_s;
-    return u"DRIVER="_s + quoteWithBraces(driver) + u';' +
-           odbcAddressTemplate.arg(address, QString::number(port)) + u"DATABASE="_s +
-           quoteWithBraces(datasource.database) + u";UID="_s + quoteWithBraces(datasource.user) +
-           u";PWD="_s + quoteWithBraces(datasource.password);
+    return u"DRIVER={%1};%2DATABASE={%3};UID={%4};PWD={%5};"_s.arg(
+        driver, odbcAddressTemplate.arg(address, QString::number(port)), datasource.database,
+        datasource.user, datasource.password);
 }
 
 /// Connects to the database of each datasource and runs `query` there. Fails if the helper program
@@ -84,7 +87,10 @@ ProbeError describeOdbcSessionError(const ProbeRun &run, const SignInContext &si
     const QString serverMessage = run.redacted(sessionResult.error);
     if (serverMessage.isEmpty())
         return serverTooSlowError(signInContext.target, run);
-    if (sessionResult.code.contains("18456"_L1) || serverMessage.contains("Login failed"_L1))
+    // A failed login also follows error 4060, with which the server refuses only the database. Qt
+    // 6.4 passes on the texts of both errors, but only the last number.
+    if (!serverMessage.contains("Cannot open database"_L1) &&
+        (sessionResult.code.contains("18456"_L1) || serverMessage.contains("Login failed"_L1)))
         return {formatDatabaseErrorText(
                     QT_TRANSLATE_NOOP("das", "Access denied for %1 on %2: wrong user or password"),
                     serverMessage, signInContext),
@@ -140,17 +146,21 @@ QStringList reportDatabasesAndPrivileges(ProbeRun &run, const ProbeInput &input,
     }
     const CheckResult databasesResult = checkDatabasesExist(input, serverDatabases);
     reportResult(run, u"databases"_s, databasesResult);
-    if (fault.summary.isEmpty())
+    const QStringList missingNames = databasesResult.facts[u"missing"_s].toVariant().toStringList();
+    if (!fault.summary.isEmpty())
+        run.report(u"rights"_s, ProbeStatus::Failed, fault.summary, fault.hint);
+    else if (!missingNames.isEmpty())
+        run.report(u"rights"_s, ProbeStatus::Skipped, Text::tr("Requires the databases"));
+    else
         run.report(u"rights"_s, ProbeStatus::Passed,
                    Text::tr("The users can create tables in every database"));
-    else
-        run.report(u"rights"_s, ProbeStatus::Failed, fault.summary, fault.hint);
-    return databasesResult.facts[u"missing"_s].toVariant().toStringList();
+    return missingNames;
 }
 
 /// Signs in through ODBC and returns the names of the planned databases that do not exist. Returns
-/// std::nullopt if the sign-in fails. If no ODBC driver is available, or if a JDBC URL demands a
-/// verified certificate, reports a warning and returns an empty list.
+/// std::nullopt if the sign-in fails. If no ODBC driver is available, if it cannot be given the
+/// values, or if a JDBC URL demands a verified certificate, reports a warning and returns an empty
+/// list.
 std::optional<QStringList> testWithOdbc(ProbeRun &run, const ProbeInput &input,
                                         const QString &address)
 {
@@ -165,10 +175,19 @@ std::optional<QStringList> testWithOdbc(ProbeRun &run, const ProbeInput &input,
                             "Java on this computer, and the JDBC driver in the plan"));
         return QStringList();
     }
+    const PlannedDatasource master{{}, u"master"_s, {},
+                                   {}, server.user, mainDatabasePassword(input)};
+    if (hasClosingBrace(master) ||
+        std::ranges::any_of(plannedDatasources(input), hasClosingBrace)) {
+        run.report(
+            kSignInCheckId, ProbeStatus::Warned, Text::tr("User and databases were not tested"),
+            Text::tr(
+                "ODBC cannot pass on a closing brace in a name or a password. The check "
+                "Driver signs in if this computer has Java, and the plan has the JDBC driver"));
+        return QStringList();
+    }
     const auto reply =
-        queryDatasources(run, address, server.port,
-                         {{{}, u"master"_s, {}, {}, server.user, mainDatabasePassword(input)}},
-                         u"SELECT name FROM sys.databases"_s);
+        queryDatasources(run, address, server.port, {master}, u"SELECT name FROM sys.databases"_s);
     if (!reply || !reply->hasDriver || findOdbcDriverName().isEmpty()) {
         run.report(
             kSignInCheckId, ProbeStatus::Warned, Text::tr("User and databases were not tested"),
