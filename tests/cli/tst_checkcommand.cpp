@@ -91,7 +91,7 @@ void TestCheckCommand::sample_command_accepts_pattern_and_product_options()
     QCOMPARE(plan.nodes.first().home, u"/opt/wso2ei-6.1.1"_s);
     QVERIFY(!result.out.contains("example.com"));
 
-    const auto planNamed = [this](const QString &name) {
+    const auto planNamed = [](const QString &name) {
         return planFromJson(run({u"sample"_s, u"--name"_s, name}).out, {}).value();
     };
     const ClusterPlan one = planNamed(u"заказы prod"_s);

@@ -348,7 +348,7 @@ private slots:
         QFETCH(const int, seed);
         QFETCH(const int, stepCount);
         DAS_RUN_STEP(createCluster(isOverSsh, product));
-        QRandomGenerator random(seed);
+        QRandomGenerator random(static_cast<quint32>(seed));
         const QList<OptionalSetting> settings = optionalSettings(m_pair->folder.path());
         const auto anyPerson = [&random] {
             return random.bounded(2) == 0 ? Person::Author : Person::Colleague;
