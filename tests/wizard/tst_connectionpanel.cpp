@@ -3,6 +3,7 @@
 #include "databases/databasecreation.h"
 #include "page/planpage.h"
 #include "plan/sampleplan.h"
+#include "rules/rulefacts.h"
 #include "steps/stepmodel.h"
 #include "support/hangguard.h"
 #include "support/scriptedprobes.h"
@@ -21,6 +22,7 @@
 #include <QRegularExpression>
 #include <QTableView>
 #include <QTest>
+#include <QTextBrowser>
 #include <QThread>
 #include <QToolButton>
 
@@ -461,6 +463,20 @@ private slots:
         fixture.driver.saveScreenshot(u"event-store-blocked"_s);
         fixture.driver.click(u"goToFieldButton"_s);
         QCOMPARE(fixture.driver.find<QTableView>(u"hostsTable"_s)->currentIndex().row(), 1);
+    }
+
+    void why_shows_the_fact_in_the_help_panel()
+    {
+        ConnectionPanelFixture fixture(u"event-store"_s, {});
+        fixture.driver.session().update(
+            {}, [](ClusterPlan &plan) { plan.hosts[1].address = u"192.0.2.[3"_s; });
+        QTRY_VERIFY(fixture.list()->rows().first().isProblem());
+        const ProductFact *fact = documentationForRule(fixture.list()->rows().first().id);
+        QVERIFY(fact != nullptr);
+        fixture.list()->findChild<QPushButton *>(u"whyButton"_s)->click();
+        const auto *viewer = fixture.driver.find<QTextBrowser>(u"helpText"_s);
+        QVERIFY(viewer->isVisible());
+        QVERIFY(viewer->toPlainText().contains(fact->text.trimmed().section(u' ', 0, 2)));
     }
 
     void window_closes_immediately_while_tests_run()

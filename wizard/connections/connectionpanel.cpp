@@ -7,12 +7,11 @@
 #include "session/plansession.h"
 #include "steps/stepstatus.h"
 #include "widgets/controls.h"
+#include "widgets/helppanel.h"
 #include "widgets/screenreader.h"
-#include "widgets/textviewer.h"
 
 #include <QClipboard>
 #include <QPushButton>
-#include <QTextBrowser>
 
 namespace das {
 
@@ -159,7 +158,7 @@ QList<CheckAction> ConnectionPanel::issueActions(const Issue &issue)
                         [this, planKey = issue.where] { emit fieldRequested(planKey); }});
     if (const ProductFact *fact = documentationForRule(issue.id))
         actions.append({tr("Why?"), u"whyButton"_s, [this, fact] {
-                            openTextViewer(window(), fact->title)->setMarkdown(fact->text);
+                            HelpPanel::open(*window(), fact->title).setMarkdown(fact->text);
                         }});
     return actions;
 }
