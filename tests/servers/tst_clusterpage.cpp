@@ -431,7 +431,8 @@ private:
         QVERIFY(page.waitForNodeState(u"indexer2"_s, u"Stopped"_s));
         QVERIFY2(page.firstIssueTitle().startsWith("indexer2"_L1),
                  qPrintable(page.firstIssueTitle()));
-        page.view->selectCard(u"node:indexer2"_s);
+        page.driver.wizard().goToAdjacentIssue(true); // As the key F8 does.
+        QCOMPARE(page.view->selectedCard().id, u"node:indexer2"_s);
         QCOMPARE(page.view->selectedCard().fill, ColourRole::ErrorTint);
         QVERIFY(page.status().state == StepState::Error);
         page.driver.saveScreenshot(u"cluster-node-stopped"_s);

@@ -148,6 +148,19 @@ private slots:
         QTRY_VERIFY(window.findChild<QTextBrowser *>(u"helpText"_s) == nullptr);
     }
 
+    void help_of_the_start_page_is_the_guide()
+    {
+        WizardWithAllPagesVisited driver;
+        SetupWizard &wizard = driver.wizard();
+        Dialogs dialogs(&wizard);
+        wizard.setDialogs(dialogs);
+        wizard.showStartPage();
+        QTest::keyClick(&wizard, Qt::Key_F1);
+        const auto *view = driver.find<QTextBrowser>(u"helpText"_s);
+        QVERIFY(view->isVisible());
+        QVERIFY(view->document()->toHtml().contains("first-cluster.md"_L1));
+    }
+
     void help_opens_beside_the_page_and_follows_it()
     {
         WizardWithAllPagesVisited driver;

@@ -41,6 +41,14 @@ struct WizardWithoutDriver {
         QVERIFY_OK(writeFile(path, zip->bytes, kPublicFileMode));
     }
 
+    /// Installs a stand-in for Maven that runs the shell commands `script`.
+    void installMaven(const QByteArray &script) const
+    {
+        QVERIFY_OK(writeFile(folder.filePath(u"mvn"_s), "#!/bin/sh\n" + script,
+                             kPublicFileMode | QFile::ExeOwner));
+        qputenv("PATH", QFile::encodeName(folder.path()));
+    }
+
     QTemporaryDir folder;
     test::WizardDriver driver;
 };
@@ -84,6 +92,35 @@ private slots:
         driver.click(u"chooseJarsButton"_s);
         QCOMPARE(driver.session().plan().connection().driverJar, driver.dialogs().path);
         QVERIFY(!driver.detail().contains(u"1 jar is missing"_s));
+    }
+
+    void failed_download_gives_the_reason_and_offers_the_download_page()
+    {
+        WizardWithoutDriver window;
+        window.installMaven(
+            "echo '[ERROR] transfer failed for https://repository.example'; exit 1");
+        test::WizardDriver &driver = window.driver;
+        QVERIFY(driver.wizard().goToStep(u"databases"_s));
+        driver.waitForDetail(u"Warning: 1 jar is missing"_s);
+        driver.click(u"downloadJarsButton"_s);
+        driver.waitForDetail(u"Maven cannot reach its repository"_s);
+        QVERIFY(driver.find(u"jarPagesButton"_s)->isVisible());
+        QCOMPARE(driver.session().plan().connection().driverJar, QString());
+    }
+
+    void cancelled_download_can_be_started_again()
+    {
+        WizardWithoutDriver window;
+        window.installMaven("read -r never");
+        test::WizardDriver &driver = window.driver;
+        QVERIFY(driver.wizard().goToStep(u"databases"_s));
+        driver.waitForDetail(u"Warning: 1 jar is missing"_s);
+        const QString detailBeforeDownload = driver.detail();
+        driver.click(u"downloadJarsButton"_s);
+        driver.waitForDetail(u"Downloading the jars: 0 %"_s);
+        driver.click(u"cancelJarsButton"_s);
+        QTRY_COMPARE(driver.detail(), detailBeforeDownload);
+        QVERIFY(driver.find(u"downloadJarsButton"_s)->isVisible());
     }
 
     void connector_j_8_gets_its_own_driver_class()

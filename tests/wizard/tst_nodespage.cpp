@@ -494,8 +494,9 @@ void TestNodesPage::host_check_shows_all_obstacles_at_once()
     QVERIFY(m_driver->find(u"sshOwnerEdit"_s)->hasFocus());
 
     hosts.setSshError(nodes[0].ip, "ssh: connect to host 10.0.0.1 port 22: Connection refused");
-    clickAndWaitForHostCheck(u"checkHostsButton"_s);
-    QVERIFY2(hostRows()[0].detail.contains("SSH port"_L1), qPrintable(hostRows()[0].detail));
+    QTest::keyClick(QApplication::focusWidget(), Qt::Key_T, Qt::ControlModifier);
+    QTRY_VERIFY2_WITH_TIMEOUT(hostRows()[0].detail.contains("SSH port"_L1),
+                              qPrintable(hostRows()[0].detail), test::kBackgroundWorkTimeoutMs);
     QVERIFY(hostRows()[0].actions.isEmpty()); // Another SSH user would not help.
 
     hosts.setSshError(nodes[0].ip, {});

@@ -5,6 +5,7 @@
 #include "plan/planjson.h"
 #include "plan/sampleplan.h"
 #include "session/deploymentstate.h"
+#include "session/recentplans.h"
 #include "session/rememberedpasswords.h"
 #include "steps/stepmodel.h"
 #include "support/fakekeyring.h"
@@ -414,6 +415,66 @@ private slots:
         delete fileDialog();
         dialogs.openFile(u"x"_s, u"*.jar"_s, u"jars"_s, [](const QString &) {});
         QCOMPARE(fileDialog()->directory().path(), folder);
+    }
+
+    void file_dialogs_return_a_folder_or_several_files()
+    {
+        FivePageWizardDriver driver;
+        const QString folder = driver.files().path(u"chosen"_s);
+        QVERIFY(QDir().mkpath(folder));
+        const QStringList jars{folder + u"/a.jar"_s, folder + u"/b.jar"_s};
+        for (const QString &jar : jars)
+            QVERIFY_OK(writeFile(jar, "jar", kPublicFileMode));
+        Dialogs dialogs(&driver.wizard());
+        const auto enter = [&driver](const QString &text) {
+            const std::unique_ptr<QDialog> dialog(driver.wizard().findChild<QFileDialog *>());
+            dialog->findChild<QLineEdit *>(u"fileNameEdit"_s)->setText(text);
+            dialog->accept();
+        };
+        QStringList chosen;
+        dialogs.chooseFolder(u"x"_s, u"jars"_s,
+                             [&chosen](const QString &path) { chosen = {path}; });
+        enter(folder);
+        QCOMPARE(chosen, QStringList(folder));
+        dialogs.openFiles(u"x"_s, u"*.jar"_s, u"jars"_s,
+                          [&chosen](const QStringList &paths) { chosen = paths; });
+        enter(uR"("chosen/a.jar" "chosen/b.jar")"_s);
+        QCOMPARE(chosen, jars);
+    }
+
+    void enter_accepts_a_question()
+    {
+        QWidget window;
+        Dialogs dialogs(&window);
+        QList<bool> answers;
+        dialogs.ask(u"Continue?"_s, {}, u"Yes"_s, u"No"_s,
+                    [&answers](bool isAccepted) { answers.append(isAccepted); });
+        QTest::keyClick(window.findChild<QMessageBox *>(), Qt::Key_Return);
+        QCOMPARE(answers, QList{true});
+    }
+
+    void plan_menu_opens_a_recent_cluster_and_shows_the_version()
+    {
+        FivePageWizardDriver driver;
+        const QString path = driver.files().path(u"orders.dasplan"_s);
+        QVERIFY_OK(writeFile(path, planToJson(validPlan()), kPublicFileMode));
+        addRecentPlan(path);
+        driver.click(u"planButton"_s);
+        QWidget *menu = QApplication::activePopupWidget();
+        QVERIFY(menu != nullptr);
+        menu->close();
+        const auto trigger = [&driver](const QString &text) {
+            const QList<QAction *> actions = driver.wizard().findChildren<QAction *>();
+            const auto action = std::ranges::find(actions, text, &QAction::text);
+            QVERIFY2(action != actions.end(), qPrintable(text));
+            (*action)->trigger();
+        };
+        trigger(u"orders"_s);
+        QTRY_COMPARE(driver.session().filePath(), path);
+
+        QApplication::setApplicationVersion(u"1.2.3"_s);
+        trigger(u"A&bout DAS Setup"_s);
+        QVERIFY(driver.dialogs().shownDialogTexts.join(u' ').contains("DAS Setup 1.2.3"_L1));
     }
 
     void each_button_of_the_save_question_gives_its_answer_data()

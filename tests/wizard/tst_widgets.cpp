@@ -5,8 +5,11 @@
 #include "plan/sampleplan.h"
 #include "support/testmain.h"
 #include "support/wizarddriver.h"
+#include "widgets/celldelegate.h"
+#include "widgets/chiprow.h"
 #include "widgets/controls.h"
 #include "widgets/emptystate.h"
+#include "widgets/issuepanel.h"
 #include "widgets/issuestrip.h"
 #include "widgets/issuesview.h"
 #include "widgets/popover.h"
@@ -15,12 +18,15 @@
 
 #include <QApplication>
 #include <QDir>
+#include <QDrag>
 #include <QHBoxLayout>
 #include <QLabel>
 #include <QLineEdit>
 #include <QMessageBox>
+#include <QMimeData>
 #include <QPushButton>
 #include <QSignalSpy>
+#include <QTableWidget>
 #include <QTest>
 #include <QToolTip>
 #include <QTreeView>
@@ -34,6 +40,14 @@ using namespace Qt::StringLiterals;
 namespace das::tst_widgets {
 
 namespace {
+
+/// Returns the tool tip that appears when the pointer rests at `position` in `widget`.
+QString toolTipAt(QWidget &widget, QPoint position)
+{
+    QHelpEvent event(QEvent::ToolTip, position, widget.mapToGlobal(position));
+    QApplication::sendEvent(&widget, &event);
+    return QToolTip::text();
+}
 
 /// A test window with a placeholder for the node table and, below it, the list of validation issues
 /// (IssueStrip). To cause issues, the constructor clears the addresses of a given number of nodes.
@@ -72,6 +86,54 @@ class TestWidgets : public QObject {
     Q_OBJECT
 
 private slots:
+    void chip_shows_its_file_and_can_be_dragged()
+    {
+        ChipRow row;
+        row.setChips({{.text = u"node1.zip"_s, .path = u"/bundles/node1.zip"_s}});
+        row.resize(600, row.heightForWidth(600));
+        row.show();
+        QVERIFY(QTest::qWaitForWindowExposed(&row));
+        const QPoint onChip(5, row.height() / 2);
+        const QPoint besideChip(500, row.height() / 2);
+        QCOMPARE(toolTipAt(row, onChip), u"/bundles/node1.zip"_s);
+
+        const auto drag = [&row](QPoint from, QPoint to) {
+            QTest::mousePress(&row, Qt::LeftButton, {}, from);
+            QMouseEvent move(QEvent::MouseMove, to, row.mapToGlobal(to), Qt::NoButton,
+                             Qt::LeftButton, {});
+            QApplication::sendEvent(&row, &move);
+            const QDrag *started = row.findChild<QDrag *>();
+            const QList<QUrl> urls =
+                started == nullptr ? QList<QUrl>() : started->mimeData()->urls();
+            QTest::mouseRelease(&row, Qt::LeftButton, {}, to);
+            return urls;
+        };
+        QCOMPARE(drag(besideChip, onChip), QList<QUrl>());
+        QCOMPARE(drag(onChip, besideChip), QList{QUrl(u"file:///bundles/node1.zip"_s)});
+    }
+
+    void elided_cell_shows_its_whole_text_as_a_tool_tip()
+    {
+        const QString path = u"/opt"_s.repeated(40);
+        QTableWidget table(1, 1);
+        table.setWordWrap(false); // As in PlanTable.
+        table.setItemDelegate(new CellDelegate(&table));
+        table.setItem(0, 0, new QTableWidgetItem(path));
+        table.show();
+        QVERIFY(QTest::qWaitForWindowExposed(&table));
+        QCOMPARE(toolTipAt(*table.viewport(), {5, 5}), path);
+    }
+
+    void issue_panel_is_activated_by_enter_and_space()
+    {
+        IssuePanel panel({});
+        int activationCount = 0;
+        panel.setActivationHandler([&activationCount] { ++activationCount; });
+        for (const Qt::Key key : {Qt::Key_Return, Qt::Key_A, Qt::Key_Space})
+            QTest::keyClick(&panel, key);
+        QCOMPARE(activationCount, 2);
+    }
+
     void issue_is_not_cut_off_when_the_scroll_bar_appears()
     {
         IssuesView view(u"issues"_s, u"Issues"_s);
