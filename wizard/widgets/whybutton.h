@@ -4,8 +4,8 @@
 
 namespace das {
 
-/// The "Why?" button beside a validation issue. It opens a dialog with the section of the
-/// documentation that explains the issue.
+/// The "Why?" button beside a validation issue. It opens the help panel with the section of
+/// the documentation that explains the issue.
 class WhyButton : public QToolButton {
     Q_OBJECT
 
