@@ -45,7 +45,7 @@ struct Completion {
     }
     static Completion multipleChoice(ChoiceProvider choiceProvider)
     {
-        return {Kind::ChoiceList, {}, choiceProvider};
+        return {Kind::ChoiceList, {}, std::move(choiceProvider)};
     }
     static Completion node() { return {Kind::Node}; }
     static Completion nodeAndFilePair() { return {Kind::NodeFile}; }
