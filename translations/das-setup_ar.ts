@@ -12738,8 +12738,8 @@
         <translation>أعد تشغيل الخادم. إذا أُعيد تشغيل قاعدة البيانات قبل ذلك فاضبط testOnBorrow على true و validationInterval على 0 في مصدر البيانات، وإلا فزد maxActive ومعه حد الاتصالات في خادم قاعدة البيانات</translation>
     </message>
     <message>
-        <source>ODBC cannot pass on a closing brace in a name or a password. The check Driver signs in if this computer has Java, and the plan has the JDBC driver</source>
-        <translation>لا يستطيع ODBC تمرير قوس معقوف مغلق في اسم أو كلمة مرور. يسجّل فحص &quot;برنامج التشغيل&quot; الدخول إذا توفرت Java على هذا الحاسوب وبرنامج تشغيل JDBC في الخطة</translation>
+        <source>ODBC drivers can misread a closing brace in a name or a password. The check Driver signs in if this computer has Java, and the plan has the JDBC driver</source>
+        <translation>قد تخطئ برامج تشغيل ODBC في قراءة قوس معقوف مغلق في اسم أو كلمة مرور. يسجّل فحص &quot;برنامج التشغيل&quot; الدخول إذا توفرت Java على هذا الحاسوب وبرنامج تشغيل JDBC في الخطة</translation>
     </message>
 </context>
 <context>

@@ -12570,8 +12570,8 @@
         <translation>Starten Sie den Server neu. Wurde zuvor die Datenbank neu gestartet, setzen Sie in der Datenquelle testOnBorrow auf true und validationInterval auf 0. Erhöhen Sie sonst ihr maxActive und damit auch das Verbindungslimit des Datenbankservers</translation>
     </message>
     <message>
-        <source>ODBC cannot pass on a closing brace in a name or a password. The check Driver signs in if this computer has Java, and the plan has the JDBC driver</source>
-        <translation>ODBC kann eine schließende geschweifte Klammer in einem Namen oder Passwort nicht weitergeben. Die Prüfung „Treiber“ meldet sich an, wenn dieser Computer Java und der Plan den JDBC-Treiber hat</translation>
+        <source>ODBC drivers can misread a closing brace in a name or a password. The check Driver signs in if this computer has Java, and the plan has the JDBC driver</source>
+        <translation>ODBC-Treiber können eine schließende geschweifte Klammer in einem Namen oder Passwort falsch lesen. Die Prüfung „Treiber“ meldet sich an, wenn dieser Computer Java und der Plan den JDBC-Treiber hat</translation>
     </message>
 </context>
 <context>

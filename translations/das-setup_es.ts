@@ -12570,8 +12570,8 @@
         <translation>Reinicie el servidor. Si antes se reinició la base de datos, ponga testOnBorrow a true y validationInterval a 0 en la fuente de datos. Si no, aumente su maxActive y, con él, el límite de conexiones del servidor de base de datos</translation>
     </message>
     <message>
-        <source>ODBC cannot pass on a closing brace in a name or a password. The check Driver signs in if this computer has Java, and the plan has the JDBC driver</source>
-        <translation>ODBC no puede transmitir una llave de cierre en un nombre o una contraseña. La comprobación Controlador inicia sesión si este equipo tiene Java y el plan tiene el controlador JDBC</translation>
+        <source>ODBC drivers can misread a closing brace in a name or a password. The check Driver signs in if this computer has Java, and the plan has the JDBC driver</source>
+        <translation>Los controladores ODBC pueden interpretar mal una llave de cierre en un nombre o una contraseña. La comprobación Controlador inicia sesión si este equipo tiene Java y el plan tiene el controlador JDBC</translation>
     </message>
 </context>
 <context>

@@ -12570,8 +12570,8 @@
         <translation>Reinicie o servidor. Se o banco foi reiniciado antes, defina testOnBorrow como true e validationInterval como 0 na fonte de dados. Senão, aumente seu maxActive e, com ele, o limite de conexões do servidor de banco de dados</translation>
     </message>
     <message>
-        <source>ODBC cannot pass on a closing brace in a name or a password. The check Driver signs in if this computer has Java, and the plan has the JDBC driver</source>
-        <translation>O ODBC não consegue repassar uma chave de fechamento em um nome ou em uma senha. A verificação Driver faz login se este computador tiver o Java e o plano tiver o driver JDBC</translation>
+        <source>ODBC drivers can misread a closing brace in a name or a password. The check Driver signs in if this computer has Java, and the plan has the JDBC driver</source>
+        <translation>Os drivers ODBC podem interpretar mal uma chave de fechamento em um nome ou em uma senha. A verificação Driver faz login se este computador tiver o Java e o plano tiver o driver JDBC</translation>
     </message>
 </context>
 <context>

@@ -12528,8 +12528,8 @@
         <translation>请重启服务器。如果数据库此前重启过，请在数据源中将 testOnBorrow 设为 true、validationInterval 设为 0，否则请增大 maxActive，并相应提高数据库服务器的连接数上限</translation>
     </message>
     <message>
-        <source>ODBC cannot pass on a closing brace in a name or a password. The check Driver signs in if this computer has Java, and the plan has the JDBC driver</source>
-        <translation>ODBC 无法传递名称或密码中的右花括号。如果本机装有 Java，且方案中有 JDBC 驱动，“驱动”检查会进行登录</translation>
+        <source>ODBC drivers can misread a closing brace in a name or a password. The check Driver signs in if this computer has Java, and the plan has the JDBC driver</source>
+        <translation>ODBC 驱动可能误读名称或密码中的右花括号。如果本机装有 Java，且方案中有 JDBC 驱动，“驱动”检查会进行登录</translation>
     </message>
 </context>
 <context>

@@ -182,7 +182,7 @@ std::optional<QStringList> testWithOdbc(ProbeRun &run, const ProbeInput &input,
         run.report(
             kSignInCheckId, ProbeStatus::Warned, Text::tr("User and databases were not tested"),
             Text::tr(
-                "ODBC cannot pass on a closing brace in a name or a password. The check "
+                "ODBC drivers can misread a closing brace in a name or a password. The check "
                 "Driver signs in if this computer has Java, and the plan has the JDBC driver"));
         return QStringList();
     }
