@@ -59,9 +59,11 @@ private slots:
     void reports_what_the_server_answers_data()
     {
         QTest::addColumn<QString>("password");
-        QTest::addColumn<QString>("rightInUserDatabase"); // It is empty if the database is missing.
-        QTest::addColumn<QString>(
-            "statuses"); // Those of the sign-in, the databases and the rights.
+        // The user's right in the database userdb, as standinsqlserver.py names it. An empty right
+        // means that the database does not exist.
+        QTest::addColumn<QString>("rightInUserDatabase");
+        // The expected statuses of the checks "sign-in", "databases" and "rights", in that order.
+        QTest::addColumn<QString>("statuses");
         QTest::addColumn<QString>("text");
         QTest::newRow("ready") << m_serverPassword << u"owner"_s << u"passed passed passed"_s
                                << u"can create tables in every database"_s;
