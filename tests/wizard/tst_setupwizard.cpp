@@ -19,14 +19,11 @@
 
 #include <QAbstractButton>
 #include <QApplication>
-#include <QDir>
 #include <QDropEvent>
-#include <QFileDialog>
 #include <QLabel>
 #include <QLineEdit>
 #include <QListWidget>
 #include <QMenu>
-#include <QMessageBox>
 #include <QMimeData>
 #include <QSet>
 #include <QSignalSpy>
@@ -402,57 +399,6 @@ private slots:
         QVERIFY(driver.find(u"aEdit"_s)->hasFocus());
     }
 
-    void file_dialog_opens_in_the_last_used_folder()
-    {
-        FivePageWizardDriver driver;
-        const QString folder = driver.files().path(u"downloads"_s);
-        QVERIFY(QDir().mkpath(folder));
-        Dialogs dialogs(&driver.wizard());
-        const auto fileDialog = [&driver] { return driver.wizard().findChild<QFileDialog *>(); };
-        dialogs.saveFile(u"x"_s, u"*.zip"_s, u"packs"_s, u"a.zip"_s, [](const QString &) {});
-        QCOMPARE(fileDialog()->directory().path(), QDir::homePath());
-        emit fileDialog()->filesSelected({folder + u"/a.zip"_s});
-        delete fileDialog();
-        dialogs.openFile(u"x"_s, u"*.jar"_s, u"jars"_s, [](const QString &) {});
-        QCOMPARE(fileDialog()->directory().path(), folder);
-    }
-
-    void file_dialogs_return_a_folder_or_several_files()
-    {
-        FivePageWizardDriver driver;
-        const QString folder = driver.files().path(u"chosen"_s);
-        QVERIFY(QDir().mkpath(folder));
-        const QStringList jars{folder + u"/a.jar"_s, folder + u"/b.jar"_s};
-        for (const QString &jar : jars)
-            QVERIFY_OK(writeFile(jar, "jar", kPublicFileMode));
-        Dialogs dialogs(&driver.wizard());
-        const auto enter = [&driver](const QString &text) {
-            const std::unique_ptr<QDialog> dialog(driver.wizard().findChild<QFileDialog *>());
-            dialog->findChild<QLineEdit *>(u"fileNameEdit"_s)->setText(text);
-            dialog->accept();
-        };
-        QStringList chosen;
-        dialogs.chooseFolder(u"x"_s, u"jars"_s,
-                             [&chosen](const QString &path) { chosen = {path}; });
-        enter(folder);
-        QCOMPARE(chosen, QStringList(folder));
-        dialogs.openFiles(u"x"_s, u"*.jar"_s, u"jars"_s,
-                          [&chosen](const QStringList &paths) { chosen = paths; });
-        enter(uR"("chosen/a.jar" "chosen/b.jar")"_s);
-        QCOMPARE(chosen, jars);
-    }
-
-    void enter_accepts_a_question()
-    {
-        QWidget window;
-        Dialogs dialogs(&window);
-        QList<bool> answers;
-        dialogs.ask(u"Continue?"_s, {}, u"Yes"_s, u"No"_s,
-                    [&answers](bool isAccepted) { answers.append(isAccepted); });
-        QTest::keyClick(window.findChild<QMessageBox *>(), Qt::Key_Return);
-        QCOMPARE(answers, QList{true});
-    }
-
     void plan_menu_opens_a_recent_cluster_and_shows_the_version()
     {
         FivePageWizardDriver driver;
@@ -475,29 +421,6 @@ private slots:
         QApplication::setApplicationVersion(u"1.2.3"_s);
         trigger(u"A&bout DAS Setup"_s);
         QVERIFY(driver.dialogs().shownDialogTexts.join(u' ').contains("DAS Setup 1.2.3"_L1));
-    }
-
-    void each_button_of_the_save_question_gives_its_answer_data()
-    {
-        QTest::addColumn<QString>("buttonText");
-        QTest::addColumn<SaveAnswer>("answer");
-        QTest::newRow("save") << u"&Save"_s << SaveAnswer::Save;
-        QTest::newRow("close") << u"&Close without saving"_s << SaveAnswer::CloseWithoutSaving;
-        QTest::newRow("keep editing") << u"&Keep editing"_s << SaveAnswer::KeepEditing;
-    }
-    void each_button_of_the_save_question_gives_its_answer()
-    {
-        QFETCH(const QString, buttonText);
-        QFETCH(const SaveAnswer, answer);
-        QWidget window;
-        Dialogs dialogs(&window);
-        QList<SaveAnswer> answers;
-        dialogs.askToSave(u"plan"_s, [&answers](SaveAnswer given) { answers.append(given); });
-        const QList<QAbstractButton *> buttons = window.findChild<QMessageBox *>()->buttons();
-        const auto button = std::ranges::find(buttons, buttonText, &QAbstractButton::text);
-        QVERIFY(button != buttons.end());
-        (*button)->click();
-        QCOMPARE(answers, QList{answer});
     }
 
     void appearance_menu_changes_and_remembers_the_colours()

@@ -1,0 +1,109 @@
+#include "page/dialogs.h"
+
+#include "support/fileio.h"
+#include "support/resultmacros.h"
+#include "support/testmain.h"
+#include "support/wizarddriver.h"
+
+#include <QAbstractButton>
+#include <QApplication>
+#include <QDir>
+#include <QFileDialog>
+#include <QLineEdit>
+#include <QMessageBox>
+#include <QTemporaryDir>
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+
+namespace das::tst_dialogs {
+
+/// Tests the real file dialogs and message boxes, which all other tests replace.
+class TestDialogs : public QObject {
+    Q_OBJECT
+
+private slots:
+    void file_dialog_opens_in_the_last_used_folder()
+    {
+        const test::TemporarySettings settings;
+        const QTemporaryDir files;
+        const QString folder = files.filePath(u"downloads"_s);
+        QVERIFY(QDir().mkpath(folder));
+        QWidget window;
+        Dialogs dialogs(&window);
+        const auto fileDialog = [&window] { return window.findChild<QFileDialog *>(); };
+        dialogs.saveFile(u"x"_s, u"*.zip"_s, u"packs"_s, u"a.zip"_s, [](const QString &) {});
+        QCOMPARE(fileDialog()->directory().path(), QDir::homePath());
+        emit fileDialog()->filesSelected({folder + u"/a.zip"_s});
+        delete fileDialog();
+        dialogs.openFile(u"x"_s, u"*.jar"_s, u"jars"_s, [](const QString &) {});
+        QCOMPARE(fileDialog()->directory().path(), folder);
+    }
+
+    void file_dialogs_return_a_folder_or_several_files()
+    {
+        const test::TemporarySettings settings;
+        const QTemporaryDir files;
+        const QString folder = files.filePath(u"chosen"_s);
+        QVERIFY(QDir().mkpath(folder));
+        const QStringList jars{folder + u"/a.jar"_s, folder + u"/b.jar"_s};
+        for (const QString &jar : jars)
+            QVERIFY_OK(writeFile(jar, "jar", kPublicFileMode));
+        QWidget window;
+        Dialogs dialogs(&window);
+        const auto enter = [&window](const QString &text) {
+            const std::unique_ptr<QDialog> dialog(window.findChild<QFileDialog *>());
+            dialog->findChild<QLineEdit *>(u"fileNameEdit"_s)->setText(text);
+            dialog->accept();
+        };
+        QStringList chosen;
+        dialogs.chooseFolder(u"x"_s, u"jars"_s,
+                             [&chosen](const QString &path) { chosen = {path}; });
+        enter(folder);
+        QCOMPARE(chosen, QStringList(folder));
+        dialogs.openFiles(u"x"_s, u"*.jar"_s, u"jars"_s,
+                          [&chosen](const QStringList &paths) { chosen = paths; });
+        enter(uR"("chosen/a.jar" "chosen/b.jar")"_s);
+        QCOMPARE(chosen, jars);
+    }
+
+    void enter_accepts_a_question()
+    {
+        QWidget window;
+        Dialogs dialogs(&window);
+        QList<bool> answers;
+        dialogs.ask(u"Continue?"_s, {}, u"Yes"_s, u"No"_s,
+                    [&answers](bool isAccepted) { answers.append(isAccepted); });
+        QTest::keyClick(window.findChild<QMessageBox *>(), Qt::Key_Return);
+        QCOMPARE(answers, QList{true});
+    }
+
+    void each_button_of_the_save_question_gives_its_answer_data()
+    {
+        QTest::addColumn<QString>("buttonText");
+        QTest::addColumn<SaveAnswer>("answer");
+        QTest::newRow("save") << u"&Save"_s << SaveAnswer::Save;
+        QTest::newRow("close") << u"&Close without saving"_s << SaveAnswer::CloseWithoutSaving;
+        QTest::newRow("keep editing") << u"&Keep editing"_s << SaveAnswer::KeepEditing;
+    }
+    void each_button_of_the_save_question_gives_its_answer()
+    {
+        QFETCH(const QString, buttonText);
+        QFETCH(const SaveAnswer, answer);
+        QWidget window;
+        Dialogs dialogs(&window);
+        QList<SaveAnswer> answers;
+        dialogs.askToSave(u"plan"_s, [&answers](SaveAnswer given) { answers.append(given); });
+        const QList<QAbstractButton *> buttons = window.findChild<QMessageBox *>()->buttons();
+        const auto button = std::ranges::find(buttons, buttonText, &QAbstractButton::text);
+        QVERIFY(button != buttons.end());
+        (*button)->click();
+        QCOMPARE(answers, QList{answer});
+    }
+};
+
+const test::Registration<TestDialogs, QApplication> registration;
+
+} // namespace das::tst_dialogs
+
+#include "tst_dialogs.moc"
