@@ -76,7 +76,7 @@ private slots:
         QTest::newRow("read only") << m_serverPassword << u"reader"_s << u"passed passed failed"_s
                                    << u"das cannot create tables in userdb"_s;
         QTest::newRow("no access") << m_serverPassword << u"closed"_s << u"passed passed failed"_s
-                                   << u"Cannot open database"_s;
+                                   << u"abrir o banco de dados"_s;
     }
     void reports_what_the_server_answers()
     {

@@ -1,6 +1,7 @@
 """A stand-in for Microsoft SQL Server, which no package source of the tests offers. It follows [MS-TDS], version 7.4.
 
 It demands TLS, checks the password, and answers the two queries of the connection test. The real ODBC driver is its client.
+It answers in Portuguese, because the connection test must not depend on the language of the server.
 Usage: python3 standinsqlserver.py PORT CERTIFICATE KEY PASSWORD [DATABASE=RIGHT...]
 RIGHT is "owner" if the user may create tables, "reader" if not, and "closed" if the user may not open the database."""
 
@@ -105,11 +106,11 @@ class Session(socketserver.BaseRequestHandler):
 
         user, self.database = field(40).decode('utf-16-le'), field(68).decode('utf-16-le')
         password = bytes(((byte ^ 0xA5) * 0x101 >> 4) & 0xFF for byte in field(44)).decode('utf-16-le')
-        refusal = error(18456, f"Login failed for user '{user}'.") + done(2)
+        refusal = error(18456, f"Falha de logon do usuário '{user}'.") + done(2)
         if password != PASSWORD:
             return refusal
         if RIGHTS.get(self.database, 'closed') == 'closed':
-            return error(4060, f'Cannot open database "{self.database}" requested by the login. The login failed.') + refusal
+            return error(4060, f'Não é possível abrir o banco de dados "{self.database}" solicitado pelo logon.') + refusal
         return (token(0xE3, b'\x01' + text(self.database) + text('master')) + token(0xE3, b'\x07\x05' + COLLATION + b'\x00') +
                 token(0xAD, b'\x01\x74\x00\x00\x04' + text('Microsoft SQL Server') + bytes([15, 0, 0, 0])) + done())
 

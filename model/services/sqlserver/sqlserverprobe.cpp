@@ -87,17 +87,24 @@ ProbeError describeOdbcSessionError(const ProbeRun &run, const SignInContext &si
     const QString serverMessage = run.redacted(sessionResult.error);
     if (serverMessage.isEmpty())
         return serverTooSlowError(signInContext.target, run);
-    // A failed login also follows error 4060, with which the server refuses only the database. Qt
-    // 6.4 passes on the texts of both errors, but only the last number.
-    if (!serverMessage.contains("Cannot open database"_L1) &&
-        (sessionResult.code.contains("18456"_L1) || serverMessage.contains("Login failed"_L1)))
-        return {formatDatabaseErrorText(
-                    QT_TRANSLATE_NOOP("das", "Access denied for %1 on %2: wrong user or password"),
-                    serverMessage, signInContext),
-                Text::tr("Check both, and whether the server allows SQL Server authentication")};
     return {formatDatabaseErrorText(QT_TRANSLATE_NOOP("das", "Response of %2: %3"), serverMessage,
                                     signInContext),
             Text::tr("Check the error log of the server")};
+}
+
+/// Returns the user-facing description of a failed sign-in to the database master. For any other
+/// database, error 18456 can also mean that the user may not open it (facts: databases, sql server
+/// logins).
+ProbeError describeSignInError(const ProbeRun &run, const SignInContext &signInContext,
+                               const SqlSessionResult &sessionResult)
+{
+    const QString serverMessage = run.redacted(sessionResult.error);
+    if (!sessionResult.code.contains("18456"_L1) && !serverMessage.contains("Login failed"_L1))
+        return describeOdbcSessionError(run, signInContext, sessionResult);
+    return {formatDatabaseErrorText(
+                QT_TRANSLATE_NOOP("das", "Access denied for %1 on %2: wrong user or password"),
+                serverMessage, signInContext),
+            Text::tr("Check both, and whether the server allows SQL Server authentication")};
 }
 
 /// Returns an error if the datasource's user cannot create tables. Returns an empty ProbeError if
@@ -199,8 +206,8 @@ std::optional<QStringList> testWithOdbc(ProbeRun &run, const ProbeInput &input,
     }
     const SqlSessionResult &sessionResult = reply->sessionResults.first();
     if (sessionResult.rowsPerStatement.isEmpty()) {
-        const ProbeError fault = describeOdbcSessionError(
-            run, {server.user, databaseHostAndPort(server)}, sessionResult);
+        const ProbeError fault =
+            describeSignInError(run, {server.user, databaseHostAndPort(server)}, sessionResult);
         run.report(kSignInCheckId, ProbeStatus::Failed, fault.summary, fault.hint);
         return std::nullopt;
     }
