@@ -111,7 +111,6 @@ add_library(das_wizard STATIC
     cluster/clusterpanel.cpp
     cluster/detailrows.cpp
     cluster/livecluster.cpp
-    cluster/logdialog.cpp
     cluster/verdictbar.cpp
     widgets/applogo.cpp
     widgets/celldelegate.cpp
@@ -130,13 +129,13 @@ add_library(das_wizard STATIC
     widgets/issuepanel.cpp
     widgets/issuestrip.cpp
     widgets/issuesview.cpp
+    widgets/logdialog.cpp
     widgets/pagebody.cpp
     widgets/panel.cpp
     widgets/passwordfield.cpp
     widgets/pathlist.cpp
     widgets/plantable.cpp
     widgets/popover.cpp
-    widgets/textviewer.cpp
     widgets/rememberpasswordcheckbox.cpp
     widgets/rowbox.cpp
     widgets/screenreader.cpp

@@ -22,6 +22,7 @@
 #include <QCheckBox>
 #include <QLabel>
 #include <QLineEdit>
+#include <QPlainTextEdit>
 #include <QPushButton>
 #include <QSettings>
 
@@ -425,7 +426,7 @@ private slots:
         fixture.nodes.setCommandFailure(
             analyzerAddress, u"start"_s,
             "error=The server has ended\nlog=TID: [-1] [] [2026-01-01 "
-            "10:00:00,000] ERROR {a.B} -  Address already in use {a.B}");
+            "10:00:00,000] ERROR {a.B} -  Address already in use {a.B}\n");
         fixture.page()->validatePage();
         QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"Failed on analyzer1"_s,
                                   test::kBackgroundWorkTimeoutMs);
@@ -439,6 +440,11 @@ private slots:
         fixture.driver.saveScreenshot(u"ssh-failed"_s);
         fixture.driver.wizard().resize(1024, 700);
         fixture.driver.saveScreenshot(u"ssh-failed-1024x700"_s);
+        fixture.driver.click(u"showFailureLogButton"_s);
+        const auto *log = fixture.driver.find<QPlainTextEdit>(u"logText"_s);
+        QVERIFY(log->toPlainText().endsWith("Address already in use {a.B}"_L1));
+        QCOMPARE(log->window()->windowTitle(), u"Log of analyzer1"_s);
+        log->window()->close();
         fixture.nodes.setCommandFailure(analyzerAddress, u"start"_s, {});
         fixture.page()->validatePage();
         QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), kDeployedHeadline,

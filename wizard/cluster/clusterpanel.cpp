@@ -3,12 +3,12 @@
 #include "bundle/clientsteps.h"
 #include "cluster/detailrows.h"
 #include "cluster/diagnosismarks.h"
-#include "cluster/logdialog.h"
 #include "look/appstyle.h"
 #include "look/colours.h"
 #include "session/plansession.h"
 #include "widgets/controls.h"
 #include "widgets/fieldhelp.h"
+#include "widgets/logdialog.h"
 #include "widgets/passwordfield.h"
 #include "widgets/screenreader.h"
 

@@ -1,13 +1,13 @@
 #include "cluster/livecluster.h"
 
 #include "cluster/diagnosismarks.h"
-#include "cluster/logdialog.h"
 #include "cluster/verdicts.h"
 #include "pack/jardownloads.h"
 #include "page/dialogs.h"
 #include "review/interactiverun.h"
 #include "session/deploymentstate.h"
 #include "session/recentplans.h"
+#include "widgets/logdialog.h"
 
 #include <algorithm>
 

@@ -15,17 +15,28 @@
 #include "session/clusterkeys.h"
 #include "session/deploymentstate.h"
 #include "widgets/controls.h"
-#include "widgets/textviewer.h"
+#include "widgets/logdialog.h"
 #include "widgets/wrappingcheckbox.h"
 
 #include <QCheckBox>
 #include <QGridLayout>
 #include <QPushButton>
-#include <QTextBrowser>
 
 #include <algorithm>
 
 namespace das {
+
+namespace {
+
+/// Shows the lines of the log that were read when `node` failed.
+void openLogOfFailure(const NodeProgress &node, QWidget *window)
+{
+    auto *dialog = new LogDialog(node.node, window);
+    dialog->showExcerpt(node.details.join(u'\n'));
+    dialog->open();
+}
+
+} // namespace
 
 SshDeployTarget::SshDeployTarget(PlanPage &page, PlanSession &session, NodeCheck &nodeCheck)
     : DeployTarget(page, session,
@@ -288,10 +299,8 @@ void SshDeployTarget::finish(const DeploymentResult &deployment)
         if (node.step >= DeploymentStep::Configured)
             DeploymentState::of(session()).markAsDeployed();
         if (node.hasFailed && !node.details.isEmpty() && !result.secondaryAction)
-            result.secondaryAction = {tr("Show lo&g"), u"showLogButton"_s, [this, node] {
-                                          openTextViewer(page().window(), node.node)
-                                              ->setPlainText(node.details.join(u'\n'));
-                                      }};
+            result.secondaryAction = {tr("Show lo&g"), u"showFailureLogButton"_s,
+                                      [this, node] { openLogOfFailure(node, page().window()); }};
         if (deployment.status != Declined && node.group > 0 && node.step < DeploymentStep::Joined &&
             !m_skippedNodeIds.contains(node.node) && m_resumeAtNodeId.isEmpty())
             m_resumeAtNodeId = node.node;

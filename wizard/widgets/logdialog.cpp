@@ -1,4 +1,4 @@
-#include "cluster/logdialog.h"
+#include "widgets/logdialog.h"
 
 #include "support/literals.h"
 #include "widgets/controls.h"
@@ -45,11 +45,21 @@ void LogDialog::showLog(const Result<QString> &log)
         return m_state->setText(tr("Paused. Press Ctrl+End to follow the log again."));
     m_state->setText(log->isEmpty() ? tr("The server has not written a log.")
                                     : tr("New lines appear as the server writes them."));
-    if (*log == m_text->toPlainText())
-        return;
-    m_text->setPlainText(*log);
+    if (*log != m_text->toPlainText())
+        showLastLines(*log);
+}
+
+void LogDialog::showExcerpt(const QString &excerpt)
+{
+    m_state->clear();
+    showLastLines(excerpt);
+}
+
+void LogDialog::showLastLines(const QString &lines)
+{
+    m_text->setPlainText(lines);
     m_text->moveCursor(QTextCursor::End);
-    scrollBar->setValue(scrollBar->maximum());
+    m_text->verticalScrollBar()->setValue(m_text->verticalScrollBar()->maximum());
 }
 
 } // namespace das
