@@ -263,13 +263,14 @@ class Lab:
         With `typed_password`, the program runs in a terminal, and each password prompt gets that answer.
         """
         words = self.command_line(command, plan, *options)
-        return self._run_in_terminal(words, typed_password) if typed_password else self.run_words(words)
+        return self.run_in_terminal(words, typed_password) if typed_password else self.run_words(words)
 
     def run_words(self, words):
         return subprocess.run(words, env=self.environment, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,
                               stderr=subprocess.STDOUT, text=True, errors='replace')
 
-    def _run_in_terminal(self, words, password):
+    def run_in_terminal(self, words, password):
+        """Runs a command in a terminal, and answers each password prompt with `password`."""
         master, terminal = os.openpty()
         process = subprocess.Popen(['setsid', '--ctty', *words], env=self.environment, stdin=terminal, stdout=terminal, stderr=terminal)
         os.close(terminal)

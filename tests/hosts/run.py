@@ -51,6 +51,10 @@ def sudo_without_password(computer):
 def sudo_with_terminal_and_password(computer):
     host = lab.Host(computer, sudoers='Defaults requiretty\nadmin ALL=(ALL) ALL')
     plan = deploy(computer, host, 'alice', lab.ADMIN_PASSWORD)
+    imported = computer.work / 'plan/imported.dasplan'
+    result = computer.run_in_terminal([computer.program, 'import', f'admin@{host.address}', '--out', imported], lab.ADMIN_PASSWORD)
+    expect(result.returncode == 0 and '"alice"' in imported.read_text(), 'the import asks for the password, and reads the node', result)
+    expect(lab.ADMIN_PASSWORD not in result.stdout + imported.read_text(), 'the import neither shows nor saves that password', result)
     undo_first_deployment(computer, host, plan, lab.ADMIN_PASSWORD)
 
 
