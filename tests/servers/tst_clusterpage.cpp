@@ -538,6 +538,16 @@ private:
                  QStringList{u"Stop these servers?"_s});
     }
 
+    void closing_the_window_cancels_the_command()
+    {
+        ClusterPageFixture page(m_plan);
+        QVERIFY(page.waitUntilCommandHasEnded());
+        page.driver.find<QPushButton>(u"startAndStopButton"_s)->menu()->actions().last()->trigger();
+        QVERIFY(!page.driver.wizard().close());
+        QTRY_VERIFY_WITH_TIMEOUT(!page.driver.wizard().isVisible(), kCheckTimeoutMs);
+        QCOMPARE(m_java.runningServerCount(), 7);
+    }
+
     void no_status_is_green_when_all_servers_are_down()
     {
         m_services.reset();

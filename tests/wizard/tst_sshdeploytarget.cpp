@@ -389,6 +389,22 @@ private slots:
         QCOMPARE(fixture.driver.step(), u"cluster"_s);
     }
 
+    void closing_the_window_cancels_an_undo()
+    {
+        WizardWithFakeNodes fixture;
+        fixture.enterPasswords();
+        fixture.waitUntilNodesAreReady();
+        fixture.deployAndExpectHeadline(kDeployedHeadline);
+        QVERIFY(fixture.driver.wizard().goToStep(u"history"_s));
+        fixture.waitForHeadline(u"1 deployment can be undone"_s);
+        fixture.driver.click(u"undoDeploymentButton"_s);
+        QVERIFY(!fixture.driver.wizard().close());
+        QTRY_VERIFY_WITH_TIMEOUT(!fixture.driver.wizard().isVisible(),
+                                 test::kBackgroundWorkTimeoutMs);
+        for (const NodePlan &node : fixture.plan().nodes)
+            QVERIFY2(!fixture.hasRun(node.ip, u"stop"_s), qPrintable(node.id));
+    }
+
     void merged_deployments_are_listed_but_cannot_be_undone()
     {
         WizardWithFakeNodes fixture;
