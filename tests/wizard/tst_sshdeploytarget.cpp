@@ -112,6 +112,8 @@ class TestSshDeployTarget : public QObject {
     Q_OBJECT
 
 private slots:
+    void init() { QTest::failOnWarning(QRegularExpression(u"^QFSFileEngine"_s)); }
+
     void hosts_are_contacted_only_while_ssh_is_the_chosen_way()
     {
         WizardWithFakeNodes window(false);

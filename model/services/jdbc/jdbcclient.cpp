@@ -103,7 +103,8 @@ QByteArray nodeSignInInput(const ProbeInput &server)
 {
     const DatabaseConnection &connection = server.plan.connection();
     const QList<PlannedDatasource> datasources = datasourcesForNodeSignIn(server);
-    if (datasources.isEmpty() || !server.secrets.contains(kDatabasePasswordName))
+    if (datasources.isEmpty() || connection.driverJar.isEmpty() ||
+        !server.secrets.contains(kDatabasePasswordName))
         return {};
     const Result<QByteArray> helper = readRegularFile(helperProgramPath(u"DasSetupJdbc.class"_s));
     const Result<QByteArray> jar = readRegularFile(connection.driverJar);
