@@ -12741,6 +12741,10 @@
         <source>ODBC drivers can misread a closing brace in a name or a password. The check Driver signs in if this computer has Java, and the plan has the JDBC driver</source>
         <translation>قد تخطئ برامج تشغيل ODBC في قراءة قوس معقوف مغلق في اسم أو كلمة مرور. يسجّل فحص &quot;برنامج التشغيل&quot; الدخول إذا توفرت Java على هذا الحاسوب وبرنامج تشغيل JDBC في الخطة</translation>
     </message>
+    <message>
+        <source>The product pack has no scripts that create the tables. Choose the complete zip from WSO2</source>
+        <translation>لا تحتوي حزمة المنتج على برامج نصية تنشئ الجداول. اختر ملف zip الكامل من WSO2</translation>
+    </message>
 </context>
 <context>
     <name>das::AccessPanel</name>
@@ -13721,10 +13725,6 @@ before: %2</source>
         <translation>هل تريد إنشاء الجداول؟</translation>
     </message>
     <message>
-        <source>Missing databases are created, and empty databases get the tables from the product pack. Tables without a primary key get an invisible one. Nothing else changes on the server.</source>
-        <translation>تُنشأ قواعد البيانات المفقودة، وتأخذ قواعد البيانات الفارغة الجداول من حزمة المنتج. يضاف مفتاح أساسي غير مرئي إلى الجداول التي بلا مفتاح أساسي. لا يتغير أي شيء آخر على الخادم.</translation>
-    </message>
-    <message>
         <source>The server that all nodes share.</source>
         <translation>الخادم الذي تتشاركه كل العقد.</translation>
     </message>
@@ -13766,6 +13766,18 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>The databases are not complete</source>
         <translation>قواعد البيانات غير مكتملة</translation>
+    </message>
+    <message>
+        <source>Create the tables now, or let a deployment over SSH do it.</source>
+        <translation>أنشئ الجداول الآن، أو دع النشر عبر SSH يفعل ذلك.</translation>
+    </message>
+    <message>
+        <source>&amp;Create tables...</source>
+        <translation>إنشاء الجداول(&amp;C)...</translation>
+    </message>
+    <message>
+        <source>Missing databases are created, and empty databases get the tables from the product pack. Nothing else changes on the server.</source>
+        <translation>تُنشأ قواعد البيانات المفقودة، وتأخذ قواعد البيانات الفارغة الجداول من حزمة المنتج. لا يتغير أي شيء آخر على الخادم.</translation>
     </message>
 </context>
 <context>

@@ -12573,6 +12573,10 @@
         <source>ODBC drivers can misread a closing brace in a name or a password. The check Driver signs in if this computer has Java, and the plan has the JDBC driver</source>
         <translation>ODBC-Treiber können eine schließende geschweifte Klammer in einem Namen oder Passwort falsch lesen. Die Prüfung „Treiber“ meldet sich an, wenn dieser Computer Java und der Plan den JDBC-Treiber hat</translation>
     </message>
+    <message>
+        <source>The product pack has no scripts that create the tables. Choose the complete zip from WSO2</source>
+        <translation>Das Produktpaket enthält keine Skripte, die die Tabellen erstellen. Wählen Sie das vollständige ZIP-Archiv von WSO2</translation>
+    </message>
 </context>
 <context>
     <name>das::AccessPanel</name>
@@ -13493,10 +13497,6 @@ vorher: %2</translation>
         <translation>Tabellen erstellen?</translation>
     </message>
     <message>
-        <source>Missing databases are created, and empty databases get the tables from the product pack. Tables without a primary key get an invisible one. Nothing else changes on the server.</source>
-        <translation>Fehlende Datenbanken werden erstellt, und leere Datenbanken erhalten die Tabellen aus dem Produktpaket. Tabellen ohne Primärschlüssel erhalten einen unsichtbaren. Sonst ändert sich auf dem Server nichts.</translation>
-    </message>
-    <message>
         <source>The server that all nodes share.</source>
         <translation>Der Server, den alle Knoten gemeinsam nutzen.</translation>
     </message>
@@ -13534,6 +13534,18 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
     <message>
         <source>The databases are not complete</source>
         <translation>Die Datenbanken sind unvollständig</translation>
+    </message>
+    <message>
+        <source>Create the tables now, or let a deployment over SSH do it.</source>
+        <translation>Tabellen jetzt erstellen oder bei der Bereitstellung über SSH.</translation>
+    </message>
+    <message>
+        <source>&amp;Create tables...</source>
+        <translation>Tabellen &amp;erstellen...</translation>
+    </message>
+    <message>
+        <source>Missing databases are created, and empty databases get the tables from the product pack. Nothing else changes on the server.</source>
+        <translation>Fehlende Datenbanken werden erstellt, und leere Datenbanken erhalten die Tabellen aus dem Produktpaket. Sonst ändert sich auf dem Server nichts.</translation>
     </message>
 </context>
 <context>

@@ -12573,6 +12573,10 @@
         <source>ODBC drivers can misread a closing brace in a name or a password. The check Driver signs in if this computer has Java, and the plan has the JDBC driver</source>
         <translation>Los controladores ODBC pueden interpretar mal una llave de cierre en un nombre o una contraseña. La comprobación Controlador inicia sesión si este equipo tiene Java y el plan tiene el controlador JDBC</translation>
     </message>
+    <message>
+        <source>The product pack has no scripts that create the tables. Choose the complete zip from WSO2</source>
+        <translation>La distribución del producto no tiene scripts que creen las tablas. Elija el zip completo de WSO2</translation>
+    </message>
 </context>
 <context>
     <name>das::AccessPanel</name>
@@ -13493,10 +13497,6 @@ antes: %2</translation>
         <translation>¿Crear las tablas?</translation>
     </message>
     <message>
-        <source>Missing databases are created, and empty databases get the tables from the product pack. Tables without a primary key get an invisible one. Nothing else changes on the server.</source>
-        <translation>Se crean las bases de datos que faltan, y las vacías reciben las tablas de la distribución del producto. Las tablas sin clave primaria reciben una invisible. No cambia nada más en el servidor.</translation>
-    </message>
-    <message>
         <source>The server that all nodes share.</source>
         <translation>El servidor que comparten todos los nodos.</translation>
     </message>
@@ -13534,6 +13534,18 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
     <message>
         <source>The databases are not complete</source>
         <translation>Las bases de datos están incompletas</translation>
+    </message>
+    <message>
+        <source>Create the tables now, or let a deployment over SSH do it.</source>
+        <translation>Cree las tablas ahora o deje que lo haga un despliegue por SSH.</translation>
+    </message>
+    <message>
+        <source>&amp;Create tables...</source>
+        <translation>&amp;Crear tablas...</translation>
+    </message>
+    <message>
+        <source>Missing databases are created, and empty databases get the tables from the product pack. Nothing else changes on the server.</source>
+        <translation>Se crean las bases de datos que faltan, y las vacías reciben las tablas de la distribución del producto. No cambia nada más en el servidor.</translation>
     </message>
 </context>
 <context>

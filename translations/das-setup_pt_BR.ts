@@ -12573,6 +12573,10 @@
         <source>ODBC drivers can misread a closing brace in a name or a password. The check Driver signs in if this computer has Java, and the plan has the JDBC driver</source>
         <translation>Os drivers ODBC podem interpretar mal uma chave de fechamento em um nome ou em uma senha. A verificação Driver faz login se este computador tiver o Java e o plano tiver o driver JDBC</translation>
     </message>
+    <message>
+        <source>The product pack has no scripts that create the tables. Choose the complete zip from WSO2</source>
+        <translation>O pacote do produto não tem scripts que criem as tabelas. Escolha o zip completo da WSO2</translation>
+    </message>
 </context>
 <context>
     <name>das::AccessPanel</name>
@@ -13493,10 +13497,6 @@ antes: %2</translation>
         <translation>Criar as tabelas?</translation>
     </message>
     <message>
-        <source>Missing databases are created, and empty databases get the tables from the product pack. Tables without a primary key get an invisible one. Nothing else changes on the server.</source>
-        <translation>Os bancos de dados que faltam são criados, e os vazios recebem as tabelas do pacote do produto. As tabelas sem chave primária recebem uma chave invisível. Nada mais é alterado no servidor.</translation>
-    </message>
-    <message>
         <source>The server that all nodes share.</source>
         <translation>O servidor que todos os nós compartilham.</translation>
     </message>
@@ -13534,6 +13534,18 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
     <message>
         <source>The databases are not complete</source>
         <translation>Os bancos de dados estão incompletos</translation>
+    </message>
+    <message>
+        <source>Create the tables now, or let a deployment over SSH do it.</source>
+        <translation>Crie as tabelas agora ou deixe que uma implantação por SSH o faça.</translation>
+    </message>
+    <message>
+        <source>&amp;Create tables...</source>
+        <translation>&amp;Criar tabelas...</translation>
+    </message>
+    <message>
+        <source>Missing databases are created, and empty databases get the tables from the product pack. Nothing else changes on the server.</source>
+        <translation>Os bancos de dados que faltam são criados, e os vazios recebem as tabelas do pacote do produto. Nada mais é alterado no servidor.</translation>
     </message>
 </context>
 <context>

@@ -12531,6 +12531,10 @@
         <source>ODBC drivers can misread a closing brace in a name or a password. The check Driver signs in if this computer has Java, and the plan has the JDBC driver</source>
         <translation>ODBC 驱动可能误读名称或密码中的右花括号。如果本机装有 Java，且方案中有 JDBC 驱动，“驱动”检查会进行登录</translation>
     </message>
+    <message>
+        <source>The product pack has no scripts that create the tables. Choose the complete zip from WSO2</source>
+        <translation>产品包中没有用于创建表的脚本。请选择 WSO2 的完整 zip 文件</translation>
+    </message>
 </context>
 <context>
     <name>das::AccessPanel</name>
@@ -13436,10 +13440,6 @@ before: %2</source>
         <translation>是否创建表？</translation>
     </message>
     <message>
-        <source>Missing databases are created, and empty databases get the tables from the product pack. Tables without a primary key get an invisible one. Nothing else changes on the server.</source>
-        <translation>将创建缺少的数据库，并在空数据库中创建产品包定义的表。没有主键的表会添加不可见主键。服务器上的其他内容不会更改。</translation>
-    </message>
-    <message>
         <source>The server that all nodes share.</source>
         <translation>所有节点共用的服务器。</translation>
     </message>
@@ -13476,6 +13476,18 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>The databases are not complete</source>
         <translation>数据库不完整</translation>
+    </message>
+    <message>
+        <source>Create the tables now, or let a deployment over SSH do it.</source>
+        <translation>现在创建表，或在通过 SSH 部署时创建。</translation>
+    </message>
+    <message>
+        <source>&amp;Create tables...</source>
+        <translation>创建表(&amp;C)...</translation>
+    </message>
+    <message>
+        <source>Missing databases are created, and empty databases get the tables from the product pack. Nothing else changes on the server.</source>
+        <translation>将创建缺少的数据库，并在空数据库中创建产品包定义的表。服务器上的其他内容不会更改。</translation>
     </message>
 </context>
 <context>

@@ -41,23 +41,6 @@ Observation observationOfReports(const QList<ProbeReport> &reports)
     return Observation::NotChecked;
 }
 
-/// Returns the databases that are missing according to `report`, and those that lack the tables
-/// which must exist before the first start.
-QStringList unpreparedDatabases(const ClusterPlan &plan, const ProbeReport &report)
-{
-    QStringList names;
-    for (const PlannedDatabase &database : plannedDatabases(plan)) {
-        const bool needsTables = !hasOnlySampleNodes(plan) && // No server will ever start.
-                                 (database.tables == TableCreationMethod::ServerScript ||
-                                  database.tables == TableCreationMethod::MetricsScript);
-        if (report.facts[u"missing"_s].toArray().contains(database.name) ||
-            (needsTables && report.facts[u"tableCounts"_s][database.name].toInt(-1) == 0))
-            names.append(database.name);
-    }
-    names.removeDuplicates();
-    return names;
-}
-
 /// Returns the row of the only database server of `plan`. `reports` are those of all its hosts.
 ReadinessRow databaseServerRow(const ClusterPlan &plan, const QList<ProbeReport> &reports)
 {
@@ -115,6 +98,21 @@ ReadinessRow serviceRow(Subject subject, const TestResult &result)
 }
 
 } // namespace
+
+QStringList unpreparedDatabases(const ClusterPlan &plan, const ProbeReport &report)
+{
+    QStringList names;
+    for (const PlannedDatabase &database : plannedDatabases(plan)) {
+        const bool needsTables = !hasOnlySampleNodes(plan) && // No server will ever start.
+                                 (database.tables == TableCreationMethod::ServerScript ||
+                                  database.tables == TableCreationMethod::MetricsScript);
+        if (report.facts[u"missing"_s].toArray().contains(database.name) ||
+            (needsTables && report.facts[u"tableCounts"_s][database.name].toInt(-1) == 0))
+            names.append(database.name);
+    }
+    names.removeDuplicates();
+    return names;
+}
 
 Readiness assessReadiness(const ProbeInput &input, const PackInspectionResults &packs,
                           const TestResults &results)

@@ -1,5 +1,7 @@
 #include "bundle/databasesql.h"
 #include "connections/connectiontests.h"
+#include "databases/databasemodel.h"
+#include "page/planpage.h"
 #include "plan/sampleplan.h"
 #include "services/probecatalog.h"
 #include "support/fileio.h"
@@ -8,6 +10,8 @@
 #include "support/simulateduser.h"
 #include "support/standinpack.h"
 #include "support/testmain.h"
+#include "widgets/checklist.h"
+#include "widgets/statedelegate.h"
 
 #include <QApplication>
 #include <QCheckBox>
@@ -44,6 +48,13 @@ class TestDatabasesWindow : public QObject {
                                  test::kBackgroundWorkTimeoutMs);
         m_user->driver().saveScreenshot(u"databases-"_s + text);
         QTest::mouseClick(visibleButton(text), Qt::LeftButton);
+    }
+
+    QString stateOfUserDatabase()
+    {
+        const QModelIndex cell = m_user->driver().wizard().findChild<DatabaseModel *>()->index(
+            0, DatabaseModel::StateColumn);
+        return cell.data(StateDelegate::IconNameRole).toString() + u": "_s + cell.data().toString();
     }
 
     bool hasTestPassedAndFoundTables()
@@ -98,6 +109,34 @@ private slots:
                  QList<QStringList>{{u"METRIC_GAUGE"_s}});
         QTRY_VERIFY(visibleButton(u"databases..."_s) == nullptr);
         m_user->driver().saveScreenshot(u"databases-created"_s);
+    }
+
+    void empty_databases_are_not_green_and_can_get_their_tables()
+    {
+        for (const PlannedDatabase &database : plannedDatabases(m_user->plan()))
+            QVERIFY(m_server.execute({u"CREATE DATABASE "_s + database.name}));
+        clickWhenShown(u"Test connect"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(stateOfUserDatabase(), u"todo: Exists, without tables"_s,
+                                  test::kBackgroundWorkTimeoutMs);
+        clickWhenShown(u"Create tables"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(stateOfUserDatabase(), u"ok: Exists, with 2 tables"_s,
+                                  test::kBackgroundWorkTimeoutMs);
+        QTRY_VERIFY(visibleButton(u"Create tables"_s) == nullptr);
+    }
+
+    void pack_without_scripts_is_named_as_the_reason_for_missing_tables()
+    {
+        const QTemporaryDir pack;
+        QVERIFY_OK(test::StandInPack(u"wso2das-3.1.0"_s).writeTo(pack.path()));
+        m_user->driver().session().update(
+            u"pack"_s, [&pack](ClusterPlan &plan) { plan.source = pack.path(); });
+        clickWhenShown(u"Test connect"_s);
+        clickWhenShown(u"databases..."_s);
+        clickWhenShown(u"Create tables"_s);
+        const auto *panel =
+            m_user->driver().wizard().page(u"databases"_s)->findChild<CheckList *>();
+        QTRY_VERIFY_WITH_TIMEOUT(panel->rows().value(0).detail.contains("has no scripts"_L1),
+                                 test::kBackgroundWorkTimeoutMs);
     }
 
     void mistyped_password_is_refused_when_the_user_leaves_its_field()

@@ -4,6 +4,7 @@
 #include "services/databases/preparation.h"
 #include "services/preparedatabases.h"
 #include "session/plansession.h"
+#include "support/text.h"
 
 #include <QtConcurrentRun>
 
@@ -12,16 +13,21 @@ namespace das {
 namespace {
 
 /// Creates the missing databases. It also creates their tables if the product pack contains the SQL
-/// scripts. The built-in sample pack has no such scripts.
+/// scripts. The built-in sample pack has no such scripts. Fails if only tables are missing, and the
+/// pack cannot supply them.
 Result<QStringList>
 createDatabasesWithTables(const ProbeInput &input, const CancelCheck &isCancelled,
                           const DatabaseCreation::DatabaseCallback &onDatabaseStarted)
 {
     const DeploymentInput deployment{input.plan, input.secrets, input.plan.source, input.profile};
-    if (!hasTableScripts(deployment))
-        return createMissingDatabases(input, kDefaultProbeTimeout, isCancelled);
-    return prepareDatabases(deployment, isCancelled, onDatabaseStarted)
-        .map([](const PreparedDatabases &prepared) { return prepared.createdDatabases; });
+    if (hasTableScripts(deployment))
+        return prepareDatabases(deployment, isCancelled, onDatabaseStarted)
+            .map([](const PreparedDatabases &prepared) { return prepared.createdDatabases; });
+    Result<QStringList> created = createMissingDatabases(input, kDefaultProbeTimeout, isCancelled);
+    if (created && created->isEmpty())
+        return fail(Text::tr("The product pack has no scripts that create the tables. Choose the "
+                             "complete zip from WSO2"));
+    return created;
 }
 
 } // namespace

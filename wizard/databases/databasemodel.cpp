@@ -203,7 +203,7 @@ DatabaseRow DatabaseModel::rowForSharedDatabase(const SharedDatabase &sharedData
     const ClusterPlan planWithUrlConnections = withConnectionsAddedFromJdbcUrls(plan);
     const Database &testedDatabase = planWithUrlConnections.databases.*sharedDatabase.member;
     row.state = databaseExistenceState(
-        ConnectionTests::of(m_session).tests({kDatabaseProbeName}),
+        planWithUrlConnections, ConnectionTests::of(m_session).tests({kDatabaseProbeName}),
         planWithUrlConnections.connectionForDatabase(testedDatabase),
         {effectiveDatabaseName(planWithUrlConnections, testedDatabase)}, m_isCreating);
     return row;
@@ -228,11 +228,11 @@ DatabaseRow DatabaseModel::rowForLocalRegistries() const
         name = row.connection;
     else if (!localRegistry.isEmbedded)
         name = tr("one per node");
-    row.state =
-        localRegistry.isEmbedded || names.isEmpty()
-            ? noSetupNeededStateText()
-            : databaseExistenceState(ConnectionTests::of(m_session).tests({kDatabaseProbeName}),
-                                     connection, names, m_isCreating);
+    row.state = localRegistry.isEmbedded || names.isEmpty()
+                    ? noSetupNeededStateText()
+                    : databaseExistenceState(
+                          plan, ConnectionTests::of(m_session).tests({kDatabaseProbeName}),
+                          connection, names, m_isCreating);
     return row;
 }
 

@@ -317,12 +317,16 @@ void DatabasesPage::loadDatabaseTableHeader(const ClusterPlan &plan)
 {
     const auto count = static_cast<int>(plannedDatabases(plan).size());
     const auto missingCount = static_cast<int>(databasesToCreate(databaseServerTests()).size());
+    const bool lacksOnlyTables =
+        missingCount == 0 && hasTablesToCreate(plan, databaseServerTests());
     m_databaseTableHeading->setText(tr("%n databases", nullptr, count));
     QString hint;
     if (m_databaseCreation->isRunning())
         hint = m_databaseCreation->progressText();
     else if (missingCount > 0)
         hint = tr("Create them now, or let a deployment over SSH do it.");
+    else if (lacksOnlyTables)
+        hint = tr("Create the tables now, or let a deployment over SSH do it.");
     else if (plan.connections.size() > 1)
         hint = tr("Choose a connection for each database");
     else if (areAllDatabasesSchemas(plan))
@@ -332,10 +336,13 @@ void DatabasesPage::loadDatabaseTableHeader(const ClusterPlan &plan)
     // The button has room for its longest text, so that a test result does not move its neighbour.
     m_createDatabasesButton->setText(tr("&Create %n databases...", nullptr, count));
     m_createDatabasesButton->setMinimumWidth(m_createDatabasesButton->sizeHint().width());
-    m_createDatabasesButton->setText(missingCount == 0
-                                         ? tr("&Create databases...")
-                                         : tr("&Create %n databases...", nullptr, missingCount));
-    m_createDatabasesButton->setEnabled(missingCount > 0 && !m_databaseCreation->isRunning());
+    if (missingCount > 0)
+        m_createDatabasesButton->setText(tr("&Create %n databases...", nullptr, missingCount));
+    else
+        m_createDatabasesButton->setText(lacksOnlyTables ? tr("&Create tables...")
+                                                         : tr("&Create databases..."));
+    m_createDatabasesButton->setEnabled((missingCount > 0 || lacksOnlyTables) &&
+                                        !m_databaseCreation->isRunning());
 }
 
 void DatabasesPage::addConnectionTab()
@@ -358,6 +365,8 @@ void DatabasesPage::removeCurrentConnection()
 void DatabasesPage::askToCreateDatabases()
 {
     const QStringList databaseNames = databasesToCreate(databaseServerTests());
+    if (databaseNames.isEmpty())
+        return askToCreateTables();
     const auto count = static_cast<int>(databaseNames.size());
     const bool hasSingleConnection = plan().connections.size() == 1;
     dialogs().ask(
@@ -379,8 +388,7 @@ void DatabasesPage::askToCreateTables()
             tr("Choose the product pack first. It contains the scripts that create the tables."));
     dialogs().ask(tr("Create the tables?"),
                   tr("Missing databases are created, and empty databases get the tables from the "
-                     "product pack. Tables without a primary key get an invisible one. Nothing "
-                     "else changes on the server."),
+                     "product pack. Nothing else changes on the server."),
                   tr("&Create"), tr("Cancel"),
                   [this](bool isConfirmed) { createDatabasesIfConfirmed(isConfirmed); });
 }

@@ -2,6 +2,9 @@
 
 #include "connections/connectionrows.h"
 #include "plan/databases.h"
+#include "plan/databaseservers.h"
+#include "services/assessreadiness.h"
+#include "services/databases/preparation.h"
 #include "support/text.h"
 
 #include <QJsonArray>
@@ -26,19 +29,38 @@ const ProbeReport *findMissingDatabasesReport(const ConnectionTest &test)
     return found == test.reports.end() ? nullptr : &*found;
 }
 
-StateText tableCountStatusText(const ProbeReport &report, const QString &name)
+QString tableCountText(const ProbeReport &report, const QString &name)
 {
     const QJsonValue tableCount = report.facts.value(u"tableCounts"_s).toObject().value(name);
     if (!tableCount.isDouble())
-        return {u"ok"_s, Text::tr("Exists")};
-    return {u"ok"_s, tableCount.toInt() == 0
-                         ? Text::tr("Exists, without tables")
-                         : Text::tr("Exists, with %n tables", nullptr, tableCount.toInt())};
+        return Text::tr("Exists");
+    return tableCount.toInt() == 0
+               ? Text::tr("Exists, without tables")
+               : Text::tr("Exists, with %n tables", nullptr, tableCount.toInt());
+}
+
+/// Returns the databases that exist according to `report`, but lack their necessary tables.
+QStringList databasesWithoutTables(const ClusterPlan &plan, const ProbeReport &report)
+{
+    QStringList names = unpreparedDatabases(plan, report);
+    for (const QString &name : stringListFromReport(report, kMissingDatabasesJsonKey))
+        names.removeOne(name);
+    return names;
+}
+
+/// Returns the state of the databases `names`, which all exist according to `report`.
+StateText stateOfExistingDatabases(const ClusterPlan &plan, const ProbeReport &report,
+                                   const QStringList &names)
+{
+    const QStringList emptyNames = databasesWithoutTables(plan, report);
+    const bool lacksTables = std::ranges::find_first_of(names, emptyNames) != names.end();
+    return {lacksTables ? u"todo"_s : u"ok"_s,
+            names.size() == 1 ? tableCountText(report, names.first()) : Text::tr("All exist")};
 }
 
 } // namespace
 
-StateText databaseExistenceState(const QList<ConnectionTest> &tests,
+StateText databaseExistenceState(const ClusterPlan &plan, const QList<ConnectionTest> &tests,
                                  const DatabaseConnection &connection,
                                  const QStringList &databaseNames, bool isCreating)
 {
@@ -71,8 +93,7 @@ StateText databaseExistenceState(const QList<ConnectionTest> &tests,
             return {
                 icon,
                 Text::tr("%1 of %2 missing").arg(missingDatabaseCount).arg(databaseNames.size())};
-        return databaseNames.size() == 1 ? tableCountStatusText(*report, databaseNames.first())
-                                         : StateText{u"ok"_s, Text::tr("All exist")};
+        return stateOfExistingDatabases(plan, *report, databaseNames);
     }
     return {u"todo"_s, Text::tr("Not tested")};
 }
@@ -91,6 +112,21 @@ QStringList databasesToCreate(const QList<ConnectionTest> &tests)
         }
     }
     return databaseNames;
+}
+
+bool hasTablesToCreate(const ClusterPlan &plan, const QList<ConnectionTest> &tests)
+{
+    for (const DatabaseServer &server : databaseServers(plan)) {
+        const DatabaseConnection &connection = server.plan.connection();
+        for (const ConnectionTest &test : tests) {
+            const ProbeReport *report = findMissingDatabasesReport(test);
+            if (report != nullptr && test.task.where == connectionPlanKey(connection, "host"_L1) &&
+                canCreateDatabases(*connection.type) &&
+                !databasesWithoutTables(server.plan, *report).isEmpty())
+                return true;
+        }
+    }
+    return false;
 }
 
 } // namespace das
