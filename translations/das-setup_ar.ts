@@ -12718,10 +12718,6 @@
         <translation>وجدها الاختبار كلها، لكن راجع تحذيراته.</translation>
     </message>
     <message>
-        <source>The connection test passed with warnings. The server allows too few connections: set max_connections to %1.</source>
-        <translation>نجح اختبار الاتصال مع تحذيرات. يسمح الخادم باتصالات قليلة جدًا: اضبط max_connections على %1.</translation>
-    </message>
-    <message>
         <source>The empty file %1 is not copied; copy it from %2</source>
         <translation>لا يُنسخ الملف الفارغ %1؛ انسخه من %2</translation>
     </message>
@@ -12744,6 +12740,10 @@
     <message>
         <source>The product pack has no scripts that create the tables. Choose the complete zip from WSO2</source>
         <translation>لا تحتوي حزمة المنتج على برامج نصية تنشئ الجداول. اختر ملف zip الكامل من WSO2</translation>
+    </message>
+    <message>
+        <source>The server allows too few connections: set max_connections to %1.</source>
+        <translation>يسمح الخادم باتصالات قليلة جدًا: اضبط max_connections على %1.</translation>
     </message>
 </context>
 <context>

@@ -12550,10 +12550,6 @@
         <translation>Der Test hat alle gefunden, aber prüfen Sie seine Warnungen.</translation>
     </message>
     <message>
-        <source>The connection test passed with warnings. The server allows too few connections: set max_connections to %1.</source>
-        <translation>Der Verbindungstest wurde mit Warnungen bestanden. Der Server erlaubt zu wenige Verbindungen: Setzen Sie max_connections auf %1.</translation>
-    </message>
-    <message>
         <source>The empty file %1 is not copied; copy it from %2</source>
         <translation>Die leere Datei %1 wird nicht kopiert; kopieren Sie sie von %2</translation>
     </message>
@@ -12576,6 +12572,10 @@
     <message>
         <source>The product pack has no scripts that create the tables. Choose the complete zip from WSO2</source>
         <translation>Das Produktpaket enthält keine Skripte, die die Tabellen erstellen. Wählen Sie das vollständige ZIP-Archiv von WSO2</translation>
+    </message>
+    <message>
+        <source>The server allows too few connections: set max_connections to %1.</source>
+        <translation>Der Server erlaubt zu wenige Verbindungen: Setzen Sie max_connections auf %1.</translation>
     </message>
 </context>
 <context>

@@ -12550,10 +12550,6 @@
         <translation>La prueba las encontró todas, pero revise sus advertencias.</translation>
     </message>
     <message>
-        <source>The connection test passed with warnings. The server allows too few connections: set max_connections to %1.</source>
-        <translation>Se superó la prueba de conexión con advertencias. El servidor permite muy pocas conexiones: establezca max_connections en %1.</translation>
-    </message>
-    <message>
         <source>The empty file %1 is not copied; copy it from %2</source>
         <translation>El archivo vacío %1 no se copia; cópielo de %2</translation>
     </message>
@@ -12576,6 +12572,10 @@
     <message>
         <source>The product pack has no scripts that create the tables. Choose the complete zip from WSO2</source>
         <translation>La distribución del producto no tiene scripts que creen las tablas. Elija el zip completo de WSO2</translation>
+    </message>
+    <message>
+        <source>The server allows too few connections: set max_connections to %1.</source>
+        <translation>El servidor permite muy pocas conexiones: establezca max_connections en %1.</translation>
     </message>
 </context>
 <context>

@@ -12550,10 +12550,6 @@
         <translation>O teste encontrou todos, mas verifique os avisos.</translation>
     </message>
     <message>
-        <source>The connection test passed with warnings. The server allows too few connections: set max_connections to %1.</source>
-        <translation>O teste de conexão foi aprovado com avisos. O servidor permite poucas conexões: defina max_connections como %1.</translation>
-    </message>
-    <message>
         <source>The empty file %1 is not copied; copy it from %2</source>
         <translation>O arquivo vazio %1 não é copiado; copie-o de %2</translation>
     </message>
@@ -12576,6 +12572,10 @@
     <message>
         <source>The product pack has no scripts that create the tables. Choose the complete zip from WSO2</source>
         <translation>O pacote do produto não tem scripts que criem as tabelas. Escolha o zip completo da WSO2</translation>
+    </message>
+    <message>
+        <source>The server allows too few connections: set max_connections to %1.</source>
+        <translation>O servidor permite poucas conexões: defina max_connections como %1.</translation>
     </message>
 </context>
 <context>

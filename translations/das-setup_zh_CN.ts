@@ -12508,10 +12508,6 @@
         <translation>测试已找到全部数据库，但请检查其警告。</translation>
     </message>
     <message>
-        <source>The connection test passed with warnings. The server allows too few connections: set max_connections to %1.</source>
-        <translation>连接测试已通过，但有警告。服务器允许的连接数太少：请将 max_connections 设为 %1。</translation>
-    </message>
-    <message>
         <source>The empty file %1 is not copied; copy it from %2</source>
         <translation>不会复制空文件 %1；请从 %2 复制它</translation>
     </message>
@@ -12534,6 +12530,10 @@
     <message>
         <source>The product pack has no scripts that create the tables. Choose the complete zip from WSO2</source>
         <translation>产品包中没有用于创建表的脚本。请选择 WSO2 的完整 zip 文件</translation>
+    </message>
+    <message>
+        <source>The server allows too few connections: set max_connections to %1.</source>
+        <translation>服务器允许的连接数太少：请将 max_connections 设为 %1。</translation>
     </message>
 </context>
 <context>

@@ -20,10 +20,6 @@ QString observationSentence(const ReadinessRow &row)
         return row.subject == ReadinessRow::Subject::Jars ? Text::tr("No jar is missing.")
                                                           : Text::tr("The connection test passed.");
     case ReadyWithWarnings:
-        if (row.advisedMaxConnections > 0)
-            return Text::tr("The connection test passed with warnings. The server allows too few "
-                            "connections: set max_connections to %1.")
-                .arg(row.advisedMaxConnections);
         return Text::tr("The connection test passed with warnings.");
     case DatabasesNotChecked:
         return Text::tr("The password is right, but the databases were not checked.");
@@ -107,11 +103,15 @@ QString ReadinessRow::title() const
 
 QString ReadinessRow::description() const
 {
-    if (!testedAt.isValid())
-        return observationSentence(*this);
-    return observationSentence(*this) + u' ' +
-           Text::tr("Time of the test: %1.")
-               .arg(testedAt.toUTC().toString(u"yyyy-MM-dd HH:mm 'UTC'"_s));
+    QStringList sentences{observationSentence(*this)};
+    if (advisedMaxConnections > 0)
+        sentences.append(
+            Text::tr("The server allows too few connections: set max_connections to %1.")
+                .arg(advisedMaxConnections));
+    if (testedAt.isValid())
+        sentences.append(Text::tr("Time of the test: %1.")
+                             .arg(testedAt.toUTC().toString(u"yyyy-MM-dd HH:mm 'UTC'"_s)));
+    return sentences.join(u' ');
 }
 
 QList<ReadinessRow> Readiness::openRows() const

@@ -104,6 +104,13 @@ private slots:
         const ReadinessRow row = assess(m_passedReports + QList{limit}).rows.first();
         QCOMPARE(row.observation, Observation::ReadyWithWarnings);
         QVERIFY(row.description().contains("set max_connections to 600."_L1));
+
+        const ProbeReport missing = databaseReport(u"databases"_s, ProbeStatus::Warned,
+                                                   {{u"missing"_s, QJsonArray{u"regdb"_s}}});
+        const QString both =
+            assess({m_passedReports.first(), missing, limit}).rows.first().description();
+        QVERIFY2(both.contains("regdb. The server allows too few connections"_L1),
+                 qPrintable(both));
     }
 
     void jars_of_a_folder_do_not_count_for_a_bundle_from_the_pack()
