@@ -103,6 +103,9 @@ QList<CheckRow> rowsForFailedChecks(PlanPage &page, const QList<ProbeReport> &re
         row.id = u"test:"_s + row.title;
         row.detail.clear(); // The remedy is on the service's page, which has the room for it.
         row.actions = {goToFieldAction(page, problem.where)};
+        // The action names the page, because the remedy can also be a setting of the server.
+        if (const QString step = stepForPlanKey(problem.where); !step.isEmpty())
+            row.actions.first().text = Text::tr("Go to %1").arg(stepTitle(step));
         rows.append(row);
     }
     return rows;
