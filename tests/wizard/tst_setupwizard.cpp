@@ -273,6 +273,14 @@ private slots:
             {.summary = u"1 connection not tested"_s, .state = StepState::Warning});
         QVERIFY(driver.isNextEnabled());
         QCOMPARE(driver.reason(), u"1 connection not tested (you can continue)"_s);
+        driver.session().setConnectionTestIssues({{.id = u"test.limit"_s,
+                                                   .severity = Severity::Warning,
+                                                   .where = u"cluster"_s,
+                                                   .message = u"A limit is low"_s}});
+        driver.page(u"c"_s)->setStatus(
+            {.summary = u"1 jar is missing"_s, .state = StepState::Warning});
+        QVERIFY(driver.wizard().goToStep(u"c"_s));
+        QCOMPARE(driver.reason(), u"1 jar is missing, 1 warning (you can continue)"_s);
     }
 
     void page_can_disable_the_next_button_and_give_a_reason()

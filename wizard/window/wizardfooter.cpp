@@ -106,18 +106,29 @@ void WizardFooter::updateButtonsForPage(const PlanPage &page, const QList<Issue>
                countIssues(missingValueIssues).errors > 0) {
         const Issue &firstIssue = missingValueIssues.first();
         showIssue(firstIssue.fix.apply ? firstIssue.message : firstIssue.fix.label, u"hint"_s);
-    } else if (const IssueCounts counts = countIssues(issues);
-               counts.errors + counts.warnings > 0) {
-        showIssue(tr("%1 (you can continue)").arg(errorAndWarningCountText(counts)),
-                  counts.errors > 0 ? u"error"_s : u"warning"_s);
-    } else if (const StepStatus status = page.status();
-               !m_nextButton->isHidden() && !page.settingPathPrefixes().isEmpty() &&
-               (status.state == StepState::Warning || status.state == StepState::Error)) {
-        showIssue(tr("%1 (you can continue)").arg(status.summary), stepIconName(status.state));
     } else {
-        showIssue({}, {});
+        showRemarks(page, countIssues(issues));
     }
     m_nextButton->setToolTip(errorCount > 0 ? m_issueButton->text() : QString());
+}
+
+/// Shows the errors and warnings of `page` that do not disable the Next button, if it has any.
+void WizardFooter::showRemarks(const PlanPage &page, const IssueCounts &counts)
+{
+    const StepStatus status = page.status();
+    const bool showsStatus =
+        !m_nextButton->isHidden() && !page.settingPathPrefixes().isEmpty() &&
+        (status.state == StepState::Warning || status.state == StepState::Error);
+    QStringList remarks;
+    if (showsStatus)
+        remarks.append(status.summary);
+    if (counts.errors + counts.warnings > 0)
+        remarks.append(errorAndWarningCountText(counts));
+    if (remarks.isEmpty())
+        return showIssue({}, {});
+    const bool hasError = counts.errors > 0 || (showsStatus && status.state == StepState::Error);
+    showIssue(tr("%1 (you can continue)").arg(remarks.join(u", "_s)),
+              hasError ? u"error"_s : u"warning"_s);
 }
 
 void WizardFooter::showIssue(const QString &text, const QString &iconName)

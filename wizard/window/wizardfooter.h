@@ -45,6 +45,7 @@ protected:
     void paintEvent(QPaintEvent *event) override;
 
 private:
+    void showRemarks(const PlanPage &page, const IssueCounts &counts);
     void showIssue(const QString &text, const QString &iconName);
 
     QToolButton *m_issueButton;
