@@ -14,6 +14,9 @@ namespace {
 
 using Model = ChangeTreeModel;
 
+/// A text that is elided to fewer characters, such as "c…f", tells the reader nothing.
+constexpr qsizetype kMinElidedLength = 6;
+
 bool isSettingChangeRow(const QModelIndex &index)
 {
     return index.data(Model::KindRole).toInt() == int(Model::Kind::Change);
@@ -45,6 +48,8 @@ public:
     {
         const QFontMetrics metrics(font);
         const QString visibleText = metrics.elidedText(text, elideMode, m_remainingRect.width());
+        if (visibleText != text && visibleText.size() < kMinElidedLength)
+            return;
         draw(visibleText, m_remainingRect, font, colour);
         m_remainingRect.setLeft(m_remainingRect.left() + metrics.horizontalAdvance(visibleText) +
                                 Grid(m_option.font).lines(1.0 / 2));
