@@ -256,11 +256,12 @@ def runbook(computer):
         for host in hosts:
             send(host, computer.work / f'bundles/{host.name}.zip')
             old_server = host.server_pid()
-            result = run_on_host(computer, host, 'wso2', on_node.replace('NODE', host.name).replace('DAS_HOME', '/opt/das'))
+            for command in on_node:
+                result = run_on_host(computer, host, 'wso2', command.replace('NODE', host.name).replace('DAS_HOME', '/opt/das'))
             expect(host.server_pid() not in (None, old_server), f'{host.name} has restarted', result)
         return result
 
-    on_computer, on_node = page.commands_below('change')
+    on_computer, *on_node = page.commands_below('change')
     edit_plan(plan, lambda content: content['eventStore'].update(keepDays=30))
     run_on_computer(computer, on_computer.replace('PLAN', str(plan)))
     result = update_nodes()
