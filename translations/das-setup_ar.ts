@@ -12745,6 +12745,10 @@
         <source>The server allows too few connections: set max_connections to %1.</source>
         <translation>يسمح الخادم باتصالات قليلة جدًا: اضبط max_connections على %1.</translation>
     </message>
+    <message>
+        <source>Tables are missing</source>
+        <translation>الجداول مفقودة</translation>
+    </message>
 </context>
 <context>
     <name>das::AccessPanel</name>

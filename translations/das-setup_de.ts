@@ -12577,6 +12577,10 @@
         <source>The server allows too few connections: set max_connections to %1.</source>
         <translation>Der Server erlaubt zu wenige Verbindungen: Setzen Sie max_connections auf %1.</translation>
     </message>
+    <message>
+        <source>Tables are missing</source>
+        <translation>Tabellen fehlen</translation>
+    </message>
 </context>
 <context>
     <name>das::AccessPanel</name>

@@ -12577,6 +12577,10 @@
         <source>The server allows too few connections: set max_connections to %1.</source>
         <translation>El servidor permite muy pocas conexiones: establezca max_connections en %1.</translation>
     </message>
+    <message>
+        <source>Tables are missing</source>
+        <translation>Faltan las tablas</translation>
+    </message>
 </context>
 <context>
     <name>das::AccessPanel</name>

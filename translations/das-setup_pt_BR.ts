@@ -12577,6 +12577,10 @@
         <source>The server allows too few connections: set max_connections to %1.</source>
         <translation>O servidor permite poucas conexões: defina max_connections como %1.</translation>
     </message>
+    <message>
+        <source>Tables are missing</source>
+        <translation>Faltam as tabelas</translation>
+    </message>
 </context>
 <context>
     <name>das::AccessPanel</name>

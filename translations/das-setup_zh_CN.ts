@@ -12535,6 +12535,10 @@
         <source>The server allows too few connections: set max_connections to %1.</source>
         <translation>服务器允许的连接数太少：请将 max_connections 设为 %1。</translation>
     </message>
+    <message>
+        <source>Tables are missing</source>
+        <translation>缺少表</translation>
+    </message>
 </context>
 <context>
     <name>das::AccessPanel</name>

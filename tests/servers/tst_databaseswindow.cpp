@@ -116,7 +116,7 @@ private slots:
         for (const PlannedDatabase &database : plannedDatabases(m_user->plan()))
             QVERIFY(m_server.execute({u"CREATE DATABASE "_s + database.name}));
         clickWhenShown(u"Test connect"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(stateOfUserDatabase(), u"todo: Exists, without tables"_s,
+        QTRY_COMPARE_WITH_TIMEOUT(stateOfUserDatabase(), u"todo: Tables are missing"_s,
                                   test::kBackgroundWorkTimeoutMs);
         clickWhenShown(u"Create tables"_s);
         QTRY_COMPARE_WITH_TIMEOUT(stateOfUserDatabase(), u"ok: Exists, with 2 tables"_s,

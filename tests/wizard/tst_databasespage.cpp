@@ -513,7 +513,7 @@ void TestDatabasesPage::test_result_shows_the_state_of_each_database()
     tests.start();
     QTRY_COMPARE(tests.counts().runningCount, 0);
     QTRY_COMPARE(columnTexts(fixture, Column::StateColumn).first(3),
-                 (QStringList{u"Exists, with 40 tables"_s, u"Exists, without tables"_s,
+                 (QStringList{u"Exists, with 40 tables"_s, u"Tables are missing"_s,
                               u"Does not exist yet"_s}));
     QCOMPARE(
         databasesModel(fixture).index(0, Column::StateColumn).data(StateDelegate::IconNameRole),

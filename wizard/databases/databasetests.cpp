@@ -53,8 +53,9 @@ StateText stateOfExistingDatabases(const ClusterPlan &plan, const ProbeReport &r
                                    const QStringList &names)
 {
     const QStringList emptyNames = databasesWithoutTables(plan, report);
-    const bool lacksTables = std::ranges::find_first_of(names, emptyNames) != names.end();
-    return {lacksTables ? u"todo"_s : u"ok"_s,
+    if (std::ranges::find_first_of(names, emptyNames) != names.end())
+        return {u"todo"_s, Text::tr("Tables are missing")};
+    return {u"ok"_s,
             names.size() == 1 ? tableCountText(report, names.first()) : Text::tr("All exist")};
 }
 
