@@ -322,7 +322,7 @@ class DeployedPair(SmallCluster):
 class ImportedPair(SmallCluster):
     """DAS Setup imports a pair that an administrator has set up by hand, and then changes it."""
 
-    STEPS = ('import_pair', 'change_password', 'undo_password_change', 'copy_nodes_from_peer')
+    STEPS = ('import_pair', 'change_password', 'undo_password_change', 'copy_nodes_from_peer', 'lose_all_nodes')
 
     def import_pair(self):
         """Imports the pair, given only the address of one node and an SSH user who may use sudo."""
@@ -361,9 +361,6 @@ class ImportedPair(SmallCluster):
         before, peer_process = lost.configuration(), peer.server_process()
         lost.wipe()
         self.plan['source'] = str(self.pack)
-        output = self.deploy(exit_code=2)
-        expect('the lost node is not rebuilt from the pack alone', 'node2 has lost its configuration' in output, output)
-        self.plan['nodes'][1]['like'] = 'node1'
         self.plan['nodes'].append(dict(self.node_plan('node3'), like='node1'))
         self.plan['pattern'] = 'custom'
         self.deploy()
@@ -376,6 +373,13 @@ class ImportedPair(SmallCluster):
         servers = self.servers()
         self.deploy()
         expect('another deployment changes nothing', self.servers() == servers and CUSTOM_FILE in added.configuration())
+
+    def lose_all_nodes(self):
+        for host in self.hosts.values():
+            host.wipe()
+        self.plan['nodes'] = self.plan['nodes'][:2]
+        output = self.deploy(exit_code=2)
+        expect('without a peer, no node is rebuilt from the pack alone', 'node1 has lost its configuration' in output, output)
 
     # The following methods are helpers that the scenario's steps call.
 
