@@ -1,6 +1,7 @@
 #include "change/fileeditor.h"
 
 #include "document/secretvalues.h"
+#include "profile/productprofile.h"
 #include "support/text.h"
 
 #include <algorithm>

@@ -9,6 +9,8 @@
 
 namespace das {
 
+class PlanSession;
+
 /// Holds the offline review of the plan with the files on this computer. A deployment into
 /// folders and the bundles are based on it, and the Review page shows it unless it has asked the
 /// nodes. It is computed in a worker thread when a page calls request().

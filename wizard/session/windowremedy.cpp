@@ -1,6 +1,7 @@
 #include "session/windowremedy.h"
 
 #include "cluster/logs/verdictchecks.h"
+#include "pack/keystoreinspection.h"
 #include "pack/keytool.h"
 #include "plan/clusterplan.h"
 #include "support/text.h"

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "steps/stepstatus.h"
 #include "widgets/checklist.h"
 
 #include <QWidget>

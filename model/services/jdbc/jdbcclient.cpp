@@ -1,7 +1,9 @@
 #include "services/jdbc/jdbcclient.h"
 
+#include "plan/databaseservers.h"
 #include "services/blocking.h"
 #include "services/databases/databasehosts.h"
+#include "services/databases/preparation.h"
 #include "services/helperpath.h"
 #include "support/fileio.h"
 #include "support/text.h"
@@ -140,7 +142,7 @@ CheckResult nodeSignInResult(const ProbeInput &server, const QByteArray &output)
     return {state.startsWith("08"_L1) ? ProbeStatus::Warned : ProbeStatus::Failed,
             Text::tr("The driver cannot sign in to %1 as %2 from this host: %3")
                 .arg(serverAddressText(connection), connection.user, message),
-            message.contains("\"TimeZone\""_L1)
+            message.contains(R"("TimeZone")"_L1)
                 ? Text::tr("Install tzdata-legacy on the database server, or give this host a time "
                            "zone with a current name")
                 : Text::tr("Check the password, that the user may sign in from this host, and that "
