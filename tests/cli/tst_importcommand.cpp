@@ -7,6 +7,7 @@
 #include "support/exhaustive.h"
 #include "support/fileio.h"
 #include "support/resultmacros.h"
+#include "support/samplehomes.h"
 #include "support/standinpack.h"
 #include "support/stock.h"
 #include "support/testmain.h"

@@ -7,6 +7,7 @@
 #include "support/guideplan.h"
 #include "support/languages.h"
 #include "support/resultmacros.h"
+#include "support/samplehomes.h"
 #include "support/testmain.h"
 
 #include <QFileInfo>
@@ -492,8 +493,8 @@ private slots:
     void unused_hbase_datasource_is_reported()
     {
         InMemoryHomes homes(sevenNodePlan());
-        for (qsizetype node = 0; node < homes.edited.size(); ++node)
-            homes.edited[node]->files.remove(kAnalyticsConfig);
+        for (const auto &home : std::as_const(homes.edited))
+            home->files.remove(kAnalyticsConfig);
         const auto imported = importHomes(homes.opened);
         QVERIFY_OK(imported);
         const auto unusedDatasourceIssueCount =
@@ -697,5 +698,4 @@ const test::Registration<TestImportHomes> registration;
 
 } // namespace das::tst_importhomes
 
-#include "support/samplehomes.h"
 #include "tst_importhomes.moc"

@@ -1,4 +1,5 @@
 #include "diagram/diagramview.h"
+#include "page/planpage.h"
 #include "session/plansession.h"
 #include "support/keyboarduser.h"
 #include "support/scenario.h"
@@ -96,6 +97,8 @@ private:
     {
         driver().next();
         auto *view = driver().find<DiagramView>(u"clusterView"_s);
+        if (view == nullptr)
+            QFAIL("The Cluster page has no drawing");
         const auto hasRunningNodeWithHaRole = [view](QLatin1StringView haRole) {
             return std::ranges::any_of(view->cards(), [haRole](const DiagramBox &card) {
                 return card.label.contains("Running"_L1) && card.label.contains(haRole);
