@@ -349,6 +349,7 @@ void TestNodesPage::range_in_a_cell_fills_the_rows_below()
         QCOMPARE(plan().nodes[5 + i].ip, u"10.0.0.%1"_s.arg(25 + i));
     QCOMPARE(nodeIds().last(), u"dashboard2"_s);
     QCOMPARE(undoStack().count(), 1);
+    QTRY_COMPARE(table().currentIndex(), model().cell(6, NodeColumn::Address));
 
     table().goToCell(model().cell(0, NodeColumn::Address));
     typeIntoCurrentCell(u"10.0.0.[1-"_s);

@@ -51,9 +51,8 @@ void TestNodeTableModel::init()
 void TestNodeTableModel::model_follows_plan_changes_and_undo_data()
 {
     QTest::addColumn<Change>("change");
-    QTest::addColumn<bool>("isReset");
-    const auto addCase = [](const char *name, const Change &change, bool isReset = false) {
-        QTest::newRow(name) << change << isReset;
+    const auto addCase = [](const char *name, const Change &change) {
+        QTest::newRow(name) << change;
     };
     addCase("a node more", [](ClusterPlan &plan) { addNode(plan, nullptr, 2); });
     addCase("nodes in two places", [](ClusterPlan &plan) {
@@ -68,24 +67,18 @@ void TestNodeTableModel::model_follows_plan_changes_and_undo_data()
     addCase("values", [](ClusterPlan &plan) {
         setCells(plan, {1, 2}, NodeColumn::Port, u"4003"_s);
     });
-    addCase(
-        "everything else",
-        [](ClusterPlan &plan) {
-            plan.nodes = {{}, {}};
-        },
-        true);
+    addCase("fewer and other nodes", [](ClusterPlan &plan) { plan.nodes = {{}, {}}; });
 }
 
 void TestNodeTableModel::model_follows_plan_changes_and_undo()
 {
     QFETCH(Change, change);
-    QFETCH(bool, isReset);
     const QSignalSpy resetSpy(m_model.get(), &QAbstractItemModel::modelReset);
     m_session->update(u"change"_s, change);
     const auto idsInModel = [this] {
         QStringList ids;
-        for (int addCase = 0; addCase < m_model->rowCount(); ++addCase)
-            ids.append(m_model->cell(addCase, NodeColumn::Id).data().toString());
+        for (int row = 0; row < m_model->rowCount(); ++row)
+            ids.append(m_model->cell(row, NodeColumn::Id).data().toString());
         return ids;
     };
     const auto idsInPlan = [this] {
@@ -98,7 +91,7 @@ void TestNodeTableModel::model_follows_plan_changes_and_undo()
     m_session->undoStack().undo();
     QCOMPARE(idsInModel(), idsInPlan());
     QCOMPARE(m_model->rowCount(), 7);
-    QCOMPARE(!resetSpy.isEmpty(), isReset);
+    QVERIFY(resetSpy.isEmpty());
 }
 
 void TestNodeTableModel::rows_keep_their_identity_when_moved()

@@ -228,13 +228,14 @@ void NodeTableModel::updateRowsToMatch(const QList<NodePlan> &nodes)
         insertRowsToMatch(nodes);
     } else if (nodes.size() < m_nodes.size() && isSubsequence(nodes, m_nodes)) {
         removeRowsToMatch(nodes);
-    } else if (nodes.size() != m_nodes.size()) {
-        beginResetModel();
-        m_nodes = nodes;
-        endResetModel();
-    } else if (std::is_permutation(nodes.begin(), nodes.end(), m_nodes.cbegin())) {
+    } else if (std::ranges::is_permutation(nodes, m_nodes)) {
         reorderRowsToMatch(nodes);
     } else {
+        // A reset of the model would discard the view's current cell and its open editor.
+        if (nodes.size() > m_nodes.size())
+            insertRowsToMatch(m_nodes + nodes.sliced(m_nodes.size()));
+        else if (nodes.size() < m_nodes.size())
+            removeRowsToMatch(m_nodes.first(nodes.size()));
         updateChangedRows(nodes);
     }
 }
