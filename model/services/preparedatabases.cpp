@@ -21,10 +21,6 @@ namespace {
 /// the pack cannot be read.
 Result<TableScriptsByPath> readTableScripts(const DeploymentInput &input)
 {
-    // Without a product pack (the zip from WSO2), there are no scripts to read. The nodes are then
-    // already installed, so their tables exist.
-    if (!QFileInfo::exists(input.source))
-        return {};
     const Result<std::unique_ptr<PackSource>> pack =
         openPackOfProduct(*input.profile, input.source);
     if (!pack)
@@ -82,17 +78,26 @@ QList<ClusterPlan> serverPlansNeedingAdministrator(const ClusterPlan &plan)
     return servers;
 }
 
-bool hasTableScripts(const DeploymentInput &input)
+Result<> checkTableScripts(const DeploymentInput &input)
 {
-    return input.profile != nullptr &&
-           !readTableScripts(input).value_or(TableScriptsByPath()).isEmpty();
+    const Result<TableScriptsByPath> scripts =
+        input.profile == nullptr ? TableScriptsByPath() : readTableScripts(input);
+    if (!scripts)
+        return tl::unexpected(scripts.error());
+    if (scripts->isEmpty())
+        return fail(Text::tr("The product pack has no scripts that create the tables. Choose the "
+                             "complete zip from WSO2"));
+    return {};
 }
 
 Result<PreparedDatabases>
 prepareDatabases(const DeploymentInput &input, const CancelCheck &isCancelled,
                  const std::function<void(const QString &)> &onDatabaseStarted)
 {
-    const Result<TableScriptsByPath> scripts = readTableScripts(input);
+    // Without a product pack (the zip from WSO2), there are no scripts to read. The nodes are then
+    // already installed, so their tables exist.
+    const Result<TableScriptsByPath> scripts =
+        QFileInfo::exists(input.source) ? readTableScripts(input) : TableScriptsByPath();
     if (!scripts)
         return tl::unexpected(scripts.error());
     const ProbeInput probeInput{input.plan, input.profile, input.secrets};

@@ -17,8 +17,8 @@ struct PreparedDatabases {
 /// cannot do that for their database type. Each entry is a copy of the plan with only one server.
 QList<ClusterPlan> serverPlansNeedingAdministrator(const ClusterPlan &plan);
 
-/// Returns true if the product pack can be read and contains scripts that create tables.
-bool hasTableScripts(const DeploymentInput &input);
+/// Fails if the product pack cannot be read, or contains no scripts that create tables.
+Result<> checkTableScripts(const DeploymentInput &input);
 
 /// Creates the plan's missing databases, and creates the product's tables in empty databases. Skips
 /// the servers that serverPlansNeedingAdministrator() returns. Fails if the product's zip file

@@ -124,18 +124,28 @@ private slots:
         QTRY_VERIFY(visibleButton(u"Create tables"_s) == nullptr);
     }
 
-    void pack_without_scripts_is_named_as_the_reason_for_missing_tables()
+    void unusable_pack_is_named_as_the_reason_for_missing_tables_data()
     {
+        QTest::addColumn<QString>("pathInPack");
+        QTest::addColumn<QString>("reason");
+        QTest::newRow("no scripts") << QString() << u"has no scripts"_s;
+        QTest::newRow("moved away") << u"moved.zip"_s << u"moved.zip: does not exist"_s;
+    }
+
+    void unusable_pack_is_named_as_the_reason_for_missing_tables()
+    {
+        QFETCH(const QString, pathInPack);
+        QFETCH(const QString, reason);
         const QTemporaryDir pack;
         QVERIFY_OK(test::StandInPack(u"wso2das-3.1.0"_s).writeTo(pack.path()));
         m_user->driver().session().update(
-            u"pack"_s, [&pack](ClusterPlan &plan) { plan.source = pack.path(); });
+            u"pack"_s, [&](ClusterPlan &plan) { plan.source = pack.filePath(pathInPack); });
         clickWhenShown(u"Test connect"_s);
         clickWhenShown(u"databases..."_s);
         clickWhenShown(u"Create tables"_s);
         const auto *panel =
             m_user->driver().wizard().page(u"databases"_s)->findChild<CheckList *>();
-        QTRY_VERIFY_WITH_TIMEOUT(panel->rows().value(0).detail.contains("has no scripts"_L1),
+        QTRY_VERIFY_WITH_TIMEOUT(panel->rows().value(0).detail.contains(reason),
                                  test::kBackgroundWorkTimeoutMs);
     }
 

@@ -4,7 +4,6 @@
 #include "services/databases/preparation.h"
 #include "services/preparedatabases.h"
 #include "session/plansession.h"
-#include "support/text.h"
 
 #include <QtConcurrentRun>
 
@@ -20,13 +19,13 @@ createDatabasesWithTables(const ProbeInput &input, const CancelCheck &isCancelle
                           const DatabaseCreation::DatabaseCallback &onDatabaseStarted)
 {
     const DeploymentInput deployment{input.plan, input.secrets, input.plan.source, input.profile};
-    if (hasTableScripts(deployment))
+    const Result<> scripts = checkTableScripts(deployment);
+    if (scripts)
         return prepareDatabases(deployment, isCancelled, onDatabaseStarted)
             .map([](const PreparedDatabases &prepared) { return prepared.createdDatabases; });
     Result<QStringList> created = createMissingDatabases(input, kDefaultProbeTimeout, isCancelled);
     if (created && created->isEmpty())
-        return fail(Text::tr("The product pack has no scripts that create the tables. Choose the "
-                             "complete zip from WSO2"));
+        return tl::unexpected(scripts.error());
     return created;
 }
 
