@@ -13783,6 +13783,10 @@ If the databases are on several servers, add connections under &quot;More option
         <source>Missing databases are created, and empty databases get the tables from the product pack. Nothing else changes on the server.</source>
         <translation>تُنشأ قواعد البيانات المفقودة، وتأخذ قواعد البيانات الفارغة الجداول من حزمة المنتج. لا يتغير أي شيء آخر على الخادم.</translation>
     </message>
+    <message>
+        <source>Create the tables with %1 from the bundles.</source>
+        <translation>أنشئ الجداول باستخدام %1 من الرزم.</translation>
+    </message>
 </context>
 <context>
     <name>das::DeployModel</name>

@@ -13551,6 +13551,10 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
         <source>Missing databases are created, and empty databases get the tables from the product pack. Nothing else changes on the server.</source>
         <translation>Fehlende Datenbanken werden erstellt, und leere Datenbanken erhalten die Tabellen aus dem Produktpaket. Sonst ändert sich auf dem Server nichts.</translation>
     </message>
+    <message>
+        <source>Create the tables with %1 from the bundles.</source>
+        <translation>Erstellen Sie die Tabellen mit %1 aus den Bundles.</translation>
+    </message>
 </context>
 <context>
     <name>das::DeployModel</name>

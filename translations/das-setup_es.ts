@@ -13551,6 +13551,10 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
         <source>Missing databases are created, and empty databases get the tables from the product pack. Nothing else changes on the server.</source>
         <translation>Se crean las bases de datos que faltan, y las vacías reciben las tablas de la distribución del producto. No cambia nada más en el servidor.</translation>
     </message>
+    <message>
+        <source>Create the tables with %1 from the bundles.</source>
+        <translation>Cree las tablas con %1 de los paquetes.</translation>
+    </message>
 </context>
 <context>
     <name>das::DeployModel</name>

@@ -13551,6 +13551,10 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
         <source>Missing databases are created, and empty databases get the tables from the product pack. Nothing else changes on the server.</source>
         <translation>Os bancos de dados que faltam são criados, e os vazios recebem as tabelas do pacote do produto. Nada mais é alterado no servidor.</translation>
     </message>
+    <message>
+        <source>Create the tables with %1 from the bundles.</source>
+        <translation>Crie as tabelas com %1 dos bundles.</translation>
+    </message>
 </context>
 <context>
     <name>das::DeployModel</name>

@@ -13493,6 +13493,10 @@ If the databases are on several servers, add connections under &quot;More option
         <source>Missing databases are created, and empty databases get the tables from the product pack. Nothing else changes on the server.</source>
         <translation>将创建缺少的数据库，并在空数据库中创建产品包定义的表。服务器上的其他内容不会更改。</translation>
     </message>
+    <message>
+        <source>Create the tables with %1 from the bundles.</source>
+        <translation>请使用节点包中的 %1 创建表。</translation>
+    </message>
 </context>
 <context>
     <name>das::DeployModel</name>

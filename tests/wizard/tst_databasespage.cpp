@@ -108,6 +108,7 @@ private slots:
     void navigating_to_a_setting_selects_its_tab_and_field_data();
     void navigating_to_a_setting_selects_its_tab_and_field();
     void test_result_shows_the_state_of_each_database();
+    void hint_names_the_script_for_tables_that_the_page_cannot_create();
     void failed_test_leaves_the_databases_untested();
     void connection_without_a_host_is_incomplete();
     void empty_host_is_not_an_error_until_it_was_edited();
@@ -524,6 +525,26 @@ void TestDatabasesPage::test_result_shows_the_state_of_each_database()
              u"&Create 1 database..."_s);
     fixture.fill("mysqlHostEdit", u"db2"_s);
     QTRY_COMPARE(columnTexts(fixture, Column::StateColumn).first(), u"Not tested"_s);
+}
+
+void TestDatabasesPage::hint_names_the_script_for_tables_that_the_page_cannot_create()
+{
+    ClusterPlan plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
+    changeConnectionType(plan, u"main"_s, databaseTypeByName("sqlserver"_L1));
+    PageFixture fixture(plan);
+    const QJsonObject facts{{u"missing"_s, QJsonArray()},
+                            {u"tableCounts"_s, QJsonObject{{u"regdb"_s, 0}}}};
+    ConnectionTests &tests = ConnectionTests::of(fixture.session);
+    tests.setTaskFactory([facts](const ProbeInput &) {
+        return QList<ProbeTask>{test::fakeConnectionTest(
+            kDatabaseProbeName, u"192.0.2.53:1433"_s, u"connections/main/host"_s,
+            {{u"Databases"_s, ProbeStatus::Passed, u"All exist"_s, {}, facts}})};
+    });
+    fixture.session.setSecrets({{kDatabasePasswordName, u"s3cret"_s}});
+    tests.start();
+    QTRY_COMPARE(fixture.find<ElidedLabel>("databasesHintLabel")->text(),
+                 u"Create the tables with databases.sh from the bundles."_s);
+    QVERIFY(!fixture.find<QAbstractButton>("createDatabasesButton")->isEnabled());
 }
 
 void TestDatabasesPage::failed_test_leaves_the_databases_untested()

@@ -1,5 +1,6 @@
 #include "databases/databasespage.h"
 
+#include "bundle/databasescript.h"
 #include "bundle/databasesql.h"
 #include "connections/connectionpanel.h"
 #include "connections/connectionstatus.h"
@@ -10,6 +11,7 @@
 #include "databases/sqlview.h"
 #include "look/icons.h"
 #include "product/missingjars.h"
+#include "services/databases/preparation.h"
 #include "services/probe.h"
 #include "support/text.h"
 #include "widgets/controls.h"
@@ -317,8 +319,10 @@ void DatabasesPage::loadDatabaseTableHeader(const ClusterPlan &plan)
 {
     const auto count = static_cast<int>(plannedDatabases(plan).size());
     const auto missingCount = static_cast<int>(databasesToCreate(databaseServerTests()).size());
+    const QList<DatabaseType> typesWithoutTables =
+        serverTypesWithoutTables(plan, databaseServerTests());
     const bool lacksOnlyTables =
-        missingCount == 0 && hasTablesToCreate(plan, databaseServerTests());
+        missingCount == 0 && std::ranges::any_of(typesWithoutTables, canCreateDatabases);
     m_databaseTableHeading->setText(tr("%n databases", nullptr, count));
     QString hint;
     if (m_databaseCreation->isRunning())
@@ -327,6 +331,8 @@ void DatabasesPage::loadDatabaseTableHeader(const ClusterPlan &plan)
         hint = tr("Create them now, or let a deployment over SSH do it.");
     else if (lacksOnlyTables)
         hint = tr("Create the tables now, or let a deployment over SSH do it.");
+    else if (!typesWithoutTables.isEmpty())
+        hint = tr("Create the tables with %1 from the bundles.").arg(kDatabaseScriptFileName);
     else if (plan.connections.size() > 1)
         hint = tr("Choose a connection for each database");
     else if (areAllDatabasesSchemas(plan))

@@ -4,7 +4,6 @@
 #include "plan/databases.h"
 #include "plan/databaseservers.h"
 #include "services/assessreadiness.h"
-#include "services/databases/preparation.h"
 #include "support/text.h"
 
 #include <QJsonArray>
@@ -115,19 +114,20 @@ QStringList databasesToCreate(const QList<ConnectionTest> &tests)
     return databaseNames;
 }
 
-bool hasTablesToCreate(const ClusterPlan &plan, const QList<ConnectionTest> &tests)
+QList<DatabaseType> serverTypesWithoutTables(const ClusterPlan &plan,
+                                             const QList<ConnectionTest> &tests)
 {
+    QList<DatabaseType> types;
     for (const DatabaseServer &server : databaseServers(plan)) {
         const DatabaseConnection &connection = server.plan.connection();
         for (const ConnectionTest &test : tests) {
             const ProbeReport *report = findMissingDatabasesReport(test);
             if (report != nullptr && test.task.where == connectionPlanKey(connection, "host"_L1) &&
-                canCreateDatabases(*connection.type) &&
                 !databasesWithoutTables(server.plan, *report).isEmpty())
-                return true;
+                types.append(*connection.type);
         }
     }
-    return false;
+    return types;
 }
 
 } // namespace das

@@ -15,7 +15,8 @@ StateText databaseExistenceState(const ClusterPlan &plan, const QList<Connection
 /// privileges to create.
 QStringList databasesToCreate(const QList<ConnectionTest> &tests);
 
-/// Returns whether a database exists without the tables that DAS Setup would create in it.
-bool hasTablesToCreate(const ClusterPlan &plan, const QList<ConnectionTest> &tests);
+/// Returns the types of the servers on which a database exists without its necessary tables.
+QList<DatabaseType> serverTypesWithoutTables(const ClusterPlan &plan,
+                                             const QList<ConnectionTest> &tests);
 
 } // namespace das
