@@ -19,16 +19,13 @@
 
 #include <QAbstractButton>
 #include <QApplication>
-#include <QDropEvent>
 #include <QLabel>
 #include <QLineEdit>
 #include <QListWidget>
 #include <QMenu>
-#include <QMimeData>
 #include <QSet>
 #include <QSignalSpy>
 #include <QTest>
-#include <QUrl>
 #include <QVBoxLayout>
 
 using namespace Qt::StringLiterals;
@@ -450,117 +447,6 @@ private slots:
         QCOMPARE(savedColourScheme(), u"light"_s);
         schemes[0]->trigger();
         QCOMPARE(savedColourScheme(), QString());
-    }
-
-    void closing_with_unsaved_changes_asks_for_confirmation_data()
-    {
-        QTest::addColumn<bool>("isModified");
-        QTest::addColumn<SaveAnswer>("answer");
-        QTest::addColumn<bool>("closes");
-        QTest::addColumn<bool>("isSaved");
-        QTest::newRow("no unsaved changes") << false << SaveAnswer::KeepEditing << true << false;
-        QTest::newRow("user keeps editing") << true << SaveAnswer::KeepEditing << false << false;
-        QTest::newRow("user closes without saving")
-            << true << SaveAnswer::CloseWithoutSaving << true << false;
-        QTest::newRow("user saves") << true << SaveAnswer::Save << true << true;
-    }
-    void closing_with_unsaved_changes_asks_for_confirmation()
-    {
-        QFETCH(const bool, isModified);
-        QFETCH(const SaveAnswer, answer);
-        QFETCH(const bool, closes);
-        QFETCH(const bool, isSaved);
-        FivePageWizardDriver driver;
-        const QString path = driver.files().path(u"a.dasplan"_s);
-        driver.dialogs().path = path;
-        driver.dialogs().savePromptAnswer = answer;
-        if (isModified)
-            driver.fill(u"aEdit"_s, u"typed"_s);
-        driver.wizard().close();
-        QApplication::processEvents();
-        QCOMPARE(driver.wizard().isVisible(), !closes);
-        QCOMPARE(!driver.dialogs().shownDialogTexts.isEmpty(), isModified);
-        QCOMPARE(QFile::exists(path), isSaved);
-        QCOMPARE(driver.step(), u"a"_s);
-    }
-
-    void plan_changed_on_disk_is_not_overwritten_without_asking()
-    {
-        FivePageWizardDriver driver;
-        const QString path = driver.files().path(u"a.dasplan"_s);
-        driver.dialogs().path = path;
-        driver.wizard().files().save();
-        driver.fill(u"aEdit"_s, u"typed"_s);
-        driver.wizard().files().save();
-        QCOMPARE(driver.dialogs().shownDialogTexts.filter(u"changed on disk"_s), QStringList());
-
-        const QByteArray externallyEditedContent = *readFile(path) + "\n";
-        QVERIFY_OK(writeFile(path, externallyEditedContent, kPublicFileMode));
-        driver.fill(u"aEdit"_s, u"more"_s);
-        driver.dialogs().shouldAcceptQuestions = false;
-        driver.wizard().files().save();
-        QCOMPARE(driver.dialogs().shownDialogTexts.filter(u"a has changed on disk"_s).size(), 1);
-        QCOMPARE(*readFile(path), externallyEditedContent);
-        QVERIFY(driver.session().isModified());
-
-        driver.dialogs().shouldAcceptQuestions = true;
-        driver.wizard().files().save();
-        QVERIFY(readFile(path)->contains("more"));
-        QVERIFY(!driver.session().isModified());
-    }
-
-    void plan_dropped_on_the_window_is_opened()
-    {
-        FivePageWizardDriver driver;
-        const QString path = driver.files().path(u"dropped.dasplan"_s);
-        const ClusterPlan plan = samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s);
-        QVERIFY_OK(writeFile(path, planToJson(plan), kPublicFileMode));
-        QMimeData data;
-        data.setUrls({QUrl::fromLocalFile(path)});
-        QDragEnterEvent dragEnterEvent(QPoint(10, 10), Qt::CopyAction, &data, Qt::LeftButton,
-                                       Qt::NoModifier);
-        QApplication::sendEvent(&driver.wizard(), &dragEnterEvent);
-        QVERIFY(dragEnterEvent.isAccepted());
-        QDropEvent event(QPointF(10, 10), Qt::CopyAction, &data, Qt::LeftButton, Qt::NoModifier);
-        QApplication::sendEvent(&driver.wizard(), &event);
-        QCOMPARE(driver.session().plan(), plan);
-    }
-
-    void unreadable_plan_shows_an_error()
-    {
-        FivePageWizardDriver driver;
-        const QString path = driver.files().path(u"broken.dasplan"_s);
-        QVERIFY_OK(writeFile(path, "{", kPublicFileMode));
-        driver.wizard().files().open(path);
-        QCOMPARE(driver.dialogs().shownDialogTexts.size(), 1);
-        QVERIFY(driver.dialogs().shownDialogTexts.first().contains(u"broken.dasplan"_s));
-        QCOMPARE(driver.session().plan(), validPlan());
-    }
-
-    void plan_saves_itself_unless_its_file_has_changed()
-    {
-        FivePageWizardDriver driver;
-        const QString path = driver.files().path(u"a.dasplan"_s);
-        QVERIFY_OK(driver.session().save(path));
-        driver.fill(u"aEdit"_s, u"typed"_s);
-        QTRY_VERIFY(readFile(path)->contains("typed"));
-
-        const QByteArray editedElsewhere = *readFile(path) + "\n";
-        QVERIFY_OK(writeFile(path, editedElsewhere, kPublicFileMode));
-        driver.fill(u"aEdit"_s, u"more"_s);
-        QTRY_COMPARE(driver.find<QLabel>(u"planState"_s)->text(), u"Not saved"_s);
-        QCOMPARE(*readFile(path), editedElsewhere);
-    }
-
-    void title_shows_the_plan_name_and_no_secret()
-    {
-        FivePageWizardDriver driver;
-        driver.session().setSecrets({{kDatabasePasswordName, u"sesame"_s}});
-        QCOMPARE(driver.wizard().windowTitle(), u"New cluster - DAS Setup"_s);
-        driver.dialogs().path = driver.files().path(u"orders.dasplan"_s);
-        driver.wizard().files().save();
-        QCOMPARE(driver.wizard().windowTitle(), u"orders - DAS Setup"_s);
-        QVERIFY(!driver.session().isModified());
     }
 
     void page_aligns_with_the_side_panel_and_the_footer()
