@@ -209,6 +209,16 @@ private slots:
         fixture.driver.saveScreenshot(u"topology-tested"_s);
     }
 
+    void failed_test_names_the_page_that_has_its_remedy()
+    {
+        ReviewPageFixture fixture({sampleConnectionTests().first()});
+        fixture.runAllTests();
+        QCOMPARE(fixture.driver.find<QPushButton>(u"goToCauseButton"_s)->text(),
+                 u"Go to Databases"_s);
+        fixture.driver.click(u"goToCauseButton"_s);
+        QCOMPARE(fixture.driver.step(), u"databases"_s);
+    }
+
     void panel_shows_the_most_severe_test_result_and_its_hint()
     {
         ReviewPageFixture fixture(sampleConnectionTests());
