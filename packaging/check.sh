@@ -132,6 +132,9 @@ build_with() {
     cmake --preset "$1" && nice cmake --build --preset "$1" --target "$2"
 }
 
+# Compiles each source by itself, as a plain "cmake -B build" does. The unity builds of all other steps hide missing includes.
+non_unity() { build_with dev all; }
+
 # Runs the quick tests with the address and undefined-behaviour sanitizers.
 sanitizers() {
     build_with asan all
