@@ -61,6 +61,17 @@ private slots:
         QCOMPARE(list.accessibleDescription(), u"HDFS responds."_s);
     }
 
+    void new_button_appears_together_with_its_text()
+    {
+        CheckList list(u"list"_s, u"Results"_s);
+        CheckRow row = passedRow(u"HBase"_s);
+        list.setRows({row});
+        list.show();
+        row.actions = {{u"Details"_s, u"details"_s, [] {}}};
+        list.setRows({row});
+        QVERIFY(list.findChild<QPushButton *>(u"details"_s)->isVisible());
+    }
+
     void row_that_is_removed_at_once_opens_no_window()
     {
         CheckList list(u"list"_s, u"Results"_s);

@@ -177,6 +177,7 @@ private:
             trigger();
         });
         m_buttonLayout->addWidget(button, 0, Qt::AlignLeading);
+        button->show(); // The layout would show it later than the row's new text.
         m_buttons.append(button);
     }
 
