@@ -134,7 +134,9 @@ endfunction()
 # das_add_ctest(NAME PROGRAM TEST LABELS [VARIABLE=VALUE...]) registers the CTest test NAME, which runs "PROGRAM TEST".
 # RESOURCE_LOCK keeps CTest from running tst_x and tst_x_exhaustive at the same time, because both use the same data folder.
 function(das_add_ctest name program test labels)
-    if(DAS_SANITIZE OR "slow" IN_LIST labels)
+    if("long" IN_LIST labels)
+        set(seconds 7200)
+    elseif(DAS_SANITIZE OR "slow" IN_LIST labels)
         set(seconds 1200)
     else()
         set(seconds 600)
@@ -390,8 +392,6 @@ add_dependencies(das_quick_tests model_tests cli_tests wizard_tests server_tests
 das_add_test_program(slow_tests slow das_guitestsupport das_testservers)
 add_dependencies(slow_tests das-setup)
 das_add_test(slow_tests cli/tst_interruptions EXHAUSTIVE long)
-# These tests deploy and undo again for each interruption. The exhaustive one does that more than a hundred times.
-set_tests_properties(tst_interruptions tst_interruptions_exhaustive PROPERTIES TIMEOUT 7200)
 das_add_test(slow_tests cli/tst_localfaults)
 das_add_test(slow_tests model/tst_installfaults long)
 das_add_test(slow_tests model/tst_hostilevalues long)
