@@ -238,6 +238,8 @@ finish_with_administrator() {
     offer_root_steps
     [ -n "$porcelain" ] || [ -z "$(server_process)" ] || say "The server is running. It reads changed files when it restarts."
     if_included note_kept_key
+    [ -n "${failed_host_checks:-}" ] || return 0
     # The failed checks are repeated, because the list of changed files has pushed them out of view.
-    [ -z "${failed_host_checks:-}" ] || say "The host check has failed. Fix this before you start the server:$newline$failed_host_checks"
+    say "The host check has failed. Fix this before you start the server:$newline$failed_host_checks"
+    exit 1
 }

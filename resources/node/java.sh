@@ -22,11 +22,11 @@ recall_java() {
 remember_java() {
     choice=$plan_java_home$newline$java_home
     [ "$choice" != "$(cat -- "$backups/java-home" 2>/dev/null)" ] || return 0
-    is_suitable_java "$java_home" || { note "No Java is remembered, because $java_problem." && return; }
+    is_suitable_java "$java_home" || { note "This Java is not remembered, because $java_problem." && return; }
     [ "$java_home" != "$plan_java_home" ] || [ -e "$backups/java-home" ] || return 0
     umask 077
     mkdir -p -- "$backups" && printf '%s\n' "$choice" >"$backups/java-home.tmp" && mv -f -- "$backups/java-home.tmp" "$backups/java-home" &&
-        note "$node runs on Java $version in $java_home. Later commands remember that."
+        note "$node will run on Java $version in $java_home. Later commands remember that."
 }
 
 # Prints the JAVA_HOME of the login profile of the server's user, or the folder of the java in its PATH.

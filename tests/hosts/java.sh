@@ -28,15 +28,17 @@ notify_members() {
 }
 
 address=$(cluster_parameter localMemberHost):$(cluster_parameter localMemberPort)
+offset=$(sed -n 's/^ *<Offset>\([0-9]*\)<.*/\1/p' "$home/repository/conf/carbon.xml")
 
 # A shell cannot listen on a port. Python opens the ports, and then replaces itself with this script, which inherits them.
 [ -n "${HAS_OPEN_PORTS:-}" ] || exec env HAS_OPEN_PORTS=1 python3 -c '
 import os, socket, sys
 host, cluster_port = sys.argv[1].split(":")
-listeners = [socket.create_server((host, port), backlog=1000) for port in (int(cluster_port), 9443, 7611, 7711, 9611, 9711)]
+ports = [int(cluster_port)] + [port + int(sys.argv[2]) for port in (9443, 7611, 7711, 9611, 9711)]
+listeners = [socket.create_server((host, port), backlog=1000) for port in ports]
 for listener in listeners:
     listener.set_inheritable(True)
-os.execv(sys.argv[2], sys.argv[2:])' "$address" "$0" "$@"
+os.execv(sys.argv[3], sys.argv[3:])' "$address" "${offset:-0}" "$0" "$@"
 
 mkdir -p "${log%/*}"
 # The real server pads its process ID with zero bytes.

@@ -228,6 +228,8 @@ def runbook(computer):
     """Takes three empty hosts through the first start, a changed setting and a renewed certificate."""
     plan = prepare_cluster(computer, 3)
     edit_plan(plan, lambda content: content['connections']['main'].update(port=DATABASE_PORT))
+    # The hosts share one network, so each host check sees the ports of the servers that already run.
+    edit_plan(plan, lambda content: [node.update(port=4000 + index, portOffset=index) for index, node in enumerate(content['nodes'])])
     start_database_server(computer)
     pack, = (computer.work / 'plan').glob('*.zip')
     with zipfile.ZipFile(pack, 'a') as archive:  # The sample pack has no scripts for the tables.

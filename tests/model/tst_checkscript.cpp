@@ -280,8 +280,9 @@ private slots:
         install.start(u"sh"_s, {m_fixture->script(), u"install"_s, u"--java-home"_s,
                                 u"/missing/jdk"_s, m_fixture->home});
         QVERIFY(install.waitForFinished(-1));
-        QCOMPARE(install.exitCode(), 0);
+        QCOMPARE(install.exitCode(), 1); // "install && start" must not start the server.
         const QString output = QString::fromUtf8(install.readAll());
+        QVERIFY2(output.contains("This Java is not remembered"_L1), qPrintable(output));
         const QString ending = output.section("The host check has failed."_L1, 1);
         QVERIFY2(ending.contains("/missing/jdk/bin/java is missing"_L1) &&
                      !ending.contains("Backup: "_L1),
