@@ -11698,10 +11698,6 @@
         <source>Exists</source>
         <translation>موجودة</translation>
     </message>
-    <message>
-        <source>Exists, without tables</source>
-        <translation>موجودة، بلا جداول</translation>
-    </message>
     <message numerus="yes">
         <source>Exists, with %n tables</source>
         <translation>
@@ -12823,10 +12819,6 @@
         </translation>
     </message>
     <message>
-        <source>Include the whole product (%1 each)</source>
-        <translation>تضمين المنتج كاملًا (%1 لكل رزمة)</translation>
-    </message>
-    <message>
         <source>Include the whole product (requires the pack&apos;s zip)</source>
         <translation>تضمين المنتج كاملًا (يتطلب ملف zip للحزمة)</translation>
     </message>
@@ -12954,6 +12946,10 @@
             <numerusform>%n رزمة جاهزة للتسليم</numerusform>
             <numerusform>%n رزمة جاهزة للتسليم</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Include the whole product (about %1 each)</source>
+        <translation>تضمين المنتج كاملًا (نحو %1 لكل رزمة)</translation>
     </message>
 </context>
 <context>

@@ -11550,10 +11550,6 @@
         <source>Exists</source>
         <translation>Vorhanden</translation>
     </message>
-    <message>
-        <source>Exists, without tables</source>
-        <translation>Vorhanden, ohne Tabellen</translation>
-    </message>
     <message numerus="yes">
         <source>Exists, with %n tables</source>
         <translation>
@@ -12651,10 +12647,6 @@
         </translation>
     </message>
     <message>
-        <source>Include the whole product (%1 each)</source>
-        <translation>Gesamtes Produkt aufnehmen (je %1)</translation>
-    </message>
-    <message>
         <source>Include the whole product (requires the pack&apos;s zip)</source>
         <translation>Gesamtes Produkt aufnehmen (erfordert das Paket als ZIP-Datei)</translation>
     </message>
@@ -12770,6 +12762,10 @@
             <numerusform>%n Bundle ist bereit zur Übergabe</numerusform>
             <numerusform>%n Bundles sind bereit zur Übergabe</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Include the whole product (about %1 each)</source>
+        <translation>Gesamtes Produkt aufnehmen (je etwa %1)</translation>
     </message>
 </context>
 <context>

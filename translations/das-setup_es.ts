@@ -11550,10 +11550,6 @@
         <source>Exists</source>
         <translation>Existe</translation>
     </message>
-    <message>
-        <source>Exists, without tables</source>
-        <translation>Existe, sin tablas</translation>
-    </message>
     <message numerus="yes">
         <source>Exists, with %n tables</source>
         <translation>
@@ -12651,10 +12647,6 @@
         </translation>
     </message>
     <message>
-        <source>Include the whole product (%1 each)</source>
-        <translation>Incluir el producto completo (%1 cada uno)</translation>
-    </message>
-    <message>
         <source>Include the whole product (requires the pack&apos;s zip)</source>
         <translation>Incluir el producto completo (requiere el zip de la distribución)</translation>
     </message>
@@ -12770,6 +12762,10 @@
             <numerusform>%n paquete está listo para entregar</numerusform>
             <numerusform>%n paquetes están listos para entregar</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Include the whole product (about %1 each)</source>
+        <translation>Incluir el producto completo (unos %1 cada uno)</translation>
     </message>
 </context>
 <context>

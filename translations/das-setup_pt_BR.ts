@@ -11550,10 +11550,6 @@
         <source>Exists</source>
         <translation>Existe</translation>
     </message>
-    <message>
-        <source>Exists, without tables</source>
-        <translation>Existe, sem tabelas</translation>
-    </message>
     <message numerus="yes">
         <source>Exists, with %n tables</source>
         <translation>
@@ -12651,10 +12647,6 @@
         </translation>
     </message>
     <message>
-        <source>Include the whole product (%1 each)</source>
-        <translation>Incluir o produto completo (%1 cada)</translation>
-    </message>
-    <message>
         <source>Include the whole product (requires the pack&apos;s zip)</source>
         <translation>Incluir o produto completo (requer o zip do pacote)</translation>
     </message>
@@ -12770,6 +12762,10 @@
             <numerusform>%n bundle está pronto para entrega</numerusform>
             <numerusform>%n bundles estão prontos para entrega</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Include the whole product (about %1 each)</source>
+        <translation>Incluir o produto completo (cerca de %1 cada)</translation>
     </message>
 </context>
 <context>

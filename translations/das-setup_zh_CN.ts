@@ -11513,10 +11513,6 @@
         <source>Exists</source>
         <translation>已存在</translation>
     </message>
-    <message>
-        <source>Exists, without tables</source>
-        <translation>已存在，没有表</translation>
-    </message>
     <message numerus="yes">
         <source>Exists, with %n tables</source>
         <translation>
@@ -12608,10 +12604,6 @@
         </translation>
     </message>
     <message>
-        <source>Include the whole product (%1 each)</source>
-        <translation>包含完整产品（每个 %1）</translation>
-    </message>
-    <message>
         <source>Include the whole product (requires the pack&apos;s zip)</source>
         <translation>包含完整产品（需要产品包的 zip）</translation>
     </message>
@@ -12724,6 +12716,10 @@
         <translation>
             <numerusform>%n 个节点包已可交付</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Include the whole product (about %1 each)</source>
+        <translation>包含完整产品（每个约 %1）</translation>
     </message>
 </context>
 <context>

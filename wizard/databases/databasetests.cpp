@@ -31,10 +31,8 @@ const ProbeReport *findMissingDatabasesReport(const ConnectionTest &test)
 QString tableCountText(const ProbeReport &report, const QString &name)
 {
     const QJsonValue tableCount = report.facts.value(u"tableCounts"_s).toObject().value(name);
-    if (!tableCount.isDouble())
-        return Text::tr("Exists");
     return tableCount.toInt() == 0
-               ? Text::tr("Exists, without tables")
+               ? Text::tr("Exists")
                : Text::tr("Exists, with %n tables", nullptr, tableCount.toInt());
 }
 

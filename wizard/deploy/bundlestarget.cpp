@@ -65,7 +65,7 @@ void BundlesTarget::refresh()
     const bool isZip = !plan().source.isEmpty() && source.isFile();
     m_includeProductCheckBox->setEnabled(isZip);
     m_includeProductCheckBox->setLabel(
-        isZip ? tr("Include the whole product (%1 each)").arg(sizeText(source.size()))
+        isZip ? tr("Include the whole product (about %1 each)").arg(sizeText(source.size()))
               : tr("Include the whole product (requires the pack's zip)"));
 }
 
