@@ -104,6 +104,18 @@ private slots:
         QCOMPARE(model.index(0, 0).data(ChangeTreeModel::CountRole).toString(), u"7 nodes"_s);
     }
 
+    void pool_settings_are_listed_by_their_names()
+    {
+        SampleWizardFixture fixture;
+        fixture.openFileChangesView();
+        ChangeTreeModel model;
+        model.show(fixture.changes().diffs(), ChangeTreeModel::Grouping::ByNode);
+        QVERIFY(!model
+                     .match(model.index(0, 0), Qt::DisplayRole, u"maxAge: 20000"_s, 1,
+                            Qt::MatchExactly | Qt::MatchRecursive)
+                     .isEmpty());
+    }
+
     void search_keeps_parents_and_children_of_matches()
     {
         SampleWizardFixture fixture;

@@ -24,12 +24,15 @@ QString changedLineCountText(const FilePreview &file)
 
 /// Returns a short name for one edit in a file, such as "Auto commit" for "sync.autoCommit". Most
 /// edits belong to no single setting of the plan, and so have no label.
-QString titleOfEdit(const QString &editId)
+QString titleOfEdit(const Change &change)
 {
-    if (editId.endsWith("Db.url"_L1))
+    if (change.editId.endsWith("Db.url"_L1))
         return ChangeTreeModel::tr("JDBC URL");
+    // One rule writes all settings of a connection pool, so its ID does not tell them apart.
+    if (change.editId.endsWith("pool"_L1, Qt::CaseInsensitive))
+        return change.edit.location.section(u'/', -1);
     QString name;
-    for (const QChar c : editId.section(u'.', -1)) {
+    for (const QChar c : change.editId.section(u'.', -1)) {
         if (c.isUpper() && !name.isEmpty() && name.back().isLower())
             name += u' ';
         name += name.isEmpty() ? c.toUpper() : c.toLower();
@@ -242,7 +245,7 @@ QString ChangeTreeModel::titleText(const Row &row) const
     if (row.kind == Kind::File)
         return filePreviewForRow(row).change.path.section(u'/', -1);
     const Change &change = settingChangeForRow(row);
-    const QString name = titleOfEdit(change.editId);
+    const QString name = titleOfEdit(change);
     const QString value = change.after.contains(u'\n') ? QString() : change.after;
     const bool canShowValue = !value.isEmpty() && !value.startsWith(u'<') && !change.secret;
     return canShowValue ? name + u": "_s + value : name;
