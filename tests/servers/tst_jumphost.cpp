@@ -26,7 +26,7 @@ class TestJumpHost : public QObject {
 
     test::NetworkSandbox m_network;
     QTemporaryDir m_folder;
-    test::SshServer m_node;
+    std::optional<test::SshServer> m_node;
     std::optional<test::SshServer> m_gateway;
     test::SshWrapper m_sshWrapper{{u"-F"_s, m_folder.filePath(u"config"_s)}};
     QStringList m_questions;
@@ -40,7 +40,7 @@ class TestJumpHost : public QObject {
         QVERIFY(
             writeFile(m_folder.filePath(u"config"_s),
                       text.arg(m_folder.filePath(u"known"_s), QString::number(m_gateway->port()),
-                               QString::number(m_node.port()), m_folder.filePath(u"key"_s), proxy)
+                               QString::number(m_node->port()), m_folder.filePath(u"key"_s), proxy)
                           .toUtf8(),
                       kPrivateFileMode));
     }
@@ -81,13 +81,15 @@ private slots:
         if (!m_network.enterNamespaces())
             DAS_SKIP_UNPRIVILEGED("no network of its own may be made here");
         test::SshServer::makeKey(m_folder.filePath(u"key"_s));
-        QVERIFY(m_node.start(m_folder.filePath(u"key.pub"_s)));
     }
 
     void init()
     {
         m_questions.clear();
         QFile::remove(m_folder.filePath(u"known"_s));
+        // Each test gets new servers, because OpenSSH 9.8 and later block an address for a while
+        // after failed sign-ins.
+        QVERIFY(m_node.emplace().start(m_folder.filePath(u"key.pub"_s)));
         QVERIFY2(m_gateway.emplace().startWithPassword(kPassword), m_gateway->output().constData());
         configure();
     }
