@@ -55,15 +55,14 @@ struct ServerWithTables {
         return ClusterMonitor(input(password), {.isLocal = true}).refresh();
     }
 
-    NodeResult<ReindexResult> reindexLastHour(bool canCheck = true) const
+    NodeResult<ReindexResult> reindexLastHour(const ReindexOptions &options = {}) const
     {
         ClusterMonitor monitor(input({}), {.isLocal = true});
         monitor.refresh();
         const QDateTime now = QDateTime::currentDateTimeUtc();
         return findAdminAccess(monitor.state(), input(), [] { return false; })
             .and_then([&](const AdminAccess &access) {
-                return reindex(RestClient(access), {{now.addSecs(-3600), now}},
-                               {.canCheck = canCheck, .timeLimit = 2s});
+                return reindex(RestClient(access), {{now.addSecs(-3600), now}}, options);
             });
     }
 
@@ -158,8 +157,8 @@ private slots:
         cluster.api.tables = {
             {"ORDERS", {{timestampAgo(6min), timestampAgo(5min)}, {timestampAgo(5min)}}}};
         cluster.api.indexesEvents = false;
-        QVERIFY(cluster.reindexLastHour() == ReindexResult::Unfinished);
-        QVERIFY(cluster.reindexLastHour(false) == ReindexResult::NotCheckable);
+        QVERIFY(cluster.reindexLastHour({.timeLimit = 2s}) == ReindexResult::Unfinished);
+        QVERIFY(cluster.reindexLastHour({.canCheck = false}) == ReindexResult::NotCheckable);
     }
 
     void reindex_closes_the_recorded_gap_once()
