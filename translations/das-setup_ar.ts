@@ -5714,14 +5714,6 @@
         <translation>&quot;%1&quot; ليس رقمًا</translation>
     </message>
     <message>
-        <source>%1 is computed and cannot be changed</source>
-        <translation>قيمة %1 محسوبة ولا يمكن تغييرها</translation>
-    </message>
-    <message>
-        <source>Enter yes or no, not &quot;%1&quot;</source>
-        <translation>أدخل yes أو no، وليس &quot;%1&quot;</translation>
-    </message>
-    <message>
         <source>Create the folder .subversion there, and make this user its owner</source>
         <translation>أنشئ المجلد .subversion هناك، واجعل هذا المستخدم مالكه</translation>
     </message>
@@ -5916,24 +5908,8 @@
         <translation>%1 على %2</translation>
     </message>
     <message>
-        <source>Duplicate name: %1</source>
-        <translation>اسم مكرر: %1</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; is not a role</source>
-        <translation>&quot;%1&quot; ليس دورًا</translation>
-    </message>
-    <message>
         <source>Roles</source>
         <translation>الأدوار</translation>
-    </message>
-    <message>
-        <source>Skip</source>
-        <translation>تخطي</translation>
-    </message>
-    <message>
-        <source>column %1</source>
-        <translation>العمود %1</translation>
     </message>
     <message>
         <source>%1 is not a valid product pack</source>
@@ -15027,10 +15003,6 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>تعبئة سلسلة</translation>
     </message>
     <message>
-        <source>Paste rows</source>
-        <translation>لصق صفوف</translation>
-    </message>
-    <message>
         <source>Copy the selected cells</source>
         <translation>نسخ الخلايا المحددة</translation>
     </message>
@@ -15082,17 +15054,6 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>fill series</source>
         <translation>تعبئة سلسلة</translation>
-    </message>
-    <message numerus="yes">
-        <source>paste %n rows</source>
-        <translation>
-            <numerusform>لصق الصفوف</numerusform>
-            <numerusform>لصق صف</numerusform>
-            <numerusform>لصق صفين</numerusform>
-            <numerusform>لصق %n صفوف</numerusform>
-            <numerusform>لصق %n صفًا</numerusform>
-            <numerusform>لصق %n صف</numerusform>
-        </translation>
     </message>
     <message>
         <source>change of %1</source>
@@ -15246,10 +15207,6 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>صف لكل عقدة. إدخال مدى مثل ‎192.0.2.[21-27]‎ في خلية يملأ الصفوف التي تحتها.</translation>
     </message>
     <message>
-        <source>Add a node, or paste rows from a spreadsheet.</source>
-        <translation>أضف عقدة، أو الصق صفوفًا من جدول بيانات.</translation>
-    </message>
-    <message>
         <source>No load balancer</source>
         <translation>بلا موازن أحمال</translation>
     </message>
@@ -15304,10 +15261,6 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>في الجدول صف لكل خادم. أدخل عناوين تستطيع كل العقد الوصول إليها، لا localhost. يحتوي مجلد التثبيت (DAS_HOME) على حزمة المنتج بعد فك ضغطها.</translation>
     </message>
     <message>
-        <source>To change several nodes at once, select their rows and type. You can also paste rows from a spreadsheet.</source>
-        <translation>لتغيير عدة عقد دفعة واحدة، حدد صفوفها واكتب. يمكنك أيضًا لصق صفوف من جدول بيانات.</translation>
-    </message>
-    <message>
         <source>Nodes on one host need different cluster ports and port offsets. The offset is added to the server&apos;s ports, such as HTTPS 9443.</source>
         <translation>تحتاج العقد التي على مضيف واحد إلى منافذ عنقود وإزاحات منافذ مختلفة. تضاف الإزاحة إلى منافذ الخادم، مثل HTTPS 9443.</translation>
     </message>
@@ -15334,6 +15287,14 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>Bundles and folders on this computer need none of these settings.</source>
         <translation>اتركه فارغًا إذا أردت رزمًا أو مجلدات على هذا الحاسوب فقط.</translation>
+    </message>
+    <message>
+        <source>To change several nodes at once, select their rows and type.</source>
+        <translation>لتغيير عدة عقد دفعة واحدة، حدد صفوفها واكتب.</translation>
+    </message>
+    <message>
+        <source>Add a node for each server of the cluster.</source>
+        <translation>أضف عقدة لكل خادم في العنقود.</translation>
     </message>
 </context>
 <context>
@@ -15498,114 +15459,6 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>The password in every datasource. It is not saved in the plan. Press Ctrl+E to show it.</source>
         <translation>كلمة المرور في كل مصدر بيانات. لا تُحفظ في الخطة. اضغط Ctrl+E لإظهارها.</translation>
-    </message>
-</context>
-<context>
-    <name>das::PastePopover</name>
-    <message>
-        <source>Paste rows</source>
-        <translation>لصق صفوف</translation>
-    </message>
-    <message>
-        <source>Preview</source>
-        <translation>معاينة</translation>
-    </message>
-    <message numerus="yes">
-        <source>Paste %n rows</source>
-        <translation>
-            <numerusform>لصق الصفوف</numerusform>
-            <numerusform>لصق صف واحد</numerusform>
-            <numerusform>لصق صفين</numerusform>
-            <numerusform>لصق %n صفوف</numerusform>
-            <numerusform>لصق %n صفًا</numerusform>
-            <numerusform>لصق %n صف</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The first row you copied names the columns. Nothing changes until you paste.</source>
-        <translation>أول صف نسخته يحدد أسماء الأعمدة. لا يتغير شيء حتى تلصق.</translation>
-    </message>
-    <message>
-        <source>In the first row, choose what each column contains. Nothing changes until you paste.</source>
-        <translation>اختر في الصف الأول محتوى كل عمود. لا يتغير شيء حتى تلصق.</translation>
-    </message>
-    <message>
-        <source>Chan&amp;ge the node</source>
-        <translation>تغيير العقدة(&amp;G)</translation>
-    </message>
-    <message>
-        <source>Add it under a new na&amp;me</source>
-        <translation>إضافتها باسم جديد(&amp;M)</translation>
-    </message>
-    <message>
-        <source>Values in italics were generated from the name and the other nodes.</source>
-        <translation>القيم المائلة مولَّدة من الاسم ومن العقد الأخرى.</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>إلغاء</translation>
-    </message>
-    <message>
-        <source>Action</source>
-        <translation>الإجراء</translation>
-    </message>
-    <message>
-        <source>Column</source>
-        <translation>العمود</translation>
-    </message>
-    <message>
-        <source>Generated</source>
-        <translation>مولَّدة</translation>
-    </message>
-    <message>
-        <source>Unchanged</source>
-        <translation>دون تغيير</translation>
-    </message>
-    <message>
-        <source>Skip</source>
-        <translation>تخطي</translation>
-    </message>
-    <message>
-        <source>New</source>
-        <translation>جديدة</translation>
-    </message>
-    <message>
-        <source>Changed</source>
-        <translation>متغيرة</translation>
-    </message>
-    <message>
-        <source>A&amp;dd %1, change %2</source>
-        <translation>إضافة %1، تغيير %2(&amp;D)</translation>
-    </message>
-    <message numerus="yes">
-        <source>&amp;Change %n nodes</source>
-        <translation>
-            <numerusform>تغيير العقد(&amp;C)</numerusform>
-            <numerusform>تغيير عقدة واحدة(&amp;C)</numerusform>
-            <numerusform>تغيير عقدتين(&amp;C)</numerusform>
-            <numerusform>تغيير %n عقد(&amp;C)</numerusform>
-            <numerusform>تغيير %n عقدة(&amp;C)</numerusform>
-            <numerusform>تغيير %n عقدة(&amp;C)</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>A&amp;dd %n nodes</source>
-        <translation>
-            <numerusform>إضافة العقد(&amp;D)</numerusform>
-            <numerusform>إضافة عقدة واحدة(&amp;D)</numerusform>
-            <numerusform>إضافة عقدتين(&amp;D)</numerusform>
-            <numerusform>إضافة %n عقد(&amp;D)</numerusform>
-            <numerusform>إضافة %n عقدة(&amp;D)</numerusform>
-            <numerusform>إضافة %n عقدة(&amp;D)</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>If a name exists:</source>
-        <translation>إذا كان الاسم موجودًا:</translation>
-    </message>
-    <message>
-        <source>If a node exists:</source>
-        <translation>إذا كانت العقدة موجودة:</translation>
     </message>
 </context>
 <context>

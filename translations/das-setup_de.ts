@@ -5690,14 +5690,6 @@
         <translation>„%1“ ist keine Zahl</translation>
     </message>
     <message>
-        <source>%1 is computed and cannot be changed</source>
-        <translation>%1 wird berechnet und kann nicht geändert werden</translation>
-    </message>
-    <message>
-        <source>Enter yes or no, not &quot;%1&quot;</source>
-        <translation>Geben Sie yes oder no ein, nicht „%1“</translation>
-    </message>
-    <message>
         <source>Create the folder .subversion there, and make this user its owner</source>
         <translation>Erstellen Sie dort den Ordner .subversion und machen Sie diesen Benutzer zum Eigentümer</translation>
     </message>
@@ -5884,24 +5876,8 @@
         <translation>%1 auf %2</translation>
     </message>
     <message>
-        <source>Duplicate name: %1</source>
-        <translation>Doppelter Name: %1</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; is not a role</source>
-        <translation>„%1“ ist keine Rolle</translation>
-    </message>
-    <message>
         <source>Roles</source>
         <translation>Rollen</translation>
-    </message>
-    <message>
-        <source>Skip</source>
-        <translation>Überspringen</translation>
-    </message>
-    <message>
-        <source>column %1</source>
-        <translation>Spalte %1</translation>
     </message>
     <message>
         <source>%1 is not a valid product pack</source>
@@ -14727,10 +14703,6 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
         <translation>Reihe ausfüllen</translation>
     </message>
     <message>
-        <source>Paste rows</source>
-        <translation>Zeilen einfügen</translation>
-    </message>
-    <message>
         <source>Copy the selected cells</source>
         <translation>Ausgewählte Zellen kopieren</translation>
     </message>
@@ -14770,13 +14742,6 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
     <message>
         <source>fill series</source>
         <translation>Reihe ausfüllen</translation>
-    </message>
-    <message numerus="yes">
-        <source>paste %n rows</source>
-        <translation>
-            <numerusform>%n Zeile einfügen</numerusform>
-            <numerusform>%n Zeilen einfügen</numerusform>
-        </translation>
     </message>
     <message>
         <source>change of %1</source>
@@ -14910,10 +14875,6 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
         <translation>Eine Zeile pro Knoten. Ein Bereich wie 192.0.2.[21-27] in einer Zelle füllt die Zeilen darunter.</translation>
     </message>
     <message>
-        <source>Add a node, or paste rows from a spreadsheet.</source>
-        <translation>Fügen Sie einen Knoten hinzu oder fügen Sie Zeilen aus einer Tabellenkalkulation ein.</translation>
-    </message>
-    <message>
         <source>No load balancer</source>
         <translation>Kein Load Balancer</translation>
     </message>
@@ -14960,10 +14921,6 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
         <translation>Die Tabelle enthält eine Zeile pro Server. Geben Sie Adressen ein, die alle Knoten erreichen können, nicht localhost. Der Installationsordner (DAS_HOME) enthält das entpackte Produktpaket.</translation>
     </message>
     <message>
-        <source>To change several nodes at once, select their rows and type. You can also paste rows from a spreadsheet.</source>
-        <translation>Um mehrere Knoten gleichzeitig zu ändern, wählen Sie deren Zeilen aus und beginnen Sie mit der Eingabe. Sie können auch Zeilen aus einer Tabellenkalkulation einfügen.</translation>
-    </message>
-    <message>
         <source>Nodes on one host need different cluster ports and port offsets. The offset is added to the server&apos;s ports, such as HTTPS 9443.</source>
         <translation>Knoten auf demselben Host benötigen unterschiedliche Cluster-Ports und Port-Offsets. Der Offset wird zu den Ports des Servers addiert, etwa zu HTTPS 9443.</translation>
     </message>
@@ -14990,6 +14947,14 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
     <message>
         <source>Bundles and folders on this computer need none of these settings.</source>
         <translation>Lassen Sie dies leer, wenn Sie nur Bundles oder Ordner auf diesem Computer möchten.</translation>
+    </message>
+    <message>
+        <source>To change several nodes at once, select their rows and type.</source>
+        <translation>Um mehrere Knoten gleichzeitig zu ändern, wählen Sie deren Zeilen aus und beginnen Sie mit der Eingabe.</translation>
+    </message>
+    <message>
+        <source>Add a node for each server of the cluster.</source>
+        <translation>Fügen Sie für jeden Server des Clusters einen Knoten hinzu.</translation>
     </message>
 </context>
 <context>
@@ -15154,102 +15119,6 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
     <message>
         <source>The password in every datasource. It is not saved in the plan. Press Ctrl+E to show it.</source>
         <translation>Das Passwort in jeder Datenquelle. Es wird nicht im Plan gespeichert. Drücken Sie Strg+E, um es anzuzeigen.</translation>
-    </message>
-</context>
-<context>
-    <name>das::PastePopover</name>
-    <message>
-        <source>Paste rows</source>
-        <translation>Zeilen einfügen</translation>
-    </message>
-    <message>
-        <source>Preview</source>
-        <translation>Vorschau</translation>
-    </message>
-    <message numerus="yes">
-        <source>Paste %n rows</source>
-        <translation>
-            <numerusform>%n Zeile einfügen</numerusform>
-            <numerusform>%n Zeilen einfügen</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The first row you copied names the columns. Nothing changes until you paste.</source>
-        <translation>Die erste kopierte Zeile benennt die Spalten. Erst beim Einfügen ändert sich etwas.</translation>
-    </message>
-    <message>
-        <source>In the first row, choose what each column contains. Nothing changes until you paste.</source>
-        <translation>Wählen Sie in der ersten Zeile, was jede Spalte enthält. Erst beim Einfügen ändert sich etwas.</translation>
-    </message>
-    <message>
-        <source>Chan&amp;ge the node</source>
-        <translation>K&amp;noten ändern</translation>
-    </message>
-    <message>
-        <source>Add it under a new na&amp;me</source>
-        <translation>&amp;Unter neuem Namen hinzufügen</translation>
-    </message>
-    <message>
-        <source>Values in italics were generated from the name and the other nodes.</source>
-        <translation>Kursive Werte wurden aus dem Namen und den anderen Knoten generiert.</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>Abbrechen</translation>
-    </message>
-    <message>
-        <source>Action</source>
-        <translation>Aktion</translation>
-    </message>
-    <message>
-        <source>Column</source>
-        <translation>Spalte</translation>
-    </message>
-    <message>
-        <source>Generated</source>
-        <translation>Generiert</translation>
-    </message>
-    <message>
-        <source>Unchanged</source>
-        <translation>Unverändert</translation>
-    </message>
-    <message>
-        <source>Skip</source>
-        <translation>Überspringen</translation>
-    </message>
-    <message>
-        <source>New</source>
-        <translation>Neu</translation>
-    </message>
-    <message>
-        <source>Changed</source>
-        <translation>Geändert</translation>
-    </message>
-    <message>
-        <source>A&amp;dd %1, change %2</source>
-        <translation>%1 &amp;hinzufügen, %2 ändern</translation>
-    </message>
-    <message numerus="yes">
-        <source>&amp;Change %n nodes</source>
-        <translation>
-            <numerusform>%n Kn&amp;oten ändern</numerusform>
-            <numerusform>%n Kn&amp;oten ändern</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>A&amp;dd %n nodes</source>
-        <translation>
-            <numerusform>%n Knoten &amp;hinzufügen</numerusform>
-            <numerusform>%n Knoten &amp;hinzufügen</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>If a name exists:</source>
-        <translation>Wenn ein Name existiert:</translation>
-    </message>
-    <message>
-        <source>If a node exists:</source>
-        <translation>Wenn ein Knoten existiert:</translation>
     </message>
 </context>
 <context>

@@ -604,13 +604,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>paste %n rows</source>
-        <translation>
-            <numerusform>paste</numerusform>
-            <numerusform>paste %n rows</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>change of %n nodes</source>
         <translation>
             <numerusform>change of %n node</numerusform>
@@ -663,30 +656,6 @@
         <translation>
             <numerusform>%n host has warnings</numerusform>
             <numerusform>%n hosts have warnings</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>das::PastePopover</name>
-    <message numerus="yes">
-        <source>Paste %n rows</source>
-        <translation>
-            <numerusform>Paste %n row</numerusform>
-            <numerusform>Paste %n rows</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>&amp;Change %n nodes</source>
-        <translation>
-            <numerusform>&amp;Change %n node</numerusform>
-            <numerusform>&amp;Change %n nodes</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>A&amp;dd %n nodes</source>
-        <translation>
-            <numerusform>A&amp;dd %n node</numerusform>
-            <numerusform>A&amp;dd %n nodes</numerusform>
         </translation>
     </message>
 </context>

@@ -5690,14 +5690,6 @@
         <translation>&quot;%1&quot; no es un número</translation>
     </message>
     <message>
-        <source>%1 is computed and cannot be changed</source>
-        <translation>%1 se calcula y no se puede cambiar</translation>
-    </message>
-    <message>
-        <source>Enter yes or no, not &quot;%1&quot;</source>
-        <translation>Introduzca yes o no, en lugar de &quot;%1&quot;</translation>
-    </message>
-    <message>
         <source>Create the folder .subversion there, and make this user its owner</source>
         <translation>Cree allí la carpeta .subversion y haga que este usuario sea su propietario</translation>
     </message>
@@ -5884,24 +5876,8 @@
         <translation>%1 en %2</translation>
     </message>
     <message>
-        <source>Duplicate name: %1</source>
-        <translation>Nombre duplicado: %1</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; is not a role</source>
-        <translation>&quot;%1&quot; no es un rol</translation>
-    </message>
-    <message>
         <source>Roles</source>
         <translation>Roles</translation>
-    </message>
-    <message>
-        <source>Skip</source>
-        <translation>Omitir</translation>
-    </message>
-    <message>
-        <source>column %1</source>
-        <translation>columna %1</translation>
     </message>
     <message>
         <source>%1 is not a valid product pack</source>
@@ -14727,10 +14703,6 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
         <translation>Rellenar serie</translation>
     </message>
     <message>
-        <source>Paste rows</source>
-        <translation>Pegar filas</translation>
-    </message>
-    <message>
         <source>Copy the selected cells</source>
         <translation>Copiar las celdas seleccionadas</translation>
     </message>
@@ -14770,13 +14742,6 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
     <message>
         <source>fill series</source>
         <translation>rellenar serie</translation>
-    </message>
-    <message numerus="yes">
-        <source>paste %n rows</source>
-        <translation>
-            <numerusform>pegar %n fila</numerusform>
-            <numerusform>pegar %n filas</numerusform>
-        </translation>
     </message>
     <message>
         <source>change of %1</source>
@@ -14910,10 +14875,6 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
         <translation>Una fila por nodo. Un rango como 192.0.2.[21-27] en una celda rellena las filas siguientes.</translation>
     </message>
     <message>
-        <source>Add a node, or paste rows from a spreadsheet.</source>
-        <translation>Agregue un nodo o pegue filas de una hoja de cálculo.</translation>
-    </message>
-    <message>
         <source>No load balancer</source>
         <translation>Sin balanceador de carga</translation>
     </message>
@@ -14960,10 +14921,6 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
         <translation>La tabla tiene una fila por servidor. Introduzca direcciones a las que puedan acceder todos los nodos, no localhost. La carpeta de instalación (DAS_HOME) contiene la distribución del producto descomprimida.</translation>
     </message>
     <message>
-        <source>To change several nodes at once, select their rows and type. You can also paste rows from a spreadsheet.</source>
-        <translation>Para cambiar varios nodos a la vez, seleccione sus filas y escriba. También puede pegar filas de una hoja de cálculo.</translation>
-    </message>
-    <message>
         <source>Nodes on one host need different cluster ports and port offsets. The offset is added to the server&apos;s ports, such as HTTPS 9443.</source>
         <translation>Los nodos de un mismo host necesitan puertos de clúster y offsets de puertos distintos. El offset se suma a los puertos del servidor, como el 9443 de HTTPS.</translation>
     </message>
@@ -14990,6 +14947,14 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
     <message>
         <source>Bundles and folders on this computer need none of these settings.</source>
         <translation>Déjelo vacío si solo quiere paquetes o carpetas en este equipo.</translation>
+    </message>
+    <message>
+        <source>To change several nodes at once, select their rows and type.</source>
+        <translation>Para cambiar varios nodos a la vez, seleccione sus filas y escriba.</translation>
+    </message>
+    <message>
+        <source>Add a node for each server of the cluster.</source>
+        <translation>Agregue un nodo por cada servidor del clúster.</translation>
     </message>
 </context>
 <context>
@@ -15154,102 +15119,6 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
     <message>
         <source>The password in every datasource. It is not saved in the plan. Press Ctrl+E to show it.</source>
         <translation>La contraseña en cada fuente de datos. No se guarda en el plan. Pulse Ctrl+E para mostrarla.</translation>
-    </message>
-</context>
-<context>
-    <name>das::PastePopover</name>
-    <message>
-        <source>Paste rows</source>
-        <translation>Pegar filas</translation>
-    </message>
-    <message>
-        <source>Preview</source>
-        <translation>Vista previa</translation>
-    </message>
-    <message numerus="yes">
-        <source>Paste %n rows</source>
-        <translation>
-            <numerusform>Pegar %n fila</numerusform>
-            <numerusform>Pegar %n filas</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The first row you copied names the columns. Nothing changes until you paste.</source>
-        <translation>La primera fila que copió da nombre a las columnas. Nada cambia hasta que pegue.</translation>
-    </message>
-    <message>
-        <source>In the first row, choose what each column contains. Nothing changes until you paste.</source>
-        <translation>En la primera fila, elija qué contiene cada columna. Nada cambia hasta que pegue.</translation>
-    </message>
-    <message>
-        <source>Chan&amp;ge the node</source>
-        <translation>Cambiar &amp;el nodo</translation>
-    </message>
-    <message>
-        <source>Add it under a new na&amp;me</source>
-        <translation>Agregarlo con &amp;otro nombre</translation>
-    </message>
-    <message>
-        <source>Values in italics were generated from the name and the other nodes.</source>
-        <translation>Los valores en cursiva se generaron a partir del nombre y de los demás nodos.</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>Cancelar</translation>
-    </message>
-    <message>
-        <source>Action</source>
-        <translation>Acción</translation>
-    </message>
-    <message>
-        <source>Column</source>
-        <translation>Columna</translation>
-    </message>
-    <message>
-        <source>Generated</source>
-        <translation>Generado</translation>
-    </message>
-    <message>
-        <source>Unchanged</source>
-        <translation>Sin cambios</translation>
-    </message>
-    <message>
-        <source>Skip</source>
-        <translation>Omitir</translation>
-    </message>
-    <message>
-        <source>New</source>
-        <translation>Nuevo</translation>
-    </message>
-    <message>
-        <source>Changed</source>
-        <translation>Cambiado</translation>
-    </message>
-    <message>
-        <source>A&amp;dd %1, change %2</source>
-        <translation>Agregar %1, ca&amp;mbiar %2</translation>
-    </message>
-    <message numerus="yes">
-        <source>&amp;Change %n nodes</source>
-        <translation>
-            <numerusform>&amp;Cambiar %n nodo</numerusform>
-            <numerusform>&amp;Cambiar %n nodos</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>A&amp;dd %n nodes</source>
-        <translation>
-            <numerusform>Agregar %n &amp;nodo</numerusform>
-            <numerusform>Agregar %n &amp;nodos</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>If a name exists:</source>
-        <translation>Si un nombre ya existe:</translation>
-    </message>
-    <message>
-        <source>If a node exists:</source>
-        <translation>Si un nodo ya existe:</translation>
     </message>
 </context>
 <context>

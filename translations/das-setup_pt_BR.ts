@@ -5690,14 +5690,6 @@
         <translation>&quot;%1&quot; não é um número</translation>
     </message>
     <message>
-        <source>%1 is computed and cannot be changed</source>
-        <translation>%1 é calculado e não pode ser alterado</translation>
-    </message>
-    <message>
-        <source>Enter yes or no, not &quot;%1&quot;</source>
-        <translation>Informe yes (sim) ou no (não) em vez de &quot;%1&quot;</translation>
-    </message>
-    <message>
         <source>Create the folder .subversion there, and make this user its owner</source>
         <translation>Crie a pasta .subversion nesse local e torne este usuário o proprietário dela</translation>
     </message>
@@ -5884,24 +5876,8 @@
         <translation>%1 em %2</translation>
     </message>
     <message>
-        <source>Duplicate name: %1</source>
-        <translation>Nome duplicado: %1</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; is not a role</source>
-        <translation>&quot;%1&quot; não é uma função</translation>
-    </message>
-    <message>
         <source>Roles</source>
         <translation>Funções</translation>
-    </message>
-    <message>
-        <source>Skip</source>
-        <translation>Ignorar</translation>
-    </message>
-    <message>
-        <source>column %1</source>
-        <translation>coluna %1</translation>
     </message>
     <message>
         <source>%1 is not a valid product pack</source>
@@ -14727,10 +14703,6 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
         <translation>Preencher série</translation>
     </message>
     <message>
-        <source>Paste rows</source>
-        <translation>Colar linhas</translation>
-    </message>
-    <message>
         <source>Copy the selected cells</source>
         <translation>Copiar as células selecionadas</translation>
     </message>
@@ -14770,13 +14742,6 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
     <message>
         <source>fill series</source>
         <translation>preenchimento de série</translation>
-    </message>
-    <message numerus="yes">
-        <source>paste %n rows</source>
-        <translation>
-            <numerusform>colagem de %n linha</numerusform>
-            <numerusform>colagem de %n linhas</numerusform>
-        </translation>
     </message>
     <message>
         <source>change of %1</source>
@@ -14910,10 +14875,6 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
         <translation>Uma linha por nó. Um intervalo como 192.0.2.[21-27] em uma célula preenche as linhas abaixo dela.</translation>
     </message>
     <message>
-        <source>Add a node, or paste rows from a spreadsheet.</source>
-        <translation>Adicione um nó ou cole linhas de uma planilha.</translation>
-    </message>
-    <message>
         <source>No load balancer</source>
         <translation>Sem balanceador de carga</translation>
     </message>
@@ -14960,10 +14921,6 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
         <translation>A tabela tem uma linha por servidor. Informe endereços que todos os nós consigam acessar, não localhost. A pasta de instalação (DAS_HOME) contém o pacote do produto descompactado.</translation>
     </message>
     <message>
-        <source>To change several nodes at once, select their rows and type. You can also paste rows from a spreadsheet.</source>
-        <translation>Para alterar vários nós de uma vez, selecione as linhas deles e digite. Você também pode colar linhas de uma planilha.</translation>
-    </message>
-    <message>
         <source>Nodes on one host need different cluster ports and port offsets. The offset is added to the server&apos;s ports, such as HTTPS 9443.</source>
         <translation>Nós no mesmo host precisam de portas do cluster e offsets de porta diferentes. O offset é somado às portas do servidor, como a 9443 do HTTPS.</translation>
     </message>
@@ -14990,6 +14947,14 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
     <message>
         <source>Bundles and folders on this computer need none of these settings.</source>
         <translation>Deixe em branco se quiser apenas bundles ou pastas neste computador.</translation>
+    </message>
+    <message>
+        <source>To change several nodes at once, select their rows and type.</source>
+        <translation>Para alterar vários nós de uma vez, selecione as linhas deles e digite.</translation>
+    </message>
+    <message>
+        <source>Add a node for each server of the cluster.</source>
+        <translation>Adicione um nó para cada servidor do cluster.</translation>
     </message>
 </context>
 <context>
@@ -15154,102 +15119,6 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
     <message>
         <source>The password in every datasource. It is not saved in the plan. Press Ctrl+E to show it.</source>
         <translation>A senha em todos os datasources. Ela não é salva no plano. Pressione Ctrl+E para mostrá-la.</translation>
-    </message>
-</context>
-<context>
-    <name>das::PastePopover</name>
-    <message>
-        <source>Paste rows</source>
-        <translation>Colar linhas</translation>
-    </message>
-    <message>
-        <source>Preview</source>
-        <translation>Prévia</translation>
-    </message>
-    <message numerus="yes">
-        <source>Paste %n rows</source>
-        <translation>
-            <numerusform>Colar %n linha</numerusform>
-            <numerusform>Colar %n linhas</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The first row you copied names the columns. Nothing changes until you paste.</source>
-        <translation>A primeira linha copiada dá nome às colunas. Nada muda até você colar.</translation>
-    </message>
-    <message>
-        <source>In the first row, choose what each column contains. Nothing changes until you paste.</source>
-        <translation>Na primeira linha, escolha o que cada coluna contém. Nada muda até você colar.</translation>
-    </message>
-    <message>
-        <source>Chan&amp;ge the node</source>
-        <translation>Alterar &amp;o nó</translation>
-    </message>
-    <message>
-        <source>Add it under a new na&amp;me</source>
-        <translation>Adicionar &amp;com um novo nome</translation>
-    </message>
-    <message>
-        <source>Values in italics were generated from the name and the other nodes.</source>
-        <translation>Os valores em itálico foram gerados a partir do nome e dos outros nós.</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>Cancelar</translation>
-    </message>
-    <message>
-        <source>Action</source>
-        <translation>Ação</translation>
-    </message>
-    <message>
-        <source>Column</source>
-        <translation>Coluna</translation>
-    </message>
-    <message>
-        <source>Generated</source>
-        <translation>Gerado</translation>
-    </message>
-    <message>
-        <source>Unchanged</source>
-        <translation>Inalterado</translation>
-    </message>
-    <message>
-        <source>Skip</source>
-        <translation>Ignorar</translation>
-    </message>
-    <message>
-        <source>New</source>
-        <translation>Novo</translation>
-    </message>
-    <message>
-        <source>Changed</source>
-        <translation>Alterado</translation>
-    </message>
-    <message>
-        <source>A&amp;dd %1, change %2</source>
-        <translation>Adicionar %1, al&amp;terar %2</translation>
-    </message>
-    <message numerus="yes">
-        <source>&amp;Change %n nodes</source>
-        <translation>
-            <numerusform>Alt&amp;erar %n nó</numerusform>
-            <numerusform>Alt&amp;erar %n nós</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>A&amp;dd %n nodes</source>
-        <translation>
-            <numerusform>Adiciona&amp;r %n nó</numerusform>
-            <numerusform>Adiciona&amp;r %n nós</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>If a name exists:</source>
-        <translation>Se o nome já existir:</translation>
-    </message>
-    <message>
-        <source>If a node exists:</source>
-        <translation>Se o nó já existir:</translation>
     </message>
 </context>
 <context>

@@ -5684,14 +5684,6 @@
         <translation>“%1”不是数字</translation>
     </message>
     <message>
-        <source>%1 is computed and cannot be changed</source>
-        <translation>%1 由计算得出，无法更改</translation>
-    </message>
-    <message>
-        <source>Enter yes or no, not &quot;%1&quot;</source>
-        <translation>请输入 yes 或 no，而不是“%1”</translation>
-    </message>
-    <message>
         <source>Create the folder .subversion there, and make this user its owner</source>
         <translation>请在该处创建目录 .subversion，并将此用户设为其所有者</translation>
     </message>
@@ -5876,24 +5868,8 @@
         <translation>%2 上的 %1</translation>
     </message>
     <message>
-        <source>Duplicate name: %1</source>
-        <translation>名称重复：%1</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; is not a role</source>
-        <translation>“%1”不是角色</translation>
-    </message>
-    <message>
         <source>Roles</source>
         <translation>角色</translation>
-    </message>
-    <message>
-        <source>Skip</source>
-        <translation>跳过</translation>
-    </message>
-    <message>
-        <source>column %1</source>
-        <translation>第 %1 列</translation>
     </message>
     <message>
         <source>%1 is not a valid product pack</source>
@@ -14652,10 +14628,6 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>填充序列</translation>
     </message>
     <message>
-        <source>Paste rows</source>
-        <translation>粘贴行</translation>
-    </message>
-    <message>
         <source>Copy the selected cells</source>
         <translation>复制所选单元格</translation>
     </message>
@@ -14692,12 +14664,6 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>fill series</source>
         <translation>填充序列</translation>
-    </message>
-    <message numerus="yes">
-        <source>paste %n rows</source>
-        <translation>
-            <numerusform>粘贴 %n 行</numerusform>
-        </translation>
     </message>
     <message>
         <source>change of %1</source>
@@ -14826,10 +14792,6 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>每个节点一行。在单元格中输入 192.0.2.[21-27] 这样的范围，可填充下方各行。</translation>
     </message>
     <message>
-        <source>Add a node, or paste rows from a spreadsheet.</source>
-        <translation>请添加节点，或从电子表格粘贴行。</translation>
-    </message>
-    <message>
         <source>No load balancer</source>
         <translation>无负载均衡器</translation>
     </message>
@@ -14874,10 +14836,6 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>表格中每个服务器占一行。请输入所有节点都能访问的地址，不要使用 localhost。安装目录（DAS_HOME）存放已解压的产品包。</translation>
     </message>
     <message>
-        <source>To change several nodes at once, select their rows and type. You can also paste rows from a spreadsheet.</source>
-        <translation>若要同时更改多个节点，请选中这些行后直接输入。也可以从电子表格粘贴行。</translation>
-    </message>
-    <message>
         <source>Nodes on one host need different cluster ports and port offsets. The offset is added to the server&apos;s ports, such as HTTPS 9443.</source>
         <translation>同一主机上的节点须使用不同的集群端口和端口偏移量。偏移量会加到服务器的各端口上，例如 HTTPS 9443。</translation>
     </message>
@@ -14904,6 +14862,14 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>Bundles and folders on this computer need none of these settings.</source>
         <translation>如果只需要节点包或本机文件夹，请留空。</translation>
+    </message>
+    <message>
+        <source>To change several nodes at once, select their rows and type.</source>
+        <translation>若要同时更改多个节点，请选中这些行后直接输入。</translation>
+    </message>
+    <message>
+        <source>Add a node for each server of the cluster.</source>
+        <translation>请为集群中的每台服务器添加一个节点。</translation>
     </message>
 </context>
 <context>
@@ -15068,99 +15034,6 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>The password in every datasource. It is not saved in the plan. Press Ctrl+E to show it.</source>
         <translation>各数据源中的密码。不会保存在方案中。按 Ctrl+E 可显示。</translation>
-    </message>
-</context>
-<context>
-    <name>das::PastePopover</name>
-    <message>
-        <source>Paste rows</source>
-        <translation>粘贴行</translation>
-    </message>
-    <message>
-        <source>Preview</source>
-        <translation>预览</translation>
-    </message>
-    <message numerus="yes">
-        <source>Paste %n rows</source>
-        <translation>
-            <numerusform>粘贴 %n 行</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The first row you copied names the columns. Nothing changes until you paste.</source>
-        <translation>所复制的第一行是列名。粘贴之前不会做任何更改。</translation>
-    </message>
-    <message>
-        <source>In the first row, choose what each column contains. Nothing changes until you paste.</source>
-        <translation>请在第一行选择各列的内容。粘贴之前不会做任何更改。</translation>
-    </message>
-    <message>
-        <source>Chan&amp;ge the node</source>
-        <translation>更改该节点(&amp;G)</translation>
-    </message>
-    <message>
-        <source>Add it under a new na&amp;me</source>
-        <translation>以新名称添加(&amp;M)</translation>
-    </message>
-    <message>
-        <source>Values in italics were generated from the name and the other nodes.</source>
-        <translation>斜体的值是根据名称和其他节点生成的。</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>取消</translation>
-    </message>
-    <message>
-        <source>Action</source>
-        <translation>操作</translation>
-    </message>
-    <message>
-        <source>Column</source>
-        <translation>列</translation>
-    </message>
-    <message>
-        <source>Generated</source>
-        <translation>自动生成</translation>
-    </message>
-    <message>
-        <source>Unchanged</source>
-        <translation>未更改</translation>
-    </message>
-    <message>
-        <source>Skip</source>
-        <translation>跳过</translation>
-    </message>
-    <message>
-        <source>New</source>
-        <translation>新增</translation>
-    </message>
-    <message>
-        <source>Changed</source>
-        <translation>已更改</translation>
-    </message>
-    <message>
-        <source>A&amp;dd %1, change %2</source>
-        <translation>添加 %1 个，更改 %2 个(&amp;D)</translation>
-    </message>
-    <message numerus="yes">
-        <source>&amp;Change %n nodes</source>
-        <translation>
-            <numerusform>更改 %n 个节点(&amp;C)</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>A&amp;dd %n nodes</source>
-        <translation>
-            <numerusform>添加 %n 个节点(&amp;D)</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>If a name exists:</source>
-        <translation>名称已存在时：</translation>
-    </message>
-    <message>
-        <source>If a node exists:</source>
-        <translation>节点已存在时：</translation>
     </message>
 </context>
 <context>

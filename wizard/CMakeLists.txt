@@ -51,11 +51,9 @@ add_library(das_wizard STATIC
     nodes/nodecolumns.cpp
     nodes/nodedelegate.cpp
     nodes/nodeedits.cpp
-    nodes/nodepaste.cpp
     nodes/nodespage.cpp
     nodes/nodetable.cpp
     nodes/nodetablemodel.cpp
-    nodes/pastepopover.cpp
     nodes/rangeexpansion.cpp
     nodes/suggestions.cpp
     page/clustertasks.cpp

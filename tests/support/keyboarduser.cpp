@@ -25,7 +25,7 @@ void KeyboardUser::planCluster(const WizardInputValues &inputValues)
                                      kBackgroundWorkTimeoutMs);
         },
         [&] { paste(inputValues.addresses.join(u'\n')); },
-        [&] { m_user.press(Qt::Key_Return); }, // Accept the preview of the pasted addresses.
+        [&] { m_user.press(Qt::Key_Return); }, // The addresses fill the column.
         [&] { advanceToPage(u"databases"_s); },
         [&] { replaceFocusedText(inputValues.databaseHost); },
         [&] { tabTo(u"mysqlPasswordEdit"_s); },

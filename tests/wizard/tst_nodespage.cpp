@@ -17,7 +17,6 @@
 #include <QApplication>
 #include <QCheckBox>
 #include <QClipboard>
-#include <QComboBox>
 #include <QDir>
 #include <QHeaderView>
 #include <QLabel>
@@ -47,10 +46,8 @@ private slots:
     void fill_down_copies_or_increments_the_first_value();
     void enter_moves_to_the_cell_below();
     void out_of_range_port_is_kept_and_disables_the_next_button();
-    void paste_changes_nothing_until_it_is_accepted();
-    void user_can_choose_the_meaning_of_pasted_columns();
-    void single_value_is_pasted_into_the_current_cell();
-    void copied_rows_can_be_pasted();
+    void paste_goes_to_the_editor_of_the_current_cell();
+    void selected_cells_are_copied_with_their_titles();
     void dragging_a_row_number_reorders_the_nodes();
     void range_in_a_cell_fills_the_rows_below();
     void delete_clears_a_cell_and_keeps_its_node();
@@ -245,80 +242,27 @@ void TestNodesPage::out_of_range_port_is_kept_and_disables_the_next_button()
     QVERIFY(!m_driver->isNextEnabled());
 }
 
-void TestNodesPage::paste_changes_nothing_until_it_is_accepted()
+void TestNodesPage::paste_goes_to_the_editor_of_the_current_cell()
 {
-    const ClusterPlan planBefore = plan();
-    QApplication::clipboard()->setText(
-        u"name\trole\taddress\track\nreceiver3\treceiver\t10.0.0.3\tA12\n"
-        "dashboard\tdashboard\t10.0.0.9\tB05\nindexer3\tmanager\t10.0.0.5\tB04\n"_s);
-    QTest::keyClick(&table(), Qt::Key_V, Qt::ControlModifier);
-    auto *preview = m_driver->find<QTableView>(u"pastePreviewTable"_s);
-    const auto previewText = [preview](int row, int column) {
-        return preview->model()->index(row, column).data().toString();
-    };
-    QCOMPARE(previewText(0, 4), u"Skip"_s);
-    QCOMPARE(previewText(1, 0), u"New"_s);
-    QCOMPARE(previewText(2, 0), u"Changed"_s);
-    QCOMPARE(previewText(3, 0), u"Skip"_s);
-    QVERIFY(preview->model()->index(3, 0).data(Qt::ToolTipRole).toString().contains("manager"_L1));
-    const auto *acceptButton = m_driver->find<QPushButton>(u"pasteAcceptButton"_s);
-    QCOMPARE(acceptButton->text(), u"A&dd 1, change 1"_s);
-    QCOMPARE(plan(), planBefore);
-    QTest::keyClick(preview, Qt::Key_Escape);
-    QVERIFY(!preview->isVisible());
-    QCOMPARE(plan(), planBefore);
-
-    QTest::keyClick(&table(), Qt::Key_V, Qt::ControlModifier);
-    m_driver->saveScreenshot(u"nodes-paste"_s);
-    QTest::keyClick(preview, Qt::Key_Return);
-    QCOMPARE(plan().nodes.size(), 8);
-    QCOMPARE(plan().nodes[6].ip, u"10.0.0.9"_s);
-    QCOMPARE(plan().nodes[7].hostName, u"receiver3.example.com"_s);
-    QCOMPARE(table().selectedRows(), (QList<int>{6, 7}));
-    QVERIFY(table().hasFocus());
+    table().goToCell(model().cell(5, NodeColumn::Port));
+    QApplication::clipboard()->setText(u"40"_s);
+    QTest::keySequence(&table(), QKeySequence::Paste);
+    auto *edit = m_driver->find<QLineEdit>(u"nodeCellEdit"_s);
+    QCOMPARE(edit->text(), u"40"_s);
+    QTest::keySequence(edit, QKeySequence::Paste);
+    QTest::keyClick(edit, Qt::Key_Return);
+    QTRY_COMPARE(plan().nodes[5].port, 4040);
     QCOMPARE(undoStack().count(), 1);
 }
 
-void TestNodesPage::user_can_choose_the_meaning_of_pasted_columns()
+void TestNodesPage::selected_cells_are_copied_with_their_titles()
 {
-    QApplication::clipboard()->setText(u"10.0.0.1\tx1\n10.0.0.2\tx2"_s);
-    QTest::keyClick(&table(), Qt::Key_V, Qt::ControlModifier);
-    auto *preview = m_driver->find<QTableView>(u"pastePreviewTable"_s);
-    QCOMPARE(preview->model()->index(0, 2).data().toString(), u"Node"_s);
-    preview->setCurrentIndex(preview->model()->index(0, 2));
-    QTest::keyClick(preview, Qt::Key_F2);
-    auto *columnMeaningComboBox = m_driver->find<QComboBox>(u"cellChoiceBox"_s);
-    const int hostNameIndex = columnMeaningComboBox->findText(u"Host name"_s);
-    QVERIFY(hostNameIndex > 0);
-    columnMeaningComboBox->setCurrentIndex(hostNameIndex);
-    emit columnMeaningComboBox->activated(hostNameIndex);
-    QTRY_COMPARE(preview->model()->index(0, 2).data().toString(), u"Host name"_s);
-    m_driver->click(u"pasteAcceptButton"_s);
-    // The pasted rows have no node names, so they update the existing nodes from the top of the
-    // table. No node is added.
-    QCOMPARE(plan().nodes.size(), 7);
-    QCOMPARE(plan().nodes[0].hostName, u"x1"_s);
-}
-
-void TestNodesPage::single_value_is_pasted_into_the_current_cell()
-{
-    table().goToCell(model().cell(5, NodeColumn::Port));
-    QApplication::clipboard()->setText(u"4010"_s);
-    QTest::keyClick(&table(), Qt::Key_V, Qt::ControlModifier);
-    QCOMPARE(plan().nodes[5].port, 4010);
-}
-
-void TestNodesPage::copied_rows_can_be_pasted()
-{
-    table().selectRows({1});
+    table().selectionModel()->select(
+        QItemSelection(model().cell(1, NodeColumn::Id), model().cell(1, NodeColumn::Receiver)),
+        QItemSelectionModel::ClearAndSelect);
     QTest::keyClick(&table(), Qt::Key_C, Qt::ControlModifier);
-    QTest::keyClick(&table(), Qt::Key_V, Qt::ControlModifier);
-    m_driver->click(u"pasteAddsRadio"_s);
-    m_driver->click(u"pasteAcceptButton"_s);
-    QCOMPARE(plan().nodes.size(), 8);
-    QCOMPARE(plan().nodes[7].id, u"receiver3"_s);
-    QCOMPARE(plan().nodes[7].roles, Roles(Role::Receiver));
-    QCOMPARE(plan().nodes[7].ip, plan().nodes[1].ip);
+    QCOMPARE(QApplication::clipboard()->text(),
+             u"Node\tAddress\tReceiver\nreceiver2\t192.0.2.21\tyes"_s);
 }
 
 void TestNodesPage::dragging_a_row_number_reorders_the_nodes()

@@ -326,9 +326,9 @@ private slots:
     {
         QTreeView table;
         table.setHeaderHidden(true);
-        auto *emptyState = new EmptyState(
-            u"server"_s, u"No nodes"_s, u"Add one, or take them from a spreadsheet with Ctrl+V."_s,
-            table.viewport());
+        auto *emptyState =
+            new EmptyState(u"server"_s, u"No nodes"_s,
+                           u"Add a node for each server of the cluster."_s, table.viewport());
         emptyState->buttons()->addWidget(new QPushButton(u"Add node"_s));
         table.resize(600, 300);
         table.show();

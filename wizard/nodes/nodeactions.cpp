@@ -27,9 +27,7 @@ NodeActions::NodeActions(PlanSession &session, NodeTableModel &model, NodeTable 
                                   [this] { removeSelectedNodes(); })),
       m_fillSeriesAction(createAction(tr("Fill series"), u"fill"_s, u"fillDown"_s,
                                       QKeyCombination(Qt::ControlModifier, Qt::Key_D),
-                                      [this] { fillDown(false); })),
-      m_pasteAction(createAction(tr("Paste rows"), u"paste"_s, u"pasteRows"_s, QKeySequence::Paste,
-                                 [this] { paste(); }))
+                                      [this] { fillDown(false); }))
 {
     createAction(tr("Move up"), u"up"_s, u"moveNodesUp"_s,
                  QKeyCombination(Qt::AltModifier, Qt::Key_Up), [this] { moveSelectedNodes(-1); });
@@ -152,28 +150,6 @@ void NodeActions::fillDown(bool shouldRepeatFirstValue)
         m_session.update(tr("fill series"), [&](ClusterPlan &plan) {
             das::fillDown(plan, rows, column, shouldRepeatFirstValue);
         });
-}
-
-void NodeActions::paste()
-{
-    const QList<QStringList> cells = parseClipboardCells(QApplication::clipboard()->text());
-    const bool isSingleCell = cells.size() == 1 && cells.first().size() == 1;
-    NodePlan nodeForValidatingText;
-    if (isSingleCell && m_table.currentIndex().isValid() &&
-        !setCellText(nodeForValidatingText, m_table.currentColumn(), cells.first().first()))
-        applyEditedCellText(m_table.currentIndex().row(), m_table.currentColumn(),
-                            cells.first().first());
-    else if (!cells.isEmpty())
-        emit rowsPasted(cells);
-}
-
-void NodeActions::applyPastedNodes(const QList<PastedNode> &nodes)
-{
-    m_table.setFocus(Qt::OtherFocusReason);
-    QList<int> rows;
-    m_session.update(tr("paste %n rows", nullptr, static_cast<int>(nodes.size())),
-                     [&](ClusterPlan &plan) { rows = das::applyPastedNodes(plan, nodes); });
-    m_table.selectRows(rows);
 }
 
 void NodeActions::copy()

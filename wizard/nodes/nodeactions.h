@@ -1,7 +1,6 @@
 #pragma once
 
 #include "nodes/nodeedits.h"
-#include "nodes/nodepaste.h"
 #include "session/plansession.h"
 
 #include <QAction>
@@ -26,19 +25,12 @@ public:
     /// Returns the actions that work on the selected rows: duplicate and remove.
     QList<QAction *> actionsOnSelectedRows() const { return {m_duplicateAction, m_removeAction}; }
     QAction *fillSeriesAction() const { return m_fillSeriesAction; }
-    QAction *pasteAction() const { return m_pasteAction; }
 
     /// Fills the current column downwards through the selected rows, as a spreadsheet does: "das1"
     /// continues as "das2", "das3". If `shouldRepeatFirstValue` is true, every row gets the first
     /// value.
     void fillDown(bool shouldRepeatFirstValue);
-    void applyPastedNodes(const QList<PastedNode> &nodes);
     void updateActionsEnabled();
-
-signals:
-    /// Emitted when the user pastes several spreadsheet cells, or text that is invalid for the
-    /// current cell. The plan is not changed yet: NodesPage first shows a preview of `cells`.
-    void rowsPasted(const QList<QStringList> &cells);
 
 private:
     QAction *createAction(const QString &text, const QString &iconName, const QString &objectName,
@@ -51,7 +43,6 @@ private:
     void deleteSelection();
     /// Moves the selected rows up by one row if `direction` is -1, or down if it is 1.
     void moveSelectedNodes(int direction);
-    void paste();
     void copy();
     void moveRow(int from, int to);
     void applyEditedCellText(int row, NodeColumn column, const QString &text);
@@ -68,7 +59,6 @@ private:
     QAction *m_duplicateAction;
     QAction *m_removeAction;
     QAction *m_fillSeriesAction;
-    QAction *m_pasteAction;
 };
 
 } // namespace das

@@ -71,33 +71,11 @@ const Setting *settingForColumn(NodeColumn column)
                : &*std::ranges::find(settings, columnInfo(column).key, &Setting::key);
 }
 
-const char *englishTitle(NodeColumn column)
-{
-    const Setting *setting = settingForColumn(column);
-    return setting == nullptr ? columnInfo(column).title : setting->label;
-}
-
 /// Returns the node's value in the column, or an invalid QVariant for role and read-only columns.
 QVariant cellValue(const NodePlan &node, NodeColumn column)
 {
     const Setting *setting = settingForColumn(column);
     return setting == nullptr ? QVariant() : setting->accessor.read(&node);
-}
-
-/// Interprets a spreadsheet cell such as "yes", "x" or "0" as a check state. Returns std::nullopt
-/// if the text is not recognized.
-std::optional<bool> parseCheckState(const QString &text)
-{
-    const QString lowerCaseText = text.trimmed().toLower();
-    static const QStringList wordsMeaningTrue{u"yes"_s, u"true"_s,   u"x"_s,     u"1"_s,
-                                              u"on"_s,  u"\u2713"_s, u"\u2714"_s};
-    static const QStringList wordsMeaningFalse{QString(), u"no"_s,  u"false"_s,
-                                               u"0"_s,    u"off"_s, u"-"_s};
-    if (wordsMeaningTrue.contains(lowerCaseText))
-        return true;
-    if (wordsMeaningFalse.contains(lowerCaseText))
-        return false;
-    return std::nullopt;
 }
 
 } // namespace
@@ -113,7 +91,8 @@ QList<NodeColumn> columnsInSet(NodeColumnSet columnSet)
 
 QString columnTitle(NodeColumn column)
 {
-    return Text::tr(englishTitle(column));
+    const Setting *setting = settingForColumn(column);
+    return Text::tr(setting == nullptr ? columnInfo(column).title : setting->label);
 }
 
 QString columnHelp(NodeColumn column)
@@ -130,24 +109,6 @@ QString planFileKey(NodeColumn column)
 QString sampleTextForColumnWidth(NodeColumn column)
 {
     return QLatin1StringView(columnInfo(column).widthSampleText);
-}
-
-std::optional<NodeColumn> findColumnByName(QStringView name)
-{
-    const QString trimmedName = name.trimmed().toString();
-    if (trimmedName.isEmpty())
-        return std::nullopt;
-    const auto equalsRequestedName = [&trimmedName](const QString &text) {
-        return trimmedName.compare(text, Qt::CaseInsensitive) == 0;
-    };
-    for (int i = 0; i < kNodeColumnCount; ++i) {
-        const auto column = static_cast<NodeColumn>(i);
-        if (equalsRequestedName(columnTitle(column)) ||
-            equalsRequestedName(QLatin1StringView(englishTitle(column))) ||
-            (!roleForColumn(column) && equalsRequestedName(planFileKey(column))))
-            return column;
-    }
-    return std::nullopt;
 }
 
 std::optional<Role> roleForColumn(NodeColumn column)
@@ -177,24 +138,20 @@ QString cellText(const NodePlan &node, NodeColumn column)
     return role && node.roles.testFlag(*role) ? u"yes"_s : cellValue(node, column).toString();
 }
 
-std::optional<QString> setCellText(NodePlan &node, NodeColumn column, const QString &text)
+bool setCellText(NodePlan &node, NodeColumn column, const QString &text)
 {
-    if (const Setting *setting = settingForColumn(column)) {
-        const QVariant value =
-            valueFromText(text.trimmed(), {{}, setting, setting->accessor.read(&node)});
-        if (!value.isValid())
-            return Text::tr("\"%1\" is not a number").arg(text);
-        setting->accessor.write(&node, value);
-        return std::nullopt;
+    if (const std::optional<Role> role = roleForColumn(column)) {
+        node.roles.setFlag(*role, !text.isEmpty());
+        return true;
     }
-    const std::optional<Role> role = roleForColumn(column);
-    if (!role)
-        return Text::tr("%1 is computed and cannot be changed").arg(columnTitle(column));
-    const std::optional<bool> isChecked = parseCheckState(text);
-    if (!isChecked)
-        return Text::tr("Enter yes or no, not \"%1\"").arg(text);
-    node.roles.setFlag(*role, *isChecked);
-    return std::nullopt;
+    const Setting *setting = settingForColumn(column);
+    if (setting == nullptr)
+        return false;
+    const QVariant value =
+        valueFromText(text.trimmed(), {{}, setting, setting->accessor.read(&node)});
+    if (value.isValid())
+        setting->accessor.write(&node, value);
+    return value.isValid();
 }
 
 } // namespace das

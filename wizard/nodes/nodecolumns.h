@@ -2,7 +2,7 @@
 
 /// \file
 /// Describes the columns of the node table and converts between cell text and node values. The
-/// table model, the editing commands and the paste preview all use these functions.
+/// table model and the editing commands use these functions.
 #include "plan/clusterplan.h"
 
 #include <QList>
@@ -51,10 +51,6 @@ QString planFileKey(NodeColumn column);
 /// Returns a typical long value that is used to size the column, or an empty string if the title
 /// determines the width.
 QString sampleTextForColumnWidth(NodeColumn column);
-/// Returns the column called `name`, or std::nullopt if there is none. `name` may be the translated
-/// title, the English title or a key of the plan file such as "portOffset", in any letter case. The
-/// key "roles" matches no column, because four columns share it.
-std::optional<NodeColumn> findColumnByName(QStringView name);
 /// Returns the role that the column's check box represents, or std::nullopt for other columns.
 std::optional<Role> roleForColumn(NodeColumn column);
 /// Returns true for the HTTPS port and the host check, which the plan does not store.
@@ -66,8 +62,8 @@ bool isNameOrPathColumn(NodeColumn column);
 /// Returns the text of the cell for `node` in `column`. A role column yields "yes" or an empty
 /// string. A read-only column yields an empty string.
 QString cellText(const NodePlan &node, NodeColumn column);
-/// Parses `text` and stores the value in `node`. Returns std::nullopt on success. If the text is
-/// invalid or the column is read-only, returns an error message and leaves `node` unchanged.
-std::optional<QString> setCellText(NodePlan &node, NodeColumn column, const QString &text);
+/// Stores `text`, which has the form that cellText() returns, in `node`. Returns false and leaves
+/// `node` unchanged if the text is invalid or the column is read-only.
+bool setCellText(NodePlan &node, NodeColumn column, const QString &text);
 
 } // namespace das

@@ -5,7 +5,6 @@
 #include "nodes/nodeactions.h"
 #include "nodes/nodetable.h"
 #include "nodes/nodetablemodel.h"
-#include "nodes/pastepopover.h"
 #include "review/nodecheck.h"
 #include "widgets/controls.h"
 #include "widgets/emptystate.h"
@@ -14,8 +13,6 @@
 #include "widgets/secondarylabel.h"
 
 #include <QHBoxLayout>
-#include <QHeaderView>
-#include <QKeyEvent>
 #include <QLabel>
 #include <QMenu>
 #include <QPushButton>
@@ -41,7 +38,6 @@ NodesPage::NodesPage(PlanSession &session)
     // Also list the issues of the deployment pattern, such as too few nodes for high
     // availability, because the user adds and removes nodes on this page.
     body()->addWidget(newIssueStrip({u"nodes"_s, u"pattern"_s}, u"nodesFindings"_s));
-    connect(m_nodeActions, &NodeActions::rowsPasted, this, &NodesPage::openPastePopover);
 
     addAccessPanel();
     m_form = addForm();
@@ -84,8 +80,7 @@ QString NodesPage::helpText() const
     return QStringList{
         tr("The table has one row for each server. Enter addresses that all nodes can reach, not "
            "localhost. The installation folder (DAS_HOME) contains the unpacked product pack."),
-        tr("To change several nodes at once, select their rows and type. You can also paste rows "
-           "from a spreadsheet."),
+        tr("To change several nodes at once, select their rows and type."),
         tr("Nodes on one host need different cluster ports and port offsets. The offset is added "
            "to the server's ports, such as HTTPS 9443."),
         tr("Check hosts signs in over SSH and checks Java, folders, ports and connections. It "
@@ -119,14 +114,6 @@ void NodesPage::load(const ClusterPlan &plan)
     m_analyzerCountLabel->setText(tr("of %n analyzers", nullptr, analyzerCount));
 }
 
-void NodesPage::keyPressEvent(QKeyEvent *event)
-{
-    if (event->matches(QKeySequence::Paste))
-        m_nodeActions->pasteAction()->trigger();
-    else
-        PlanPage::keyPressEvent(event);
-}
-
 QWidget *NodesPage::buildToolbar()
 {
     QPushButton *addButton =
@@ -138,7 +125,6 @@ QWidget *NodesPage::buildToolbar()
     menu->addAction(m_nodeActions->fillSeriesAction());
     menu->addAction(tr("Repeat the first value"), this, [this] { m_nodeActions->fillDown(true); })
         ->setObjectName(u"repeatFirstValue"_s);
-    menu->addAction(m_nodeActions->pasteAction());
     m_table->setContextMenuPolicy(Qt::CustomContextMenu);
     connect(m_table, &QWidget::customContextMenuRequested, menu,
             [this, menu](const QPoint &position) {
@@ -171,14 +157,11 @@ void NodesPage::buildEmptyTablePlaceholder()
 {
     m_emptyTablePlaceholder =
         new EmptyState(u"server"_s, tr("No nodes"),
-                       tr("Add a node, or paste rows from a spreadsheet."), m_table->viewport());
-    const auto addButton = [this](QAction *action, const QString &name) {
-        QPushButton *button = newButton(withoutMnemonic(action->text()), name);
-        m_emptyTablePlaceholder->buttons()->addWidget(button);
-        connect(button, &QPushButton::clicked, action, &QAction::trigger);
-    };
-    addButton(m_nodeActions->addNodeAction(), u"emptyAddNodeButton"_s);
-    addButton(m_nodeActions->pasteAction(), u"emptyPasteButton"_s);
+                       tr("Add a node for each server of the cluster."), m_table->viewport());
+    QAction *action = m_nodeActions->addNodeAction();
+    QPushButton *button = newButton(withoutMnemonic(action->text()), u"emptyAddNodeButton"_s);
+    m_emptyTablePlaceholder->buttons()->addWidget(button);
+    connect(button, &QPushButton::clicked, action, &QAction::trigger);
 }
 
 void NodesPage::addAccessPanel()
@@ -254,16 +237,6 @@ void NodesPage::addAdvancedFields()
                                                 u"persistenceCheck"_s);
     m_eventProcessorPersistenceRow->setExplanation(
         tr("Receivers in HA mode resume their queries after a restart."));
-}
-
-void NodesPage::openPastePopover(const QList<QStringList> &cells)
-{
-    if (m_pastePopover == nullptr) {
-        m_pastePopover = new PastePopover(session(), this);
-        connect(m_pastePopover, &PastePopover::accepted, m_nodeActions,
-                &NodeActions::applyPastedNodes);
-    }
-    m_pastePopover->openWithCells(cells, m_table->horizontalHeader(), m_table->width());
 }
 
 } // namespace das

@@ -2,7 +2,7 @@
 
 /// \file
 /// Declares the wizard's Nodes page, which window/pagetable.cpp creates. The page combines
-/// NodeTableModel, NodeTable and NodeActions with the popover for pasted rows.
+/// NodeTableModel, NodeTable and NodeActions.
 #include "page/planpage.h"
 
 class QLabel;
@@ -16,7 +16,6 @@ class NodeActions;
 class NodeCheck;
 class NodeTable;
 class NodeTableModel;
-class PastePopover;
 
 /// The wizard page on which the user edits the roles, addresses, ports and names of all nodes.
 class NodesPage : public PlanPage {
@@ -32,7 +31,6 @@ public:
 
 protected:
     void load(const ClusterPlan &plan) override;
-    void keyPressEvent(QKeyEvent *event) override;
 
 private:
     QWidget *buildToolbar();
@@ -40,15 +38,12 @@ private:
     void addAccessPanel();
     void showHostStates();
     void addAdvancedFields();
-    void openPastePopover(const QList<QStringList> &cells);
 
     NodeTableModel *m_model;
     NodeTable *m_table;
     NodeActions *m_nodeActions;
     NodeCheck &m_hostCheck;
     AccessPanel *m_accessPanel = nullptr;
-    /// The popover that previews pasted spreadsheet rows. It is null until the first paste.
-    PastePopover *m_pastePopover = nullptr;
     EmptyState *m_emptyTablePlaceholder = nullptr;
     Form *m_form = nullptr;
     QLabel *m_analyzerCountLabel = nullptr;

@@ -140,7 +140,7 @@ QString NodeTable::selectedText() const
         lines.append(cells.join(u'\t'));
     };
     if (columns.size() > 1)
-        appendTabSeparatedLine(columnTitle); // The titles let a later paste identify the columns.
+        appendTabSeparatedLine(columnTitle);
     for (const int row : rows) {
         appendTabSeparatedLine([&](NodeColumn column) {
             const QModelIndex cell = m_model.cell(row, column);
@@ -176,6 +176,9 @@ void NodeTable::keyPressEvent(QKeyEvent *event)
         event->accept();
         return;
     }
+    // Paste opens the editor of the current cell and goes to it, as a typed character does.
+    if (event->matches(QKeySequence::Paste) && edit(currentIndex(), AnyKeyPressed, event))
+        return event->accept();
     QTableView::keyPressEvent(event);
 }
 

@@ -144,7 +144,7 @@ bool NodeTableModel::setData(const QModelIndex &index, const QVariant &value, in
         return true;
     }
     NodePlan nodeForValidatingText = m_nodes[row];
-    if (role != Qt::EditRole || setCellText(nodeForValidatingText, column, value.toString()))
+    if (role != Qt::EditRole || !setCellText(nodeForValidatingText, column, value.toString()))
         return false;
     m_session.update(undoText,
                      [&](ClusterPlan &plan) { setCells(plan, {row}, column, value.toString()); });

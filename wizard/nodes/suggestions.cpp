@@ -158,16 +158,6 @@ QString withNodeIdReplaced(const QString &text, const QString &fromId, const QSt
                                   : textWithNewId;
 }
 
-NodePlan templateNodeForRoles(const ClusterPlan &plan, Roles roles)
-{
-    const auto lastNodeWithSameRoles =
-        std::find_if(plan.nodes.crbegin(), plan.nodes.crend(),
-                     [roles](const NodePlan &node) { return node.roles == roles; });
-    if (lastNodeWithSameRoles != plan.nodes.crend())
-        return *lastNodeWithSameRoles;
-    return plan.nodes.isEmpty() ? NodePlan() : plan.nodes.last();
-}
-
 NodePlan suggestedNode(const ClusterPlan &plan, const NodePlan *templateNode)
 {
     NodePlan node;

@@ -2,7 +2,7 @@
 
 /// \file
 /// Suggests names, addresses and folders for new nodes by continuing the pattern of existing nodes.
-/// The node table uses these functions when the user adds, duplicates, fills or pastes rows.
+/// The node table uses these functions when the user adds, duplicates or fills rows.
 #include "plan/clusterplan.h"
 
 #include <QString>
@@ -29,10 +29,6 @@ QString firstUnusedNodeId(const ClusterPlan &plan, const QString &id);
 /// becomes "dasnode2". Returns a null string if `text` does not contain `fromId`.
 QString withNodeIdReplaced(const QString &text, const QString &fromId, const QString &toId);
 
-/// Returns the existing node from which a new node with `roles` should derive its names. That is
-/// the last node with exactly these roles, or else the last node of the plan. Returns an empty
-/// NodePlan if the plan has no nodes.
-NodePlan templateNodeForRoles(const ClusterPlan &plan, Roles roles);
 /// Returns a new node that continues the numbering of `templateNode` ("das1" gives "das2") and has
 /// the same roles. `templateNode` may be nullptr. The address is left empty for the user to enter.
 NodePlan suggestedNode(const ClusterPlan &plan, const NodePlan *templateNode);
