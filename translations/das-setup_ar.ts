@@ -13437,10 +13437,6 @@ before: %2</source>
         <translation>الانتقال إلى الحقل</translation>
     </message>
     <message>
-        <source>Why?</source>
-        <translation>لماذا؟</translation>
-    </message>
-    <message>
         <source>Copy setting</source>
         <translation>نسخ الإعداد</translation>
     </message>
@@ -14540,20 +14536,6 @@ If the databases are on several servers, add connections under &quot;More option
     </message>
 </context>
 <context>
-    <name>das::IssueStrip</name>
-    <message numerus="yes">
-        <source>%n more</source>
-        <translation>
-            <numerusform>لا مزيد</numerusform>
-            <numerusform>مشكلة أخرى</numerusform>
-            <numerusform>مشكلتان أخريان</numerusform>
-            <numerusform>%n أخرى</numerusform>
-            <numerusform>%n أخرى</numerusform>
-            <numerusform>%n أخرى</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>das::IssuesView</name>
     <message>
         <source>%1, the first of %2</source>
@@ -15378,6 +15360,10 @@ If the databases are on several servers, add connections under &quot;More option
         <source>&amp;Use %1</source>
         <translation>استخدام %1(&amp;U)</translation>
     </message>
+    <message>
+        <source>Issues</source>
+        <translation>المشكلات</translation>
+    </message>
 </context>
 <context>
     <name>das::PasswordChange</name>
@@ -15621,6 +15607,32 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>A new cluster</source>
         <translation>عنقود جديد</translation>
+    </message>
+</context>
+<context>
+    <name>das::PlanIssueList</name>
+    <message>
+        <source>Why?</source>
+        <translation>لماذا؟</translation>
+    </message>
+    <message>
+        <source>Issues</source>
+        <translation>المشكلات</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more</source>
+        <translation>
+            <numerusform>لا مزيد</numerusform>
+            <numerusform>مشكلة أخرى</numerusform>
+            <numerusform>مشكلتان أخريان</numerusform>
+            <numerusform>%n أخرى</numerusform>
+            <numerusform>%n أخرى</numerusform>
+            <numerusform>%n أخرى</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Go to field</source>
+        <translation>الانتقال إلى الحقل</translation>
     </message>
 </context>
 <context>

@@ -13229,10 +13229,6 @@ vorher: %2</translation>
         <translation>Zum Feld</translation>
     </message>
     <message>
-        <source>Why?</source>
-        <translation>Warum?</translation>
-    </message>
-    <message>
         <source>Copy setting</source>
         <translation>Einstellung kopieren</translation>
     </message>
@@ -14276,16 +14272,6 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
     </message>
 </context>
 <context>
-    <name>das::IssueStrip</name>
-    <message numerus="yes">
-        <source>%n more</source>
-        <translation>
-            <numerusform>%n weiteres</numerusform>
-            <numerusform>%n weitere</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>das::IssuesView</name>
     <message>
         <source>%1, the first of %2</source>
@@ -15038,6 +15024,10 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
         <source>&amp;Use %1</source>
         <translation>%1 ve&amp;rwenden</translation>
     </message>
+    <message>
+        <source>Issues</source>
+        <translation>Probleme</translation>
+    </message>
 </context>
 <context>
     <name>das::PasswordChange</name>
@@ -15273,6 +15263,28 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
     <message>
         <source>A new cluster</source>
         <translation>Ein neuer Cluster</translation>
+    </message>
+</context>
+<context>
+    <name>das::PlanIssueList</name>
+    <message>
+        <source>Why?</source>
+        <translation>Warum?</translation>
+    </message>
+    <message>
+        <source>Issues</source>
+        <translation>Probleme</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more</source>
+        <translation>
+            <numerusform>%n weiteres</numerusform>
+            <numerusform>%n weitere</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Go to field</source>
+        <translation>Zum Feld</translation>
     </message>
 </context>
 <context>

@@ -506,16 +506,6 @@
     </message>
 </context>
 <context>
-    <name>das::IssueStrip</name>
-    <message numerus="yes">
-        <source>%n more</source>
-        <translation>
-            <numerusform>%n more</numerusform>
-            <numerusform>%n more</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>das::LiveCluster</name>
     <message numerus="yes">
         <source>&amp;Stop %n nodes</source>
@@ -673,6 +663,16 @@
         <translation>
             <numerusform>The nodes differ from this plan in %n setting.</numerusform>
             <numerusform>The nodes differ from this plan in %n settings.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>das::PlanIssueList</name>
+    <message numerus="yes">
+        <source>%n more</source>
+        <translation>
+            <numerusform>%n more</numerusform>
+            <numerusform>%n more</numerusform>
         </translation>
     </message>
 </context>

@@ -13229,10 +13229,6 @@ antes: %2</translation>
         <translation>Ir al campo</translation>
     </message>
     <message>
-        <source>Why?</source>
-        <translation>¿Por qué?</translation>
-    </message>
-    <message>
         <source>Copy setting</source>
         <translation>Copiar ajuste</translation>
     </message>
@@ -14276,16 +14272,6 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
     </message>
 </context>
 <context>
-    <name>das::IssueStrip</name>
-    <message numerus="yes">
-        <source>%n more</source>
-        <translation>
-            <numerusform>%n más</numerusform>
-            <numerusform>%n más</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>das::IssuesView</name>
     <message>
         <source>%1, the first of %2</source>
@@ -15038,6 +15024,10 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
         <source>&amp;Use %1</source>
         <translation>&amp;Usar %1</translation>
     </message>
+    <message>
+        <source>Issues</source>
+        <translation>Problemas</translation>
+    </message>
 </context>
 <context>
     <name>das::PasswordChange</name>
@@ -15273,6 +15263,28 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
     <message>
         <source>A new cluster</source>
         <translation>Un clúster nuevo</translation>
+    </message>
+</context>
+<context>
+    <name>das::PlanIssueList</name>
+    <message>
+        <source>Why?</source>
+        <translation>¿Por qué?</translation>
+    </message>
+    <message>
+        <source>Issues</source>
+        <translation>Problemas</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more</source>
+        <translation>
+            <numerusform>%n más</numerusform>
+            <numerusform>%n más</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Go to field</source>
+        <translation>Ir al campo</translation>
     </message>
 </context>
 <context>

@@ -13229,10 +13229,6 @@ antes: %2</translation>
         <translation>Ir para o campo</translation>
     </message>
     <message>
-        <source>Why?</source>
-        <translation>Por quê?</translation>
-    </message>
-    <message>
         <source>Copy setting</source>
         <translation>Copiar configuração</translation>
     </message>
@@ -14276,16 +14272,6 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
     </message>
 </context>
 <context>
-    <name>das::IssueStrip</name>
-    <message numerus="yes">
-        <source>%n more</source>
-        <translation>
-            <numerusform>mais %n</numerusform>
-            <numerusform>mais %n</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>das::IssuesView</name>
     <message>
         <source>%1, the first of %2</source>
@@ -15038,6 +15024,10 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
         <source>&amp;Use %1</source>
         <translation>&amp;Usar %1</translation>
     </message>
+    <message>
+        <source>Issues</source>
+        <translation>Problemas</translation>
+    </message>
 </context>
 <context>
     <name>das::PasswordChange</name>
@@ -15273,6 +15263,28 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
     <message>
         <source>A new cluster</source>
         <translation>Um novo cluster</translation>
+    </message>
+</context>
+<context>
+    <name>das::PlanIssueList</name>
+    <message>
+        <source>Why?</source>
+        <translation>Por quê?</translation>
+    </message>
+    <message>
+        <source>Issues</source>
+        <translation>Problemas</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more</source>
+        <translation>
+            <numerusform>mais %n</numerusform>
+            <numerusform>mais %n</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Go to field</source>
+        <translation>Ir para o campo</translation>
     </message>
 </context>
 <context>

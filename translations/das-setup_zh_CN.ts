@@ -13177,10 +13177,6 @@ before: %2</source>
         <translation>转到字段</translation>
     </message>
     <message>
-        <source>Why?</source>
-        <translation>为什么？</translation>
-    </message>
-    <message>
         <source>Copy setting</source>
         <translation>复制设置</translation>
     </message>
@@ -14210,15 +14206,6 @@ If the databases are on several servers, add connections under &quot;More option
     </message>
 </context>
 <context>
-    <name>das::IssueStrip</name>
-    <message numerus="yes">
-        <source>%n more</source>
-        <translation>
-            <numerusform>另有 %n 个</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>das::IssuesView</name>
     <message>
         <source>%1, the first of %2</source>
@@ -14953,6 +14940,10 @@ If the databases are on several servers, add connections under &quot;More option
         <source>&amp;Use %1</source>
         <translation>使用 %1(&amp;U)</translation>
     </message>
+    <message>
+        <source>Issues</source>
+        <translation>问题</translation>
+    </message>
 </context>
 <context>
     <name>das::PasswordChange</name>
@@ -15186,6 +15177,27 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>A new cluster</source>
         <translation>一个新集群</translation>
+    </message>
+</context>
+<context>
+    <name>das::PlanIssueList</name>
+    <message>
+        <source>Why?</source>
+        <translation>为什么？</translation>
+    </message>
+    <message>
+        <source>Issues</source>
+        <translation>问题</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more</source>
+        <translation>
+            <numerusform>另有 %n 个</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Go to field</source>
+        <translation>转到字段</translation>
     </message>
 </context>
 <context>

@@ -124,18 +124,16 @@ add_library(das_wizard STATIC
     widgets/form.cpp
     widgets/formrow.cpp
     widgets/helppanel.cpp
-    widgets/issuepanel.cpp
-    widgets/issuestrip.cpp
     widgets/issuesview.cpp
     widgets/logdialog.cpp
     widgets/pagebody.cpp
     widgets/panel.cpp
     widgets/passwordfield.cpp
     widgets/pathlist.cpp
+    widgets/planissuelist.cpp
     widgets/plantable.cpp
     widgets/popover.cpp
     widgets/rememberpasswordcheckbox.cpp
-    widgets/rowbox.cpp
     widgets/screenreader.cpp
     widgets/secondarylabel.cpp
     widgets/sidepanel.cpp

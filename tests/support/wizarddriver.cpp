@@ -183,7 +183,7 @@ QString WizardDriver::detail()
     for (const QWidget *widget : m_wizard.currentPage()->findChildren<QWidget *>()) {
         if (!widget->isVisible())
             continue;
-        if (widget->inherits("das::CheckList") || widget->inherits("das::RowBox"))
+        if (widget->inherits("das::CheckList"))
             texts.append(widget->accessibleDescription());
         else if (labelNames.contains(widget->objectName()))
             texts.append(widget->property("text").toString());

@@ -254,7 +254,7 @@ private slots:
                     .contains(u"jars are missing"_s));
         QVERIFY(fixture.driver.detail().contains(u"Warning: Not everything was tested. MySQL"_s));
         QStringList zips;
-        for (const BoxRow &row : fixture.driver.find<RowBox>(u"resultSteps"_s)->rows()) {
+        for (const CheckRow &row : fixture.driver.find<CheckList>(u"resultSteps"_s)->rows()) {
             for (const Chip &chip : row.chips) {
                 QVERIFY2(QFileInfo::exists(chip.path), qPrintable(chip.path));
                 if (chip.text.endsWith(".zip"_L1))

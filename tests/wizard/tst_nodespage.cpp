@@ -341,7 +341,8 @@ void TestNodesPage::database_column_is_shown_only_when_nodes_have_databases()
 void TestNodesPage::issue_selects_its_cell_and_can_be_fixed()
 {
     model().setData(model().cell(1, NodeColumn::Database), plan().nodes[0].database);
-    QVERIFY(m_driver->wizard().page(u"nodes"_s)->focusField(u"nodes/1/database"_s));
+    m_driver->click(u"goToFieldButton"_s);
+    QVERIFY(table().hasFocus());
     QCOMPARE(table().columnSet(), NodeColumnSet::PortsAndNames);
     QCOMPARE(m_driver->find<QPushButton>(u"nodeColumnsButton"_s)->text(),
              u"Show roles and folders"_s);
@@ -359,7 +360,7 @@ void TestNodesPage::issue_selects_its_cell_and_can_be_fixed()
 
 void TestNodesPage::issue_list_leaves_room_for_the_node_table()
 {
-    const auto *issueStrip = m_driver->find(u"nodesFindings"_s);
+    const auto *issueList = m_driver->find(u"nodesFindings"_s);
     m_driver->session().update(u"x"_s, [](ClusterPlan &plan) {
         for (NodePlan &node : plan.nodes)
             node.database = u"one"_s;
@@ -368,7 +369,7 @@ void TestNodesPage::issue_list_leaves_room_for_the_node_table()
     QCoreApplication::processEvents();
     m_driver->saveScreenshot(u"nodes-findings"_s);
     const int rowHeight = table().verticalHeader()->defaultSectionSize();
-    QVERIFY(issueStrip->isVisible());
+    QVERIFY(issueList->isVisible());
     QVERIFY2(table().viewport()->height() >= 6 * rowHeight,
              qPrintable(QString::number(table().viewport()->height() / rowHeight)));
     QCOMPARE(table().verticalScrollBar()->maximum(), 0);

@@ -10,6 +10,7 @@
 #include "support/resultmacros.h"
 #include "support/testmain.h"
 #include "support/wizarddriver.h"
+#include "widgets/checklist.h"
 
 #include <QApplication>
 #include <QDir>
@@ -64,17 +65,21 @@ QString unpackSamplePack(const test::TemporarySettings &files, const QStringList
     return folder;
 }
 
-/// Returns the texts of the visible labels called `name` on the Product page. Labels that await
-/// deletion are hidden, and so omitted.
-QStringList visibleLabelTexts(test::WizardDriver &driver, const QString &name)
+/// Returns the line below the path of the pack, such as the detected product, if it is visible.
+QString packStatus(test::WizardDriver &driver)
 {
+    const auto *label = driver.find<QLabel>(u"packStatus"_s);
+    return label->isVisible() ? label->text() : QString();
+}
+
+/// Returns the title or the detail of each visible issue of the pack.
+QStringList packIssueTexts(test::WizardDriver &driver, QString CheckRow::*text)
+{
+    const auto *list = driver.find<CheckList>(u"packIssues"_s);
     QStringList texts;
-    const auto labels = driver.wizard().page(u"start"_s)->findChildren<QLabel *>(name);
-    for (const QLabel *label : labels) {
-        if (label->isVisible())
-            texts.append(label->text());
-    }
-    return texts;
+    for (const CheckRow &row : list->rows())
+        texts.append(row.*text);
+    return list->isVisible() ? texts : QStringList();
 }
 
 } // namespace
@@ -112,8 +117,7 @@ void TestPackChoice::choosing_a_pack_sets_source_and_product_in_one_step()
     QTRY_VERIFY(driver.isNextEnabled());
     QCOMPARE(driver.session().plan().source, *zip);
     QCOMPARE(driver.session().plan().product, kSamplePackProductId);
-    QTRY_COMPARE(visibleLabelTexts(driver, u"recognisedTitle"_s),
-                 QStringList{u"WSO2 Data Analytics Server 3.0.0"_s});
+    QTRY_COMPARE(packStatus(driver), u"WSO2 Data Analytics Server 3.0.0"_s);
     QCOMPARE(driver.session().undoStack().count(), 1);
     driver.session().undoStack().undo();
     QCOMPARE(driver.session().plan(), planBefore);
@@ -186,9 +190,9 @@ void TestPackChoice::unusable_product_pack_disables_the_next_button()
     else
         path = createMinimalPack(driver.files(), versionLine);
     driver.fill(u"sourceEdit"_s, path);
-    QTRY_COMPARE(visibleLabelTexts(driver, u"noticeTitle"_s), QStringList{title});
-    QVERIFY2(visibleLabelTexts(driver, u"noticeDetail"_s).join(u' ').contains(detail),
-             qPrintable(visibleLabelTexts(driver, u"noticeDetail"_s).join(u' ')));
+    QTRY_COMPARE(packIssueTexts(driver, &CheckRow::title), QStringList{title});
+    QVERIFY2(packIssueTexts(driver, &CheckRow::detail).join(u' ').contains(detail),
+             qPrintable(packIssueTexts(driver, &CheckRow::detail).join(u' ')));
     QVERIFY(!driver.isNextEnabled());
     QVERIFY(!driver.reason().isEmpty());
     QCOMPARE(driver.session().plan().product, u"wso2das-3.0.0"_s);
@@ -201,12 +205,11 @@ void TestPackChoice::pack_without_a_version_asks_for_the_version()
     const QString folder = unpackSamplePack(driver.files(), {});
     QVERIFY_OK(writeFile(folder + u"/bin/version.txt"_s, "${product.name} v1", kPublicFileMode));
     driver.fill(u"sourceEdit"_s, folder);
-    QTRY_COMPARE(visibleLabelTexts(driver, u"noticeTitle"_s),
+    QTRY_COMPARE(packIssueTexts(driver, &CheckRow::title),
                  QStringList{u"Which version is this pack?"_s});
     QVERIFY(!driver.isNextEnabled());
     driver.click(u"choose-wso2das-3.0.0"_s);
-    QTRY_COMPARE(visibleLabelTexts(driver, u"recognisedTitle"_s),
-                 QStringList{u"WSO2 Data Analytics Server 3.0.0"_s});
+    QTRY_COMPARE(packStatus(driver), u"WSO2 Data Analytics Server 3.0.0"_s);
     QCOMPARE(driver.session().plan().product, u"wso2das-3.0.0"_s);
     QTRY_VERIFY(driver.isNextEnabled());
 }
@@ -214,7 +217,7 @@ void TestPackChoice::pack_without_a_version_asks_for_the_version()
 void TestPackChoice::missing_pack_is_a_warning()
 {
     test::WizardDriver driver(planForProduct(u"wso2das-3.1.0"_s, u"/nowhere/wso2das-3.1.0.zip"_s));
-    QTRY_COMPARE(visibleLabelTexts(driver, u"noticeTitle"_s),
+    QTRY_COMPARE(packIssueTexts(driver, &CheckRow::title),
                  QStringList{u"/nowhere/wso2das-3.1.0.zip does not exist"_s});
     QVERIFY(driver.isNextEnabled());
     QCOMPARE(driver.wizard().page(u"start"_s)->status().state, StepState::Warning);
@@ -236,7 +239,7 @@ void TestPackChoice::mismatching_product_pack_offers_to_change_the_version_in_th
     test::WizardDriver driver(planForProduct(u"wso2das-3.1.0"_s));
     const QString folder = unpackSamplePack(driver.files(), {});
     driver.session().start(planForProduct(u"wso2das-3.1.0"_s, folder));
-    QTRY_COMPARE(visibleLabelTexts(driver, u"noticeTitle"_s),
+    QTRY_COMPARE(packIssueTexts(driver, &CheckRow::title),
                  QStringList{u"The plan is for WSO2 DAS 3.1.0, but the pack is WSO2 DAS 3.0.0"_s});
     // Opening a plan must not change its product.
     QCOMPARE(driver.session().plan().product, u"wso2das-3.1.0"_s);
@@ -244,7 +247,7 @@ void TestPackChoice::mismatching_product_pack_offers_to_change_the_version_in_th
     driver.click(u"useProductButton"_s);
     QTRY_COMPARE(driver.session().plan().product, kSamplePackProductId);
     QTRY_VERIFY(driver.isNextEnabled());
-    QTRY_VERIFY(visibleLabelTexts(driver, u"noticeTitle"_s).isEmpty());
+    QTRY_VERIFY(packIssueTexts(driver, &CheckRow::title).isEmpty());
 }
 
 void TestPackChoice::traces_of_an_earlier_server_run_are_reported_data()
@@ -282,8 +285,8 @@ void TestPackChoice::traces_of_an_earlier_server_run_are_reported()
     QVERIFY_OK(writeFile(folder + u"/bin/version.txt"_s,
                          "WSO2 Data Analytics Server v" + version.toUtf8(), kPublicFileMode));
     driver.fill(u"sourceEdit"_s, folder);
-    QTRY_VERIFY(!visibleLabelTexts(driver, u"recognisedTitle"_s).isEmpty());
-    const QStringList noticeTitles = visibleLabelTexts(driver, u"noticeTitle"_s);
+    QTRY_VERIFY(packStatus(driver).startsWith("WSO2"_L1));
+    const QStringList noticeTitles = packIssueTexts(driver, &CheckRow::title);
     QCOMPARE_EQ(noticeTitles.size(), notice.isEmpty() ? 0 : 1);
     QVERIFY(driver.isNextEnabled());
     const QList<Issue> pageIssues = driver.wizard().page(u"start"_s)->pageIssues();
@@ -343,7 +346,7 @@ void TestPackChoice::only_the_last_chosen_product_pack_is_used()
     driver.click(u"chooseFolderButton"_s);
     driver.dialogs().path = createMinimalPack(driver.files(), u"WSO2 API Manager v2.1.0"_s);
     driver.click(u"chooseFolderButton"_s);
-    QTRY_COMPARE(visibleLabelTexts(driver, u"noticeTitle"_s),
+    QTRY_COMPARE(packIssueTexts(driver, &CheckRow::title),
                  QStringList{u"WSO2 API Manager v2.1.0 is not supported"_s});
     QCOMPARE(driver.session().plan().source, driver.dialogs().path);
 }

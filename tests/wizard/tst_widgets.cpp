@@ -9,9 +9,8 @@
 #include "widgets/chiprow.h"
 #include "widgets/controls.h"
 #include "widgets/emptystate.h"
-#include "widgets/issuepanel.h"
-#include "widgets/issuestrip.h"
 #include "widgets/issuesview.h"
+#include "widgets/planissuelist.h"
 #include "widgets/popover.h"
 #include "widgets/secondarylabel.h"
 #include "widgets/stateicon.h"
@@ -50,9 +49,10 @@ QString toolTipAt(QWidget &widget, QPoint position)
 }
 
 /// A test window with a placeholder for the node table and, below it, the list of validation issues
-/// (IssueStrip). To cause issues, the constructor clears the addresses of a given number of nodes.
-struct IssueStripWindow {
-    explicit IssueStripWindow(int nodesWithoutAddress)
+/// (PlanIssueList). To cause issues, the constructor clears the addresses of a given number of
+/// nodes.
+struct IssueListWindow {
+    explicit IssueListWindow(int nodesWithoutAddress)
     {
         ClusterPlan plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
         for (int i = 0; i < nodesWithoutAddress; ++i)
@@ -61,8 +61,8 @@ struct IssueStripWindow {
         session.revealMissingValueIssues();
         auto *layout = new QVBoxLayout(&window);
         layout->addWidget(new QTreeView, 1);
-        strip = new IssueStrip(session, {u"nodes"_s}, &window);
-        layout->addWidget(strip);
+        list = new PlanIssueList(session, {u"nodes"_s}, u"issues"_s, &window);
+        layout->addWidget(list);
         window.resize(900, 500);
         window.show();
         isActive = QTest::qWaitForWindowActive(&window);
@@ -76,7 +76,7 @@ struct IssueStripWindow {
 
     PlanSession session;
     QWidget window;
-    IssueStrip *strip = nullptr;
+    PlanIssueList *list = nullptr;
     bool isActive = false;
 };
 
@@ -122,16 +122,6 @@ private slots:
         table.show();
         QVERIFY(QTest::qWaitForWindowExposed(&table));
         QCOMPARE(toolTipAt(*table.viewport(), {5, 5}), path);
-    }
-
-    void issue_panel_is_activated_by_enter_and_space()
-    {
-        IssuePanel panel({});
-        int activationCount = 0;
-        panel.setActivationHandler([&activationCount] { ++activationCount; });
-        for (const Qt::Key key : {Qt::Key_Return, Qt::Key_A, Qt::Key_Space})
-            QTest::keyClick(&panel, key);
-        QCOMPARE(activationCount, 2);
     }
 
     void issue_is_not_cut_off_when_the_scroll_bar_appears()
@@ -217,52 +207,54 @@ private slots:
         }
     }
 
-    void issue_strip_is_hidden_without_issues()
+    void issue_list_is_hidden_without_issues()
     {
-        IssueStripWindow fixture(0);
+        IssueListWindow fixture(0);
         fixture.session.update(u"x"_s, [](ClusterPlan &plan) { plan.nodes.clear(); });
-        QVERIFY(fixture.strip->isVisible());
+        QVERIFY(fixture.list->isVisible());
         fixture.session.start(samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s));
-        QVERIFY(fixture.strip->isHidden());
+        QVERIFY(fixture.list->isHidden());
     }
 
-    void issue_strip_shows_more_than_three_rows_on_request()
+    void issue_list_shows_more_than_three_rows_on_request()
     {
-        IssueStripWindow fixture(6);
+        IssueListWindow fixture(6);
         QVERIFY(fixture.isActive);
-        auto *moreIssuesButton = fixture.strip->findChild<QPushButton *>(u"moreFindingsButton"_s);
-        QVERIFY(moreIssuesButton != nullptr);
-        const int height = fixture.strip->height();
-        fixture.saveScreenshot(u"strip"_s);
+        auto *moreIssuesButton = fixture.list->findChild<QPushButton *>(u"moreFindingsButton"_s);
+        QCOMPARE(moreIssuesButton->text(), u"3 more"_s);
+        QCOMPARE(fixture.list->rows().size(), 3);
+        const int height = fixture.list->height();
+        fixture.saveScreenshot(u"issue-list"_s);
         QTest::mouseClick(moreIssuesButton, Qt::LeftButton);
-        QTRY_VERIFY(fixture.strip->findChild<QPushButton *>(u"moreFindingsButton"_s) == nullptr);
-        QTRY_VERIFY(fixture.strip->height() > height);
-        fixture.saveScreenshot(u"strip-all"_s);
+        QVERIFY(!moreIssuesButton->isVisible());
+        QCOMPARE(fixture.list->rows().size(), 6);
+        QTRY_VERIFY(fixture.list->height() > height);
+        fixture.saveScreenshot(u"issue-list-all"_s);
     }
 
-    void clicking_a_listed_issue_activates_its_field()
+    void keyboard_leads_from_a_listed_issue_to_its_field()
     {
-        IssueStripWindow fixture(1);
-        QSignalSpy activatedSpy(fixture.strip, &IssueStrip::issueActivated);
+        IssueListWindow fixture(1);
+        QSignalSpy requestSpy(fixture.list, &PlanIssueList::fieldRequested);
         const QList<Issue> issues = fixture.session.issuesForSettings({u"nodes"_s});
         QVERIFY(!issues.isEmpty());
-        const QList<QWidget *> rows = fixture.strip->findChildren<QWidget *>();
-        const auto row = std::ranges::find_if(rows, [&](const QWidget *widget) {
-            return widget->accessibleName() == issues.first().message;
-        });
-        QVERIFY(row != rows.end());
-        QTest::mouseClick(*row, Qt::LeftButton, {}, QPoint(3, 3));
-        QCOMPARE(activatedSpy.count(), 1);
-        QCOMPARE(activatedSpy.first().first().toString(), issues.first().where);
+        QVERIFY(fixture.isActive);
+        QVERIFY(fixture.list->accessibleDescription().contains(issues.first().message));
+        fixture.list->setFocus();
+        QTest::keyClick(fixture.window.windowHandle(), Qt::Key_Tab);
+        QTest::keyClick(fixture.window.windowHandle(), Qt::Key_Space);
+        QCOMPARE(requestSpy.count(), 1);
+        QCOMPARE(requestSpy.first().first().toString(), issues.first().where);
     }
 
-    void fixing_an_issue_from_the_issue_strip_is_one_undo_step()
+    void fixing_an_issue_from_the_issue_list_is_one_undo_step()
     {
-        IssueStripWindow fixture(0);
+        IssueListWindow fixture(0);
         fixture.session.update(u"x"_s,
                                [](ClusterPlan &plan) { plan.nodes[1].ip = plan.nodes[0].ip; });
-        QSignalSpy fixAppliedSpy(fixture.strip, &IssueStrip::fixApplied);
-        const QList<QPushButton *> fixButtons = fixture.strip->findChildren<QPushButton *>();
+        QSignalSpy fixAppliedSpy(fixture.list, &PlanIssueList::fixApplied);
+        const QList<QPushButton *> fixButtons =
+            fixture.list->findChildren<QPushButton *>(u"fixIssueButton"_s);
         QVERIFY(!fixButtons.isEmpty());
         const ClusterPlan planBefore = fixture.session.plan();
         QTest::mouseClick(fixButtons.first(), Qt::LeftButton);
@@ -274,15 +266,17 @@ private slots:
 
     void focus_moves_to_the_next_fix_after_applying_one()
     {
-        IssueStripWindow fixture(0);
+        IssueListWindow fixture(0);
         QVERIFY(fixture.isActive);
         fixture.session.update(u"x"_s, [](ClusterPlan &plan) {
             plan.nodes[1].database = plan.nodes[0].database;
             plan.nodes[3].database = plan.nodes[2].database;
         });
-        const auto fixButtons = [&] { return fixture.strip->findChildren<QPushButton *>(); };
+        const auto fixButtons = [&] {
+            return fixture.list->findChildren<QPushButton *>(u"fixIssueButton"_s);
+        };
         QCOMPARE(fixButtons().size(), 2);
-        QSignalSpy fixAppliedSpy(fixture.strip, &IssueStrip::fixApplied);
+        QSignalSpy fixAppliedSpy(fixture.list, &PlanIssueList::fixApplied);
         fixButtons().first()->setFocus();
         QTest::keyClick(fixture.window.windowHandle(), Qt::Key_Space);
         QTRY_COMPARE(fixButtons().size(), 1);

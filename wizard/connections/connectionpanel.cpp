@@ -2,12 +2,11 @@
 
 #include "connections/connectionrows.h"
 #include "plan/databases.h"
-#include "rules/rulefacts.h"
 #include "services/databases/databasefixes.h"
 #include "session/plansession.h"
 #include "steps/stepstatus.h"
 #include "widgets/controls.h"
-#include "widgets/helppanel.h"
+#include "widgets/planissuelist.h"
 #include "widgets/screenreader.h"
 
 #include <QClipboard>
@@ -138,29 +137,19 @@ QList<CheckRow> ConnectionPanel::issueRows()
         if (std::ranges::find(rows, issue.id, &CheckRow::id) != rows.end())
             continue;
         const int otherCount = int(std::ranges::count(issues, issue.id, &Issue::id)) - 1;
-        rows.append({issue.id, checkState(issue.severity),
-                     otherCount == 0
-                         ? issue.message
-                         : tr("%1 (and %n more)", nullptr, otherCount).arg(issue.message),
-                     withFixInstructions(issue.detail, issue.fix), issueActions(issue)});
+        rows.append(checkRowForIssue(issue, {issueAction(issue)}, *list()));
+        if (otherCount > 0)
+            rows.last().title = tr("%1 (and %n more)", nullptr, otherCount).arg(issue.message);
     }
     return rows;
 }
 
-QList<CheckAction> ConnectionPanel::issueActions(const Issue &issue)
+CheckAction ConnectionPanel::issueAction(const Issue &issue)
 {
-    QList<CheckAction> actions;
     if (issue.fix.apply)
-        actions.append(
-            {issue.fix.label, u"fixIssueButton"_s, [this, issue] { m_session.applyFix(issue); }});
-    else
-        actions.append({tr("Go to field"), u"goToFieldButton"_s,
-                        [this, planKey = issue.where] { emit fieldRequested(planKey); }});
-    if (const ProductFact *fact = documentationForRule(issue.id))
-        actions.append({tr("Why?"), u"whyButton"_s, [this, fact] {
-                            HelpPanel::open(*window(), fact->title).setMarkdown(fact->text);
-                        }});
-    return actions;
+        return {issue.fix.label, u"fixIssueButton"_s, [this, issue] { m_session.applyFix(issue); }};
+    return {tr("Go to field"), u"goToFieldButton"_s,
+            [this, planKey = issue.where] { emit fieldRequested(planKey); }};
 }
 
 QList<CheckRow> ConnectionPanel::testRows()

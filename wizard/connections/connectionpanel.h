@@ -43,7 +43,7 @@ private:
     void startOrStopTests();
     void refresh();
     QList<CheckRow> issueRows();
-    QList<CheckAction> issueActions(const Issue &issue);
+    CheckAction issueAction(const Issue &issue);
     QList<CheckRow> testRows();
     QList<CheckAction> problemActions(const ProbeReport &problem);
     CheckRow untestedRow() const;

@@ -122,7 +122,9 @@ void DeployTarget::addHandover(DeployResult &result, const RemainingWork &work, 
 {
     const QDir clusterFolder = QFileInfo(runbookPath).dir();
     for (const HandoverStep &step : handoverSteps(plan(), work, delivery)) {
-        BoxRow row{step.isDone() ? u"ok"_s : QString(), step.recipient, step.task};
+        CheckRow row{u"step%1"_s.arg(result.steps.size()),
+                     step.isDone() ? CheckRow::State::Passed : CheckRow::State::NotChecked,
+                     step.recipient, step.task};
         for (const QString &name : step.clusterFiles)
             row.chips.append({.text = name, .path = clusterFolder.filePath(name)});
         for (const QString &id : step.nodes)

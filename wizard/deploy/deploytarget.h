@@ -7,7 +7,6 @@
 #include "session/plansession.h"
 #include "support/progresscallbacks.h"
 #include "widgets/checklist.h"
-#include "widgets/rowbox.h"
 
 #include <QFutureWatcher>
 #include <QObject>
@@ -32,7 +31,7 @@ struct DeployResult {
     /// True if the nodes have got the password and the key that the user must now keep.
     bool isFirstDeployment = false;
     QString stepsHeading = {};
-    QList<BoxRow> steps = {};
+    QList<CheckRow> steps = {};
     std::optional<CheckAction> secondaryAction = {}; ///< The button beside the main button.
 };
 

@@ -17,7 +17,7 @@ ResultView::ResultView(PlanSession &session)
     : m_session(session),
       m_problems(new CheckList(u"resultProblems"_s, tr("Issues"))),
       m_stepsHeading(newHeading({}, 1.15)),
-      m_steps(new RowBox(u"resultSteps"_s, {})),
+      m_steps(new CheckList(u"resultSteps"_s, {}, CheckList::Appearance::Framed)),
       m_keepLabel(new QLabel),
       m_copyPasswordButton(newLinkButton(tr("Copy &password"), u"copyAdminPasswordButton"_s)),
       m_keepSection(createKeepSection())
@@ -57,6 +57,7 @@ void ResultView::showResult(const DeployResult &result)
     m_stepsHeading->setVisible(!result.steps.isEmpty());
     m_steps->setAccessibleName(result.stepsHeading);
     m_steps->setRows(result.steps);
+    m_steps->setVisible(!result.steps.isEmpty());
     showWhatToKeep();
     m_keepSection->setVisible(result.isFirstDeployment && !m_keepLabel->text().isEmpty());
 }

@@ -9,7 +9,6 @@ namespace das {
 
 class CheckList;
 class PlanSession;
-class RowBox;
 struct DeployResult;
 
 /// Shows the end of a deployment: what is still missing, the next steps, and what the user keeps.
@@ -28,7 +27,7 @@ private:
     PlanSession &m_session;
     CheckList *m_problems;
     QLabel *m_stepsHeading;
-    RowBox *m_steps;
+    CheckList *m_steps;
     QLabel *m_keepLabel;
     QPushButton *m_copyPasswordButton;
     QWidget *m_keepSection;

@@ -317,10 +317,14 @@ void SshDeployTarget::finishCompleted(const DeploymentResult &deployment)
     DeployResult result = resultForOutcome(deployment.outcome);
     result.isFirstDeployment = !hasDeployedNodes(m_confirmedReview);
     result.stepsHeading = tr("What was done, and what comes next");
-    result.steps = {{u"ok"_s, tr("%n nodes have the settings of the plan", nullptr, count())}};
+    result.steps = {{u"deployed"_s, CheckRow::State::Passed,
+                     tr("%n nodes have the settings of the plan", nullptr, count())}};
     if (deployment.outcome.severity != Outcome::Severity::Success)
-        result.steps.append({{}, tr("Read the issues and their remedies on the Cluster page")});
-    result.steps.append({{}, tr("Send a test event on the Cluster page")});
+        result.steps.append(
+            {.id = u"readIssues"_s,
+             .title = tr("Read the issues and their remedies on the Cluster page")});
+    result.steps.append(
+        {.id = u"sendEvent"_s, .title = tr("Send a test event on the Cluster page")});
     emit finished(DeployPhase::Written, result);
 }
 

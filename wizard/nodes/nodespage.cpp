@@ -9,7 +9,6 @@
 #include "widgets/controls.h"
 #include "widgets/emptystate.h"
 #include "widgets/form.h"
-#include "widgets/issuestrip.h"
 #include "widgets/secondarylabel.h"
 
 #include <QHBoxLayout>
@@ -37,7 +36,7 @@ NodesPage::NodesPage(PlanSession &session)
     buildEmptyTablePlaceholder();
     // Also list the issues of the deployment pattern, such as too few nodes for high
     // availability, because the user adds and removes nodes on this page.
-    body()->addWidget(newIssueStrip({u"nodes"_s, u"pattern"_s}, u"nodesFindings"_s));
+    addIssueList({u"nodes"_s, u"pattern"_s}, u"nodesFindings"_s);
 
     addAccessPanel();
     m_form = addForm();

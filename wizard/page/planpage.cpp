@@ -5,9 +5,9 @@
 #include "steps/stepnames.h"
 #include "widgets/controls.h"
 #include "widgets/form.h"
-#include "widgets/issuestrip.h"
 #include "widgets/pagebody.h"
 #include "widgets/passwordfield.h"
+#include "widgets/planissuelist.h"
 #include "widgets/screenreader.h"
 #include "widgets/secondarylabel.h"
 #include "widgets/wrappingrow.h"
@@ -167,14 +167,12 @@ ConnectionPanel *PlanPage::addConnectionPanel(const QStringList &probeNames)
     return m_connectionPanel;
 }
 
-IssueStrip *PlanPage::newIssueStrip(const QStringList &settingPathPrefixes,
-                                    const QString &objectName)
+void PlanPage::addIssueList(const QStringList &settingPathPrefixes, const QString &objectName)
 {
-    auto *issueStrip = new IssueStrip(m_session, settingPathPrefixes, this);
-    issueStrip->setObjectName(objectName);
-    connect(issueStrip, &IssueStrip::issueActivated, this, &PlanPage::focusField);
-    connect(issueStrip, &IssueStrip::fixApplied, this, &PlanPage::focusField);
-    return issueStrip;
+    auto *issueList = new PlanIssueList(m_session, settingPathPrefixes, objectName, this);
+    connect(issueList, &PlanIssueList::fieldRequested, this, &PlanPage::goToFieldRequested);
+    connect(issueList, &PlanIssueList::fixApplied, this, &PlanPage::focusField);
+    m_bodyLayout->addWidget(issueList);
 }
 
 void PlanPage::keyPressEvent(QKeyEvent *event)

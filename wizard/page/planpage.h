@@ -20,7 +20,6 @@ class QVBoxLayout;
 namespace das {
 
 class ConnectionPanel;
-class IssueStrip;
 class Form;
 
 /// A page of the wizard. A page shows part of the session's plan and changes it through
@@ -52,8 +51,8 @@ class Form;
 ///         Form *m_form = nullptr;
 ///     };
 ///
-/// A page with a table adds the table to body() with a stretch factor of 1, adds an IssueStrip
-/// below it, and overrides focusField().
+/// A page with a table adds the table to body() with a stretch factor of 1, calls addIssueList(),
+/// and overrides focusField().
 class PlanPage : public QWidget {
     Q_OBJECT
 
@@ -154,10 +153,9 @@ protected:
     /// Places the panel for the connection tests `probeNames` beside the form, which must be
     /// complete and the last widget of body().
     ConnectionPanel *addConnectionPanel(const QStringList &probeNames);
-    /// Creates a widget that lists the validation issues of some settings. For example, the prefix
-    /// "nodes" selects the issues of "nodes/1/port". Clicking an issue focuses the affected field.
-    /// The caller must add the widget to a layout.
-    IssueStrip *newIssueStrip(const QStringList &settingPathPrefixes, const QString &objectName);
+    /// Adds a list of the validation issues of some settings to body(). For example, the prefix
+    /// "nodes" selects the issues of "nodes/1/port".
+    void addIssueList(const QStringList &settingPathPrefixes, const QString &objectName);
 
     /// Starts the connection tests when the user presses Enter in a password field. Once all tests
     /// have passed, Enter has its normal effect.

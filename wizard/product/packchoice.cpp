@@ -238,7 +238,7 @@ QList<Issue> PackChoice::packIssues() const
 {
     QList<Issue> packIssues = m_session.issuesForSettings({u"source"_s});
     // Remove the issue "pack.product", which says that the zip file contains a different product
-    // version than the plan expects. PackView already shows this mismatch in its own panel.
+    // version than the plan expects. PackView already shows this mismatch in its own row.
     packIssues.removeIf([](const Issue &issue) { return issue.id == "pack.product"_L1; });
     return packIssues;
 }

@@ -2,105 +2,97 @@
 
 #include "profile/profilecatalog.h"
 #include "widgets/controls.h"
-#include "widgets/issuepanel.h"
+#include "widgets/planissuelist.h"
 #include "widgets/screenreader.h"
 #include "widgets/stateicon.h"
 
+#include <QBoxLayout>
 #include <QFileInfo>
 #include <QLabel>
-#include <QPushButton>
-#include <QVBoxLayout>
 
 namespace das {
 
-PackView::PackView(QWidget *parent) : QWidget(parent)
+PackView::PackView(QWidget *parent)
+    : QWidget(parent),
+      m_icon(new StateIcon),
+      m_label(new QLabel),
+      m_issues(new CheckList(u"packIssues"_s, tr("Issues"), CheckList::Appearance::Wide))
 {
-    auto *layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, Grid(this).lines(3.0 / 5), 0, 0);
+    m_label->setObjectName(u"packStatus"_s);
+    m_label->setTextFormat(Qt::PlainText);
+    auto *column = newLayout<QVBoxLayout>(this);
+    column->setContentsMargins(0, Grid(this).lines(3.0 / 5), 0, 0);
+    auto *statusLine = newLayout<QHBoxLayout>();
+    statusLine->addWidget(m_icon, 0, Qt::AlignTop);
+    statusLine->addWidget(m_label, 1);
+    column->addLayout(statusLine);
+    column->addWidget(m_issues);
     clear();
+}
+
+void PackView::clear()
+{
+    display({}, {}, {});
 }
 
 void PackView::showReadingPackMessage(const QString &path)
 {
-    clear();
-    addLabelWithIcon(u"running"_s, tr("Reading %1").arg(QFileInfo(path).fileName()));
+    display(u"running"_s, tr("Reading %1").arg(QFileInfo(path).fileName()), {});
 }
 
 void PackView::showInspection(const PackInspection &inspection, const QString &planProductId,
                               const QList<Issue> &packIssues)
 {
-    clear();
-    const ProductProfile *profile = inspection.profile;
-    if (profile == nullptr) {
-        addUnrecognisedPackPanel(inspection);
-        setAccessibleName(inspection.problem.message);
-    } else {
+    if (const ProductProfile *profile = inspection.profile) {
+        QList<CheckRow> rows;
         if (planProductId != profile->id)
-            addVersionMismatchPanel(*profile, planProductId);
-        addLabelWithIcon(u"ok"_s,
-                         productNameWithoutVersion(*profile) + u' ' + productVersion(*profile))
-            ->setObjectName(u"recognisedTitle"_s);
-        for (const Issue &packIssue : packIssues)
-            m_layout->addWidget(new IssuePanel(packIssue));
+            rows.append(versionMismatchRow(*profile, planProductId));
+        for (const Issue &issue : packIssues) {
+            rows.append(checkRowForIssue(issue, {}, *m_issues));
+            rows.last().id += QString::number(rows.size());
+        }
+        display(u"ok"_s, productNameWithoutVersion(*profile) + u' ' + productVersion(*profile),
+                rows);
         setAccessibleName(tr("%1 detected").arg(profile->title));
+    } else {
+        display({}, {}, {unrecognisedPackRow(inspection)});
+        setAccessibleName(inspection.problem.message);
     }
     announce(*this, accessibleName());
 }
 
-void PackView::clear()
+void PackView::display(const QString &iconName, const QString &status, const QList<CheckRow> &rows)
 {
-    if (m_content != nullptr) {
-        m_content->hide();
-        // Use deleteLater(), because this code may run in the click handler of a button that is
-        // inside m_content.
-        m_content->deleteLater();
-    }
-    m_content = new QWidget;
-    m_layout = newLayout<QVBoxLayout>(m_content);
-    layout()->addWidget(m_content);
+    m_icon->setIcon(iconName);
+    m_icon->setHidden(status.isEmpty());
+    m_label->setText(status);
+    m_label->setHidden(status.isEmpty());
+    m_issues->setRows(rows);
+    m_issues->setHidden(rows.isEmpty());
 }
 
-void PackView::addUnrecognisedPackPanel(const PackInspection &inspection)
+CheckRow PackView::unrecognisedPackRow(const PackInspection &inspection)
 {
-    m_layout->addWidget(new IssuePanel(inspection.problem));
-    for (const QString &id : inspection.candidateProductIds) {
-        QPushButton *productButton = newButton(profileById(id)->title, u"choose-"_s + id);
-        connect(
-            productButton, &QPushButton::clicked, this, [this, id] { emit productChosen(id); },
-            Qt::QueuedConnection);
-        m_layout->addWidget(productButton, 0, Qt::AlignLeft);
-    }
+    // All versions are links, because a button would seem to recommend the first one.
+    QList<CheckAction> versions;
+    for (const QString &id : inspection.candidateProductIds)
+        versions.append({profileById(id)->title, u"choose-"_s + id,
+                         [this, id] { emit productChosen(id); }, true});
+    return checkRowForIssue(inspection.problem, versions, *m_issues);
 }
 
-void PackView::addVersionMismatchPanel(const ProductProfile &packProfile,
-                                       const QString &planProductId)
+CheckRow PackView::versionMismatchRow(const ProductProfile &packProfile,
+                                      const QString &planProductId)
 {
     const ProductProfile *planProfile = profileById(planProductId);
-    auto *versionMismatchPanel = new IssuePanel(
-        {.id = {},
-         .message = tr("The plan is for %1, but the pack is %2")
-                        .arg(planProfile != nullptr ? planProfile->title : planProductId,
-                             packProfile.title),
-         .detail = tr("Choose another pack, or change the version in the plan."),
-         .fix = {tr("&Use %1").arg(packProfile.title),
-                 [id = packProfile.id](ClusterPlan &plan) { plan.product = id; }}});
-    versionMismatchPanel->fixButton()->setObjectName(u"useProductButton"_s);
-    connect(
-        versionMismatchPanel->fixButton(), &QPushButton::clicked, this,
-        [this, id = packProfile.id] { emit productChosen(id); }, Qt::QueuedConnection);
-    m_layout->addWidget(versionMismatchPanel);
-}
-
-QLabel *PackView::addLabelWithIcon(const QString &iconName, const QString &text)
-{
-    auto *label = new QLabel(text);
-    label->setTextFormat(Qt::PlainText);
-    auto *row = newLayout<QHBoxLayout>();
-    row->addWidget(new StateIcon(iconName), 0, Qt::AlignTop);
-    row->addWidget(label);
-    row->addStretch();
-    m_layout->addLayout(row);
-    return label;
+    return {
+        u"versionMismatch"_s,
+        CheckRow::State::Error,
+        tr("The plan is for %1, but the pack is %2")
+            .arg(planProfile != nullptr ? planProfile->title : planProductId, packProfile.title),
+        tr("Choose another pack, or change the version in the plan."),
+        {{tr("&Use %1").arg(packProfile.title), u"useProductButton"_s,
+          [this, id = packProfile.id] { emit productChosen(id); }}}};
 }
 
 } // namespace das

@@ -1,13 +1,15 @@
 #pragma once
 
 #include "product/packinspection.h"
+#include "widgets/checklist.h"
 
 #include <QWidget>
 
 class QLabel;
-class QVBoxLayout;
 
 namespace das {
+
+class StateIcon;
 
 /// Shows the detected product of the chosen pack, or the reason why the pack is unusable.
 class PackView : public QWidget {
@@ -29,14 +31,16 @@ signals:
     void productChosen(const QString &id);
 
 private:
-    /// Adds a panel that explains why the pack is not recognised, and a button for each product
+    /// Shows the line `status` with its icon, unless it is empty, and `rows` below it.
+    void display(const QString &iconName, const QString &status, const QList<CheckRow> &rows);
+    /// Returns a row that explains why the pack is not recognised, with a link for each product
     /// version that the pack could be.
-    void addUnrecognisedPackPanel(const PackInspection &inspection);
-    void addVersionMismatchPanel(const ProductProfile &packProfile, const QString &planProductId);
-    QLabel *addLabelWithIcon(const QString &iconName, const QString &text);
+    CheckRow unrecognisedPackRow(const PackInspection &inspection);
+    CheckRow versionMismatchRow(const ProductProfile &packProfile, const QString &planProductId);
 
-    QWidget *m_content = nullptr; ///< The container of all child widgets; clear() replaces it.
-    QVBoxLayout *m_layout = nullptr;
+    StateIcon *m_icon;
+    QLabel *m_label;
+    CheckList *m_issues;
 };
 
 } // namespace das

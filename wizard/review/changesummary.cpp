@@ -7,8 +7,8 @@
 #include "session/plansession.h"
 #include "steps/stepnames.h"
 #include "support/text.h"
+#include "widgets/checklist.h"
 #include "widgets/controls.h"
-#include "widgets/rowbox.h"
 #include "widgets/stateicon.h"
 #include "widgets/wrappingcheckbox.h"
 
@@ -48,13 +48,16 @@ QString iconForSetting(const QString &key)
     return iconByStep.value(stepForPlanKey(key), u"file"_s);
 }
 
-QList<BoxRow> rowsOfChanges(const Review &review)
+QList<CheckRow> rowsOfChanges(const Review &review)
 {
-    QList<BoxRow> rows;
+    QList<CheckRow> rows;
+    const auto addRow = [&rows](const QString &iconName, const QString &text) {
+        rows.append({.id = u"change%1"_s.arg(rows.size()), .title = text, .icon = iconName});
+    };
     for (const SettingChange &setting : review.settings)
-        rows.append({iconForSetting(setting.key), setting.text()});
+        addRow(iconForSetting(setting.key), setting.text());
     for (const QString &text : describeChangesWithoutStoredPlan(review))
-        rows.append({u"file"_s, text});
+        addRow(u"file"_s, text);
     return rows;
 }
 
@@ -89,7 +92,7 @@ QString restartOrderText(const Review &review)
 
 ChangeSummary::ChangeSummary(PlanSession &session)
     : m_session(session),
-      m_changes(new RowBox(u"reviewChanges"_s, tr("Changes"))),
+      m_changes(new CheckList(u"reviewChanges"_s, tr("Changes"), CheckList::Appearance::Framed)),
       m_consequencesHeading(newHeading(tr("What will happen"), 1.15)),
       m_restartLabel(newWrappedLabel(u"restartText"_s)),
       m_restartOrder(new ChipRow),
@@ -132,6 +135,7 @@ QWidget *ChangeSummary::createLossBox()
 void ChangeSummary::showReview(const Review &review)
 {
     m_changes->setRows(rowsOfChanges(review));
+    m_changes->setVisible(!m_changes->rows().isEmpty());
     showConsequences(review);
     showLosses(review);
 }

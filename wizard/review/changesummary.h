@@ -7,10 +7,10 @@ class QLabel;
 
 namespace das {
 
+class CheckList;
 class ChipRow;
 class PlanSession;
 class ReviewSummaryView;
-class RowBox;
 struct Review;
 
 /// Shows what a deployment will change on nodes that are deployed already, in which order their
@@ -29,7 +29,7 @@ private:
     void showLosses(const Review &review);
 
     PlanSession &m_session;
-    RowBox *m_changes;
+    CheckList *m_changes;
     QLabel *m_consequencesHeading;
     QLabel *m_restartLabel;
     ChipRow *m_restartOrder;

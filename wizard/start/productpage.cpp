@@ -11,7 +11,6 @@
 #include "widgets/choicecard.h"
 #include "widgets/controls.h"
 #include "widgets/fieldhelp.h"
-#include "widgets/issuestrip.h"
 #include "widgets/panel.h"
 #include "widgets/secondarylabel.h"
 
@@ -148,7 +147,7 @@ void ProductPage::addDeferredWidgets()
     if (m_productChoice != nullptr || session().isValidationDeferred())
         return;
     delete body()->takeAt(body()->count() - 1);
-    body()->addWidget(newIssueStrip({u"product"_s, u"pattern"_s}, u"startFindings"_s));
+    addIssueList({u"product"_s, u"pattern"_s}, u"startFindings"_s);
     body()->addSpacing(Grid(this).lines(1.0 / 2));
     addImportPanel();
     body()->addStretch(1);

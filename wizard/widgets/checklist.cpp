@@ -38,7 +38,11 @@ QString spokenText(const CheckRow &row)
         title = CheckList::tr("Warning: %1").arg(title);
     else if (row.state == State::Error)
         title = CheckList::tr("Error: %1").arg(title);
-    return (withFullStop(title) + u' ' + row.detail).trimmed();
+    QStringList sentences{withFullStop(title), row.detail};
+    for (const Chip &chip : row.chips)
+        sentences.append(withFullStop(chip.text));
+    sentences.removeAll({});
+    return sentences.join(u' ');
 }
 
 } // namespace
@@ -71,11 +75,20 @@ QString checkIconName(CheckRow::State state)
 
 class CheckList::RowWidget : public QWidget {
 public:
-    explicit RowWidget(CheckList *list) : QWidget(list)
+    explicit RowWidget(CheckList *list)
+        : QWidget(list),
+          m_isFramed(list->m_appearance == Appearance::Framed),
+          m_isWide(list->m_appearance == Appearance::Wide)
     {
-        auto *layout = newLayout<QHBoxLayout>(this, 4.0 / 9);
-        layout->addWidget(m_icon, 0, Qt::AlignTop);
-        layout->addLayout(m_column, 1);
+        auto *layout = newLayout<QHBoxLayout>(this, m_isFramed ? 3.0 / 4 : 4.0 / 9);
+        layout->addWidget(m_icon, 0, m_isFramed ? Qt::AlignVCenter : Qt::AlignTop);
+        layout->addLayout(m_column, 3);
+        layout->addWidget(m_chips, 2);
+        if (m_isFramed) {
+            m_icon->setAlignedToFirstLine(false);
+            m_icon->setIconSize(Grid(this).lines(5.0 / 4));
+            m_column->setAlignment(Qt::AlignVCenter); // The chips can make the row taller.
+        }
         m_title->setUsesSecondaryColour(false);
         for (SecondaryLabel *label : {m_title, m_detail}) {
             // A long path must not widen the list.
@@ -89,10 +102,14 @@ public:
         m_detail->setTextInteractionFlags(Qt::TextSelectableByMouse);
         m_detail->setFocusPolicy(Qt::NoFocus);
         m_buttonLayout->setAlignment(Qt::AlignLeading);
-        m_column->addLayout(m_buttonLayout);
+        if (m_isWide)
+            layout->addLayout(m_buttonLayout);
+        else
+            m_column->addLayout(m_buttonLayout);
     }
 
-    void display(const CheckRow &row)
+    /// Shows `row`, with `number` in place of its icon unless that is 0.
+    void display(const CheckRow &row, int number)
     {
         if (row.field != m_row.field) {
             releaseField();
@@ -102,18 +119,24 @@ public:
             }
         }
         m_row = row;
+        m_number = number;
         setObjectName(row.id);
         setAccessibleName(spokenText(row));
         const Grid grid(this);
-        const int margin = grid.lines(row.isProblem() ? 4.0 / 9 : 1.0 / 6);
-        setContentsMargins(grid.lines(4.0 / 9), margin, grid.lines(4.0 / 9), margin);
-        m_icon->setIcon(checkIconName(row.state));
-        m_title->setFont(scaledFont(font(), 1, row.isProblem() ? QFont::DemiBold : QFont::Normal));
+        const int margin = grid.lines(row.isProblem() || m_isFramed ? 4.0 / 9 : 1.0 / 6);
+        const int sideMargin = grid.lines(m_isFramed ? 3.0 / 4 : 4.0 / 9);
+        setContentsMargins(sideMargin, margin, sideMargin, margin);
+        const QString iconName = row.icon.isEmpty() ? checkIconName(row.state) : row.icon;
+        m_icon->setIcon(number == 0 ? iconName : QString());
+        const bool isBold = row.isProblem() || m_isFramed;
+        m_title->setFont(scaledFont(font(), 1, isBold ? QFont::DemiBold : QFont::Normal));
         m_title->setText(row.title);
         m_detail->setUsesSecondaryColour(!row.isProblem());
-        m_detail->setFontScale(row.isProblem() ? 1 : 0.92);
+        m_detail->setFontScale(isBold ? 1 : 0.92);
         m_detail->setText(row.detail);
         m_detail->setHidden(row.detail.isEmpty());
+        m_chips->setChips(row.chips);
+        m_chips->setHidden(row.chips.isEmpty());
         displayActions();
         update();
     }
@@ -144,6 +167,8 @@ public:
 protected:
     void paintEvent(QPaintEvent * /*event*/) override
     {
+        if (m_number > 0)
+            paintNumber();
         if (!m_row.isProblem())
             return;
         const Severity severity = m_row.state == State::Error ? Severity::Error : Severity::Warning;
@@ -151,6 +176,17 @@ protected:
     }
 
 private:
+    void paintNumber()
+    {
+        QPainter painter(this);
+        painter.setRenderHint(QPainter::Antialiasing);
+        painter.setPen(outlineColour(palette()));
+        painter.drawEllipse(QRectF(m_icon->geometry()).adjusted(0.5, 0.5, -0.5, -0.5));
+        painter.setPen(secondaryTextColour(palette()));
+        painter.setFont(scaledFont(font(), 0.9));
+        painter.drawText(m_icon->geometry(), Qt::AlignCenter, QString::number(m_number));
+    }
+
     void displayActions()
     {
         while (m_buttons.size() > m_row.actions.size())
@@ -161,11 +197,10 @@ private:
             setFixButtonText(*m_buttons[i], m_row.actions[i].text);
             m_buttons[i]->setObjectName(m_row.actions[i].objectName);
             m_buttons[i]->setAccessibleDescription(m_row.title);
-            m_buttons[i]->setFlat(i > 0 || !m_row.isProblem());
+            m_buttons[i]->setFlat(i > 0 || !m_row.isProblem() || m_row.actions[i].isLink);
         }
-        const bool hasOutlinedButton = m_row.isProblem() && !m_buttons.isEmpty();
-        m_buttonLayout->setContentsMargins(0, hasOutlinedButton ? Grid(this).lines(1.0 / 4) : 0, 0,
-                                           0);
+        const bool needsGap = !m_isWide && !m_buttons.isEmpty() && !m_buttons.first()->isFlat();
+        m_buttonLayout->setContentsMargins(0, needsGap ? Grid(this).lines(1.0 / 4) : 0, 0, 0);
     }
 
     void addButton()
@@ -181,17 +216,25 @@ private:
         m_buttons.append(button);
     }
 
+    bool m_isFramed;
+    bool m_isWide;
     CheckRow m_row;
+    int m_number = 0;
     StateIcon *m_icon = new StateIcon;
     SecondaryLabel *m_title = new SecondaryLabel;
     SecondaryLabel *m_detail = new SecondaryLabel;
+    ChipRow *m_chips = new ChipRow;
     QVBoxLayout *m_column = newLayout<QVBoxLayout>(nullptr, 1.0 / 12);
-    WrappingRow *m_buttonLayout = new WrappingRow(1.0 / 4);
+    QBoxLayout *m_buttonLayout =
+        m_isWide ? static_cast<QBoxLayout *>(newLayout<QHBoxLayout>(nullptr, 1.0 / 4))
+                 : new WrappingRow(1.0 / 4);
     QList<QPushButton *> m_buttons;
 };
 
-CheckList::CheckList(const QString &objectName, const QString &accessibleName)
-    : m_layout(newLayout<QVBoxLayout>(this, 1.0 / 4))
+CheckList::CheckList(const QString &objectName, const QString &accessibleName,
+                     Appearance appearance)
+    : m_appearance(appearance),
+      m_layout(newLayout<QVBoxLayout>(this, appearance == Appearance::Framed ? 0 : 1.0 / 4))
 {
     setObjectName(objectName);
     setAccessibleName(accessibleName);
@@ -206,13 +249,17 @@ void CheckList::setRows(const QList<CheckRow> &rows)
     QHash<QString, RowWidget *> unusedWidgets = std::exchange(m_rowWidgets, {});
     QStringList spokenRows;
     QWidget *previousTabStop = this;
+    int stepCount = 0;
     for (int i = 0; const CheckRow &row : std::as_const(m_rows)) {
         RowWidget *widget = unusedWidgets.take(row.id);
         if (widget == nullptr)
             widget = new RowWidget(this);
         Q_ASSERT(!m_rowWidgets.contains(row.id));
         m_rowWidgets.insert(row.id, widget);
-        widget->display(row);
+        const bool isStep = m_appearance == Appearance::Framed && row.state == State::NotChecked &&
+                            row.icon.isEmpty();
+        stepCount += isStep ? 1 : 0;
+        widget->display(row, isStep ? stepCount : 0);
         if (m_layout->indexOf(widget) != i) {
             m_layout->removeWidget(widget);
             m_layout->insertWidget(i, widget);
@@ -234,10 +281,16 @@ void CheckList::setRows(const QList<CheckRow> &rows)
 
 void CheckList::paintEvent(QPaintEvent * /*event*/)
 {
-    if (!hasFocus() || !window()->testAttribute(Qt::WA_KeyboardFocusChange))
-        return;
+    const bool showsFocus = hasFocus() && window()->testAttribute(Qt::WA_KeyboardFocusChange);
     QPainter painter(this);
-    paintCard(painter, *this, rect(), Qt::transparent, true);
+    if (m_appearance == Appearance::Framed) {
+        paintCard(painter, *this, rect(), palette().color(QPalette::Base), showsFocus);
+        for (int i = 1; i < m_layout->count(); ++i)
+            painter.fillRect(1, m_layout->itemAt(i)->geometry().top(), width() - 2, 1,
+                             hairlineColour(palette()));
+    } else if (showsFocus) {
+        paintCard(painter, *this, rect(), Qt::transparent, true);
+    }
 }
 
 CheckPanel::CheckPanel(const QString &title, const QString &objectName, QPushButton *button)

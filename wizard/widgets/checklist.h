@@ -1,6 +1,7 @@
 #pragma once
 
 #include "plan/issue.h"
+#include "widgets/chiprow.h"
 
 #include <QWidget>
 
@@ -18,6 +19,7 @@ struct CheckAction {
     QString text;
     QString objectName;
     std::function<void()> trigger;
+    bool isLink = false; ///< True for a link even where the row would have a button.
 };
 
 /// One result in a CheckList.
@@ -36,6 +38,10 @@ struct CheckRow {
     /// An input widget to show below the text, such as a password field. The list becomes its
     /// parent, and hides it while no row refers to it.
     QWidget *field = nullptr;
+    /// The name of an icon in resources/icons that replaces the icon of the state.
+    QString icon = {};
+    /// The files or nodes that the row concerns, which are shown beside the text.
+    QList<Chip> chips = {};
 
     bool isProblem() const { return state == State::Warning || state == State::Error; }
 };
@@ -50,7 +56,16 @@ class CheckList : public QWidget {
     Q_OBJECT
 
 public:
-    CheckList(const QString &objectName, const QString &accessibleName);
+    enum class Appearance : quint8 {
+        Narrow, ///< The buttons of a row are below its text.
+        Wide,   ///< The buttons of a row are beside its text.
+        /// The list has a frame, and lines between its rows. The rows that have the state
+        /// NotChecked and no icon are steps that remain to be done, and are numbered.
+        Framed,
+    };
+
+    CheckList(const QString &objectName, const QString &accessibleName,
+              Appearance appearance = Appearance::Narrow);
 
     /// Shows `rows` in their order. A row whose ID was already shown keeps its widgets, so that an
     /// arriving result takes neither the focus nor a click from the user.
@@ -63,6 +78,7 @@ protected:
 private:
     class RowWidget;
 
+    Appearance m_appearance;
     QList<CheckRow> m_rows;
     QHash<QString, RowWidget *> m_rowWidgets; ///< The widget of each row, by the row's ID.
     QVBoxLayout *m_layout;
