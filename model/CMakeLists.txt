@@ -311,7 +311,6 @@ target_link_libraries(das_cluster
 
 das_add_model_library(deploy
     batches.cpp
-    catchup.cpp
     changephases.cpp
     clones.cpp
     comparephase.cpp
@@ -337,6 +336,7 @@ das_add_model_library(deploy
     runidentity.cpp
     schedule.cpp
     schedulebuilder.cpp
+    secretdifferences.cpp
     serverphases.cpp
     serverschedule.cpp
     signinphase.cpp

@@ -11004,10 +11004,6 @@
         <translation>لديها معرّف عقدة الفهرس الخاص بـ %1، وستحصل على معرّف خاص بها</translation>
     </message>
     <message>
-        <source>It gets these passwords, which the other nodes have: %1</source>
-        <translation>تحصل على كلمات المرور هذه الموجودة لدى العقد الأخرى: %1</translation>
-    </message>
-    <message>
         <source>It also gets these files of %1, which no deployment is known to have written in this form: %2</source>
         <translation>تحصل أيضًا على هذه الملفات من %1، ولا يُعرف أن أي عملية نشر كتبتها بهذه الصورة: %2</translation>
     </message>
@@ -11110,14 +11106,6 @@
     <message>
         <source>%1 has missed the undo of a change of the key or the certificate. Run the undo again first</source>
         <translation>فات %1 التراجعُ عن تغيير في المفتاح أو الشهادة. نفّذ التراجع مجددًا أولًا</translation>
-    </message>
-    <message>
-        <source>The nodes have different values for %1 (%2), and keep them. To give all the same one, deploy with that password.</source>
-        <translation>للعقد قيم مختلفة لـ %1 (%2)، وستحتفظ بها. لتوحيدها، انشر مع كلمة المرور تلك.</translation>
-    </message>
-    <message>
-        <source>Another node reports newer passwords, but too few confirm them, so they must be entered: %1</source>
-        <translation>تبلّغ عقدة أخرى عن كلمات مرور أحدث، لكن ما يؤكدها من العقد قليل، لذا يجب إدخالها: %1</translation>
     </message>
     <message>
         <source>No file confirms these values, which a deployment applies to every host: %1</source>
@@ -12720,6 +12708,22 @@
     <message>
         <source>Tables are missing</source>
         <translation>الجداول مفقودة</translation>
+    </message>
+    <message>
+        <source>A node that has missed a deployment keeps its passwords, unless you enter others.</source>
+        <translation>تحتفظ العقدة التي فاتها نشرٌ بكلمات مرورها ما لم تُدخل غيرها.</translation>
+    </message>
+    <message>
+        <source>The nodes will have different values for %1 (%2).</source>
+        <translation>ستكون للعقد قيم مختلفة لـ %1 (%2).</translation>
+    </message>
+    <message>
+        <source>To give all nodes the same password, deploy once with the current one in --secrets FILE.</source>
+        <translation>لتوحيد كلمة المرور على كل العقد، انشر مرة واحدة مع كلمة المرور الحالية في --secrets FILE.</translation>
+    </message>
+    <message>
+        <source>To give all nodes the same password, enter the current one and deploy. Enter the administrator&apos;s on the Security page, and any other under &quot;Change password&quot; on the Review page.</source>
+        <translation>لتوحيد كلمة المرور على كل العقد، أدخل الحالية ثم انشر. أدخل كلمة مرور المسؤول في صفحة الأمان، وغيرها عبر &quot;تغيير كلمة المرور&quot; في صفحة المراجعة.</translation>
     </message>
 </context>
 <context>

@@ -10860,10 +10860,6 @@
         <translation>Er hat die Indexknoten-ID von %1 und erhält eine eigene</translation>
     </message>
     <message>
-        <source>It gets these passwords, which the other nodes have: %1</source>
-        <translation>Er erhält diese Passwörter, die die anderen Knoten haben: %1</translation>
-    </message>
-    <message>
         <source>It also gets these files of %1, which no deployment is known to have written in this form: %2</source>
         <translation>Er erhält auch diese Dateien von %1, die in dieser Form keine bekannte Bereitstellung geschrieben hat: %2</translation>
     </message>
@@ -10966,14 +10962,6 @@
     <message>
         <source>%1 has missed the undo of a change of the key or the certificate. Run the undo again first</source>
         <translation>%1 hat das Rückgängigmachen einer Änderung des Schlüssels oder des Zertifikats verpasst. Machen Sie sie zuerst erneut rückgängig</translation>
-    </message>
-    <message>
-        <source>The nodes have different values for %1 (%2), and keep them. To give all the same one, deploy with that password.</source>
-        <translation>Die Knoten haben verschiedene Werte für %1 (%2) und behalten sie. Damit alle denselben erhalten, stellen Sie mit diesem Passwort bereit.</translation>
-    </message>
-    <message>
-        <source>Another node reports newer passwords, but too few confirm them, so they must be entered: %1</source>
-        <translation>Ein anderer Knoten meldet neuere Passwörter, aber zu wenige bestätigen sie; daher müssen sie eingegeben werden: %1</translation>
     </message>
     <message>
         <source>No file confirms these values, which a deployment applies to every host: %1</source>
@@ -12552,6 +12540,22 @@
     <message>
         <source>Tables are missing</source>
         <translation>Tabellen fehlen</translation>
+    </message>
+    <message>
+        <source>A node that has missed a deployment keeps its passwords, unless you enter others.</source>
+        <translation>Ein Knoten, der eine Bereitstellung verpasst hat, behält seine Passwörter, sofern Sie keine anderen eingeben.</translation>
+    </message>
+    <message>
+        <source>The nodes will have different values for %1 (%2).</source>
+        <translation>Die Knoten werden verschiedene Werte für %1 haben (%2).</translation>
+    </message>
+    <message>
+        <source>To give all nodes the same password, deploy once with the current one in --secrets FILE.</source>
+        <translation>Damit alle Knoten dasselbe Passwort erhalten, stellen Sie einmal mit dem aktuellen in --secrets FILE bereit.</translation>
+    </message>
+    <message>
+        <source>To give all nodes the same password, enter the current one and deploy. Enter the administrator&apos;s on the Security page, and any other under &quot;Change password&quot; on the Review page.</source>
+        <translation>Damit alle Knoten dasselbe Passwort erhalten, geben Sie das aktuelle ein und stellen Sie bereit. Geben Sie das des Administrators auf der Seite Sicherheit ein, jedes andere unter „Passwort ändern“ auf der Seite Überprüfung.</translation>
     </message>
 </context>
 <context>

@@ -10860,10 +10860,6 @@
         <translation>Tiene el ID de nodo de índice de %1 y recibe uno propio</translation>
     </message>
     <message>
-        <source>It gets these passwords, which the other nodes have: %1</source>
-        <translation>Recibe estas contraseñas, que tienen los demás nodos: %1</translation>
-    </message>
-    <message>
         <source>It also gets these files of %1, which no deployment is known to have written in this form: %2</source>
         <translation>También recibe estos archivos de %1, que ningún despliegue conocido escribió de esta forma: %2</translation>
     </message>
@@ -10966,14 +10962,6 @@
     <message>
         <source>%1 has missed the undo of a change of the key or the certificate. Run the undo again first</source>
         <translation>%1 no recibió la reversión de un cambio de la clave o del certificado. Vuelva a deshacerlo primero</translation>
-    </message>
-    <message>
-        <source>The nodes have different values for %1 (%2), and keep them. To give all the same one, deploy with that password.</source>
-        <translation>Los nodos tienen valores distintos para %1 (%2) y los conservan. Para darles el mismo a todos, despliegue con esa contraseña.</translation>
-    </message>
-    <message>
-        <source>Another node reports newer passwords, but too few confirm them, so they must be entered: %1</source>
-        <translation>Otro nodo informa de contraseñas más recientes, pero muy pocos las confirman, por lo que deben introducirse: %1</translation>
     </message>
     <message>
         <source>No file confirms these values, which a deployment applies to every host: %1</source>
@@ -12552,6 +12540,22 @@
     <message>
         <source>Tables are missing</source>
         <translation>Faltan las tablas</translation>
+    </message>
+    <message>
+        <source>A node that has missed a deployment keeps its passwords, unless you enter others.</source>
+        <translation>Un nodo que se ha perdido un despliegue conserva sus contraseñas, salvo que introduzca otras.</translation>
+    </message>
+    <message>
+        <source>The nodes will have different values for %1 (%2).</source>
+        <translation>Los nodos tendrán valores distintos para %1 (%2).</translation>
+    </message>
+    <message>
+        <source>To give all nodes the same password, deploy once with the current one in --secrets FILE.</source>
+        <translation>Para dar la misma contraseña a todos los nodos, despliegue una vez con la actual en --secrets FILE.</translation>
+    </message>
+    <message>
+        <source>To give all nodes the same password, enter the current one and deploy. Enter the administrator&apos;s on the Security page, and any other under &quot;Change password&quot; on the Review page.</source>
+        <translation>Para dar la misma contraseña a todos los nodos, introduzca la actual y despliegue. Introduzca la del administrador en la página Seguridad, y cualquier otra con «Cambiar contraseña» en la página Revisión.</translation>
     </message>
 </context>
 <context>

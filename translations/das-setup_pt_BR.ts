@@ -10860,10 +10860,6 @@
         <translation>Ele tem o ID de nó de índice de %1 e recebe um próprio</translation>
     </message>
     <message>
-        <source>It gets these passwords, which the other nodes have: %1</source>
-        <translation>Ele recebe estas senhas, que os outros nós têm: %1</translation>
-    </message>
-    <message>
         <source>It also gets these files of %1, which no deployment is known to have written in this form: %2</source>
         <translation>Ele também recebe estes arquivos de %1, que nenhuma implantação conhecida gravou nesta forma: %2</translation>
     </message>
@@ -10966,14 +10962,6 @@
     <message>
         <source>%1 has missed the undo of a change of the key or the certificate. Run the undo again first</source>
         <translation>%1 perdeu a reversão de uma alteração da chave ou do certificado. Desfaça-a novamente primeiro</translation>
-    </message>
-    <message>
-        <source>The nodes have different values for %1 (%2), and keep them. To give all the same one, deploy with that password.</source>
-        <translation>Os nós têm valores diferentes para %1 (%2) e os mantêm. Para dar o mesmo a todos, implante com essa senha.</translation>
-    </message>
-    <message>
-        <source>Another node reports newer passwords, but too few confirm them, so they must be entered: %1</source>
-        <translation>Outro nó informa senhas mais recentes, mas poucos as confirmam, portanto elas devem ser informadas: %1</translation>
     </message>
     <message>
         <source>No file confirms these values, which a deployment applies to every host: %1</source>
@@ -12552,6 +12540,22 @@
     <message>
         <source>Tables are missing</source>
         <translation>Faltam as tabelas</translation>
+    </message>
+    <message>
+        <source>A node that has missed a deployment keeps its passwords, unless you enter others.</source>
+        <translation>Um nó que perdeu uma implantação mantém suas senhas, a menos que você informe outras.</translation>
+    </message>
+    <message>
+        <source>The nodes will have different values for %1 (%2).</source>
+        <translation>Os nós terão valores diferentes para %1 (%2).</translation>
+    </message>
+    <message>
+        <source>To give all nodes the same password, deploy once with the current one in --secrets FILE.</source>
+        <translation>Para dar a mesma senha a todos os nós, implante uma vez com a atual em --secrets FILE.</translation>
+    </message>
+    <message>
+        <source>To give all nodes the same password, enter the current one and deploy. Enter the administrator&apos;s on the Security page, and any other under &quot;Change password&quot; on the Review page.</source>
+        <translation>Para dar a mesma senha a todos os nós, informe a atual e implante. Informe a do administrador na página Segurança, e qualquer outra em “Alterar senha” na página Revisão.</translation>
     </message>
 </context>
 <context>

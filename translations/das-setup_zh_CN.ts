@@ -10824,10 +10824,6 @@
         <translation>它具有 %1 的索引节点 ID，将获得自己的 ID</translation>
     </message>
     <message>
-        <source>It gets these passwords, which the other nodes have: %1</source>
-        <translation>它将获得其他节点已有的以下密码：%1</translation>
-    </message>
-    <message>
         <source>It also gets these files of %1, which no deployment is known to have written in this form: %2</source>
         <translation>它还将获得 %1 的以下文件，没有已知的部署以此形式写入过它们：%2</translation>
     </message>
@@ -10930,14 +10926,6 @@
     <message>
         <source>%1 has missed the undo of a change of the key or the certificate. Run the undo again first</source>
         <translation>%1 错过了对密钥或证书更改的撤销。请先再次撤销</translation>
-    </message>
-    <message>
-        <source>The nodes have different values for %1 (%2), and keep them. To give all the same one, deploy with that password.</source>
-        <translation>各节点的 %1 取值不同（%2），并将保持不变。要使其一致，请使用该密码进行部署。</translation>
-    </message>
-    <message>
-        <source>Another node reports newer passwords, but too few confirm them, so they must be entered: %1</source>
-        <translation>另一个节点报告了更新的密码，但确认的节点太少，因此必须输入：%1</translation>
     </message>
     <message>
         <source>No file confirms these values, which a deployment applies to every host: %1</source>
@@ -12510,6 +12498,22 @@
     <message>
         <source>Tables are missing</source>
         <translation>缺少表</translation>
+    </message>
+    <message>
+        <source>A node that has missed a deployment keeps its passwords, unless you enter others.</source>
+        <translation>错过部署的节点会保留其密码，除非您输入其他密码。</translation>
+    </message>
+    <message>
+        <source>The nodes will have different values for %1 (%2).</source>
+        <translation>各节点的 %1 取值将不同（%2）。</translation>
+    </message>
+    <message>
+        <source>To give all nodes the same password, deploy once with the current one in --secrets FILE.</source>
+        <translation>要使所有节点的密码一致，请在 --secrets FILE 中提供当前密码并部署一次。</translation>
+    </message>
+    <message>
+        <source>To give all nodes the same password, enter the current one and deploy. Enter the administrator&apos;s on the Security page, and any other under &quot;Change password&quot; on the Review page.</source>
+        <translation>要使所有节点的密码一致，请输入当前密码并部署。管理员密码请在“安全”页面输入，其他密码请通过“审阅”页面的“更改密码”输入。</translation>
     </message>
 </context>
 <context>

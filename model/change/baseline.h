@@ -30,9 +30,6 @@ struct Baseline {
     bool isForBundle = false;
     /// True if the hashes that the node has sent show that its files are not those of the pack.
     bool differsFromPack = false;
-    /// The passwords that the node gets because it has missed a deployment, by name. An empty value
-    /// stands for the password that the user enters.
-    Secrets missedPasswords = {};
     /// The paths of the deployed files that differ from the node's own record, and of the jars and
     /// keystores that no other deployed node has in this form.
     QStringList unconfirmedPaths = {};

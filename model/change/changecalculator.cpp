@@ -1,6 +1,5 @@
 #include "change/changecalculator.h"
 
-#include "change/adminpassword.h"
 #include "change/ownfiles.h"
 #include "change/peerfiles.h"
 #include "change/withdrawal.h"
@@ -53,36 +52,6 @@ Result<ChangeSet> changesWithPasswords(NodeChangeCalculator &calculator,
             changes.passwords = secrets.choice;
             return changes;
         });
-    });
-}
-
-/// Returns the result of `compute` for an input in which the `missed` passwords count as new ones.
-/// The other nodes already have these passwords, so the result announces no change of a password.
-Result<ChangeSet>
-withMissedPasswords(const DeploymentInput &input, const Secrets &missed,
-                    const std::function<Result<ChangeSet>(const DeploymentInput &)> &compute)
-{
-    if (missed.isEmpty())
-        return compute(input);
-    DeploymentInput completed = input;
-    QStringList missingNames;
-    for (const auto &[name, value] : missed.asKeyValueRange()) {
-        if (value.isEmpty() && !input.secrets.contains(name))
-            missingNames.append(name);
-        completed.secrets[name] =
-            value.isEmpty() ? input.secrets.value(name, kMissingPassword) : value;
-        completed.newPasswordNames.append(name);
-    }
-    return compute(completed).map([&](ChangeSet changes) {
-        const auto wasMissed = [&missed](const QString &name) { return missed.contains(name); };
-        changes.passwords.missingNames += missingNames;
-        changes.passwords.writtenNames.removeIf(wasMissed);
-        changes.effects.changedPasswordNames.removeIf(wasMissed);
-        if (!changes.effects.changedPasswordNames.contains(kDatabasePasswordName))
-            changes.effects.pathsWithOnlyNewPassword.clear();
-        if (wasMissed(kAdminPasswordName))
-            changes.notes.removeAll(adminPasswordChangeAdvice());
-        return changes;
     });
 }
 
@@ -219,12 +188,9 @@ Result<ChangeSet> ChangeCalculator::chooseStartAndCompute(const Baseline &baseli
                 (files.backups().isEmpty() && hasOriginalSettings(files.current(), m_profile)))
                 return changesOfNewNode(baseline, files);
             return checkPlannedVaultExists(m_input, files, baseline.node.id).and_then([&] {
-                return withMissedPasswords(
-                    m_input, baseline.missedPasswords, [&](const DeploymentInput &input) {
-                        return changesFromOwnFiles(input, baseline.node, files,
-                                                   {.isNew = baseline.belongsToOtherCluster,
-                                                    .isManaged = isManaged(files)});
-                    });
+                return changesFromOwnFiles(
+                    m_input, baseline.node, files,
+                    {.isNew = baseline.belongsToOtherCluster, .isManaged = isManaged(files)});
             });
         });
 }
@@ -354,10 +320,7 @@ Result<ChangeSet> ChangeCalculator::changesFromPeer(const NodePlan &node, const 
                                     {.isManaged = isManaged(*peerFiles),
                                      .isCopyOfPeer = peerNode.id != node.id,
                                      .keepsKey = keepsKey});
-    const auto compute = [&](const DeploymentInput &input) {
-        return changesWithPasswords(calculator, input, node, &*peerFiles, true);
-    };
-    return withMissedPasswords(m_input, peer.baseline.missedPasswords, compute)
+    return changesWithPasswords(calculator, m_input, node, &*peerFiles, true)
         .and_then([&](ChangeSet changes) {
             changes.isNew = true;
             QStringList &unrecorded = changes.unrecordedPaths;

@@ -54,7 +54,8 @@ QList<ClusterIssue> findAgreementIssues(const ClusterPlan &plan, ClusterState st
         issues.append({{.id = u"node.missed-deployment"_s,
                         .severity = Severity::Warning,
                         .message = missed.text(),
-                        .detail = Text::tr("Its settings and its passwords may be out of date."),
+                        .detail = Text::tr("Its settings and its passwords may be out of date.") +
+                                  u' ' + passwordRepairAdvice(),
                         .fix = {Text::tr("Deploy the plan")}},
                        node});
     state.nodes.removeIf([&agreement](const NodeState &node) {

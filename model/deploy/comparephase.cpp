@@ -1,6 +1,6 @@
 #include "deploy/phases.h"
 
-#include "deploy/catchup.h"
+#include "deploy/secretdifferences.h"
 #include "pack/packinspection.h"
 #include "plan/databases.h"
 #include "plan/storedplan.h"
@@ -91,21 +91,15 @@ Result<> compareNodes(DeploymentRun &run, const QStringList &nodes, Comparison &
         .map([&comparison](const Comparison &result) { comparison = result; });
 }
 
-/// Gives the nodes the passwords that they have missed, and compares them again if there are any.
-Result<> addMissedPasswords(DeploymentRun &run)
-{
-    if (!findMissedPasswords(run) || !run.canContinue())
-        return {};
-    run.showActivity({}, {});
-    return compareNodes(run, run.nodeIds(), run.comparison);
-}
-
 /// Adds to the comparison what follows from the records of the nodes. Except in a preview, it fails
 /// if a node cannot take its changes.
 Result<> finishComparison(DeploymentRun &run)
 {
+    if (!run.canContinue())
+        return {};
     markMissedDeployments(run.comparison, run.agreement);
-    for (const QString &node : run.canContinue() ? run.nodeIds() : QStringList()) {
+    noteDifferingPasswords(run);
+    for (const QString &node : run.nodeIds()) {
         PendingChanges &pending = run.comparison.pending[node];
         pending.cloneOrigin =
             findCloneOrigin(*run.input.plan.node(node), run.input.plan, run.state);
@@ -253,7 +247,6 @@ Result<> compareFiles(DeploymentRun &run)
     return compareNodes(run, run.nodeIds(), run.comparison)
         .and_then(
             [&run] { return run.isFilesOnly() ? Result<>() : checkNoConfigurationIsLost(run); })
-        .and_then([&run] { return addMissedPasswords(run); })
         .and_then([&run] { return run.input.isPreview ? Result<>() : completeChanges(run); })
         .and_then([&run] { return finishComparison(run); });
 }

@@ -39,7 +39,7 @@ struct DeploymentRun {
     QStringList notes; ///< Translated sentences for the review.
     /// The salt of the password hashes in the snapshots of this run.
     QByteArray snapshotSalt = QUuid::createUuid().toByteArray(QUuid::Id128);
-    bool restsOnOneNode = false; ///< True if only one host vouches for a password that is copied.
+    bool restsOnOneNode = false; ///< True if a new node copies a password that others lack.
     bool createsDatabases = false;
     std::optional<InputStream> pack; ///< The product pack, if a node needs it.
     QStringList lockedNodes;         ///< The nodes on which this run has tried to take the lock.

@@ -362,22 +362,9 @@ void addRestoredNode(Review &review, const DeploymentRun &run, const NodeStep &s
         addSettings(review, *current, *previous);
 }
 
-/// Names the passwords that nodes get because they have missed a deployment.
-void addMissedPasswords(Review &review, const DeploymentRun &run)
-{
-    for (const Baseline &baseline : run.baselines) {
-        if (baseline.missedPasswords.isEmpty())
-            continue;
-        review.filesByNode[baseline.node.id].notes.append(
-            Text::tr("It gets these passwords, which the other nodes have: %1")
-                .arg(baseline.missedPasswords.keys().join(u", "_s)));
-    }
-}
-
 void addComparisonOfRun(Review &review, const DeploymentRun &run)
 {
     addComparison(review, run.input, run.state, run.comparison);
-    addMissedPasswords(review, run);
     review.restsOnOneNode |= run.restsOnOneNode;
     const auto copiesPeer = [](const NodeReview &node) { return !node.peerId.isEmpty(); };
     if (run.input.isPreview && !run.isFilesOnly() &&
@@ -430,6 +417,12 @@ void addComparison(Review &review, const DeploymentInput &input, const ClusterSt
             addSettings(review, *stored, input.plan);
         }
     }
+    if (std::ranges::any_of(comparison.pending,
+                            [](const PendingChanges &node) { return node.missed.has_value(); }))
+        review.notes = QStringList{Text::tr("A node that has missed a deployment keeps its "
+                                            "passwords, unless you enter others."),
+                                   passwordRepairAdvice()} +
+                       review.notes;
     review.revertedKeys = keysThatRevertHistory(review.settings, history);
     review.notes.removeDuplicates();
     noteWhatIsPurged(review, *input.profile);

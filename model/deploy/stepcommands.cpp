@@ -146,9 +146,6 @@ NodeCommandLine commandForStep(DeploymentRun &run, const QString &node,
         const PendingChanges &pending = *run.comparison.pending.constFind(node);
         if (pending.changesStoredPlan)
             command.arguments.append(u"--store-plan"_s);
-        if (const QStringList names = pending.changes.effects.changedPasswordNames;
-            !names.isEmpty())
-            command.arguments += {u"--new-passwords"_s, names.join(u' ')};
         if (pending.cloneOrigin)
             command.arguments +=
                 {u"--clone"_s,

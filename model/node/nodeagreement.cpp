@@ -1,6 +1,7 @@
 #include "node/nodeagreement.h"
 
 #include "plan/storedplan.h"
+#include "support/frontend.h"
 #include "support/oneline.h"
 #include "support/text.h"
 
@@ -229,6 +230,16 @@ QString MissedDeployment::text() const
                    : Text::tr("It has missed the deployment of %1, according to %2"))
         .arg(time.isValid() ? time.toLocalTime().toString(u"yyyy-MM-dd HH:mm"_s) : oneLine(id),
              joinNamesUpTo(witnesses, kMaxNamedWitnesses));
+}
+
+QString passwordRepairAdvice()
+{
+    return remedyText(
+        Text::tr("To give all nodes the same password, deploy once with the current one in "
+                 "--secrets FILE."),
+        Text::tr("To give all nodes the same password, enter the current one and deploy. Enter the "
+                 "administrator's on the Security page, and any other under \"Change password\" "
+                 "on the Review page."));
 }
 
 QString NodeAgreement::rivalsText() const

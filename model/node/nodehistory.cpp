@@ -238,11 +238,6 @@ Backup parseBackup(const QString &name, const QStringList &list, const QStringLi
     backup.author = recordValue(fields, "by"_L1);
     backup.clusterId = recordValue(fields, "cluster"_L1);
     backup.nodeId = recordValue(fields, "node"_L1);
-    for (const QString &password :
-         recordValue(fields, "passwords"_L1).split(u' ', Qt::SkipEmptyParts))
-        backup.passwordChanges.insert(password, backup.deployment);
-    for (const QString &change : valuesForKey(fields, "changed_passwords"_L1))
-        backup.passwordChanges.insert(change.section(u' ', 1), change.section(u' ', 0, 0));
     if (const QString restart = recordValue(fields, "restart"_L1); restart == "no"_L1)
         backup.restartNeed = RestartNeed::None;
     else if (restart == "all"_L1)

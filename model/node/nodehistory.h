@@ -102,9 +102,6 @@ struct Backup {
     /// The node that has written the backup. It is unknown for a folder of version 2.0.
     std::optional<NodeIdentity> identity = {};
     std::optional<Roles> roles = {}; ///< The roles that the node was deployed with, if recorded.
-    /// The ID of the deployment that has changed a password, by the password's name as in
-    /// SettingEffects. Only deployments of version 3.1 and later record that.
-    QMap<QString, QString> passwordChanges = {};
 
     bool isRestored() const { return name.endsWith(".restored"_L1); }
     /// Returns true if this backup stands for all earlier deployments too. It has the original

@@ -53,7 +53,6 @@ read_deployment_value() { # OPTION VALUE
     --seen-backup) seen_backup=$2 ;;
     --deployment) deployment=$2 ;;
     --cluster) cluster_id=$2 ;;
-    --new-passwords) new_passwords=$2 ;;
     --only) only_folder=$2 ;;
     --index-id) index_id=$2 ;;
     --release-ids) former_index_ids=$2 ;;

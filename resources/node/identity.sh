@@ -8,7 +8,6 @@
 #     run=RUN          the run that created the backup
 #     by=USER@COMPUTER who has deployed
 #     cluster=ID       the random ID of the cluster, which only a deployment over SSH knows
-#     passwords=NAMES  the names of the passwords that got another value, separated by spaces. A bundle records none.
 #     start=COMMAND    the command that starts the server with these files
 #     roles=ROLES      the roles of the node, separated by spaces
 #     server=PROCESS   the server that was running with the previous files, if any
@@ -21,7 +20,7 @@ print_record() {
     [ -n "$previous_server" ] || [ ! -f "$backups/job/server" ] || read -r previous_server <"$backups/job/server"
     author=${run_by:-${SUDO_USER:-$(id -un)}@$(uname -n)}
     printf '%s\n' "own=$identity" "node=$node" "id=$deployment" "run=$run_id" "start=$start_command" "server=$previous_server" "restart=$needs_restart" \
-        "roles=$roles" "by=${author%%, *}" "cluster=${cluster_id:-}" "passwords=${new_passwords:-}"
+        "roles=$roles" "by=${author%%, *}" "cluster=${cluster_id:-}"
 }
 
 # Gives the installation its ID, unless it has one. After a failure, the next deployment tries again.

@@ -20,8 +20,7 @@ find_old_backups() {
     done
 }
 
-# Combines the files "list" and "deployment" of the backups, oldest first, in the folder "new". A line "changed_passwords=ID NAMES" in
-# the record keeps the last deployment that has changed each password.
+# Combines the files "list" and "deployment" of the backups, oldest first, in the folder "new".
 # shellcheck disable=SC2016 # The quoted text is an awk program.
 merging_program='
 FILENAME ~ /list$/ {
@@ -32,16 +31,10 @@ FILENAME ~ /list$/ {
     next
 }
 { key = substr($0, 1, index($0, "=") - 1); value = substr($0, length(key) + 2) }
-key == "passwords" || key == "changed_passwords" {
-    count = split((key == "passwords" ? record["id"] " " : "") value, words, " ")
-    for (i = 2; i <= count; i++) changed_by[words[i]] = words[1]
-    next
-}
 !(key in record) || (key != "from" && (key != "cluster" || value != "")) { record[key] = value }
 END {
     for (i = 1; i <= path_count; i++) print before[paths[i]], after[paths[i]], paths[i] >"new/list"
     for (key in record) print key "=" record[key] >"new/deployment"
-    for (name in changed_by) print "changed_passwords=" changed_by[name], name >"new/deployment"
 }'
 
 merge_records() { # NAME...

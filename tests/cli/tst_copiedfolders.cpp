@@ -1,4 +1,5 @@
 #include "cli/cli.h"
+#include "plan/secretsfile.h"
 #include "support/localpair.h"
 #include "support/resultmacros.h"
 #include "support/scenario.h"
@@ -132,38 +133,43 @@ private slots:
         QCOMPARE(installationId(u"node2"_s), originalId);
     }
 
-    void restored_folder_gets_the_newer_password_after_a_question()
+    void restored_folder_keeps_its_password_until_the_user_enters_the_current_one()
     {
         DAS_RUN_STEP(restoreFirstNode());
         qunsetenv("DAS_SETUP_MYSQL_PASSWORD");
-        verify(m_pair->run(u"diff"_s, {u"--offline"_s}), ExitIssuesFound, "node1: It has missed");
-        verify(m_pair->deploy(), ExitUsage, "node1: It has missed the deployment of");
+        const CliRun diff = m_pair->run(u"diff"_s, {u"--offline"_s});
+        verify(diff, ExitIssuesFound, "node1: It has missed the deployment of");
+        verify(diff, ExitIssuesFound, "with the current one in --secrets FILE");
+        for (int i = 0; i < 2; ++i) { // The warning outlasts a deployment without the password.
+            const CliRun deployment = m_pair->deploy();
+            verify(deployment, ExitDone, "different values for admin.password (node1 | node2)");
+            verify(deployment, ExitDone, "with the current one in --secrets FILE");
+        }
         QVERIFY(m_pair->file(u"user-mgt.xml"_s).contains("first-secret"));
-        verify(m_pair->run(u"deploy"_s, {u"--local"_s, u"--yes"_s}));
-        QVERIFY(m_pair->file(u"user-mgt.xml"_s).contains("second-secret"));
-        QVERIFY(!m_pair->deploy().err.contains("missed"));
-    }
 
-    void restored_folder_with_a_later_deployment_does_not_pass_its_password_on()
-    {
-        DAS_RUN_STEP(restoreFirstNode());
-        m_pair->plan.eventStore.eventRetentionDays = 30;
-        verify(m_pair->run(u"deploy"_s, {u"--local"_s, u"--node"_s, u"node1"_s}));
-        verify(m_pair->run(u"deploy"_s, {u"--local"_s, u"--yes"_s}));
+        const QString secretsFile = m_pair->path(u"current.json"_s);
+        QVERIFY_OK(
+            writeFile(secretsFile, R"({"admin.password": "second-secret"})", kPrivateFileMode));
+        verify(m_pair->run(u"deploy"_s, {u"--local"_s, u"--secrets"_s, secretsFile}));
         for (const QString &node : {u"node1"_s, u"node2"_s})
             QVERIFY(m_pair->file(u"user-mgt.xml"_s, node).contains("second-secret"));
+        QVERIFY(!m_pair->deploy().err.contains("--secrets"));
     }
 
-    void colleague_finishes_an_interrupted_change_of_the_password()
+    void outdated_password_of_a_node_or_of_this_computer_replaces_no_other()
     {
         DAS_RUN_STEP(restoreFirstNode());
-        verify(runShell(u"sed -i '$d' node2/das-setup-backup/history"_s)); // The line "finished".
+        QVERIFY(saveSecretForPlan(m_pair->path(u"pair.dasplan"_s), kAdminPasswordName,
+                                  u"first-secret"_s));
+        m_pair->plan.eventStore.eventRetentionDays = 30;
+        // The restored node now has the newest deployment, and the other one has missed it.
+        verify(m_pair->run(u"deploy"_s, {u"--local"_s, u"--node"_s, u"node1"_s}));
         verify(m_pair->run(u"deploy"_s, {u"--local"_s, u"--yes"_s}), ExitDone,
-               "node1: It gets these passwords");
-        QVERIFY(m_pair->file(u"user-mgt.xml"_s).contains("second-secret"));
+               "different values for admin.password (node1 | node2)");
+        QVERIFY(m_pair->file(u"user-mgt.xml"_s, u"node2"_s).contains("second-secret"));
     }
 
-    void difference_that_no_record_explains_is_noted_and_not_copied_unasked()
+    void edited_password_is_noted_and_not_copied_unasked()
     {
         verify(runShell(u"sed -i s/first-secret/edited-secret/ node1/%1/user-mgt.xml"_s.arg(
             m_pair->configuration)));
@@ -199,7 +205,9 @@ private slots:
         DAS_RUN_STEP(restoreFirstNode());
         addThirdNode();
         m_pair->unpack(u"node3"_s);
-        verify(m_pair->run(u"deploy"_s, {u"--local"_s, u"--node"_s, u"node3"_s}), ExitDone,
+        const QStringList options{u"--local"_s, u"--node"_s, u"node3"_s};
+        verify(m_pair->run(u"deploy"_s, options), ExitUsage, "different values for admin.password");
+        verify(m_pair->run(u"deploy"_s, options + QStringList{u"--yes"_s}), ExitDone,
                "the jars of node2");
         QVERIFY(m_pair->file(u"user-mgt.xml"_s, u"node3"_s).contains("second-secret"));
     }

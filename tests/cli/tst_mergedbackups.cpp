@@ -96,7 +96,7 @@ private slots:
     }
 
     /// node1 is restored to a state with the second password. node2 has the third password, and
-    /// records that change only in its merged backup. node1 must still get the third password.
+    /// records that change only in its merged backup. The review must still name the difference.
     void merged_deployments_still_count_for_passwords_and_settings()
     {
         m_pair->plan.cluster.loadBalancerHostName = u"balancer.example.com"_s;
@@ -110,9 +110,9 @@ private slots:
         QCOMPARE(runShell(findSetting), 0);
 
         m_pair->plan.cluster.loadBalancerHostName.clear();
-        DAS_RUN_STEP(deploy());
-        for (const QString &node : {u"node1"_s, u"node2"_s})
-            QVERIFY(m_pair->file(u"user-mgt.xml"_s, node).contains(">third-secret<"));
+        verify(m_pair->run(u"deploy"_s, {u"--local"_s, u"--yes"_s}), ExitDone,
+               "different values for admin.password (node1 | node2)");
+        QVERIFY(m_pair->file(u"user-mgt.xml"_s, u"node2"_s).contains(">third-secret<"));
         QCOMPARE(runShell(findSetting), 1);
     }
 };

@@ -145,11 +145,10 @@ def restored_host(computer):
     new_disk = n1.save()
     n1.restore(old_disk)
     cluster.expect(cluster.status_has('node.missed-deployment'), 'status warns')
-    review = ['n1: It has missed the deployment of', 'n1: It gets these passwords, which the other nodes have: admin.password, svn.password']
+    review = ['n1: It has missed the deployment of', 'different values for admin.password (n1 | n2)', 'in --secrets FILE']
     cluster.run('diff', exit_code=1, says=review)
-    cluster.run('deploy', exit_code=2, says=[*review, 'use --yes to confirm'])
     server = n2.server_pid()
-    cluster.deploy()
+    cluster.deploy_passwords('second')
     cluster.expect_passwords('second', n1, n2)
     cluster.expect(n2.server_pid() == server, 'the other server keeps running')
     cluster.expect(not cluster.status_has('node.missed-deployment'), 'the warning has ended')
@@ -162,6 +161,8 @@ def restored_host(computer):
     n1.restore(new_disk)
     cluster.plan = cluster.plan_for(n1, n2, n3)
     cluster.deploy(says=['n1: It has missed the undo of', 'n3 gets the settings, the passwords, the key and the jars of n2'])
+    cluster.expect_passwords('first', n2, n3)
+    cluster.deploy_passwords('first')
     cluster.expect_passwords('first', n1, n2, n3)
 
 
@@ -172,7 +173,8 @@ def only_witness_is_replaced(computer):
     cluster.deploy_passwords('second')
     n1.restore(old_disk)
     cluster.plan = cluster.plan_for(n1, n3)
-    cluster.deploy(says=['according to n2 (192.0.2.12)', 'removed      n2'])
+    cluster.run('diff', exit_code=1, says=['according to n2 (192.0.2.12)', 'in --secrets FILE'])
+    cluster.deploy(passwords='second', says=['removed      n2'])
     cluster.expect_passwords('second', n1, n3)
 
 
@@ -185,7 +187,7 @@ def forged_deployment(computer):
     append_to_history(n1, 'finished=29990101T000000000Z')
     users = n1.installation / CONFIGURATION / 'user-mgt.xml'
     users.write_text(users.read_text().replace('first-admin', 'forged-admin'))
-    cluster.deploy(exit_code=2, says=['n2, n3  Another node reports newer passwords', 'must be entered: admin.password'])
+    cluster.deploy(says=['different values for admin.password (n1 | n2, n3)'])
     cluster.expect_passwords('first', n2, n3)
     cluster.deploy_passwords('first')
     cluster.expect_passwords('first', n1, n2, n3)
@@ -255,7 +257,7 @@ def dead_hosts(computer):
 
 
 def ten_deployments(computer):
-    """After their backups were merged, a restored host still gets the newest passwords, and a removed node its original files."""
+    """After their backups were merged, a restored host is still recognized, and a removed node its original files."""
     cluster = Cluster(computer, size=3)
     n1, n2, n3 = cluster.hosts
     first_backup, = n3.installation.glob('das-setup-backup/*Z-*')
@@ -270,7 +272,7 @@ def ten_deployments(computer):
 
     n2.restore(old_disk)
     del cluster.plan['nodes'][2]
-    cluster.deploy(says=['removed      n3'])
+    cluster.deploy(passwords='second', says=['n2: It has missed the deployment of', 'removed      n3'])
     cluster.expect_passwords('second', n1, n2)
     cluster.expect(all((n3.installation / path).read_bytes() == text for path, text in originals.items()), 'n3 has its original files')
     cluster.expect(not any(b'second-admin' in path.read_bytes() for path in n3.installation.rglob('*') if path.is_file()),
