@@ -7581,10 +7581,6 @@
         <translation>يفحص الخطة وحزمة المنتج ومخزن المفاتيح ومجلدات التثبيت</translation>
     </message>
     <message>
-        <source>Move these nodes to their new installation folders: %1?</source>
-        <translation>هل تريد نقل هذه العقد إلى مجلدات تثبيتها الجديدة: %1؟</translation>
-    </message>
-    <message>
         <source>The password of the product&apos;s administrator</source>
         <translation>كلمة مرور مسؤول المنتج</translation>
     </message>
@@ -7709,10 +7705,6 @@
         <translation>العقدة في %1، لكن الخطة تذكر %2</translation>
     </message>
     <message>
-        <source>Deploy the plan to move the node, or enter its current installation folder in the plan</source>
-        <translation>انشر الخطة لنقل العقدة، أو أدخل مجلد تثبيتها الحالي في الخطة</translation>
-    </message>
-    <message>
         <source>Check the administrator&apos;s password (%1), and that this user has the permission to publish events. After the cluster&apos;s first start, only the management console can change the password</source>
         <translation>تحقق من كلمة مرور المسؤول (%1)، ومن أن لهذا المستخدم إذن نشر الأحداث. بعد أول تشغيل للعنقود، لا يمكن تغيير كلمة المرور إلا من وحدة تحكم الإدارة</translation>
     </message>
@@ -7765,16 +7757,8 @@
         <translation>%1: تسلّم أجزاء فهرسها إلى المفهرسات الأخرى وتتوقف، وتُستعاد ملفاتها الأصلية</translation>
     </message>
     <message>
-        <source>%1; these files also change: %2</source>
-        <translation>%1؛ تتغير هذه الملفات أيضًا: %2</translation>
-    </message>
-    <message>
         <source>starts, and rebuilds the index shards of its predecessor</source>
         <translation>تُشغَّل، وتعيد بناء أجزاء فهرس سابقتها</translation>
-    </message>
-    <message>
-        <source>returns to %1 with its previous settings and its current index and applications; enter that folder in the plan afterwards</source>
-        <translation>تعود إلى %1 بإعداداتها السابقة وفهرسها وتطبيقاتها الحالية؛ أدخل ذلك المجلد في الخطة بعد ذلك</translation>
     </message>
     <message>
         <source>its server did not start to hand its index shards back: the next indexer that you add takes them over</source>
@@ -7795,14 +7779,6 @@
     <message>
         <source>The certificate file must also contain the private key.</source>
         <translation>يجب أن يحتوي ملف الشهادة على المفتاح الخاص أيضًا.</translation>
-    </message>
-    <message>
-        <source>moves from %1 to %2 with its settings, node ID, index and applications; the old folder remains for undo</source>
-        <translation>تنتقل من %1 إلى %2 مع إعداداتها ومعرّف العقدة والفهرس والتطبيقات؛ يبقى المجلد القديم للتراجع</translation>
-    </message>
-    <message>
-        <source>Some files differ between the node and the new pack. Read %1</source>
-        <translation>تختلف بعض الملفات بين العقدة والحزمة الجديدة. اقرأ %1</translation>
     </message>
     <message>
         <source>No synchronizer copies applications between these nodes. A receiver drops the events of a stream that it lacks.</source>
@@ -8542,21 +8518,6 @@
         <source>administrator</source>
         <translation>المسؤول</translation>
     </message>
-    <message numerus="yes">
-        <source>%n nodes will move to new folders</source>
-        <translation>
-            <numerusform>لن تنتقل أي عقدة إلى مجلد جديد</numerusform>
-            <numerusform>ستنتقل عقدة واحدة إلى مجلد جديد</numerusform>
-            <numerusform>ستنتقل عقدتان إلى مجلدين جديدين</numerusform>
-            <numerusform>ستنتقل %n عقد إلى مجلدات جديدة</numerusform>
-            <numerusform>ستنتقل %n عقدة إلى مجلدات جديدة</numerusform>
-            <numerusform>ستنتقل %n عقدة إلى مجلدات جديدة</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The server of a node stops while it moves, one node at a time.</source>
-        <translation>يتوقف خادم العقدة أثناء نقلها، وتُنقل العقد واحدة تلو الأخرى.</translation>
-    </message>
     <message>
         <source>A pooler such as PgBouncer shares prepared statements among clients, so events are lost</source>
         <translation>يشارك مجمّع اتصالات مثل PgBouncer العبارات المحضَّرة بين العملاء، لذا تُفقد أحداث</translation>
@@ -9002,20 +8963,8 @@
         <translation>محدَّثة</translation>
     </message>
     <message>
-        <source>The node has moved to %1</source>
-        <translation>نُقلت العقدة إلى %1</translation>
-    </message>
-    <message>
-        <source>To undo a deployment there, name that folder</source>
-        <translation>للتراجع عن عملية نشر هناك، حدد ذلك المجلد</translation>
-    </message>
-    <message>
         <source>restarts together with all others, because the cluster domain or the membership settings change</source>
         <translation>يعاد تشغيلها مع كل العقد الأخرى، لأن نطاق العنقود أو إعدادات العضوية تتغير</translation>
-    </message>
-    <message>
-        <source>%1 cannot move to %2 while all servers restart together. Deploy the other changes first, with the previous installation folders</source>
-        <translation>لا يمكن نقل %1 إلى %2 أثناء إعادة تشغيل كل الخوادم معًا. انشر التغييرات الأخرى أولًا، بمجلدات التثبيت السابقة</translation>
     </message>
     <message>
         <source>Deploy the plan first</source>
@@ -9192,10 +9141,6 @@
     <message>
         <source>the passwords and the key that DAS Setup wrote are deleted, also in its backups; its logs, its index and what it had before stay</source>
         <translation>تُحذف كلمات المرور والمفتاح التي كتبها DAS Setup، حتى من نسخ العقدة الاحتياطية؛ وتبقى سجلاتها وفهرسها وما كان لديها من قبل</translation>
-    </message>
-    <message>
-        <source>it has used several installation folders: delete them all, because they contain copies of the passwords and the key</source>
-        <translation>استخدمت العقدة عدة مجلدات تثبيت: احذفها كلها، لأنها تحتوي على نسخ من كلمات المرور والمفتاح</translation>
     </message>
     <message>
         <source>testing the database password</source>
@@ -12710,8 +12655,28 @@
         <translation>الجداول مفقودة</translation>
     </message>
     <message>
+        <source>Enter its current folder in the plan, or follow the page &quot;Update the product pack&quot; of the guide</source>
+        <translation>أدخل مجلدها الحالي في الخطة، أو اتبع صفحة &quot;Update the product pack&quot; في الدليل</translation>
+    </message>
+    <message>
+        <source>%1 was installed in %2, but the plan has %3.</source>
+        <translation>كانت %1 مثبّتة في %2، لكن الخطة تحدد %3.</translation>
+    </message>
+    <message>
+        <source>DAS Setup copies nothing from the old folder. The index, the embedded databases, the applications and your own settings stay there, unless you copy them as the page &quot;Update the product pack&quot; of the guide shows. Never run the servers of both folders.</source>
+        <translation>لا ينسخ DAS Setup شيئًا من المجلد القديم. يبقى فيه الفهرس وقواعد البيانات المضمّنة والتطبيقات وإعداداتك الخاصة، ما لم تنسخها كما توضح صفحة &quot;Update the product pack&quot; في الدليل. لا تشغّل خادمَي المجلدين معًا أبدًا.</translation>
+    </message>
+    <message>
         <source>A node that has missed a deployment keeps its passwords, unless you enter others.</source>
         <translation>تحتفظ العقدة التي فاتها نشرٌ بكلمات مرورها ما لم تُدخل غيرها.</translation>
+    </message>
+    <message>
+        <source>What may be lost: %1</source>
+        <translation>ما قد يُفقد: %1</translation>
+    </message>
+    <message>
+        <source>Deploy to the new installation folders?</source>
+        <translation>هل تريد النشر في مجلدات التثبيت الجديدة؟</translation>
     </message>
     <message>
         <source>The nodes will have different values for %1 (%2).</source>
@@ -14758,14 +14723,6 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>change of the folders</source>
         <translation>تغيير المجلدات</translation>
-    </message>
-    <message>
-        <source>moves from %1</source>
-        <translation>تنتقل من %1</translation>
-    </message>
-    <message>
-        <source>A node that moves takes its settings, node ID, index and applications along. Its old folder remains for undo.</source>
-        <translation>تأخذ العقدة المنقولة معها إعداداتها ومعرّف العقدة والفهرس والتطبيقات. يبقى مجلدها القديم للتراجع.</translation>
     </message>
     <message numerus="yes">
         <source>Writing the files of %n nodes</source>
@@ -16842,20 +16799,12 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>المساحة الفارغة في %1 هي %2 MB، لكن المطلوب %3 MB: حرّر مساحة على القرص</translation>
     </message>
     <message>
-        <source>%1 has %2 MB free, but the copy of the index needs %3 MB: free some disk space</source>
-        <translation>المساحة الفارغة في %1 هي %2 MB، لكن نسخة الفهرس تحتاج إلى %3 MB: حرّر مساحة على القرص</translation>
-    </message>
-    <message>
         <source>%1 has the name %2 on this host, but %3 in the plan: correct its reverse lookup in DNS or /etc/hosts</source>
         <translation>اسم %1 على هذا المضيف هو %2، لكنه %3 في الخطة: صحّح البحث العكسي عنه في DNS أو /etc/hosts</translation>
     </message>
     <message>
         <source>%1 is disabled, and a deployment enables it. To keep it disabled, set ssh.service to false in the plan</source>
         <translation>الوحدة %1 معطّلة، والنشر يفعّلها. لإبقائها معطّلة، اضبط ssh.service على false في الخطة</translation>
-    </message>
-    <message>
-        <source>%1 is inside %2: choose a folder next to it</source>
-        <translation>%1 يقع داخل %2: اختر مجلدًا بجواره</translation>
     </message>
     <message>
         <source>%1 is missing</source>
@@ -16908,14 +16857,6 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>%1 will no longer close the event ports while the server starts: to keep that, set cluster.closeEventPorts in the plan</source>
         <translation>لن تغلق الوحدة %1 منافذ الأحداث أثناء بدء تشغيل الخادم بعد الآن: للإبقاء على ذلك، اضبط cluster.closeEventPorts في الخطة</translation>
-    </message>
-    <message>
-        <source>%1 would start the server in %2 at boot: disable it, or change it to %3</source>
-        <translation>ستشغّل الوحدة %1 الخادم في %2 عند الإقلاع: عطّلها أو غيّرها إلى %3</translation>
-    </message>
-    <message>
-        <source>%1/%2 would still start the server in %3: deploy over SSH or with a bundle, which also change the service</source>
-        <translation>ستظل %1/%2 تشغّل الخادم في %3: انشر عبر SSH أو باستخدام رزمة، فكلاهما يغيّر الخدمة أيضًا</translation>
     </message>
     <message>
         <source>%1:%2 does not respond (%3): check the firewall, and that the host is running</source>
@@ -17004,14 +16945,6 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>the heap size is %1 MB, but this host has %2 MB: add memory, or set a smaller heap size in the plan</source>
         <translation>حجم الكومة %1 MB، لكن لدى هذا المضيف %2 MB: أضف ذاكرة، أو اضبط حجم كومة أصغر في الخطة</translation>
-    </message>
-    <message>
-        <source>the service %1 must start the server in %2: run this as root</source>
-        <translation>يجب أن تشغّل الخدمة %1 الخادم في %2: شغّل هذا بصفة root</translation>
-    </message>
-    <message>
-        <source>the symbolic link %1 must lead to %2: run this as root</source>
-        <translation>يجب أن يؤدي الرابط الرمزي %1 إلى %2: شغّل هذا بصفة root</translation>
     </message>
     <message>
         <source>this host cannot resolve its own name: add the line &quot;%1&quot; to /etc/hosts</source>

@@ -7517,10 +7517,6 @@
         <translation>Prüft den Plan, das Produktpaket, den Keystore und die Installationsordner</translation>
     </message>
     <message>
-        <source>Move these nodes to their new installation folders: %1?</source>
-        <translation>Diese Knoten in ihre neuen Installationsordner verschieben: %1?</translation>
-    </message>
-    <message>
         <source>The password of the product&apos;s administrator</source>
         <translation>Das Passwort des Produktadministrators</translation>
     </message>
@@ -7645,10 +7641,6 @@
         <translation>Der Knoten liegt in %1, im Plan steht aber %2</translation>
     </message>
     <message>
-        <source>Deploy the plan to move the node, or enter its current installation folder in the plan</source>
-        <translation>Stellen Sie den Plan bereit, um den Knoten zu verschieben, oder tragen Sie seinen aktuellen Installationsordner in den Plan ein</translation>
-    </message>
-    <message>
         <source>Check the administrator&apos;s password (%1), and that this user has the permission to publish events. After the cluster&apos;s first start, only the management console can change the password</source>
         <translation>Prüfen Sie das Administratorpasswort (%1) und ob dieser Benutzer Ereignisse veröffentlichen darf. Nach dem ersten Start des Clusters lässt sich das Passwort nur noch in der Managementkonsole ändern</translation>
     </message>
@@ -7701,16 +7693,8 @@
         <translation>%1: Er übergibt seine Index-Shards an die anderen Indexer und wird gestoppt, und seine Originaldateien werden wiederhergestellt</translation>
     </message>
     <message>
-        <source>%1; these files also change: %2</source>
-        <translation>%1; diese Dateien ändern sich ebenfalls: %2</translation>
-    </message>
-    <message>
         <source>starts, and rebuilds the index shards of its predecessor</source>
         <translation>startet und baut die Index-Shards seines Vorgängers neu auf</translation>
-    </message>
-    <message>
-        <source>returns to %1 with its previous settings and its current index and applications; enter that folder in the plan afterwards</source>
-        <translation>kehrt mit seinen vorherigen Einstellungen, seinem aktuellen Index und seinen aktuellen Anwendungen nach %1 zurück; tragen Sie diesen Ordner danach in den Plan ein</translation>
     </message>
     <message>
         <source>its server did not start to hand its index shards back: the next indexer that you add takes them over</source>
@@ -7731,14 +7715,6 @@
     <message>
         <source>The certificate file must also contain the private key.</source>
         <translation>Die Zertifikatsdatei muss auch den privaten Schlüssel enthalten.</translation>
-    </message>
-    <message>
-        <source>moves from %1 to %2 with its settings, node ID, index and applications; the old folder remains for undo</source>
-        <translation>wird mit Einstellungen, Knoten-ID, Index und Anwendungen von %1 nach %2 verschoben; der alte Ordner bleibt zum Rückgängigmachen erhalten</translation>
-    </message>
-    <message>
-        <source>Some files differ between the node and the new pack. Read %1</source>
-        <translation>Einige Dateien unterscheiden sich zwischen dem Knoten und dem neuen Paket. Lesen Sie %1</translation>
     </message>
     <message>
         <source>No synchronizer copies applications between these nodes. A receiver drops the events of a stream that it lacks.</source>
@@ -8470,17 +8446,6 @@
         <source>administrator</source>
         <translation>Administrator</translation>
     </message>
-    <message numerus="yes">
-        <source>%n nodes will move to new folders</source>
-        <translation>
-            <numerusform>%n Knoten wird in einen neuen Ordner verschoben</numerusform>
-            <numerusform>%n Knoten werden in neue Ordner verschoben</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The server of a node stops while it moves, one node at a time.</source>
-        <translation>Die Knoten werden einzeln verschoben; ihr Server ist währenddessen gestoppt.</translation>
-    </message>
     <message>
         <source>A pooler such as PgBouncer shares prepared statements among clients, so events are lost</source>
         <translation>Ein Pooler wie PgBouncer teilt Prepared Statements zwischen Clients, daher gehen Ereignisse verloren</translation>
@@ -8906,20 +8871,8 @@
         <translation>ist aktuell</translation>
     </message>
     <message>
-        <source>The node has moved to %1</source>
-        <translation>Der Knoten wurde nach %1 verschoben</translation>
-    </message>
-    <message>
-        <source>To undo a deployment there, name that folder</source>
-        <translation>Um dort eine Bereitstellung rückgängig zu machen, geben Sie diesen Ordner an</translation>
-    </message>
-    <message>
         <source>restarts together with all others, because the cluster domain or the membership settings change</source>
         <translation>startet zusammen mit allen anderen neu, da sich die Cluster-Domäne oder die Mitgliedschaftseinstellungen ändern</translation>
-    </message>
-    <message>
-        <source>%1 cannot move to %2 while all servers restart together. Deploy the other changes first, with the previous installation folders</source>
-        <translation>%1 kann nicht nach %2 verschoben werden, während alle Server zusammen neu starten. Stellen Sie zuerst die anderen Änderungen mit den bisherigen Installationsordnern bereit</translation>
     </message>
     <message>
         <source>Deploy the plan first</source>
@@ -9096,10 +9049,6 @@
     <message>
         <source>the passwords and the key that DAS Setup wrote are deleted, also in its backups; its logs, its index and what it had before stay</source>
         <translation>die Passwörter und der Schlüssel, die DAS Setup geschrieben hat, werden gelöscht, auch in den Sicherungen des Knotens; seine Logs, sein Index und was er zuvor hatte, bleiben erhalten</translation>
-    </message>
-    <message>
-        <source>it has used several installation folders: delete them all, because they contain copies of the passwords and the key</source>
-        <translation>er hat mehrere Installationsordner verwendet: Löschen Sie alle, denn sie enthalten Kopien der Passwörter und des Schlüssels</translation>
     </message>
     <message>
         <source>testing the database password</source>
@@ -12542,8 +12491,28 @@
         <translation>Tabellen fehlen</translation>
     </message>
     <message>
+        <source>Enter its current folder in the plan, or follow the page &quot;Update the product pack&quot; of the guide</source>
+        <translation>Tragen Sie seinen aktuellen Ordner in den Plan ein, oder folgen Sie der Seite „Update the product pack“ der Anleitung</translation>
+    </message>
+    <message>
+        <source>%1 was installed in %2, but the plan has %3.</source>
+        <translation>%1 war in %2 installiert, aber der Plan nennt %3.</translation>
+    </message>
+    <message>
+        <source>DAS Setup copies nothing from the old folder. The index, the embedded databases, the applications and your own settings stay there, unless you copy them as the page &quot;Update the product pack&quot; of the guide shows. Never run the servers of both folders.</source>
+        <translation>DAS Setup kopiert nichts aus dem alten Ordner. Der Index, die eingebetteten Datenbanken, die Anwendungen und Ihre eigenen Einstellungen bleiben dort, sofern Sie sie nicht kopieren, wie es die Seite „Update the product pack“ der Anleitung zeigt. Lassen Sie nie die Server beider Ordner laufen.</translation>
+    </message>
+    <message>
         <source>A node that has missed a deployment keeps its passwords, unless you enter others.</source>
         <translation>Ein Knoten, der eine Bereitstellung verpasst hat, behält seine Passwörter, sofern Sie keine anderen eingeben.</translation>
+    </message>
+    <message>
+        <source>What may be lost: %1</source>
+        <translation>Was verloren gehen kann: %1</translation>
+    </message>
+    <message>
+        <source>Deploy to the new installation folders?</source>
+        <translation>In den neuen Installationsordnern bereitstellen?</translation>
     </message>
     <message>
         <source>The nodes will have different values for %1 (%2).</source>
@@ -14478,14 +14447,6 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
     <message>
         <source>change of the folders</source>
         <translation>Änderung der Ordner</translation>
-    </message>
-    <message>
-        <source>moves from %1</source>
-        <translation>wird von %1 verschoben</translation>
-    </message>
-    <message>
-        <source>A node that moves takes its settings, node ID, index and applications along. Its old folder remains for undo.</source>
-        <translation>Ein Knoten, der verschoben wird, nimmt Einstellungen, Knoten-ID, Index und Anwendungen mit. Sein alter Ordner bleibt zum Rückgängigmachen erhalten.</translation>
     </message>
     <message numerus="yes">
         <source>Writing the files of %n nodes</source>
@@ -16442,20 +16403,12 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
         <translation>%1 hat %2 MB frei, aber %3 MB werden benötigt: Geben Sie Speicherplatz frei</translation>
     </message>
     <message>
-        <source>%1 has %2 MB free, but the copy of the index needs %3 MB: free some disk space</source>
-        <translation>%1 hat %2 MB frei, aber die Kopie des Index braucht %3 MB: Geben Sie Speicherplatz frei</translation>
-    </message>
-    <message>
         <source>%1 has the name %2 on this host, but %3 in the plan: correct its reverse lookup in DNS or /etc/hosts</source>
         <translation>%1 heißt auf diesem Host %2, im Plan aber %3: Korrigieren Sie die Rückwärtsauflösung im DNS oder in /etc/hosts</translation>
     </message>
     <message>
         <source>%1 is disabled, and a deployment enables it. To keep it disabled, set ssh.service to false in the plan</source>
         <translation>%1 ist deaktiviert, und eine Bereitstellung aktiviert die Unit. Damit sie deaktiviert bleibt, setzen Sie ssh.service im Plan auf false</translation>
-    </message>
-    <message>
-        <source>%1 is inside %2: choose a folder next to it</source>
-        <translation>%1 liegt innerhalb von %2: Wählen Sie einen Ordner daneben</translation>
     </message>
     <message>
         <source>%1 is missing</source>
@@ -16508,14 +16461,6 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
     <message>
         <source>%1 will no longer close the event ports while the server starts: to keep that, set cluster.closeEventPorts in the plan</source>
         <translation>%1 wird die Ereignis-Ports nicht mehr schließen, während der Server startet: Um das beizubehalten, setzen Sie cluster.closeEventPorts im Plan</translation>
-    </message>
-    <message>
-        <source>%1 would start the server in %2 at boot: disable it, or change it to %3</source>
-        <translation>%1 würde den Server beim Booten in %2 starten: Deaktivieren Sie die Unit, oder ändern Sie sie auf %3</translation>
-    </message>
-    <message>
-        <source>%1/%2 would still start the server in %3: deploy over SSH or with a bundle, which also change the service</source>
-        <translation>%1/%2 würde den Server weiterhin in %3 starten: Stellen Sie über SSH oder mit einem Bundle bereit, denn dabei wird auch der Dienst geändert</translation>
     </message>
     <message>
         <source>%1:%2 does not respond (%3): check the firewall, and that the host is running</source>
@@ -16604,14 +16549,6 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
     <message>
         <source>the heap size is %1 MB, but this host has %2 MB: add memory, or set a smaller heap size in the plan</source>
         <translation>Die Heap-Größe beträgt %1 MB, aber dieser Host hat %2 MB: Erweitern Sie den Arbeitsspeicher, oder setzen Sie im Plan eine kleinere Heap-Größe</translation>
-    </message>
-    <message>
-        <source>the service %1 must start the server in %2: run this as root</source>
-        <translation>Der Dienst %1 muss den Server in %2 starten: Führen Sie dies als root aus</translation>
-    </message>
-    <message>
-        <source>the symbolic link %1 must lead to %2: run this as root</source>
-        <translation>Der symbolische Link %1 muss auf %2 zeigen: Führen Sie dies als root aus</translation>
     </message>
     <message>
         <source>this host cannot resolve its own name: add the line &quot;%1&quot; to /etc/hosts</source>

@@ -130,13 +130,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n nodes will move to new folders</source>
-        <translation>
-            <numerusform>%n node will move to a new folder</numerusform>
-            <numerusform>%n nodes will move to new folders</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n targets</source>
         <translation>
             <numerusform>%n target</numerusform>

@@ -7517,10 +7517,6 @@
         <translation>Comprueba el plan, la distribución del producto, el keystore y las carpetas de instalación</translation>
     </message>
     <message>
-        <source>Move these nodes to their new installation folders: %1?</source>
-        <translation>¿Mover estos nodos a sus nuevas carpetas de instalación: %1?</translation>
-    </message>
-    <message>
         <source>The password of the product&apos;s administrator</source>
         <translation>La contraseña del administrador del producto</translation>
     </message>
@@ -7645,10 +7641,6 @@
         <translation>El nodo está en %1, pero el plan indica %2</translation>
     </message>
     <message>
-        <source>Deploy the plan to move the node, or enter its current installation folder in the plan</source>
-        <translation>Despliegue el plan para mover el nodo o introduzca en el plan su carpeta de instalación actual</translation>
-    </message>
-    <message>
         <source>Check the administrator&apos;s password (%1), and that this user has the permission to publish events. After the cluster&apos;s first start, only the management console can change the password</source>
         <translation>Compruebe la contraseña del administrador (%1) y que este usuario tenga permiso para publicar eventos. Tras el primer inicio del clúster, la contraseña solo se puede cambiar en la consola de administración</translation>
     </message>
@@ -7701,16 +7693,8 @@
         <translation>%1: entrega sus fragmentos del índice a los otros indexadores y se detiene, y se restauran sus archivos originales</translation>
     </message>
     <message>
-        <source>%1; these files also change: %2</source>
-        <translation>%1; también cambian estos archivos: %2</translation>
-    </message>
-    <message>
         <source>starts, and rebuilds the index shards of its predecessor</source>
         <translation>se inicia y reconstruye los fragmentos del índice de su predecesor</translation>
-    </message>
-    <message>
-        <source>returns to %1 with its previous settings and its current index and applications; enter that folder in the plan afterwards</source>
-        <translation>vuelve a %1 con su configuración anterior y con su índice y aplicaciones actuales; introduzca después esa carpeta en el plan</translation>
     </message>
     <message>
         <source>its server did not start to hand its index shards back: the next indexer that you add takes them over</source>
@@ -7731,14 +7715,6 @@
     <message>
         <source>The certificate file must also contain the private key.</source>
         <translation>El archivo del certificado también debe contener la clave privada.</translation>
-    </message>
-    <message>
-        <source>moves from %1 to %2 with its settings, node ID, index and applications; the old folder remains for undo</source>
-        <translation>se mueve de %1 a %2 con su configuración, ID de nodo, índice y aplicaciones; la carpeta anterior se conserva para poder deshacer</translation>
-    </message>
-    <message>
-        <source>Some files differ between the node and the new pack. Read %1</source>
-        <translation>Algunos archivos difieren entre el nodo y la nueva distribución. Lea %1</translation>
     </message>
     <message>
         <source>No synchronizer copies applications between these nodes. A receiver drops the events of a stream that it lacks.</source>
@@ -8470,17 +8446,6 @@
         <source>administrator</source>
         <translation>administrador</translation>
     </message>
-    <message numerus="yes">
-        <source>%n nodes will move to new folders</source>
-        <translation>
-            <numerusform>%n nodo se moverá a una carpeta nueva</numerusform>
-            <numerusform>%n nodos se moverán a carpetas nuevas</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The server of a node stops while it moves, one node at a time.</source>
-        <translation>El servidor de un nodo se detiene mientras este se mueve, un nodo a la vez.</translation>
-    </message>
     <message>
         <source>A pooler such as PgBouncer shares prepared statements among clients, so events are lost</source>
         <translation>Un pooler como PgBouncer comparte las sentencias preparadas entre los clientes, por lo que se pierden eventos</translation>
@@ -8906,20 +8871,8 @@
         <translation>está actualizado</translation>
     </message>
     <message>
-        <source>The node has moved to %1</source>
-        <translation>El nodo se movió a %1</translation>
-    </message>
-    <message>
-        <source>To undo a deployment there, name that folder</source>
-        <translation>Para deshacer un despliegue allí, indique esa carpeta</translation>
-    </message>
-    <message>
         <source>restarts together with all others, because the cluster domain or the membership settings change</source>
         <translation>se reinicia junto con todos los demás porque cambia el dominio del clúster o la configuración de membresía</translation>
-    </message>
-    <message>
-        <source>%1 cannot move to %2 while all servers restart together. Deploy the other changes first, with the previous installation folders</source>
-        <translation>%1 no puede moverse a %2 mientras todos los servidores se reinician juntos. Despliegue primero los demás cambios, con las carpetas de instalación anteriores</translation>
     </message>
     <message>
         <source>Deploy the plan first</source>
@@ -9096,10 +9049,6 @@
     <message>
         <source>the passwords and the key that DAS Setup wrote are deleted, also in its backups; its logs, its index and what it had before stay</source>
         <translation>se eliminan las contraseñas y la clave que escribió DAS Setup, también en las copias de seguridad del nodo; se conservan sus logs, su índice y lo que tenía antes</translation>
-    </message>
-    <message>
-        <source>it has used several installation folders: delete them all, because they contain copies of the passwords and the key</source>
-        <translation>ha usado varias carpetas de instalación: elimínelas todas, porque contienen copias de las contraseñas y de la clave</translation>
     </message>
     <message>
         <source>testing the database password</source>
@@ -12542,8 +12491,28 @@
         <translation>Faltan las tablas</translation>
     </message>
     <message>
+        <source>Enter its current folder in the plan, or follow the page &quot;Update the product pack&quot; of the guide</source>
+        <translation>Introduzca su carpeta actual en el plan, o siga la página «Update the product pack» de la guía</translation>
+    </message>
+    <message>
+        <source>%1 was installed in %2, but the plan has %3.</source>
+        <translation>%1 estaba instalado en %2, pero el plan indica %3.</translation>
+    </message>
+    <message>
+        <source>DAS Setup copies nothing from the old folder. The index, the embedded databases, the applications and your own settings stay there, unless you copy them as the page &quot;Update the product pack&quot; of the guide shows. Never run the servers of both folders.</source>
+        <translation>DAS Setup no copia nada de la carpeta anterior. El índice, las bases de datos integradas, las aplicaciones y sus propios ajustes se quedan allí, salvo que los copie como muestra la página «Update the product pack» de la guía. No ejecute nunca los servidores de ambas carpetas.</translation>
+    </message>
+    <message>
         <source>A node that has missed a deployment keeps its passwords, unless you enter others.</source>
         <translation>Un nodo que se ha perdido un despliegue conserva sus contraseñas, salvo que introduzca otras.</translation>
+    </message>
+    <message>
+        <source>What may be lost: %1</source>
+        <translation>Qué se puede perder: %1</translation>
+    </message>
+    <message>
+        <source>Deploy to the new installation folders?</source>
+        <translation>¿Desplegar en las nuevas carpetas de instalación?</translation>
     </message>
     <message>
         <source>The nodes will have different values for %1 (%2).</source>
@@ -14478,14 +14447,6 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
     <message>
         <source>change of the folders</source>
         <translation>cambio de las carpetas</translation>
-    </message>
-    <message>
-        <source>moves from %1</source>
-        <translation>se mueve desde %1</translation>
-    </message>
-    <message>
-        <source>A node that moves takes its settings, node ID, index and applications along. Its old folder remains for undo.</source>
-        <translation>Un nodo que se mueve lleva consigo su configuración, ID de nodo, índice y aplicaciones. Su carpeta anterior se conserva para poder deshacer.</translation>
     </message>
     <message numerus="yes">
         <source>Writing the files of %n nodes</source>
@@ -16442,20 +16403,12 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
         <translation>%1 tiene %2 MB libres, pero se necesitan %3 MB: libere espacio en disco</translation>
     </message>
     <message>
-        <source>%1 has %2 MB free, but the copy of the index needs %3 MB: free some disk space</source>
-        <translation>%1 tiene %2 MB libres, pero la copia del índice necesita %3 MB: libere espacio en disco</translation>
-    </message>
-    <message>
         <source>%1 has the name %2 on this host, but %3 in the plan: correct its reverse lookup in DNS or /etc/hosts</source>
         <translation>%1 tiene el nombre %2 en este host, pero %3 en el plan: corrija su resolución inversa en el DNS o en /etc/hosts</translation>
     </message>
     <message>
         <source>%1 is disabled, and a deployment enables it. To keep it disabled, set ssh.service to false in the plan</source>
         <translation>%1 está deshabilitada, y un despliegue la habilita. Para mantenerla deshabilitada, establezca ssh.service en false en el plan</translation>
-    </message>
-    <message>
-        <source>%1 is inside %2: choose a folder next to it</source>
-        <translation>%1 está dentro de %2: elija una carpeta a su lado</translation>
     </message>
     <message>
         <source>%1 is missing</source>
@@ -16508,14 +16461,6 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
     <message>
         <source>%1 will no longer close the event ports while the server starts: to keep that, set cluster.closeEventPorts in the plan</source>
         <translation>%1 dejará de cerrar los puertos de eventos mientras se inicia el servidor: para mantenerlo, establezca cluster.closeEventPorts en el plan</translation>
-    </message>
-    <message>
-        <source>%1 would start the server in %2 at boot: disable it, or change it to %3</source>
-        <translation>%1 iniciaría el servidor en %2 al arrancar: deshabilítela o cámbiela a %3</translation>
-    </message>
-    <message>
-        <source>%1/%2 would still start the server in %3: deploy over SSH or with a bundle, which also change the service</source>
-        <translation>%1/%2 seguiría iniciando el servidor en %3: despliegue por SSH o con un paquete, que también cambian el servicio</translation>
     </message>
     <message>
         <source>%1:%2 does not respond (%3): check the firewall, and that the host is running</source>
@@ -16604,14 +16549,6 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
     <message>
         <source>the heap size is %1 MB, but this host has %2 MB: add memory, or set a smaller heap size in the plan</source>
         <translation>el tamaño del heap es de %1 MB, pero este host tiene %2 MB: agregue memoria o establezca un heap menor en el plan</translation>
-    </message>
-    <message>
-        <source>the service %1 must start the server in %2: run this as root</source>
-        <translation>el servicio %1 debe iniciar el servidor en %2: ejecute esto como root</translation>
-    </message>
-    <message>
-        <source>the symbolic link %1 must lead to %2: run this as root</source>
-        <translation>el enlace simbólico %1 debe llevar a %2: ejecute esto como root</translation>
     </message>
     <message>
         <source>this host cannot resolve its own name: add the line &quot;%1&quot; to /etc/hosts</source>

@@ -7517,10 +7517,6 @@
         <translation>Verifica o plano, o pacote do produto, o keystore e as pastas de instalação</translation>
     </message>
     <message>
-        <source>Move these nodes to their new installation folders: %1?</source>
-        <translation>Mover estes nós para suas novas pastas de instalação: %1?</translation>
-    </message>
-    <message>
         <source>The password of the product&apos;s administrator</source>
         <translation>A senha do administrador do produto</translation>
     </message>
@@ -7645,10 +7641,6 @@
         <translation>O nó está em %1, mas o plano indica %2</translation>
     </message>
     <message>
-        <source>Deploy the plan to move the node, or enter its current installation folder in the plan</source>
-        <translation>Implante o plano para mover o nó ou informe no plano a pasta de instalação atual dele</translation>
-    </message>
-    <message>
         <source>Check the administrator&apos;s password (%1), and that this user has the permission to publish events. After the cluster&apos;s first start, only the management console can change the password</source>
         <translation>Verifique a senha do administrador (%1) e se este usuário tem permissão para publicar eventos. Após a primeira inicialização do cluster, a senha só pode ser alterada no console de gerenciamento</translation>
     </message>
@@ -7701,16 +7693,8 @@
         <translation>%1: transfere seus shards do índice aos outros indexadores e é parado, e seus arquivos originais são restaurados</translation>
     </message>
     <message>
-        <source>%1; these files also change: %2</source>
-        <translation>%1; estes arquivos também mudam: %2</translation>
-    </message>
-    <message>
         <source>starts, and rebuilds the index shards of its predecessor</source>
         <translation>inicia e reconstrói os shards do índice do seu antecessor</translation>
-    </message>
-    <message>
-        <source>returns to %1 with its previous settings and its current index and applications; enter that folder in the plan afterwards</source>
-        <translation>volta para %1 com as configurações anteriores e com o índice e as aplicações atuais; depois, informe essa pasta no plano</translation>
     </message>
     <message>
         <source>its server did not start to hand its index shards back: the next indexer that you add takes them over</source>
@@ -7731,14 +7715,6 @@
     <message>
         <source>The certificate file must also contain the private key.</source>
         <translation>O arquivo do certificado também deve conter a chave privada.</translation>
-    </message>
-    <message>
-        <source>moves from %1 to %2 with its settings, node ID, index and applications; the old folder remains for undo</source>
-        <translation>é movido de %1 para %2 com suas configurações, ID do nó, índice e aplicações; a pasta antiga é mantida para desfazer</translation>
-    </message>
-    <message>
-        <source>Some files differ between the node and the new pack. Read %1</source>
-        <translation>Alguns arquivos diferem entre o nó e o novo pacote. Leia %1</translation>
     </message>
     <message>
         <source>No synchronizer copies applications between these nodes. A receiver drops the events of a stream that it lacks.</source>
@@ -8470,17 +8446,6 @@
         <source>administrator</source>
         <translation>administrador</translation>
     </message>
-    <message numerus="yes">
-        <source>%n nodes will move to new folders</source>
-        <translation>
-            <numerusform>%n nó será movido para uma nova pasta</numerusform>
-            <numerusform>%n nós serão movidos para novas pastas</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The server of a node stops while it moves, one node at a time.</source>
-        <translation>O servidor de um nó é parado enquanto ele é movido, um nó de cada vez.</translation>
-    </message>
     <message>
         <source>A pooler such as PgBouncer shares prepared statements among clients, so events are lost</source>
         <translation>Um pooler como o PgBouncer compartilha prepared statements entre os clientes, por isso há perda de eventos</translation>
@@ -8906,20 +8871,8 @@
         <translation>está atualizado</translation>
     </message>
     <message>
-        <source>The node has moved to %1</source>
-        <translation>O nó foi movido para %1</translation>
-    </message>
-    <message>
-        <source>To undo a deployment there, name that folder</source>
-        <translation>Para desfazer uma implantação lá, informe essa pasta</translation>
-    </message>
-    <message>
         <source>restarts together with all others, because the cluster domain or the membership settings change</source>
         <translation>reinicia junto com todos os outros, porque o domínio do cluster ou as configurações de associação mudam</translation>
-    </message>
-    <message>
-        <source>%1 cannot move to %2 while all servers restart together. Deploy the other changes first, with the previous installation folders</source>
-        <translation>%1 não pode ser movido para %2 enquanto todos os servidores reiniciam juntos. Implante primeiro as outras alterações, com as pastas de instalação anteriores</translation>
     </message>
     <message>
         <source>Deploy the plan first</source>
@@ -9096,10 +9049,6 @@
     <message>
         <source>the passwords and the key that DAS Setup wrote are deleted, also in its backups; its logs, its index and what it had before stay</source>
         <translation>as senhas e a chave que o DAS Setup gravou são excluídas, inclusive nos backups do nó; seus logs, seu índice e o que ele tinha antes permanecem</translation>
-    </message>
-    <message>
-        <source>it has used several installation folders: delete them all, because they contain copies of the passwords and the key</source>
-        <translation>ele usou várias pastas de instalação: exclua todas, pois contêm cópias das senhas e da chave</translation>
     </message>
     <message>
         <source>testing the database password</source>
@@ -12542,8 +12491,28 @@
         <translation>Faltam as tabelas</translation>
     </message>
     <message>
+        <source>Enter its current folder in the plan, or follow the page &quot;Update the product pack&quot; of the guide</source>
+        <translation>Informe a pasta atual dele no plano, ou siga a página “Update the product pack” do guia</translation>
+    </message>
+    <message>
+        <source>%1 was installed in %2, but the plan has %3.</source>
+        <translation>%1 estava instalado em %2, mas o plano indica %3.</translation>
+    </message>
+    <message>
+        <source>DAS Setup copies nothing from the old folder. The index, the embedded databases, the applications and your own settings stay there, unless you copy them as the page &quot;Update the product pack&quot; of the guide shows. Never run the servers of both folders.</source>
+        <translation>O DAS Setup não copia nada da pasta antiga. O índice, os bancos de dados embutidos, as aplicações e suas próprias configurações ficam lá, a menos que você os copie como mostra a página “Update the product pack” do guia. Nunca execute os servidores das duas pastas.</translation>
+    </message>
+    <message>
         <source>A node that has missed a deployment keeps its passwords, unless you enter others.</source>
         <translation>Um nó que perdeu uma implantação mantém suas senhas, a menos que você informe outras.</translation>
+    </message>
+    <message>
+        <source>What may be lost: %1</source>
+        <translation>O que pode ser perdido: %1</translation>
+    </message>
+    <message>
+        <source>Deploy to the new installation folders?</source>
+        <translation>Implantar nas novas pastas de instalação?</translation>
     </message>
     <message>
         <source>The nodes will have different values for %1 (%2).</source>
@@ -14478,14 +14447,6 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
     <message>
         <source>change of the folders</source>
         <translation>alteração das pastas</translation>
-    </message>
-    <message>
-        <source>moves from %1</source>
-        <translation>será movido de %1</translation>
-    </message>
-    <message>
-        <source>A node that moves takes its settings, node ID, index and applications along. Its old folder remains for undo.</source>
-        <translation>Um nó que é movido leva consigo suas configurações, ID do nó, índice e aplicações. A pasta antiga é mantida para desfazer.</translation>
     </message>
     <message numerus="yes">
         <source>Writing the files of %n nodes</source>
@@ -16442,20 +16403,12 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
         <translation>%1 tem %2 MB livres, mas são necessários %3 MB: libere espaço em disco</translation>
     </message>
     <message>
-        <source>%1 has %2 MB free, but the copy of the index needs %3 MB: free some disk space</source>
-        <translation>%1 tem %2 MB livres, mas a cópia do índice precisa de %3 MB: libere espaço em disco</translation>
-    </message>
-    <message>
         <source>%1 has the name %2 on this host, but %3 in the plan: correct its reverse lookup in DNS or /etc/hosts</source>
         <translation>%1 tem o nome %2 neste host, mas %3 no plano: corrija a resolução reversa no DNS ou em /etc/hosts</translation>
     </message>
     <message>
         <source>%1 is disabled, and a deployment enables it. To keep it disabled, set ssh.service to false in the plan</source>
         <translation>%1 está desabilitada, e uma implantação a habilita. Para mantê-la desabilitada, defina ssh.service como false no plano</translation>
-    </message>
-    <message>
-        <source>%1 is inside %2: choose a folder next to it</source>
-        <translation>%1 está dentro de %2: escolha uma pasta ao lado dela</translation>
     </message>
     <message>
         <source>%1 is missing</source>
@@ -16508,14 +16461,6 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
     <message>
         <source>%1 will no longer close the event ports while the server starts: to keep that, set cluster.closeEventPorts in the plan</source>
         <translation>%1 deixará de fechar as portas de eventos enquanto o servidor inicia: para manter isso, defina cluster.closeEventPorts no plano</translation>
-    </message>
-    <message>
-        <source>%1 would start the server in %2 at boot: disable it, or change it to %3</source>
-        <translation>%1 iniciaria o servidor em %2 na inicialização: desabilite-a ou altere-a para %3</translation>
-    </message>
-    <message>
-        <source>%1/%2 would still start the server in %3: deploy over SSH or with a bundle, which also change the service</source>
-        <translation>%1/%2 continuaria iniciando o servidor em %3: implante por SSH ou com um bundle, que também alteram o serviço</translation>
     </message>
     <message>
         <source>%1:%2 does not respond (%3): check the firewall, and that the host is running</source>
@@ -16604,14 +16549,6 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
     <message>
         <source>the heap size is %1 MB, but this host has %2 MB: add memory, or set a smaller heap size in the plan</source>
         <translation>o tamanho do heap é de %1 MB, mas este host tem %2 MB: adicione memória ou defina um heap menor no plano</translation>
-    </message>
-    <message>
-        <source>the service %1 must start the server in %2: run this as root</source>
-        <translation>o serviço %1 deve iniciar o servidor em %2: execute isto como root</translation>
-    </message>
-    <message>
-        <source>the symbolic link %1 must lead to %2: run this as root</source>
-        <translation>o link simbólico %1 deve levar a %2: execute isto como root</translation>
     </message>
     <message>
         <source>this host cannot resolve its own name: add the line &quot;%1&quot; to /etc/hosts</source>

@@ -7501,10 +7501,6 @@
         <translation>检查方案、产品包、密钥库和安装目录</translation>
     </message>
     <message>
-        <source>Move these nodes to their new installation folders: %1?</source>
-        <translation>是否将以下节点迁移到新的安装目录：%1？</translation>
-    </message>
-    <message>
         <source>The password of the product&apos;s administrator</source>
         <translation>产品管理员的密码</translation>
     </message>
@@ -7629,10 +7625,6 @@
         <translation>节点位于 %1，但方案中为 %2</translation>
     </message>
     <message>
-        <source>Deploy the plan to move the node, or enter its current installation folder in the plan</source>
-        <translation>请部署方案以迁移节点，或将其当前安装目录填入方案</translation>
-    </message>
-    <message>
         <source>Check the administrator&apos;s password (%1), and that this user has the permission to publish events. After the cluster&apos;s first start, only the management console can change the password</source>
         <translation>请检查管理员密码（%1），并确认该用户有发布事件的权限。集群首次启动后，只能在管理控制台中更改密码</translation>
     </message>
@@ -7685,16 +7677,8 @@
         <translation>%1：将索引分片移交给其他索引器后停止，并还原其原始文件</translation>
     </message>
     <message>
-        <source>%1; these files also change: %2</source>
-        <translation>%1；以下文件也会更改：%2</translation>
-    </message>
-    <message>
         <source>starts, and rebuilds the index shards of its predecessor</source>
         <translation>将启动，并重建被替换节点的索引分片</translation>
-    </message>
-    <message>
-        <source>returns to %1 with its previous settings and its current index and applications; enter that folder in the plan afterwards</source>
-        <translation>将带着之前的设置以及当前的索引和应用迁回 %1；完成后请将该目录填入方案</translation>
     </message>
     <message>
         <source>its server did not start to hand its index shards back: the next indexer that you add takes them over</source>
@@ -7715,14 +7699,6 @@
     <message>
         <source>The certificate file must also contain the private key.</source>
         <translation>证书文件还必须包含私钥。</translation>
-    </message>
-    <message>
-        <source>moves from %1 to %2 with its settings, node ID, index and applications; the old folder remains for undo</source>
-        <translation>将连同其设置、节点 ID、索引和应用从 %1 迁移到 %2；旧目录保留以供撤销</translation>
-    </message>
-    <message>
-        <source>Some files differ between the node and the new pack. Read %1</source>
-        <translation>节点与新产品包之间有部分文件不同。请阅读 %1</translation>
     </message>
     <message>
         <source>No synchronizer copies applications between these nodes. A receiver drops the events of a stream that it lacks.</source>
@@ -8452,16 +8428,6 @@
         <source>administrator</source>
         <translation>管理员</translation>
     </message>
-    <message numerus="yes">
-        <source>%n nodes will move to new folders</source>
-        <translation>
-            <numerusform>%n 个节点将迁移到新目录</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The server of a node stops while it moves, one node at a time.</source>
-        <translation>节点逐个迁移，迁移期间其服务器会停止。</translation>
-    </message>
     <message>
         <source>A pooler such as PgBouncer shares prepared statements among clients, so events are lost</source>
         <translation>PgBouncer 等连接池代理让多个客户端共用预处理语句，导致事件丢失</translation>
@@ -8882,20 +8848,8 @@
         <translation>已是最新</translation>
     </message>
     <message>
-        <source>The node has moved to %1</source>
-        <translation>该节点已迁移到 %1</translation>
-    </message>
-    <message>
-        <source>To undo a deployment there, name that folder</source>
-        <translation>要撤销那里的部署，请指定该目录</translation>
-    </message>
-    <message>
         <source>restarts together with all others, because the cluster domain or the membership settings change</source>
         <translation>将与其他所有节点一起重启，因为集群域或成员发现设置有更改</translation>
-    </message>
-    <message>
-        <source>%1 cannot move to %2 while all servers restart together. Deploy the other changes first, with the previous installation folders</source>
-        <translation>所有服务器一起重启时，%1 不能迁移到 %2。请先使用原安装目录部署其他更改</translation>
     </message>
     <message>
         <source>Deploy the plan first</source>
@@ -9072,10 +9026,6 @@
     <message>
         <source>the passwords and the key that DAS Setup wrote are deleted, also in its backups; its logs, its index and what it had before stay</source>
         <translation>DAS Setup 写入的密码和密钥会被删除，该节点备份中的也不例外；其日志、索引和原有内容会保留</translation>
-    </message>
-    <message>
-        <source>it has used several installation folders: delete them all, because they contain copies of the passwords and the key</source>
-        <translation>它使用过多个安装目录：请全部删除，因为其中包含密码和密钥的副本</translation>
     </message>
     <message>
         <source>testing the database password</source>
@@ -12500,8 +12450,28 @@
         <translation>缺少表</translation>
     </message>
     <message>
+        <source>Enter its current folder in the plan, or follow the page &quot;Update the product pack&quot; of the guide</source>
+        <translation>请在方案中输入其当前目录，或参阅指南中的“Update the product pack”页面</translation>
+    </message>
+    <message>
+        <source>%1 was installed in %2, but the plan has %3.</source>
+        <translation>%1 原先安装在 %2，但方案中为 %3。</translation>
+    </message>
+    <message>
+        <source>DAS Setup copies nothing from the old folder. The index, the embedded databases, the applications and your own settings stay there, unless you copy them as the page &quot;Update the product pack&quot; of the guide shows. Never run the servers of both folders.</source>
+        <translation>DAS Setup 不会从旧目录复制任何内容。索引、嵌入式数据库、应用和您自己的设置都会留在那里，除非您按照指南中的“Update the product pack”页面复制它们。切勿同时运行两个目录中的服务器。</translation>
+    </message>
+    <message>
         <source>A node that has missed a deployment keeps its passwords, unless you enter others.</source>
         <translation>错过部署的节点会保留其密码，除非您输入其他密码。</translation>
+    </message>
+    <message>
+        <source>What may be lost: %1</source>
+        <translation>可能丢失的内容：%1</translation>
+    </message>
+    <message>
+        <source>Deploy to the new installation folders?</source>
+        <translation>是否部署到新的安装目录？</translation>
     </message>
     <message>
         <source>The nodes will have different values for %1 (%2).</source>
@@ -14408,14 +14378,6 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>change of the folders</source>
         <translation>更改目录</translation>
-    </message>
-    <message>
-        <source>moves from %1</source>
-        <translation>从 %1 迁移</translation>
-    </message>
-    <message>
-        <source>A node that moves takes its settings, node ID, index and applications along. Its old folder remains for undo.</source>
-        <translation>迁移的节点会带上其设置、节点 ID、索引和应用。旧目录保留以供撤销。</translation>
     </message>
     <message numerus="yes">
         <source>Writing the files of %n nodes</source>
@@ -16342,20 +16304,12 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>%1 有 %2 MB 可用空间，但需要 %3 MB：请释放磁盘空间</translation>
     </message>
     <message>
-        <source>%1 has %2 MB free, but the copy of the index needs %3 MB: free some disk space</source>
-        <translation>%1 有 %2 MB 可用空间，但索引的副本需要 %3 MB：请释放磁盘空间</translation>
-    </message>
-    <message>
         <source>%1 has the name %2 on this host, but %3 in the plan: correct its reverse lookup in DNS or /etc/hosts</source>
         <translation>%1 在此主机上的名称是 %2，但在方案中是 %3：请在 DNS 或 /etc/hosts 中更正其反向解析</translation>
     </message>
     <message>
         <source>%1 is disabled, and a deployment enables it. To keep it disabled, set ssh.service to false in the plan</source>
         <translation>%1 已禁用，部署会将其启用。要保持禁用，请在方案中将 ssh.service 设为 false</translation>
-    </message>
-    <message>
-        <source>%1 is inside %2: choose a folder next to it</source>
-        <translation>%1 位于 %2 之内：请选择与其同级的文件夹</translation>
     </message>
     <message>
         <source>%1 is missing</source>
@@ -16408,14 +16362,6 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>%1 will no longer close the event ports while the server starts: to keep that, set cluster.closeEventPorts in the plan</source>
         <translation>%1 将不再在服务器启动期间关闭事件端口：要保留此行为，请在方案中设置 cluster.closeEventPorts</translation>
-    </message>
-    <message>
-        <source>%1 would start the server in %2 at boot: disable it, or change it to %3</source>
-        <translation>%1 会在开机时启动 %2 中的服务器：请将其禁用，或改为 %3</translation>
-    </message>
-    <message>
-        <source>%1/%2 would still start the server in %3: deploy over SSH or with a bundle, which also change the service</source>
-        <translation>%1/%2 仍会启动 %3 中的服务器：请通过 SSH 或节点包部署，这两种方式也会更改服务</translation>
     </message>
     <message>
         <source>%1:%2 does not respond (%3): check the firewall, and that the host is running</source>
@@ -16504,14 +16450,6 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>the heap size is %1 MB, but this host has %2 MB: add memory, or set a smaller heap size in the plan</source>
         <translation>堆大小为 %1 MB，但此主机只有 %2 MB：请增加内存，或在方案中设置更小的堆大小</translation>
-    </message>
-    <message>
-        <source>the service %1 must start the server in %2: run this as root</source>
-        <translation>服务 %1 必须启动 %2 中的服务器：请以 root 身份运行</translation>
-    </message>
-    <message>
-        <source>the symbolic link %1 must lead to %2: run this as root</source>
-        <translation>符号链接 %1 必须指向 %2：请以 root 身份运行</translation>
     </message>
     <message>
         <source>this host cannot resolve its own name: add the line &quot;%1&quot; to /etc/hosts</source>

@@ -213,23 +213,9 @@ void printReview(const Review &review, const CommandContext &context)
     }
 }
 
-/// Returns the question about `review`. On a terminal, a move to another folder needs one too.
-QString confirmationQuestion(const Review &review, const CommandContext &context)
-{
-    QStringList movingNodes;
-    for (const auto &[node, changes] : review.filesByNode.asKeyValueRange()) {
-        if (changes.move)
-            movingNodes.append(node);
-    }
-    if (!review.question().isEmpty() || movingNodes.isEmpty() || !context.isInteractive())
-        return review.question();
-    return Text::tr("Move these nodes to their new installation folders: %1?")
-        .arg(movingNodes.join(u", "_s));
-}
-
 bool confirmChanges(const Review &review, CommandContext &context)
 {
-    const QString question = confirmationQuestion(review, context);
+    const QString question = review.question();
     if (context.hasFlag(u"--yes"_s) || question.isEmpty() || context.askYesNo(question))
         return true;
     context.reportError(ExitUsage, {Text::tr("use %1 to confirm").arg(u"--yes"_s)});

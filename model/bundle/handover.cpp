@@ -4,7 +4,6 @@
 #include "bundle/databasescript.h"
 #include "bundle/databasesql.h"
 #include "bundle/runbook.h"
-#include "node/previoushome.h"
 #include "pack/keystoreinspection.h"
 #include "pack/keytool.h"
 #include "plan/databaseservers.h"
@@ -116,8 +115,7 @@ QStringList existingNodesOfPlan(const ClusterPlan &plan, Delivery delivery)
     QStringList ids;
     for (const NodePlan &node : plan.nodes) {
         // A bundle without a snapshot is made from the product pack, for a first installation.
-        if (plannedFolderMove(node) ||
-            (delivery == Delivery::Folder ? node.wasImported() : !node.snapshot.isEmpty()))
+        if (delivery == Delivery::Folder ? node.wasImported() : !node.snapshot.isEmpty())
             ids.append(node.id);
     }
     return ids;

@@ -3,10 +3,7 @@
 #include "bundle/nodebundles.h"
 #include "bundle/snapshotscript.h"
 #include "change/clusterkey.h"
-#include "change/peerfiles.h"
 #include "document/xmlpath.h"
-#include "node/previoushome.h"
-#include "pack/applications.h"
 #include "pack/jars.h"
 #include "pack/missingdrivers.h"
 #include "pack/packarchive.h"
@@ -44,22 +41,21 @@ const QString kScriptHeader =
 /// The files of node.sh in the order in which they are read. portguard.sh needs the files up to
 /// itself in one piece, and main.sh runs the command.
 const QStringList kAllParts =
-    u"output owner common home server log network events portguard predecessor backups identity "
+    u"output owner common home server log network events portguard backups identity otherhome "
     "originals java links hosts units service subversion firstsync databases transaction merge "
-    "pack move change install bundle keep passwords secretformats secrets keystore fill undo job "
+    "pack change install bundle keep passwords secretformats secrets keystore fill undo job "
     "start partners restart removal status check networkcheck deployment inspect inspecthost "
     "observe standby stream signin main"_s.split(u' ');
 
 // These groups of files need each other, or are needed together.
-const QString kBaseParts = u" output owner common home server predecessor backups identity main"_s;
+const QString kBaseParts = u" output owner common home server backups identity main"_s;
 const QString kHostParts = u" log network events portguard java links hosts units service"_s;
 const QString kInstallParts = u" change install transaction links subversion"_s;
 const QString kFillParts = u" secretformats secrets keystore fill"_s;
 const QString kUndoParts = u" undo transaction links"_s;
-const QString kMoveParts = kHostParts + u" move originals transaction"_s;
 const QString kStartParts = kHostParts + u" job start subversion firstsync"_s;
 const QString kCheckParts = kHostParts + u" check networkcheck subversion"_s;
-const QString kInspectParts = u" inspect status originals databases"_s;
+const QString kInspectParts = u" inspect status otherhome originals databases"_s;
 
 /// Before its first start, a node waits until a node that is earlier in the start order responds.
 /// This is the maximum number of earlier nodes that it tries to contact.
@@ -92,8 +88,7 @@ QString partsForTask(const ScriptTask &task, const ChangeSet &changes)
     const QString &command = task.command;
     const QString installation = kInstallParts + (changes.startsFromSnapshot ? kFillParts : u""_s);
     const QString host = task.isFilesOnly ? QString() : kHostParts;
-    const QString folder = (task.folder.mayMove ? kMoveParts : QString()) +
-                           (task.folder.mayLackProduct ? u" pack"_s : QString());
+    const QString folder = task.folder.mayLackProduct ? u" pack"_s : QString();
     if (command == "lock"_L1 || command == "prune"_L1)
         return {};
     if (command == "unlock"_L1)
@@ -244,28 +239,6 @@ QString serverPathVariables(const ProductProfile &profile)
            shellAssignment("log"_L1, logFile(profile));
 }
 
-/// Returns the shell variables that tell node.sh which files and folders to carry over from the old
-/// installation folder to the new one in a product update (facts: files, updated pack).
-QString folderMoveShellVariables(const ProductProfile &profile, const ClusterPlan &plan)
-{
-    const QString server = artifactFolder(profile) + u"/../../../"_s;
-    const QString patchesFolder = QDir::cleanPath(profile.osgiBundleFolder + u"/../patches"_s);
-    const QStringList userAddedPaths{profile.driverFolder, profile.osgiBundleFolder,
-                                     artifactFolder(profile),
-                                     QDir::cleanPath(server + u"repository/tenants"_s)};
-    QStringList settings =
-        pathsCopiedFromTemplateNode(profile) + pathsChangedByDeployment(profile, plan);
-    settings.append(QDir::cleanPath(server + u"password-persist"_s));
-    settings.removeIf([&](const QString &path) {
-        return path == patchesFolder || userAddedPaths.contains(path) ||
-               path.startsWith(profile.configuration + u'/');
-    });
-    settings.removeDuplicates();
-    return shellAssignment("setting_paths"_L1, settings.join(u'\n')) +
-           shellAssignment("addition_paths"_L1, userAddedPaths.join(u'\n')) +
-           shellAssignment("patch_folder"_L1, patchesFolder);
-}
-
 /// Returns the value of `planned_databases`, which resources/node/databases.sh describes.
 QString plannedDatabaseTable(const ClusterPlan &plan, const NodePlan &node)
 {
@@ -414,8 +387,8 @@ NodeScripts::NodeScripts(const ProductProfile &profile, const ClusterPlan &plan,
 QMap<QString, QByteArray> NodeScripts::bundleFiles(const NodePlan &node,
                                                    const ChangeSet &changes) const
 {
-    QString names = kInstallParts + kUndoParts + kMoveParts + kStartParts + kCheckParts +
-                    u" bundle merge databases restart status"_s;
+    QString names = kInstallParts + kUndoParts + kStartParts + kCheckParts +
+                    u" bundle originals otherhome merge databases restart status"_s;
     if (changes.startsFromSnapshot)
         names += kFillParts;
     if (!keptValuesTable(m_profile, changes).isEmpty())
@@ -523,17 +496,8 @@ QByteArray NodeScripts::entryPoint(const NodePlan &node, const ChangeSet &change
 /// Returns the settings that every command needs.
 QString NodeScripts::nodeSettings(const NodePlan &node, const ChangeSet &changes) const
 {
-    // During a product update, node.sh searches for the node's old installation folder by its
-    // cluster port. An empty cluster_port disables that search. Set the port only if the plan still
-    // contains this node with the same address and folder.
-    const NodePlan *planned = m_plan.node(node.id);
-    const bool matchesNodeInPlan =
-        planned != nullptr && planned->ip == node.ip && planned->home == node.home;
     return shellAssignment("node"_L1, node.id) + shellAssignment("address"_L1, node.ip) +
            shellAssignment("plan_home"_L1, node.home) +
-           shellAssignment("cluster_port"_L1,
-                           matchesNodeInPlan ? QString::number(node.port) : QString()) +
-           shellAssignment("snapshot_home"_L1, readSnapshotOrigin(node.snapshot).home) +
            shellAssignment("domain"_L1, m_plan.cluster.domain) +
            shellAssignment("identity"_L1, nodeIdentity(m_plan, node)) +
            shellAssignment("roles"_L1, roleNames(node.roles).join(u' ')) +
@@ -549,6 +513,8 @@ QString NodeScripts::nodeSettings(const NodePlan &node, const ChangeSet &changes
 /// Returns the settings of `part` that describe the host and the server of `node`.
 QString NodeScripts::hostSettings(const QString &part, const NodePlan &node) const
 {
+    if (part == "otherhome"_L1)
+        return shellAssignment("cluster_port"_L1, QString::number(node.port));
     if (part == "events"_L1)
         return eventPortVariables(node) +
                shellFlagAssignment("plan_closes_event_ports"_L1, m_plan.cluster.closesEventPorts);
@@ -590,8 +556,6 @@ QString NodeScripts::changeSettings(const QString &part, const NodePlan &node,
 {
     if (part == "databases"_L1)
         return shellAssignment("planned_databases"_L1, plannedDatabaseTable(m_plan, node));
-    if (part == "move"_L1)
-        return folderMoveShellVariables(m_profile, m_plan);
     if (part == "change"_L1)
         return shellAssignment("changed_files"_L1, fileHashTableText(filesToInstall(changes)));
     if (part == "bundle"_L1)

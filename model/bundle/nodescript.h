@@ -26,7 +26,6 @@ enum class BundlePasswords : quint8 {
 /// further files of node.sh, which are not sent if an inspection has ruled the case out.
 struct FolderOutlook {
     bool mayLackProduct = true;
-    bool mayMove = true; ///< True if the node may move to another folder, or back from it.
     bool mayHaveOldBackups = true; ///< True if a deployment may leave backups to merge.
 };
 

@@ -11,7 +11,6 @@
 #include "drawing/topologylayout.h"
 #include "drawing/topologysvg.h"
 #include "node/nodefiles.h"
-#include "node/previoushome.h"
 #include "pack/keystoreinspection.h"
 #include "pack/keytool.h"
 #include "plan/databaseservers.h"
@@ -207,18 +206,12 @@ QVariantList startGroupValues(const ClusterPlan &plan, const RemainingWork &work
 QVariantMap stepValues(const ProductProfile &profile, const ClusterPlan &plan,
                        const RemainingWork &work)
 {
-    QStringList movingNodes;
-    for (const NodePlan &node : plan.nodes) {
-        if (plannedFolderMove(node))
-            movingNodes.append(node.id);
-    }
     QVariantMap values = serviceStepValues(profile, plan, work);
     values.insert({{u"hasSteps"_s, true},
                    {u"hasNewNodes"_s, !work.startGroups.isEmpty()},
                    {u"isNewCluster"_s, work.isNewCluster},
                    {u"startGroups"_s, startGroupValues(plan, work)},
-                   {u"hasExistingNodes"_s, !work.isNewCluster},
-                   {u"movingNodes"_s, movingNodes.join(u", "_s)}});
+                   {u"hasExistingNodes"_s, !work.isNewCluster}});
     return values;
 }
 

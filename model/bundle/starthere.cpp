@@ -5,7 +5,6 @@
 #include "bundle/documenttemplate.h"
 #include "bundle/nodebundles.h"
 #include "bundle/rootfiles.h"
-#include "node/previoushome.h"
 #include "pack/applications.h"
 #include "pack/jars.h"
 #include "plan/databaseservers.h"
@@ -210,11 +209,6 @@ QVariantMap nodeValues(const ProductProfile &profile, const ClusterPlan &plan, c
 
 } // namespace
 
-bool isFirstInstallation(const NodePlan &node, const ChangeSet &changes)
-{
-    return !changes.startsFromSnapshot && !plannedFolderMove(node);
-}
-
 QByteArray startHere(const NodeScripts &scripts, const NodePlan &node, const ChangeSet &changes,
                      const Readiness &readiness, Delivery delivery)
 {
@@ -224,14 +218,11 @@ QByteArray startHere(const NodeScripts &scripts, const NodePlan &node, const Cha
     values.insert(startOrderValues(scripts.plan(), node));
 
     const bool isFolder = delivery == Delivery::Folder;
-    const bool isNew = isFolder || isFirstInstallation(node, changes);
-    const std::optional<FolderMove> move = isNew ? std::nullopt : plannedFolderMove(node);
-    if (move)
-        values.insert(u"move"_s, QVariantMap{{u"from"_s, move->from}, {u"to"_s, move->to}});
+    const bool isNew = isFolder || !changes.startsFromSnapshot;
     values.insert(openRowValues(readiness));
     const bool isForPlaybook = delivery == Delivery::Playbook;
     values.insert({{u"isNew"_s, isNew},
-                   {u"isChange"_s, !isNew && !move && !isForPlaybook},
+                   {u"isChange"_s, !isNew && !isForPlaybook},
                    {u"isFolder"_s, isFolder},
                    {u"isForPlaybook"_s, isForPlaybook},
                    {u"needsPack"_s, delivery == Delivery::Bundle},

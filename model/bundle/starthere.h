@@ -16,9 +16,6 @@ enum class Delivery : quint8 {
     Playbook,                  ///< A bundle with placeholders for the passwords.
 };
 
-/// Returns true if the bundle with `changes` is for a host on which `node` is not installed yet.
-bool isFirstInstallation(const NodePlan &node, const ChangeSet &changes);
-
 /// Returns START-HERE.txt for `node`. The text assumes nothing, because the node's administrator
 /// gets only the bundle or the folder. It is always English, so that bundles are reproducible.
 QByteArray startHere(const NodeScripts &scripts, const NodePlan &node, const ChangeSet &changes,

@@ -1,5 +1,6 @@
 #include "change/baseline.h"
 
+#include "node/previoushome.h"
 #include "pack/packfiles.h"
 #include "pack/packproduct.h"
 #include "pack/partialhome.h"
@@ -42,13 +43,6 @@ Result<std::unique_ptr<PackSource>> openFolderOfNode(const Baseline &baseline,
 
 } // namespace
 
-std::optional<FolderMove> Baseline::move() const
-{
-    if (kind == BaselineKind::Folder && path != node.folderOnThisComputer())
-        return FolderMove{path, node.home};
-    return kind == BaselineKind::Snapshot ? plannedFolderMove(node) : std::nullopt;
-}
-
 QString describeBaseline(BaselineKind kind)
 {
     switch (kind) {
@@ -81,17 +75,13 @@ QList<Baseline> bundleBaselines(const DeploymentInput &input)
 QList<Baseline> knownBaselines(const DeploymentInput &input)
 {
     QList<Baseline> baselines = bundleBaselines(input);
-    PreviousInstallationFinder finder(*input.profile, input.plan);
     for (Baseline &baseline : baselines) {
         const NodePlan node = baseline.node;
         baseline.isForBundle = false;
         if (needsUnpacking(node))
             continue;
-        const QString previousFolder = finder.previousInstallationFolderOf(node);
-        const QString folder =
-            previousFolder.isEmpty() ? node.folderOnThisComputer() : previousFolder;
-        const bool prefersFolder =
-            node.snapshot.isEmpty() || !(node.localFolder + previousFolder).isEmpty();
+        const QString folder = node.folderOnThisComputer();
+        const bool prefersFolder = node.snapshot.isEmpty() || !node.localFolder.isEmpty();
         if (prefersFolder ? QFileInfo(folder).isDir() : isSnapshotOutdatedByLocalDeployment(node))
             baseline = {node, folder, BaselineKind::Folder};
     }
@@ -100,14 +90,12 @@ QList<Baseline> knownBaselines(const DeploymentInput &input)
 
 QList<Baseline> folderBaselines(const DeploymentInput &input)
 {
-    QList<Baseline> baselines = knownBaselines(input);
-    for (Baseline &baseline : baselines) {
-        const NodePlan node = baseline.node;
-        const QString folder =
-            baseline.kind == BaselineKind::Folder ? baseline.path : node.folderOnThisComputer();
+    QList<Baseline> baselines;
+    for (const NodePlan &node : input.plan.nodes) {
+        const QString folder = node.folderOnThisComputer();
         const bool needsPack = node.snapshot.isEmpty() && isMissingOrEmpty(folder);
-        baseline =
-            needsPack ? Baseline{node, input.source} : Baseline{node, folder, BaselineKind::Folder};
+        baselines.append(needsPack ? Baseline{node, input.source}
+                                   : Baseline{node, folder, BaselineKind::Folder});
     }
     return baselines;
 }

@@ -6,7 +6,6 @@
 
 #include "change/deploymentinput.h"
 #include "node/nodefiles.h"
-#include "node/previoushome.h"
 
 namespace das {
 
@@ -33,10 +32,6 @@ struct Baseline {
     /// The paths of the deployed files that differ from the node's own record, and of the jars and
     /// keystores that no other deployed node has in this form.
     QStringList unconfirmedPaths = {};
-
-    /// Returns the old and the new installation folder if the files are known to be in another
-    /// folder than the plan names.
-    std::optional<FolderMove> move() const;
 };
 
 /// Returns a translated sentence that says with which files a plan was compared.
@@ -47,8 +42,7 @@ QList<Baseline> bundleBaselines(const DeploymentInput &input);
 
 /// Returns the newest files of each node that are known on this computer. These are those of its
 /// installation folder, its snapshot or the product pack. A snapshot takes precedence over
-/// NodePlan::home, unless that folder was deployed to after the snapshot was taken. During a
-/// product update, the folder can still be the old one.
+/// NodePlan::home, unless that folder was deployed to after the snapshot was taken.
 QList<Baseline> knownBaselines(const DeploymentInput &input);
 
 /// Returns the baselines of a deployment into folders: a node's folder on this computer, or the

@@ -122,11 +122,10 @@ NodeState readNodeState(const QString &node, const QList<KeyValueLine> &lines,
         return state;
     }
     state.isInstalled = value("installed"_L1) == "yes"_L1;
-    state.currentHome = value("current_home"_L1);
+    state.otherHome = oneLine(value("other_home"_L1));
     if (const QUuid id(valuesForKey(lines, "installation_id"_L1).value(1)); !id.isNull())
         state.installationId = id.toString(QUuid::WithoutBraces);
     state.folderId = value("folder_id"_L1);
-    state.needsProductUnpacked = !state.isInstalled || value("planned_installed"_L1) == "no"_L1;
     state.isHalfUnpacked = value("half_unpacked"_L1) == "yes"_L1;
     state.isHalfDeleted = value("half_deleted"_L1) == "yes"_L1;
     state.server = value("server"_L1);

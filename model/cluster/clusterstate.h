@@ -70,18 +70,15 @@ struct NodeState {
     QDateTime observedAt = {};
     /// Set if the node could not be inspected. All following members are then unknown.
     std::optional<NodeFailure> failure = {};
-    /// The node's current installation folder, if it differs from the one in the plan. The next
-    /// deployment then moves the node. All other members describe the current folder.
-    QString currentHome = {};
+    /// Another folder of the host in which the node has run, or an empty string.
+    /// NodeClient::observe() leaves the value empty.
+    QString otherHome = {};
     /// The random ID that DAS Setup has given the installation, if any. A copy has the same one.
     QString installationId = {};
     /// The host's boot ID with the device and inode of the installation folder. Two nodes with the
     /// same value are one folder. NodeClient::observe() leaves the value empty.
     QString folderId = {};
     bool isInstalled = false; ///< True if the product is unpacked in the installation folder.
-    /// True if the product zip must still be unpacked into the installation folder that the plan
-    /// names.
-    bool needsProductUnpacked = false;
     /// True if an undo was killed while it deleted the installation folder.
     bool isHalfDeleted = false;
     bool isHalfUnpacked = false; ///< True if unpacking the product pack was interrupted.

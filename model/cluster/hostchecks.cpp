@@ -210,13 +210,6 @@ QList<Issue> findHostIssues(const ProductProfile &profile, const ClusterPlan &pl
     if (state.certificate)
         checkCertificate(*state.certificate, state.observedAt, issues);
     checkForManuallyEditedFiles(state, issues);
-    if (!state.currentHome.isEmpty())
-        issues.append({.id = u"host.folder"_s,
-                       .severity = Severity::Warning,
-                       .message = Text::tr("The node is in %1, but the plan has %2")
-                                      .arg(state.currentHome, plan.node(state.node)->home),
-                       .fix = {Text::tr("Deploy the plan to move the node, or enter its current "
-                                        "installation folder in the plan")}});
     return issues;
 }
 

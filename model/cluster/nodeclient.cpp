@@ -217,7 +217,7 @@ QList<NodeOutput> NodeClient::takeSnapshots(const QStringList &nodes, const QByt
     const QByteArray text = "digest_salt=" + salt + '\n' + snapshotScript({*m_input.profile});
     QList<HostCommand> commands;
     for (const QString &name : nodes) {
-        QStringList arguments{m_currentFolderByNode.value(name, installationFolder(name))};
+        QStringList arguments{installationFolder(name)};
         if (includeSecrets)
             arguments.prepend(u"--with-secrets"_s);
         commands.append(hostCommand(name, text, arguments));
@@ -232,7 +232,7 @@ QMap<QString, QByteArray> NodeClient::readMaskedFiles(const QString &node, const
     const QByteArray text =
         "wants_comparison=yes compared_paths=" + shellQuoted(paths.join(u'\n')).toUtf8() + '\n' +
         snapshotScript({*m_input.profile});
-    const QString folder = m_currentFolderByNode.value(node, installationFolder(node));
+    const QString folder = installationFolder(node);
     const NodeOutput result = runScripts({hostCommand(node, text, {folder})}).first();
     const QList<Snapshot> snapshots =
         readSnapshots(result.output, node).value_or(QList<Snapshot>());
@@ -267,8 +267,6 @@ QStringList NodeClient::commonArguments(const QString &name) const
     QStringList arguments{u"--porcelain"_s, u"--for-deployment"_s};
     if (!m_access.isLocal && !m_access.access.owner.isEmpty())
         arguments += {u"--owner"_s, m_access.access.owner};
-    if (m_previousFolderByNode.contains(name))
-        arguments += {u"--from"_s, m_previousFolderByNode[name]};
     if (m_access.scope == HostScope::Files)
         arguments.append(u"--files-only"_s);
     if (m_access.closesEventPorts)
@@ -338,13 +336,17 @@ NodeState NodeClient::parseStatusOutput(const QString &name, const NodeOutput &r
     const QList<KeyValueLine> lines = parseKeyValueOutput(result.output);
     NodeState state =
         readNodeState(name, lines, {m_input.plan.cluster.domain, nodePlan.ip, nodePlan.home});
+    // Any action in the planned folder could start a second server of the node.
+    if (!state.otherHome.isEmpty() && m_access.scope != HostScope::Files &&
+        m_input.plan.node(name) != nullptr)
+        state.failure = {
+            Text::tr("The node is in %1, but the plan has %2").arg(state.otherHome, nodePlan.home),
+            Text::tr("Enter its current folder in the plan, or follow the page "
+                     "\"Update the product pack\" of the guide")};
     if (!state.failure) {
-        m_currentFolderByNode[name] =
-            state.currentHome.isEmpty() ? installationFolder(name) : state.currentHome;
-        m_folderOutlookByNode[name] = {
-            .mayLackProduct = state.needsProductUnpacked,
-            .mayMove = !state.currentHome.isEmpty() || state.history.hasEverMoved(),
-            .mayHaveOldBackups = state.history.backups.size() >= kUndoableDeploymentCount};
+        m_folderOutlookByNode[name] = {.mayLackProduct = !state.isInstalled,
+                                       .mayHaveOldBackups = state.history.backups.size() >=
+                                                            kUndoableDeploymentCount};
         m_serverLogByNode[name].read(lines);
         state.log = m_serverLogByNode[name].facts();
         m_workingCopyByNode[name].update(lines);

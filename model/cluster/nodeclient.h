@@ -65,12 +65,6 @@ public:
 
     /// Registers a node that is no longer in the plan, under the name KnownNode::displayName().
     void addFormerNode(const KnownNode &node);
-    /// Records that `node` was earlier installed in the folder `home`. The helper script node.sh
-    /// looks in that folder if it cannot find the node's installation otherwise.
-    void setPreviousInstallationFolder(const QString &node, const QString &home)
-    {
-        m_previousFolderByNode[node] = home;
-    }
     /// Lets each later installation on `node` leave `documents` in its folder, by their paths.
     void setDocuments(const QString &node, const QMap<QString, QByteArray> &documents)
     {
@@ -89,7 +83,8 @@ public:
     /// Asks the services of the plan, from the hosts of the nodes that were reached in `state`.
     QList<ServiceState> observeServices(const ClusterState &state);
     /// Returns the state of each of `nodes` for planning a deployment. If a server is being
-    /// restarted, the function first waits for the restart to finish.
+    /// restarted, the function first waits for the restart to finish. Unless only files are in
+    /// scope, a node has a failure if it is found in another folder than the plan names.
     QList<NodeState> inspect(const QStringList &nodes);
     /// Waits until all of `nodes` have joined the cluster, or until the timeout expires. The joins
     /// are read from the server log of the running node `observerNode`, whose state is returned.
@@ -133,10 +128,7 @@ private:
     std::map<QString, LastingShell> m_shellByHost;
     NodeScripts m_scripts;
     QHash<QString, NodePlan> m_nodes;
-    QHash<QString, QString> m_previousFolderByNode;
     QHash<QString, QMap<QString, QByteArray>> m_documentsByNode;
-    /// The installation folder that the last inspection found, by node ID.
-    QHash<QString, QString> m_currentFolderByNode;
     QHash<QString, FolderOutlook> m_folderOutlookByNode;
     QHash<QString, ChangeSet> m_predictedStartScriptChangesByNode;
     QHash<QString, RemoteLog> m_serverLogByNode;

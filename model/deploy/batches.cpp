@@ -99,13 +99,6 @@ void recordStepResult(DeploymentRun &run, const NodeStep &step, const NodeOutput
     if (details.installsFiles && !valuesForKey(lines, "changed"_L1).isEmpty())
         progress.hasChangedFiles = true;
     recordMessages(lines, progress);
-    if (std::holds_alternative<RemoveNode>(step.action) &&
-        run.state.find(step.node)->history.hasEverMoved())
-        appendSentence(progress.message,
-                       Text::tr("it has used several installation folders: delete them all, "
-                                "because they contain copies of the passwords and the key"));
-    for (const QString &file : valuesForKey(lines, "update_notes"_L1))
-        appendSentence(run.result.warning, step.node + u": "_s + readUpdateNotesHint(file));
     NodeState state = *run.state.find(step.node);
     state.isInstalled = state.isInstalled || details.installsFiles;
     if (details.progressAfterAction == DeploymentStep::Starting || details.startsServer)
@@ -141,8 +134,7 @@ void revertInstallation(DeploymentRun &run, const StepBatch &batch,
         NodeProgress &progress = run.progressForNode(rollbackSteps[i].node);
         progress.hasChangedFiles = results[i].failure.has_value();
         const bool keepsPack =
-            run.isFilesOnly() &&
-            run.clusterStateWhenScheduled.find(progress.node)->needsProductUnpacked;
+            run.isFilesOnly() && !run.clusterStateWhenScheduled.find(progress.node)->isInstalled;
         if (!progress.hasFailed)
             progress.message = keepsPack ? Text::tr("contains the unchanged product pack")
                                          : Text::tr("has its previous files again");

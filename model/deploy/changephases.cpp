@@ -75,7 +75,7 @@ Result<> preparePack(DeploymentRun &run)
     bool isNeeded = false;
     QStringList localFolders;
     for (const QString &node : run.nodeIds()) {
-        isNeeded = isNeeded || run.state.find(node)->needsProductUnpacked;
+        isNeeded = isNeeded || !run.state.find(node)->isInstalled;
         if (run.request.isLocal)
             localFolders.append(run.input.plan.node(node)->folderOnThisComputer());
     }
@@ -175,10 +175,6 @@ Result<> updateSnapshotFiles(DeploymentRun &run)
         return run.schedule.batches.isEmpty() ||
                !isSnapshotFile(run.nodeClient.node(node).snapshot);
     });
-    // An undo may have moved nodes back to their previous installation folders. Inspect them again,
-    // so that the configuration is copied from the right folder.
-    if (run.isUndo())
-        std::ignore = run.nodeClient.inspect(nodes);
     const QList<NodeOutput> outputs = run.nodeClient.takeSnapshots(nodes, {});
     const QString earlierWarnings =
         run.result.warning.isEmpty() ? QString() : run.result.warning + u". "_s;

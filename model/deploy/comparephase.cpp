@@ -256,13 +256,11 @@ Result<> scheduleChanges(DeploymentRun &run)
     for (const auto &[node, pending] : run.comparison.pending.asKeyValueRange())
         pending.changesStoredPlan =
             pending.missed || pending.cloneOrigin || !hasStoredPlan(run, node);
-    return (run.input.isPreview ? Result<>() : decideOnDatabases(run))
-        .and_then([&run] {
-            return schedule(run.input.plan, run.state,
-                            {run.comparison.pending.values(), run.formerNodes,
-                             run.request.createsDatabases, run.request.givesUpFormerNodes});
-        })
-        .map([&run](const Schedule &scheduled) { run.schedule = scheduled; });
+    return (run.input.isPreview ? Result<>() : decideOnDatabases(run)).map([&run] {
+        run.schedule = schedule(run.input.plan, run.state,
+                                {run.comparison.pending.values(), run.formerNodes,
+                                 run.request.createsDatabases, run.request.givesUpFormerNodes});
+    });
 }
 
 Result<> compareFilesAgain(DeploymentRun &run)

@@ -52,9 +52,7 @@ QString describeFolderChanges(const PendingChanges &pending, const NodeState &st
                               const QString &folder)
 {
     QStringList phrases;
-    if (pending.move)
-        phrases.append(pending.move->description());
-    if (state.needsProductUnpacked)
+    if (!state.isInstalled)
         phrases.append(Text::tr("gets the product pack"));
     if (!pending.files.isEmpty())
         phrases.append(Text::tr("gets %n changed files in %1", nullptr, int(pending.files.size()))
@@ -81,12 +79,6 @@ Result<> inspectFolders(DeploymentRun &run)
 {
     run.result.nodes.removeIf(
         [&run](const NodeProgress &node) { return run.skippedNodes.contains(node.node); });
-    if (!run.isUndo()) {
-        for (const Baseline &baseline : folderBaselines(run.input)) {
-            if (const std::optional<FolderMove> move = baseline.move())
-                run.nodeClient.setPreviousInstallationFolder(baseline.node.id, move->from);
-        }
-    }
     return checkFoldersDiffer(run).map([&run] {
         run.inspect(run.nodeIds());
         run.identifyCluster();
@@ -138,7 +130,7 @@ Result<> scheduleFolderChanges(DeploymentRun &run)
         const NodeState &state = *run.state.find(node);
         PendingChanges &pending = run.comparison.pending[node];
         pending.changesStoredPlan = pending.missed || pending.cloneOrigin;
-        if (state.needsProductUnpacked && !QFileInfo::exists(run.input.source))
+        if (!state.isInstalled && !QFileInfo::exists(run.input.source))
             run.fail(node,
                      {Text::tr("%1 does not contain the product").arg(folderOfNode(run, node)),
                       Text::tr("Unpack the product pack there, or choose its zip")});
@@ -163,7 +155,7 @@ Result<> checkFolders(DeploymentRun &run)
     constexpr int kExitCodeHasChanges = 1;
     QList<NodeCommandLine> checks;
     for (const PendingChanges &pending : std::as_const(run.comparison.pending)) {
-        if (pending.changesNode() || run.state.find(pending.changes.nodeId)->needsProductUnpacked)
+        if (pending.changesNode() || !run.state.find(pending.changes.nodeId)->isInstalled)
             checks.append({pending.changes.nodeId, {u"install"_s, u"--check"_s}, &pending.changes});
     }
     const QList<NodeOutput> outputs = run.nodeClient.run(checks);
@@ -197,12 +189,6 @@ Result<> installInFolders(DeploymentRun &run)
 Result<> scheduleFolderUndo(DeploymentRun &run)
 {
     const OperationRecords interrupted = findInterruptedOperation(run.state, DeploymentKind::Undo);
-    for (const NodeState &node : std::as_const(run.state.nodes)) {
-        // A new undo may change nothing in a folder that the user has not named.
-        if (!node.currentHome.isEmpty() && !interrupted.contains(node.node))
-            run.fail(node.node, {Text::tr("The node has moved to %1").arg(node.currentHome),
-                                 Text::tr("To undo a deployment there, name that folder")});
-    }
     run.schedule = scheduleFileUndo(run.state, interrupted);
     for (const NodeStep &step : run.schedule.batches.value(run.schedule.batches.size() - 1)) {
         const QString restoreTo = backupNameToRestoreTo(step.action);

@@ -31,8 +31,7 @@ bool isMemberOfCluster(const NodeState &former, const ClusterPlan &plan, const C
         if (member == nullptr)
             return false;
         const auto isThisMember = [&](const KnownNode &known) {
-            return known.hasAddressAndFolder(node.ip, node.home) ||
-                   known.hasAddressAndFolder(node.ip, member->currentHome);
+            return known.hasAddressAndFolder(node.ip, node.home);
         };
         return (!id.isEmpty() ||
                 former.history.deployedDomain() == member->history.deployedDomain()) &&
@@ -97,10 +96,7 @@ QStringList deployedNodesMissingFromPlan(const ClusterPlan &plan, const ClusterS
         history.isEmpty() ? std::nullopt : history.last().plan;
     QStringList names;
     for (const KnownNode &known : nodesMissingFromPlan(plan, state)) {
-        const NodePlan *planned = plan.node(known.id);
-        const bool hasOnlyMoved = planned != nullptr && planned->ip == known.address;
-        if (!hasOnlyMoved &&
-            (!deployed || std::ranges::count(deployed->nodes, known.address, &NodePlan::ip) > 0))
+        if (!deployed || std::ranges::count(deployed->nodes, known.address, &NodePlan::ip) > 0)
             names.append(known.displayName());
     }
     return names;

@@ -1,5 +1,6 @@
 #include "deploy/offlinereview.h"
 
+#include "node/previoushome.h"
 #include "support/text.h"
 
 namespace das {
@@ -25,9 +26,11 @@ Result<OfflineReview> reviewOffline(const DeploymentInput &input, QList<Baseline
                                     const ProgressCallback &progress)
 {
     OfflineReview result{{.isFilesOnly = true}, {}};
+    const QHash<QString, QString> otherHomes = findOtherHomes(*input.profile, input.plan);
     ClusterState state;
     for (const Baseline &baseline : std::as_const(baselines)) {
         state.nodes.append(stateFromFiles(baseline, input));
+        state.nodes.last().otherHome = otherHomes.value(baseline.node.id);
         result.review.nodes.append({.node = baseline.node.id});
     }
     const NodeAgreement agreement = findAgreement(input.plan, state, NodePlace::Folders);

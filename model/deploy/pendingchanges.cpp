@@ -28,15 +28,11 @@ PendingFileChange describeFileChange(const FileChange &file, const SettingEffect
 PendingChanges pendingChangesOf(const ProductProfile &profile, const Baseline &baseline,
                                 const ChangeSet &changes, const NodeState &state)
 {
-    PendingChanges pending{.changes = changes, .move = baseline.move(), .baseline = baseline.kind};
+    PendingChanges pending{.changes = changes, .baseline = baseline.kind};
     for (const FileChange &file : changes.files)
         pending.files.append(describeFileChange(file, changes.effects));
     pending.startCommand = findStartCommandChange(profile, baseline.node, changes,
                                                   state.history.startCommand(), !changes.isNew);
-    if (!state.currentHome.isEmpty())
-        pending.move = {state.currentHome, baseline.kind == BaselineKind::Folder
-                                               ? baseline.node.folderOnThisComputer()
-                                               : baseline.node.home};
     return pending;
 }
 
@@ -134,7 +130,9 @@ Result<Comparison> compareWithPlan(DeploymentInput input, const QList<Baseline> 
         return Result<>();
     };
     return forEachNode(calculator, baselines, addNode, progress).map([&] {
+        // The plan does not show the passwords of a node's other folder.
         comparison.mayGenerateAdminPassword =
+            std::ranges::all_of(state.nodes, &QString::isEmpty, &NodeState::otherHome) &&
             comparison.passwords.writtenNames.contains(kAdminPasswordName) &&
             !calculator.hasClusterOwnAdminPassword();
         return comparison;

@@ -27,7 +27,6 @@ struct PendingChanges {
     /// True if the node lacks the cluster's ID, or has stored a plan with other settings or none.
     /// In folders, the plan is stored only together with another change.
     bool changesStoredPlan = false;
-    std::optional<FolderMove> move = {}; ///< Set if the node moves to another installation folder.
     BaselineKind baseline = BaselineKind::Pack;
     /// Set if the node has missed a deployment. It then records this one even without a change.
     std::optional<MissedDeployment> missed = {};
@@ -36,11 +35,8 @@ struct PendingChanges {
     bool hasEffect(EditEffect effect) const;
     bool changesStartCommand() const { return startCommand && startCommand->isCertain(); }
     bool changesIndexId() const { return cloneOrigin && !cloneOrigin->sharedIndexId.isEmpty(); }
-    /// Returns true if a file, the start command, the installation folder or an ID changes.
-    bool changesNode() const
-    {
-        return !files.isEmpty() || changesStartCommand() || move || cloneOrigin;
-    }
+    /// Returns true if a file, the start command or an ID changes.
+    bool changesNode() const { return !files.isEmpty() || changesStartCommand() || cloneOrigin; }
 };
 
 /// The result of comparing nodes with the plan.

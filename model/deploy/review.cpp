@@ -3,6 +3,7 @@
 #include "change/clusterkey.h"
 #include "cluster/indexgap.h"
 #include "deploy/deploymentrun.h"
+#include "node/previoushome.h"
 #include "plan/databases.h"
 #include "plan/storedplan.h"
 #include "profile/poolsettings.h"
@@ -10,6 +11,7 @@
 #include "support/oneline.h"
 #include "support/text.h"
 
+#include <QDir>
 #include <QLocale>
 
 #include <algorithm>
@@ -227,7 +229,6 @@ NodeReview reviewOfNode(const PendingChanges &pending, const NodeState &state)
     NodeReview node{.files = changes.files,
                     .editedPaths = findEditedPaths(state) + changes.editedPaths,
                     .overwrittenPaths = changes.overwrittenPaths,
-                    .move = pending.move,
                     .startCommand = pending.startCommand,
                     .isNew = changes.isNew,
                     .baseline = pending.baseline,
@@ -263,9 +264,41 @@ void addNotesAndRisks(Review &review, const ChangeSet &changes, const NodeState 
             Text::tr("The previous deployment has not stored its plan. A database or "
                      "a role that only that plan had can stay in the files."));
     // An empty folder has no key to lose, even if the product pack contains a custom one.
-    const bool hasOwnFiles = state.isInstalled && !state.needsProductUnpacked;
-    if (hasOwnFiles && replacesOwnKey(changes, profile) && !review.risks.contains(Risk::KeyChange))
+    if (state.isInstalled && replacesOwnKey(changes, profile) &&
+        !review.risks.contains(Risk::KeyChange))
         review.risks.append(Risk::KeyChange);
+}
+
+/// Returns a sentence if `node` has had another installation folder on its host. `deployed` is the
+/// plan that is in effect, if it is known.
+QString describeChangedHome(const NodePlan &node, const NodeState &state, BaselineKind baseline,
+                            const std::optional<ClusterPlan> &deployed)
+{
+    const QString text = Text::tr("%1 was installed in %2, but the plan has %3.");
+    if (!state.otherHome.isEmpty())
+        return text.arg(node.id, state.otherHome, node.folderOnThisComputer());
+    QString home;
+    if (const NodePlan *before = deployed ? deployed->node(node.id) : nullptr;
+        before != nullptr && before->ip == node.ip)
+        home = before->home;
+    else if (baseline == BaselineKind::Snapshot || !state.history.isDeployed())
+        home = readSnapshotOrigin(node.snapshot).home;
+    return home.isEmpty() || node.home.isEmpty() ||
+                   QDir::cleanPath(home) == QDir::cleanPath(node.home)
+               ? QString()
+               : text.arg(node.id, oneLine(home), node.home);
+}
+
+QString changedHomeWarning(QStringList sentences)
+{
+    sentences.removeAll(QString());
+    if (!sentences.isEmpty())
+        sentences.append(Text::tr(
+            "DAS Setup copies nothing from the old folder. The index, the embedded databases, the "
+            "applications and your own settings stay there, unless you copy them as the page "
+            "\"Update the product pack\" of the guide shows. Never run the servers of both "
+            "folders."));
+    return sentences.join(u' ');
 }
 
 void noteWhatIsPurged(Review &review, const ProductProfile &profile)
@@ -387,6 +420,7 @@ void addComparison(Review &review, const DeploymentInput &input, const ClusterSt
     review.passwords = comparison.passwords;
     review.risks = risksOfPlan(input.plan);
     QList<ClusterPlan> comparedPlans;
+    QStringList changedHomes;
     for (const NodePlan &planned : input.plan.nodes) {
         const auto pending = comparison.pending.constFind(planned.id);
         if (pending == comparison.pending.constEnd())
@@ -412,6 +446,9 @@ void addComparison(Review &review, const DeploymentInput &input, const ClusterSt
                          ? planInEffect(state, nodeState, nodeState.history.lastBackupName(), {})
                          : std::nullopt;
         node.hasStoredPlan = stored.has_value();
+        changedHomes.append(describeChangedHome(
+            planned, nodeState, node.baseline,
+            nodeState.history.isDeployed() || history.isEmpty() ? stored : history.last().plan));
         if (stored && !comparedPlans.contains(*stored)) {
             comparedPlans.append(*stored);
             addSettings(review, *stored, input.plan);
@@ -423,6 +460,7 @@ void addComparison(Review &review, const DeploymentInput &input, const ClusterSt
                                             "passwords, unless you enter others."),
                                    passwordRepairAdvice()} +
                        review.notes;
+    review.changedHomeWarning = changedHomeWarning(changedHomes);
     review.revertedKeys = keysThatRevertHistory(review.settings, history);
     review.notes.removeDuplicates();
     noteWhatIsPurged(review, *input.profile);

@@ -27,7 +27,6 @@ struct NodeReview {
     QStringList editedPaths = {};
     /// The paths of the files in which the run overwrites an edited value.
     QStringList overwrittenPaths = {};
-    std::optional<FolderMove> move = {}; ///< Set if the node moves to another installation folder.
     std::optional<StartCommandChange> startCommand = {};
     /// True if the node gets its whole configuration, because it has none so far.
     bool isNew = false;
@@ -80,15 +79,16 @@ struct Review {
     bool startsReceiver = false;  ///< True if closing the event ports would have an effect.
     /// A warning about the events that may be lost. It is empty if no events are at risk.
     QString eventLossWarning = {};
+    /// A warning about the data of the nodes that get another installation folder, if any do.
+    QString changedHomeWarning = {};
     /// The nodes whose files change under a running server that the run does not restart.
     QStringList unmanagedServers = {};
     QList<Risk> risks = {}; ///< The dangers that each need their own confirmation.
 
-    /// Returns true if a setting, a file, a start command, a folder or the set of nodes changes,
+    /// Returns true if a setting, a file, a start command or the set of nodes changes,
     /// or if a node is out of step.
     bool hasChanges() const;
     int changedFileCount() const;
-    int movingNodeCount() const;
     bool hasRefusedNodes() const;
     /// Returns translated sentences that say with which files the plan was compared.
     QString describeBaselines() const;

@@ -16,26 +16,6 @@ namespace {
 constexpr qint64 kFreeMegabytesForServer = 1024;
 constexpr qint64 kBytesPerMegabyte = qint64(1024) * 1024;
 
-/// Inspects all nodes. If another node's history lists an earlier installation folder for a node,
-/// the node is also searched for in that folder.
-void inspectCurrentAndPreviousFolders(DeploymentRun &run)
-{
-    run.inspect(run.nodeIds());
-    ClusterState members = run.state;
-    separateOtherClusters(members, findAgreement(run.input.plan, members));
-    QStringList nodesNotFound;
-    for (const KnownNode &known : nodesMissingFromPlan(run.input.plan, members)) {
-        const NodePlan *node = run.input.plan.node(known.id);
-        if (run.state.find(known.id) == nullptr || node == nullptr || node->ip != known.address ||
-            node->home == known.home)
-            continue;
-        run.nodeClient.setPreviousInstallationFolder(known.id, known.home);
-        nodesNotFound.append(known.id);
-    }
-    if (!nodesNotFound.isEmpty() && run.canContinue())
-        run.inspect(nodesNotFound);
-}
-
 /// Marks each node as failed whose address and path lead to the folder of another node.
 void checkHostFoldersDiffer(DeploymentRun &run)
 {
@@ -77,7 +57,7 @@ void checkPrerequisites(DeploymentRun &run, const NodePlan &node,
                         const QStringList &productPackJarNames)
 {
     const NodeState &state = *run.state.find(node.id);
-    if (state.needsProductUnpacked && !run.pack)
+    if (!state.isInstalled && !run.pack)
         return run.fail(node.id, {Text::tr("%1 does not contain the product").arg(node.home),
                                   Text::tr("Unpack the product pack there, or choose its zip")});
     if (state.isRunning() || !run.comparison.pending.value(node.id).changes.peerId.isEmpty() ||
@@ -108,7 +88,7 @@ NodeCommandLine hostCheckCommand(const DeploymentRun &run, const QString &node)
 {
     const NodeState &state = *run.state.find(node);
     qint64 requiredFreeMegabytes = kFreeMegabytesForServer;
-    if (state.needsProductUnpacked && run.pack)
+    if (!state.isInstalled && run.pack)
         requiredFreeMegabytes += run.pack->size / kBytesPerMegabyte;
     QStringList arguments{u"check"_s, u"--message-keys"_s, u"--free-megabytes"_s,
                           QString::number(requiredFreeMegabytes)};
@@ -231,7 +211,7 @@ QList<FileChange> readRestoredFiles(DeploymentRun &run, const QString &node,
 Result<> inspectNodes(DeploymentRun &run)
 {
     run.showActivity(run.nodeIds(), Text::tr("Checking..."));
-    inspectCurrentAndPreviousFolders(run);
+    run.inspect(run.nodeIds());
     run.identifyCluster();
     checkHostFoldersDiffer(run);
     run.reportForeignNodes();

@@ -110,8 +110,6 @@ QStringList describeNodeNotes(const Review &review)
     QHash<QString, QStringList> nodesByNote;
     for (const auto &[id, node] : review.filesByNode.asKeyValueRange()) {
         QStringList ownNotes = node.notes;
-        if (node.move && review.isFilesOnly)
-            ownNotes.prepend(node.move->description());
         ownNotes.removeDuplicates();
         for (const QString &note : std::as_const(ownNotes))
             nodesByNote[note].append(id);
@@ -159,7 +157,7 @@ QString questionOfDeployment(const Review &review)
 bool Review::hasChanges() const
 {
     const auto changesOtherwise = [](const NodeReview &node) {
-        return node.move || node.changesStartCommand() || node.isOutOfStep;
+        return node.changesStartCommand() || node.isOutOfStep;
     };
     return !settings.isEmpty() || changedFileCount() > 0 || removedNodeCount > 0 ||
            std::ranges::any_of(filesByNode, changesOtherwise);
@@ -171,12 +169,6 @@ int Review::changedFileCount() const
     for (const NodeReview &node : filesByNode)
         count += node.files.size();
     return int(count);
-}
-
-int Review::movingNodeCount() const
-{
-    return int(std::ranges::count_if(filesByNode,
-                                     [](const NodeReview &node) { return node.move.has_value(); }));
 }
 
 bool Review::hasRefusedNodes() const
@@ -231,6 +223,8 @@ QStringList Review::summary() const
              describeActions(*this) + laterSteps;
     if (!eventLossWarning.isEmpty())
         lines.append(eventLossWarning);
+    if (!changedHomeWarning.isEmpty())
+        lines.append(Text::tr("What may be lost: %1").arg(changedHomeWarning));
     return lines + describeEditedFiles(*this) + describeOverwrittenEdits();
 }
 
@@ -240,6 +234,8 @@ QString Review::question() const
     if (restsOnOneNode)
         questions.append(
             Text::tr("Only one node confirms what is copied from it. Copy it anyway?"));
+    if (!changedHomeWarning.isEmpty())
+        questions.append(Text::tr("Deploy to the new installation folders?"));
     if (!describeOverwrittenEdits().isEmpty())
         questions.append(Text::tr("Overwrite the edited values?"));
     if (!questions.isEmpty() && stopsServers)

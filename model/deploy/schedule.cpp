@@ -63,12 +63,6 @@ QString describeFilesWithEffect(const PendingChanges &pending, EditEffect effect
 
 QString restartReason(const PendingChanges &pending)
 {
-    if (pending.move && pending.hasEffect(EditEffect::NeedsRestart))
-        return Text::tr("%1; these files also change: %2")
-            .arg(pending.move->description(),
-                 describeFilesWithEffect(pending, EditEffect::NeedsRestart));
-    if (pending.move)
-        return pending.move->description();
     if (pending.hasEffect(EditEffect::NeedsRestart))
         return Text::tr("restarts: %1")
             .arg(describeFilesWithEffect(pending, EditEffect::NeedsRestart));
@@ -106,7 +100,7 @@ NodesByAction groupNodesByAction(ScheduleBuilder &builder,
             nodes.nodesToRestart.append(node);
             nodes.splitsCluster = true;
         } else if (pending.hasEffect(EditEffect::NeedsRestart) || pending.changesStartCommand() ||
-                   pending.move || pending.changesIndexId() || isRestartOverdue(state)) {
+                   pending.changesIndexId() || isRestartOverdue(state)) {
             nodes.nodesToRestart.append(node);
             nodes.replacesPassword =
                 nodes.replacesPassword ||
@@ -240,24 +234,6 @@ void describeNodesThatKeepRunning(ScheduleBuilder &builder, const NodesByAction 
     }
 }
 
-/// Adds a message for each stopped node that gets a new installation folder. Fails if a running
-/// node needs a new folder and all servers must restart together, because the two changes must be
-/// deployed separately.
-Result<> describePlannedFolderMoves(ScheduleBuilder &builder, const NodesByAction &nodes,
-                                    bool restartsAllServersAtOnce)
-{
-    for (const QString &node : builder.nodesInStartOrder()) {
-        const std::optional<FolderMove> move = nodes.pending[node].move;
-        if (move && nodes.nodesToStart.contains(node))
-            builder.replaceActionDescription(node, move->description());
-        else if (move && restartsAllServersAtOnce)
-            return fail(Text::tr("%1 cannot move to %2 while all servers restart together. Deploy "
-                                 "the other changes first, with the previous installation folders")
-                            .arg(node, move->to));
-    }
-    return {};
-}
-
 /// Returns the planned action of a former node that the deployment does not remove.
 QString describeUnremovedNode(const FormerNodeIdentity &identity, bool isGivenUp)
 {
@@ -365,8 +341,7 @@ OperationRecord::ServerGoal serverGoalOf(const Schedule &schedule, const QString
     return goal;
 }
 
-Result<Schedule> schedule(const ClusterPlan &plan, const ClusterState &state,
-                          const ScheduleInput &input)
+Schedule schedule(const ClusterPlan &plan, const ClusterState &state, const ScheduleInput &input)
 {
     ScheduleBuilder builder(plan, state);
     builder.stopFailedServers(builder.nodesInStartOrder());
@@ -387,10 +362,6 @@ Result<Schedule> schedule(const ClusterPlan &plan, const ClusterState &state,
         scheduleRollingChange(builder, nodes, nodesToRemove, plan);
     }
     scheduleReleaseOfShards(builder, plan, nodesToRemove);
-    if (const Result<> announced =
-            describePlannedFolderMoves(builder, nodes, restartsAllServersAtOnce);
-        !announced)
-        return tl::unexpected(announced.error());
     Schedule scheduleWithDeploymentId;
     assignDeploymentId(scheduleWithDeploymentId, state);
     Schedule result =

@@ -136,10 +136,7 @@ struct ScheduleInput {
 /// password would block the others (facts: databases, a changed password). The same applies to the
 /// cluster domain and the membership settings, because a restarted server could not join the
 /// others.
-///
-/// Fails if a running node gets a new installation folder while all servers restart together.
-Result<Schedule> schedule(const ClusterPlan &plan, const ClusterState &state,
-                          const ScheduleInput &input);
+Schedule schedule(const ClusterPlan &plan, const ClusterState &state, const ScheduleInput &input);
 
 /// Returns the steps that undo the last deployment. A server that ran before that deployment runs
 /// again with its previous files, and a server that it added stops. If `interrupted` has the

@@ -151,7 +151,7 @@ NodeCommandLine commandForStep(DeploymentRun &run, const QString &node,
                 {u"--clone"_s,
                  pending.changesIndexId() ? pending.cloneOrigin->sharedIndexId : u"-"_s};
         command.changes = &pending.changes;
-        if (run.clusterStateWhenScheduled.find(node)->needsProductUnpacked)
+        if (!run.clusterStateWhenScheduled.find(node)->isInstalled)
             command.pack = run.pack;
     }
     return command;

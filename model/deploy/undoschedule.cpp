@@ -65,20 +65,6 @@ QString backupBefore(const QList<Backup> &backups, const NodeState &node)
                : u"-"_s;
 }
 
-/// Returns the folder from which `backups` have moved their node, or an empty string.
-QString folderBefore(const QList<Backup> &backups)
-{
-    const auto moved = std::ranges::find_if_not(backups, &QString::isEmpty, &Backup::previousHome);
-    return moved == backups.end() ? QString() : moved->previousHome;
-}
-
-QString describeReturnToFolder(const QString &home)
-{
-    return Text::tr("returns to %1 with its previous settings and its current index and "
-                    "applications; enter that folder in the plan afterwards")
-        .arg(home);
-}
-
 void describeRemovedNodes(ScheduleBuilder &builder, const ClusterState &state)
 {
     const QString deployment = lastAppliedDeployment(state);
@@ -108,7 +94,6 @@ struct NodesByUndoAction {
         {}; ///< These nodes get their previous files, and keep running.
     bool restoresDatabasePassword = false;
     bool splitsCluster = false; ///< True if a restarted server could not join the running ones.
-    QMap<QString, QString> previousHomes = {}; ///< The folders to which moved nodes return.
 };
 
 /// Adds what is left to do for a node whose files an interrupted undo has restored. The removal of
@@ -154,12 +139,9 @@ NodesByUndoAction groupNodesForUndo(ScheduleBuilder &builder, const ClusterState
         }
         const NodeState &nodeState = builder.nodeStateByName(node);
         nodes.restoreTo[node] = backupBefore(backups, nodeState);
-        if (const QString home = folderBefore(backups); !home.isEmpty())
-            nodes.previousHomes[node] = home;
         if (backups.first().previousServerProcessId.isEmpty()) {
             nodes.nodesToStop.append(node);
-            if (nodes.restoreTo[node] == "-"_L1 && !nodes.previousHomes.contains(node) &&
-                builder.indexOwners().mustReleaseShards(node))
+            if (nodes.restoreTo[node] == "-"_L1 && builder.indexOwners().mustReleaseShards(node))
                 nodes.indexersToStop.append(node);
         } else if (!nodeState.isRunning() || std::ranges::any_of(backups, &Backup::needsRestart)) {
             nodes.nodesToRestart.append(node);
@@ -239,11 +221,9 @@ Schedule scheduleUndo(const ClusterPlan &plan, const ClusterState &state, bool m
         builder.describeNextStep(nodes.nodesToStart, Text::tr("starts with its previous files"));
         builder.start(nodes.nodesToRestart + nodes.nodesToStart);
     }
-    for (const auto &[node, home] : nodes.previousHomes.asKeyValueRange())
-        builder.replaceActionDescription(node, describeReturnToFolder(home));
     QList<KnownNode> removedNodes;
     for (const QString &id : nodes.nodesToStop) {
-        if (nodes.restoreTo[id] != "-"_L1 || nodes.previousHomes.contains(id))
+        if (nodes.restoreTo[id] != "-"_L1)
             continue;
         removedNodes.append({id, plan.node(id)->ip, plan.node(id)->home});
         builder.replaceActionDescription(
@@ -279,9 +259,7 @@ Schedule scheduleFileUndo(const ClusterState &state, const OperationRecords &int
         QString description = Text::tr("does not change");
         if (!backups.isEmpty()) {
             steps.append({node.node, RestoreFiles{backupBefore(backups, node)}});
-            description = folderBefore(backups).isEmpty()
-                              ? Text::tr("its previous files are restored")
-                              : describeReturnToFolder(folderBefore(backups));
+            description = Text::tr("its previous files are restored");
         } else if (node.isHalfUnpacked || node.isHalfDeleted) {
             steps.append({node.node, RestoreFiles{u"-"_s}});
             description = Text::tr("its incomplete product is removed");

@@ -104,7 +104,7 @@ void addHistoryEntry(const Record &entry, NodeHistory &history)
     for (const auto &[key, value] : entry) {
         const KnownNode node = parseKnownNode(value);
         if (key == "node"_L1) {
-            // A node that has moved to a new folder replaces its earlier entry.
+            // A node that has another folder now replaces its earlier entry.
             history.nodes.removeIf([&node](const KnownNode &known) {
                 return known.id == node.id && known.address == node.address;
             });
@@ -234,7 +234,6 @@ Backup parseBackup(const QString &name, const QStringList &list, const QStringLi
     backup.deployment = recordValue(fields, "id"_L1);
     backup.startCommand = recordValue(fields, "start"_L1);
     backup.previousServerProcessId = recordValue(fields, "server"_L1);
-    backup.previousHome = recordValue(fields, "from"_L1);
     backup.author = recordValue(fields, "by"_L1);
     backup.clusterId = recordValue(fields, "cluster"_L1);
     backup.nodeId = recordValue(fields, "node"_L1);
@@ -284,11 +283,6 @@ bool NodeHistory::wasDeployedAt(const QString &address, const QString &home) con
                return !backup.belongsToOtherCluster && backup.identity &&
                       isThatPlace(*backup.identity);
            });
-}
-
-bool NodeHistory::hasEverMoved() const
-{
-    return !std::ranges::all_of(backups, &QString::isEmpty, &Backup::previousHome);
 }
 
 QString NodeHistory::clusterId() const

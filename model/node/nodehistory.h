@@ -91,8 +91,6 @@ struct Backup {
     /// True if a deployment of another cluster made this backup, and the installation folder was
     /// later copied.
     bool belongsToOtherCluster = false;
-    /// The node's previous installation folder if the deployment moved the node, or else empty.
-    QString previousHome = {};
     QString author = {};    ///< The deploying user as "user@computer", or empty if unknown.
     QString clusterId = {}; ///< Empty unless version 3.0 or later has deployed over SSH.
     /// The JSON of the stored plan. It is empty if the backup has none. Of a node that was only
@@ -179,8 +177,6 @@ struct NodeHistory {
     bool isDeployed() const { return !backups.isEmpty() && !backups.last().belongsToOtherCluster; }
     /// Returns true if the node was once deployed for this cluster with that address and folder.
     bool wasDeployedAt(const QString &address, const QString &home) const;
-    /// Returns true if a deployment in effect has moved the node to another installation folder.
-    bool hasEverMoved() const;
     /// Returns the ID of the node's cluster, or an empty string if the node has none yet.
     QString clusterId() const;
     /// Returns the cluster domain with which the node was deployed last, or an empty string.

@@ -1,13 +1,12 @@
 #include "node/previoushome.h"
 
+#include "node/nodefiles.h"
 #include "pack/packfiles.h"
 #include "pack/packproduct.h"
-#include "support/fileio.h"
-#include "support/text.h"
 
 #include <QDir>
+#include <QFile>
 #include <QFileInfo>
-#include <QSysInfo>
 
 #include <algorithm>
 
@@ -15,20 +14,15 @@ namespace das {
 
 namespace {
 
-const QString kRedirectMarkerPath = u"/das-setup-backup/moved-to"_s;
-
-/// Returns true if a server has run in `folder` or was deployed there, so that it is not just an
-/// unpacked product pack.
-bool isUsedInstallationFolder(const ProductProfile &profile, const QString &folder)
+/// Returns true if a server has run in `folder`. This is has_run of resources/node/home.sh.
+bool hasServerRunIn(const ProductProfile &profile, const QString &folder)
 {
-    const QStringList filesIndicatingUse =
+    const QStringList traces =
         profile.traits.indexNodeIdPaths +
         QStringList{profile.analyticsFolder() + u"/repository/logs/wso2carbon.log"_s,
-                    profile.analyticsFolder() + u"/wso2carbon.pid"_s,
-                    u"das-setup-backup/pack-files"_s, u"das-setup-backup/received-files"_s};
-    return std::ranges::any_of(filesIndicatingUse, [&folder](const QString &markerFile) {
-        return QFileInfo::exists(folder + u'/' + markerFile);
-    });
+                    profile.analyticsFolder() + u"/wso2carbon.pid"_s};
+    return std::ranges::any_of(
+        traces, [&folder](const QString &path) { return QFileInfo::exists(folder + u'/' + path); });
 }
 
 /// Returns the three values that identify the server in `folder` as a cluster member: its domain,
@@ -49,19 +43,26 @@ QStringList readClusterMemberIdentity(const ProductProfile &profile, const QStri
     return identity;
 }
 
+/// An address that is a variable matches any node, because it is known only when the server starts.
+bool isIdentityOf(const QStringList &identity, const ClusterPlan &plan, const NodePlan &node)
+{
+    return !identity.isEmpty() && identity[0] == plan.cluster.domain &&
+           identity[1] == QString::number(node.port) &&
+           (identity[2] == node.ip || identity[2].startsWith(u'$'));
+}
+
+/// Returns the identity of each server that has run in a folder of `parent`, by that folder.
+QMap<QString, QStringList> readUsedFolders(const ProductProfile &profile, const QDir &parent)
+{
+    QMap<QString, QStringList> identities;
+    for (const QString &name : parent.entryList(QDir::Dirs | QDir::NoDotAndDotDot)) {
+        if (const QString folder = parent.filePath(name); hasServerRunIn(profile, folder))
+            identities.insert(folder, readClusterMemberIdentity(profile, folder));
+    }
+    return identities;
+}
+
 } // namespace
-
-QString FolderMove::description() const
-{
-    return Text::tr("moves from %1 to %2 with its settings, node ID, index and applications; the "
-                    "old folder remains for undo")
-        .arg(from, to);
-}
-
-QString readUpdateNotesHint(const QString &file)
-{
-    return Text::tr("Some files differ between the node and the new pack. Read %1").arg(file);
-}
 
 SnapshotOrigin readSnapshotOrigin(const QString &path)
 {
@@ -75,96 +76,27 @@ SnapshotOrigin readSnapshotOrigin(const QString &path)
     return {lines[1].section(u' ', 1), lines[2].section(u' ', 1)};
 }
 
-std::optional<FolderMove> plannedFolderMove(const NodePlan &node)
+QHash<QString, QString> findOtherHomes(const ProductProfile &profile, const ClusterPlan &plan)
 {
-    const QString from = readSnapshotOrigin(node.snapshot).home;
-    if (from.isEmpty() || node.home.isEmpty() || !node.templateNodeId.isEmpty() ||
-        QDir::cleanPath(from) == QDir::cleanPath(node.home))
-        return std::nullopt;
-    return FolderMove{from, node.home};
-}
-
-QString findRelocatedInstallation(const ProductProfile &profile, const QString &home)
-{
-    if (!QFileInfo::exists(home + kRedirectMarkerPath))
-        return {};
-    QStringList visitedFolders{QFileInfo(home).canonicalFilePath()};
-    while (const Result<QByteArray> text =
-               readRegularFile(visitedFolders.last() + kRedirectMarkerPath)) {
-        const QFileInfo redirectTarget(QString::fromUtf8(*text).section(u'\n', 0, 0));
-        // After a product update, a marker file in the old installation folder names the new
-        // folder. Accept the new folder only if both have the same owner, so that a forged marker
-        // cannot redirect DAS Setup to another user's files.
-        if (!redirectTarget.isAbsolute() || visitedFolders.contains(redirectTarget.filePath()) ||
-            redirectTarget.ownerId() != QFileInfo(home).ownerId() ||
-            !isUsedInstallationFolder(profile, redirectTarget.filePath()))
-            break;
-        visitedFolders.append(redirectTarget.filePath());
-    }
-    return visitedFolders.size() > 1 ? visitedFolders.last() : QString();
-}
-
-PreviousInstallationFinder::PreviousInstallationFinder(const ProductProfile &profile,
-                                                       const ClusterPlan &plan)
-    : m_profile(profile),
-      m_plan(plan)
-{
-}
-
-QString PreviousInstallationFinder::previousInstallationFolderOf(const NodePlan &node)
-{
-    if (!node.localFolder.isEmpty() || !node.home.startsWith(u'/'))
-        return {};
-    const SnapshotOrigin origin = readSnapshotOrigin(node.snapshot);
-    if (!origin.host.isEmpty() && origin.host != QSysInfo::machineHostName())
-        return {};
-    if (isUsedInstallationFolder(m_profile, node.home) ||
-        QFileInfo::exists(node.home + kRedirectMarkerPath))
-        return findRelocatedInstallation(m_profile, node.home);
-    for (const QString &candidate : candidateFoldersFor(node, origin.home)) {
-        if (!isInstallationOfNode(node, candidate))
+    QHash<QString, QMap<QString, QStringList>> usedFoldersByParent;
+    QHash<QString, QString> otherHomes;
+    for (const NodePlan &node : plan.nodes) {
+        const QString home = QDir::cleanPath(node.folderOnThisComputer());
+        if (!home.startsWith(u'/') ||
+            (hasServerRunIn(profile, home) &&
+             (QFileInfo::exists(home + u'/' + kBackupFolderName) ||
+              isIdentityOf(readClusterMemberIdentity(profile, home), plan, node))))
             continue;
-        const QString folderMovedTo = findRelocatedInstallation(m_profile, candidate);
-        return folderMovedTo.isEmpty() ? QFileInfo(candidate).canonicalFilePath() : folderMovedTo;
+        const QDir parent = QFileInfo(home).dir();
+        if (!usedFoldersByParent.contains(parent.path()))
+            usedFoldersByParent.insert(parent.path(), readUsedFolders(profile, parent));
+        for (const auto &[folder, identity] :
+             usedFoldersByParent[parent.path()].asKeyValueRange()) {
+            if (isIdentityOf(identity, plan, node))
+                otherHomes.insert(node.id, folder);
+        }
     }
-    return {};
-}
-
-QStringList PreviousInstallationFinder::candidateFoldersFor(const NodePlan &node,
-                                                            const QString &snapshotHome)
-{
-    const auto isUnsetOrUnusedFolder = [this](const QString &folder) {
-        return folder.isEmpty() || !isUsedInstallationFolder(m_profile, folder);
-    };
-    const QDir parent = QFileInfo(QDir::cleanPath(node.home)).dir();
-    if (!m_installationsByParentFolder.contains(parent.path())) {
-        QStringList &folders = m_installationsByParentFolder[parent.path()];
-        for (const QString &name : parent.entryList(QDir::Dirs | QDir::NoDotAndDotDot))
-            folders.append(parent.filePath(name));
-        folders.removeIf(isUnsetOrUnusedFolder);
-    }
-    QString sparkLinkTarget = QFileInfo(m_plan.spark.symbolicLink).symLinkTarget();
-    if (const QString suffix = u'/' + m_profile.analyticsFolder(); sparkLinkTarget.endsWith(suffix))
-        sparkLinkTarget.chop(suffix.size());
-    QStringList preferredCandidateFolders;
-    if (!snapshotHome.isEmpty() && QFileInfo(snapshotHome) != QFileInfo(node.home))
-        preferredCandidateFolders.append(snapshotHome);
-    if (!isUnsetOrUnusedFolder(sparkLinkTarget))
-        preferredCandidateFolders.append(sparkLinkTarget);
-    return preferredCandidateFolders + m_installationsByParentFolder[parent.path()];
-}
-
-bool PreviousInstallationFinder::isInstallationOfNode(const NodePlan &node, const QString &folder)
-{
-    if (!m_clusterMemberIdentityByFolder.contains(folder))
-        m_clusterMemberIdentityByFolder.insert(folder,
-                                               readClusterMemberIdentity(m_profile, folder));
-    const QStringList &identity = m_clusterMemberIdentityByFolder[folder];
-    // The folder belongs to the node if its cluster domain, port and address match the plan. An
-    // address that is a ${variable} matches any node, because it is only known at startup.
-    return !identity.isEmpty() && identity[0] == m_plan.cluster.domain &&
-           identity[1] == QString::number(node.port) &&
-           (identity[2] == node.ip || identity[2].startsWith(u'$'));
+    return otherHomes;
 }
 
 } // namespace das

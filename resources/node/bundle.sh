@@ -76,8 +76,6 @@ add_bundle_file() { # MODE BEFORE AFTER PATH
 
 # Refuses the bundle of another node, unless the administrator has accepted that.
 refuse_other_node() {
-    [ -z "$planned_home" ] || [ -n "$changed_files" ] || is_included fill_file ||
-        refuse "a bundle with the whole product cannot update $home: create bundles without it"
     [ -z "$is_missing" ] && ! is_accepted other-node || return 0
     ask_owner print_other_node
     [ -z "$owner_output" ] ||
@@ -94,8 +92,19 @@ confirm_replaced_databases() {
         note "The database \"$purpose\" changes to $new_database. The old one, $old_database, $content."
     done
     note "$node has run before. Its old databases stay untouched, and DAS Setup copies no data."
-    is_accepted data-left-behind || [ "$is_check_only:$is_for_deployment" = 1: ] || confirm "Leave the data in the old databases?" no ||
-        refuse "nothing was changed: to leave the data in the old databases, use --accept data-left-behind"
+    confirm_data_left_behind 'the old databases'
+}
+
+# Lets the administrator confirm that the node starts without what it has in another installation folder.
+confirm_other_home() {
+    [ -z "$is_missing" ] && other_home=$(print_other_home) && [ -n "$other_home" ] || return 0
+    note "What may be lost: $node has run in $other_home, and this bundle copies nothing from there. The index, the embedded databases, the applications and your own settings stay there, unless you copy them as the page \"Update the product pack\" of DAS Setup's guide shows. Never run the servers of both folders."
+    confirm_data_left_behind "$other_home"
+}
+
+confirm_data_left_behind() { # PLACE
+    is_accepted data-left-behind || [ "$is_check_only:$is_for_deployment" = 1: ] || confirm "Leave the data in $1?" no ||
+        refuse "nothing was changed: to leave the data in $1, use --accept data-left-behind"
 }
 
 # The following functions run as the owner of the installation folder, while find_pending compares the files.

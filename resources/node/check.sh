@@ -142,7 +142,6 @@ print_checks() {
     fi
     each_link check_link
     [ -n "$is_files_only" ] || check_unit
-    if_included check_move
     [ -n "$skips_host_check" ] || if_included check_clock
     if [ -n "$account_id" ]; then
         run_in_new_shell "$account_id" "su -s /usr/bin/env -- $account" check_as_server_user # Unlike setpriv, su applies the user's limits.
@@ -152,7 +151,7 @@ print_checks() {
 }
 
 run_check() {
-    locate_home
+    locate_folder
     [ -n "$porcelain" ] || say "$node"
     [ ! -r /etc/os-release ] || report system "$(sed -n 's/^PRETTY_NAME="\{0,1\}\([^"]*\).*/\1/p' /etc/os-release)"
     results=$(print_checks; if_included check_planned_repository) || { say "$results" && exit 2; } # A check has refused to continue.

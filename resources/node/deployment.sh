@@ -148,16 +148,14 @@ release_lock() {
 }
 
 run_lock() {
-    locate_home
+    locate_folder
     [ -z "$is_missing" ] || return 0
     require_deployment_lock
     [ -z "$operation" ] || call_as_owner record_operation
 }
 
 run_unlock() {
-    locate_home
-    # If an undo has removed the node's folder, a folder that the node once moved to is found in its place. This run never locked it.
-    [ -z "$planned_home" ] || [ -z "$is_planned_missing" ] || as_owner test -e "$backups/deployment-lock" || return 0
+    locate_folder
     [ -n "$is_missing" ] || call_as_owner release_lock "$is_finished"
 }
 

@@ -61,20 +61,13 @@ check_version() { # LINE
     esac
 }
 
-# Sets `home` to the folder in which the node is currently installed. This is the folder on the command line, except during a
-# product update, when the node may still be installed in its previous folder.
-locate_home() {
-    locate_folder
-    enter_current_home
-}
-
 refuse_missing_product() {
     refuse "$folder_argument: bin/version.txt is missing: unpack the product pack there"
 }
 
 # Finds the installation folder, and refuses to continue unless the product is unpacked in it.
 find_home() {
-    locate_home
+    locate_folder
     [ -z "$is_missing" ] || refuse_missing_product
 }
 

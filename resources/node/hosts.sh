@@ -41,7 +41,7 @@ is_hosts_block_current() { # LINES
 # Replaces the hosts file with the output of COMMAND. In a container, that file is a mount point and cannot be replaced, so it is
 # overwritten instead. The lock on its folder keeps two nodes of this host from overwriting each other's change.
 replace_hosts_file() { # COMMAND...
-    case $home$next_home in # The owner can choose these paths with a symbolic link, and they become part of the file.
+    case $home in # The owner can choose this path with a symbolic link, and it becomes part of the file.
     *"$newline"*) print_error "$hosts_file was not changed, because the path of the installation folder contains a line break" && return 1 ;;
     esac
     hosts_copy=$hosts_file.$$$staging_suffix

@@ -12,7 +12,6 @@
 #     roles=ROLES      the roles of the node, separated by spaces
 #     server=PROCESS   the server that was running with the previous files, if any
 #     restart=WHICH    yes or no: whether that server must restart to use these files; all: together with all others
-#     from=FOLDER      the installation folder from which the node has moved here, if this is the backup of a move
 
 print_record() {
     previous_server=${stopped_server:-$(server_instance)} # A restart stops the server before it installs the files.

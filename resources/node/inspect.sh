@@ -94,7 +94,8 @@ print_incomplete_folder_state() {
 }
 
 run_inspect() {
-    report_folder
+    locate_folder
+    [ -z "$shows_members" ] || report other_home "$(print_other_home)"
     if [ -z "$is_missing" ]; then
         # An earlier deployment that lost its SSH connection may have left a background job running. Wait for that job before
         # reporting the state, because it may still change the node.

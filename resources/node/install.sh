@@ -103,7 +103,6 @@ find_pending() {
     read_record "$backup" start
     old_command=$record_value
     [ "${old_command:-$start_command}" = "$start_command" ] || add_pending "the start command, from \"$old_command\" to \"$start_command\""
-    [ -z "$planned_home" ] || add_pending "the installation folder: $planned_home gets the settings, node ID, index and applications of $home"
     [ -z "$stores_plan" ] || is_plan_stored || add_pending "the stored plan"
     if_included add_decisions_of_bundle
     [ "${copied_index_id:--}" = - ] || [ "$copied_index_id" != "$(print_index_id)" ] ||
@@ -301,15 +300,15 @@ install_files() {
 
 # Opens the change, and refuses it if it does not suit this node. The files are not compared yet.
 prepare_installation() {
-    [ -z "$planned_home" ] || is_included prepare_move || refuse "somebody else has changed $planned_home in the meantime: deploy again"
     if_included refuse_other_node
     open_change
     if_included require_planned_repository
+    if_included confirm_other_home
     if_included confirm_replaced_databases
 }
 
 run_install() {
-    locate_home
+    locate_folder
     if_included finish_if_copy
     prepare_installation
     if [ -n "$is_missing" ]; then
@@ -319,7 +318,6 @@ run_install() {
         if_included require_deployment_lock
     fi
     verify_links_of_root
-    if_included require_possible_move
     if [ -n "$is_check_only" ]; then
         call_as_owner list_pending
         check_status=$?
@@ -327,11 +325,9 @@ run_install() {
         exit "$check_status"
     fi
     if_included review_with_administrator
-    if_included prepare_move
     if_included adopt_hosts_block_of_domain || exit 2
     trap : HUP INT TERM # The process that writes the files reports how it has ended.
-    if_included move_node install || exit 3
-    install_files || { install_status=$? && if_included cancel_move; exit "$install_status"; }
+    install_files || exit
     trap - EXIT HUP INT TERM
     if_included update_hosts_file || exit 3
     if_included adopt_running_server || exit 3

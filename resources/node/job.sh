@@ -16,15 +16,6 @@ create_job_folder() {
     refuse "nothing was changed: $backups/job cannot be written. Check disk space and permissions"
 }
 
-# Copies the job's ID and output to the installation folder that the node moves to. A caller that reconnects after a lost connection
-# then finds the job in both the old and the new folder.
-share_job_folder() {
-    umask 077
-    shared_job=$next_home/das-setup-backup/job
-    rm -rf -- "$shared_job" && mkdir -p -- "$shared_job" && cp -- "$backups/job/id" "$backups/job/output" "$shared_job/" && return
-    refuse "nothing was changed: $shared_job cannot be written. Check disk space and permissions"
-}
-
 end_job() {
     code=$?
     if_included open_event_ports
@@ -37,7 +28,7 @@ run_job_function() { # FUNCTION
     trap end_job EXIT
     trap 'exit 3' TERM
     was_stopped=0 is_cluster_stuck=0 repeat_count=0 backup_before='' reserve=$backups/job/reserve
-    say $$ | as_owner tee -- "$backups/job/process" ${next_home:+"$next_home/das-setup-backup/job/process"} >/dev/null
+    say $$ | as_owner tee -- "$backups/job/process" >/dev/null
     adopt_hosts_block_of_domain || exit 2
     "$1"
     exit 0
@@ -45,8 +36,8 @@ run_job_function() { # FUNCTION
 
 run_detached_job() { # FUNCTION
     trap '' HUP
-    has_same_owner "$home" || exit 3
-    (run_job_function "$1") 2>&1 | as_owner tee -a -- "$backups/job/output" ${next_home:+"$next_home/das-setup-backup/job/output"} >/dev/null
+    [ "$(stat -L -c %u -- "$home" 2>/dev/null)" = "$owner" ] || exit 3
+    (run_job_function "$1") 2>&1 | as_owner tee -a -- "$backups/job/output" >/dev/null
 }
 
 # Prints the output of the job, and returns its exit code.
@@ -76,7 +67,6 @@ run_job() { # FUNCTION [PREPARATION]
         wait_for_job
         "${2:-:}"
         call_as_owner create_job_folder || exit
-        [ -z "$next_home" ] || call_as_owner share_job_folder || exit
         run_in_new_shell "$user" "$(command -v setsid)" run_detached_job "$1" </dev/null >/dev/null 2>&1 &
         [ -n "$porcelain" ] || report_waiting $!
         wait

@@ -23,11 +23,10 @@ Options:
   --check          With install, undo or service: only reports whether there is something to do.
   --yes            Does not ask for confirmation.
   --accept data-left-behind
-                   With install: confirms that a server which has run gets other databases. --yes does not include this.
+                   With install: confirms that a server which has run gets other databases or another folder. --yes does not include this.
   --accept other-node
                    With install: confirms that a folder which was deployed as another node becomes this one.
   --no-host-check  With check or install: checks only Java and the installation folder.
-  --from FOLDER    For an update: the node's current installation folder, unless it is in the same parent folder as DAS_HOME.
   --java-home FOLDER
                    The JDK that runs the server, in place of the plan's and of JAVA_HOME. install remembers it for later commands.
   --install        With restart: installs the bundle while the server is stopped.
@@ -65,7 +64,6 @@ read_program_value() { # OPTION VALUE
     --java-home) case $2 in '' | /*) java_home=$2 ;; *) java_home=$PWD/$2 ;; esac ;;
     --hosts-file) hosts_file=$2 ;;
     --pack) pack=$2 ;;
-    --from) earlier_home=${2%/} ;;
     --to) undo_target=$2 ;;
     --until) start_goal=$2 ;;
     *) return 1 ;;

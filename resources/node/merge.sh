@@ -31,7 +31,7 @@ FILENAME ~ /list$/ {
     next
 }
 { key = substr($0, 1, index($0, "=") - 1); value = substr($0, length(key) + 2) }
-!(key in record) || (key != "from" && (key != "cluster" || value != "")) { record[key] = value }
+!(key in record) || key != "cluster" || value != "" { record[key] = value }
 END {
     for (i = 1; i <= path_count; i++) print before[paths[i]], after[paths[i]], paths[i] >"new/list"
     for (key in record) print key "=" record[key] >"new/deployment"

@@ -197,7 +197,7 @@ remove_unpacked_home() {
 # Clears `removes_folder` unless the undo goes back to before the deployment that unpacked the installation folder. Refuses to remove
 # the folder of a running server, because "undo" stops none.
 prepare_folder_removal() {
-    if [ -n "$removes_folder" ] && [ "$undo_target" = - ] && [ -z "$next_home" ] && as_owner test -f "$backups/unpacked"; then
+    if [ -n "$removes_folder" ] && [ "$undo_target" = - ] && as_owner test -f "$backups/unpacked"; then
         [ -z "$(server_process)" ] || refuse "the server runs in $home: stop it first, because the undo removes that folder"
         report removes_folder yes
     else

@@ -11,7 +11,6 @@ prepare_file_action() {
         prepare_installation
         if_included verify_links_of_root
         ask_owner if_included list_pending || :
-        if_included prepare_move
         ;;
     undo) prepare_undo || : ;;
     esac
@@ -32,16 +31,10 @@ stop_and_change_files() {
     case $file_action in
     install)
         ask_owner print_last_applied && backup_before=$owner_output
-        if_included move_node install && if_included install_files && update_hosts_file
+        if_included install_files && update_hosts_file
         ;;
-    undo) if_included move_node undo && undo_files ;;
+    undo) undo_files ;;
     esac || recover_from_failure
-}
-
-# Prepares the unit for a start. A unit that was found only through the running server is kept, unless the node has moved.
-refresh_service() {
-    [ -z "$has_moved" ] || find_units
-    ensure_service
 }
 
 # Rolls back after a failed step, and exits. If the job has stopped the server, the function restores the previous configuration
@@ -51,14 +44,11 @@ recover_from_failure() {
     partners= # The job has failed, so it must not end as one that only waits for a partner.
     as_owner rm -f -- "$reserve"
     [ "$was_stopped" = 1 ] && [ "$is_cluster_stuck" = 0 ] && stop_server || exit 3
-    if [ -n "$has_moved" ]; then
-        if_included switch_homes || { print_error "$node could not return to $next_home: run \"node.sh undo\"" && exit 3; }
-        [ -n "$porcelain" ] || say "The update was taken back: $node is in $home again."
-    elif [ -n "$backup_before" ]; then
+    if [ -n "$backup_before" ]; then
         undo_target=$backup_before
         undo_files >/dev/null || { print_error "the previous files could not be restored: run \"node.sh undo\"" && exit 3; }
     fi
-    refresh_service
+    ensure_service
     find_java
     (require_startable) && start_server >/dev/null || exit 3 # The command "stop" does not call require_startable.
     if_included wait_until_events_are_stored
@@ -69,14 +59,14 @@ restart_in_job() {
     if_included turn_publishers_away
     stop_and_change_files
     [ -z "$former_index_ids" ] || if_included release_former_shards || exit 3
-    { update_hosts_file && refresh_service; } || recover_from_failure
+    { update_hosts_file && ensure_service; } || recover_from_failure
     if_included find_first_synchronization
     bring_server_up || recover_from_failure
     [ "$file_action" != install ] || if_included finish_bundle
 }
 
 run_stop() {
-    locate_home
+    locate_folder
     if [ -n "$is_missing" ] && [ -n "$is_for_deployment" ]; then
         [ "$file_action" != undo ] || if_included finish_deletion || exit 3
         exit 0

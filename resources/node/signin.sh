@@ -14,7 +14,7 @@ signin_script='
     kill $! 2>/dev/null'
 
 run_signin() {
-    locate_home
+    locate_folder
     check_server_user || exit 2
     find_java
     cd / || exit 3

@@ -20,15 +20,6 @@ print_summary() {
     [ -n "$server" ]
 }
 
-# Finds the node's folder, and reports it if it is not the requested one.
-report_folder() {
-    locate_home
-    if [ -n "$planned_home" ]; then
-        report current_home "$home"
-        [ -z "$is_planned_missing" ] || report planned_installed no
-    fi
-}
-
 report_if_installed() {
     if [ -z "$is_missing" ]; then report installed yes; else report installed no; fi
 }
@@ -42,7 +33,7 @@ run_status() {
         if_included report_unit_state
         exit "$summary_status"
     fi
-    report_folder
+    locate_folder
     [ ! -d "$home" ] || call_as_owner print_lock
     [ -n "$is_missing" ] || report server "$(server_instance)"
     report_if_installed

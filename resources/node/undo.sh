@@ -147,15 +147,11 @@ prepare_undo() {
     [ -n "$undo_target" ] || { ask_owner find_undo_target && undo_target=$owner_output; }
     ask_owner list_restorable
     can_restore=$? undo_preview=$owner_output
-    [ "$can_restore" = 1 ] || return 1
-    if_included prepare_move_back || return
-    # After a failed update, an administrator may name the new folder, although the node is still in the old one.
-    [ -z "$planned_home" ] || [ "$next_home" = "$planned_home" ] || ! is_included read_bundle ||
-        refuse "nothing was undone in $planned_home. To undo the last deployment in $home, name that folder"
+    [ "$can_restore" = 1 ]
 }
 
 run_undo() {
-    locate_home
+    locate_folder
     if [ -n "$is_missing" ] && [ -n "$is_for_deployment" ]; then
         [ -n "$is_check_only" ] || if_included remove_unpacked_home || exit 3 # The unpacking may have been interrupted.
         exit 0
@@ -172,11 +168,9 @@ run_undo() {
         fi
         exit 0
     fi
-    [ -z "$next_home" ] || { [ -n "$is_check_only" ] && [ -z "$is_files_only" ]; } || if_included require_stopped_for_move --undo
     [ -z "$is_check_only" ] || { say "$undo_preview" && exit 1; }
     if_included adopt_hosts_block_of_domain || exit 2
     trap : HUP INT TERM # The process that restores the files reports how it has ended.
-    if_included move_node undo || exit 3
     undo_files || exit
     if_included update_hosts_file || exit 3
     if_included finish_folder_removal || exit 3

@@ -187,8 +187,13 @@ private slots:
                      refusedRun.err.contains("use --accept other-node"),
                  refusedRun.err.constData());
         QCOMPARE(test::firstDifference(configuration(), before), QString());
-        QCOMPARE(m_pair->run(u"deploy"_s, {u"--local"_s, u"--accept"_s, u"other-node"_s}).exitCode,
-                 int(ExitDone));
+        // Each node leaves its index behind in the other folder, which is a question of its own.
+        QStringList options{u"--local"_s, u"--accept"_s, u"other-node"_s};
+        const CliRun question = m_pair->run(u"deploy"_s, options);
+        QVERIFY2(question.exitCode == ExitUsage && question.err.contains("node1 was installed in"),
+                 question.err.constData());
+        options.append(u"--yes"_s);
+        QCOMPARE(m_pair->run(u"deploy"_s, options).exitCode, int(ExitDone));
         m_pair->plan.connection().user = u"changed"_s;
         QCOMPARE(m_pair->deploy().exitCode, int(ExitDone));
     }

@@ -207,7 +207,7 @@ private slots:
         m_pair->plan.nodes[1].home = m_pair->unpack(u"new"_s);
         m_pair->plan.nodes[1].templateNodeId = u"node1"_s;
         DAS_RUN_STEP(succeed(u"check"_s));
-        DAS_RUN_STEP(succeed(u"deploy --local"_s));
+        DAS_RUN_STEP(succeed(u"deploy --local --yes"_s));
         DAS_RUN_STEP(verifyVaultIsIntact(u"new"_s));
         QVERIFY(m_pair->file(kVaultSettingsFile, u"new"_s).contains("/new/a.jks"));
     }

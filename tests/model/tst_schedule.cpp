@@ -90,7 +90,7 @@ class TestSchedule : public QObject {
         return std::get<StartServer>(currentSchedule().batches.last()[0].action).indexId;
     }
 
-    Schedule currentSchedule() const { return schedule(m_plan, m_state, m_input).value(); }
+    Schedule currentSchedule() const { return schedule(m_plan, m_state, m_input); }
 
 private slots:
     void init()

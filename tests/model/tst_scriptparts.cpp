@@ -87,9 +87,9 @@ private slots:
         for (const bool isSmallest : {false, true}) {
             ChangeSet changes;
             changes.startsFromSnapshot = !isSmallest;
-            const QString script = QString::fromUtf8(scripts.taskScript(
-                *m_plan.node(u"receiver1"_s), changes,
-                {command, !isSmallest, isSmallest, {!isSmallest, !isSmallest, !isSmallest}}));
+            const QString script = QString::fromUtf8(
+                scripts.taskScript(*m_plan.node(u"receiver1"_s), changes,
+                                   {command, !isSmallest, isSmallest, {!isSmallest, !isSmallest}}));
             QVERIFY(functionsIn(script).contains(u"run_"_s + command));
             QCOMPARE(missingFunctions(script), QStringList());
         }

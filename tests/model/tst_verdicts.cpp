@@ -519,7 +519,7 @@ private slots:
         QCOMPARE(serverStateOf(state.nodes.last()), ServerState::Failed);
         for (const Schedule &steps :
              {scheduleStart(cluster.plan, state, {u"receiver1"_s, u"dashboard"_s}),
-              schedule(cluster.plan, state, {}).value()}) {
+              schedule(cluster.plan, state, {})}) {
             QStringList actions;
             for (const StepBatch &batch : steps.batches) {
                 for (const NodeStep &step : batch) {

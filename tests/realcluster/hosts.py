@@ -74,7 +74,9 @@ class Host:
         self.name = f'node{number}'
         self.address = f'192.0.2.{10 + number}'
         self.root = folder / self.name
-        self.use_installation_folder(installation_folder)
+        self.installation_folder = installation_folder
+        self.home = self.root / installation_folder[1:]
+        self.log = self.home / 'repository/logs/wso2carbon.log'
         self._create_files(folder / 'key.pub')
         self._connect_to_bridge()
         self.java = java
@@ -100,11 +102,6 @@ class Host:
         """Removes JAVA_HOME from the sessions. Java 8 stays installed, but the default is the newer Java of this computer."""
         run('sed', '-i', 's|JAVA_HOME=/opt/java ||', self.root / 'etc/ssh/sshd_config')
         self.reboot()
-
-    def use_installation_folder(self, installation_folder):
-        self.installation_folder = installation_folder
-        self.home = self.root / installation_folder[1:]
-        self.log = self.home / 'repository/logs/wso2carbon.log'
 
     def _create_files(self, public_key):
         for name in (*PRIVATE_FOLDERS, 'opt/java', 'run/sshd', 'etc/ssh', SPARK_REQUEST_FOLDER):

@@ -23,10 +23,8 @@ from sandbox import Sandbox
 from seven import SevenNodes, SevenNodesInOneFolder
 from statespair import PairStates
 from statesseven import SevenStates
-from update import UpdatedPair
 
-SCENARIOS = {'seven': SevenNodes, 'seven-one-folder': SevenNodesInOneFolder, 'keys': SecuredPair, 'update': UpdatedPair,
-             'rebuilt': RebuiltPair,
+SCENARIOS = {'seven': SevenNodes, 'seven-one-folder': SevenNodesInOneFolder, 'keys': SecuredPair, 'rebuilt': RebuiltPair,
              'administrator': AdministratorPassword, 'availability': Availability, 'states-pair': PairStates, 'states-seven': SevenStates,
              'readme': ReadmePair, 'pair': DeployedPair, 'imported-pair': ImportedPair, 'first-hour': FirstHour, 'sandbox': Sandbox}
 # The logs of MySQL and the publisher, of Hadoop, of the servers, and of Spark's executors.

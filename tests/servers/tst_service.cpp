@@ -168,7 +168,6 @@ private slots:
         DAS_RUN_STEP(failed_start_is_not_repeated());
         DAS_RUN_STEP(unit_closes_the_event_ports_until_the_server_stores_events());
         DAS_RUN_STEP(node_of_another_cluster_gets_its_own_unit());
-        DAS_RUN_STEP(systemd_unit_is_updated_when_the_installation_folder_changes());
         DAS_RUN_STEP(remove_option_deletes_all_unit_files());
     }
 
@@ -390,27 +389,6 @@ private:
                     .contains("/srv/other/bin/"_L1));
         shell(u"$node service --remove /srv/other && rm -r /srv/other"_s);
         QCOMPARE(shell(u"systemctl cat $1"_s), unitText);
-    }
-
-    void systemd_unit_is_updated_when_the_installation_folder_changes()
-    {
-        const QString newHome = u"/srv/updated"_s;
-        const QString unitFile =
-            m_container.path(u"/etc/systemd/system/%1.service"_s.arg(serviceName(m_node)));
-        const QByteArray originalUnit = readFile(unitFile).value();
-        m_container.run({u"cp"_s, u"-a"_s, kHomeWithSpecialCharacters, newHome});
-        createExecutableFile(newHome + u"/das-setup-backup/moved-to"_s,
-                             kHomeWithSpecialCharacters.toUtf8() + '\n');
-        m_container.run({u"chown"_s, u"-R"_s, QString::number(kOwnerUid), newHome});
-        const QString output =
-            m_container.run({u"sh"_s, u"/srv/node.sh"_s, u"install"_s, u"--no-host-check"_s,
-                             u"--accept"_s, u"data-left-behind"_s, newHome});
-        QVERIFY2(unitProperty(u"ExecStart"_s).contains(newHome + u"/bin/wso2server.sh -"_s),
-                 qPrintable(output));
-        QVERIFY(unitProperty(u"ExecStartPre"_s).contains(newHome));
-        for (int i = 0; i < 2; ++i) // The first undo removes the file, and the second moves back.
-            m_container.run({u"sh"_s, u"/srv/node.sh"_s, u"undo"_s, newHome});
-        QCOMPARE(readFile(unitFile).value(), originalUnit);
     }
 
     void remove_option_deletes_all_unit_files()

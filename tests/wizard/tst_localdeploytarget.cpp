@@ -17,6 +17,7 @@
 #include <QApplication>
 #include <QCheckBox>
 #include <QDir>
+#include <QLabel>
 #include <QPushButton>
 #include <QSettings>
 #include <QTableView>
@@ -245,42 +246,23 @@ private slots:
                                   test::kBackgroundWorkTimeoutMs);
     }
 
-    void node_moves_to_a_new_folder_and_back()
+    void changed_installation_folder_is_listed_as_a_possible_loss()
     {
         LocalDeploymentFixture fixture;
         fixture.enterPasswords();
         fixture.deployAndWait();
-        const QString logPath = u"/repository/logs/wso2carbon.log"_s;
-        const QString indexDataPath = u"/repository/data"_s;
-        const QString newInstallationFolder = fixture.home(u"updated"_s);
-        QCOMPARE(QProcess::execute(u"cp"_s,
-                                   {u"-a"_s, fixture.home(u"dashboard"_s), newInstallationFolder}),
-                 0);
-        QCOMPARE(test::runCliCommand({u"undo"_s, newInstallationFolder}).exitCode, 0);
-        QVERIFY(QDir().mkpath(QFileInfo(fixture.home(u"indexer1"_s) + logPath).path()));
-        for (const QString &file : {logPath, indexDataPath})
-            QVERIFY_OK(writeFile(fixture.home(u"indexer1"_s) + file, "old", kPublicFileMode));
-        fixture.driver.session().update(u"folder"_s, [&newInstallationFolder](ClusterPlan &plan) {
-            std::ranges::find(plan.nodes, u"indexer1"_s, &NodePlan::id)->home =
-                newInstallationFolder;
+        const QString oldHome = fixture.home(u"indexer1"_s);
+        const QString newHome = fixture.home(u"updated"_s);
+        QCOMPARE(QProcess::execute(u"cp"_s, {u"-a"_s, fixture.home(u"dashboard"_s), newHome}), 0);
+        QCOMPARE(test::runCliCommand({u"undo"_s, newHome}).exitCode, 0);
+        fixture.driver.session().update(u"folder"_s, [&newHome](ClusterPlan &plan) {
+            std::ranges::find(plan.nodes, u"indexer1"_s, &NodePlan::id)->home = newHome;
         });
         QVERIFY(fixture.driver.wizard().goToStep(u"review"_s));
-        fixture.driver.waitForDetail(u"indexer1: moves from "_s);
-        fixture.driver.saveScreenshot(u"review-move"_s);
-        QVERIFY(fixture.driver.wizard().goToStep(u"review"_s));
-        QTRY_VERIFY_WITH_TIMEOUT(fixture.detail().contains(u"A node that moves"_s) &&
-                                     fixture.page()->isComplete(),
+        const auto *losses = fixture.driver.wizard().findChild<QLabel *>(u"lossText"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(losses->isVisible() &&
+                                     losses->text().contains(u"was installed in "_s + oldHome),
                                  test::kBackgroundWorkTimeoutMs);
-        fixture.driver.saveScreenshot(u"homes-move"_s);
-        QVERIFY(!fixture.page()->validatePage());
-        QTRY_VERIFY_WITH_TIMEOUT(fixture.headline().startsWith(u"1 node"_s) &&
-                                     fixture.headline().endsWith(u"configured"_s),
-                                 test::kBackgroundWorkTimeoutMs);
-        QCOMPARE(readFile(newInstallationFolder + indexDataPath).value_or("missing"), "old");
-
-        QVERIFY_OK(writeFile(newInstallationFolder + indexDataPath, "new", kPublicFileMode));
-        fixture.undo();
-        QCOMPARE(readFile(fixture.home(u"indexer1"_s) + indexDataPath).value_or("missing"), "new");
     }
 
     void edited_file_is_reported_before_a_restore()

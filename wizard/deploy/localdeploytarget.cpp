@@ -167,8 +167,6 @@ void LocalDeployTarget::addRowForNode(const NodePlan &node, QList<DeployRow> &ro
     if (!preview->refusalReason.isEmpty())
         return addRow(DeployState::Failed, preview->refusalReason);
     m_countOfFoldersToUnpack += isMissingOrEmpty(folder) ? 1 : 0;
-    if (preview->move)
-        return addRow(DeployState::Planned, tr("moves from %1").arg(preview->move->from));
     if (needsPack)
         return addRow(DeployState::Planned, tr("will be unpacked"));
     if (preview->files.isEmpty() && !preview->changesStartCommand())
@@ -252,10 +250,6 @@ QList<CheckRow> LocalDeployTarget::rowsForPlannedChanges()
         rows.append({u"unpackedFolders"_s, CheckRow::State::Hint,
                      tr("The product pack is unpacked into %n folders first", nullptr,
                         m_countOfFoldersToUnpack)});
-    if (changes().review().movingNodeCount() > 0)
-        rows.append({u"movedFolders"_s, CheckRow::State::Hint,
-                     tr("A node that moves takes its settings, node ID, index and applications "
-                        "along. Its old folder remains for undo.")});
     return rows;
 }
 

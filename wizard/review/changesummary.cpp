@@ -162,6 +162,8 @@ void ChangeSummary::showLosses(const Review &review)
                          nullptr, review.newRetentionDays));
     if (!review.eventLossWarning.isEmpty())
         losses.append(review.eventLossWarning);
+    if (!review.changedHomeWarning.isEmpty())
+        losses.append(review.changedHomeWarning);
     m_lossLabel->setText(losses.join(u'\n'));
     m_closeEventPortsCheckBox->setChecked(m_session.plan().cluster.closesEventPorts);
     m_closeEventPortsCheckBox->setVisible(review.startsReceiver);

@@ -65,8 +65,6 @@ QString pendingChangesHeadline(const Review &review)
         return Text::tr("%1 on %2 will change", "28 files, 7 nodes")
             .arg(Text::tr("%n files", nullptr, review.changedFileCount()),
                  Text::tr("%n nodes", nullptr, changedNodeCount));
-    if (review.movingNodeCount() > 0)
-        return Text::tr("%n nodes will move to new folders", nullptr, review.movingNodeCount());
     if (std::ranges::any_of(review.filesByNode, &NodeReview::changesStartCommand))
         return Text::tr("Only start commands will change");
     return review.hasChanges() || review.stopsServers ? Text::tr("The plan differs from the nodes")
@@ -105,6 +103,7 @@ QStringList describeRemarks(Review review)
     review.passwords = {};
     review.newRetentionDays = 0;
     review.eventLossWarning.clear();
+    review.changedHomeWarning.clear();
     // Nodes with the same action share a line. The page draws their order.
     QStringList actions;
     QHash<QString, QStringList> nodesByAction;
@@ -133,8 +132,6 @@ QString restartRequirementText(const Review &review)
     if (effects.contains(EditEffect::SplitsCluster))
         return Text::tr("Running servers must restart, and servers with the old and the new values "
                         "do not form one cluster.");
-    if (review.movingNodeCount() > 0)
-        return Text::tr("The server of a node stops while it moves, one node at a time.");
     if (effects.contains(EditEffect::NeedsRestart))
         return Text::tr("Running servers must restart to use the new values.");
     return effects.isEmpty() ? QString() : Text::tr("Running servers need no restart.");

@@ -86,8 +86,9 @@ void ReviewView::showComparison(const Review *comparison, bool isExpected)
     const Review shown = comparison != nullptr
                              ? *comparison
                              : Review{.settings = DeploymentState::of(m_session).pendingSettings()};
-    m_describesChange = (comparison == nullptr || hasDeployedNodes(shown)) &&
-                        (shown.hasChanges() || shown.stopsServers);
+    const bool hasExistingNodes = hasDeployedNodes(shown) || !shown.changedHomeWarning.isEmpty();
+    m_describesChange =
+        (comparison == nullptr || hasExistingNodes) && (shown.hasChanges() || shown.stopsServers);
     m_summary->showReview(m_describesChange ? shown : Review());
     m_changedFileCount = shown.changedFileCount();
     if (m_changedFileCount == 0)
