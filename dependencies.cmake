@@ -21,7 +21,7 @@ if(Qt6_FOUND)
 endif()
 das_require("QtKeychain for Qt 6" Qt6Keychain_FOUND)
 
-foreach(package CLI11 Protobuf RapidJSON yaml-cpp)
+foreach(package CLI11 Protobuf RapidJSON)
     find_package(${package} QUIET)
     das_require(${package} ${package}_FOUND)
 endforeach()

@@ -1,7 +1,6 @@
 # The commands are built as a library, so that tests can call runCli() without starting a process.
 add_library(das_cli STATIC
     cli/acceptrisks.cpp
-    cli/ansiblecommand.cpp
     cli/bundlecommand.cpp
     cli/checkcommand.cpp
     cli/cli.cpp

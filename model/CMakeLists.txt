@@ -193,8 +193,6 @@ das_add_model_library(drawing
 target_link_libraries(das_drawing PUBLIC das_plan das_profile PRIVATE das_support das_resources)
 
 das_add_model_library(bundle
-    ansible.cpp
-    ansiblevars.cpp
     bundle.cpp
     clientsteps.cpp
     clusterfiles.cpp
@@ -219,7 +217,7 @@ das_add_model_library(bundle
 )
 target_link_libraries(das_bundle
     PUBLIC das_support das_plan das_profile das_pack das_change das_drawing
-    PRIVATE das_document das_node das_rules das_resources yaml-cpp)
+    PRIVATE das_document das_node das_rules das_resources)
 
 das_add_model_library(network
     blockingsocket.cpp

@@ -75,7 +75,7 @@ set(CPACK_DEBIAN_DAS-SETUP_PACKAGE_NAME das-setup)
 # install no system service.
 set(CPACK_DEBIAN_DAS-SETUP_PACKAGE_RECOMMENDS
     "openssh-client, libqt6sql6-odbc, libqt6sql6-psql, tdsodbc, mariadb-client-core, mariadb-server-core, subversion")
-set(CPACK_DEBIAN_DAS-SETUP_PACKAGE_SUGGESTS "das-setup-wizard, ansible-core, default-jre-headless, libsecret-1-0, maven")
+set(CPACK_DEBIAN_DAS-SETUP_PACKAGE_SUGGESTS "das-setup-wizard, default-jre-headless, libsecret-1-0, maven")
 set(CPACK_DEBIAN_DAS-SETUP_DESCRIPTION "${common_description}
 
 This package contains the command line, which needs no display.")

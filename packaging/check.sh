@@ -64,19 +64,12 @@ portable() {
     sh packaging/tryportable.sh
 }
 
-# Tests deployments to simulated hosts. The step runs the exported playbook with Ansible 2.19, the newest series that runs on
-# Debian 12, because all other tests cover only Debian's older Ansible.
+# Tests deployments to simulated hosts.
 hosts() {
-    version=2.19.15
-    venv=build/ansible-$version
-    if [ ! -x "$venv/bin/ansible-playbook" ]; then
-        /usr/bin/python3 -m venv "$venv"
-        "$venv/bin/pip" install --quiet "ansible-core==$version"
-    fi
     as_root=
     [ "$(id -u)" -eq 0 ] || as_root=sudo
     # The 900-second timeout is only a guard against a hanging test.
-    $as_root timeout 900 python3 -B tests/hosts/run.py build/release/app/das-setup --ansible "$venv/bin"
+    $as_root timeout 900 python3 -B tests/hosts/run.py build/release/app/das-setup
 }
 
 # Tests simulated hosts that were restored, cloned, renumbered or switched off.

@@ -30,7 +30,6 @@ endfunction()
 
 das_add_resource(profiles profiles/*.xml profiles/parts/*.xml)
 das_add_resource(samplepack samplepack/*)
-das_add_resource(ansible ansible/*.cfg ansible/*.md ansible/*.yml)
 das_add_resource(node node/*.sh)
 das_add_resource(documents documents/*)
 das_add_resource(facts facts/[a-z]*.md)

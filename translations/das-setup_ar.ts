@@ -3075,18 +3075,6 @@
         <translation>أدخل القيمة نفسها</translation>
     </message>
     <message>
-        <source>&quot;%1&quot; contains @das-setup:</source>
-        <translation>يحتوي &quot;%1&quot; على @das-setup:</translation>
-    </message>
-    <message>
-        <source>Ansible replaces it with a password.</source>
-        <translation>يضع Ansible كلمة مرور مكانه.</translation>
-    </message>
-    <message>
-        <source>Enter another value</source>
-        <translation>أدخل قيمة أخرى</translation>
-    </message>
-    <message>
         <source>A value contains a line break, control character or direction mark</source>
         <translation>تحتوي إحدى القيم على فاصل أسطر أو حرف تحكم أو علامة اتجاه</translation>
     </message>
@@ -3724,10 +3712,6 @@
     <message>
         <source>ZooKeeper of HBase</source>
         <translation>ZooKeeper الخاص بـ HBase</translation>
-    </message>
-    <message>
-        <source>README.md in the folder lists what to enter and what to run. No password is needed.</source>
-        <translation>يوضح الملف README.md في المجلد ما يلزم إدخاله وتشغيله. لا حاجة إلى كلمة مرور.</translation>
     </message>
     <message>
         <source>The output folder. It is created if it is missing</source>
@@ -8796,10 +8780,6 @@
         <translation>خزّن الخادم لوحات معلوماته وبعض الإعدادات في سجل موارده المحلي. وهي لا تُنسخ.</translation>
     </message>
     <message>
-        <source>DAS Setup passes only known characters to ssh, sudo and Ansible.</source>
-        <translation>لا يمرر DAS Setup إلى ssh و sudo و Ansible إلا المحارف المعروفة.</translation>
-    </message>
-    <message>
         <source>Deploy the plan again. For an imported cluster, das-setup diff names the line to add to spark-defaults.conf</source>
         <translation>انشر الخطة مرة أخرى. في العنقود المستورد، يذكر das-setup diff السطر الذي يجب إضافته إلى spark-defaults.conf</translation>
     </message>
@@ -8858,10 +8838,6 @@
     <message>
         <source>use `das-setup %1` instead of `das-setup %2`</source>
         <translation>استخدم `das-setup %1` بدلًا من `das-setup %2`</translation>
-    </message>
-    <message>
-        <source>Creates an Ansible playbook that installs and starts the nodes</source>
-        <translation>ينشئ ملف playbook لـ Ansible يثبّت العقد ويشغّلها</translation>
     </message>
     <message>
         <source>Only installs the files into folders on this computer. It checks no host, starts no server, and changes nothing outside the folders</source>
@@ -11413,14 +11389,6 @@
         <translation>يثقون بالشهادة، ويُدخلون عنوان URL للمستقبِل.</translation>
     </message>
     <message>
-        <source>Operator of the playbook</source>
-        <translation>مشغّل ملف playbook</translation>
-    </message>
-    <message>
-        <source>Installs and starts all nodes.</source>
-        <translation>يثبّت كل العقد ويشغّلها.</translation>
-    </message>
-    <message>
         <source>%1 has a key of its own, which the plan&apos;s keystore would replace. To confirm that, select the check box that replaces the key</source>
         <translation>لدى %1 مفتاح خاص بها، وسيحل مخزن مفاتيح الخطة محله. لتأكيد ذلك، حدد خانة اختيار استبدال المفتاح</translation>
     </message>
@@ -12689,6 +12657,14 @@
     <message>
         <source>To give all nodes the same password, enter the current one and deploy. Enter the administrator&apos;s on the Security page, and any other under &quot;Change password&quot; on the Review page.</source>
         <translation>لتوحيد كلمة المرور على كل العقد، أدخل الحالية ثم انشر. أدخل كلمة مرور المسؤول في صفحة الأمان، وغيرها عبر &quot;تغيير كلمة المرور&quot; في صفحة المراجعة.</translation>
+    </message>
+    <message>
+        <source>instead of `das-setup %1`, let your own tool install the zips of `das-setup bundle`, or call `das-setup deploy --yes`</source>
+        <translation>بدلًا من `das-setup %1`، اجعل أداتك تثبّت ملفات zip التي ينشئها `das-setup bundle`، أو تستدعي `das-setup deploy --yes`</translation>
+    </message>
+    <message>
+        <source>DAS Setup passes only known characters to ssh and sudo.</source>
+        <translation>لا يمرر DAS Setup إلى ssh و sudo إلا المحارف المعروفة.</translation>
     </message>
 </context>
 <context>

@@ -3071,18 +3071,6 @@
         <translation>Geben Sie den Wert selbst ein</translation>
     </message>
     <message>
-        <source>&quot;%1&quot; contains @das-setup:</source>
-        <translation>„%1“ enthält @das-setup:</translation>
-    </message>
-    <message>
-        <source>Ansible replaces it with a password.</source>
-        <translation>Ansible ersetzt dies durch ein Passwort.</translation>
-    </message>
-    <message>
-        <source>Enter another value</source>
-        <translation>Geben Sie einen anderen Wert ein</translation>
-    </message>
-    <message>
         <source>A value contains a line break, control character or direction mark</source>
         <translation>Ein Wert enthält einen Zeilenumbruch, ein Steuerzeichen oder eine Schreibrichtungsmarke</translation>
     </message>
@@ -3716,10 +3704,6 @@
     <message>
         <source>ZooKeeper of HBase</source>
         <translation>ZooKeeper von HBase</translation>
-    </message>
-    <message>
-        <source>README.md in the folder lists what to enter and what to run. No password is needed.</source>
-        <translation>README.md im Ordner beschreibt, was einzutragen und was auszuführen ist. Ein Passwort ist nicht nötig.</translation>
     </message>
     <message>
         <source>The output folder. It is created if it is missing</source>
@@ -8708,10 +8692,6 @@
         <translation>Der Server hat seine Dashboards und einige Einstellungen in seiner lokalen Registry gespeichert. Sie werden nicht kopiert.</translation>
     </message>
     <message>
-        <source>DAS Setup passes only known characters to ssh, sudo and Ansible.</source>
-        <translation>DAS Setup übergibt nur bekannte Zeichen an ssh, sudo und Ansible.</translation>
-    </message>
-    <message>
         <source>Deploy the plan again. For an imported cluster, das-setup diff names the line to add to spark-defaults.conf</source>
         <translation>Stellen Sie den Plan erneut bereit. Bei einem importierten Cluster nennt das-setup diff die Zeile, die in spark-defaults.conf einzutragen ist</translation>
     </message>
@@ -8770,10 +8750,6 @@
     <message>
         <source>use `das-setup %1` instead of `das-setup %2`</source>
         <translation>verwenden Sie `das-setup %1` statt `das-setup %2`</translation>
-    </message>
-    <message>
-        <source>Creates an Ansible playbook that installs and starts the nodes</source>
-        <translation>Erstellt ein Ansible-Playbook, das die Knoten installiert und startet</translation>
     </message>
     <message>
         <source>Only installs the files into folders on this computer. It checks no host, starts no server, and changes nothing outside the folders</source>
@@ -11273,14 +11249,6 @@
         <translation>Vertrauen dem Zertifikat und tragen die Receiver-URL ein.</translation>
     </message>
     <message>
-        <source>Operator of the playbook</source>
-        <translation>Operator des Playbooks</translation>
-    </message>
-    <message>
-        <source>Installs and starts all nodes.</source>
-        <translation>Installiert und startet alle Knoten.</translation>
-    </message>
-    <message>
         <source>%1 has a key of its own, which the plan&apos;s keystore would replace. To confirm that, select the check box that replaces the key</source>
         <translation>%1 hat einen eigenen Schlüssel, den der Keystore des Plans ersetzen würde. Um das zu bestätigen, aktivieren Sie das Kontrollkästchen zum Ersetzen des Schlüssels</translation>
     </message>
@@ -12525,6 +12493,14 @@
     <message>
         <source>To give all nodes the same password, enter the current one and deploy. Enter the administrator&apos;s on the Security page, and any other under &quot;Change password&quot; on the Review page.</source>
         <translation>Damit alle Knoten dasselbe Passwort erhalten, geben Sie das aktuelle ein und stellen Sie bereit. Geben Sie das des Administrators auf der Seite Sicherheit ein, jedes andere unter „Passwort ändern“ auf der Seite Überprüfung.</translation>
+    </message>
+    <message>
+        <source>instead of `das-setup %1`, let your own tool install the zips of `das-setup bundle`, or call `das-setup deploy --yes`</source>
+        <translation>lassen Sie statt `das-setup %1` Ihr eigenes Werkzeug die ZIP-Dateien von `das-setup bundle` installieren oder `das-setup deploy --yes` aufrufen</translation>
+    </message>
+    <message>
+        <source>DAS Setup passes only known characters to ssh and sudo.</source>
+        <translation>DAS Setup übergibt nur bekannte Zeichen an ssh und sudo.</translation>
     </message>
 </context>
 <context>

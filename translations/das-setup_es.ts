@@ -3071,18 +3071,6 @@
         <translation>Introduzca el valor en sí</translation>
     </message>
     <message>
-        <source>&quot;%1&quot; contains @das-setup:</source>
-        <translation>&quot;%1&quot; contiene @das-setup:</translation>
-    </message>
-    <message>
-        <source>Ansible replaces it with a password.</source>
-        <translation>Ansible lo reemplaza por una contraseña.</translation>
-    </message>
-    <message>
-        <source>Enter another value</source>
-        <translation>Introduzca otro valor</translation>
-    </message>
-    <message>
         <source>A value contains a line break, control character or direction mark</source>
         <translation>Un valor contiene un salto de línea, un carácter de control o una marca de dirección</translation>
     </message>
@@ -3716,10 +3704,6 @@
     <message>
         <source>ZooKeeper of HBase</source>
         <translation>ZooKeeper de HBase</translation>
-    </message>
-    <message>
-        <source>README.md in the folder lists what to enter and what to run. No password is needed.</source>
-        <translation>El archivo README.md de la carpeta indica qué introducir y qué ejecutar. No se necesita ninguna contraseña.</translation>
     </message>
     <message>
         <source>The output folder. It is created if it is missing</source>
@@ -8708,10 +8692,6 @@
         <translation>El servidor guardó sus paneles y parte de su configuración en su registro local. No se copian.</translation>
     </message>
     <message>
-        <source>DAS Setup passes only known characters to ssh, sudo and Ansible.</source>
-        <translation>DAS Setup solo pasa caracteres conocidos a ssh, sudo y Ansible.</translation>
-    </message>
-    <message>
         <source>Deploy the plan again. For an imported cluster, das-setup diff names the line to add to spark-defaults.conf</source>
         <translation>Vuelva a desplegar el plan. En un clúster importado, das-setup diff indica la línea que debe agregar a spark-defaults.conf</translation>
     </message>
@@ -8770,10 +8750,6 @@
     <message>
         <source>use `das-setup %1` instead of `das-setup %2`</source>
         <translation>use `das-setup %1` en lugar de `das-setup %2`</translation>
-    </message>
-    <message>
-        <source>Creates an Ansible playbook that installs and starts the nodes</source>
-        <translation>Crea un playbook de Ansible que instala e inicia los nodos</translation>
     </message>
     <message>
         <source>Only installs the files into folders on this computer. It checks no host, starts no server, and changes nothing outside the folders</source>
@@ -11273,14 +11249,6 @@
         <translation>Confían en el certificado e introducen la URL del receptor.</translation>
     </message>
     <message>
-        <source>Operator of the playbook</source>
-        <translation>Operador del playbook</translation>
-    </message>
-    <message>
-        <source>Installs and starts all nodes.</source>
-        <translation>Instala e inicia todos los nodos.</translation>
-    </message>
-    <message>
         <source>%1 has a key of its own, which the plan&apos;s keystore would replace. To confirm that, select the check box that replaces the key</source>
         <translation>%1 tiene una clave propia, que el keystore del plan reemplazaría. Para confirmarlo, marque la casilla que reemplaza la clave</translation>
     </message>
@@ -12525,6 +12493,14 @@
     <message>
         <source>To give all nodes the same password, enter the current one and deploy. Enter the administrator&apos;s on the Security page, and any other under &quot;Change password&quot; on the Review page.</source>
         <translation>Para dar la misma contraseña a todos los nodos, introduzca la actual y despliegue. Introduzca la del administrador en la página Seguridad, y cualquier otra con «Cambiar contraseña» en la página Revisión.</translation>
+    </message>
+    <message>
+        <source>instead of `das-setup %1`, let your own tool install the zips of `das-setup bundle`, or call `das-setup deploy --yes`</source>
+        <translation>en lugar de `das-setup %1`, haga que su propia herramienta instale los zips de `das-setup bundle` o llame a `das-setup deploy --yes`</translation>
+    </message>
+    <message>
+        <source>DAS Setup passes only known characters to ssh and sudo.</source>
+        <translation>DAS Setup solo pasa caracteres conocidos a ssh y sudo.</translation>
     </message>
 </context>
 <context>

@@ -3071,18 +3071,6 @@
         <translation>Informe o próprio valor</translation>
     </message>
     <message>
-        <source>&quot;%1&quot; contains @das-setup:</source>
-        <translation>&quot;%1&quot; contém @das-setup:</translation>
-    </message>
-    <message>
-        <source>Ansible replaces it with a password.</source>
-        <translation>O Ansible substitui isso por uma senha.</translation>
-    </message>
-    <message>
-        <source>Enter another value</source>
-        <translation>Informe outro valor</translation>
-    </message>
-    <message>
         <source>A value contains a line break, control character or direction mark</source>
         <translation>Um valor contém uma quebra de linha, um caractere de controle ou uma marca de direção</translation>
     </message>
@@ -3716,10 +3704,6 @@
     <message>
         <source>ZooKeeper of HBase</source>
         <translation>ZooKeeper do HBase</translation>
-    </message>
-    <message>
-        <source>README.md in the folder lists what to enter and what to run. No password is needed.</source>
-        <translation>O README.md na pasta lista o que informar e o que executar. Nenhuma senha é necessária.</translation>
     </message>
     <message>
         <source>The output folder. It is created if it is missing</source>
@@ -8708,10 +8692,6 @@
         <translation>O servidor armazenou seus dashboards e algumas configurações no registro local. Eles não são copiados.</translation>
     </message>
     <message>
-        <source>DAS Setup passes only known characters to ssh, sudo and Ansible.</source>
-        <translation>O DAS Setup passa apenas caracteres conhecidos para ssh, sudo e Ansible.</translation>
-    </message>
-    <message>
         <source>Deploy the plan again. For an imported cluster, das-setup diff names the line to add to spark-defaults.conf</source>
         <translation>Implante o plano novamente. Em um cluster importado, das-setup diff indica a linha a adicionar a spark-defaults.conf</translation>
     </message>
@@ -8770,10 +8750,6 @@
     <message>
         <source>use `das-setup %1` instead of `das-setup %2`</source>
         <translation>use `das-setup %1` em vez de `das-setup %2`</translation>
-    </message>
-    <message>
-        <source>Creates an Ansible playbook that installs and starts the nodes</source>
-        <translation>Cria um playbook do Ansible que instala e inicia os nós</translation>
     </message>
     <message>
         <source>Only installs the files into folders on this computer. It checks no host, starts no server, and changes nothing outside the folders</source>
@@ -11273,14 +11249,6 @@
         <translation>Confiam no certificado e informam a URL do receptor.</translation>
     </message>
     <message>
-        <source>Operator of the playbook</source>
-        <translation>Operador do playbook</translation>
-    </message>
-    <message>
-        <source>Installs and starts all nodes.</source>
-        <translation>Instala e inicia todos os nós.</translation>
-    </message>
-    <message>
         <source>%1 has a key of its own, which the plan&apos;s keystore would replace. To confirm that, select the check box that replaces the key</source>
         <translation>%1 tem uma chave própria, que seria substituída pelo keystore do plano. Para confirmar isso, marque a caixa de seleção que substitui a chave</translation>
     </message>
@@ -12525,6 +12493,14 @@
     <message>
         <source>To give all nodes the same password, enter the current one and deploy. Enter the administrator&apos;s on the Security page, and any other under &quot;Change password&quot; on the Review page.</source>
         <translation>Para dar a mesma senha a todos os nós, informe a atual e implante. Informe a do administrador na página Segurança, e qualquer outra em “Alterar senha” na página Revisão.</translation>
+    </message>
+    <message>
+        <source>instead of `das-setup %1`, let your own tool install the zips of `das-setup bundle`, or call `das-setup deploy --yes`</source>
+        <translation>em vez de `das-setup %1`, faça sua própria ferramenta instalar os zips de `das-setup bundle` ou chamar `das-setup deploy --yes`</translation>
+    </message>
+    <message>
+        <source>DAS Setup passes only known characters to ssh and sudo.</source>
+        <translation>O DAS Setup passa apenas caracteres conhecidos para ssh e sudo.</translation>
     </message>
 </context>
 <context>

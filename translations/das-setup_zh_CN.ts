@@ -3070,18 +3070,6 @@
         <translation>请直接输入值本身</translation>
     </message>
     <message>
-        <source>&quot;%1&quot; contains @das-setup:</source>
-        <translation>“%1”包含 @das-setup:</translation>
-    </message>
-    <message>
-        <source>Ansible replaces it with a password.</source>
-        <translation>Ansible 会将其替换为密码。</translation>
-    </message>
-    <message>
-        <source>Enter another value</source>
-        <translation>请输入其他值</translation>
-    </message>
-    <message>
         <source>A value contains a line break, control character or direction mark</source>
         <translation>有值包含换行符、控制字符或方向标记</translation>
     </message>
@@ -3714,10 +3702,6 @@
     <message>
         <source>ZooKeeper of HBase</source>
         <translation>HBase 的 ZooKeeper</translation>
-    </message>
-    <message>
-        <source>README.md in the folder lists what to enter and what to run. No password is needed.</source>
-        <translation>目录中的 README.md 列出了需要填写的内容和需要运行的命令。无需密码。</translation>
     </message>
     <message>
         <source>The output folder. It is created if it is missing</source>
@@ -8686,10 +8670,6 @@
         <translation>服务器已将其仪表板和部分设置存储在本地注册表中。这些内容不会被复制。</translation>
     </message>
     <message>
-        <source>DAS Setup passes only known characters to ssh, sudo and Ansible.</source>
-        <translation>DAS Setup 只向 ssh、sudo 和 Ansible 传递已知字符。</translation>
-    </message>
-    <message>
         <source>Deploy the plan again. For an imported cluster, das-setup diff names the line to add to spark-defaults.conf</source>
         <translation>请重新部署方案。对于导入的集群，das-setup diff 会给出需要加入 spark-defaults.conf 的行</translation>
     </message>
@@ -8748,10 +8728,6 @@
     <message>
         <source>use `das-setup %1` instead of `das-setup %2`</source>
         <translation>请使用 `das-setup %1` 代替 `das-setup %2`</translation>
-    </message>
-    <message>
-        <source>Creates an Ansible playbook that installs and starts the nodes</source>
-        <translation>创建用于安装并启动节点的 Ansible playbook</translation>
     </message>
     <message>
         <source>Only installs the files into folders on this computer. It checks no host, starts no server, and changes nothing outside the folders</source>
@@ -11238,14 +11214,6 @@
         <translation>信任证书，并填写接收器 URL。</translation>
     </message>
     <message>
-        <source>Operator of the playbook</source>
-        <translation>playbook 的执行人</translation>
-    </message>
-    <message>
-        <source>Installs and starts all nodes.</source>
-        <translation>安装并启动所有节点。</translation>
-    </message>
-    <message>
         <source>%1 has a key of its own, which the plan&apos;s keystore would replace. To confirm that, select the check box that replaces the key</source>
         <translation>%1 有自己的密钥，方案的密钥库会将其替换。要确认此操作，请勾选替换密钥的复选框</translation>
     </message>
@@ -12484,6 +12452,14 @@
     <message>
         <source>To give all nodes the same password, enter the current one and deploy. Enter the administrator&apos;s on the Security page, and any other under &quot;Change password&quot; on the Review page.</source>
         <translation>要使所有节点的密码一致，请输入当前密码并部署。管理员密码请在“安全”页面输入，其他密码请通过“审阅”页面的“更改密码”输入。</translation>
+    </message>
+    <message>
+        <source>instead of `das-setup %1`, let your own tool install the zips of `das-setup bundle`, or call `das-setup deploy --yes`</source>
+        <translation>请让您自己的工具安装 `das-setup bundle` 生成的 zip，或调用 `das-setup deploy --yes`，以代替 `das-setup %1`</translation>
+    </message>
+    <message>
+        <source>DAS Setup passes only known characters to ssh and sudo.</source>
+        <translation>DAS Setup 只向 ssh 和 sudo 传递已知字符。</translation>
     </message>
 </context>
 <context>

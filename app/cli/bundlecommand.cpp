@@ -69,15 +69,15 @@ void runBundle(CommandContext &context)
     const Readiness readiness = readinessOfBundles(*input, *packs);
     const Interruption interruption;
     const auto shouldContinue = [&](int /*doneCount*/) { return !interruption.isStopRequested(); };
-    const Result<ExportResult> exportResult =
+    const Result<QStringList> paths =
         writeBundles(*input, context.text(u"--out"_s), shouldContinue,
                      wantsFullBundles ? BundleKind::WholePack : BundleKind::ChangedFiles,
                      ForeignExportPolicy::Refuse, readiness);
-    if (!exportResult && interruption.isStopRequested())
-        return context.reportError(ExitFailure, exportResult.error());
-    if (!exportResult)
-        return context.reportError(exportResult.error());
-    context.printWrittenPaths(exportResult->paths);
+    if (!paths && interruption.isStopRequested())
+        return context.reportError(ExitFailure, paths.error());
+    if (!paths)
+        return context.reportError(paths.error());
+    context.printWrittenPaths(*paths);
     context.printMessage(
         Text::tr("The bundles were created. Open this page in a browser to continue: %1")
             .arg(QDir(context.text(u"--out"_s)).filePath(u"cluster/"_s + kRunbookFileName)));

@@ -132,12 +132,12 @@ QString usageErrorMessage(const CLI::App *rootParser, const CLI::Error &error)
 
 QList<Command> commands()
 {
-    return {sandboxCommand(), sampleCommand(),  productsCommand(),  checkCommand(),
-            keysCommand(),    explainCommand(), testCommand(),      diffCommand(),
-            deployCommand(),  undoCommand(),    bundleCommand(),    ansibleCommand(),
-            diagramCommand(), reportCommand(),  databasesCommand(), statusCommand(),
-            startCommand(),   stopCommand(),    restartCommand(),   reindexCommand(),
-            importCommand(),  snapshotCommand()};
+    return {sandboxCommand(), sampleCommand(),    productsCommand(), checkCommand(),
+            keysCommand(),    explainCommand(),   testCommand(),     diffCommand(),
+            deployCommand(),  undoCommand(),      bundleCommand(),   diagramCommand(),
+            reportCommand(),  databasesCommand(), statusCommand(),   startCommand(),
+            stopCommand(),    restartCommand(),   reindexCommand(),  importCommand(),
+            snapshotCommand()};
 }
 
 CommandOption planOption()
@@ -181,25 +181,30 @@ bool isOutputPipeClosed(const std::ostream &out)
     return &out == &std::cout && ::poll(&output, 1, 0) == 1 && (output.revents & POLLERR) != 0;
 }
 
-/// Returns the command that has replaced the command `name` of version 1.0, or an empty string.
-QString replacementOfCommand(const QString &name)
+/// Returns a sentence that names the replacement of the command `name` of an earlier version. It is
+/// empty for any other name.
+QString describeReplacement(const QString &name)
 {
-    static const QHash<QString, QString> replacements{{u"apply"_s, u"deploy --local"_s},
-                                                      {u"probe"_s, u"test"_s},
-                                                      {u"restore"_s, u"undo"_s},
-                                                      {u"rollout"_s, u"deploy"_s},
-                                                      {u"verify"_s, u"status"_s}};
-    return replacements.value(name);
+    if (name == "ansible"_L1)
+        return Text::tr("instead of `das-setup %1`, let your own tool install the zips of "
+                        "`das-setup bundle`, or call `das-setup deploy --yes`")
+            .arg(name);
+    static const QHash<QString, QString> newNames{{u"apply"_s, u"deploy --local"_s},
+                                                  {u"probe"_s, u"test"_s},
+                                                  {u"restore"_s, u"undo"_s},
+                                                  {u"rollout"_s, u"deploy"_s},
+                                                  {u"verify"_s, u"status"_s}};
+    if (!newNames.contains(name))
+        return {};
+    return Text::tr("use `das-setup %1` instead of `das-setup %2`").arg(newNames[name], name);
 }
 
 /// Runs the subcommand that the arguments name, or prints the help, the version or a usage error.
 void parseAndRunCommand(const QStringList &arguments, CommandContext &context)
 {
     const QStringList words = convertHelpCommandToOption(arguments);
-    if (const QString replacement = replacementOfCommand(words.first()); !replacement.isEmpty())
-        return context.reportError(ExitUsage,
-                                   {Text::tr("use `das-setup %1` instead of `das-setup %2`")
-                                        .arg(replacement, words.first())});
+    if (const QString replacement = describeReplacement(words.first()); !replacement.isEmpty())
+        return context.reportError(ExitUsage, {replacement});
 
     CLI::App rootParser("", "das-setup");
     rootParser.set_version_flag("--version", std::string("das-setup ") + DAS_SETUP_VERSION);

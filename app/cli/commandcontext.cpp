@@ -128,11 +128,8 @@ void CommandContext::printJsonItems() const
         printJson(QJsonDocument(jsonItems).toJson(QJsonDocument::Indented));
 }
 
-void CommandContext::printWrittenPaths(const QStringList &paths,
-                                       const QStringList &notesForUser) const
+void CommandContext::printWrittenPaths(const QStringList &paths) const
 {
-    for (const QString &note : notesForUser)
-        printMessage(note);
     for (const QString &path : paths) {
         if (!path.endsWith(kBackupCopySuffix))
             print(unbreakable(path));

@@ -57,9 +57,9 @@ struct CommandContext {
     void printListItem(const QString &line, const QJsonObject &object);
     /// Prints the collected JSON output as one array. Does nothing unless --json was given.
     void printJsonItems() const;
-    /// Prints the paths of the written files to standard output. `notesForUser` and the paths of
-    /// backup copies go to standard error.
-    void printWrittenPaths(const QStringList &paths, const QStringList &notesForUser = {}) const;
+    /// Prints the paths of the written files to standard output. The paths of backup copies go to
+    /// standard error.
+    void printWrittenPaths(const QStringList &paths) const;
     /// Prints a hint to standard error that suggests which subcommand to run next, such as "test".
     /// Does nothing if --json was given.
     void suggestNextCommand(const QString &command) const;

@@ -29,7 +29,6 @@ Command diagramCommand();
 Command reportCommand();
 Command databasesCommand();
 Command statusCommand();
-Command ansibleCommand();
 Command importCommand();
 Command snapshotCommand();
 

@@ -1,11 +1,11 @@
 #include "cli/commands.h"
 
-#include "bundle/ansible.h"
 #include "cli/acceptrisks.h"
 #include "cli/fetchjars.h"
 #include "cli/printreadiness.h"
 #include "cli/rundeployment.h"
 #include "cli/secretsource.h"
+#include "deploy/deployment.h"
 #include "support/text.h"
 
 #include <QFileInfo>

@@ -1,12 +1,12 @@
 #include "cli/commands.h"
 
-#include "bundle/ansible.h"
 #include "change/computechanges.h"
 #include "change/linediff.h"
 #include "cli/rundeployment.h"
 #include "cli/secretsource.h"
 #include "cli/signin.h"
 #include "cluster/nodeclient.h"
+#include "deploy/deployment.h"
 #include "deploy/offlinereview.h"
 #include "rules/validate.h"
 #include "support/text.h"

@@ -1,10 +1,10 @@
 #include "cli/commands.h"
 
-#include "bundle/ansible.h"
 #include "cli/rundeployment.h"
 #include "cli/secretsource.h"
 #include "cli/signin.h"
 #include "cluster/clustermonitor.h"
+#include "deploy/deployment.h"
 #include "support/text.h"
 
 namespace das {

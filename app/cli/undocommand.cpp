@@ -1,10 +1,10 @@
 #include "cli/commands.h"
 
-#include "bundle/ansible.h"
 #include "change/linediff.h"
 #include "cli/acceptrisks.h"
 #include "cli/rundeployment.h"
 #include "cli/secretsource.h"
+#include "deploy/deployment.h"
 #include "deploy/localfolders.h"
 #include "support/text.h"
 

@@ -145,27 +145,10 @@ PackInspectionResults packsBehindReport(const ClusterPlan &plan, const PackInspe
                : packsBehindBundles(plan, packs);
 }
 
-void markOldClusterFilesAsOutdated(StagedFolder &stage)
-{
-    // Version 3.0 wrote the last two files, which runbook.html has replaced.
-    for (const QString &pattern : {kCreationSqlFilePattern, u"RUNBOOK.md"_s, u"report.html"_s})
-        stage.markFilesAsOutdated(kClusterFolderName + u'/', pattern);
-}
-
-QStringList collectNodeNotes(const QList<ChangeSet> &changes)
-{
-    QStringList notes;
-    for (const ChangeSet &node : changes) {
-        for (const QString &note : node.notes)
-            notes.append(node.nodeId + u": "_s + note);
-    }
-    return notes;
-}
-
-Result<ExportResult> writeBundles(const DeploymentInput &input, const QString &folder,
-                                  const ProgressCallback &progress, BundleKind kind,
-                                  ForeignExportPolicy foreignExportPolicy,
-                                  const Readiness &readiness)
+Result<QStringList> writeBundles(const DeploymentInput &input, const QString &folder,
+                                 const ProgressCallback &progress, BundleKind kind,
+                                 ForeignExportPolicy foreignExportPolicy,
+                                 const Readiness &readiness)
 {
     std::optional<ProductPackZip> pack;
     if (kind == BundleKind::WholePack) {
@@ -223,12 +206,12 @@ Result<ExportResult> writeBundles(const DeploymentInput &input, const QString &f
         return tl::unexpected(unchanged.error());
     for (const BundleFile &file : clusterWideFiles(
              *input.profile, input.plan, bundlesSummary.changes, {.readiness = readiness}))
-        stage.add(kClusterFolderName + u'/' + file.path, file.bytes, kPublicFileMode);
+        stage.add(kClusterFolderName + u'/' + file.path, file.bytes);
     stage.markFilesAsOutdated({}, u"*.zip"_s); // Any other zip is the bundle of a removed node.
-    markOldClusterFilesAsOutdated(stage);
-    return stage.place().map([&](const QStringList &placed) {
-        return ExportResult{placed, collectNodeNotes(bundlesSummary.changes)};
-    });
+    // Version 3.0 wrote the last two files, which runbook.html has replaced.
+    for (const QString &pattern : {kCreationSqlFilePattern, u"RUNBOOK.md"_s, u"report.html"_s})
+        stage.markFilesAsOutdated(kClusterFolderName + u'/', pattern);
+    return stage.place();
 }
 
 } // namespace das

@@ -35,8 +35,7 @@ struct BundleFile {
 /// folder das-setup/. Data that several nodes share is computed once.
 class NodeBundles {
 public:
-    NodeBundles(const ProductProfile &profile, const ClusterPlan &plan, Readiness readiness,
-                BundlePasswords passwords = BundlePasswords::Included);
+    NodeBundles(const ProductProfile &profile, const ClusterPlan &plan, Readiness readiness);
 
     /// Returns the files of the bundle for `node`.
     ///
@@ -47,15 +46,11 @@ public:
 
 private:
     Readiness m_readiness;
-    BundlePasswords m_passwords;
     NodeScripts m_scripts;
 };
 
 /// Returns the files of a bundle that node.sh installs, at their paths in the bundle.
 QList<BundleFile> bundleFilesToInstall(const ChangeSet &changes);
-
-/// Returns a unified diff of `changes` with masked passwords. Comments give the reasons.
-QByteArray changesDiff(const ChangeSet &changes);
 
 /// Returns the files of one node's bundle. For several nodes, NodeBundles is faster.
 QList<BundleFile> nodeBundle(const ProductProfile &profile, const ClusterPlan &plan,
@@ -80,24 +75,13 @@ PackInspectionResults packsBehindBundles(const ClusterPlan &plan, PackInspection
 PackInspectionResults packsBehindReport(const ClusterPlan &plan,
                                         const PackInspectionResults &packs);
 
-/// Marks the files that an earlier export may have left in cluster/, and that would now mislead.
-void markOldClusterFilesAsOutdated(StagedFolder &stage);
-
-/// The result of an export: the paths of the written files, and notes for the administrator.
-struct ExportResult {
-    QStringList paths;
-    QStringList notes; ///< Each note has the form "NODE: text".
-};
-
-/// Returns the notes of all nodes, each in the form "NODE: text".
-QStringList collectNodeNotes(const QList<ChangeSet> &changes);
-
 /// Selects whether a bundle contains only the changed files or the whole product pack.
 enum class BundleKind : quint8 { ChangedFiles, WholePack };
 
 /// Writes a NODE.zip with mode 0600 for each node, and the folder cluster/, into `folder`. Creates
 /// `folder` if necessary. The files are staged in a hidden folder first, so a failed or cancelled
-/// export leaves nothing behind. The documents show `readiness`.
+/// export leaves nothing behind. The documents show `readiness`. Returns the paths of the written
+/// files.
 ///
 /// Fails if a node's changes cannot be computed, if a node's name is not a unique and valid file
 /// name, if `folder` cannot be written, or if `progress` cancels the export. By default, it also
@@ -105,7 +89,7 @@ enum class BundleKind : quint8 { ChangedFiles, WholePack };
 ///
 /// BundleKind::WholePack also fails if the product pack is not an intact zip, if the disk is too
 /// full, or if a node was imported from an existing installation.
-Result<ExportResult>
+Result<QStringList>
 writeBundles(const DeploymentInput &input, const QString &folder,
              const ProgressCallback &progress = {}, BundleKind kind = BundleKind::ChangedFiles,
              ForeignExportPolicy foreignExportPolicy = ForeignExportPolicy::Refuse,

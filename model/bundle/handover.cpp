@@ -149,17 +149,9 @@ RemainingWork remainingWork(const ProductProfile &profile, const ClusterPlan &pl
     return work;
 }
 
-QList<HandoverStep> handoverSteps(const ClusterPlan &plan, const RemainingWork &work,
-                                  Delivery delivery)
+QList<HandoverStep> handoverSteps(const ClusterPlan &plan, const RemainingWork &work)
 {
-    QList<HandoverStep> steps = stepsForServices(plan, work);
-    if (delivery == Delivery::Playbook)
-        steps.append({u"playbook"_s,
-                      Text::tr("Operator of the playbook"),
-                      Text::tr("Installs and starts all nodes."),
-                      {u"site.yml"_s}});
-    else
-        steps += stepsForNodes(plan, work);
+    QList<HandoverStep> steps = stepsForServices(plan, work) + stepsForNodes(plan, work);
     if (!plan.nodesWith(Role::Receiver).isEmpty())
         steps.append(stepForPublishers(plan));
     return steps;

@@ -43,7 +43,6 @@ struct HandoverStep {
     bool isDone() const { return section.isEmpty(); }
 };
 
-QList<HandoverStep> handoverSteps(const ClusterPlan &plan, const RemainingWork &work,
-                                  Delivery delivery);
+QList<HandoverStep> handoverSteps(const ClusterPlan &plan, const RemainingWork &work);
 
 } // namespace das

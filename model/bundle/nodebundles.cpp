@@ -109,8 +109,7 @@ QList<BundleFile> backupFiles(QMap<QString, QByteArray> records, const ChangeSet
     return files;
 }
 
-} // namespace
-
+/// Returns a unified diff of `changes` with masked passwords. Comments give the reasons.
 QByteArray changesDiff(const ChangeSet &changes)
 {
     QVariantList files;
@@ -120,6 +119,8 @@ QByteArray changesDiff(const ChangeSet &changes)
             {u"diff"_s, unifiedDiff(changes.nodeId, file, PasswordVisibility::Masked).unified}});
     return renderDocument(u"changes.diff"_s, {{u"node"_s, changes.nodeId}, {u"files"_s, files}});
 }
+
+} // namespace
 
 QByteArray hostsFileLines(const ClusterPlan &plan)
 {
@@ -198,10 +199,9 @@ QList<BundleFile> bundleFilesToInstall(const ChangeSet &changes)
 }
 
 NodeBundles::NodeBundles(const ProductProfile &profile, const ClusterPlan &plan,
-                         Readiness readiness, BundlePasswords passwords)
+                         Readiness readiness)
     : m_readiness(std::move(readiness)),
-      m_passwords(passwords),
-      m_scripts(profile, plan, passwords)
+      m_scripts(profile, plan)
 {
 }
 
@@ -209,8 +209,7 @@ QList<BundleFile> NodeBundles::filesForNode(const NodePlan &node, const ChangeSe
                                             const std::optional<QString> &topFolder) const
 {
     const EnglishTextScope english;
-    Delivery delivery =
-        m_passwords == BundlePasswords::Included ? Delivery::Bundle : Delivery::Playbook;
+    Delivery delivery = Delivery::Bundle;
     if (topFolder)
         delivery = topFolder->isEmpty() ? Delivery::WholePackWithoutTopFolder : Delivery::WholePack;
     QList<BundleFile> files = bundleFilesToInstall(changes);
@@ -229,7 +228,7 @@ QList<BundleFile> NodeBundles::filesForNode(const NodePlan &node, const ChangeSe
                      {u"manifest.json"_s, manifestJson(m_scripts.profile(), node, changes)}});
     for (const auto &[name, bytes] : ownFiles.asKeyValueRange())
         files.append({u"das-setup/"_s + name, bytes, name == "node.sh"_L1 ? kScriptMode : 0644});
-    if (delivery != Delivery::Playbook && !changes.startsFromSnapshot)
+    if (!changes.startsFromSnapshot)
         files += backupFiles(m_scripts.firstBackupRecords(node, changes), changes,
                              topFolder.has_value());
     return files;

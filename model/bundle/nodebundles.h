@@ -1,7 +1,7 @@
 #pragma once
 
 /// \file
-/// Provides the values and text helpers that the bundles, the runbook and the Ansible export share.
+/// Provides the values and text helpers that the bundles and the runbook share.
 
 #include "bundle/readiness.h"
 #include "plan/clusterplan.h"

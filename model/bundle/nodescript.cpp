@@ -43,7 +43,7 @@ const QString kScriptHeader =
 const QStringList kAllParts =
     u"output owner common home server log network events portguard backups identity otherhome "
     "originals java links hosts units service subversion firstsync databases transaction merge "
-    "pack change install bundle keep passwords secretformats secrets keystore fill undo job "
+    "pack change install bundle keep secretformats secrets keystore fill undo job "
     "start partners restart removal status check networkcheck deployment inspect inspecthost "
     "observe standby stream signin main"_s.split(u' ');
 
@@ -368,11 +368,9 @@ QString missingJarsShellFunction(const ProductProfile &profile, const ClusterPla
 
 } // namespace
 
-NodeScripts::NodeScripts(const ProductProfile &profile, const ClusterPlan &plan,
-                         BundlePasswords passwords)
+NodeScripts::NodeScripts(const ProductProfile &profile, const ClusterPlan &plan)
     : m_profile(profile),
       m_plan(plan),
-      m_passwords(passwords),
       m_ports(plan, &profile),
       m_serviceEndpoints(externalServiceEndpoints(profile, plan)),
       m_nodeList(nodeListShellVariable(plan)),
@@ -393,8 +391,6 @@ QMap<QString, QByteArray> NodeScripts::bundleFiles(const NodePlan &node,
         names += kFillParts;
     if (!keptValuesTable(m_profile, changes).isEmpty())
         names += u" keep"_s;
-    if (m_passwords == BundlePasswords::Placeholders) // The playbook also unpacks the product.
-        names += u" passwords pack"_s;
     const QStringList parts = partsOfNode(node, names);
     QMap<QString, QByteArray> files{{u"node.sh"_s, entryPoint(node, changes, parts)},
                                     {kStoredPlanName, m_storedPlan}};

@@ -1,8 +1,8 @@
 #pragma once
 
 /// \file
-/// Generates das-setup/node.sh, the only script that runs on a node. Administrators, the exported
-/// playbook and DAS Setup itself all run it. Its parts are in resources/node/.
+/// Generates das-setup/node.sh, the only script that runs on a node. Administrators and DAS Setup
+/// itself run it. Its parts are in resources/node/.
 
 #include "bundle/connections.h"
 #include "change/changeset.h"
@@ -15,12 +15,6 @@ namespace das {
 
 /// The name of the file in a bundle's folder das-setup/ without which node.sh installs no files.
 inline const QString kStoredPlanName = QStringLiteral("stored-plan.json");
-
-/// Selects whether the files that node.sh installs contain their passwords.
-enum class BundlePasswords : quint8 {
-    Included,
-    Placeholders, ///< The script reads the passwords from its standard input, and inserts them.
-};
 
 /// Lists the special cases that a command may meet in a node's installation folder. Each case needs
 /// further files of node.sh, which are not sent if an inspection has ruled the case out.
@@ -41,8 +35,7 @@ struct ScriptTask {
 /// object refers to the profile and the plan, which must outlive it.
 class NodeScripts {
 public:
-    NodeScripts(const ProductProfile &profile, const ClusterPlan &plan,
-                BundlePasswords passwords = BundlePasswords::Included);
+    NodeScripts(const ProductProfile &profile, const ClusterPlan &plan);
 
     /// Returns the files of the script that installs `changes` on `node` from a bundle, by their
     /// names in its folder das-setup/. They are node.sh, the plan to store, and those files of
@@ -87,7 +80,6 @@ private:
 
     const ProductProfile &m_profile;
     const ClusterPlan &m_plan;
-    BundlePasswords m_passwords;
     PortAllocator m_ports;
     QList<NetworkEndpoint> m_serviceEndpoints;
     QList<NodePlan> m_firstNodesInStartOrder; ///< The first few nodes in the start order.

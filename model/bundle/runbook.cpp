@@ -166,7 +166,7 @@ QVariantMap serviceStepValues(const ProductProfile &profile, const ClusterPlan &
 QVariantList handoverValues(const ClusterPlan &plan, const RemainingWork &work, Delivery delivery)
 {
     QVariantList rows;
-    for (const HandoverStep &step : handoverSteps(plan, work, delivery)) {
+    for (const HandoverStep &step : handoverSteps(plan, work)) {
         QVariantList files;
         for (const QString &name : step.clusterFiles)
             files.append(QVariantMap{{u"file"_s, name}, {u"role"_s, QString()}});
@@ -280,8 +280,6 @@ QByteArray runbook(const ProductProfile *profile, const ClusterPlan &originalPla
         {u"reportTime"_s, QLocale::c().toString(details.reportTime, u"d MMMM yyyy, HH:mm"_s)},
         {u"drawing"_s, QString::fromUtf8(topologyInlineSvg(layoutTopology(plan, profile, state)))},
         {u"isForFolders"_s, isForFolders},
-        {u"isForPlaybook"_s, details.delivery == Delivery::Playbook},
-        {u"isForBundles"_s, !isForFolders && details.delivery != Delivery::Playbook},
         {u"hasReadiness"_s, !details.readiness.rows.isEmpty()},
         {u"readiness"_s, readinessValues(details.readiness.rows)},
         {u"nodes"_s, nodeTableValues(profile, plan, changes)},

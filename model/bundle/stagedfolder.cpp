@@ -244,13 +244,12 @@ QString StagedFolder::addStagingPath(const QString &name)
     return path;
 }
 
-void StagedFolder::add(const QString &name, const QByteArray &bytes,
-                       QFileDevice::Permissions permissions)
+void StagedFolder::add(const QString &name, const QByteArray &bytes)
 {
     if (!m_state)
         return;
     m_fileListLinesWithHash += checksumLineForFile(name, bytes);
-    m_state = writeFile(addStagingPath(name), bytes, permissions);
+    m_state = writeFile(addStagingPath(name), bytes, kPublicFileMode);
 }
 
 void StagedFolder::markFilesAsOutdated(const QString &folder, const QString &pattern)

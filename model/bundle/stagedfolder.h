@@ -2,14 +2,13 @@
 
 /// \file
 /// Writes the files of an export all at once or not at all, without losing files that the user has
-/// edited. The export of bundles and the Ansible export use it.
+/// edited. The export of bundles uses it.
 
 #include "change/deploymentinput.h"
 #include "support/posixfile.h"
 #include "support/result.h"
 
 #include <QByteArray>
-#include <QFileDevice>
 #include <QSet>
 #include <QString>
 #include <QStringList>
@@ -60,14 +59,13 @@ public:
     /// Returns the first error that occurred while preparing the folder or in add().
     const Result<> &check() const { return m_state; }
     QString target() const { return m_targetFolder; }
-    bool replacesExportOfOtherPlan() const { return m_replacesExportOfOtherPlan; }
     bool isStaged(const QString &name) const { return m_stagedFileNameSet.contains(name); }
     /// Registers the file `name`, a path relative to the target, and returns the temporary path to
     /// which the caller must write it.
     QString stage(const QString &name);
-    /// Stages a file with the given contents. After a failure, which check() and place() return,
+    /// Stages a file that everyone may read. After a failure, which check() and place() return,
     /// further calls do nothing.
-    void add(const QString &name, const QByteArray &bytes, QFileDevice::Permissions permissions);
+    void add(const QString &name, const QByteArray &bytes);
     /// Marks files of an earlier export as outdated, unless this export writes them again.
     /// `pattern` is a wildcard pattern for their names, and `folder` is "" or "cluster/". place()
     /// renames outdated files, so that nobody uses them by mistake.

@@ -220,16 +220,12 @@ QByteArray startHere(const NodeScripts &scripts, const NodePlan &node, const Cha
     const bool isFolder = delivery == Delivery::Folder;
     const bool isNew = isFolder || !changes.startsFromSnapshot;
     values.insert(openRowValues(readiness));
-    const bool isForPlaybook = delivery == Delivery::Playbook;
     values.insert({{u"isNew"_s, isNew},
-                   {u"isChange"_s, !isNew && !isForPlaybook},
                    {u"isFolder"_s, isFolder},
-                   {u"isForPlaybook"_s, isForPlaybook},
                    {u"needsPack"_s, delivery == Delivery::Bundle},
                    {u"isWholePack"_s, delivery == Delivery::WholePack ||
                                           delivery == Delivery::WholePackWithoutTopFolder},
-                   {u"hasTopFolder"_s, delivery == Delivery::WholePack},
-                   {u"offersManualWay"_s, isNew && !isForPlaybook}});
+                   {u"hasTopFolder"_s, delivery == Delivery::WholePack}});
     return renderDocument(kStartHereFileName, values);
 }
 

@@ -13,7 +13,6 @@ enum class Delivery : quint8 {
     WholePack,
     WholePackWithoutTopFolder, ///< A whole pack whose zip has the folder bin/ at its top.
     Folder,                    ///< An installation folder that DAS Setup has written.
-    Playbook,                  ///< A bundle with placeholders for the passwords.
 };
 
 /// Returns START-HERE.txt for `node`. The text assumes nothing, because the node's administrator

@@ -1,6 +1,8 @@
 #include "deploy/deployment.h"
 
 #include "deploy/phases.h"
+#include "pack/vaultinspection.h"
+#include "support/frontend.h"
 #include "support/text.h"
 
 #include <algorithm>
@@ -185,6 +187,28 @@ QString DeploymentResult::firstFailureText() const
         return {};
     const QString text = Text::tr("%1: %2").arg(node->node, node->message);
     return node->remedy.isEmpty() ? text : text + u". "_s + node->remedy;
+}
+
+Result<> checkSshDeploymentSupport(const ClusterPlan &plan)
+{
+    if (isStandalone(plan)) // Its address would lead to this computer.
+        return fail(
+            remedyText(Text::tr("%1 is a standalone server without an address; create a bundle, or "
+                                "run `das-setup deploy --local` on its host"),
+                       Text::tr("%1 is a standalone server without an address; create a bundle, or "
+                                "deploy into its folder on its host"))
+                .arg(plan.nodes.first().id));
+    if (!plan.cluster.usesSecureVault)
+        return {};
+    return fail(
+        remedyText(
+            Text::tr("cluster/secureVault: a deployment over SSH does not support Secure Vault, "
+                     "which asks for the keystore password on each host. If the nodes have a "
+                     "vault, create bundles, or run `das-setup deploy --local` on each host."),
+            Text::tr("A deployment over SSH does not support Secure Vault, which asks for the "
+                     "keystore password on each host. If the nodes have a vault, create bundles, "
+                     "or deploy into the folder on each host.")) +
+        u' ' + secureVaultSetupAdvice());
 }
 
 Result<DeploymentResult> deploy(const DeploymentInput &input, const RunRequest &request,

@@ -134,6 +134,11 @@ struct DeploymentResult {
     QString firstFailureText() const;
 };
 
+/// Fails if the plan cannot be deployed over SSH. This is the case for a standalone server, which
+/// has no address to connect to. It is also the case with WSO2's Secure Vault, which needs a
+/// password typed in on each host.
+Result<> checkSshDeploymentSupport(const ClusterPlan &plan);
+
 /// Deploys the plan to the nodes. Depending on `request.kind`, it can instead check the nodes,
 /// perform a dry run, undo the last deployment, or start and stop servers. To resume a failed or
 /// stopped run, call it again. The repetition of an undo or a restart only finishes it.

@@ -24,7 +24,7 @@ enum class Risk : quint8 {
 inline constexpr std::array kAllRisks{Risk::RegistryLoss, Risk::RootServer, Risk::OtherCluster,
                                       Risk::OtherNode,    Risk::KeyChange,  Risk::DataLeftBehind,
                                       Risk::RemoveCluster};
-/// The subsets that a deployment, an undo, and the export of bundles or a playbook can have.
+/// The subsets that a deployment, an undo, and the export of bundles can have.
 inline constexpr std::array kDeploymentRisks{Risk::RegistryLoss, Risk::RootServer,
                                              Risk::OtherCluster, Risk::OtherNode,
                                              Risk::KeyChange,    Risk::DataLeftBehind};
@@ -42,7 +42,7 @@ struct RiskTexts {
 RiskTexts riskTexts(Risk risk);
 
 /// Returns the risks that follow from `plan` alone. They apply to every way to deploy, including
-/// the creation of bundles and playbooks, which cannot know what the nodes contain.
+/// the creation of bundles, which cannot know what the nodes contain.
 QList<Risk> risksOfPlan(const ClusterPlan &plan);
 
 } // namespace das

@@ -1,9 +1,9 @@
 #pragma once
 
 /// \file
-/// Decides which values may be passed to ssh, sudo and Ansible. A plan can come from another
-/// person, so only known characters are accepted (facts: launcher, ssh settings). SshTransport, the
-/// Ansible export and the rules of `check` all use these functions.
+/// Decides which values may be passed to ssh and sudo. A plan can come from another person, so only
+/// known characters are accepted (facts: launcher, ssh settings). SshTransport and the rules of
+/// `check` use this function.
 
 #include "plan/clusterplan.h"
 

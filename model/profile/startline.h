@@ -2,7 +2,7 @@
 
 /// \file
 /// Determines the command that starts each node, and the order in which the nodes start. The
-/// generated instructions, start scripts and Ansible playbooks use these functions.
+/// generated instructions and start scripts use these functions.
 #include "profile/productprofile.h"
 
 namespace das {

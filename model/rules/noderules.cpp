@@ -58,12 +58,11 @@ void forEachDuplicateNodeValue(const ClusterPlan &plan, QString NodePlan::*field
     }
 }
 
-/// Returns true if `id` is a valid node ID. IDs become names of zip files and Ansible hosts, and
-/// Ansible reserves "all" and "ungrouped" for its built-in groups.
+/// Returns true if `id` is a valid node ID. IDs become names of zip files.
 bool isValidNodeId(const QString &id)
 {
     static const QRegularExpression pattern(u"\\A[A-Za-z0-9][A-Za-z0-9._-]{0,63}\\z"_s);
-    return pattern.match(id).hasMatch() && id != "all"_L1 && id != "ungrouped"_L1;
+    return pattern.match(id).hasMatch();
 }
 
 /// Returns `preferredId`, with a number appended if another node already has that ID.

@@ -23,7 +23,7 @@ void checkSshValues(const RuleInput &input, Issues &issues)
 {
     for (const InvalidSshValue &value : findInvalidSshValues(input.plan.ssh))
         issues.add(value.planKey, value.message,
-                   Text::tr("DAS Setup passes only known characters to ssh, sudo and Ansible."),
+                   Text::tr("DAS Setup passes only known characters to ssh and sudo."),
                    manualFix(value.remedy));
 }
 

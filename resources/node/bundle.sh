@@ -39,7 +39,6 @@ finish_if_copy() {
 # Verifies the bundle, and makes it the change that change.sh describes.
 read_bundle() {
     bundle=${script_folder%/*} filled_table=''
-    if_included read_passwords
     if_included find_kept_secrets
     ! is_copy || refuse "the script in the installation folder has no files to install: run that of a bundle"
     [ -f "$script_folder/stored-plan.json" ] || [ ! -f "$bundle/bin/version.txt" ] ||
@@ -68,7 +67,6 @@ add_bundle_file() { # MODE BEFORE AFTER PATH
     fi
     bundle_file=$bundle/$4
     has_hash "$bundle_file" "$3" || refuse_damaged_bundle "$bundle_file"
-    if_included insert_passwords "$4"
     if_included keep_own_secret "$4" || return 0
     filled_table="$filled_table$1 $2 $hash $4$newline"
     append_to_buffer "$bundle_file"
@@ -103,7 +101,7 @@ confirm_other_home() {
 }
 
 confirm_data_left_behind() { # PLACE
-    is_accepted data-left-behind || [ "$is_check_only:$is_for_deployment" = 1: ] || confirm "Leave the data in $1?" no ||
+    is_accepted data-left-behind || [ -n "$is_check_only" ] || confirm "Leave the data in $1?" no ||
         refuse "nothing was changed: to leave the data in $1, use --accept data-left-behind"
 }
 

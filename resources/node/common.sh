@@ -9,7 +9,7 @@ shared_variables='porcelain is_check_only skips_host_check is_forced file_action
 shows_members is_for_deployment wanted_owner java_home timeout needed_megabytes controller_time hosts_file pack run_id job_id run_by
 replaced_run seen_backup deployment undo_target start_goal index_id awaited_members partners records log_cursor log_texts
 home backups server_home log_file owner account become is_run_by_root is_missing file_table manages_hosts stopped_server
-is_files_only input_size reads_passwords first_synchronization units unit own_unit
+is_files_only input_size first_synchronization units unit own_unit
 cluster_id operation stores_plan copied_index_id former_index_ids releases_shards kept_secrets loss_texts trace_texts
 removes_folder known_working_copy closes_event_ports reports_message_keys'
 

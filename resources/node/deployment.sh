@@ -43,6 +43,7 @@ read_deployment_option() {
 read_deployment_value() { # OPTION VALUE
     case $1 in
     --files) input_size=$2 ;;
+    --pack) pack=$2 ;;
     --free-megabytes) needed_megabytes=$2 ;;
     --time) controller_time=$2 ;;
     --restart) needs_restart=$2 ;;

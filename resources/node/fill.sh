@@ -50,7 +50,6 @@ fill_file() { # MODE BEFORE AFTER PATH
     elif ! has_hash "$bundle_file" "$3"; then
         refuse "das-setup/files/$4 is missing or damaged: unzip the bundle again"
     fi
-    if_included insert_passwords "$4"
     fill_from_backups "$4"
     if [ "$2" = - ] || [ "${4%.jar}" != "$4" ]; then
         filled_table="$filled_table$*$newline"

@@ -39,15 +39,14 @@ HELP
     say "${newline}Exit codes: 0 done, 1 something is left to do, 2 refused and nothing was changed, 3 failed."
 }
 
-# Parses one of the options that only programs such as the playbook use, which resources/node/README.md describes. Sets `word_count` to
-# the number of arguments that it has consumed. Fails for an unknown option.
+# Parses one of the options that are mainly for programs, which resources/node/README.md describes. Sets `word_count` to the number of
+# arguments that it has consumed. Fails for an unknown option.
 read_program_option() {
     word_count=1
     case $1 in
     --install) file_action=install ;;
     --undo) file_action=undo ;;
     --service) wants_service=1 ;;
-    --passwords) reads_passwords=1 ;;
     --for-deployment) is_for_deployment=1 ;;
     *)
         [ $# -ge 2 ] || return 1
@@ -63,7 +62,6 @@ read_program_value() { # OPTION VALUE
     --owner) wanted_owner=$2 ;;
     --java-home) case $2 in '' | /*) java_home=$2 ;; *) java_home=$PWD/$2 ;; esac ;;
     --hosts-file) hosts_file=$2 ;;
-    --pack) pack=$2 ;;
     --to) undo_target=$2 ;;
     --until) start_goal=$2 ;;
     *) return 1 ;;

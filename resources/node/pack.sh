@@ -112,26 +112,11 @@ extract_pack() { # CREATED-FOLDERS ATTEMPT
     printf '%s\n' "$(checksum_of_pack)" "$unpacked_folders" >"$backups/unpacked" && rmdir -- "$backups/pack.ready"
 }
 
-# Prints the product pack as a tar archive. --pack names a tar archive, - for the standard input, or the folder into which the
-# playbook has unzipped or copied the pack.
-print_pack() {
-    if [ ! -d "$pack" ]; then
-        cat -- "$pack"
-    elif [ -d "$pack/bin" ]; then
-        (cd -- "$pack" && tar -c -f - .)
-    else
-        (cd -- "$pack"/*/ && tar -c -f - .)
-    fi
-}
-
 unpack_home() {
     [ -n "$pack" ] || refuse_missing_product
-    if [ -d "$pack/bin" ] && { has_run "$pack" || [ -e "$pack/das-setup" ]; }; then
-        refuse "use the zip from WSO2, or a newly unpacked folder: this product pack was started or deployed, so all nodes would share its data"
-    fi
     create_home
     if_included require_deployment_lock
-    if ! pack_errors=$({ print_pack | call_as_owner extract_pack "$created_folders" $$ 4<&0; } 2>&1); then
+    if ! pack_errors=$({ cat -- "$pack" | call_as_owner extract_pack "$created_folders" $$ 4<&0; } 2>&1); then
         call_as_owner is_superseded $$ || remove_unpacked_home
         refuse "the product pack could not be unpacked in $home: $(say "$pack_errors" | sed -n 1p)"
     fi

@@ -22,7 +22,6 @@ sys.dont_write_bytecode = True
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / 'hosts'))
 import lab
 
-ANSIBLE_TIMEOUT_SECONDS = 120  # How long SSH and sudo may take to respond on a loaded computer.
 WATCH_SECONDS = 60
 MAX_WATCHED_HOSTS = 10  # The first refresh searches the whole large log on every host, which takes seconds for each.
 LOG_PATH = 'repository/logs/wso2carbon.log'
@@ -60,21 +59,9 @@ def cpu_seconds_of(action):
 def create_lab(program, host_count):
     computer = lab.Lab(lab.enter_namespaces(), program)
     for _ in range(host_count):
-        lab.Host(computer, has_python=True)
+        lab.Host(computer)
     computer.trust_host_keys()
-    if '--settings' in lab.run(computer.program, 'deploy', '--help'):
-        use_ansible_settings(computer)
     return computer
-
-
-def use_ansible_settings(computer):
-    """Sets up a baseline of version 2.0, which deploys with Ansible and reads its options from a file."""
-    settings = computer.work / 'settings.yml'
-    settings.write_text(json.dumps(dict(
-        das_free_megabytes=1, das_java_home='/opt/java', das_check_hosts=False,
-        ansible_ssh_common_args=f'-oConnectTimeout={ANSIBLE_TIMEOUT_SECONDS} -oServerAliveInterval={ANSIBLE_TIMEOUT_SECONDS}')))
-    computer.environment['ANSIBLE_TIMEOUT'] = str(ANSIBLE_TIMEOUT_SECONDS)
-    computer.common_options += ['--settings', str(settings)]
 
 
 def deploy(computer, plan):

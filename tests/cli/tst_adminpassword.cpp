@@ -193,17 +193,6 @@ private slots:
         QVERIFY(pair.file(kUserManagementXml).contains(kPasswordElement));
         QCOMPARE(pair.file(sparkFile), sparkSettings);
     }
-
-    void exported_playbook_takes_the_password_from_its_vault()
-    {
-        LocalPair pair;
-        pair.plan.security.hasCustomAdminPassword = true;
-        const CliRun run = pair.run(u"ansible"_s, {u"--out"_s, pair.path(u"ansible"_s)});
-        QVERIFY2(run.exitCode == ExitDone, run.err.constData());
-        for (const QString &name : {u"vault.yml"_s, u"plan.yml"_s})
-            QVERIFY(readFile(pair.path(u"ansible/group_vars/all/"_s + name))
-                        ->contains("admin.password"));
-    }
 };
 
 const test::Registration<TestAdminPassword> registration;

@@ -283,7 +283,6 @@ private slots:
         const QString out = u"FOLDER/refused"_s;
         QTest::newRow("bundles") << QStringList{u"bundle"_s, u"--out"_s, out};
         QTest::newRow("full bundles") << QStringList{u"bundle"_s, u"--full"_s, u"--out"_s, out};
-        QTest::newRow("playbook") << QStringList{u"ansible"_s, u"--out"_s, out};
     }
 
     void mounts_that_delete_need_their_own_confirmation()

@@ -84,25 +84,8 @@ void addPerNodeDiffs(Outputs &outputs, const QByteArray &diff)
     }
 }
 
-/// Removes duplicates from `outputs`. A file of the Ansible export is a duplicate if it equals its
-/// source in resources/ansible/, or an output of `das-setup bundle` or `das-setup diff`.
-void removeDuplicateOutputs(Outputs &outputs)
-{
-    const QString ansibleSourceFolder = test::projectRootFolder() + u"/resources/ansible/"_s;
-    const Outputs allOutputs = outputs;
-    outputs.removeIf([&](const Outputs::iterator &output) {
-        if (!output.key().startsWith("playbook/"_L1))
-            return false;
-        const QString name = output.key().mid(8);
-        const QString diff = QFileInfo(name).completeBaseName() + u"/changes.diff"_s;
-        return output.value() == allOutputs.value(name) ||
-               (name.endsWith(".diff"_L1) && output.value() == allOutputs.value(diff)) ||
-               readFile(ansibleSourceFolder + name) == output.value();
-    });
-}
-
-/// Runs check, diff, bundle, ansible and diagram on the sample plan with the product pack `source`,
-/// and returns their outputs. Fails with the error message of a failed command.
+/// Runs check, diff, bundle and diagram on the sample plan with the product pack `source`, and
+/// returns their outputs. Fails with the error message of a failed command.
 Result<Outputs> generateOutputs(const QString &product, Pattern pattern, const QString &source)
 {
     const QTemporaryDir folder;
@@ -117,7 +100,6 @@ Result<Outputs> generateOutputs(const QString &product, Pattern pattern, const Q
     const QList<QStringList> commandLines{{u"check"_s, file, u"--json"_s},
                                           {u"diff"_s, file},
                                           {u"bundle"_s, file, u"--out"_s, path(u"bundles"_s)},
-                                          {u"ansible"_s, file, u"--out"_s, path(u"playbook"_s)},
                                           {u"diagram"_s, file, u"--out"_s, path(u"diagram.svg"_s)}};
     for (const QStringList &commandLine : commandLines) {
         const CliRun run = runCliCommand(commandLine);
@@ -129,26 +111,16 @@ Result<Outputs> generateOutputs(const QString &product, Pattern pattern, const Q
             addPerNodeDiffs(outputs, run.out);
     }
     addFolderToOutputs(outputs, {}, path(u"bundles"_s));
-    addFolderToOutputs(outputs, u"playbook/"_s, path(u"playbook"_s));
-    removeDuplicateOutputs(outputs);
     outputs.removeIf([](const Outputs::iterator &it) { return it.key().endsWith(".zip"_L1); });
     const Result<Outputs> bundles = readFilesInZips(path(u"bundles"_s));
-    const Result<Outputs> bundlesWithPasswordPlaceholders =
-        readFilesInZips(path(u"playbook/bundles"_s));
-    if (!bundles || !bundlesWithPasswordPlaceholders)
-        return bundles ? bundlesWithPasswordPlaceholders : bundles;
+    if (!bundles)
+        return bundles;
     outputs.insert(*bundles);
     // The other files of node.sh are those of resources/node/, as tst_scriptparts shows.
     outputs.removeIf([](const Outputs::iterator &output) {
         return output.key().contains("/das-setup/"_L1) && output.key().endsWith(".sh"_L1) &&
                !output.key().endsWith("/node.sh"_L1);
     });
-    // The bundles of the Ansible export equal the ordinary bundles, except that placeholders
-    // replace the passwords. It is therefore enough to record one checksum per node.
-    for (auto entry = bundlesWithPasswordPlaceholders->cbegin();
-         entry != bundlesWithPasswordPlaceholders->cend(); ++entry)
-        outputs[u"playbook/bundles/"_s + entry.key().section(u'/', 0, 0) + u"/all"_s] +=
-            entry.key().toUtf8() + '\0' + entry.value();
     outputs.insert(u"diagram.svg"_s, readFile(path(u"diagram.svg"_s)).value_or(QByteArray()));
     return outputs;
 }
@@ -159,8 +131,7 @@ Result<Outputs> generateOutputs(const QString &product, Pattern pattern, const Q
 bool isRecordedAsText(const QString &name)
 {
     static const QRegularExpression storedAsTextPattern(
-        u"^sample/[^/]+/(plan.json|check.json|cluster/.*|[^/]+/(changes.diff|START-HERE.txt)|"
-        "playbook/(?!bundles/|cluster/).*)$"_s);
+        u"^sample/[^/]+/(plan.json|check.json|cluster/.*|[^/]+/(changes.diff|START-HERE.txt))$"_s);
     return storedAsTextPattern.match(name).hasMatch();
 }
 

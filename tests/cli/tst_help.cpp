@@ -198,6 +198,11 @@ void TestHelp::old_command_name_gets_one_line_with_the_new_name()
                                             oldName.toUtf8() + "`\n");
         }
     }
+    const CliRun ansible = runCliCommand({u"ansible"_s, u"a.dasplan"_s, u"--out"_s, u"out"_s});
+    QCOMPARE(ansible.exitCode, int(ExitUsage));
+    QCOMPARE(ansible.out + ansible.err,
+             "instead of `das-setup ansible`, let your own tool install the zips of `das-setup "
+             "bundle`, or call `das-setup deploy --yes`\n");
 }
 
 void TestHelp::usage_error_is_explained_data()

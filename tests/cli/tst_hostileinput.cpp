@@ -371,7 +371,6 @@ private:
     {
         const QString out = path(u"out"_s);
         return {{u"bundle"_s, plan, u"--out"_s, out},
-                {u"ansible"_s, plan, u"--out"_s, out},
                 {u"deploy"_s, u"--local"_s, plan},
                 {u"diff"_s, plan},
                 {u"check"_s, plan},

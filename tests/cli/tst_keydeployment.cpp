@@ -23,8 +23,8 @@ namespace das::tst_keydeployment {
 
 using test::CliRun;
 
-/// Tests how bundles, playbooks and local deployments install the plan's keystore, and when a node
-/// keeps the key that it has.
+/// Tests how bundles and local deployments install the plan's keystore, and when a node keeps the
+/// key that it has.
 class TestKeyDeployment : public QObject, private test::KeystoreFixture {
     Q_OBJECT
 
@@ -169,25 +169,6 @@ private slots:
             u"for file in das-setup-backup/*.merged/keystores/*%1; do cat $file; done"_s;
         QVERIFY(
             runShell(home(), {u"-c"_s, printReplaced.arg(kKeystore)}).out.contains(firstKeystore));
-    }
-
-    void playbooks_accept_only_the_correct_keystore_password()
-    {
-        useKeystore(u"own.jks"_s);
-        QVERIFY_EXIT(run(u"ansible --out "_s + path(u"out"_s)), ExitDone);
-        QVERIFY(fileContent(path(u"out/group_vars/all/vault.yml"_s)).contains("keystore.password"));
-        QVERIFY_EXIT(
-            runShell(path(u"out"_s), {u"-c"_s, u"python3 -m zipfile -e bundles/node1.zip ."_s}), 0);
-        const auto installWithPassword = [this](const QByteArray &password) {
-            const QString script =
-                u"printf 'mysql.password=database\\nkeystore.password=%s\\n' \"$0\" | "
-                "sh das-setup/node.sh install --passwords --no-host-check \"$1\""_s;
-            return runShell(path(u"out"_s), {u"-c"_s, script, QString::fromUtf8(password), home()});
-        };
-        QVERIFY(installWithPassword("Wrong-Secret").err.contains("does not open the keystore"));
-        QVERIFY_EXIT(installWithPassword(kPassword), 0);
-        QVERIFY(fileContent(home() + u"/repository/conf/tomcat/catalina-server.xml"_s)
-                    .contains("keystorePass=\"" + kPassword + '"'));
     }
 
     void plan_without_a_keystore_does_not_bring_back_the_default_key()

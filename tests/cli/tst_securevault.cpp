@@ -110,8 +110,8 @@ private slots:
         if (isDeployed)
             DAS_RUN_STEP(succeed(u"deploy --local"_s));
         m_pair->plan.cluster.usesSecureVault = true;
-        for (const QString &commandLine : {u"check"_s, u"diff"_s, u"deploy"_s, u"deploy --local"_s,
-                                           u"bundle --out OUT"_s, u"ansible --out OUT"_s})
+        for (const QString &commandLine :
+             {u"check"_s, u"diff"_s, u"deploy"_s, u"deploy --local"_s, u"bundle --out OUT"_s})
             DAS_RUN_STEP(verifyRefusal(commandLine, kSetupAdvice));
     }
 

@@ -82,14 +82,14 @@ def process_ids():
 class Host:
     """A host that accepts SSH connections as soon as it is constructed. `sudoers` contains the sudo rules for "admin"."""
 
-    def __init__(self, lab, has_python=False, sudoers=SUDO_WITHOUT_PASSWORD):
+    def __init__(self, lab, sudoers=SUDO_WITHOUT_PASSWORD):
         self.name = f'n{len(lab.hosts) + 1}'
         self.address = f'192.0.2.{len(lab.hosts) + 11}'
         self.root = lab.work / 'hosts' / self.name
         self.installation = self.root / 'opt/das'
         self._create_folders()
         self._create_etc(lab, sudoers)
-        self._lab, self._programs = lab, lab.program_folder(has_python)
+        self._lab, self._programs = lab, lab.program_folder()
         self.switch_on()
         lab.hosts.append(self)
 
@@ -218,13 +218,13 @@ class Lab:
 
         threading.Thread(target=accept_forever, daemon=True).start()
 
-    def program_folder(self, has_python):
-        """Returns the folder that a host mounts as /usr/bin."""
-        folder = self.work / ('bin-with-python' if has_python else 'bin-without-python')
+    def program_folder(self):
+        """Returns the folder that a host mounts as /usr/bin. It has no Python."""
+        folder = self.work / 'bin-without-python'
         if not folder.exists():
             folder.mkdir()
             for name in os.listdir('/usr/bin'):
-                if has_python or not name.startswith(('python', 'pypy')):
+                if not name.startswith(('python', 'pypy')):
                     (folder / name).symlink_to(f'/srv/real/{name}')
         return folder
 

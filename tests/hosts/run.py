@@ -1,11 +1,10 @@
-"""Deploys to a simulated host without Python, undoes the deployment, runs the exported playbook, and follows the documents. Run it as root.
+"""Deploys to a simulated host without Python, undoes the deployment, and follows the documents. Run it as root.
 
 Each scenario runs in its own namespaces; see lab.py.
 """
 
 import argparse
 import os
-import re
 import subprocess
 import sys
 
@@ -58,37 +57,16 @@ def sudo_with_terminal_and_password(computer):
     undo_first_deployment(computer, host, plan, lab.ADMIN_PASSWORD)
 
 
-def playbook(computer):
-    """Runs the exported playbook twice on two hosts without the product. DAS Setup takes no part in these runs."""
-    hosts = [lab.Host(computer, has_python=True) for _ in range(2)]
-    computer.trust_host_keys()
-    folder = computer.work / 'playbook'
-    lab.run(computer.program, 'ansible', computer.write_plan('alice'), '--out', folder, env=computer.environment)
-    (folder / 'group_vars/all/vault.yml').write_text(
-        '{vault_mysql_password: mysql-secret, vault_svn_password: svn-secret, vault_further_passwords: {admin.password: admin-secret}}')
-    pack, = (computer.work / 'plan').glob('*.zip')
-    command = [os.environ['DAS_ANSIBLE_PLAYBOOK'], 'site.yml', '--user', 'admin', '-e', f'das_user=wso2 das_pack_zip={pack}']
-    for changed_host_count in (2, 0):
-        result = subprocess.run(command, cwd=folder, env=computer.environment, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,
-                                stderr=subprocess.STDOUT, text=True)
-        expect(result.returncode == 0, 'the playbook succeeds', result)
-        expect(len(re.findall(r'changed=[1-9]', result.stdout)) == changed_host_count, f'{changed_host_count} hosts change', result)
-        expect(all(host.server_pid() and host.database_user() == 'alice' for host in hosts), 'the servers run with the plan', result)
-        expect(not any(list((host.root / 'var/tmp').iterdir()) for host in hosts), 'no bundle stays on a host', result)
-
-
-SHORT_SCENARIOS = (sudo_without_password, sudo_with_terminal_and_password, playbook, *stranger.SCENARIOS)
+SHORT_SCENARIOS = (sudo_without_password, sudo_with_terminal_and_password, *stranger.SCENARIOS)
 SCENARIOS = {scenario.__name__: scenario for scenario in SHORT_SCENARIOS + years.SCENARIOS}
 
 
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument('program', metavar='DAS-SETUP')
-    parser.add_argument('--ansible', metavar='DIR', help="the folder with ansible-playbook (default: the system's)")
     parser.add_argument('--scenario', choices=SCENARIOS, help='runs only this scenario')
     parser.add_argument('--years', action='store_true', help='runs the longer scenarios of years.py instead')
     arguments = parser.parse_args()
-    os.environ['DAS_ANSIBLE_PLAYBOOK'] = os.path.join(os.path.abspath(arguments.ansible or '/usr/bin'), 'ansible-playbook')
     if arguments.scenario:
         SCENARIOS[arguments.scenario](lab.Lab(lab.enter_namespaces(), arguments.program))
         print(f'passed: {arguments.scenario}')

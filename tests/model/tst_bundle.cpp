@@ -84,21 +84,21 @@ private slots:
     {
         const QTemporaryDir folder;
         const QString outputFolder = folder.filePath(u"new/out"_s);
-        const Result<ExportResult> written = writeBundles(m_input, outputFolder);
+        const Result<QStringList> written = writeBundles(m_input, outputFolder);
         QVERIFY_OK(written);
-        QCOMPARE(written->paths.size(),
+        QCOMPARE(written->size(),
                  m_plan.nodes.size() + clusterWideFiles(profile(), m_plan, m_changes).size());
         for (const NodePlan &node : m_plan.nodes)
             QCOMPARE(fileMode(outputFolder + u'/' + node.id + u".zip"_s), 0600U);
-        for (const QString &path : written->paths)
+        for (const QString &path : *written)
             QVERIFY2(QFileInfo(path).isFile(), qPrintable(path));
-        QVERIFY(written->paths.contains(outputFolder + u"/cluster/runbook.html"_s));
+        QVERIFY(written->contains(outputFolder + u"/cluster/runbook.html"_s));
         QCOMPARE(folderEntries(outputFolder).filter(u".das-setup"_s),
                  QStringList{u".das-setup-files"_s});
-        const Result<QByteArray> first = readFile(written->paths.first());
+        const Result<QByteArray> first = readFile(written->first());
         QVERIFY_OK(first);
         QVERIFY_OK(writeBundles(m_input, outputFolder));
-        QCOMPARE(*readFile(written->paths.first()), *first);
+        QCOMPARE(*readFile(written->first()), *first);
     }
 
     void edited_output_file_is_kept_with_a_tilde_suffix()
@@ -111,9 +111,9 @@ private slots:
         DeploymentInput changed = m_input;
         // Changing the clustering domain changes every generated file except the SQL script.
         changed.plan.cluster.domain = u"other"_s;
-        const Result<ExportResult> written = writeBundles(changed, folder.path());
+        const Result<QStringList> written = writeBundles(changed, folder.path());
         QVERIFY_OK(written);
-        QCOMPARE(written->paths.filter(u"~"_s), QStringList{runbook + u'~'});
+        QCOMPARE(written->filter(u"~"_s), QStringList{runbook + u'~'});
         QCOMPARE(*readFile(runbook + u'~'), editedRunbook);
         QVERIFY(readFile(runbook)->contains("other"));
     }
@@ -134,10 +134,10 @@ private slots:
         inputWithRenamedNode.plan.nodes.last().id = u"renamed"_s;
         inputWithRenamedNode.plan.connections.append(inputWithRenamedNode.plan.connection());
         inputWithRenamedNode.plan.connections.last().name = u"second"_s;
-        const Result<ExportResult> written = writeBundles(inputWithRenamedNode, folder.path());
+        const Result<QStringList> written = writeBundles(inputWithRenamedNode, folder.path());
         QVERIFY_OK(written);
         const QString sql = folder.filePath(u"cluster/create-databases.sql"_s);
-        QCOMPARE(written->paths.filter(u"~"_s), (QStringList{staleBundle + u'~', sql + u'~'}));
+        QCOMPARE(written->filter(u"~"_s), (QStringList{staleBundle + u'~', sql + u'~'}));
         QCOMPARE(*readFile(staleBundle + u'~'), bytes);
         QVERIFY(!QFileInfo::exists(staleBundle));
         QVERIFY(QFileInfo::exists(pack) && QFileInfo::exists(copy));
@@ -185,7 +185,7 @@ private slots:
         const pid_t childPid = ::fork();
         if (childPid == 0) {
             StagedFolder stage(target.path(), m_input);
-            stage.add(u"node.zip"_s, "password", kPrivateFileMode);
+            stage.add(u"node.zip"_s, "password");
             ::_exit(0);
         }
         QCOMPARE(::waitpid(childPid, nullptr, 0), childPid);
@@ -195,7 +195,7 @@ private slots:
         QCOMPARE(stagingFolders().size(), 2);
         {
             StagedFolder stagingFolderOfNextRun(target.path(), m_input);
-            stagingFolderOfNextRun.add(u"node.zip"_s, "password", kPrivateFileMode);
+            stagingFolderOfNextRun.add(u"node.zip"_s, "password");
             QVERIFY_OK(stagingFolderOfNextRun.place());
         }
         QCOMPARE(stagingFolders().size(), 1);
@@ -293,7 +293,7 @@ private slots:
         const QTemporaryDir folder;
         {
             StagedFolder oldExport(folder.path(), m_input);
-            oldExport.add(u"cluster/RUNBOOK.md"_s, "old", kPublicFileMode);
+            oldExport.add(u"cluster/RUNBOOK.md"_s, "old");
             QVERIFY_OK(oldExport.place());
         }
         const QString oldRunbook = folder.filePath(u"cluster/RUNBOOK.md"_s);

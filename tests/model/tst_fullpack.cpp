@@ -102,8 +102,8 @@ class TestFullPack : public QObject {
         return changes;
     }
 
-    Result<ExportResult> writeFullPacks(const QString &zip,
-                                        const ProgressCallback &progress = {}) const
+    Result<QStringList> writeFullPacks(const QString &zip,
+                                       const ProgressCallback &progress = {}) const
     {
         return writeBundles({m_plan,
                              {{kDatabasePasswordName, u"db"_s}, {kSvnPasswordName, u"svn"_s}},
@@ -248,9 +248,9 @@ private slots:
 
     void second_run_gives_the_same_bytes()
     {
-        const Result<ExportResult> written = writeFullPacks(m_zipWithUnusualEntries);
+        const Result<QStringList> written = writeFullPacks(m_zipWithUnusualEntries);
         QVERIFY_OK(written);
-        const QStringList &paths = written->paths;
+        const QStringList &paths = *written;
         QList<QByteArray> first;
         for (const QString &path : paths)
             first.append(readFile(path).value_or(""));
@@ -340,7 +340,7 @@ private slots:
             DAS_SKIP_UNPRIVILEGED("only root can mount a small disk");
         const auto unmountGuard = qScopeGuard([&] { ::umount(mountPoint.constData()); });
         int progressCallCount = 0;
-        const Result<ExportResult> written = writeFullPacks(
+        const Result<QStringList> written = writeFullPacks(
             m_largeZip, [&progressCallCount](int) { return ++progressCallCount > 0; });
         QVERIFY_ERROR(written, u"not enough disk space: 8.4 MB free, 42."_s);
         QCOMPARE(progressCallCount, 0);
@@ -378,7 +378,7 @@ private slots:
             QVERIFY(QDir().mkpath(source));
         else
             QVERIFY_OK(writeFile(source, bytes, kPublicFileMode));
-        const Result<ExportResult> written = writeFullPacks(source);
+        const Result<QStringList> written = writeFullPacks(source);
         QVERIFY_ERROR(written, message);
         QVERIFY(written.error().text().contains(source));
         QCOMPARE(folderEntries(m_folder->path()), QStringList{u"source"_s});
@@ -397,7 +397,7 @@ private slots:
                 isSourceModified = writeFile(source, modifiedPack, kPublicFileMode).has_value();
             return true;
         };
-        const Result<ExportResult> written = writeFullPacks(source, modifySource);
+        const Result<QStringList> written = writeFullPacks(source, modifySource);
         QVERIFY_ERROR(written, source + u"/wso2das-3.0.0/repository/conf/carbon.xml"_s);
         QCOMPARE(folderEntries(m_folder->path()), QStringList{u"source"_s});
     }

@@ -1,4 +1,3 @@
-#include "bundle/ansiblevars.h"
 #include "bundle/bundle.h"
 #include "bundle/nodebundles.h"
 #include "change/computechanges.h"
@@ -37,8 +36,8 @@ Result<> createFile(const QString &path, const QByteArray &bytes)
     return writeFile(path, bytes, kPublicFileMode);
 }
 
-/// Writes every kind of file that is generated from a plan into `folder`: the bundles and Ansible
-/// variables of a receiver and an analyzer, and the files for the whole cluster.
+/// Writes every kind of file that is generated from a plan into `folder`: the bundles of a
+/// receiver and an analyzer, and the files for the whole cluster.
 Result<> writeGeneratedFiles(const ClusterPlan &plan, const Secrets &secrets, const QString &folder)
 {
     const ProductProfile &profile = *profileById(kSamplePackProductId);
@@ -54,17 +53,9 @@ Result<> writeGeneratedFiles(const ClusterPlan &plan, const Secrets &secrets, co
             if (const Result<> written = createFile(roleFolder + file.path, file.bytes); !written)
                 return written;
         }
-        if (const Result<> written =
-                createFile(roleFolder + u"plan.yml"_s, ansibleHostVars(profile, plan, node));
-            !written)
-            return written;
         changes.append(*nodeChanges);
     }
-    QList<BundleFile> files = clusterWideFiles(profile, plan, changes);
-    files += {{u"inventory.yml"_s, ansibleInventory(plan)},
-              {u"all.yml"_s, ansibleGroupVars(profile, plan)},
-              {u"vault.yml"_s, ansibleVault(plan)}};
-    for (const BundleFile &file : files) {
+    for (const BundleFile &file : clusterWideFiles(profile, plan, changes)) {
         if (const Result<> written = createFile(folder + u'/' + file.path, file.bytes); !written)
             return written;
     }

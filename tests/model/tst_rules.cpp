@@ -290,8 +290,6 @@ QList<Mistake> mistakes()
         plan.nodes[0].id = u"../receiver1"_s;
         plan.deploymentSync.autoCommitNodeId = u"../receiver1"_s;
     });
-    addRow("error node.id.invalid nodes/1/id",
-           [](ClusterPlan &plan) { plan.nodes[1].id = u"all"_s; });
     addRow("error node.id.invalid nodes/1/id", [](ClusterPlan &plan) { plan.nodes[1].id.clear(); });
     addRow("error node.id.duplicate nodes/1/id",
            [](ClusterPlan &plan) { plan.nodes[1].id = u"Receiver1"_s; });

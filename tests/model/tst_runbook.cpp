@@ -60,8 +60,7 @@ private slots:
     {
         for (const ProductProfile &profile : builtInProfiles()) {
             const ClusterPlan plan = samplePlan(Pattern::MinimumHa, profile.id);
-            for (const Delivery delivery :
-                 {Delivery::Bundle, Delivery::Folder, Delivery::Playbook}) {
+            for (const Delivery delivery : {Delivery::Bundle, Delivery::Folder}) {
                 QVERIFY2(!textOf(plan, {delivery}).isEmpty(), qPrintable(profile.id));
                 const QString html = htmlOf(plan, {delivery});
                 QVERIFY(!html.contains(QRegularExpression(u"src=|href=\"[^#]|@import|<script"_s)));
@@ -111,12 +110,6 @@ private slots:
         plan.nodes.last().snapshot.clear();
         QCOMPARE(stepsOf(htmlOf(plan)),
                  u"firewall databases existing start-dashboard clients"_s.split(u' '));
-    }
-
-    void playbook_is_one_step_for_all_nodes()
-    {
-        QCOMPARE(stepsOf(htmlOf(m_plan, {Delivery::Playbook})),
-                 u"firewall databases hadoop subversion playbook clients"_s.split(u' '));
     }
 
     void every_connection_pool_is_counted_data()

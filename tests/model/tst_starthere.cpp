@@ -122,11 +122,10 @@ private slots:
         QVERIFY(!isMentioned(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
     }
 
-    void way_without_the_script_is_only_for_a_first_installation_with_passwords()
+    void way_without_the_script_is_only_for_a_first_installation()
     {
         const QString heading = u"Without node.sh"_s;
         QVERIFY(instructionsFor(m_plan, u"indexer1"_s).contains(heading));
-        QVERIFY(!instructionsFor(m_plan, u"indexer1"_s, Delivery::Playbook).contains(heading));
         ChangeSet changes;
         changes.startsFromSnapshot = true;
         const QByteArray text = startHere(NodeScripts(*profileById(m_plan.product), m_plan),

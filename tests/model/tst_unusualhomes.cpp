@@ -1,4 +1,4 @@
-#include "bundle/ansible.h"
+#include "deploy/deployment.h"
 #include "pack/packproduct.h"
 #include "plan/planjson.h"
 #include "rules/validate.h"

@@ -72,15 +72,12 @@ const QList<HostileValue> &hostileValues()
         {"parent folder", u"../../x"_s},
         {"template", u"{{ lookup('pipe', 'touch PWNED') }}"_s},
         {"template statement", u"{% if x %}{# y #}"_s},
-        {"YAML tag", u"!!python/object/apply:os.system [ls]"_s},
-        {"YAML alias", u"*a &b @c %d ? - x: [y, {z"_s},
         {"number sign", u"#a #b"_s},
         {"Markdown", u"*a* **b** _c_ __d__ ~~e~~ [f](g) ![h](i) | j"_s},
         {"formula", u"=cmd|' /C calc'!A0"_s},
         {"at", u"@SUM(1)"_s},
         {"SQL", u"x'; DROP TABLE a; -- "_s},
         {"braces", u"{mark} {0}"_s},
-        {"placeholder of a password", u"@das-setup:mysql.password:\"@"_s},
         {"very long", u"x"_s.repeated(5000)},
     };
     return values;

@@ -15,21 +15,6 @@ import sys
 import xml.etree.ElementTree as ElementTree
 from html.parser import HTMLParser
 
-import yaml
-
-PASSWORDS = ("das_mysql_password", "das_svn_password")
-
-
-class Unsafe(str):
-    """A YAML string with the !unsafe tag, which Ansible does not evaluate as a template."""
-
-
-class Loader(yaml.SafeLoader):
-    pass
-
-
-Loader.add_constructor("!unsafe", lambda loader, node: Unsafe(loader.construct_scalar(node)))
-
 
 def flatten(value, path=""):
     """Flattens nested lists and dictionaries into a list of alternating key paths and values."""
@@ -38,24 +23,6 @@ def flatten(value, path=""):
     if isinstance(value, list):
         return [text for inner in value for text in flatten(inner, path + "/-")]
     return [path, str(value)]
-
-
-def read_yaml(path):
-    with open(path, encoding="utf-8") as file:
-        content = yaml.load(file, Loader)
-
-    def check(value, key=None):
-        if isinstance(value, dict):
-            for name, inner in value.items():
-                check(inner, name)
-        elif isinstance(value, list):
-            for inner in value:
-                check(inner, key)
-        elif isinstance(value, str) and re.search(r"\{[{%#]", value) and key not in PASSWORDS:
-            assert isinstance(value, Unsafe), "Ansible would evaluate " + value
-
-    check(content)
-    return flatten(content)
 
 
 def read_xml(path):
@@ -221,7 +188,7 @@ def read_unit(path):
 
 READERS = ((".xml", read_xml), (".svg", read_svg), (".conf", read_properties), (".csv", read_csv),
            ("node.sh", read_script), ("stored-plan.json", read_json), (".sh", read_commands), (".html", read_html),
-           ("START-HERE.txt", read_commands_of_instructions), ("manifest.json", read_manifest), (".yml", read_yaml),
+           ("START-HERE.txt", read_commands_of_instructions), ("manifest.json", read_manifest),
            ("SHA256SUMS", read_lines_without_hashes), ("originals", read_lines_without_hashes), ("list", read_lines_without_hashes),
            (".md", read_code_of_markdown), (".diff", read_diff),
            ("deployment", read_backup_record), (".dasplan", read_json), (".service", read_unit), ("", read_lines))

@@ -117,9 +117,8 @@ bool isLanguageNeutral(const QString &text, const QString &plan)
 {
     static const QRegularExpression englishWordsPattern(
         u"[A-Za-z]{2,} [a-z]{2,}|^[A-Z]?[a-z]{3,}$"_s);
-    static const QStringList productNames{u"Subversion"_s,   u"Ansible"_s,   u"Spark"_s,
-                                          u"HBase master"_s, u"Hazelcast"_s, u"sample"_s,
-                                          u"Oracle"_s};
+    static const QStringList productNames{u"Subversion"_s, u"Spark"_s,  u"HBase master"_s,
+                                          u"Hazelcast"_s,  u"sample"_s, u"Oracle"_s};
     return !englishWordsPattern.match(text).hasMatch() || productNames.contains(text) ||
            plan.contains(text);
 }

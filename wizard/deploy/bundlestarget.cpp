@@ -157,9 +157,8 @@ void BundlesTarget::start()
     startWriting([input, path = folder(), readiness = m_readiness,
                   foreignExportPolicy = m_foreignFileOverwritePolicy,
                   kind = includesProductFiles ? BundleKind::WholePack : BundleKind::ChangedFiles](
-                     const ProgressCallback &progress) -> Result<QStringList> {
-        return writeBundles(input, path, progress, kind, foreignExportPolicy, readiness)
-            .map([](const ExportResult &written) { return written.paths; });
+                     const ProgressCallback &progress) {
+        return writeBundles(input, path, progress, kind, foreignExportPolicy, readiness);
     });
 }
 
@@ -287,8 +286,7 @@ DeployResult BundlesTarget::resultForBundles(const QStringList &paths) const
     addHandover(result,
                 remainingWork(*session().profile(), plan(), m_readiness,
                               existingNodesOfPlan(plan(), Delivery::Bundle)),
-                Delivery::Bundle, folder() + u"/cluster/"_s + kRunbookFileName,
-                [this](const NodePlan &node) {
+                folder() + u"/cluster/"_s + kRunbookFileName, [this](const NodePlan &node) {
                     const QString name = node.id + u".zip"_s;
                     return Chip{name, node.roles, folder() + u'/' + name};
                 });

@@ -1,8 +1,8 @@
 #include "deploy/deploypage.h"
 
-#include "bundle/ansible.h"
 #include "connections/connectiontests.h"
 #include "deploy/bundlestarget.h"
+#include "deploy/deployment.h"
 #include "deploy/deploypanel.h"
 #include "deploy/deploytargets.h"
 #include "deploy/localdeploytarget.h"

@@ -116,12 +116,12 @@ CheckRow DeployTarget::rowForImpossibleComparison(const QString &title) const
               [this, step] { emit m_page.stepRequested(step); }}}};
 }
 
-void DeployTarget::addHandover(DeployResult &result, const RemainingWork &work, Delivery delivery,
+void DeployTarget::addHandover(DeployResult &result, const RemainingWork &work,
                                const QString &runbookPath,
                                const std::function<Chip(const NodePlan &)> &chipOfNode) const
 {
     const QDir clusterFolder = QFileInfo(runbookPath).dir();
-    for (const HandoverStep &step : handoverSteps(plan(), work, delivery)) {
+    for (const HandoverStep &step : handoverSteps(plan(), work)) {
         CheckRow row{u"step%1"_s.arg(result.steps.size()),
                      step.isDone() ? CheckRow::State::Passed : CheckRow::State::NotChecked,
                      step.recipient, step.task};

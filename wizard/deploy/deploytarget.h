@@ -148,8 +148,7 @@ protected:
     CheckRow rowForImpossibleComparison(const QString &title) const;
     /// Adds the steps of the hand-over to `result`, with the button that opens the runbook.
     /// `chipOfNode` describes a node's zip or folder.
-    void addHandover(DeployResult &result, const RemainingWork &work, Delivery delivery,
-                     const QString &runbookPath,
+    void addHandover(DeployResult &result, const RemainingWork &work, const QString &runbookPath,
                      const std::function<Chip(const NodePlan &)> &chipOfNode) const;
 
     PlanSession &session() const { return m_session; }

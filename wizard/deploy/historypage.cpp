@@ -1,7 +1,7 @@
 #include "deploy/historypage.h"
 
-#include "bundle/ansible.h"
 #include "deploy/clusterrun.h"
+#include "deploy/deployment.h"
 #include "deploy/deploypanel.h"
 #include "review/interactiverun.h"
 #include "session/deploymentstate.h"

@@ -406,7 +406,7 @@ void LocalDeployTarget::addNextSteps(DeployResult &result, const DeploymentResul
     // The folders that were skipped or are unchanged need not be handed over.
     work.startGroups = handover.startOrder;
     work.existingNodes.removeIf([&](const QString &id) { return !changedNodes.contains(id); });
-    addHandover(result, work, Delivery::Folder, handover.runbookPath, [this](const NodePlan &node) {
+    addHandover(result, work, handover.runbookPath, [this](const NodePlan &node) {
         return Chip{node.id, node.roles, session().resolvePath(node.folderOnThisComputer())};
     });
 }

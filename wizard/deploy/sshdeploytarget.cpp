@@ -1,9 +1,9 @@
 #include "deploy/sshdeploytarget.h"
 
-#include "bundle/ansible.h"
 #include "cluster/diagnosismarks.h"
 #include "connections/connectiontests.h"
 #include "deploy/clusterrun.h"
+#include "deploy/deployment.h"
 #include "deploy/progressmarks.h"
 #include "diagram/diagramview.h"
 #include "drawing/topologylayout.h"
