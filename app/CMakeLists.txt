@@ -7,7 +7,6 @@ add_library(das_cli STATIC
     cli/commandcontext.cpp
     cli/databasescommand.cpp
     cli/diagramcommand.cpp
-    cli/reportcommand.cpp
     cli/diffcommand.cpp
     cli/explaincommand.cpp
     cli/explanations.cpp

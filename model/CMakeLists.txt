@@ -217,7 +217,7 @@ das_add_model_library(bundle
 )
 target_link_libraries(das_bundle
     PUBLIC das_support das_plan das_profile das_pack das_change das_drawing
-    PRIVATE das_document das_node das_rules das_resources)
+    PRIVATE das_document das_rules das_resources)
 
 das_add_model_library(network
     blockingsocket.cpp

@@ -4837,10 +4837,6 @@
         <source>With --create: also creates the tables</source>
         <translation>مع --create: ينشئ الجداول أيضًا</translation>
     </message>
-    <message>
-        <source>The HTML file to create</source>
-        <translation>ملف HTML المراد إنشاؤه</translation>
-    </message>
     <message numerus="yes">
         <source>%n unknown host keys. Trust them?</source>
         <translation>
@@ -11081,14 +11077,6 @@
         <translation>هل ستبدأ العقد؟</translation>
     </message>
     <message>
-        <source>Creates the runbook, a page about the cluster for the browser</source>
-        <translation>ينشئ دليل التشغيل، وهو صفحة عن العنقود للمتصفح</translation>
-    </message>
-    <message>
-        <source>It contains the drawing, who gets what in which order, the steps that are still to do, and the nodes, databases, services and past deployments. It contains no passwords.</source>
-        <translation>يحتوي على الرسم، ومن يستلم ماذا وبأي ترتيب، والخطوات المتبقية، والعقد وقواعد البيانات والخدمات وعمليات النشر السابقة. لا يحتوي على كلمات مرور.</translation>
-    </message>
-    <message>
         <source>cluster/secureVault: a deployment over SSH does not support Secure Vault, which asks for the keystore password on each host. If the nodes have a vault, create bundles, or run `das-setup deploy --local` on each host.</source>
         <translation>cluster/secureVault: لا يدعم النشر عبر SSH ميزة Secure Vault، التي تطلب كلمة مرور مخزن المفاتيح على كل مضيف. إذا كان لدى العقد Secure Vault، فأنشئ رزمًا، أو شغّل `das-setup deploy --local` على كل مضيف.</translation>
     </message>
@@ -12331,16 +12319,8 @@
         <translation>لا تأثير لهذا دون %1</translation>
     </message>
     <message>
-        <source>--out: this command cannot create a .%1 file. %2</source>
-        <translation>--out: لا يمكن لهذا الأمر إنشاء ملف بالامتداد %1. %2</translation>
-    </message>
-    <message>
         <source>Correct these errors in %1, and repeat the command.</source>
         <translation>صحّح هذه الأخطاء في %1، ثم أعد الأمر.</translation>
-    </message>
-    <message>
-        <source>Use a name that ends in .svg. The window can export PNG too</source>
-        <translation>استخدم اسمًا ينتهي بـ .svg. يمكن للنافذة تصدير PNG أيضًا</translation>
     </message>
     <message>
         <source>This has no effect, because SSH is not used</source>
@@ -12365,10 +12345,6 @@
     <message>
         <source>DAS Setup does not know this error, but only the part of the server that has logged it.</source>
         <translation>لا يعرف DAS Setup هذا الخطأ، بل يعرف فقط جزء الخادم الذي سجّله.</translation>
-    </message>
-    <message>
-        <source>Use a name that ends in .html</source>
-        <translation>استخدم اسمًا ينتهي بـ .html</translation>
     </message>
     <message>
         <source>To check that events arrive, run: das-setup status --event</source>
@@ -12665,6 +12641,14 @@
     <message>
         <source>DAS Setup passes only known characters to ssh and sudo.</source>
         <translation>لا يمرر DAS Setup إلى ssh و sudo إلا المحارف المعروفة.</translation>
+    </message>
+    <message>
+        <source>instead of `das-setup %1`, use `das-setup bundle` or `das-setup deploy --local`: every export has the runbook</source>
+        <translation>بدلًا من `das-setup %1`، استخدم `das-setup bundle` أو `das-setup deploy --local`: يتضمن كل تصدير دليل التشغيل</translation>
+    </message>
+    <message>
+        <source>--out: this command cannot create a .%1 file. Use a name that ends in .svg. The window can export PNG too</source>
+        <translation>--out: لا يمكن لهذا الأمر إنشاء ملف بالامتداد %1. استخدم اسمًا ينتهي بـ .svg. يمكن للنافذة تصدير PNG أيضًا</translation>
     </message>
 </context>
 <context>
@@ -15439,10 +15423,6 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>أُنشئ باستخدام %1 %2، %3</translation>
     </message>
     <message>
-        <source>Export report</source>
-        <translation>تصدير التقرير</translation>
-    </message>
-    <message>
         <source>Export drawing</source>
         <translation>تصدير الرسم</translation>
     </message>
@@ -15477,14 +15457,6 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>&amp;PNG, for documents and mail...</source>
         <translation>PNG، للمستندات والبريد(&amp;P)...</translation>
-    </message>
-    <message>
-        <source>Includes all nodes and databases</source>
-        <translation>يشمل كل العقد وقواعد البيانات</translation>
-    </message>
-    <message>
-        <source>&amp;Report as HTML...</source>
-        <translation>تقرير بتنسيق HTML(&amp;R)...</translation>
     </message>
 </context>
 <context>

@@ -4829,10 +4829,6 @@
         <source>With --create: also creates the tables</source>
         <translation>Mit --create: erstellt auch die Tabellen</translation>
     </message>
-    <message>
-        <source>The HTML file to create</source>
-        <translation>Die zu erstellende HTML-Datei</translation>
-    </message>
     <message numerus="yes">
         <source>%n unknown host keys. Trust them?</source>
         <translation>
@@ -10941,14 +10937,6 @@
         <translation>Werden die Knoten starten?</translation>
     </message>
     <message>
-        <source>Creates the runbook, a page about the cluster for the browser</source>
-        <translation>Erstellt das Runbook, eine Seite über den Cluster für den Browser</translation>
-    </message>
-    <message>
-        <source>It contains the drawing, who gets what in which order, the steps that are still to do, and the nodes, databases, services and past deployments. It contains no passwords.</source>
-        <translation>Es enthält die Zeichnung, wer was in welcher Reihenfolge bekommt, die noch offenen Schritte sowie die Knoten, Datenbanken, Dienste und bisherigen Bereitstellungen. Es enthält keine Passwörter.</translation>
-    </message>
-    <message>
         <source>cluster/secureVault: a deployment over SSH does not support Secure Vault, which asks for the keystore password on each host. If the nodes have a vault, create bundles, or run `das-setup deploy --local` on each host.</source>
         <translation>cluster/secureVault: Eine Bereitstellung über SSH unterstützt Secure Vault nicht, da es auf jedem Host das Keystore-Passwort abfragt. Wenn die Knoten Secure Vault haben, erstellen Sie Bundles oder führen Sie auf jedem Host `das-setup deploy --local` aus.</translation>
     </message>
@@ -12167,16 +12155,8 @@
         <translation>Dies hat ohne %1 keine Wirkung</translation>
     </message>
     <message>
-        <source>--out: this command cannot create a .%1 file. %2</source>
-        <translation>--out: Dieser Befehl kann keine .%1-Datei erstellen. %2</translation>
-    </message>
-    <message>
         <source>Correct these errors in %1, and repeat the command.</source>
         <translation>Beheben Sie diese Fehler in %1, und wiederholen Sie den Befehl.</translation>
-    </message>
-    <message>
-        <source>Use a name that ends in .svg. The window can export PNG too</source>
-        <translation>Verwenden Sie einen Namen, der auf .svg endet. Das Fenster kann auch PNG exportieren</translation>
     </message>
     <message>
         <source>This has no effect, because SSH is not used</source>
@@ -12201,10 +12181,6 @@
     <message>
         <source>DAS Setup does not know this error, but only the part of the server that has logged it.</source>
         <translation>DAS Setup kennt diesen Fehler nicht, sondern nur den Teil des Servers, der ihn protokolliert hat.</translation>
-    </message>
-    <message>
-        <source>Use a name that ends in .html</source>
-        <translation>Verwenden Sie einen Namen, der auf .html endet</translation>
     </message>
     <message>
         <source>To check that events arrive, run: das-setup status --event</source>
@@ -12501,6 +12477,14 @@
     <message>
         <source>DAS Setup passes only known characters to ssh and sudo.</source>
         <translation>DAS Setup übergibt nur bekannte Zeichen an ssh und sudo.</translation>
+    </message>
+    <message>
+        <source>instead of `das-setup %1`, use `das-setup bundle` or `das-setup deploy --local`: every export has the runbook</source>
+        <translation>verwenden Sie `das-setup bundle` oder `das-setup deploy --local` statt `das-setup %1`: Jeder Export enthält das Runbook</translation>
+    </message>
+    <message>
+        <source>--out: this command cannot create a .%1 file. Use a name that ends in .svg. The window can export PNG too</source>
+        <translation>--out: Dieser Befehl kann keine .%1-Datei erstellen. Verwenden Sie einen Namen, der auf .svg endet. Das Fenster kann auch PNG exportieren</translation>
     </message>
 </context>
 <context>
@@ -15099,10 +15083,6 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
         <translation>Erstellt mit %1 %2, %3</translation>
     </message>
     <message>
-        <source>Export report</source>
-        <translation>Bericht exportieren</translation>
-    </message>
-    <message>
         <source>Export drawing</source>
         <translation>Diagramm exportieren</translation>
     </message>
@@ -15137,14 +15117,6 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
     <message>
         <source>&amp;PNG, for documents and mail...</source>
         <translation>&amp;PNG, für Dokumente und E-Mails...</translation>
-    </message>
-    <message>
-        <source>Includes all nodes and databases</source>
-        <translation>Enthält alle Knoten und Datenbanken</translation>
-    </message>
-    <message>
-        <source>&amp;Report as HTML...</source>
-        <translation>&amp;Bericht als HTML...</translation>
     </message>
 </context>
 <context>

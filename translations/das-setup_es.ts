@@ -4829,10 +4829,6 @@
         <source>With --create: also creates the tables</source>
         <translation>Con --create: crea también las tablas</translation>
     </message>
-    <message>
-        <source>The HTML file to create</source>
-        <translation>El archivo HTML que se creará</translation>
-    </message>
     <message numerus="yes">
         <source>%n unknown host keys. Trust them?</source>
         <translation>
@@ -10941,14 +10937,6 @@
         <translation>¿Arrancarán los nodos?</translation>
     </message>
     <message>
-        <source>Creates the runbook, a page about the cluster for the browser</source>
-        <translation>Crea el runbook, una página sobre el clúster para el navegador</translation>
-    </message>
-    <message>
-        <source>It contains the drawing, who gets what in which order, the steps that are still to do, and the nodes, databases, services and past deployments. It contains no passwords.</source>
-        <translation>Contiene el diagrama, quién recibe qué y en qué orden, los pasos pendientes y los nodos, las bases de datos, los servicios y los despliegues anteriores. No contiene contraseñas.</translation>
-    </message>
-    <message>
         <source>cluster/secureVault: a deployment over SSH does not support Secure Vault, which asks for the keystore password on each host. If the nodes have a vault, create bundles, or run `das-setup deploy --local` on each host.</source>
         <translation>cluster/secureVault: un despliegue por SSH no admite Secure Vault, que pide la contraseña del keystore en cada host. Si los nodos tienen Secure Vault, cree paquetes o ejecute `das-setup deploy --local` en cada host.</translation>
     </message>
@@ -12167,16 +12155,8 @@
         <translation>Esto no tiene efecto sin %1</translation>
     </message>
     <message>
-        <source>--out: this command cannot create a .%1 file. %2</source>
-        <translation>--out: este comando no puede crear un archivo .%1. %2</translation>
-    </message>
-    <message>
         <source>Correct these errors in %1, and repeat the command.</source>
         <translation>Corrija estos errores en %1 y repita el comando.</translation>
-    </message>
-    <message>
-        <source>Use a name that ends in .svg. The window can export PNG too</source>
-        <translation>Use un nombre que termine en .svg. La ventana también puede exportar PNG</translation>
     </message>
     <message>
         <source>This has no effect, because SSH is not used</source>
@@ -12201,10 +12181,6 @@
     <message>
         <source>DAS Setup does not know this error, but only the part of the server that has logged it.</source>
         <translation>DAS Setup no conoce este error, solo la parte del servidor que lo ha registrado.</translation>
-    </message>
-    <message>
-        <source>Use a name that ends in .html</source>
-        <translation>Use un nombre que termine en .html</translation>
     </message>
     <message>
         <source>To check that events arrive, run: das-setup status --event</source>
@@ -12501,6 +12477,14 @@
     <message>
         <source>DAS Setup passes only known characters to ssh and sudo.</source>
         <translation>DAS Setup solo pasa caracteres conocidos a ssh y sudo.</translation>
+    </message>
+    <message>
+        <source>instead of `das-setup %1`, use `das-setup bundle` or `das-setup deploy --local`: every export has the runbook</source>
+        <translation>en lugar de `das-setup %1`, use `das-setup bundle` o `das-setup deploy --local`: cada exportación incluye el runbook</translation>
+    </message>
+    <message>
+        <source>--out: this command cannot create a .%1 file. Use a name that ends in .svg. The window can export PNG too</source>
+        <translation>--out: este comando no puede crear un archivo .%1. Use un nombre que termine en .svg. La ventana también puede exportar PNG</translation>
     </message>
 </context>
 <context>
@@ -15099,10 +15083,6 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
         <translation>Creado con %1 %2, %3</translation>
     </message>
     <message>
-        <source>Export report</source>
-        <translation>Exportar informe</translation>
-    </message>
-    <message>
         <source>Export drawing</source>
         <translation>Exportar diagrama</translation>
     </message>
@@ -15137,14 +15117,6 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
     <message>
         <source>&amp;PNG, for documents and mail...</source>
         <translation>PNG, para documentos y &amp;correo...</translation>
-    </message>
-    <message>
-        <source>Includes all nodes and databases</source>
-        <translation>Incluye todos los nodos y bases de datos</translation>
-    </message>
-    <message>
-        <source>&amp;Report as HTML...</source>
-        <translation>Informe en &amp;HTML...</translation>
     </message>
 </context>
 <context>

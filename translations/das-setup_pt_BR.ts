@@ -4829,10 +4829,6 @@
         <source>With --create: also creates the tables</source>
         <translation>Com --create: também cria as tabelas</translation>
     </message>
-    <message>
-        <source>The HTML file to create</source>
-        <translation>O arquivo HTML a ser criado</translation>
-    </message>
     <message numerus="yes">
         <source>%n unknown host keys. Trust them?</source>
         <translation>
@@ -10941,14 +10937,6 @@
         <translation>Os nós vão iniciar?</translation>
     </message>
     <message>
-        <source>Creates the runbook, a page about the cluster for the browser</source>
-        <translation>Cria o runbook, uma página sobre o cluster para o navegador</translation>
-    </message>
-    <message>
-        <source>It contains the drawing, who gets what in which order, the steps that are still to do, and the nodes, databases, services and past deployments. It contains no passwords.</source>
-        <translation>Contém o diagrama, quem recebe o quê e em que ordem, as etapas pendentes e os nós, bancos de dados, serviços e implantações anteriores. Não contém senhas.</translation>
-    </message>
-    <message>
         <source>cluster/secureVault: a deployment over SSH does not support Secure Vault, which asks for the keystore password on each host. If the nodes have a vault, create bundles, or run `das-setup deploy --local` on each host.</source>
         <translation>cluster/secureVault: uma implantação via SSH não oferece suporte ao Secure Vault, que pede a senha do keystore em cada host. Se os nós tiverem o Secure Vault, crie bundles ou execute `das-setup deploy --local` em cada host.</translation>
     </message>
@@ -12167,16 +12155,8 @@
         <translation>Isto não tem efeito sem %1</translation>
     </message>
     <message>
-        <source>--out: this command cannot create a .%1 file. %2</source>
-        <translation>--out: este comando não pode criar um arquivo .%1. %2</translation>
-    </message>
-    <message>
         <source>Correct these errors in %1, and repeat the command.</source>
         <translation>Corrija estes erros em %1 e repita o comando.</translation>
-    </message>
-    <message>
-        <source>Use a name that ends in .svg. The window can export PNG too</source>
-        <translation>Use um nome que termine em .svg. A janela também pode exportar PNG</translation>
     </message>
     <message>
         <source>This has no effect, because SSH is not used</source>
@@ -12201,10 +12181,6 @@
     <message>
         <source>DAS Setup does not know this error, but only the part of the server that has logged it.</source>
         <translation>O DAS Setup não conhece este erro, apenas a parte do servidor que o registrou.</translation>
-    </message>
-    <message>
-        <source>Use a name that ends in .html</source>
-        <translation>Use um nome que termine em .html</translation>
     </message>
     <message>
         <source>To check that events arrive, run: das-setup status --event</source>
@@ -12501,6 +12477,14 @@
     <message>
         <source>DAS Setup passes only known characters to ssh and sudo.</source>
         <translation>O DAS Setup passa apenas caracteres conhecidos para ssh e sudo.</translation>
+    </message>
+    <message>
+        <source>instead of `das-setup %1`, use `das-setup bundle` or `das-setup deploy --local`: every export has the runbook</source>
+        <translation>em vez de `das-setup %1`, use `das-setup bundle` ou `das-setup deploy --local`: toda exportação inclui o runbook</translation>
+    </message>
+    <message>
+        <source>--out: this command cannot create a .%1 file. Use a name that ends in .svg. The window can export PNG too</source>
+        <translation>--out: este comando não pode criar um arquivo .%1. Use um nome que termine em .svg. A janela também pode exportar PNG</translation>
     </message>
 </context>
 <context>
@@ -15099,10 +15083,6 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
         <translation>Gerado pelo %1 %2, %3</translation>
     </message>
     <message>
-        <source>Export report</source>
-        <translation>Exportar relatório</translation>
-    </message>
-    <message>
         <source>Export drawing</source>
         <translation>Exportar diagrama</translation>
     </message>
@@ -15137,14 +15117,6 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
     <message>
         <source>&amp;PNG, for documents and mail...</source>
         <translation>&amp;PNG, para documentos e e-mail...</translation>
-    </message>
-    <message>
-        <source>Includes all nodes and databases</source>
-        <translation>Inclui todos os nós e bancos de dados</translation>
-    </message>
-    <message>
-        <source>&amp;Report as HTML...</source>
-        <translation>&amp;Relatório em HTML...</translation>
     </message>
 </context>
 <context>

@@ -4827,10 +4827,6 @@
         <source>With --create: also creates the tables</source>
         <translation>与 --create 一起使用：同时创建表</translation>
     </message>
-    <message>
-        <source>The HTML file to create</source>
-        <translation>要创建的 HTML 文件</translation>
-    </message>
     <message numerus="yes">
         <source>%n unknown host keys. Trust them?</source>
         <translation>
@@ -10906,14 +10902,6 @@
         <translation>节点能启动吗？</translation>
     </message>
     <message>
-        <source>Creates the runbook, a page about the cluster for the browser</source>
-        <translation>创建操作手册，即可在浏览器中查看的集群页面</translation>
-    </message>
-    <message>
-        <source>It contains the drawing, who gets what in which order, the steps that are still to do, and the nodes, databases, services and past deployments. It contains no passwords.</source>
-        <translation>其中包含拓扑图、各文件的接收人及顺序、尚待完成的步骤，以及节点、数据库、服务和以往的部署。不含密码。</translation>
-    </message>
-    <message>
         <source>cluster/secureVault: a deployment over SSH does not support Secure Vault, which asks for the keystore password on each host. If the nodes have a vault, create bundles, or run `das-setup deploy --local` on each host.</source>
         <translation>cluster/secureVault：Secure Vault 会在每台主机上询问密钥库密码，通过 SSH 部署不支持它。如果节点已有 Secure Vault，请创建节点包，或在每台主机上运行 `das-setup deploy --local`。</translation>
     </message>
@@ -12126,16 +12114,8 @@
         <translation>没有 %1 时无效</translation>
     </message>
     <message>
-        <source>--out: this command cannot create a .%1 file. %2</source>
-        <translation>--out：此命令无法创建 .%1 文件。%2</translation>
-    </message>
-    <message>
         <source>Correct these errors in %1, and repeat the command.</source>
         <translation>请更正 %1 中的这些错误，然后重新运行命令。</translation>
-    </message>
-    <message>
-        <source>Use a name that ends in .svg. The window can export PNG too</source>
-        <translation>请使用以 .svg 结尾的名称。窗口还可以导出 PNG</translation>
     </message>
     <message>
         <source>This has no effect, because SSH is not used</source>
@@ -12160,10 +12140,6 @@
     <message>
         <source>DAS Setup does not know this error, but only the part of the server that has logged it.</source>
         <translation>DAS Setup 不认识此错误，只知道记录它的服务器组件。</translation>
-    </message>
-    <message>
-        <source>Use a name that ends in .html</source>
-        <translation>请使用以 .html 结尾的名称</translation>
     </message>
     <message>
         <source>To check that events arrive, run: das-setup status --event</source>
@@ -12460,6 +12436,14 @@
     <message>
         <source>DAS Setup passes only known characters to ssh and sudo.</source>
         <translation>DAS Setup 只向 ssh 和 sudo 传递已知字符。</translation>
+    </message>
+    <message>
+        <source>instead of `das-setup %1`, use `das-setup bundle` or `das-setup deploy --local`: every export has the runbook</source>
+        <translation>请使用 `das-setup bundle` 或 `das-setup deploy --local` 代替 `das-setup %1`：每次导出都包含操作手册</translation>
+    </message>
+    <message>
+        <source>--out: this command cannot create a .%1 file. Use a name that ends in .svg. The window can export PNG too</source>
+        <translation>--out：此命令无法创建 .%1 文件。请使用以 .svg 结尾的名称。窗口还可以导出 PNG</translation>
     </message>
 </context>
 <context>
@@ -15014,10 +14998,6 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>由 %1 %2 生成，%3</translation>
     </message>
     <message>
-        <source>Export report</source>
-        <translation>导出报告</translation>
-    </message>
-    <message>
         <source>Export drawing</source>
         <translation>导出拓扑图</translation>
     </message>
@@ -15052,14 +15032,6 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>&amp;PNG, for documents and mail...</source>
         <translation>PNG，用于文档和邮件(&amp;P)...</translation>
-    </message>
-    <message>
-        <source>Includes all nodes and databases</source>
-        <translation>包含所有节点和数据库</translation>
-    </message>
-    <message>
-        <source>&amp;Report as HTML...</source>
-        <translation>HTML 报告(&amp;R)...</translation>
     </message>
 </context>
 <context>

@@ -132,12 +132,11 @@ QString usageErrorMessage(const CLI::App *rootParser, const CLI::Error &error)
 
 QList<Command> commands()
 {
-    return {sandboxCommand(), sampleCommand(),    productsCommand(), checkCommand(),
-            keysCommand(),    explainCommand(),   testCommand(),     diffCommand(),
-            deployCommand(),  undoCommand(),      bundleCommand(),   diagramCommand(),
-            reportCommand(),  databasesCommand(), statusCommand(),   startCommand(),
-            stopCommand(),    restartCommand(),   reindexCommand(),  importCommand(),
-            snapshotCommand()};
+    return {sandboxCommand(),   sampleCommand(),  productsCommand(), checkCommand(),
+            keysCommand(),      explainCommand(), testCommand(),     diffCommand(),
+            deployCommand(),    undoCommand(),    bundleCommand(),   diagramCommand(),
+            databasesCommand(), statusCommand(),  startCommand(),    stopCommand(),
+            restartCommand(),   reindexCommand(), importCommand(),   snapshotCommand()};
 }
 
 CommandOption planOption()
@@ -188,6 +187,10 @@ QString describeReplacement(const QString &name)
     if (name == "ansible"_L1)
         return Text::tr("instead of `das-setup %1`, let your own tool install the zips of "
                         "`das-setup bundle`, or call `das-setup deploy --yes`")
+            .arg(name);
+    if (name == "report"_L1)
+        return Text::tr("instead of `das-setup %1`, use `das-setup bundle` or `das-setup deploy "
+                        "--local`: every export has the runbook")
             .arg(name);
     static const QHash<QString, QString> newNames{{u"apply"_s, u"deploy --local"_s},
                                                   {u"probe"_s, u"test"_s},

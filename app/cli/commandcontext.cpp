@@ -222,18 +222,6 @@ QString noEffectWithout(const QString &option)
     return Text::tr("This has no effect without %1").arg(option);
 }
 
-bool rejectOtherFileEnding(const QStringList &suffixes, const QString &remedy,
-                           CommandContext &context)
-{
-    const QString suffix = QFileInfo(context.text(u"--out"_s)).suffix();
-    if (suffix.isEmpty() || suffixes.contains(suffix, Qt::CaseInsensitive))
-        return false;
-    context.reportError(
-        ExitUsage,
-        {Text::tr("--out: this command cannot create a .%1 file. %2").arg(suffix, remedy)});
-    return true;
-}
-
 std::optional<DeploymentInput> loadPlan(const QString &file, CommandContext &context)
 {
     Result<ClusterPlan> plan = readFile(file).and_then(

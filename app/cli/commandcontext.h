@@ -90,11 +90,6 @@ void warnOfIgnoredOptions(const QStringList &options, const QString &reason,
 QString noEffectWith(const QString &option);
 QString noEffectWithout(const QString &option);
 
-/// Reports a usage error with `remedy` and returns true if the file name of --out has an ending
-/// other than `suffixes`, which have no dot. A name without an ending is accepted.
-bool rejectOtherFileEnding(const QStringList &suffixes, const QString &remedy,
-                           CommandContext &context);
-
 /// Reads a plan file and makes its relative paths absolute. Passwords are not loaded. If the plan's
 /// product is not supported, DeploymentInput::profile is nullptr.
 ///

@@ -26,7 +26,6 @@ Command restartCommand();
 Command reindexCommand();
 Command bundleCommand();
 Command diagramCommand();
-Command reportCommand();
 Command databasesCommand();
 Command statusCommand();
 Command importCommand();

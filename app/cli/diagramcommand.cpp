@@ -12,10 +12,12 @@ namespace {
 
 void drawDiagram(CommandContext &context)
 {
-    if (rejectOtherFileEnding(
-            {u"svg"_s}, Text::tr("Use a name that ends in .svg. The window can export PNG too"),
-            context))
-        return;
+    if (const QString suffix = QFileInfo(context.text(u"--out"_s)).suffix();
+        !suffix.isEmpty() && suffix.compare("svg"_L1, Qt::CaseInsensitive) != 0)
+        return context.reportError(
+            ExitUsage, {Text::tr("--out: this command cannot create a .%1 file. Use a name that "
+                                 "ends in .svg. The window can export PNG too")
+                            .arg(suffix)});
     const QString file = context.planFile();
     const std::optional<DeploymentInput> input = loadPlan(file, context);
     if (!input)

@@ -138,13 +138,6 @@ PackInspectionResults packsBehindBundles(const ClusterPlan &plan, PackInspection
     return packs;
 }
 
-PackInspectionResults packsBehindReport(const ClusterPlan &plan, const PackInspectionResults &packs)
-{
-    return std::ranges::any_of(packs.homes, &PackInspectionResult::wasDeployed)
-               ? packs
-               : packsBehindBundles(plan, packs);
-}
-
 Result<QStringList> writeBundles(const DeploymentInput &input, const QString &folder,
                                  const ProgressCallback &progress, BundleKind kind,
                                  ForeignExportPolicy foreignExportPolicy,

@@ -70,11 +70,6 @@ QByteArray clientsDocument(const ProductProfile &profile, const ClusterPlan &pla
 /// copies. Their jars do not reach a node that is installed from the product pack.
 PackInspectionResults packsBehindBundles(const ClusterPlan &plan, PackInspectionResults packs);
 
-/// Returns the packs whose jars count in a runbook that is written without an export. That page
-/// describes the folders if DAS Setup has deployed any of them, and otherwise bundles.
-PackInspectionResults packsBehindReport(const ClusterPlan &plan,
-                                        const PackInspectionResults &packs);
-
 /// Selects whether a bundle contains only the changed files or the whole product pack.
 enum class BundleKind : quint8 { ChangedFiles, WholePack };
 

@@ -144,8 +144,8 @@ QList<BundleFile> clusterWideFiles(const ProductProfile &profile, const ClusterP
 {
     const EnglishTextScope englishTextScope;
     const ClusterPlan plan = withConnectionsAddedFromJdbcUrls(originalPlan);
-    const TopologyState state = drawingState(&profile, originalPlan, details.readiness);
-    QList<BundleFile> files{{kRunbookFileName, runbook(&profile, originalPlan, changes, details)}};
+    const TopologyState state = drawingState(profile, originalPlan, details.readiness);
+    QList<BundleFile> files{{kRunbookFileName, runbook(profile, originalPlan, changes, details)}};
     for (const DatabaseConnection &connection : plan.connections)
         files.append(
             {creationSqlFileName(plan, connection),

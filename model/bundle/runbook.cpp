@@ -10,7 +10,6 @@
 #include "drawing/services.h"
 #include "drawing/topologylayout.h"
 #include "drawing/topologysvg.h"
-#include "node/nodefiles.h"
 #include "pack/keystoreinspection.h"
 #include "pack/keytool.h"
 #include "plan/databaseservers.h"
@@ -24,20 +23,17 @@
 #include "support/oneline.h"
 #include "support/shellquote.h"
 
-#include <QFileInfo>
 #include <QUrl>
 
 namespace das {
 
 namespace {
 
-QVariantList nodeTableValues(const ProductProfile *profile, const ClusterPlan &plan,
+QVariantList nodeTableValues(const ProductProfile &profile, const ClusterPlan &plan,
                              const QList<ChangeSet> &changes)
 {
     QVariantList rows;
     for (const NodePlan &node : plan.nodes) {
-        const QList<EffectivePort> nodePorts =
-            profile != nullptr ? portsToOpen(*profile, plan, node) : QList<EffectivePort>();
         const auto own = std::ranges::find(changes, node.id, &ChangeSet::nodeId);
         const bool areRolesInScript = own != changes.end() && own->areRolesSetInStartScript;
         rows.append(QVariantMap{
@@ -45,11 +41,10 @@ QVariantList nodeTableValues(const ProductProfile *profile, const ClusterPlan &p
             {u"roles"_s, roleNames(node.roles).join(", "_L1)},
             {u"ip"_s, node.ip},
             {u"hostName"_s, node.hostName},
-            {u"ports"_s, portSummary(nodePorts, node)},
+            {u"ports"_s, portSummary(portsToOpen(profile, plan, node), node)},
             {u"home"_s, node.home},
             {u"logOption"_s, shellQuoted(node.id) + u'=' + shellQuoted(node.id + u".log"_s)},
-            {u"startCommand"_s,
-             profile != nullptr ? startCommandLine(*profile, node, areRolesInScript) : QString()}});
+            {u"startCommand"_s, startCommandLine(profile, node, areRolesInScript)}});
     }
     return rows;
 }
@@ -74,45 +69,16 @@ QVariantList databaseTableValues(const ClusterPlan &plan)
     return rows;
 }
 
-QVariantList serviceTableValues(const ProductProfile *profile, const ClusterPlan &plan,
+QVariantList serviceTableValues(const ProductProfile &profile, const ClusterPlan &plan,
                                 const TopologyState &state)
 {
     QVariantList rows;
-    for (const TopologyService &service : topologyServices(plan, profile, state))
+    for (const TopologyService &service : topologyServices(plan, &profile, state))
         rows.append(QVariantMap{{u"title"_s, service.title},
                                 {u"host"_s, service.host},
                                 {u"link"_s, service.link},
                                 {u"detail"_s, service.detail}});
     return rows;
-}
-
-/// Returns the deployments in the folders on this computer, sorted by time and then by node.
-QVariantList deploymentTableValues(const ClusterPlan &plan)
-{
-    QMap<QString, QVariant> rows;
-    for (const NodePlan &node : plan.nodes) {
-        if (!QFileInfo(node.folderOnThisComputer()).isDir())
-            continue;
-        for (const Backup &backup :
-             readBackups(*folderAsPack(node.folderOnThisComputer())).value_or(QList<Backup>())) {
-            QStringList files;
-            for (const BackupFileRecord &file : backup.files)
-                files.append(file.path.section(u'/', -1));
-            const QDateTime time =
-                QDateTime::fromString(backup.name.section(u'-', 0, 0), u"yyyyMMdd'T'HHmmss'Z'"_s);
-            if (backup.name.isEmpty())
-                continue;
-            rows.insert(
-                backup.name + node.id,
-                QVariantMap{{u"time"_s, time.isValid() ? time.toString(u"yyyy-MM-dd HH:mm 'UTC'"_s)
-                                                       : backup.name},
-                            {u"id"_s, node.id},
-                            {u"files"_s, files.join(", "_L1)},
-                            {u"isRestored"_s, backup.isRestored()},
-                            {u"isInterrupted"_s, backup.isInterrupted}});
-        }
-    }
-    return rows.values();
 }
 
 /// Returns a row for each database server, with the connection limit that it needs.
@@ -207,8 +173,7 @@ QVariantMap stepValues(const ProductProfile &profile, const ClusterPlan &plan,
                        const RemainingWork &work)
 {
     QVariantMap values = serviceStepValues(profile, plan, work);
-    values.insert({{u"hasSteps"_s, true},
-                   {u"hasNewNodes"_s, !work.startGroups.isEmpty()},
+    values.insert({{u"hasNewNodes"_s, !work.startGroups.isEmpty()},
                    {u"isNewCluster"_s, work.isNewCluster},
                    {u"startGroups"_s, startGroupValues(plan, work)},
                    {u"hasExistingNodes"_s, !work.isNewCluster}});
@@ -247,10 +212,10 @@ QVariantMap settingValues(const ProductProfile &profile, const ClusterPlan &plan
 
 } // namespace
 
-TopologyState drawingState(const ProductProfile *profile, const ClusterPlan &plan,
+TopologyState drawingState(const ProductProfile &profile, const ClusterPlan &plan,
                            const Readiness &readiness)
 {
-    TopologyState state = topologyState(plan, validate(plan, profile));
+    TopologyState state = topologyState(plan, validate(plan, &profile));
     for (const auto &[id, tested] : readiness.drawing.elements.asKeyValueRange()) {
         DiagramElementState &element = state.elements[id];
         element.mark = std::max(element.mark, tested.mark);
@@ -261,43 +226,33 @@ TopologyState drawingState(const ProductProfile *profile, const ClusterPlan &pla
     return state;
 }
 
-QByteArray runbook(const ProductProfile *profile, const ClusterPlan &originalPlan,
+QByteArray runbook(const ProductProfile &profile, const ClusterPlan &originalPlan,
                    const QList<ChangeSet> &changes, const RunbookDetails &details)
 {
     const EnglishTextScope english;
     const ClusterPlan plan = withConnectionsAddedFromJdbcUrls(originalPlan);
     const TopologyState state = drawingState(profile, originalPlan, details.readiness);
-    const QString name = details.name.isEmpty() ? clusterDisplayName(plan) : details.name;
-    const bool isReport = details.reportTime.isValid();
-    const QVariantList deployments = isReport ? deploymentTableValues(plan) : QVariantList();
+    const QString name = clusterDisplayName(plan);
     const QVariantList databases = databaseTableValues(plan);
     const QVariantList services = serviceTableValues(profile, plan, state);
-    const bool isForFolders = details.delivery == Delivery::Folder || !deployments.isEmpty();
     QVariantMap values{
         {u"cluster"_s, name},
-        {u"summary"_s, diagramHeading(name, plan, profile, {}).summary},
+        {u"summary"_s, diagramHeading(name, plan, &profile, {}).summary},
         {u"domain"_s, plan.cluster.domain},
-        {u"reportTime"_s, QLocale::c().toString(details.reportTime, u"d MMMM yyyy, HH:mm"_s)},
-        {u"drawing"_s, QString::fromUtf8(topologyInlineSvg(layoutTopology(plan, profile, state)))},
-        {u"isForFolders"_s, isForFolders},
+        {u"drawing"_s, QString::fromUtf8(topologyInlineSvg(layoutTopology(plan, &profile, state)))},
+        {u"isForFolders"_s, details.delivery == Delivery::Folder},
         {u"hasReadiness"_s, !details.readiness.rows.isEmpty()},
         {u"readiness"_s, readinessValues(details.readiness.rows)},
         {u"nodes"_s, nodeTableValues(profile, plan, changes)},
         {u"hasDatabases"_s, !databases.isEmpty()},
         {u"databases"_s, databases},
         {u"hasServices"_s, !services.isEmpty()},
-        {u"services"_s, services},
-        {u"hasDeployments"_s, !deployments.isEmpty()},
-        {u"deployments"_s, deployments}};
-    if (profile != nullptr) {
-        values.insert(settingValues(*profile, plan));
-        const RemainingWork work = remainingWork(*profile, plan, details.readiness,
-                                                 existingNodesOfPlan(plan, details.delivery));
-        values.insert(stepValues(*profile, plan, work));
-        values.insert(
-            u"handover"_s,
-            handoverValues(plan, work, isForFolders ? Delivery::Folder : details.delivery));
-    }
+        {u"services"_s, services}};
+    values.insert(settingValues(profile, plan));
+    const RemainingWork work = remainingWork(profile, plan, details.readiness,
+                                             existingNodesOfPlan(plan, details.delivery));
+    values.insert(stepValues(profile, plan, work));
+    values.insert(u"handover"_s, handoverValues(plan, work, details.delivery));
     return renderDocument(kRunbookFileName, values);
 }
 

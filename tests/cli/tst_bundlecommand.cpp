@@ -451,13 +451,10 @@ private slots:
 
     void dash_is_refused_as_the_name_of_an_output_file()
     {
-        const QString plan = writeSample();
-        for (const QString &command : {u"diagram"_s, u"report"_s}) {
-            const CliRun run = runCliCommand({command, plan, u"--out"_s, u"-"_s});
-            QCOMPARE(run.exitCode, int(ExitUsage));
-            QVERIFY2(run.err.contains("enter a file name"), run.err.constData());
-            QVERIFY(!QFile::exists(u"-"_s));
-        }
+        const CliRun run = runCliCommand({u"diagram"_s, writeSample(), u"--out"_s, u"-"_s});
+        QCOMPARE(run.exitCode, int(ExitUsage));
+        QVERIFY2(run.err.contains("enter a file name"), run.err.constData());
+        QVERIFY(!QFile::exists(u"-"_s));
     }
 
     void diagram_and_sql_are_written()

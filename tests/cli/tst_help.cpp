@@ -203,6 +203,11 @@ void TestHelp::old_command_name_gets_one_line_with_the_new_name()
     QCOMPARE(ansible.out + ansible.err,
              "instead of `das-setup ansible`, let your own tool install the zips of `das-setup "
              "bundle`, or call `das-setup deploy --yes`\n");
+    const CliRun report = runCliCommand({u"report"_s, u"a.dasplan"_s, u"--out"_s, u"a.html"_s});
+    QCOMPARE(report.exitCode, int(ExitUsage));
+    QCOMPARE(report.out + report.err,
+             "instead of `das-setup report`, use `das-setup bundle` or `das-setup deploy --local`: "
+             "every export has the runbook\n");
 }
 
 void TestHelp::usage_error_is_explained_data()

@@ -211,8 +211,8 @@ private slots:
             // The listed commands can work without carbon.xml, so the test does not require them to
             // fail.
             const bool readsCarbonXml =
-                !QStringList{u"check"_s, u"diagram"_s, u"report"_s, u"databases"_s, u"status"_s}
-                     .contains(commandLine.first());
+                !QStringList{u"check"_s, u"diagram"_s, u"databases"_s, u"status"_s}.contains(
+                    commandLine.first());
             QVERIFY2(!readsCarbonXml || run.exitCode == ExitFailure || run.exitCode == ExitUsage,
                      qPrintable(commandLine.join(u' ') + u": "_s + QString::fromUtf8(run.err)));
             QVERIFY2(!readsCarbonXml || run.err.contains("carbon.xml"), run.err.constData());
@@ -376,8 +376,7 @@ private:
                 {u"check"_s, plan},
                 {u"databases"_s, plan},
                 {u"status"_s, plan, u"--logs"_s, u"receiver1=/dev/null"_s},
-                {u"diagram"_s, plan, u"--out"_s, out + u".svg"_s},
-                {u"report"_s, plan, u"--out"_s, out + u".html"_s}};
+                {u"diagram"_s, plan, u"--out"_s, out + u".svg"_s}};
     }
 
     QString savePlan() const

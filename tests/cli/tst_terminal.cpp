@@ -100,7 +100,6 @@ private slots:
                "--user  This has no effect, because SSH is not used");
         addRow("check --secrets none.json", "none.json: ");
         addRow("diagram --out cluster.png", "cannot create a .png file");
-        addRow("report --out cluster.pdf", "cannot create a .pdf file");
         addRow("reindex --since tomorrow", "--since: tomorrow is not valid");
     }
     void no_option_is_silently_ignored()

@@ -158,7 +158,7 @@ private slots:
         const auto runbookOf = [](const QString &product) {
             ClusterPlan plan = twoNodePlan(product);
             plan.eventStore.eventRetentionDays = 30;
-            return QString::fromUtf8(runbook(profileById(product), plan, {}));
+            return QString::fromUtf8(runbook(*profileById(product), plan, {}));
         };
         QVERIFY(runbookOf(kDasProductId).contains(u"older than 30 days"_s));
         QVERIFY(runbookOf(kDasProductId).contains(u"applies to all tables"_s));

@@ -126,9 +126,6 @@ private slots:
         };
         QVERIFY(hasJars(packs));
         QVERIFY(!hasJars(packsBehindBundles(input.plan, packs)));
-        QVERIFY(!hasJars(packsBehindReport(input.plan, packs)));
-        packs.homes.begin()->wasDeployed = true;
-        QVERIFY(hasJars(packsBehindReport(input.plan, packs)));
     }
 
     void jars_that_a_node_copies_are_not_missing()

@@ -16,7 +16,7 @@ namespace {
 
 QString htmlOf(const ClusterPlan &plan, const RunbookDetails &details = {})
 {
-    return QString::fromUtf8(runbook(profileById(plan.product), plan, {}, details));
+    return QString::fromUtf8(runbook(*profileById(plan.product), plan, {}, details));
 }
 
 /// Returns the text of the page on one line, or an empty string if the page is not well-formed.
@@ -67,6 +67,29 @@ private slots:
                 QVERIFY(html.indexOf("<svg"_L1) < html.indexOf("<h2>"_L1));
             }
         }
+    }
+
+    void page_describes_the_cluster()
+    {
+        const QString text = textOf(m_plan);
+        for (const NodePlan &node : m_plan.nodes)
+            QVERIFY2(text.contains(node.id) && text.contains(node.ip), qPrintable(node.id));
+        for (const QString &part :
+             {u"WSO2 DAS 3.0.0"_s, u"7 nodes"_s, u"Cluster 4000. HTTPS 9443"_s, u"regdb"_s,
+              u"MySQL, 192.0.2.53:3306"_s, u"hbase1.example.com"_s})
+            QVERIFY2(text.contains(part), qPrintable(part));
+    }
+
+    void html_is_escaped_and_a_password_in_a_url_is_left_out()
+    {
+        ClusterPlan plan = m_plan;
+        plan.nodes[0].id = u"<script>alert(1)</script> & \"x\""_s;
+        plan.nodes[1].hostName = u"</td></table><img src=x>"_s;
+        plan.deploymentSync.url = u"http://das:svn-secret@svn.example.com/svn/das"_s;
+        const QString text = textOf(plan);
+        QVERIFY2(text.contains(plan.nodes[0].id), qPrintable(text));
+        QVERIFY(text.contains(plan.nodes[1].hostName));
+        QVERIFY(!text.contains("svn-secret"_L1));
     }
 
     void hand_over_and_steps_have_the_same_order()
@@ -167,14 +190,6 @@ private slots:
         QVERIFY(text.contains("das-setup status PLAN --logs receiver1=receiver1.log --logs"_L1));
         QCOMPARE(text.count(" --logs "_L1), m_plan.nodes.size());
         QCOMPARE(text.count("sh bin/wso2server.sh -indexerNode start"_L1), 2);
-    }
-
-    void unknown_product_has_a_page_without_steps()
-    {
-        ClusterPlan plan = m_plan;
-        plan.product = u"unknown"_s;
-        QVERIFY(textOf(plan).contains("receiver1"_L1));
-        QCOMPARE(stepsOf(htmlOf(plan)), QStringList());
     }
 };
 

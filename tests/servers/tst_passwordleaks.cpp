@@ -157,7 +157,6 @@ void TestPasswordLeaks::commands_that_need_no_password_leak_none()
     QCOMPARE(run({u"explain"_s}).exitCode, 0);
     QCOMPARE(run({u"check"_s, planFile()}).exitCode, 0);
     QCOMPARE(run({u"diagram"_s, planFile(), u"--out"_s, path(u"cluster.svg"_s)}).exitCode, 0);
-    QCOMPARE(run({u"report"_s, planFile(), u"--out"_s, path(u"cluster.html"_s)}).exitCode, 0);
     const test::StandInServices services;
     ClusterPlan observedPlan = m_plan;
     services.configurePlan(observedPlan);

@@ -33,11 +33,7 @@ ClusterPlan planWithManyNodes()
 
 DiagramExportData createDiagramExportData(const ClusterPlan &plan)
 {
-    return {plan,
-            nullptr,
-            topologyState(plan, {}),
-            {.name = u"orders <&> cluster"_s},
-            QApplication::font()};
+    return {plan, nullptr, topologyState(plan, {}), u"orders <&> cluster"_s, QApplication::font()};
 }
 
 } // namespace

@@ -289,7 +289,6 @@ private slots:
         QTest::addColumn<QByteArray>("start");
         QTest::newRow("svg") << u"svg"_s << QByteArray("<?xml");
         QTest::newRow("png") << u"png"_s << QByteArray("\x89PNG");
-        QTest::newRow("report-html") << u"report-html"_s << QByteArray("<!DOCTYPE html>");
     }
     void export_writes_the_file()
     {

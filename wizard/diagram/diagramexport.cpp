@@ -24,7 +24,7 @@ TopologyDiagram layOutExportDiagram(const DiagramExportData &exportData)
 
 DiagramHeading exportTitle(const DiagramExportData &exportData)
 {
-    DiagramHeading title = diagramHeading(exportData.runbookDetails.name, exportData.plan,
+    DiagramHeading title = diagramHeading(exportData.clusterName, exportData.plan,
                                           exportData.profile, exportData.state);
     title.origin = exportData.generatedByText;
     return title;
@@ -63,28 +63,14 @@ QByteArray renderAsPng(const DiagramExportData &exportData)
 
 QString exportFileSuffix(ExportFormat format)
 {
-    switch (format) {
-    case ExportFormat::Svg:
-        return u"svg"_s;
-    case ExportFormat::Png:
-        return u"png"_s;
-    case ExportFormat::HtmlReport:
-        break;
-    }
-    return u"html"_s;
+    return format == ExportFormat::Svg ? u"svg"_s : u"png"_s;
 }
 
 QByteArray renderExport(ExportFormat format, const DiagramExportData &exportData)
 {
-    switch (format) {
-    case ExportFormat::Svg:
-        return topologySvg(layOutExportDiagram(exportData), exportTitle(exportData));
-    case ExportFormat::Png:
-        return renderAsPng(exportData);
-    case ExportFormat::HtmlReport:
-        break;
-    }
-    return runbook(exportData.profile, exportData.plan, {}, exportData.runbookDetails);
+    return format == ExportFormat::Svg
+               ? topologySvg(layOutExportDiagram(exportData), exportTitle(exportData))
+               : renderAsPng(exportData);
 }
 
 } // namespace das

@@ -1,6 +1,5 @@
 #include "diagram/plandrawing.h"
 
-#include "bundle/bundle.h"
 #include "connections/connectiontests.h"
 #include "diagram/diagramview.h"
 #include "diagram/selectionpanel.h"
@@ -13,6 +12,7 @@
 #include "widgets/controls.h"
 
 #include <QApplication>
+#include <QDateTime>
 #include <QFileInfo>
 #include <QFutureWatcher>
 #include <QLocale>
@@ -58,8 +58,6 @@ void PlanDrawing::addExportMenu()
     };
     addFormatAction(tr("&SVG, for web pages and editors..."), u"svg"_s, ExportFormat::Svg);
     addFormatAction(tr("&PNG, for documents and mail..."), u"png"_s, ExportFormat::Png);
-    menu->addSection(tr("Includes all nodes and databases"));
-    addFormatAction(tr("&Report as HTML..."), u"report-html"_s, ExportFormat::HtmlReport);
     connect(m_exportButton, &QPushButton::clicked, menu, [this, menu] {
         menu->popup(m_exportButton->mapToGlobal(QPoint(0, m_exportButton->height())));
     });
@@ -164,26 +162,21 @@ std::optional<Issue> PlanDrawing::connectionIssueOfSelectedCard() const
 
 DiagramExportData PlanDrawing::collectExportData() const
 {
-    const QDateTime now = QDateTime::currentDateTime();
-    const RunbookDetails details{.readiness = ConnectionTests::of(m_session).readiness(
-                                     packsBehindReport(m_session.plan(), m_session.packs())),
-                                 .name = m_session.name(),
-                                 .reportTime = now};
     const QString origin =
         tr("Made by %1 %2, %3")
             .arg(QApplication::applicationDisplayName(), QApplication::applicationVersion(),
-                 QLocale().toString(now, u"d MMMM yyyy, HH:mm"_s));
-    return {m_session.plan(), m_session.profile(), m_state, details, QApplication::font(), origin};
+                 QLocale().toString(QDateTime::currentDateTime(), u"d MMMM yyyy, HH:mm"_s));
+    return {m_session.plan(), m_session.profile(),  m_state,
+            m_session.name(), QApplication::font(), origin};
 }
 
 void PlanDrawing::askForPathAndExport(ExportFormat format)
 {
-    const bool isHtmlReport = format == ExportFormat::HtmlReport;
     const QString suffix = exportFileSuffix(format);
     const auto write = [this, format, content = collectExportData()](const QString &path) {
         writeExport(format, content, path);
     };
-    m_page.dialogs().saveFile(isHtmlReport ? tr("Export report") : tr("Export drawing"),
+    m_page.dialogs().saveFile(tr("Export drawing"),
                               tr("%1 file (*.%2)").arg(suffix.toUpper(), suffix), u"drawings"_s,
                               m_session.name() + u'.' + suffix, write);
 }
