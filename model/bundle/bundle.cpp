@@ -61,38 +61,6 @@ Result<> checkFreeDiskSpace(const StagedFolder &stage, const ProductPackZip &pac
         stage.target());
 }
 
-/// Writes bundles one after another. It keeps the previous zip, so that the jars, which are the
-/// same for all nodes, are compressed only once.
-class BundleWriter {
-public:
-    BundleWriter(const DeploymentInput &input, const std::optional<ProductPackZip> &pack,
-                 const Readiness &readiness)
-        : m_pack(pack),
-          m_bundles(*input.profile, input.plan, readiness)
-    {
-    }
-
-    Result<> write(const NodePlan &node, const ChangeSet &changes, const QString &path,
-                   const CancelCheck &isCancelled)
-    {
-        if (m_pack)
-            return copyZipWithFiles(m_pack->zip,
-                                    m_bundles.filesForNode(node, changes, m_pack->topFolder), path,
-                                    isCancelled);
-        Result<InMemoryZip> zip =
-            createZipInMemory(m_bundles.filesForNode(node, changes), m_previousNodeZip);
-        if (!zip)
-            return tl::unexpected(zip.error());
-        m_previousNodeZip = std::move(*zip);
-        return writeFile(path, m_previousNodeZip.bytes, kPrivateFileMode);
-    }
-
-private:
-    const std::optional<ProductPackZip> &m_pack;
-    NodeBundles m_bundles;
-    InMemoryZip m_previousNodeZip;
-};
-
 /// The data that is still needed after all node bundles have been written. The runbook describes
 /// each node's changes, and the original files are used to verify that the product pack was not
 /// modified during the export.
@@ -178,11 +146,18 @@ Result<QStringList> writeBundles(const DeploymentInput &input, const QString &fo
                 *pack, [&isIntegrityCheckCancelled] { return isIntegrityCheckCancelled.load(); });
         });
     WrittenBundlesSummary bundlesSummary;
-    BundleWriter writer(input, pack, readiness);
+    const NodeBundles bundles(*input.profile, input.plan, readiness);
     const auto writeBundle = [&](int index, const ChangeSet &changes,
                                  const CancelCheck &isCancelled) {
         bundlesSummary.add(changes);
-        return writer.write(nodes[index], changes, paths->at(index), isCancelled);
+        const QString &path = paths->at(index);
+        if (pack)
+            return copyZipWithFiles(pack->zip,
+                                    bundles.filesForNode(nodes[index], changes, pack->topFolder),
+                                    path, isCancelled);
+        return createZipInMemory(bundles.filesForNode(nodes[index], changes))
+            .and_then(
+                [&](const QByteArray &zip) { return writeFile(path, zip, kPrivateFileMode); });
     };
     ChangeCalculator calculator(input);
     const Result<> written = forEachNode(calculator, bundleBaselines(input), writeBundle, progress);

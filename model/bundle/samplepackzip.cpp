@@ -20,13 +20,13 @@ Result<QString> writeSamplePack(const QString &folder, const QString &fileName)
             return tl::unexpected(file.error());
         files.append({topFolder + u'/' + path, (*file)->bytes, (*file)->mode});
     }
-    const Result<InMemoryZip> zip = createZipInMemory(files);
+    const Result<QByteArray> zip = createZipInMemory(files);
     if (!zip)
         return tl::unexpected(zip.error());
     if (!QDir().mkpath(folder))
         return fail(Text::tr("cannot be created"), folder);
     const QString path = folder + u'/' + (fileName.isEmpty() ? topFolder + u".zip"_s : fileName);
-    return writeFile(path, zip->bytes, kPublicFileMode).map([&path] { return path; });
+    return writeFile(path, *zip, kPublicFileMode).map([&path] { return path; });
 }
 
 } // namespace das

@@ -4,8 +4,6 @@
 
 #include <sys/stat.h>
 
-#include <utility>
-
 namespace das {
 
 namespace {
@@ -35,9 +33,9 @@ tl::unexpected<Error> zipFailure(zip_error_t *error, const QString &path)
 }
 
 Result<> addToZip(zip_t *archive, const QString &name, const BundleFile &file,
-                  zip_uint32_t compressionLevel, ZipSource compressed)
+                  zip_uint32_t compressionLevel)
 {
-    ZipSource source = compressed ? std::move(compressed) : createZipSource(archive, file);
+    ZipSource source = createZipSource(archive, file);
     if (!source)
         return zipFailure(zip_get_error(archive), file.path);
     const zip_int64_t newEntryIndex =

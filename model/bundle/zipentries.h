@@ -10,14 +10,12 @@ namespace das {
 inline constexpr zip_uint32_t kBestCompressionLevel = 9;
 
 /// Adds `file` to the archive as a compressed entry called `name`. The entry has a fixed date, so
-/// that the same input always gives the same zip. If `compressed` is not null, it supplies the
-/// entry's data instead of `file`.
+/// that the same input always gives the same zip.
 ///
 /// libzip reads the data only when the archive is closed, so the data must stay valid until then.
 /// Fails if libzip rejects the entry, for example because its name already exists.
 Result<> addToZip(zip_t *archive, const QString &name, const BundleFile &file,
-                  zip_uint32_t compressionLevel = kBestCompressionLevel,
-                  ZipSource compressed = nullptr);
+                  zip_uint32_t compressionLevel = kBestCompressionLevel);
 
 /// Replaces the contents of the entry at `index` with those of `file`. The entry keeps its name,
 /// date and permissions. As an exception, it gets the permissions of `file` if only the owner may

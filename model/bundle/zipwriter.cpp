@@ -2,8 +2,6 @@
 
 #include "bundle/zipentries.h"
 
-#include <algorithm>
-
 namespace das {
 
 namespace {
@@ -26,49 +24,12 @@ Result<QByteArray> readZipSource(zip_source_t *target)
     return bytes;
 }
 
-/// Opens the zip in `bytes` for reading. Returns a null archive if `bytes` is empty.
-Result<ZipArchive> openZipFromBytes(const QByteArray &bytes, zip_error_t *error)
-{
-    if (bytes.isEmpty())
-        return ZipArchive();
-    ZipSource source(zip_source_buffer_create(bytes.constData(),
-                                              static_cast<zip_uint64_t>(bytes.size()), 0, error));
-    ZipArchive archive(source ? zip_open_from_source(source.get(), ZIP_RDONLY, error) : nullptr);
-    if (!archive)
-        return zipFailure(error);
-    static_cast<void>(source.release()); // The archive now owns the source.
-    return archive;
-}
-
-/// Returns the compressed data of `file` from the previously written zip, to avoid compressing it
-/// again. Returns nullptr if that zip has no identical file.
-///
-/// Also returns nullptr for an empty file. With libzip 1.10 and later, copying an empty entry gives
-/// other bytes than adding it, which would make the zip irreproducible.
-ZipSource reuseCompressedEntry(const InMemoryZip &previous, zip_t *previousArchive,
-                               const BundleFile &file, zip_t *archive)
-{
-    const auto found = std::ranges::find(previous.files, file.path, &BundleFile::path);
-    if (file.bytes.isEmpty() || found == previous.files.end() || found->bytes != file.bytes)
-        return nullptr;
-    const auto index = static_cast<zip_uint64_t>(found - previous.files.begin());
-#pragma GCC diagnostic push
-#pragma GCC diagnostic ignored "-Wdeprecated-declarations" // libzip 1.10 renamed the function.
-    return ZipSource(zip_source_zip(archive, previousArchive, index, 0, 0, -1));
-#pragma GCC diagnostic pop
-}
-
 } // namespace
 
-Result<InMemoryZip> createZipInMemory(const QList<BundleFile> &files, const InMemoryZip &previous)
+Result<QByteArray> createZipInMemory(const QList<BundleFile> &files)
 {
     zip_error_t error;
     zip_error_init(&error);
-    // Keep the previous zip open until the new zip is closed, because libzip copies the reused
-    // entries only then.
-    const Result<ZipArchive> previousArchive = openZipFromBytes(previous.bytes, &error);
-    if (!previousArchive)
-        return tl::unexpected(previousArchive.error());
     const ZipSource target(zip_source_buffer_create(nullptr, 0, 0, &error));
     if (!target)
         return zipFailure(&error);
@@ -77,18 +38,14 @@ Result<InMemoryZip> createZipInMemory(const QList<BundleFile> &files, const InMe
         return zipFailure(&error);
     zip_source_keep(target.get()); // Keep the buffer, to read the zip from it after closing.
     for (const BundleFile &file : files) {
-        if (const Result<> added = addToZip(
-                archive.get(), file.path, file, kFastCompressionLevel,
-                reuseCompressedEntry(previous, previousArchive->get(), file, archive.get()));
+        if (const Result<> added = addToZip(archive.get(), file.path, file, kFastCompressionLevel);
             !added)
             return tl::unexpected(added.error());
     }
     if (zip_close(archive.get()) != 0)
         return zipFailure(zip_get_error(archive.get()));
     static_cast<void>(archive.release()); // zip_close() has freed the archive.
-    return readZipSource(target.get()).map([&files](const QByteArray &bytes) {
-        return InMemoryZip{files, bytes};
-    });
+    return readZipSource(target.get());
 }
 
 } // namespace das

@@ -331,8 +331,7 @@ private:
         if (!manifest.isEmpty())
             bytes = createZipInMemory(
                         {{u"META-INF/MANIFEST.MF"_s, manifest}, {u"com/x/Y.class"_s, "x"}})
-                        .value_or(InMemoryZip())
-                        .bytes;
+                        .value_or(QByteArray());
         if (!writeFile(path, bytes, kPublicFileMode))
             qFatal("cannot write a jar");
         return path;

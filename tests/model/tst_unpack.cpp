@@ -20,7 +20,7 @@ QString writePackZip(const QTemporaryDir &folder, QList<BundleFile> files)
     files.prepend({u"das/bin/version.txt"_s, "version"});
     const QString path = folder.filePath(u"pack.zip"_s);
     const Result<> written = createZipInMemory(files).and_then(
-        [&path](const InMemoryZip &zip) { return writeFile(path, zip.bytes, kPublicFileMode); });
+        [&path](const QByteArray &zip) { return writeFile(path, zip, kPublicFileMode); });
     return written ? path : QString();
 }
 

@@ -54,36 +54,22 @@ private slots:
     void same_input_gives_same_bytes()
     {
         QFETCH(QByteArray, timeZone);
-        const Result<InMemoryZip> first = createZipInMemory(sampleFiles());
+        const Result<QByteArray> first = createZipInMemory(sampleFiles());
         QVERIFY_OK(first);
         qputenv("TZ", timeZone);
         ::tzset();
-        const Result<InMemoryZip> second = createZipInMemory(sampleFiles());
+        const Result<QByteArray> second = createZipInMemory(sampleFiles());
         QVERIFY_OK(second);
-        QCOMPARE(second->bytes, first->bytes);
-    }
-
-    void reusing_the_previous_zip_gives_the_same_bytes()
-    {
-        QList<BundleFile> files = sampleFiles();
-        const Result<InMemoryZip> freshZip = createZipInMemory(files);
-        QVERIFY_OK(freshZip);
-        files[0].bytes = "another\n";
-        files.swapItemsAt(1, 2);
-        const Result<InMemoryZip> previousZip = createZipInMemory(files);
-        QVERIFY_OK(previousZip);
-        const Result<InMemoryZip> rebuiltZip = createZipInMemory(sampleFiles(), *previousZip);
-        QVERIFY_OK(rebuiltZip);
-        QCOMPARE(rebuiltZip->bytes, freshZip->bytes);
+        QCOMPARE(*second, *first);
     }
 
     void unzip_sees_names_modes_and_the_fixed_date()
     {
         const QTemporaryDir folder;
         const QString path = folder.filePath(u"a.zip"_s);
-        const Result<InMemoryZip> zip = createZipInMemory(sampleFiles());
+        const Result<QByteArray> zip = createZipInMemory(sampleFiles());
         QVERIFY_OK(zip);
-        QVERIFY_OK(writeFile(path, zip->bytes, kPrivateFileMode));
+        QVERIFY_OK(writeFile(path, *zip, kPrivateFileMode));
         const QString listing = runTool(u"unzip"_s, {u"-Z"_s, u"-T"_s, path});
         for (const QString &mode :
              {u"-rw-r--r--"_s, u"-rwxr-xr-x"_s, u"-rw-------"_s, u"-rw-r-----"_s})
@@ -96,9 +82,9 @@ private slots:
     void files_are_read_back_as_written()
     {
         const QTemporaryDir folder;
-        const Result<InMemoryZip> zip = createZipInMemory(sampleFiles());
+        const Result<QByteArray> zip = createZipInMemory(sampleFiles());
         QVERIFY_OK(zip);
-        QVERIFY_OK(writeFile(folder.filePath(u"a.zip"_s), zip->bytes, kPrivateFileMode));
+        QVERIFY_OK(writeFile(folder.filePath(u"a.zip"_s), *zip, kPrivateFileMode));
         const auto pack = openPack(folder.filePath(u"a.zip"_s));
         QVERIFY_OK(pack);
         for (const BundleFile &file : sampleFiles()) {

@@ -38,7 +38,7 @@ struct WizardWithoutDriver {
         const auto zip = createZipInMemory(
             {{u"META-INF/MANIFEST.MF"_s, "Manifest-Version: 1.0\n"}, {u"org/A.class"_s, "x"}});
         QVERIFY_OK(zip);
-        QVERIFY_OK(writeFile(path, zip->bytes, kPublicFileMode));
+        QVERIFY_OK(writeFile(path, *zip, kPublicFileMode));
     }
 
     /// Installs a stand-in for Maven that runs the shell commands `script`.
