@@ -6,7 +6,6 @@
 #include <QCoreApplication>
 #include <QLocale>
 
-#include <malloc.h>
 #include <unistd.h>
 
 #include <csignal>
@@ -14,24 +13,8 @@
 
 using namespace std::chrono_literals;
 
-namespace {
-
-/// Stops glibc from returning freed memory to the system. This saves time, because similar buffers
-/// are allocated again for every node of the cluster.
-void configureMallocToKeepMemory()
-{
-#ifdef __GLIBC__
-    constexpr int kMebibyte = 1024 * 1024;
-    mallopt(M_MMAP_THRESHOLD, 16 * kMebibyte);
-    mallopt(M_TRIM_THRESHOLD, 32 * kMebibyte);
-#endif
-}
-
-} // namespace
-
 int main(int argc, char *argv[])
 {
-    configureMallocToKeepMemory();
     const QCoreApplication application(argc, argv);
     std::signal(SIGPIPE, SIG_IGN); // Report a closed pipe as a write error instead of dying.
     das::useLanguage(das::bestSupportedLanguage(QLocale::system().uiLanguages()));
