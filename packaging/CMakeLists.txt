@@ -70,11 +70,10 @@ connections, shows every line that will change, and deploys over SSH or
 creates a bundle for each node.")
 
 set(CPACK_DEBIAN_DAS-SETUP_PACKAGE_NAME das-setup)
-# OpenSSH reaches the nodes. The Qt SQL drivers and tdsodbc are needed to test connections to SQL Server and PostgreSQL. MariaDB and
-# Subversion are needed for the sandbox, a trial cluster on this computer. Unlike the full MariaDB packages, the "-core" packages
-# install no system service.
+# OpenSSH reaches the nodes. The Qt SQL driver is needed to test connections to PostgreSQL. MariaDB and Subversion are needed for the
+# sandbox, a trial cluster on this computer. Unlike the full MariaDB packages, the "-core" packages install no system service.
 set(CPACK_DEBIAN_DAS-SETUP_PACKAGE_RECOMMENDS
-    "openssh-client, libqt6sql6-odbc, libqt6sql6-psql, tdsodbc, mariadb-client-core, mariadb-server-core, subversion")
+    "openssh-client, libqt6sql6-psql, mariadb-client-core, mariadb-server-core, subversion")
 set(CPACK_DEBIAN_DAS-SETUP_PACKAGE_SUGGESTS "das-setup-wizard, default-jre-headless, libsecret-1-0, maven")
 set(CPACK_DEBIAN_DAS-SETUP_DESCRIPTION "${common_description}
 

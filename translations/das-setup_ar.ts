@@ -4618,10 +4618,6 @@
         <translation>يتعذر على %1 الاتصال بـ %2 خلال %3</translation>
     </message>
     <message>
-        <source>%1 connects to every datasource: %2 %3</source>
-        <translation>يتصل %1 بكل مصادر البيانات: %2 %3</translation>
-    </message>
-    <message>
         <source>The URL parameters turn off encryption</source>
         <translation>تعطّل معاملات URL التشفير</translation>
     </message>
@@ -4780,22 +4776,6 @@
     <message>
         <source>Check the error log of the server</source>
         <translation>راجع سجل أخطاء الخادم</translation>
-    </message>
-    <message>
-        <source>Check both, and whether the server allows SQL Server authentication</source>
-        <translation>تحقق من كليهما، ومما إذا كان الخادم يسمح بمصادقة SQL Server</translation>
-    </message>
-    <message>
-        <source>Add this user to db_owner there</source>
-        <translation>أضف هذا المستخدم إلى db_owner هناك</translation>
-    </message>
-    <message>
-        <source>The users can create tables in every database</source>
-        <translation>يستطيع المستخدمون إنشاء جداول في كل قواعد البيانات</translation>
-    </message>
-    <message>
-        <source>Requires Java, and the JDBC driver in the plan</source>
-        <translation>يتطلب Java، وبرنامج تشغيل JDBC في الخطة</translation>
     </message>
     <message>
         <source>API Manager and all nodes share it, so it must be on %1.</source>
@@ -8192,10 +8172,6 @@
         <translation>يرفض مجمّع الاتصالات المعامل extra_float_digits، الذي ترسله برامج التشغيل الأقدم من 42.7.5 عند الاتصال</translation>
     </message>
     <message>
-        <source>Install FreeTDS and the Qt SQL driver QODBC (on Debian: tdsodbc and libqt6sql6-odbc). The portable download cannot use them, and signs in only with Java and the JDBC driver of the plan</source>
-        <translation>ثبّت FreeTDS وبرنامج تشغيل Qt SQL المسمى QODBC (في Debian: tdsodbc وlibqt6sql6-odbc). لا تستطيع النسخة المحمولة استخدامهما، ولا تسجّل الدخول إلا باستخدام Java وبرنامج تشغيل JDBC الموجود في الخطة</translation>
-    </message>
-    <message>
         <source>Load balancer</source>
         <translation>موازن الأحمال</translation>
     </message>
@@ -8738,14 +8714,6 @@
     <message>
         <source>Make sure that this is your server, and that its address leads to only one server</source>
         <translation>تأكد من أن هذا خادمك، ومن أن عنوانه يؤدي إلى خادم واحد فقط</translation>
-    </message>
-    <message>
-        <source>This check did not send the password, because it cannot verify the server&apos;s certificate, and the JDBC URL does not turn that off</source>
-        <translation>لم يرسل هذا الفحص كلمة المرور لأنه لا يستطيع التحقق من شهادة الخادم، ولا يعطّل عنوان JDBC URL هذا التحقق</translation>
-    </message>
-    <message>
-        <source>The check Driver verifies the certificate and signs in. It requires Java on this computer, and the JDBC driver in the plan</source>
-        <translation>يتحقق فحص &quot;برنامج التشغيل&quot; من الشهادة ويسجّل الدخول. وهو يتطلب وجود Java على هذا الحاسوب، وبرنامج تشغيل JDBC في الخطة</translation>
     </message>
     <message>
         <source>%1 did not start: %2</source>
@@ -11513,10 +11481,6 @@
         <translation>تحقق من الإملاء، أو أدخل عنوان IP الخاص به ضمن أسماء المضيفات</translation>
     </message>
     <message>
-        <source>Ask an administrator to run the SQL that creates the databases</source>
-        <translation>اطلب من أحد المسؤولين تنفيذ عبارات SQL التي تنشئ قواعد البيانات</translation>
-    </message>
-    <message>
         <source>Start its SSH server, or set the SSH port in the plan or in your SSH configuration</source>
         <translation>شغّل خادم SSH عليه، أو عيّن منفذ SSH في الخطة أو في تكوين SSH لديك</translation>
     </message>
@@ -12583,10 +12547,6 @@
         <translation>أعد تشغيل الخادم. إذا أُعيد تشغيل قاعدة البيانات قبل ذلك فاضبط testOnBorrow على true و validationInterval على 0 في مصدر البيانات، وإلا فزد maxActive ومعه حد الاتصالات في خادم قاعدة البيانات</translation>
     </message>
     <message>
-        <source>ODBC drivers can misread a closing brace in a name or a password. The check Driver signs in if this computer has Java, and the plan has the JDBC driver</source>
-        <translation>قد تخطئ برامج تشغيل ODBC في قراءة قوس معقوف مغلق في اسم أو كلمة مرور. يسجّل فحص &quot;برنامج التشغيل&quot; الدخول إذا توفرت Java على هذا الحاسوب وبرنامج تشغيل JDBC في الخطة</translation>
-    </message>
-    <message>
         <source>The product pack has no scripts that create the tables. Choose the complete zip from WSO2</source>
         <translation>لا تحتوي حزمة المنتج على برامج نصية تنشئ الجداول. اختر ملف zip الكامل من WSO2</translation>
     </message>
@@ -12649,6 +12609,14 @@
     <message>
         <source>--out: this command cannot create a .%1 file. Use a name that ends in .svg. The window can export PNG too</source>
         <translation>--out: لا يمكن لهذا الأمر إنشاء ملف بالامتداد %1. استخدم اسمًا ينتهي بـ .svg. يمكن للنافذة تصدير PNG أيضًا</translation>
+    </message>
+    <message>
+        <source>DAS Setup does not check the tables and privileges on %1</source>
+        <translation>لا يفحص DAS Setup الجداول والامتيازات على %1</translation>
+    </message>
+    <message>
+        <source>%1 connects to %2 on %3 %4</source>
+        <translation>يتصل %1 بـ %2 على %3 %4</translation>
     </message>
 </context>
 <context>

@@ -4610,10 +4610,6 @@
         <translation>%1 kann innerhalb von %3 keine Verbindung zu %2 herstellen</translation>
     </message>
     <message>
-        <source>%1 connects to every datasource: %2 %3</source>
-        <translation>%1 verbindet sich mit jeder Datenquelle: %2 %3</translation>
-    </message>
-    <message>
         <source>The URL parameters turn off encryption</source>
         <translation>Die URL-Parameter deaktivieren die Verschlüsselung</translation>
     </message>
@@ -4772,22 +4768,6 @@
     <message>
         <source>Check the error log of the server</source>
         <translation>Prüfen Sie das Fehlerlog des Servers</translation>
-    </message>
-    <message>
-        <source>Check both, and whether the server allows SQL Server authentication</source>
-        <translation>Prüfen Sie beides und ob der Server die SQL Server-Authentifizierung erlaubt</translation>
-    </message>
-    <message>
-        <source>Add this user to db_owner there</source>
-        <translation>Fügen Sie diesen Benutzer dort zu db_owner hinzu</translation>
-    </message>
-    <message>
-        <source>The users can create tables in every database</source>
-        <translation>Die Benutzer können in jeder Datenbank Tabellen erstellen</translation>
-    </message>
-    <message>
-        <source>Requires Java, and the JDBC driver in the plan</source>
-        <translation>Erfordert Java und den JDBC-Treiber im Plan</translation>
     </message>
     <message>
         <source>API Manager and all nodes share it, so it must be on %1.</source>
@@ -8124,10 +8104,6 @@
         <translation>Der Pooler lehnt den Parameter extra_float_digits ab, den Treiber vor 42.7.5 beim Verbindungsaufbau senden</translation>
     </message>
     <message>
-        <source>Install FreeTDS and the Qt SQL driver QODBC (on Debian: tdsodbc and libqt6sql6-odbc). The portable download cannot use them, and signs in only with Java and the JDBC driver of the plan</source>
-        <translation>Installieren Sie FreeTDS und den Qt-SQL-Treiber QODBC (unter Debian: tdsodbc und libqt6sql6-odbc). Die portable Version kann sie nicht nutzen und meldet sich nur mit Java und dem JDBC-Treiber des Plans an</translation>
-    </message>
-    <message>
         <source>Load balancer</source>
         <translation>Load Balancer</translation>
     </message>
@@ -8650,14 +8626,6 @@
     <message>
         <source>Make sure that this is your server, and that its address leads to only one server</source>
         <translation>Stellen Sie sicher, dass dies Ihr Server ist und seine Adresse nur zu einem einzigen Server führt</translation>
-    </message>
-    <message>
-        <source>This check did not send the password, because it cannot verify the server&apos;s certificate, and the JDBC URL does not turn that off</source>
-        <translation>Diese Prüfung hat das Passwort nicht gesendet, weil sie das Zertifikat des Servers nicht verifizieren kann und die JDBC-URL die Verifizierung nicht abschaltet</translation>
-    </message>
-    <message>
-        <source>The check Driver verifies the certificate and signs in. It requires Java on this computer, and the JDBC driver in the plan</source>
-        <translation>Die Prüfung „Treiber“ verifiziert das Zertifikat und meldet sich an. Sie erfordert Java auf diesem Computer und den JDBC-Treiber im Plan</translation>
     </message>
     <message>
         <source>%1 did not start: %2</source>
@@ -11373,10 +11341,6 @@
         <translation>Prüfen Sie die Schreibweise oder geben Sie die IP-Adresse unter „Hostnamen“ ein</translation>
     </message>
     <message>
-        <source>Ask an administrator to run the SQL that creates the databases</source>
-        <translation>Bitten Sie einen Administrator, das SQL zum Erstellen der Datenbanken auszuführen</translation>
-    </message>
-    <message>
         <source>Start its SSH server, or set the SSH port in the plan or in your SSH configuration</source>
         <translation>Starten Sie seinen SSH-Server oder legen Sie den SSH-Port im Plan oder in Ihrer SSH-Konfiguration fest</translation>
     </message>
@@ -12419,10 +12383,6 @@
         <translation>Starten Sie den Server neu. Wurde zuvor die Datenbank neu gestartet, setzen Sie in der Datenquelle testOnBorrow auf true und validationInterval auf 0. Erhöhen Sie sonst ihr maxActive und damit auch das Verbindungslimit des Datenbankservers</translation>
     </message>
     <message>
-        <source>ODBC drivers can misread a closing brace in a name or a password. The check Driver signs in if this computer has Java, and the plan has the JDBC driver</source>
-        <translation>ODBC-Treiber können eine schließende geschweifte Klammer in einem Namen oder Passwort falsch lesen. Die Prüfung „Treiber“ meldet sich an, wenn dieser Computer Java und der Plan den JDBC-Treiber hat</translation>
-    </message>
-    <message>
         <source>The product pack has no scripts that create the tables. Choose the complete zip from WSO2</source>
         <translation>Das Produktpaket enthält keine Skripte, die die Tabellen erstellen. Wählen Sie das vollständige ZIP-Archiv von WSO2</translation>
     </message>
@@ -12485,6 +12445,14 @@
     <message>
         <source>--out: this command cannot create a .%1 file. Use a name that ends in .svg. The window can export PNG too</source>
         <translation>--out: Dieser Befehl kann keine .%1-Datei erstellen. Verwenden Sie einen Namen, der auf .svg endet. Das Fenster kann auch PNG exportieren</translation>
+    </message>
+    <message>
+        <source>DAS Setup does not check the tables and privileges on %1</source>
+        <translation>DAS Setup prüft die Tabellen und Rechte auf %1 nicht</translation>
+    </message>
+    <message>
+        <source>%1 connects to %2 on %3 %4</source>
+        <translation>%1 verbindet sich mit %2 auf %3 %4</translation>
     </message>
 </context>
 <context>

@@ -4610,10 +4610,6 @@
         <translation>%1 no puede conectarse a %2 en %3</translation>
     </message>
     <message>
-        <source>%1 connects to every datasource: %2 %3</source>
-        <translation>%1 se conecta a todas las fuentes de datos: %2 %3</translation>
-    </message>
-    <message>
         <source>The URL parameters turn off encryption</source>
         <translation>Los parámetros de URL desactivan el cifrado</translation>
     </message>
@@ -4772,22 +4768,6 @@
     <message>
         <source>Check the error log of the server</source>
         <translation>Revise el log de errores del servidor</translation>
-    </message>
-    <message>
-        <source>Check both, and whether the server allows SQL Server authentication</source>
-        <translation>Compruebe ambos y si el servidor permite la autenticación de SQL Server</translation>
-    </message>
-    <message>
-        <source>Add this user to db_owner there</source>
-        <translation>Agregue allí este usuario a db_owner</translation>
-    </message>
-    <message>
-        <source>The users can create tables in every database</source>
-        <translation>Los usuarios pueden crear tablas en todas las bases de datos</translation>
-    </message>
-    <message>
-        <source>Requires Java, and the JDBC driver in the plan</source>
-        <translation>Requiere Java y el controlador JDBC en el plan</translation>
     </message>
     <message>
         <source>API Manager and all nodes share it, so it must be on %1.</source>
@@ -8124,10 +8104,6 @@
         <translation>El pooler rechaza el parámetro extra_float_digits, que los controladores anteriores a 42.7.5 envían al conectarse</translation>
     </message>
     <message>
-        <source>Install FreeTDS and the Qt SQL driver QODBC (on Debian: tdsodbc and libqt6sql6-odbc). The portable download cannot use them, and signs in only with Java and the JDBC driver of the plan</source>
-        <translation>Instale FreeTDS y el controlador QODBC de Qt SQL (en Debian: tdsodbc y libqt6sql6-odbc). La versión portátil no puede usarlos y solo inicia sesión con Java y el controlador JDBC del plan</translation>
-    </message>
-    <message>
         <source>Load balancer</source>
         <translation>Balanceador de carga</translation>
     </message>
@@ -8650,14 +8626,6 @@
     <message>
         <source>Make sure that this is your server, and that its address leads to only one server</source>
         <translation>Asegúrese de que este es su servidor y de que su dirección lleva a un solo servidor</translation>
-    </message>
-    <message>
-        <source>This check did not send the password, because it cannot verify the server&apos;s certificate, and the JDBC URL does not turn that off</source>
-        <translation>Esta comprobación no envió la contraseña porque no puede verificar el certificado del servidor y la URL JDBC no desactiva esa verificación</translation>
-    </message>
-    <message>
-        <source>The check Driver verifies the certificate and signs in. It requires Java on this computer, and the JDBC driver in the plan</source>
-        <translation>La comprobación Controlador verifica el certificado e inicia sesión. Requiere Java en este equipo y el controlador JDBC en el plan</translation>
     </message>
     <message>
         <source>%1 did not start: %2</source>
@@ -11373,10 +11341,6 @@
         <translation>Compruebe la ortografía o introduzca su dirección IP en Nombres de host</translation>
     </message>
     <message>
-        <source>Ask an administrator to run the SQL that creates the databases</source>
-        <translation>Pida a un administrador que ejecute el SQL que crea las bases de datos</translation>
-    </message>
-    <message>
         <source>Start its SSH server, or set the SSH port in the plan or in your SSH configuration</source>
         <translation>Inicie su servidor SSH, o indique el puerto SSH en el plan o en su configuración de SSH</translation>
     </message>
@@ -12419,10 +12383,6 @@
         <translation>Reinicie el servidor. Si antes se reinició la base de datos, ponga testOnBorrow a true y validationInterval a 0 en la fuente de datos. Si no, aumente su maxActive y, con él, el límite de conexiones del servidor de base de datos</translation>
     </message>
     <message>
-        <source>ODBC drivers can misread a closing brace in a name or a password. The check Driver signs in if this computer has Java, and the plan has the JDBC driver</source>
-        <translation>Los controladores ODBC pueden interpretar mal una llave de cierre en un nombre o una contraseña. La comprobación Controlador inicia sesión si este equipo tiene Java y el plan tiene el controlador JDBC</translation>
-    </message>
-    <message>
         <source>The product pack has no scripts that create the tables. Choose the complete zip from WSO2</source>
         <translation>La distribución del producto no tiene scripts que creen las tablas. Elija el zip completo de WSO2</translation>
     </message>
@@ -12485,6 +12445,14 @@
     <message>
         <source>--out: this command cannot create a .%1 file. Use a name that ends in .svg. The window can export PNG too</source>
         <translation>--out: este comando no puede crear un archivo .%1. Use un nombre que termine en .svg. La ventana también puede exportar PNG</translation>
+    </message>
+    <message>
+        <source>DAS Setup does not check the tables and privileges on %1</source>
+        <translation>DAS Setup no comprueba las tablas ni los privilegios en %1</translation>
+    </message>
+    <message>
+        <source>%1 connects to %2 on %3 %4</source>
+        <translation>%1 se conecta a %2 en %3 %4</translation>
     </message>
 </context>
 <context>

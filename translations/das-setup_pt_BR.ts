@@ -4610,10 +4610,6 @@
         <translation>%1 não consegue se conectar a %2 em %3</translation>
     </message>
     <message>
-        <source>%1 connects to every datasource: %2 %3</source>
-        <translation>%1 se conecta a todos os datasources: %2 %3</translation>
-    </message>
-    <message>
         <source>The URL parameters turn off encryption</source>
         <translation>Os parâmetros da URL desativam a criptografia</translation>
     </message>
@@ -4772,22 +4768,6 @@
     <message>
         <source>Check the error log of the server</source>
         <translation>Verifique o log de erros do servidor</translation>
-    </message>
-    <message>
-        <source>Check both, and whether the server allows SQL Server authentication</source>
-        <translation>Verifique ambos e se o servidor permite a autenticação do SQL Server</translation>
-    </message>
-    <message>
-        <source>Add this user to db_owner there</source>
-        <translation>Adicione este usuário a db_owner nesse banco</translation>
-    </message>
-    <message>
-        <source>The users can create tables in every database</source>
-        <translation>Os usuários podem criar tabelas em todos os bancos de dados</translation>
-    </message>
-    <message>
-        <source>Requires Java, and the JDBC driver in the plan</source>
-        <translation>Requer o Java e o driver JDBC no plano</translation>
     </message>
     <message>
         <source>API Manager and all nodes share it, so it must be on %1.</source>
@@ -8124,10 +8104,6 @@
         <translation>O pooler recusa o parâmetro extra_float_digits, que os drivers anteriores ao 42.7.5 enviam ao se conectar</translation>
     </message>
     <message>
-        <source>Install FreeTDS and the Qt SQL driver QODBC (on Debian: tdsodbc and libqt6sql6-odbc). The portable download cannot use them, and signs in only with Java and the JDBC driver of the plan</source>
-        <translation>Instale o FreeTDS e o driver Qt SQL QODBC (no Debian: tdsodbc e libqt6sql6-odbc). A versão portátil não pode usá-los e só faz login com o Java e o driver JDBC do plano</translation>
-    </message>
-    <message>
         <source>Load balancer</source>
         <translation>Balanceador</translation>
     </message>
@@ -8650,14 +8626,6 @@
     <message>
         <source>Make sure that this is your server, and that its address leads to only one server</source>
         <translation>Confirme que este é o seu servidor e que o endereço dele leva a um único servidor</translation>
-    </message>
-    <message>
-        <source>This check did not send the password, because it cannot verify the server&apos;s certificate, and the JDBC URL does not turn that off</source>
-        <translation>Esta verificação não enviou a senha, pois não consegue verificar o certificado do servidor e a URL JDBC não desativa essa exigência</translation>
-    </message>
-    <message>
-        <source>The check Driver verifies the certificate and signs in. It requires Java on this computer, and the JDBC driver in the plan</source>
-        <translation>A verificação Driver verifica o certificado e faz login. Ela requer o Java neste computador e o driver JDBC no plano</translation>
     </message>
     <message>
         <source>%1 did not start: %2</source>
@@ -11373,10 +11341,6 @@
         <translation>Verifique a grafia ou informe o endereço IP em Nomes de host</translation>
     </message>
     <message>
-        <source>Ask an administrator to run the SQL that creates the databases</source>
-        <translation>Peça a um administrador que execute o SQL que cria os bancos de dados</translation>
-    </message>
-    <message>
         <source>Start its SSH server, or set the SSH port in the plan or in your SSH configuration</source>
         <translation>Inicie o servidor SSH dele ou defina a porta SSH no plano ou na sua configuração SSH</translation>
     </message>
@@ -12419,10 +12383,6 @@
         <translation>Reinicie o servidor. Se o banco foi reiniciado antes, defina testOnBorrow como true e validationInterval como 0 na fonte de dados. Senão, aumente seu maxActive e, com ele, o limite de conexões do servidor de banco de dados</translation>
     </message>
     <message>
-        <source>ODBC drivers can misread a closing brace in a name or a password. The check Driver signs in if this computer has Java, and the plan has the JDBC driver</source>
-        <translation>Os drivers ODBC podem interpretar mal uma chave de fechamento em um nome ou em uma senha. A verificação Driver faz login se este computador tiver o Java e o plano tiver o driver JDBC</translation>
-    </message>
-    <message>
         <source>The product pack has no scripts that create the tables. Choose the complete zip from WSO2</source>
         <translation>O pacote do produto não tem scripts que criem as tabelas. Escolha o zip completo da WSO2</translation>
     </message>
@@ -12485,6 +12445,14 @@
     <message>
         <source>--out: this command cannot create a .%1 file. Use a name that ends in .svg. The window can export PNG too</source>
         <translation>--out: este comando não pode criar um arquivo .%1. Use um nome que termine em .svg. A janela também pode exportar PNG</translation>
+    </message>
+    <message>
+        <source>DAS Setup does not check the tables and privileges on %1</source>
+        <translation>O DAS Setup não verifica as tabelas nem os privilégios no %1</translation>
+    </message>
+    <message>
+        <source>%1 connects to %2 on %3 %4</source>
+        <translation>%1 se conecta a %2 no %3 %4</translation>
     </message>
 </context>
 <context>

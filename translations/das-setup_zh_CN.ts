@@ -4608,10 +4608,6 @@
         <translation>%1 无法在 %3内连接到 %2</translation>
     </message>
     <message>
-        <source>%1 connects to every datasource: %2 %3</source>
-        <translation>%1 可连接到所有数据源：%2 %3</translation>
-    </message>
-    <message>
         <source>The URL parameters turn off encryption</source>
         <translation>URL 参数停用了加密</translation>
     </message>
@@ -4770,22 +4766,6 @@
     <message>
         <source>Check the error log of the server</source>
         <translation>请检查服务器的错误日志</translation>
-    </message>
-    <message>
-        <source>Check both, and whether the server allows SQL Server authentication</source>
-        <translation>请检查这两项，并确认服务器是否允许 SQL Server 身份验证</translation>
-    </message>
-    <message>
-        <source>Add this user to db_owner there</source>
-        <translation>请在该处将此用户添加到 db_owner</translation>
-    </message>
-    <message>
-        <source>The users can create tables in every database</source>
-        <translation>这些用户可以在每个数据库中创建表</translation>
-    </message>
-    <message>
-        <source>Requires Java, and the JDBC driver in the plan</source>
-        <translation>需要 Java，且方案中须有 JDBC 驱动</translation>
     </message>
     <message>
         <source>API Manager and all nodes share it, so it must be on %1.</source>
@@ -8107,10 +8087,6 @@
         <translation>连接池代理拒绝参数 extra_float_digits，而 42.7.5 之前的驱动在连接时会发送该参数</translation>
     </message>
     <message>
-        <source>Install FreeTDS and the Qt SQL driver QODBC (on Debian: tdsodbc and libqt6sql6-odbc). The portable download cannot use them, and signs in only with Java and the JDBC driver of the plan</source>
-        <translation>请安装 FreeTDS 和 Qt SQL 驱动 QODBC（Debian 上为 tdsodbc 和 libqt6sql6-odbc）。便携版无法使用它们，只能通过 Java 和方案中的 JDBC 驱动登录</translation>
-    </message>
-    <message>
         <source>Load balancer</source>
         <translation>负载均衡器</translation>
     </message>
@@ -8628,14 +8604,6 @@
     <message>
         <source>Make sure that this is your server, and that its address leads to only one server</source>
         <translation>请确认这是您的服务器，且其地址只指向一台服务器</translation>
-    </message>
-    <message>
-        <source>This check did not send the password, because it cannot verify the server&apos;s certificate, and the JDBC URL does not turn that off</source>
-        <translation>此项检查未发送密码，因为它无法验证服务器的证书，而 JDBC URL 未关闭该验证</translation>
-    </message>
-    <message>
-        <source>The check Driver verifies the certificate and signs in. It requires Java on this computer, and the JDBC driver in the plan</source>
-        <translation>“驱动”检查会验证证书并登录。它需要本机装有 Java，且方案中有 JDBC 驱动</translation>
     </message>
     <message>
         <source>%1 did not start: %2</source>
@@ -11338,10 +11306,6 @@
         <translation>请检查拼写，或在“主机名”中输入其 IP 地址</translation>
     </message>
     <message>
-        <source>Ask an administrator to run the SQL that creates the databases</source>
-        <translation>请让管理员运行创建数据库的 SQL</translation>
-    </message>
-    <message>
         <source>Start its SSH server, or set the SSH port in the plan or in your SSH configuration</source>
         <translation>请启动其 SSH 服务器，或在方案或您的 SSH 配置中设置 SSH 端口</translation>
     </message>
@@ -12378,10 +12342,6 @@
         <translation>请重启服务器。如果数据库此前重启过，请在数据源中将 testOnBorrow 设为 true、validationInterval 设为 0，否则请增大 maxActive，并相应提高数据库服务器的连接数上限</translation>
     </message>
     <message>
-        <source>ODBC drivers can misread a closing brace in a name or a password. The check Driver signs in if this computer has Java, and the plan has the JDBC driver</source>
-        <translation>ODBC 驱动可能误读名称或密码中的右花括号。如果本机装有 Java，且方案中有 JDBC 驱动，“驱动”检查会进行登录</translation>
-    </message>
-    <message>
         <source>The product pack has no scripts that create the tables. Choose the complete zip from WSO2</source>
         <translation>产品包中没有用于创建表的脚本。请选择 WSO2 的完整 zip 文件</translation>
     </message>
@@ -12444,6 +12404,14 @@
     <message>
         <source>--out: this command cannot create a .%1 file. Use a name that ends in .svg. The window can export PNG too</source>
         <translation>--out：此命令无法创建 .%1 文件。请使用以 .svg 结尾的名称。窗口还可以导出 PNG</translation>
+    </message>
+    <message>
+        <source>DAS Setup does not check the tables and privileges on %1</source>
+        <translation>DAS Setup 不检查 %1 上的表和权限</translation>
+    </message>
+    <message>
+        <source>%1 connects to %2 on %3 %4</source>
+        <translation>%1 可连接到 %3 %4 上的 %2</translation>
     </message>
 </context>
 <context>

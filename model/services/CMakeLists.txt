@@ -59,7 +59,6 @@ add_library(das_services STATIC
     postgresql/postgressignin.cpp
     postgresql/postgreswrites.cpp
     sql/sqlclient.cpp
-    sqlserver/sqlserverprobe.cpp
     svn/svnauth.cpp
     svn/svnhandshake.cpp
     svn/svnprobe.cpp

@@ -3,10 +3,12 @@
 #include "plan/planjson.h"
 #include "plan/sampleplan.h"
 #include "profile/profilecatalog.h"
+#include "services/assessreadiness.h"
 #include "services/databases/preparation.h"
 #include "services/postgresql/postgresreader.h"
 #include "services/postgresql/postgresserver.h"
 #include "services/probecatalog.h"
+#include "services/probestate.h"
 #include "services/sql/sqlclient.h"
 #include "support/clirun.h"
 #include "support/faultserver.h"
@@ -408,6 +410,51 @@ private slots:
                      .summary.contains(u"cannot connect to das as das"_s),
                  qPrintable(test::formatReports(wrongPasswordReports)));
         QVERIFY(!test::formatReports(wrongPasswordReports).contains(u"wrong\""_s));
+    }
+
+    /// SQL Server is tested like Oracle. PostgreSQL's driver and server stand in for it here too.
+    void sql_server_is_never_shown_as_ready()
+    {
+        DAS_NEEDS_PROGRAM("java");
+        DatabaseConnection &server = m_plan.connection();
+        changeDatabaseType(server, *databaseTypeOfUrl(u"jdbc:sqlserver:"_s));
+        server.port = m_server.port();
+        const auto readinessAfter = [this](const QList<ProbeReport> &reports) {
+            return assessReadiness(probeInput(), {}, {{kDatabaseProbeName, {reports, {}}}});
+        };
+
+        // Without the driver, the test knows only that the port is open.
+        const QList<ProbeReport> reportsWithoutJar = runProbe();
+        QCOMPARE(checksWithStatus(reportsWithoutJar, ProbeStatus::Passed),
+                 QStringList{u"server"_s});
+        const Readiness untested = readinessAfter(reportsWithoutJar);
+        QCOMPARE(untested.rows.first().state(), ReadinessRow::State::NotChecked);
+        QCOMPARE(untested.rows.first().description(),
+                 u"The connection and its password were not tested."_s);
+        const QString card = diagramElementId(reportsWithoutJar.first(), m_plan);
+        QCOMPARE(untested.drawing.elements[card].mark, StatusMark::Warning);
+
+        server.url = u"jdbc:postgresql://127.0.0.1:%1/{database}"_s.arg(m_server.port());
+        server.driverClass = u"org.postgresql.Driver"_s;
+        server.driverJar = u"/usr/share/java/postgresql.jar"_s;
+        m_plan.nodes.clear();
+        m_plan.databases = {};
+        m_plan.databases.users.name = u"postgres"_s;
+        const QList<ProbeReport> reports = runProbe();
+        QVERIFY2(reportForCheck(reports, u"driver"_s)
+                     .summary.startsWith(u"postgresql.jar connects to postgres on PostgreSQL "_s),
+                 qPrintable(test::formatReports(reports)));
+        const ProbeReport databases = reportForCheck(reports, u"databases"_s);
+        QCOMPARE(databases.status, ProbeStatus::Skipped);
+        QCOMPARE(databases.summary,
+                 u"DAS Setup does not check the tables and privileges on SQL Server"_s);
+        const ReadinessRow signedIn = readinessAfter(reports).rows.first();
+        QCOMPARE(signedIn.state(), ReadinessRow::State::NotChecked);
+        QCOMPARE(signedIn.description(),
+                 u"The password is right, but the databases were not checked."_s);
+
+        m_secrets.insert(kDatabasePasswordName, u"wrong"_s);
+        QCOMPARE(readinessAfter(runProbe()).rows.first().state(), ReadinessRow::State::Failing);
     }
 
     void server_too_old_for_the_product_is_reported_data()

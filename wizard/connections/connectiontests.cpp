@@ -243,8 +243,8 @@ void ConnectionTests::testEnteredPassword(const QString &passwordName)
         emit changed();
 }
 
-/// Returns whether a check that signs in has failed with the current settings. On Oracle, only the
-/// check of the JDBC driver signs in.
+/// Returns whether a check that signs in has failed with the current settings. On Oracle and SQL
+/// Server, only the check of the JDBC driver signs in.
 bool ConnectionTests::wasPasswordRefused(const QString &probeName) const
 {
     return std::ranges::any_of(reports({probeName}), [](const ProbeReport &report) {

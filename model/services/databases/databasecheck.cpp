@@ -135,9 +135,8 @@ CheckResult checkDatabasesExist(const ProbeInput &input,
                                        .arg(serverDatabases.names[caseInsensitiveMatchIndex]);
     }
     QStringList uncreatableDatabases = missingDatabaseNames;
-    uncreatableDatabases.removeIf([&serverDatabases](const QString &name) {
-        return serverDatabases.mayCreate && serverDatabases.mayCreate(name);
-    });
+    uncreatableDatabases.removeIf(
+        [&serverDatabases](const QString &name) { return serverDatabases.mayCreate(name); });
     QJsonObject facts{{u"present"_s, QJsonArray::fromStringList(existingDatabases)},
                       {u"missing"_s, QJsonArray::fromStringList(missingDatabaseNames)},
                       {u"notCreatable"_s, QJsonArray::fromStringList(uncreatableDatabases)},
@@ -151,7 +150,7 @@ CheckResult checkDatabasesExist(const ProbeInput &input,
                 facts};
     facts.insert(kSuggestedFixJsonKey,
                  uncreatableDatabases.isEmpty() ? kCreateDatabasesFixId : kRunSqlFixId);
-    if (!uncreatableDatabases.isEmpty() && !serverDatabases.account.isEmpty())
+    if (!uncreatableDatabases.isEmpty())
         return {ProbeStatus::Failed,
                 (serverDatabases.hidesInaccessibleDatabases
                      ? Text::tr("%1 of %2 databases are missing, or not visible to %3, who cannot "
@@ -160,13 +159,11 @@ CheckResult checkDatabasesExist(const ProbeInput &input,
                     .arg(localizedNumber(uncreatableDatabases.size()), databaseCountText,
                          serverDatabases.account, abbreviatedList(uncreatableDatabases)),
                 nameCaseMismatchHint + serverDatabases.fixHint, facts};
-    return {uncreatableDatabases.isEmpty() ? ProbeStatus::Warned : ProbeStatus::Failed,
+    return {ProbeStatus::Warned,
             Text::tr("%1 of %2 databases are missing: %3")
                 .arg(localizedNumber(missingDatabaseNames.size()), databaseCountText,
                      abbreviatedList(missingDatabaseNames)),
-            uncreatableDatabases.isEmpty() ? nameCaseMismatchHint.trimmed()
-                                           : nameCaseMismatchHint + serverDatabases.fixHint,
-            facts};
+            nameCaseMismatchHint.trimmed(), facts};
 }
 
 CheckResult checkConnectionLimits(const ProbeInput &input, const ConnectionLimits &limits)

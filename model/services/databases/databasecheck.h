@@ -94,11 +94,10 @@ struct DatabasesFoundOnServer {
     QStringList names;
     /// The number of tables, keyed by database name.
     QJsonObject tableCounts;
-    /// The database user that would create missing databases. Empty if only an administrator can
-    /// create them.
+    /// The database user that would create missing databases.
     QString account;
     /// A callback that returns whether the database user has the privilege to create the given
-    /// database. If the callback is not set, the user is assumed to lack that privilege.
+    /// database.
     std::function<bool(const QString &database)> mayCreate = {};
     /// The hint to show if the user may not create a missing database.
     QString fixHint = {};

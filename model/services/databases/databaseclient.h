@@ -42,11 +42,6 @@ struct DatabaseClient {
 
 DatabaseClient mySqlClient();
 DatabaseClient postgresClient();
-DatabaseClient sqlServerClient();
 DatabaseClient databaseClientFor(const DatabaseType &type);
-
-/// Checks that the server accepts TCP connections, and returns its IP address. If the server is
-/// unreachable, reports the failure, skips the remaining checks and returns std::nullopt.
-std::optional<QString> checkServerReachable(ProbeRun &run, const DatabaseConnection &server);
 
 } // namespace das

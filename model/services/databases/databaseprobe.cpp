@@ -23,12 +23,19 @@ QList<ProbeCheck> databaseChecks()
             {kDriverCheckId, Text::tr("Driver")}};
 }
 
-/// Tests an Oracle server through its JDBC driver only. The other database tests use native client
-/// libraries, but Debian does not package one for Oracle.
-void testOracle(ProbeRun &run, const ProbeInput &input)
+/// Tests an Oracle or SQL Server host through its JDBC driver only. The driver signs in, but does
+/// not look at the tables or the privileges. The tests of the other types use native clients.
+void testThroughJdbcOnly(ProbeRun &run, const ProbeInput &input)
 {
-    if (!checkServerReachable(run, input.plan.connection()))
-        return;
+    const DatabaseConnection &server = input.plan.connection();
+    if (ProbeSocket socket(run, server.host.trimmed(), server.port); !socket.connectToHost())
+        return run.failAndSkipRemaining(kServerCheckId, socket.fault(server.type->title),
+                                        Text::tr("Requires the server"));
+    run.report(kServerCheckId, ProbeStatus::Passed,
+               Text::tr("%1 accepts connections").arg(databaseHostAndPort(server)));
+    run.report(u"databases"_s, ProbeStatus::Skipped,
+               Text::tr("DAS Setup does not check the tables and privileges on %1")
+                   .arg(server.type->title));
     if (const auto driverResult = testWithJdbcDriver(run, input))
         return reportResult(run, kDriverCheckId, *driverResult);
     run.report(kDriverCheckId, ProbeStatus::Warned, Text::tr("User and databases were not tested"),
@@ -97,22 +104,7 @@ DatabaseClient databaseClientFor(const DatabaseType &type)
         return mySqlClient();
     if (type.name == "postgresql"_L1)
         return postgresClient();
-    return type.name == "sqlserver"_L1
-               ? sqlServerClient()
-               : DatabaseClient{{kServerCheckId, kDriverCheckId}, testOracle, nullptr};
-}
-
-std::optional<QString> checkServerReachable(ProbeRun &run, const DatabaseConnection &server)
-{
-    ProbeSocket socket(run, server.host.trimmed(), server.port);
-    if (socket.connectToHost()) {
-        run.report(kServerCheckId, ProbeStatus::Passed,
-                   Text::tr("%1 accepts connections").arg(databaseHostAndPort(server)));
-        return socket.address();
-    }
-    run.failAndSkipRemaining(kServerCheckId, socket.fault(server.type->title),
-                             Text::tr("Requires the server"));
-    return std::nullopt;
+    return {{kServerCheckId, u"databases"_s, kDriverCheckId}, testThroughJdbcOnly};
 }
 
 Probe databaseProbe()

@@ -195,10 +195,15 @@ std::optional<CheckResult> testWithJdbcDriver(const ProbeRun &run, const ProbeIn
                 .arg(jar.fileName(), datasources[responseRows.size()].database,
                      formatSeconds(run.budget())),
             Text::tr("Check the load of the server, or allow more time for the test")};
+    QStringList openedDatabases;
+    for (const PlannedDatasource &datasource : datasources)
+        openedDatabases.append(datasource.database);
+    openedDatabases.removeDuplicates();
     const QStringList serverInfoFields = responseRows.first();
     return CheckResult{ProbeStatus::Passed,
-                       Text::tr("%1 connects to every datasource: %2 %3")
-                           .arg(jar.fileName(), run.redacted(serverInfoFields.value(1)),
+                       Text::tr("%1 connects to %2 on %3 %4")
+                           .arg(jar.fileName(), abbreviatedList(openedDatabases),
+                                run.redacted(serverInfoFields.value(1)),
                                 run.redacted(serverInfoFields.value(2))),
                        {},
                        {{u"driverClass"_s, server.driverClass},

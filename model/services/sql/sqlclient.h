@@ -2,7 +2,7 @@
 
 /// \file
 /// Runs SQL statements through Qt SQL in the helper program das-sql, which can be killed when a
-/// driver blocks. The PostgreSQL and SQL Server code uses it.
+/// driver blocks. The PostgreSQL code uses it.
 
 #include "services/probe.h"
 #include "support/result.h"
