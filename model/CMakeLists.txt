@@ -289,7 +289,6 @@ das_add_model_library(cluster
     testeventstep.cpp
     teststream.cpp
     verdicts.cpp
-    workingcopy.cpp
     logs/clusterlinks.cpp
     logs/clusterverdict.cpp
     logs/errorchecks.cpp
@@ -305,7 +304,7 @@ das_add_model_library(cluster
 )
 target_link_libraries(das_cluster
     PUBLIC das_support das_plan das_profile das_pack das_node das_change das_drawing das_bundle das_network das_transport das_services
-    PRIVATE das_rules das_resources Qt6::Network Qt6::Xml PkgConfig::SQLITE3)
+    PRIVATE das_rules das_resources Qt6::Network Qt6::Xml)
 
 das_add_model_library(deploy
     batches.cpp

@@ -9561,10 +9561,6 @@
         <translation>توقف Spark</translation>
     </message>
     <message>
-        <source>artifacts at revision %1</source>
-        <translation>العناصر البرمجية عند المراجعة %1</translation>
-    </message>
-    <message>
         <source>Responds</source>
         <translation>يستجيب</translation>
     </message>
@@ -9603,26 +9599,6 @@
     <message>
         <source>Increase the heap size of this node in the plan, then deploy. Move the dump away, because Java does not replace it</source>
         <translation>زد حجم الكومة لهذه العقدة في الخطة، ثم انشر. انقل التفريغ إلى مكان آخر، لأن Java لا تستبدله</translation>
-    </message>
-    <message>
-        <source>The synchronizer uses %1, the URL of its working copy, and not that of the plan</source>
-        <translation>يستخدم المُزامِن %1، وهو عنوان URL لنسخة عمله، وليس عنوان الخطة</translation>
-    </message>
-    <message>
-        <source>If the repository has moved, stop the server and run svn relocate in repository/deployment/server. Otherwise enter the former URL in the plan again</source>
-        <translation>إذا نُقل المستودع، فأوقف الخادم وشغّل svn relocate في repository/deployment/server. وإلا فأعد إدخال عنوان URL السابق في الخطة</translation>
-    </message>
-    <message>
-        <source>The working copy has conflicts, so these paths get no updates: %1</source>
-        <translation>في نسخة العمل تعارضات، لذا لا تُحدَّث هذه المسارات: %1</translation>
-    </message>
-    <message>
-        <source>The artifacts are at revision %1, but %2 has committed revision %3</source>
-        <translation>العناصر البرمجية عند المراجعة %1، لكن %2 أودعت المراجعة %3</translation>
-    </message>
-    <message>
-        <source>Wait for the next commit, or restart this server</source>
-        <translation>انتظر الإيداع التالي، أو أعد تشغيل هذا الخادم</translation>
     </message>
     <message numerus="yes">
         <source>At least %n events from %1 to %2: &quot;%3&quot;</source>

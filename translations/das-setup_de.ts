@@ -9445,10 +9445,6 @@
         <translation>Spark läuft nicht mehr</translation>
     </message>
     <message>
-        <source>artifacts at revision %1</source>
-        <translation>Artefakte auf Revision %1</translation>
-    </message>
-    <message>
         <source>Responds</source>
         <translation>Antwortet</translation>
     </message>
@@ -9487,26 +9483,6 @@
     <message>
         <source>Increase the heap size of this node in the plan, then deploy. Move the dump away, because Java does not replace it</source>
         <translation>Erhöhen Sie die Heap-Größe dieses Knotens im Plan und stellen Sie dann bereit. Verschieben Sie den Dump, da Java ihn nicht ersetzt</translation>
-    </message>
-    <message>
-        <source>The synchronizer uses %1, the URL of its working copy, and not that of the plan</source>
-        <translation>Der Synchronizer verwendet %1, die URL seiner Arbeitskopie, und nicht die des Plans</translation>
-    </message>
-    <message>
-        <source>If the repository has moved, stop the server and run svn relocate in repository/deployment/server. Otherwise enter the former URL in the plan again</source>
-        <translation>Wenn das Repository umgezogen ist, stoppen Sie den Server und führen Sie svn relocate in repository/deployment/server aus. Tragen Sie andernfalls wieder die frühere URL in den Plan ein</translation>
-    </message>
-    <message>
-        <source>The working copy has conflicts, so these paths get no updates: %1</source>
-        <translation>Die Arbeitskopie hat Konflikte, daher werden diese Pfade nicht aktualisiert: %1</translation>
-    </message>
-    <message>
-        <source>The artifacts are at revision %1, but %2 has committed revision %3</source>
-        <translation>Die Artefakte sind auf Revision %1, aber %2 hat Revision %3 committet</translation>
-    </message>
-    <message>
-        <source>Wait for the next commit, or restart this server</source>
-        <translation>Warten Sie auf den nächsten Commit oder starten Sie diesen Server neu</translation>
     </message>
     <message numerus="yes">
         <source>At least %n events from %1 to %2: &quot;%3&quot;</source>

@@ -9445,10 +9445,6 @@
         <translation>Spark se detuvo</translation>
     </message>
     <message>
-        <source>artifacts at revision %1</source>
-        <translation>artefactos en la revisión %1</translation>
-    </message>
-    <message>
         <source>Responds</source>
         <translation>Responde</translation>
     </message>
@@ -9487,26 +9483,6 @@
     <message>
         <source>Increase the heap size of this node in the plan, then deploy. Move the dump away, because Java does not replace it</source>
         <translation>Aumente el tamaño de heap de este nodo en el plan y despliegue. Mueva el volcado a otro lugar, porque Java no lo reemplaza</translation>
-    </message>
-    <message>
-        <source>The synchronizer uses %1, the URL of its working copy, and not that of the plan</source>
-        <translation>El sincronizador usa %1, la URL de su copia de trabajo, y no la del plan</translation>
-    </message>
-    <message>
-        <source>If the repository has moved, stop the server and run svn relocate in repository/deployment/server. Otherwise enter the former URL in the plan again</source>
-        <translation>Si el repositorio se trasladó, detenga el servidor y ejecute svn relocate en repository/deployment/server. Si no, vuelva a establecer la URL anterior en el plan</translation>
-    </message>
-    <message>
-        <source>The working copy has conflicts, so these paths get no updates: %1</source>
-        <translation>La copia de trabajo tiene conflictos, por lo que estas rutas no se actualizan: %1</translation>
-    </message>
-    <message>
-        <source>The artifacts are at revision %1, but %2 has committed revision %3</source>
-        <translation>Los artefactos están en la revisión %1, pero %2 hizo commit de la revisión %3</translation>
-    </message>
-    <message>
-        <source>Wait for the next commit, or restart this server</source>
-        <translation>Espere al siguiente commit o reinicie este servidor</translation>
     </message>
     <message numerus="yes">
         <source>At least %n events from %1 to %2: &quot;%3&quot;</source>

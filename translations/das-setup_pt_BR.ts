@@ -9445,10 +9445,6 @@
         <translation>O Spark parou</translation>
     </message>
     <message>
-        <source>artifacts at revision %1</source>
-        <translation>artefatos na revisão %1</translation>
-    </message>
-    <message>
         <source>Responds</source>
         <translation>Responde</translation>
     </message>
@@ -9487,26 +9483,6 @@
     <message>
         <source>Increase the heap size of this node in the plan, then deploy. Move the dump away, because Java does not replace it</source>
         <translation>Aumente o heap deste nó no plano e implante. Mova o dump para outro local, pois o Java não o substitui</translation>
-    </message>
-    <message>
-        <source>The synchronizer uses %1, the URL of its working copy, and not that of the plan</source>
-        <translation>O sincronizador usa %1, a URL da sua cópia de trabalho, e não a do plano</translation>
-    </message>
-    <message>
-        <source>If the repository has moved, stop the server and run svn relocate in repository/deployment/server. Otherwise enter the former URL in the plan again</source>
-        <translation>Se o repositório mudou de local, pare o servidor e execute svn relocate em repository/deployment/server. Caso contrário, informe novamente a URL anterior no plano</translation>
-    </message>
-    <message>
-        <source>The working copy has conflicts, so these paths get no updates: %1</source>
-        <translation>A cópia de trabalho tem conflitos, por isso estes caminhos não são atualizados: %1</translation>
-    </message>
-    <message>
-        <source>The artifacts are at revision %1, but %2 has committed revision %3</source>
-        <translation>Os artefatos estão na revisão %1, mas %2 fez commit da revisão %3</translation>
-    </message>
-    <message>
-        <source>Wait for the next commit, or restart this server</source>
-        <translation>Aguarde o próximo commit ou reinicie este servidor</translation>
     </message>
     <message numerus="yes">
         <source>At least %n events from %1 to %2: &quot;%3&quot;</source>

@@ -9416,10 +9416,6 @@
         <translation>Spark 已停止</translation>
     </message>
     <message>
-        <source>artifacts at revision %1</source>
-        <translation>工件版本号为 %1</translation>
-    </message>
-    <message>
         <source>Responds</source>
         <translation>有响应</translation>
     </message>
@@ -9458,26 +9454,6 @@
     <message>
         <source>Increase the heap size of this node in the plan, then deploy. Move the dump away, because Java does not replace it</source>
         <translation>请在方案中增加此节点的堆大小，然后部署。请移走转储文件，因为 Java 不会覆盖它</translation>
-    </message>
-    <message>
-        <source>The synchronizer uses %1, the URL of its working copy, and not that of the plan</source>
-        <translation>同步器使用的是其工作副本的 URL %1，而非方案中的 URL</translation>
-    </message>
-    <message>
-        <source>If the repository has moved, stop the server and run svn relocate in repository/deployment/server. Otherwise enter the former URL in the plan again</source>
-        <translation>如果仓库已迁移，请停止服务器并在 repository/deployment/server 中运行 svn relocate。否则请在方案中改回原先的 URL</translation>
-    </message>
-    <message>
-        <source>The working copy has conflicts, so these paths get no updates: %1</source>
-        <translation>工作副本存在冲突，因此以下路径不会更新：%1</translation>
-    </message>
-    <message>
-        <source>The artifacts are at revision %1, but %2 has committed revision %3</source>
-        <translation>工件版本号为 %1，但 %2 已提交版本 %3</translation>
-    </message>
-    <message>
-        <source>Wait for the next commit, or restart this server</source>
-        <translation>请等待下一次提交，或重启此服务器</translation>
     </message>
     <message numerus="yes">
         <source>At least %n events from %1 to %2: &quot;%3&quot;</source>

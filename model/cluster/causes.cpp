@@ -68,8 +68,8 @@ constexpr Explanation kExplanations[] = {
     {"spark.script"_L1, "spark.no-table"_L1, isOnSameNode},
 
     {"service.database"_L1, kDatabaseOutageIssues, isOnAnyNode},
-    {"service.subversion"_L1,
-     "sync.unreachable sync.errors sync.commit sync.directory sync.behind"_L1, isOnAnyNode},
+    {"service.subversion"_L1, "sync.unreachable sync.errors sync.commit sync.directory"_L1,
+     isOnAnyNode},
     {"service.hdfs"_L1, "service.hbase-* store.hdfs* store.safe-mode"_L1, isOnAnyNode},
     {"service.hdfs-datanode"_L1, "service.hbase-* store.hdfs* store.hbase-log"_L1,
      endangersStoring},
@@ -93,8 +93,8 @@ constexpr Explanation kExplanations[] = {
      "start.aborted"_L1, isOnSameNode},
     {"start.aborted"_L1, "spark.missing spark.unusable ha.missing store.not-shown *.errors"_L1,
      isOnSameNode},
-    {"sync.other-url database.unreachable database.denied database.read-only database.connections"_L1,
-     "*"_L1, isSameIssue},
+    {"database.unreachable database.denied database.read-only database.connections"_L1, "*"_L1,
+     isSameIssue},
     {"sync.conflict"_L1, "sync.errors"_L1, isOnSameNode},
 
     {"cluster.off cluster.configuration cluster.not-wka cluster.domain cluster.host cluster.loopback server.memory"_L1,

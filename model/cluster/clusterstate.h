@@ -6,7 +6,6 @@
 
 #include "cluster/logs/logfacts.h"
 #include "cluster/tablemeasurement.h"
-#include "cluster/workingcopy.h"
 #include "node/nodeagreement.h"
 #include "pack/keystore.h"
 #include "pack/snapshot.h"
@@ -137,8 +136,6 @@ struct NodeState {
     QString heapDump = {}; ///< The path of a heap dump from the server's last run, if there is one.
     bool isLogDeleted = false; ///< True if the log exists only as an open file of the server.
     std::optional<JavaCrash> lastCrash = {};
-    /// Set if the plan uses Subversion, and the node has a working copy that could be read.
-    std::optional<WorkingCopy> workingCopy = {};
 
     bool isRunning() const { return !server.isEmpty(); }
     bool wasInspected() const { return observedAt.isValid() && !failure; }

@@ -188,8 +188,6 @@ NodeDiagnosis diagnoseNode(const ProductProfile &profile, const ClusterPlan &pla
         node.details.append(Text::tr("locked by a deployment: %1").arg(state.lock->holder));
     if (!assessment.isDown && !state.isServerSuspended)
         addFailoverDetails(facts, assessment, node);
-    if (state.workingCopy)
-        node.details.append(Text::tr("artifacts at revision %1").arg(state.workingCopy->revision));
     if (node.state == ServerState::Running)
         node.functions = observedFunctions(plan, state, facts, node);
     return node;
@@ -372,15 +370,8 @@ ClusterDiagnosis diagnose(const ProductProfile &profile, const ClusterPlan &plan
     ClusterDiagnosis diagnosis{.nodes = {},
                                .services = state.services.value_or(QList<ServiceState>()),
                                .tables = state.tables};
-    const NodeState *committer = state.find(plan.deploymentSync.autoCommitNodeId);
-    for (qsizetype i = 0; i < states.size(); ++i) {
-        NodeDiagnosis &node = diagnosis.nodes.emplaceBack(
-            diagnoseNode(profile, plan, states[i], logs[i], logAssessments[i]));
-        // Only the working copy shows whether a logged conflict still exists.
-        if (states[i].workingCopy)
-            node.issues.removeIf([](const Issue &issue) { return issue.id == "sync.conflict"_L1; });
-        addHostIssues(findWorkingCopyIssues(plan, states[i], committer), node);
-    }
+    for (qsizetype i = 0; i < states.size(); ++i)
+        diagnosis.nodes.append(diagnoseNode(profile, plan, states[i], logs[i], logAssessments[i]));
     diagnosis.issues = findServiceIssues(diagnosis.services);
     if (canReindex(profile))
         addIndexGaps(diagnosis, plan, state);

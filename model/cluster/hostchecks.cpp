@@ -3,11 +3,7 @@
 #include "change/keypair.h"
 #include "profile/hostneeds.h"
 #include "profile/ports.h"
-#include "services/svn/svnurl.h"
-#include "support/oneline.h"
 #include "support/text.h"
-
-#include <QUrl>
 
 #include <algorithm>
 
@@ -144,25 +140,6 @@ void checkForManuallyEditedFiles(const NodeState &state, QList<Issue> &issues)
                                         "agrees with them")}});
 }
 
-/// Returns `text` in a form in which all spellings of a repository URL are equal.
-QUrl canonicalSvnUrl(const QString &text)
-{
-    QUrl url = QUrl(text).adjusted(QUrl::RemoveUserInfo);
-    url.setPath(u'/' + url.path().split(u'/', Qt::SkipEmptyParts).join(u'/'));
-    if (const ProbeResult<SvnTarget> target = parseSvnUrl(url.toString()))
-        url.setPort(target->port);
-    return url;
-}
-
-/// The synchronizer normally appends the tenant's folder to its URL (facts: subversion,
-/// repository).
-bool usesPlannedRepository(const WorkingCopy &copy, const ClusterPlan &plan)
-{
-    const QString url = plan.deploymentSync.url.trimmed();
-    return QList{canonicalSvnUrl(url), canonicalSvnUrl(url + u'/' + defaultTenantFolder())}
-        .contains(canonicalSvnUrl(copy.url));
-}
-
 } // namespace
 
 QList<Issue> findHostIssues(const ProductProfile &profile, const ClusterPlan &plan,
@@ -238,45 +215,6 @@ std::optional<ClusterIssue> findCrashIssue(const NodeState &state)
     issue.isPast = !hasEndedServer;
     issue.period = {time, time};
     return issue;
-}
-
-QList<Issue> findWorkingCopyIssues(const ClusterPlan &plan, const NodeState &node,
-                                   const NodeState *committer)
-{
-    constexpr qsizetype kMaxNamedConflicts = 5;
-    constexpr qint64 kMaxSecondsToSynchronize = 120;
-    if (!node.workingCopy)
-        return {};
-    const WorkingCopy &copy = *node.workingCopy;
-    if (!usesPlannedRepository(copy, plan))
-        return {{.id = u"sync.other-url"_s,
-                 .message = Text::tr("The synchronizer uses %1, the URL of its working copy, and "
-                                     "not that of the plan")
-                                .arg(copy.url),
-                 .fix = {Text::tr("If the repository has moved, stop the server and run svn "
-                                  "relocate in repository/deployment/server. Otherwise enter the "
-                                  "former URL in the plan again")}}};
-    if (!copy.conflictedPaths.isEmpty())
-        return {{.id = u"sync.conflict"_s,
-                 .message =
-                     Text::tr("The working copy has conflicts, so these paths get no updates: %1")
-                         .arg(joinNamesUpTo(copy.conflictedPaths, kMaxNamedConflicts)),
-                 .fix = {Text::tr("Stop the server, delete repository/deployment/server/.svn, and "
-                                  "start the server")}}};
-    if (committer == nullptr || !committer->workingCopy || !node.isRunning())
-        return {};
-    const WorkingCopy &newest = *committer->workingCopy;
-    if (newest.url != copy.url || copy.revision >= newest.lastChangeRevision ||
-        std::min(newest.lastChangeTime.secsTo(node.observedAt), node.serverUptimeSeconds) <
-            kMaxSecondsToSynchronize)
-        return {};
-    return {
-        {.id = u"sync.behind"_s,
-         .severity = Severity::Warning,
-         .message = Text::tr("The artifacts are at revision %1, but %2 has committed revision %3")
-                        .arg(QString::number(copy.revision), committer->node,
-                             QString::number(newest.lastChangeRevision)),
-         .fix = {Text::tr("Wait for the next commit, or restart this server")}}};
 }
 
 } // namespace das

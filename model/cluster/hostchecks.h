@@ -10,11 +10,6 @@ namespace das {
 QList<Issue> findHostIssues(const ProductProfile &profile, const ClusterPlan &plan,
                             const NodeState &state, ServerState serverState, const LogFacts &log);
 
-/// Returns the issues of the working copy of `node`: another URL than the plan's, conflicts, or an
-/// older revision than that of `committer`, the node that commits. `committer` may be null.
-QList<Issue> findWorkingCopyIssues(const ClusterPlan &plan, const NodeState &node,
-                                   const NodeState *committer);
-
 /// Returns the issue about the last crash of Java on an inspected node, if there was one. It is an
 /// error only if the server has not run since.
 std::optional<ClusterIssue> findCrashIssue(const NodeState &state);

@@ -191,8 +191,7 @@ QList<NodeState> NodeClient::queryNodeStates(const QStringList &nodes, const QSt
     for (const QString &name : nodes) {
         commands.append({name, QStringList{u"inspect"_s} + options});
         if (m_access.scope != HostScope::Files)
-            commands.last().arguments << u"--working-copy"_s << m_workingCopyByNode[name].version
-                                      << m_serverLogByNode[name].argumentsForNextRead();
+            commands.last().arguments << m_serverLogByNode[name].argumentsForNextRead();
     }
     const QList<NodeOutput> commandOutputs = run(commands);
     QList<NodeState> nodeStates;
@@ -349,19 +348,8 @@ NodeState NodeClient::parseStatusOutput(const QString &name, const NodeOutput &r
                                                             kUndoableDeploymentCount};
         m_serverLogByNode[name].read(lines);
         state.log = m_serverLogByNode[name].facts();
-        m_workingCopyByNode[name].update(lines);
-        state.workingCopy = m_workingCopyByNode[name].state;
     }
     return state;
-}
-
-void NodeClient::KnownWorkingCopy::update(const QList<KeyValueLine> &lines)
-{
-    const QString newVersion = valuesForKey(lines, "working_copy_version"_L1).value(0);
-    if (newVersion.isEmpty())
-        *this = {};
-    for (const QString &database : valuesForKey(lines, "working_copy"_L1))
-        *this = {newVersion, readWorkingCopy(QByteArray::fromBase64(database.toLatin1()))};
 }
 
 } // namespace das

@@ -105,14 +105,6 @@ public:
     QList<NodeOutput> runUncancellable(const QList<NodeCommandLine> &commands);
 
 private:
-    /// The working copy that a node has last sent. It sends the next one only after a change.
-    struct KnownWorkingCopy {
-        QString version = u"-"_s;
-        std::optional<WorkingCopy> state = {};
-
-        void update(const QList<KeyValueLine> &lines);
-    };
-
     QString installationFolder(const QString &name) const;
     QStringList commonArguments(const QString &name) const;
     HostCommand nodeScriptCommand(const NodeCommandLine &command);
@@ -132,7 +124,6 @@ private:
     QHash<QString, FolderOutlook> m_folderOutlookByNode;
     QHash<QString, ChangeSet> m_predictedStartScriptChangesByNode;
     QHash<QString, RemoteLog> m_serverLogByNode;
-    QHash<QString, KnownWorkingCopy> m_workingCopyByNode;
     ServiceObserver m_serviceObserver;
 };
 

@@ -66,11 +66,13 @@ add_library(das_services STATIC
     svn/svntunnel.cpp
     svn/svnurl.cpp
 )
-# libsvn_subr is linked without pkg-config, because its .pc file requires development packages that we do not need.
+add_library(das_svn INTERFACE IMPORTED)
+target_include_directories(das_svn INTERFACE ${SVN_INCLUDE_DIR})
+target_link_libraries(das_svn INTERFACE ${SVN_RA_LIBRARY} ${SVN_SUBR_LIBRARY} PkgConfig::APR-1 PkgConfig::APR-UTIL-1)
 target_link_libraries(das_services
     PUBLIC das_support das_plan das_profile das_pack das_change das_drawing das_bundle das_network
     PRIVATE das_rules das_options das_wire das_zookeeper
-            Qt6::Concurrent Qt6::Network PkgConfig::LIBMARIADB PkgConfig::LIBSVN_RA svn_subr-1)
+            Qt6::Concurrent Qt6::Network PkgConfig::LIBMARIADB das_svn)
 target_precompile_headers(das_services PRIVATE
     <QByteArray> <QCoreApplication> <QHash> <QList> <QString> <QStringList> <algorithm> <functional> <memory> <optional>)
 

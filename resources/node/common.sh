@@ -11,7 +11,7 @@ replaced_run seen_backup deployment undo_target start_goal index_id awaited_memb
 home backups server_home log_file owner account become is_run_by_root is_missing file_table manages_hosts stopped_server
 is_files_only input_size first_synchronization units unit own_unit
 cluster_id operation stores_plan copied_index_id former_index_ids releases_shards kept_secrets loss_texts trace_texts
-removes_folder known_working_copy closes_event_ports reports_message_keys'
+removes_folder closes_event_ports reports_message_keys'
 
 trap '' PIPE # The reader of the output can disappear at any time.
 

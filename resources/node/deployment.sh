@@ -64,7 +64,6 @@ read_deployment_value() { # OPTION VALUE
     --log-texts) log_texts=$2 ;;
     --loss-texts) loss_texts=$2 ;;
     --trace-texts) trace_texts=$2 ;;
-    --working-copy) known_working_copy=$2 ;;
     --operation) operation=$2 ;;
     --record) records=$records$2$newline ;;
     *) return 1 ;;

@@ -10,7 +10,6 @@ max_log_bytes=2147483648
 max_fact_lines=50000
 lines_per_trace=100
 max_trace_lines=2000
-max_working_copy_bytes=16777216
 
 # Prints "INODE SIZE TIME PATH" for the log and then for its rotated files, newest first (facts: logs, file).
 list_logs() {
@@ -181,17 +180,6 @@ find_deleted_log() { # PROCESS
     [ -z "$descriptor" ] || { log_file=/proc/$1/fd/$descriptor && report log_is_deleted yes; }
 }
 
-# Prints the database of the synchronizer's working copy, because few hosts have a program that can read it. It is left out if it has
-# not changed since --working-copy, or while the server writes to it.
-print_working_copy() {
-    set -- "$server_home/$artifact_path/.svn/wc.db"
-    is_included report_artifact_state && [ -f "$1" ] && version=$(stat -L -c '%s %y' -- "$1") || return 0
-    report working_copy_version "$version"
-    [ "$version" != "$known_working_copy" ] && [ "${version%% *}" -le "$max_working_copy_bytes" ] && [ ! -s "$1-journal" ] || return 0
-    printf 'working_copy=' && base64 <"$1" | tr -d '\n'
-    echo
-}
-
 print_observations() {
     now=$(date +%s)
     print_disk_use
@@ -210,7 +198,6 @@ print_observations() {
     if [ -d "$server_home/$artifact_path/jaggeryapps/portal" ]; then report portal yes; fi
     print_heap_dump
     print_last_crash
-    print_working_copy
     report log_path "$log_file"
     print_unread_log
 }

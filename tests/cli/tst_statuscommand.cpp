@@ -8,7 +8,6 @@
 #include "support/clirun.h"
 #include "support/fileio.h"
 #include "support/logcluster.h"
-#include "support/serverprocess.h"
 #include "support/standinserver.h"
 #include "support/standinservices.h"
 #include "support/testmain.h"
@@ -203,36 +202,6 @@ private slots:
         const auto script = std::ranges::find(errors, u"A"_s, &LoggedError::signature);
         QVERIFY(script != errors.end() && script->cause != nullptr);
         QCOMPARE(script->cause->id, u"database.unreachable"_s);
-    }
-
-    void working_copy_has_its_url_revision_and_conflicts()
-    {
-        DAS_NEEDS_PROGRAM("svn");
-        const QString url = u"file://"_s + m_folder->filePath(u"svn/-1234"_s);
-        const QString copy = pathInInstallation(u"repository/deployment/server"_s);
-        const auto svn = [this](const QStringList &arguments) {
-            test::runProgram(u"svn"_s,
-                             QStringList{u"--config-dir"_s, m_folder->filePath(u"settings"_s)} +
-                                 arguments);
-        };
-        test::runProgram(u"svnadmin"_s, {u"create"_s, m_folder->filePath(u"svn"_s)});
-        svn({u"mkdir"_s, u"-mFirst"_s, url});
-        svn({u"checkout"_s, url, copy});
-        QVERIFY(createMonitor()->refresh().nodes[0].hasIssue("sync.other-url"_L1));
-
-        m_plan.deploymentSync.url = url.chopped(5);
-        const auto monitor = createMonitor();
-        for (int i = 0; i < 2; ++i) // The second refresh does not transfer the working copy again.
-            QVERIFY(monitor->refresh().nodes[0].details.contains(u"artifacts at revision 1"_s));
-        QVERIFY(monitor->refresh().isWorking());
-
-        svn({u"mkdir"_s, u"-mSecond"_s, url + u"/carbonapps"_s});
-        appendToFile(copy + u"/carbonapps/own.car"_s, "An application");
-        svn({u"update"_s, copy});
-        QVERIFY(monitor->refresh().nodes[0].hasIssue("sync.conflict"_L1));
-        QCOMPARE(monitor->state().nodes[0].workingCopy->conflictedPaths,
-                 QStringList{u"carbonapps"_s});
-        QVERIFY(!readWorkingCopy("This is not a database."));
     }
 
     void killed_server_is_stopped_although_its_log_is_healthy()

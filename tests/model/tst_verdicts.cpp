@@ -499,18 +499,6 @@ private slots:
         QCOMPARE(causeNames(cluster.diagnose(state)), u"error server.memory +member.down"_s);
     }
 
-    void working_copy_is_behind_only_after_it_has_had_time()
-    {
-        ObservedCluster cluster;
-        ClusterState state = cluster.state();
-        const QString url = cluster.plan.deploymentSync.url + u"/-1234"_s;
-        state.nodes[0].workingCopy = {url, 7, 7, state.nodes[1].observedAt};
-        state.nodes[1].workingCopy = {url, 6, 6};
-        QCOMPARE(causeNames(cluster.diagnose(state)), QString());
-        state.nodes[1].observedAt = state.nodes[1].observedAt.addSecs(600);
-        QCOMPARE(causeNames(cluster.diagnose(state)), u"warning sync.behind"_s);
-    }
-
     void start_and_deployment_restart_a_server_whose_start_has_failed()
     {
         ObservedCluster cluster;

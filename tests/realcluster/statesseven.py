@@ -3,7 +3,7 @@ import time
 
 from checks import expect, expect_eventually, report, wait_for
 from faults import dropped_packets, lasting_at_least
-from hosts import SERVER_USER, run
+from hosts import SERVER_USER
 from pack import ARTIFACT_FOLDER
 from seven import SevenNodes
 from states import ClusterStates, is_down, is_healthy, probe
@@ -13,7 +13,7 @@ ZOOKEEPER_OUTAGE_SECONDS = 35
 
 
 class SevenStates(ClusterStates, SevenNodes):
-    STEPS = ('deploy_and_store_events', 'hide_hbase', 'change_subversion_url', 'kill_subversion', 'kill_region_server', 'freeze_region_server',
+    STEPS = ('deploy_and_store_events', 'hide_hbase', 'kill_subversion', 'kill_region_server', 'freeze_region_server',
              'kill_hbase_master', 'enter_safe_mode', 'kill_name_node', 'kill_data_node', 'kill_zookeeper', 'stop_database', 'restart_one_by_one',
              'pause_active_receiver')
 
@@ -29,17 +29,6 @@ class SevenStates(ClusterStates, SevenNodes):
         with dropped_packets(output=f'ip daddr {self.hbase.host.address}'):
             self.expect_status('services that only this computer cannot reach are not down',
                                lambda status: status.exit_code == 0 and not status.services_in_state('down'))
-
-    def change_subversion_url(self):
-        """The plan names a copy of the folder that the nodes have checked out."""
-        folder = f'{self.subversion.repository.as_uri()}/das'
-        run('svn', 'copy', '--message', 'Copy the artifacts', folder, f'{folder}-copy')
-        self.plan['deploymentSync']['url'] = f'{self.subversion.url}-copy'
-        self.save_plan()
-        self.expect_status('the working copies have another URL than the plan', lambda status: status.severities('sync.other-url'))
-        self.plan['deploymentSync']['url'] = self.subversion.url
-        self.save_plan()
-        self.expect_status('the URLs agree again', lambda status: is_healthy(status) and not status.severities('sync.other-url'))
 
     def kill_subversion(self):
         """Adds an artifact during the outage, because the servers contact Subversion only after a change."""
