@@ -3,17 +3,22 @@
 #include <QList>
 #include <QRegularExpression>
 
-#include <string_view>
-
 namespace das {
 
 namespace {
 
 /// A regular expression that matches the end of a setting's name if the setting holds a secret: a
-/// password, an Amazon or Hadoop key, the Hazelcast licence key or the OpenID key.
+/// password, a key of Amazon, Azure or Hadoop, the Hazelcast licence key or the OpenID key. The
+/// name may have a suffix, as in "password1" and "PASSWORD_PROD".
 const QString kSecretNamePattern =
-    u"(?:(?<!salted)password|passwd|passphrase|pass|pwd|secret|token|credentials?|"
-    "(?:secret|secret[._-]?access|api|license|associationserver)[._-]?key)"_s;
+    uR"((?:(?:(?<!salted)password|passwd|passphrase|pass|pwd?|(?<![a-z])pin|secret|token|)"
+    uR"(credentials?|(?:(?:secret|account)(?:[._-]?access)?|api|license|associationserver|)"
+    uR"(encryption|symmetric)[._-]?key)(?:[._-]?(?:old|new|prod|test|db|\d+))?|)"
+    uR"(azure\.(?:account\.key|sas)\.[\w.-]+|zookeeper\.auth))"_s;
+
+/// A regular expression for the words with which a comment introduces a password.
+const QString kPasswordWordPattern =
+    uR"(\b(?:passwor[dt]|passwd|passphrase|pwd?|kennwort|senha|contrase\S{1,2}a)\b)"_s;
 
 /// The publicly known default passwords that ship in the product packs.
 const QStringList kDefaultPasswords{u"admin"_s,  u"wso2carbon"_s, u"password"_s, u"axis2"_s,
@@ -21,22 +26,12 @@ const QStringList kDefaultPasswords{u"admin"_s,  u"wso2carbon"_s, u"password"_s,
 
 /// Returns false if the text cannot contain a secret. This quick test lets most long texts skip
 /// the regular expressions.
-bool mayHoldSecret(QStringView text)
+bool mayHoldSecret(const QString &text)
 {
-    constexpr auto trigramCode = [](std::string_view letters) {
-        return quint32(letters[0] << 16 | letters[1] << 8 | letters[2]);
-    };
-    quint32 lastThreeCharacters = 0; // The last three characters, in lower case.
-    for (const QChar c : text) {
-        lastThreeCharacters = (lastThreeCharacters << 8 | (c.cell() | 0x20)) & 0xffffff;
-        if (lastThreeCharacters == trigramCode("pas") ||
-            lastThreeCharacters == trigramCode("pwd") ||
-            lastThreeCharacters == trigramCode("sec") ||
-            lastThreeCharacters == trigramCode("tok") ||
-            lastThreeCharacters == trigramCode("key") || lastThreeCharacters == trigramCode("cre"))
-            return true;
-    }
-    return text.contains(u'@') || text.contains("=["_L1);
+    static const QRegularExpression hint(
+        uR"(pas|pw|pin|sec|tok|key|cred|azure|auth|identified|kennwort|senha|contrase|@|=\[| --?[pu])"_s,
+        QRegularExpression::CaseInsensitiveOption);
+    return text.contains(hint);
 }
 
 /// Returns one regular expression for each syntax in which a secret can be written. The capture
@@ -51,25 +46,44 @@ QStringList secretRegexStrings()
     const QString namedPropertyTagPattern =
         uR"(<[\w:.-]+(?=\s[^<>]*(?:name|key|id)\s*=\s*["'](?<name>[^"'<>]*)"_s +
         kSecretNamePattern + uR"()["']))"_s;
+    const QString nameElementPattern =
+        u"<name>\\s*"_s + secretNameCapturePattern + u"\\s*</name>"_s;
+    const QString shellWordPattern = uR"((?<value>'[^'\r\n]*'|\\?"[^"\r\n]*"|[^\s"'<>]+))"_s;
     return {
         // Matches element text: <SvnPassword>value</SvnPassword>, with or without attributes.
         u"<(?:!--)?"_s + secretNameCapturePattern +
-            uR"((?:\s[^<>]*)?(?<!/)>(?<value><!\[CDATA\[.*?(?:\]\]>|\z)|)"_s + elementTextPattern +
-            u')',
+            uR"((?:\s[^<>]*)?(?<!/)>(?:\s*<!--[^<>]*-->)?)"
+            uR"((?<value>\s*<!\[CDATA\[.*?(?:\]\]>|\z)|)"_s +
+            elementTextPattern + u')',
+        // Matches a property of Hadoop in either order: <name>a.secret</name><value>value</value>
+        nameElementPattern +
+            uR"(\s*(?:<description>[^<]*</description>\s*)?<value>(?<value>[^<]+))"_s,
+        uR"(<value>(?<value>[^<]+)</value>\s*)"_s + nameElementPattern,
+        // Matches a member of a JSON object: "password": "value"
+        u'"' + secretNameCapturePattern + uR"re("\s*:\s*"(?<value>(?:[^"\\\r\n]|\\.)+))re"_s,
         // Matches the text of a named property: <Property name="password">value</Property>
         namedPropertyTagPattern + uR"([^<>]*(?<!/)>(?<value>)"_s + elementTextPattern + u')',
         // Matches a value attribute: <property name="password" value="value"/>
         namedPropertyTagPattern + uR"([^<>]*?\bvalue)"_s + quotedValuePattern,
         // Matches a password attribute: keystorePass="value" or password='value'
         uR"(\b)"_s + secretNameCapturePattern + quotedValuePattern,
-        // Matches a parameter: jdbc:...?user=x&password=value or <properties>password=value
-        u"[?&;>(,]"_s + secretNameCapturePattern + uR"(=(?<value>[^&;<>"'\s]+))"_s,
-        // Matches the password in a URL: http://user:value@host
-        uR"(://[^\s/:@"'<>]*:(?<value>[^\s/"'<>]+)@)"_s,
+        // Matches a parameter or a shell variable: jdbc:...?user=x&password=value, ${PW:=value}
+        uR"((?<![\w:.-])(?!-D))"_s + secretNameCapturePattern +
+            uR"(:?=(?!\S+\.xml//|\[)(?<value>\{[^}<]*\}|[^&;<>"'\s]+))"_s,
+        // Matches the password in a URL, but not a port before a path: http://user:value@host
+        uR"(://[^\s/:@"'<>\[]*:(?!\d+(?:,[^/@]*)?/)(?<value>[^\s"'<>]+)@)"_s,
         // Matches the password in an Oracle JDBC URL: jdbc:oracle:thin:user/value@host
-        uR"(jdbc:oracle:\w+:[^\s/@"'<>]+/(?<value>[^\s"'<>@]+)@)"_s,
+        uR"(jdbc:oracle:\w+:[^\s/@"'<>]+/(?<value>"[^"<]*"|[^\s"'<>]+)@)"_s,
         // Matches a Java system property: -Djavax.net.ssl.keystorePassword=value
-        u"-D"_s + secretNameCapturePattern + uR"(=(?<value>[^\s"'<>]+))"_s,
+        u"-D"_s + secretNameCapturePattern + uR"(=(?!["']))"_s + shellWordPattern,
+        // Matches the password options of common programs in a script: mysql -pvalue
+        uR"((?<name>-(?:store|key)pass|sshpass -p)[ \t]+)"_s + shellWordPattern,
+        uR"(\b(?<name>mysql)[ \t][^\r\n;&|]*?(?<=\s)(?-i)-p)"_s + shellWordPattern,
+        uR"(\b(?<name>curl)[ \t][^\r\n;&|]*?(?<=\s)(?:-u|--user)[ \t]+[^\s:]+:)"_s +
+            shellWordPattern,
+        // Matches an SQL statement or an HTTP header: IDENTIFIED BY value
+        uR"(\b(?<name>identified by|set password(?= ')|authorization: *\w+|x-api-key:) *)"_s +
+            shellWordPattern,
         // Matches an assignment in a properties file or script: some.password = value
         uR"(^[ \t#!]*(?:export[ \t]+)?)"_s + secretNameCapturePattern +
             uR"([ \t]*[=:][ \t]*(?!\S+\.xml//)(?<value>[^\s"'<][^\r\n]*))"_s,
@@ -80,8 +94,11 @@ QStringList secretRegexStrings()
         uR"(^[ \t#!]*(?<name>[\w.-]+)[ \t]*[=:][ \t]*\[(?<value>[^\s"'\]][^\r\n]*)\]\s*?$)"_s,
         // Matches prose in an XML comment: <!-- the old password was value -->. Any following word
         // could be the password, so the rest of the comment is masked.
-        uR"(<!--[^<>]*?\b(?:password|passwd|passphrase|pwd)\b\s*(?<value>[^\s<>][^<>]*?))"
-        uR"((?=\s*(?:--+>|<|\z)))"_s,
+        uR"(<!--[^<>]*?)"_s + kPasswordWordPattern +
+            uR"(\s*(?<value>[^\s<>][^<>]*?)(?=\s*(?:--+>|<|\z)))"_s,
+        // Matches a note in the comment of a script: # the old password: value
+        uR"(^[ \t]*#[^\r\n]*?)"_s + kPasswordWordPattern +
+            uR"([ \t]*:[ \t]*(?<value>\S[^\r\n]*))"_s,
     };
 }
 
@@ -124,22 +141,25 @@ QString withPasswordsMasked(const QString &text)
 
 QString withPasswordsMasked(QStringView text, qsizetype begin, qsizetype end)
 {
-    // `begin` may lie inside a password that spans several lines. Start masking at the preceding
-    // XML tag, because the tag's name is what identifies the text as a password.
-    qsizetype precedingTagOffset = begin;
-    do
-        precedingTagOffset =
-            precedingTagOffset > 0 ? text.lastIndexOf(u'<', precedingTagOffset - 1) : -1;
-    while (precedingTagOffset > 0 && text.sliced(precedingTagOffset).startsWith("<![CDATA["_L1));
-    const qsizetype maskingStartOffset = precedingTagOffset < 0 ? begin : precedingTagOffset;
-    const QString maskedText =
-        withPasswordsMasked(text.sliced(maskingStartOffset, end - maskingStartOffset).toString());
-    qsizetype beginInMaskedText = 0;
-    for (auto lineBreakCount =
-             text.sliced(maskingStartOffset, begin - maskingStartOffset).count(u'\n');
-         lineBreakCount > 0; --lineBreakCount)
-        beginInMaskedText = maskedText.indexOf(u'\n', beginInMaskedText) + 1;
-    return maskedText.sliced(beginInMaskedText);
+    // The name that identifies a text as a password can lie outside the range, and a password can
+    // span several lines. The previous line and the tags on both sides of the range are therefore
+    // masked with it.
+    constexpr int kSurroundingTagCount = 6;
+    qsizetype from = begin > 0 ? text.first(begin - 1).lastIndexOf(u'\n') + 1 : 0;
+    qsizetype to = end;
+    for (int i = 0; i < kSurroundingTagCount; ++i) {
+        if (const qsizetype tag = text.first(from).lastIndexOf(u'<'); tag >= 0)
+            from = tag;
+        if (const qsizetype tagEnd = text.indexOf(u'>', to); tagEnd >= 0)
+            to = tagEnd + 1;
+    }
+    const qsizetype firstLine = text.sliced(from, begin - from).count(u'\n');
+    const QStringView range = text.sliced(begin, end - begin);
+    const bool endsWithLineBreak = range.endsWith(u'\n');
+    const QStringList lines = withPasswordsMasked(text.sliced(from, to - from).toString())
+                                  .split(u'\n')
+                                  .mid(firstLine, range.count(u'\n') + (endsWithLineBreak ? 0 : 1));
+    return lines.join(u'\n') + (endsWithLineBreak ? u"\n"_s : QString());
 }
 
 QStringList secretNamesIn(const QByteArray &fileContents)

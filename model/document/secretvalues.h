@@ -17,8 +17,8 @@ inline const QString kMaskedPassword = u"********"_s;
 /// secrets in comments and URLs. Line breaks are preserved, so line numbers stay valid.
 QString withPasswordsMasked(const QString &text);
 
-/// Returns the range [begin, end) of `text` with its secrets masked. `begin` must be the start of a
-/// line, which may lie inside a multi-line password.
+/// Returns the range [begin, end) of `text` with its secrets masked. The range must consist of
+/// whole lines, and may begin inside a multi-line password.
 QString withPasswordsMasked(QStringView text, qsizetype begin, qsizetype end);
 
 /// Returns the names of the secrets in the file contents, using "URL" for a password inside a URL.

@@ -192,16 +192,18 @@ struct UrlTemplate {
 /// and the database name is empty.
 std::optional<UrlTemplate> readUrlTemplate(const QString &url);
 
-/// Returns `url` without the password in "user:password@" and without any password parameters.
+/// Returns `url` without the password in "user:password@" or in Oracle's "user/password@", and
+/// without the parameters that isPasswordOption() recognizes.
 QString withoutUrlPassword(const QString &url);
-/// Copies keystore password parameters, such as "trustStorePassword=...", from `previousUrl` to the
-/// JDBC `url`, and returns the result. A URL that is generated from the plan has no passwords, so a
-/// node would otherwise lose them.
+/// Copies keystore passwords and tokens, such as "trustStorePassword=...", from `previousUrl` to
+/// the JDBC `url`, and returns the result. A URL that is generated from the plan has no passwords,
+/// so a node would otherwise lose them.
 ///
 /// Returns `url` unchanged if it cannot be parsed or has no URL parameters, or if the two URLs are
 /// for different server types.
 QString withKeystorePasswordsCopied(QString url, const QString &previousUrl);
-/// Returns true if the name of the URL parameter `option` ("key=value") contains "password".
+/// Returns true if the name of the URL parameter `option` ("key=value") indicates a secret, as
+/// "sslpassword" and "accessToken" do.
 bool isPasswordOption(const QString &option);
 /// Returns `name` quoted and escaped as an SQL identifier for the server type.
 QString quotedIdentifier(const DatabaseType &type, const QString &name);

@@ -9,6 +9,9 @@ namespace das {
 
 namespace {
 
+/// A regular expression for the name of a URL parameter whose value is a secret.
+const QString kSecretParameterName = uR"([\w.-]*(?:password[\w.-]*|passwd|pwd|secret|token) *)"_s;
+
 /// Returns the connection's hosts in URL syntax, such as "db1:3306,db2:3307".
 QString formatHostList(const DatabaseConnection &connection)
 {
@@ -283,24 +286,27 @@ std::optional<UrlTemplate> readUrlTemplate(const QString &url)
 
 QString withoutUrlPassword(const QString &url)
 {
-    static const QRegularExpression credentialsBeforeHostPattern(u"(?<=://)([^/@:]*):[^/]*@"_s);
-    static const QRegularExpression parameterPattern(
-        u"(?<=[?&;])[^?&;=]*password[^?&;=]*=[^&;]*[&;]?"_s,
+    // A number after the colon is a port if a path or a parameter follows it.
+    static const QRegularExpression passwordBeforeHost(
+        uR"(://[^/@:\[]*\K:(?!\d+(?:,[^/@]*)?/|\d+;\w+=)(?:[^/]*|[^?;]*)@|)"
+        uR"(\Ajdbc:oracle:\w+:[^/@]*\K/.*@)"_s);
+    // DB2 starts its parameters with a colon, and SQL Server quotes a value with braces.
+    static const QRegularExpression parameter(uR"((?<=[?&;:]) *)"_s + kSecretParameterName +
+                                                  uR"(=(?:\{(?:[^}]|\}\})*\}|[^&;])*[&;]?)"_s,
+                                              QRegularExpression::CaseInsensitiveOption);
+    // MySQL's host lists have the forms (host=a)(password=b) and (host=a,password=b).
+    static const QRegularExpression hostProperty(
+        uR"(\(%1=[^(),]*\)|(?<=\()%1=[^(),]*,|,%1=[^(),]*(?=[,)]))"_s.arg(kSecretParameterName),
         QRegularExpression::CaseInsensitiveOption);
-    static const QRegularExpression trailingSeparator(u"[?&;]\\z"_s);
-    const QString urlWithoutUserInfoPassword =
-        QString(url).replace(credentialsBeforeHostPattern, u"\\1@"_s);
-    return parameterPattern.match(urlWithoutUserInfoPassword).hasMatch()
-               ? QString(urlWithoutUserInfoPassword)
-                     .remove(parameterPattern)
-                     .remove(trailingSeparator)
-               : urlWithoutUserInfoPassword;
+    static const QRegularExpression trailingSeparator(u"[?&;:]\\z"_s);
+    QString result = QString(url).replace(passwordBeforeHost, u"@"_s).remove(hostProperty);
+    return result.contains(parameter) ? result.remove(parameter).remove(trailingSeparator) : result;
 }
 
 QString withKeystorePasswordsCopied(QString url, const QString &previousUrl)
 {
     static const QRegularExpression parameterPattern(
-        u"(?<=[?&;])[^?&;=]*(store|ssl|key)password=[^&;]*"_s,
+        u"(?<=[?&;])[^?&;=]*((store|ssl|key)password|secret|token)=[^&;]*"_s,
         QRegularExpression::CaseInsensitiveOption);
     const std::optional<DatabaseUrl> urlComponents = readJdbcUrl(url);
     if (!urlComponents || urlComponents->options.isEmpty() ||
@@ -323,7 +329,9 @@ bool isEmbeddedUrl(const QString &url)
 
 bool isPasswordOption(const QString &option)
 {
-    return option.section(u'=', 0, 0).contains("password"_L1, Qt::CaseInsensitive);
+    static const QRegularExpression name(QRegularExpression::anchoredPattern(kSecretParameterName),
+                                         QRegularExpression::CaseInsensitiveOption);
+    return option.section(u'=', 0, 0).trimmed().contains(name);
 }
 
 } // namespace das

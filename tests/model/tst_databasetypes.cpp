@@ -46,6 +46,35 @@ class TestDatabaseTypes : public QObject {
     Q_OBJECT
 
 private slots:
+    void url_loses_its_secrets_and_nothing_else_data()
+    {
+        QTest::addColumn<QString>("url");
+        QTest::addColumn<QString>("expected");
+        const auto addRow = [](const char *url, const char *expected = nullptr) {
+            QTest::newRow(url) << QString::fromLatin1(url)
+                               << QString::fromLatin1(expected != nullptr ? expected : url);
+        };
+        addRow("https://das:a/b@c@svn/repo", "https://das@svn/repo");
+        addRow("jdbc:mysql://db/a?password1=x&useSSL=false&pwd=y",
+               "jdbc:mysql://db/a?useSSL=false");
+        addRow("jdbc:mysql://(host=db,password=x)/a", "jdbc:mysql://(host=db)/a");
+        addRow("jdbc:mysql://address=(host=db)(password=x)/a", "jdbc:mysql://address=(host=db)/a");
+        addRow("jdbc:sqlserver://db;password={a;b}}c};accessToken=x;a=b",
+               "jdbc:sqlserver://db;a=b");
+        addRow("jdbc:db2://db:50000/a:password=x;", "jdbc:db2://db:50000/a");
+        addRow("jdbc:oracle:thin:das/\"a b\"@//db:1521/a", "jdbc:oracle:thin:das@//db:1521/a");
+        addRow("jdbc:oracle:thin:@//db:1521/a");
+        addRow("jdbc:sqlserver://db:1433;user=das@db");
+        addRow("jdbc:mysql://db/a?user=das@db");
+        addRow("jdbc:mysql://a:3306,b:3306/a?user=das@db");
+        addRow("jdbc:postgresql://[::1]:5432/a?user=das@db");
+    }
+    void url_loses_its_secrets_and_nothing_else()
+    {
+        QFETCH(QString, url);
+        QTEST(withoutUrlPassword(url), "expected");
+    }
+
     void jdbc_urls_have_the_format_of_each_driver_data()
     {
         QTest::addColumn<QString>("type");

@@ -134,6 +134,63 @@ private slots:
         QCOMPARE(diff.addedLineCount, 1);
     }
 
+    void secret_beside_a_change_is_not_shown_data()
+    {
+        QTest::addColumn<QByteArray>("text");
+        for (const char *text :
+             {"<a:password b='c'>\r\n Qq\r\n Zz </a:password>",
+              "<password>\n <![CDATA[Qq<Zz]]></password>",
+              "<password><!-- of production -->Qq</password>",
+              "<passwordOld>Qq</passwordOld><!-- <password_prod>Zz</password_prod> -->",
+              "<Pin>Qq</Pin><SymmetricKey>Zz</SymmetricKey>",
+              "<Property name=\"BindPW\">Qq</Property>",
+              "<parameter name=\"KUBERNETES_API_SERVER_TOKEN\">Qq</parameter>",
+              "<Connector keyPass=\"Qq\" requiredSecret=\"Zz\"/>",
+              "<name>fs.s3n.awsSecretAccessKey</name>\n<description>a\nb</description>\n<value>Qq</"
+              "value>",
+              "<value>Qq</value>\n\n\n<name>fs.s3a.secret.key</name>",
+              "<name>fs.azure.account.key.das.blob.core.windows.net</name><value>Qq</value>",
+              "<name>hbase.zookeeper.auth</name><value>digest:das:Qq</value>",
+              "<!-- Kennwort: Qq --><!-- senha: Zz -->",
+              "<a>ssl.trustStorePassword=Qq;b=c;\n password=Zz</a>",
+              "<url>jdbc:sqlserver://db;accessToken=Qq;password={a;Zz}</url>",
+              "<url>jdbc:db2://db:50000/a:password=Qq;</url>",
+              "<url>jdbc:mysql://(host=db,password=Qq)/a?password1=Zz</url>",
+              "<url>jdbc:mysql://das:a/Qq@Zz@db/das</url>",
+              "<url>jdbc:oracle:thin:das/\"a Qq\"@db:1521/das</url>",
+              "<url>jdbc:h2:a;INIT=SET PASSWORD 'Qq'</url>",
+              "<initSQL>SET ROLE das IDENTIFIED BY Qq</initSQL>",
+              "<property key=\"headers\">Authorization: Bearer Qq</property>",
+              "<property key=\"headers\">X-Api-Key:Qq</property>",
+              "{\"oauth\": {\"password\": \"Qq\\\"Zz\"}}",
+              "spark.executorEnv.AWS_SECRET_ACCESS_KEY Qq",
+              "spark.executor.extraJavaOptions -Ddb.pw=Qq -Dpassword.db=Zz",
+              "A=\"-Da.keyStorePassword=\\\"Qq\\\"\"",
+              "export A=1 PASSWORD_PROD=Qq && ENCRYPTION_KEY='Zz'",
+              ": ${DB_PASSWORD:=Qq}",
+              "# the old password: Qq",
+              "keytool -storepass Qq -file a; sshpass -p Zz scp a b:",
+              "until mysql -h db -P3306 -p'Qq Zz' -e 'SELECT 1'; do :; done",
+              "curl -s -u a:\"Qq\" b"})
+            QTest::newRow(QByteArray(text).simplified().constData()) << QByteArray(text);
+    }
+    /// The context of a diff can begin and end anywhere, so each distance from the change is tried.
+    void secret_beside_a_change_is_not_shown()
+    {
+        QFETCH(QByteArray, text);
+        for (int distance = 0; distance < 3; ++distance) {
+            const QByteArray gap(distance + 1, '\n');
+            for (const FileChange &change :
+                 {makeFileChange("a" + gap + text + '\n', "b" + gap + text + '\n'),
+                  makeFileChange(text + gap + "a\n", text + gap + "b\n")}) {
+                const QString diff =
+                    unifiedDiff(u"n"_s, change, PasswordVisibility::Masked).unified;
+                QVERIFY2(diff.contains("\n-a\n+b\n"_L1), qPrintable(diff));
+                QVERIFY2(!diff.contains("Qq"_L1) && !diff.contains("Zz"_L1), qPrintable(diff));
+            }
+        }
+    }
+
     void passwords_are_shown_on_request()
     {
         const FileDiff diff = unifiedDiff(
