@@ -24,7 +24,6 @@ add_library(das_cli STATIC
     cli/sandboxcommand.cpp
     cli/secretsource.cpp
     cli/statusevent.cpp
-    cli/snapshotcommand.cpp
     cli/signin.cpp
     cli/statuscommand.cpp
     cli/statusreport.cpp

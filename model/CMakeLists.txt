@@ -96,6 +96,7 @@ target_link_libraries(das_profile PUBLIC das_support das_plan das_document PRIVA
 das_add_model_library(pack
     applications.cpp
     home.cpp
+    homeinmemory.cpp
     jardownloads.cpp
     jars.cpp
     keystore.cpp
@@ -108,7 +109,6 @@ das_add_model_library(pack
     packproduct.cpp
     packsource.cpp
     partialhome.cpp
-    snapshot.cpp
     unpack.cpp
     vaultinspection.cpp
     ziparchive.cpp
@@ -134,7 +134,6 @@ das_add_model_library(change
     computechanges.cpp
     fileeditor.cpp
     fileedits.cpp
-    keptsnapshots.cpp
     keypair.cpp
     leftbehind.cpp
     linediff.cpp
@@ -204,10 +203,10 @@ das_add_model_library(bundle
     nodebundles.cpp
     nodescript.cpp
     readiness.cpp
+    readscript.cpp
     rootfiles.cpp
     runbook.cpp
     samplepackzip.cpp
-    snapshotscript.cpp
     stagedfolder.cpp
     starthere.cpp
     wholepack.cpp

@@ -5290,18 +5290,6 @@
         <translation>يسجّل الدخول إلى الأعضاء الآخرين دون سؤال</translation>
     </message>
     <message>
-        <source>Prints a script that takes a snapshot on a node</source>
-        <translation>يطبع برنامجًا نصيًا يأخذ لقطة على عقدة</translation>
-    </message>
-    <message>
-        <source>A snapshot contains the configuration without passwords. `das-setup import` reads it.</source>
-        <translation>تحتوي اللقطة على التكوين دون كلمات المرور. يقرؤها `das-setup import`.</translation>
-    </message>
-    <message>
-        <source>%1 takes the settings of %2, whose files are not on this computer; deploy over SSH, or enter a snapshot of %2</source>
-        <translation>تأخذ %1 إعدادات %2 التي ليست ملفاتها على هذا الحاسوب؛ انشر عبر SSH، أو أدخل لقطة من %2</translation>
-    </message>
-    <message>
         <source>As on %1</source>
         <translation>كما في %1</translation>
     </message>
@@ -5320,14 +5308,6 @@
     <message>
         <source>Deploy the plan to start it</source>
         <translation>انشر الخطة لتشغيلها</translation>
-    </message>
-    <message>
-        <source>the snapshot is incomplete or was edited; create it again</source>
-        <translation>اللقطة غير مكتملة أو عُدّلت؛ أنشئها من جديد</translation>
-    </message>
-    <message>
-        <source>contains several servers; give snapshot.sh the folder of one</source>
-        <translation>يحتوي على عدة خوادم؛ مرّر إلى snapshot.sh مجلد أحدها</translation>
     </message>
     <message>
         <source>%1 has lost its configuration; choose the node whose settings it takes (&quot;like&quot;)</source>
@@ -5380,10 +5360,6 @@
     <message>
         <source>restarts together with all others, because the database password changes</source>
         <translation>يعاد تشغيلها مع كل العقد الأخرى، لأن كلمة مرور قاعدة البيانات تتغير</translation>
-    </message>
-    <message>
-        <source>%1 is on another host, %2; deploy over SSH, or create bundles</source>
-        <translation>%1 على مضيف آخر، %2؛ انشر عبر SSH، أو أنشئ رزمًا</translation>
     </message>
     <message>
         <source>Enter a heap size such as 4g or 2048m</source>
@@ -5738,10 +5714,6 @@
         <translation>يحتفظ سجل الموارد المحلي بنقطة التركيب.</translation>
     </message>
     <message>
-        <source>Use the original pack. For installed nodes, import their snapshots</source>
-        <translation>استخدم الحزمة الأصلية. أما العقد المثبتة فاستورد لقطاتها</translation>
-    </message>
-    <message>
         <source>A certificate has expired</source>
         <translation>انتهت صلاحية شهادة</translation>
     </message>
@@ -6016,14 +5988,6 @@
         <translation>المستخدم الذي يملك مجلدات التثبيت ويشغّل الخوادم. يتطلب sudo. الافتراضي: مالك كل مجلد، ويجب أن يكون هو مستخدم SSH ما لم يكن الأخير root</translation>
     </message>
     <message>
-        <source>not all nodes returned a snapshot</source>
-        <translation>لم تُرجع بعض العقد لقطة</translation>
-    </message>
-    <message>
-        <source>The snapshots of the plan were not updated (%1). Import the cluster again to update them.</source>
-        <translation>لم تُحدَّث لقطات الخطة (%1). استورد العنقود مرة أخرى لتحديثها.</translation>
-    </message>
-    <message>
         <source>%1 needs %2 as a link to its installation folder</source>
         <translation>تحتاج %1 إلى %2 رابطًا إلى مجلد تثبيتها</translation>
     </message>
@@ -6082,14 +6046,6 @@
     <message>
         <source>--timeout: %1 is not valid; enter more than 0 and at most 3600 seconds</source>
         <translation>--timeout: القيمة %1 غير صالحة؛ أدخل قيمة أكبر من 0 ولا تتجاوز 3600 ثانية</translation>
-    </message>
-    <message>
-        <source>%1: %2 needs passwords that its snapshot lacks; run `das-setup deploy --local` on the node</source>
-        <translation>%1: يحتاج %2 إلى كلمات مرور ليست في اللقطة؛ شغّل `das-setup deploy --local` على العقدة</translation>
-    </message>
-    <message>
-        <source>%1 needs the passwords and keystores of %2; deploy over SSH, or create its snapshot with the option --with-secrets</source>
-        <translation>تحتاج %1 إلى كلمات مرور %2 ومخازن مفاتيحها؛ انشر عبر SSH، أو أنشئ لقطتها بالخيار --with-secrets</translation>
     </message>
     <message>
         <source>%1 (and %2 more)</source>
@@ -6364,14 +6320,6 @@
         <translation>&quot;%1&quot; ليس اسمًا صالحًا لـ SSH</translation>
     </message>
     <message>
-        <source>&quot;%1&quot; contains a placeholder of a snapshot</source>
-        <translation>يحتوي &quot;%1&quot; على عنصر نائب من لقطة</translation>
-    </message>
-    <message>
-        <source>This part stayed on the node, because it could be a secret.</source>
-        <translation>بقي هذا الجزء على العقدة، لأنه قد يكون سرًا.</translation>
-    </message>
-    <message>
         <source>Set AutoCommit to false on this node: das-setup deploy --local</source>
         <translation>اضبط AutoCommit على false في هذه العقدة: das-setup deploy --local</translation>
     </message>
@@ -6442,10 +6390,6 @@
     <message>
         <source>imported nodes: %1, issues: %2</source>
         <translation>العقد المستوردة: %1، المشكلات: %2</translation>
-    </message>
-    <message>
-        <source>USER@HOST of a node, the installation folders or snapshots of all nodes, or their parent folder</source>
-        <translation>USER@HOST لإحدى العقد، أو مجلدات تثبيت كل العقد أو لقطاتها، أو مجلدها الأب</translation>
     </message>
     <message>
         <source>failed: %1, warnings: %2, skipped: %3, passed: %4</source>
@@ -7653,10 +7597,6 @@
         <translation>يبقى التطهير مفعّلًا ويحذف الأحداث القديمة؛ لإيقافه، اضبط purging-enable على false في analytics-config.xml على كل العقد</translation>
     </message>
     <message>
-        <source>The applications in %1 are not copied, because the snapshot of %2 does not list them; create it again</source>
-        <translation>لن تُنسخ التطبيقات في %1، لأن لقطة %2 لا تسردها؛ أنشئ اللقطة من جديد</translation>
-    </message>
-    <message>
         <source>The web application %1 is not copied; copy it from %2</source>
         <translation>لن يُنسخ تطبيق الويب %1؛ انسخه من %2</translation>
     </message>
@@ -7707,10 +7647,6 @@
     <message>
         <source>Recording the deployment</source>
         <translation>تسجيل عملية النشر</translation>
-    </message>
-    <message>
-        <source>Updating the snapshots</source>
-        <translation>تحديث اللقطات</translation>
     </message>
     <message>
         <source>%1: it hands its index shards to the other indexers and stops, and its original files are restored</source>
@@ -8995,10 +8931,6 @@
         <translation>لم تُقارَن العقد. لمقارنة الخطة بالملفات الموجودة على هذا الحاسوب، استخدم --offline.</translation>
     </message>
     <message>
-        <source>It asks the nodes if the plan has SSH settings, or if --user is given. Otherwise, it compares the plan with the installation folders on this computer, the snapshots or the product pack. Its first line names the source. Exit code 1: there are differences.</source>
-        <translation>يستعلم العقد إذا كانت في الخطة إعدادات SSH، أو إذا حُدِّد --user. وإلا فيقارن الخطة بمجلدات التثبيت على هذا الحاسوب، أو باللقطات، أو بحزمة المنتج. يذكر سطره الأول المصدر. رمز الخروج 1: توجد اختلافات.</translation>
-    </message>
-    <message>
         <source>Does not ask the nodes</source>
         <translation>لا يستعلم العقد</translation>
     </message>
@@ -9117,10 +9049,6 @@
     <message>
         <source>%1, by %2</source>
         <translation>%1، بواسطة %2</translation>
-    </message>
-    <message>
-        <source>Compared with the files that were last read from the nodes. The nodes were not asked.</source>
-        <translation>تمت المقارنة بآخر ملفات قُرئت من العقد. لم تُستعلم العقد.</translation>
     </message>
     <message>
         <source>Compared with the original files of the product pack. The nodes were not asked.</source>
@@ -10753,10 +10681,6 @@
         <translation>لا توجد نسخة احتياطية فيها قاعدة البيانات المضمّنة لـ %1؛ أدخلها يدويًا في %2</translation>
     </message>
     <message>
-        <source>It gets these passwords, which its snapshot does not show: %1</source>
-        <translation>تتلقى كلمات المرور التالية التي لا تُظهرها لقطتها: %1</translation>
-    </message>
-    <message>
         <source>Only the files in its folder were compared</source>
         <translation>قورنت الملفات الموجودة في مجلدها فقط</translation>
     </message>
@@ -10799,10 +10723,6 @@
     <message>
         <source>The plan differs from the nodes</source>
         <translation>تختلف الخطة عن العقد</translation>
-    </message>
-    <message>
-        <source>The imported files are not on this computer, so it starts from the product pack, and lacks what was changed in them by hand</source>
-        <translation>الملفات المستوردة ليست على هذا الحاسوب، لذا تبدأ من حزمة المنتج وينقصها ما غُيّر فيها يدويًا</translation>
     </message>
     <message>
         <source>Gives up the nodes that are no longer in the plan and cannot be reached. Otherwise, each deployment tries to remove them</source>
@@ -11125,10 +11045,6 @@
         <translation>لا يوجد Secure Vault في %1</translation>
     </message>
     <message>
-        <source>%1 would start from the product pack, and lack the cluster&apos;s Secure Vault. For a new node, choose the node whose settings it takes (&quot;like&quot;). For the bundle of an existing node, import its snapshot</source>
-        <translation>ستبدأ %1 من حزمة المنتج، وسينقصها Secure Vault الخاص بالعنقود. للعقدة الجديدة، اختر العقدة التي تأخذ إعداداتها (&quot;like&quot;). ولرزمة عقدة موجودة، استورد لقطتها</translation>
-    </message>
-    <message>
         <source>Secure Vault needs the node&apos;s current key, with its alias and password. To replace them, first enter all passwords here as plain text in square brackets, with the new keystore password. Then deploy, and run ciphertool.sh again</source>
         <translation>يحتاج Secure Vault إلى مفتاح العقدة الحالي مع اسمه المستعار وكلمة مروره. لاستبدالها، أدخل أولًا كل كلمات المرور هنا نصًا عاديًا بين قوسين مربعين، مع كلمة مرور مخزن المفاتيح الجديدة. ثم انشر، وشغّل ciphertool.sh من جديد</translation>
     </message>
@@ -11325,10 +11241,6 @@
         <translation>لدى %1 مفتاح خاص بها، وسيحل مخزن مفاتيح الخطة محله. لتأكيد ذلك، حدد خانة اختيار استبدال المفتاح</translation>
     </message>
     <message>
-        <source>%1 needs the passwords and keystores of %2; deploy over SSH</source>
-        <translation>تحتاج %1 إلى كلمات مرور %2 ومخازن مفاتيحها؛ انشر عبر SSH</translation>
-    </message>
-    <message>
         <source>Enter the keystore password on the Security page</source>
         <translation>أدخل كلمة مرور مخزن المفاتيح في صفحة الأمان</translation>
     </message>
@@ -11347,10 +11259,6 @@
     <message>
         <source>With the keystore in the plan, click Renew certificate on the Security page</source>
         <translation>مع وجود مخزن المفاتيح في الخطة، انقر على &quot;تجديد الشهادة&quot; في صفحة الأمان</translation>
-    </message>
-    <message>
-        <source>%1: %2 needs passwords that its snapshot lacks; deploy into its folder on its host</source>
-        <translation>%1: يحتاج %2 إلى كلمات مرور ليست في اللقطة؛ انشر في مجلد العقدة على مضيفها</translation>
     </message>
     <message>
         <source>It keeps its Secure Vault, which the plan does not mention. Import the cluster again</source>
@@ -12593,6 +12501,74 @@
     <message>
         <source>%1 connects to %2 on %3 %4</source>
         <translation>يتصل %1 بـ %2 على %3 %4</translation>
+    </message>
+    <message>
+        <source>instead of `das-setup %1`, ask for a copy of each node&apos;s configuration, as the guide&apos;s page &quot;An existing cluster&quot; shows, and give the unpacked copies to `das-setup import`</source>
+        <translation>بدلًا من `das-setup %1`، اطلب نسخة من إعدادات كل عقدة، كما توضح صفحة &quot;An existing cluster&quot; في الدليل، ومرّر النسخ بعد فك ضغطها إلى `das-setup import`</translation>
+    </message>
+    <message>
+        <source>It asks the nodes if the plan has SSH settings, or if --user is given. Otherwise, it compares the plan with the installation folders on this computer or with the product pack. An imported node needs its folder or a copy. Its first line names the source. Exit code 1: there are differences.</source>
+        <translation>يستعلم العقد إذا كانت في الخطة إعدادات SSH، أو إذا حُدِّد --user. وإلا فيقارن الخطة بمجلدات التثبيت على هذا الحاسوب أو بحزمة المنتج. تحتاج العقدة المستوردة إلى مجلدها أو إلى نسخة منه. يذكر سطره الأول المصدر. رمز الخروج 1: توجد اختلافات.</translation>
+    </message>
+    <message>
+        <source>USER@HOST of a node, the installation folders of all nodes or unpacked copies of their configuration, or their parent folder</source>
+        <translation>USER@HOST لإحدى العقد، أو مجلدات تثبيت كل العقد أو نسخ مفكوكة الضغط من إعداداتها، أو مجلدها الأب</translation>
+    </message>
+    <message>
+        <source>The files of the imported node %1 are not on this computer. Use SSH, or enter an unpacked copy of its configuration as its &quot;localFolder&quot;</source>
+        <translation>ملفات العقدة المستوردة %1 ليست على هذا الحاسوب. استخدم SSH، أو أدخل نسخة مفكوكة الضغط من إعداداتها في &quot;localFolder&quot; الخاص بها</translation>
+    </message>
+    <message>
+        <source>The files of the imported node %1 are not on this computer. Deploy over SSH, or choose an unpacked copy of its configuration under &quot;Into DAS_HOME folders&quot;</source>
+        <translation>ملفات العقدة المستوردة %1 ليست على هذا الحاسوب. انشر عبر SSH، أو اختر نسخة مفكوكة الضغط من إعداداتها ضمن «في مجلدات DAS_HOME»</translation>
+    </message>
+    <message>
+        <source>%1 takes the settings of %2, whose files are not on this computer; deploy over SSH, or import a copy of the configuration of %2</source>
+        <translation>تأخذ %1 إعدادات %2 التي ليست ملفاتها على هذا الحاسوب؛ انشر عبر SSH، أو استورد نسخة من إعدادات %2</translation>
+    </message>
+    <message>
+        <source>%1 would start from the product pack, and lack the cluster&apos;s Secure Vault. For a new node, choose the node whose settings it takes (&quot;like&quot;). For the bundle of an existing node, import a copy of its configuration</source>
+        <translation>ستبدأ %1 من حزمة المنتج، وسينقصها Secure Vault الخاص بالعنقود. للعقدة الجديدة، اختر العقدة التي تأخذ إعداداتها (&quot;like&quot;). ولرزمة عقدة موجودة، استورد نسخة من إعداداتها</translation>
+    </message>
+    <message>
+        <source>The node has not sent its files</source>
+        <translation>لم ترسل العقدة ملفاتها</translation>
+    </message>
+    <message>
+        <source>Add the driver&apos;s jar to the plan</source>
+        <translation>أضف ملف jar الخاص ببرنامج التشغيل إلى الخطة</translation>
+    </message>
+    <message>
+        <source>is not a folder; choose the installation folder of a node, or an unpacked copy of its configuration</source>
+        <translation>ليس مجلدًا؛ اختر مجلد تثبيت عقدة، أو نسخة مفكوكة الضغط من إعداداتها</translation>
+    </message>
+    <message>
+        <source>the files have arrived incomplete, or have changed while they were read; try again</source>
+        <translation>وصلت الملفات ناقصة، أو تغيّرت أثناء قراءتها؛ حاول مرة أخرى</translation>
+    </message>
+    <message>
+        <source>this key was removed; import the cluster again, over SSH or from a copy of each node&apos;s configuration</source>
+        <translation>أُزيل هذا المفتاح؛ استورد العنقود من جديد، عبر SSH أو من نسخة من إعدادات كل عقدة</translation>
+    </message>
+    <message>
+        <source>Only the plan&apos;s own values were checked, and not the files of %1</source>
+        <translation>فُحصت قيم الخطة فقط، ولم تُفحص ملفات %1</translation>
+    </message>
+    <message>
+        <source>An import over SSH saves no file of a node on this computer.</source>
+        <translation>لا يحفظ الاستيراد عبر SSH أي ملف من ملفات العقد على هذا الحاسوب.</translation>
+    </message>
+    <message>
+        <source>Compare the plan with the nodes: `das-setup diff`</source>
+        <translation>قارن الخطة بالعقد: `das-setup diff`</translation>
+    </message>
+    <message>
+        <source>Compare the plan with the nodes on the Review page</source>
+        <translation>قارن الخطة بالعقد في صفحة المراجعة</translation>
+    </message>
+    <message>
+        <source>Use the original pack. To change installed nodes, import them</source>
+        <translation>استخدم الحزمة الأصلية. لتغيير عقد مثبّتة، استوردها</translation>
     </message>
 </context>
 <context>
@@ -15701,10 +15677,6 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>لا يغيّر DAS Setup شيئًا على العقد ولا يستورد كلمات المرور.</translation>
     </message>
     <message>
-        <source>Or add the installation folder of each node. You can also drop folders or snapshots here.</source>
-        <translation>أو أضف مجلد تثبيت كل عقدة. يمكنك أيضًا إفلات مجلدات أو لقطات هنا.</translation>
-    </message>
-    <message>
         <source>The SSH user and the address of one node. DAS Setup finds the others. If its server is stopped, add the folder: admin@192.0.2.11:/opt/das</source>
         <translation>مستخدم SSH وعنوان عقدة واحدة. يعثر DAS Setup على البقية. إذا كان خادمها متوقفًا، فأضف المجلد: admin@192.0.2.11:/opt/das</translation>
     </message>
@@ -15777,6 +15749,10 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>Importing...</source>
         <translation>جارٍ الاستيراد...</translation>
+    </message>
+    <message>
+        <source>Or add the installation folder of each node, or an unpacked copy of its configuration. You can also drop folders here.</source>
+        <translation>أو أضف مجلد تثبيت كل عقدة، أو نسخة مفكوكة الضغط من إعداداتها. يمكنك أيضًا إفلات مجلدات هنا.</translation>
     </message>
 </context>
 <context>

@@ -5266,18 +5266,6 @@
         <translation>Meldet sich ohne Rückfrage bei den anderen Mitgliedern an</translation>
     </message>
     <message>
-        <source>Prints a script that takes a snapshot on a node</source>
-        <translation>Gibt ein Skript aus, das auf einem Knoten einen Snapshot erstellt</translation>
-    </message>
-    <message>
-        <source>A snapshot contains the configuration without passwords. `das-setup import` reads it.</source>
-        <translation>Ein Snapshot enthält die Konfiguration ohne Passwörter. `das-setup import` liest ihn ein.</translation>
-    </message>
-    <message>
-        <source>%1 takes the settings of %2, whose files are not on this computer; deploy over SSH, or enter a snapshot of %2</source>
-        <translation>%1 übernimmt die Einstellungen von %2, dessen Dateien nicht auf diesem Computer liegen; stellen Sie über SSH bereit oder geben Sie einen Snapshot von %2 an</translation>
-    </message>
-    <message>
         <source>As on %1</source>
         <translation>Wie auf %1</translation>
     </message>
@@ -5296,14 +5284,6 @@
     <message>
         <source>Deploy the plan to start it</source>
         <translation>Stellen Sie den Plan bereit, um ihn zu starten</translation>
-    </message>
-    <message>
-        <source>the snapshot is incomplete or was edited; create it again</source>
-        <translation>der Snapshot ist unvollständig oder wurde bearbeitet; erstellen Sie ihn neu</translation>
-    </message>
-    <message>
-        <source>contains several servers; give snapshot.sh the folder of one</source>
-        <translation>enthält mehrere Server; übergeben Sie snapshot.sh den Ordner eines einzelnen Servers</translation>
     </message>
     <message>
         <source>%1 has lost its configuration; choose the node whose settings it takes (&quot;like&quot;)</source>
@@ -5356,10 +5336,6 @@
     <message>
         <source>restarts together with all others, because the database password changes</source>
         <translation>startet zusammen mit allen anderen neu, da sich das Datenbankpasswort ändert</translation>
-    </message>
-    <message>
-        <source>%1 is on another host, %2; deploy over SSH, or create bundles</source>
-        <translation>%1 liegt auf einem anderen Host, %2; stellen Sie über SSH bereit oder erstellen Sie Bundles</translation>
     </message>
     <message>
         <source>Enter a heap size such as 4g or 2048m</source>
@@ -5714,10 +5690,6 @@
         <translation>Die lokale Registry merkt sich den Mount.</translation>
     </message>
     <message>
-        <source>Use the original pack. For installed nodes, import their snapshots</source>
-        <translation>Verwenden Sie das Originalpaket. Importieren Sie für installierte Knoten deren Snapshots</translation>
-    </message>
-    <message>
         <source>A certificate has expired</source>
         <translation>Ein Zertifikat ist abgelaufen</translation>
     </message>
@@ -5984,14 +5956,6 @@
         <translation>Der Benutzer, dem die Installationsordner gehören und der die Server ausführt. Erfordert sudo. Standard: der Eigentümer des jeweiligen Ordners; er muss der SSH-Benutzer sein, sofern dieser nicht root ist</translation>
     </message>
     <message>
-        <source>not all nodes returned a snapshot</source>
-        <translation>nicht alle Knoten haben einen Snapshot geliefert</translation>
-    </message>
-    <message>
-        <source>The snapshots of the plan were not updated (%1). Import the cluster again to update them.</source>
-        <translation>Die Snapshots des Plans wurden nicht aktualisiert (%1). Importieren Sie den Cluster erneut, um sie zu aktualisieren.</translation>
-    </message>
-    <message>
         <source>%1 needs %2 as a link to its installation folder</source>
         <translation>%1 benötigt %2 als Link auf seinen Installationsordner</translation>
     </message>
@@ -6050,14 +6014,6 @@
     <message>
         <source>--timeout: %1 is not valid; enter more than 0 and at most 3600 seconds</source>
         <translation>--timeout: %1 ist ungültig; geben Sie mehr als 0 und höchstens 3600 Sekunden an</translation>
-    </message>
-    <message>
-        <source>%1: %2 needs passwords that its snapshot lacks; run `das-setup deploy --local` on the node</source>
-        <translation>%1: %2 benötigt Passwörter, die im Snapshot fehlen; führen Sie `das-setup deploy --local` auf dem Knoten aus</translation>
-    </message>
-    <message>
-        <source>%1 needs the passwords and keystores of %2; deploy over SSH, or create its snapshot with the option --with-secrets</source>
-        <translation>%1 benötigt die Passwörter und Keystores von %2; stellen Sie über SSH bereit oder erstellen Sie dessen Snapshot mit der Option --with-secrets</translation>
     </message>
     <message>
         <source>%1 (and %2 more)</source>
@@ -6332,14 +6288,6 @@
         <translation>„%1“ ist kein gültiger Name für SSH</translation>
     </message>
     <message>
-        <source>&quot;%1&quot; contains a placeholder of a snapshot</source>
-        <translation>„%1“ enthält einen Platzhalter aus einem Snapshot</translation>
-    </message>
-    <message>
-        <source>This part stayed on the node, because it could be a secret.</source>
-        <translation>Dieser Teil ist auf dem Knoten geblieben, da er geheim sein könnte.</translation>
-    </message>
-    <message>
         <source>Set AutoCommit to false on this node: das-setup deploy --local</source>
         <translation>Setzen Sie AutoCommit auf diesem Knoten auf false: das-setup deploy --local</translation>
     </message>
@@ -6410,10 +6358,6 @@
     <message>
         <source>imported nodes: %1, issues: %2</source>
         <translation>importierte Knoten: %1, Probleme: %2</translation>
-    </message>
-    <message>
-        <source>USER@HOST of a node, the installation folders or snapshots of all nodes, or their parent folder</source>
-        <translation>USER@HOST eines Knotens, die Installationsordner oder Snapshots aller Knoten oder deren übergeordneter Ordner</translation>
     </message>
     <message>
         <source>failed: %1, warnings: %2, skipped: %3, passed: %4</source>
@@ -7589,10 +7533,6 @@
         <translation>Die Bereinigung bleibt aktiviert und löscht alte Ereignisse; um sie zu beenden, setzen Sie purging-enable in analytics-config.xml aller Knoten auf false</translation>
     </message>
     <message>
-        <source>The applications in %1 are not copied, because the snapshot of %2 does not list them; create it again</source>
-        <translation>Die Anwendungen in %1 werden nicht kopiert, da der Snapshot von %2 sie nicht aufführt; erstellen Sie ihn neu</translation>
-    </message>
-    <message>
         <source>The web application %1 is not copied; copy it from %2</source>
         <translation>Die Webanwendung %1 wird nicht kopiert; kopieren Sie sie von %2</translation>
     </message>
@@ -7643,10 +7583,6 @@
     <message>
         <source>Recording the deployment</source>
         <translation>Bereitstellung wird aufgezeichnet</translation>
-    </message>
-    <message>
-        <source>Updating the snapshots</source>
-        <translation>Snapshots werden aktualisiert</translation>
     </message>
     <message>
         <source>%1: it hands its index shards to the other indexers and stops, and its original files are restored</source>
@@ -8903,10 +8839,6 @@
         <translation>Die Knoten wurden nicht verglichen. Um den Plan mit den Dateien auf diesem Computer zu vergleichen, verwenden Sie --offline.</translation>
     </message>
     <message>
-        <source>It asks the nodes if the plan has SSH settings, or if --user is given. Otherwise, it compares the plan with the installation folders on this computer, the snapshots or the product pack. Its first line names the source. Exit code 1: there are differences.</source>
-        <translation>Der Befehl fragt die Knoten ab, wenn der Plan SSH-Einstellungen enthält oder --user angegeben ist. Andernfalls vergleicht er den Plan mit den Installationsordnern auf diesem Computer, den Snapshots oder dem Produktpaket. Die erste Zeile nennt die Quelle. Exit-Code 1: Es gibt Unterschiede.</translation>
-    </message>
-    <message>
         <source>Does not ask the nodes</source>
         <translation>Fragt die Knoten nicht ab</translation>
     </message>
@@ -9025,10 +8957,6 @@
     <message>
         <source>%1, by %2</source>
         <translation>%1, durch %2</translation>
-    </message>
-    <message>
-        <source>Compared with the files that were last read from the nodes. The nodes were not asked.</source>
-        <translation>Mit den zuletzt von den Knoten gelesenen Dateien verglichen. Die Knoten wurden nicht abgefragt.</translation>
     </message>
     <message>
         <source>Compared with the original files of the product pack. The nodes were not asked.</source>
@@ -10613,10 +10541,6 @@
         <translation>Keine Sicherung enthält die eingebettete Datenbank von %1; tragen Sie sie von Hand in %2 ein</translation>
     </message>
     <message>
-        <source>It gets these passwords, which its snapshot does not show: %1</source>
-        <translation>Er erhält diese Passwörter, die sein Snapshot nicht zeigt: %1</translation>
-    </message>
-    <message>
         <source>Only the files in its folder were compared</source>
         <translation>Nur die Dateien in seinem Ordner wurden verglichen</translation>
     </message>
@@ -10659,10 +10583,6 @@
     <message>
         <source>The plan differs from the nodes</source>
         <translation>Der Plan weicht von den Knoten ab</translation>
-    </message>
-    <message>
-        <source>The imported files are not on this computer, so it starts from the product pack, and lacks what was changed in them by hand</source>
-        <translation>Die importierten Dateien sind nicht auf diesem Computer. Daher geht er vom Produktpaket aus, und ihm fehlt, was darin von Hand geändert wurde</translation>
     </message>
     <message>
         <source>Gives up the nodes that are no longer in the plan and cannot be reached. Otherwise, each deployment tries to remove them</source>
@@ -10985,10 +10905,6 @@
         <translation>%1 hat kein Secure Vault</translation>
     </message>
     <message>
-        <source>%1 would start from the product pack, and lack the cluster&apos;s Secure Vault. For a new node, choose the node whose settings it takes (&quot;like&quot;). For the bundle of an existing node, import its snapshot</source>
-        <translation>%1 würde vom Produktpaket ausgehen, und das Secure Vault des Clusters würde fehlen. Wählen Sie für einen neuen Knoten den Knoten, dessen Einstellungen übernommen werden (&quot;like&quot;). Importieren Sie für das Bundle eines vorhandenen Knotens dessen Snapshot</translation>
-    </message>
-    <message>
         <source>Secure Vault needs the node&apos;s current key, with its alias and password. To replace them, first enter all passwords here as plain text in square brackets, with the new keystore password. Then deploy, and run ciphertool.sh again</source>
         <translation>Secure Vault braucht den aktuellen Schlüssel des Knotens mit dessen Alias und Passwort. Um sie zu ersetzen, tragen Sie zuerst alle Passwörter hier im Klartext in eckigen Klammern ein, mit dem neuen Keystore-Passwort. Stellen Sie dann bereit und führen Sie ciphertool.sh erneut aus</translation>
     </message>
@@ -11185,10 +11101,6 @@
         <translation>%1 hat einen eigenen Schlüssel, den der Keystore des Plans ersetzen würde. Um das zu bestätigen, aktivieren Sie das Kontrollkästchen zum Ersetzen des Schlüssels</translation>
     </message>
     <message>
-        <source>%1 needs the passwords and keystores of %2; deploy over SSH</source>
-        <translation>%1 benötigt die Passwörter und Keystores von %2; stellen Sie über SSH bereit</translation>
-    </message>
-    <message>
         <source>Enter the keystore password on the Security page</source>
         <translation>Geben Sie das Keystore-Passwort auf der Seite „Sicherheit“ ein</translation>
     </message>
@@ -11207,10 +11119,6 @@
     <message>
         <source>With the keystore in the plan, click Renew certificate on the Security page</source>
         <translation>Klicken Sie mit dem Keystore im Plan auf der Seite „Sicherheit“ auf „Zertifikat erneuern“</translation>
-    </message>
-    <message>
-        <source>%1: %2 needs passwords that its snapshot lacks; deploy into its folder on its host</source>
-        <translation>%1: %2 benötigt Passwörter, die im Snapshot fehlen; stellen Sie auf dem Host des Knotens in seinen Ordner bereit</translation>
     </message>
     <message>
         <source>It keeps its Secure Vault, which the plan does not mention. Import the cluster again</source>
@@ -12429,6 +12337,74 @@
     <message>
         <source>%1 connects to %2 on %3 %4</source>
         <translation>%1 verbindet sich mit %2 auf %3 %4</translation>
+    </message>
+    <message>
+        <source>instead of `das-setup %1`, ask for a copy of each node&apos;s configuration, as the guide&apos;s page &quot;An existing cluster&quot; shows, and give the unpacked copies to `das-setup import`</source>
+        <translation>bitten Sie statt `das-setup %1` um eine Kopie der Konfiguration jedes Knotens, wie es die Seite &quot;An existing cluster&quot; des Handbuchs zeigt, und übergeben Sie die entpackten Kopien an `das-setup import`</translation>
+    </message>
+    <message>
+        <source>It asks the nodes if the plan has SSH settings, or if --user is given. Otherwise, it compares the plan with the installation folders on this computer or with the product pack. An imported node needs its folder or a copy. Its first line names the source. Exit code 1: there are differences.</source>
+        <translation>Der Befehl fragt die Knoten ab, wenn der Plan SSH-Einstellungen enthält oder --user angegeben ist. Andernfalls vergleicht er den Plan mit den Installationsordnern auf diesem Computer oder mit dem Produktpaket. Ein importierter Knoten braucht seinen Ordner oder eine Kopie. Die erste Zeile nennt die Quelle. Exit-Code 1: Es gibt Unterschiede.</translation>
+    </message>
+    <message>
+        <source>USER@HOST of a node, the installation folders of all nodes or unpacked copies of their configuration, or their parent folder</source>
+        <translation>USER@HOST eines Knotens, die Installationsordner aller Knoten oder entpackte Kopien ihrer Konfiguration, oder deren übergeordneter Ordner</translation>
+    </message>
+    <message>
+        <source>The files of the imported node %1 are not on this computer. Use SSH, or enter an unpacked copy of its configuration as its &quot;localFolder&quot;</source>
+        <translation>Die Dateien des importierten Knotens %1 liegen nicht auf diesem Computer. Verwenden Sie SSH oder tragen Sie eine entpackte Kopie seiner Konfiguration als seinen &quot;localFolder&quot; ein</translation>
+    </message>
+    <message>
+        <source>The files of the imported node %1 are not on this computer. Deploy over SSH, or choose an unpacked copy of its configuration under &quot;Into DAS_HOME folders&quot;</source>
+        <translation>Die Dateien des importierten Knotens %1 liegen nicht auf diesem Computer. Stellen Sie über SSH bereit oder wählen Sie unter „In DAS_HOME-Ordner“ eine entpackte Kopie seiner Konfiguration</translation>
+    </message>
+    <message>
+        <source>%1 takes the settings of %2, whose files are not on this computer; deploy over SSH, or import a copy of the configuration of %2</source>
+        <translation>%1 übernimmt die Einstellungen von %2, dessen Dateien nicht auf diesem Computer liegen; stellen Sie über SSH bereit oder importieren Sie eine Kopie der Konfiguration von %2</translation>
+    </message>
+    <message>
+        <source>%1 would start from the product pack, and lack the cluster&apos;s Secure Vault. For a new node, choose the node whose settings it takes (&quot;like&quot;). For the bundle of an existing node, import a copy of its configuration</source>
+        <translation>%1 würde vom Produktpaket ausgehen, und das Secure Vault des Clusters würde fehlen. Wählen Sie für einen neuen Knoten den Knoten, dessen Einstellungen übernommen werden (&quot;like&quot;). Importieren Sie für das Bundle eines vorhandenen Knotens eine Kopie seiner Konfiguration</translation>
+    </message>
+    <message>
+        <source>The node has not sent its files</source>
+        <translation>Der Knoten hat seine Dateien nicht gesendet</translation>
+    </message>
+    <message>
+        <source>Add the driver&apos;s jar to the plan</source>
+        <translation>Fügen Sie die JAR-Datei des Treibers zum Plan hinzu</translation>
+    </message>
+    <message>
+        <source>is not a folder; choose the installation folder of a node, or an unpacked copy of its configuration</source>
+        <translation>ist kein Ordner; wählen Sie den Installationsordner eines Knotens oder eine entpackte Kopie seiner Konfiguration</translation>
+    </message>
+    <message>
+        <source>the files have arrived incomplete, or have changed while they were read; try again</source>
+        <translation>die Dateien sind unvollständig angekommen oder wurden während des Lesens geändert; versuchen Sie es erneut</translation>
+    </message>
+    <message>
+        <source>this key was removed; import the cluster again, over SSH or from a copy of each node&apos;s configuration</source>
+        <translation>dieser Schlüssel wurde entfernt; importieren Sie den Cluster erneut, über SSH oder aus einer Kopie der Konfiguration jedes Knotens</translation>
+    </message>
+    <message>
+        <source>Only the plan&apos;s own values were checked, and not the files of %1</source>
+        <translation>Nur die Werte des Plans wurden geprüft, nicht die Dateien von %1</translation>
+    </message>
+    <message>
+        <source>An import over SSH saves no file of a node on this computer.</source>
+        <translation>Ein Import über SSH speichert keine Datei eines Knotens auf diesem Computer.</translation>
+    </message>
+    <message>
+        <source>Compare the plan with the nodes: `das-setup diff`</source>
+        <translation>Vergleichen Sie den Plan mit den Knoten: `das-setup diff`</translation>
+    </message>
+    <message>
+        <source>Compare the plan with the nodes on the Review page</source>
+        <translation>Vergleichen Sie den Plan auf der Seite „Überprüfung“ mit den Knoten</translation>
+    </message>
+    <message>
+        <source>Use the original pack. To change installed nodes, import them</source>
+        <translation>Verwenden Sie das Originalpaket. Um installierte Knoten zu ändern, importieren Sie sie</translation>
     </message>
 </context>
 <context>
@@ -15349,10 +15325,6 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
         <translation>DAS Setup ändert auf den Knoten nichts und importiert keine Passwörter.</translation>
     </message>
     <message>
-        <source>Or add the installation folder of each node. You can also drop folders or snapshots here.</source>
-        <translation>Oder fügen Sie den Installationsordner jedes Knotens hinzu. Sie können Ordner oder Snapshots auch hierher ziehen.</translation>
-    </message>
-    <message>
         <source>The SSH user and the address of one node. DAS Setup finds the others. If its server is stopped, add the folder: admin@192.0.2.11:/opt/das</source>
         <translation>Der SSH-Benutzer und die Adresse eines Knotens. DAS Setup findet die anderen. Ist sein Server gestoppt, ergänzen Sie den Ordner: admin@192.0.2.11:/opt/das</translation>
     </message>
@@ -15417,6 +15389,10 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
     <message>
         <source>Importing...</source>
         <translation>Import läuft...</translation>
+    </message>
+    <message>
+        <source>Or add the installation folder of each node, or an unpacked copy of its configuration. You can also drop folders here.</source>
+        <translation>Oder fügen Sie den Installationsordner jedes Knotens oder eine entpackte Kopie seiner Konfiguration hinzu. Sie können Ordner auch hierher ziehen.</translation>
     </message>
 </context>
 <context>

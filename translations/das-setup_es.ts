@@ -5266,18 +5266,6 @@
         <translation>Inicia sesión en los demás miembros sin preguntar</translation>
     </message>
     <message>
-        <source>Prints a script that takes a snapshot on a node</source>
-        <translation>Muestra un script que toma una instantánea en un nodo</translation>
-    </message>
-    <message>
-        <source>A snapshot contains the configuration without passwords. `das-setup import` reads it.</source>
-        <translation>Una instantánea contiene la configuración sin contraseñas. `das-setup import` la lee.</translation>
-    </message>
-    <message>
-        <source>%1 takes the settings of %2, whose files are not on this computer; deploy over SSH, or enter a snapshot of %2</source>
-        <translation>%1 toma la configuración de %2, cuyos archivos no están en este equipo; despliegue por SSH o introduzca una instantánea de %2</translation>
-    </message>
-    <message>
         <source>As on %1</source>
         <translation>Como en %1</translation>
     </message>
@@ -5296,14 +5284,6 @@
     <message>
         <source>Deploy the plan to start it</source>
         <translation>Despliegue el plan para iniciarlo</translation>
-    </message>
-    <message>
-        <source>the snapshot is incomplete or was edited; create it again</source>
-        <translation>la instantánea está incompleta o se editó; vuelva a crearla</translation>
-    </message>
-    <message>
-        <source>contains several servers; give snapshot.sh the folder of one</source>
-        <translation>contiene varios servidores; indique a snapshot.sh la carpeta de uno solo</translation>
     </message>
     <message>
         <source>%1 has lost its configuration; choose the node whose settings it takes (&quot;like&quot;)</source>
@@ -5356,10 +5336,6 @@
     <message>
         <source>restarts together with all others, because the database password changes</source>
         <translation>se reinicia junto con todos los demás porque cambia la contraseña de la base de datos</translation>
-    </message>
-    <message>
-        <source>%1 is on another host, %2; deploy over SSH, or create bundles</source>
-        <translation>%1 está en otro host, %2; despliegue por SSH o cree paquetes</translation>
     </message>
     <message>
         <source>Enter a heap size such as 4g or 2048m</source>
@@ -5714,10 +5690,6 @@
         <translation>El registro local conserva el montaje.</translation>
     </message>
     <message>
-        <source>Use the original pack. For installed nodes, import their snapshots</source>
-        <translation>Use la distribución original. Para nodos ya instalados, importe sus instantáneas</translation>
-    </message>
-    <message>
         <source>A certificate has expired</source>
         <translation>Un certificado expiró</translation>
     </message>
@@ -5984,14 +5956,6 @@
         <translation>El usuario propietario de las carpetas de instalación, que ejecuta los servidores. Requiere sudo. Predeterminado: el propietario de cada carpeta, que debe ser el usuario SSH salvo que este sea root</translation>
     </message>
     <message>
-        <source>not all nodes returned a snapshot</source>
-        <translation>no todos los nodos devolvieron una instantánea</translation>
-    </message>
-    <message>
-        <source>The snapshots of the plan were not updated (%1). Import the cluster again to update them.</source>
-        <translation>No se actualizaron las instantáneas del plan (%1). Vuelva a importar el clúster para actualizarlas.</translation>
-    </message>
-    <message>
         <source>%1 needs %2 as a link to its installation folder</source>
         <translation>%1 necesita %2 como enlace a su carpeta de instalación</translation>
     </message>
@@ -6050,14 +6014,6 @@
     <message>
         <source>--timeout: %1 is not valid; enter more than 0 and at most 3600 seconds</source>
         <translation>--timeout: %1 no es válido; introduzca más de 0 y como máximo 3600 segundos</translation>
-    </message>
-    <message>
-        <source>%1: %2 needs passwords that its snapshot lacks; run `das-setup deploy --local` on the node</source>
-        <translation>%1: %2 necesita contraseñas que faltan en su instantánea; ejecute `das-setup deploy --local` en el nodo</translation>
-    </message>
-    <message>
-        <source>%1 needs the passwords and keystores of %2; deploy over SSH, or create its snapshot with the option --with-secrets</source>
-        <translation>%1 necesita las contraseñas y los keystores de %2; despliegue por SSH o cree su instantánea con la opción --with-secrets</translation>
     </message>
     <message>
         <source>%1 (and %2 more)</source>
@@ -6332,14 +6288,6 @@
         <translation>&quot;%1&quot; no es un nombre válido para SSH</translation>
     </message>
     <message>
-        <source>&quot;%1&quot; contains a placeholder of a snapshot</source>
-        <translation>&quot;%1&quot; contiene un marcador de posición de una instantánea</translation>
-    </message>
-    <message>
-        <source>This part stayed on the node, because it could be a secret.</source>
-        <translation>Esta parte se quedó en el nodo porque podría ser un secreto.</translation>
-    </message>
-    <message>
         <source>Set AutoCommit to false on this node: das-setup deploy --local</source>
         <translation>Establezca AutoCommit en false en este nodo: das-setup deploy --local</translation>
     </message>
@@ -6410,10 +6358,6 @@
     <message>
         <source>imported nodes: %1, issues: %2</source>
         <translation>nodos importados: %1, problemas: %2</translation>
-    </message>
-    <message>
-        <source>USER@HOST of a node, the installation folders or snapshots of all nodes, or their parent folder</source>
-        <translation>USER@HOST de un nodo, las carpetas de instalación o instantáneas de todos los nodos, o su carpeta superior</translation>
     </message>
     <message>
         <source>failed: %1, warnings: %2, skipped: %3, passed: %4</source>
@@ -7589,10 +7533,6 @@
         <translation>La purga sigue activada y elimina los eventos antiguos; para detenerla, establezca purging-enable en false en analytics-config.xml de todos los nodos</translation>
     </message>
     <message>
-        <source>The applications in %1 are not copied, because the snapshot of %2 does not list them; create it again</source>
-        <translation>Las aplicaciones de %1 no se copian porque la instantánea de %2 no las enumera; vuelva a crearla</translation>
-    </message>
-    <message>
         <source>The web application %1 is not copied; copy it from %2</source>
         <translation>La aplicación web %1 no se copia; cópiela de %2</translation>
     </message>
@@ -7643,10 +7583,6 @@
     <message>
         <source>Recording the deployment</source>
         <translation>Registrando el despliegue</translation>
-    </message>
-    <message>
-        <source>Updating the snapshots</source>
-        <translation>Actualizando las instantáneas</translation>
     </message>
     <message>
         <source>%1: it hands its index shards to the other indexers and stops, and its original files are restored</source>
@@ -8903,10 +8839,6 @@
         <translation>No se compararon los nodos. Para comparar el plan con los archivos de este equipo, use --offline.</translation>
     </message>
     <message>
-        <source>It asks the nodes if the plan has SSH settings, or if --user is given. Otherwise, it compares the plan with the installation folders on this computer, the snapshots or the product pack. Its first line names the source. Exit code 1: there are differences.</source>
-        <translation>Consulta los nodos si el plan tiene ajustes de SSH o si se indica --user. De lo contrario, compara el plan con las carpetas de instalación de este equipo, las instantáneas o la distribución del producto. La primera línea indica el origen. Código de salida 1: hay diferencias.</translation>
-    </message>
-    <message>
         <source>Does not ask the nodes</source>
         <translation>No consulta los nodos</translation>
     </message>
@@ -9025,10 +8957,6 @@
     <message>
         <source>%1, by %2</source>
         <translation>%1, por %2</translation>
-    </message>
-    <message>
-        <source>Compared with the files that were last read from the nodes. The nodes were not asked.</source>
-        <translation>Comparado con los últimos archivos leídos de los nodos. No se consultaron los nodos.</translation>
     </message>
     <message>
         <source>Compared with the original files of the product pack. The nodes were not asked.</source>
@@ -10613,10 +10541,6 @@
         <translation>Ninguna copia de seguridad tiene la base de datos integrada de %1; introdúzcala a mano en %2</translation>
     </message>
     <message>
-        <source>It gets these passwords, which its snapshot does not show: %1</source>
-        <translation>Recibe estas contraseñas, que su instantánea no muestra: %1</translation>
-    </message>
-    <message>
         <source>Only the files in its folder were compared</source>
         <translation>Solo se compararon los archivos de su carpeta</translation>
     </message>
@@ -10659,10 +10583,6 @@
     <message>
         <source>The plan differs from the nodes</source>
         <translation>El plan difiere de los nodos</translation>
-    </message>
-    <message>
-        <source>The imported files are not on this computer, so it starts from the product pack, and lacks what was changed in them by hand</source>
-        <translation>Los archivos importados no están en este equipo, por lo que parte del paquete del producto y le falta lo que se cambió a mano en ellos</translation>
     </message>
     <message>
         <source>Gives up the nodes that are no longer in the plan and cannot be reached. Otherwise, each deployment tries to remove them</source>
@@ -10985,10 +10905,6 @@
         <translation>%1 no tiene Secure Vault</translation>
     </message>
     <message>
-        <source>%1 would start from the product pack, and lack the cluster&apos;s Secure Vault. For a new node, choose the node whose settings it takes (&quot;like&quot;). For the bundle of an existing node, import its snapshot</source>
-        <translation>%1 partiría de la distribución del producto y le faltaría el Secure Vault del clúster. Para un nodo nuevo, elija el nodo del que tomará la configuración (&quot;like&quot;). Para el paquete de un nodo existente, importe su instantánea</translation>
-    </message>
-    <message>
         <source>Secure Vault needs the node&apos;s current key, with its alias and password. To replace them, first enter all passwords here as plain text in square brackets, with the new keystore password. Then deploy, and run ciphertool.sh again</source>
         <translation>Secure Vault necesita la clave actual del nodo, con su alias y su contraseña. Para reemplazarlos, introduzca primero aquí todas las contraseñas en texto plano entre corchetes, con la nueva contraseña del keystore. Después despliegue y vuelva a ejecutar ciphertool.sh</translation>
     </message>
@@ -11185,10 +11101,6 @@
         <translation>%1 tiene una clave propia, que el keystore del plan reemplazaría. Para confirmarlo, marque la casilla que reemplaza la clave</translation>
     </message>
     <message>
-        <source>%1 needs the passwords and keystores of %2; deploy over SSH</source>
-        <translation>%1 necesita las contraseñas y los keystores de %2; despliegue por SSH</translation>
-    </message>
-    <message>
         <source>Enter the keystore password on the Security page</source>
         <translation>Introduzca la contraseña del keystore en la página Seguridad</translation>
     </message>
@@ -11207,10 +11119,6 @@
     <message>
         <source>With the keystore in the plan, click Renew certificate on the Security page</source>
         <translation>Con el keystore en el plan, haga clic en Renovar certificado en la página Seguridad</translation>
-    </message>
-    <message>
-        <source>%1: %2 needs passwords that its snapshot lacks; deploy into its folder on its host</source>
-        <translation>%1: %2 necesita contraseñas que faltan en su instantánea; despliegue en la carpeta del nodo desde su host</translation>
     </message>
     <message>
         <source>It keeps its Secure Vault, which the plan does not mention. Import the cluster again</source>
@@ -12429,6 +12337,74 @@
     <message>
         <source>%1 connects to %2 on %3 %4</source>
         <translation>%1 se conecta a %2 en %3 %4</translation>
+    </message>
+    <message>
+        <source>instead of `das-setup %1`, ask for a copy of each node&apos;s configuration, as the guide&apos;s page &quot;An existing cluster&quot; shows, and give the unpacked copies to `das-setup import`</source>
+        <translation>en lugar de `das-setup %1`, pida una copia de la configuración de cada nodo, como muestra la página &quot;An existing cluster&quot; de la guía, y pase las copias descomprimidas a `das-setup import`</translation>
+    </message>
+    <message>
+        <source>It asks the nodes if the plan has SSH settings, or if --user is given. Otherwise, it compares the plan with the installation folders on this computer or with the product pack. An imported node needs its folder or a copy. Its first line names the source. Exit code 1: there are differences.</source>
+        <translation>Consulta los nodos si el plan tiene ajustes de SSH o si se indica --user. De lo contrario, compara el plan con las carpetas de instalación de este equipo o con la distribución del producto. Un nodo importado necesita su carpeta o una copia. La primera línea indica el origen. Código de salida 1: hay diferencias.</translation>
+    </message>
+    <message>
+        <source>USER@HOST of a node, the installation folders of all nodes or unpacked copies of their configuration, or their parent folder</source>
+        <translation>USER@HOST de un nodo, las carpetas de instalación de todos los nodos o copias descomprimidas de su configuración, o su carpeta superior</translation>
+    </message>
+    <message>
+        <source>The files of the imported node %1 are not on this computer. Use SSH, or enter an unpacked copy of its configuration as its &quot;localFolder&quot;</source>
+        <translation>Los archivos del nodo importado %1 no están en este equipo. Use SSH o introduzca una copia descomprimida de su configuración como su &quot;localFolder&quot;</translation>
+    </message>
+    <message>
+        <source>The files of the imported node %1 are not on this computer. Deploy over SSH, or choose an unpacked copy of its configuration under &quot;Into DAS_HOME folders&quot;</source>
+        <translation>Los archivos del nodo importado %1 no están en este equipo. Despliegue por SSH o elija una copia descomprimida de su configuración en «En carpetas DAS_HOME»</translation>
+    </message>
+    <message>
+        <source>%1 takes the settings of %2, whose files are not on this computer; deploy over SSH, or import a copy of the configuration of %2</source>
+        <translation>%1 toma la configuración de %2, cuyos archivos no están en este equipo; despliegue por SSH o importe una copia de la configuración de %2</translation>
+    </message>
+    <message>
+        <source>%1 would start from the product pack, and lack the cluster&apos;s Secure Vault. For a new node, choose the node whose settings it takes (&quot;like&quot;). For the bundle of an existing node, import a copy of its configuration</source>
+        <translation>%1 partiría de la distribución del producto y le faltaría el Secure Vault del clúster. Para un nodo nuevo, elija el nodo del que tomará la configuración (&quot;like&quot;). Para el paquete de un nodo existente, importe una copia de su configuración</translation>
+    </message>
+    <message>
+        <source>The node has not sent its files</source>
+        <translation>El nodo no ha enviado sus archivos</translation>
+    </message>
+    <message>
+        <source>Add the driver&apos;s jar to the plan</source>
+        <translation>Agregue el jar del controlador al plan</translation>
+    </message>
+    <message>
+        <source>is not a folder; choose the installation folder of a node, or an unpacked copy of its configuration</source>
+        <translation>no es una carpeta; elija la carpeta de instalación de un nodo o una copia descomprimida de su configuración</translation>
+    </message>
+    <message>
+        <source>the files have arrived incomplete, or have changed while they were read; try again</source>
+        <translation>los archivos llegaron incompletos o cambiaron mientras se leían; inténtelo de nuevo</translation>
+    </message>
+    <message>
+        <source>this key was removed; import the cluster again, over SSH or from a copy of each node&apos;s configuration</source>
+        <translation>esta clave se eliminó; importe el clúster de nuevo, por SSH o desde una copia de la configuración de cada nodo</translation>
+    </message>
+    <message>
+        <source>Only the plan&apos;s own values were checked, and not the files of %1</source>
+        <translation>Solo se comprobaron los valores del plan, y no los archivos de %1</translation>
+    </message>
+    <message>
+        <source>An import over SSH saves no file of a node on this computer.</source>
+        <translation>Una importación por SSH no guarda ningún archivo de un nodo en este equipo.</translation>
+    </message>
+    <message>
+        <source>Compare the plan with the nodes: `das-setup diff`</source>
+        <translation>Compare el plan con los nodos: `das-setup diff`</translation>
+    </message>
+    <message>
+        <source>Compare the plan with the nodes on the Review page</source>
+        <translation>Compare el plan con los nodos en la página Revisión</translation>
+    </message>
+    <message>
+        <source>Use the original pack. To change installed nodes, import them</source>
+        <translation>Use la distribución original. Para cambiar nodos instalados, impórtelos</translation>
     </message>
 </context>
 <context>
@@ -15349,10 +15325,6 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
         <translation>DAS Setup no cambia nada en los nodos ni importa contraseñas.</translation>
     </message>
     <message>
-        <source>Or add the installation folder of each node. You can also drop folders or snapshots here.</source>
-        <translation>O agregue la carpeta de instalación de cada nodo. También puede soltar aquí carpetas o instantáneas.</translation>
-    </message>
-    <message>
         <source>The SSH user and the address of one node. DAS Setup finds the others. If its server is stopped, add the folder: admin@192.0.2.11:/opt/das</source>
         <translation>El usuario SSH y la dirección de un nodo. DAS Setup encuentra los demás. Si su servidor está detenido, agregue la carpeta: admin@192.0.2.11:/opt/das</translation>
     </message>
@@ -15417,6 +15389,10 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
     <message>
         <source>Importing...</source>
         <translation>Importando...</translation>
+    </message>
+    <message>
+        <source>Or add the installation folder of each node, or an unpacked copy of its configuration. You can also drop folders here.</source>
+        <translation>O agregue la carpeta de instalación de cada nodo o una copia descomprimida de su configuración. También puede soltar aquí carpetas.</translation>
     </message>
 </context>
 <context>

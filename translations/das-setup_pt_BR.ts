@@ -5266,18 +5266,6 @@
         <translation>Faz login nos outros membros sem perguntar</translation>
     </message>
     <message>
-        <source>Prints a script that takes a snapshot on a node</source>
-        <translation>Exibe um script que cria um snapshot em um nó</translation>
-    </message>
-    <message>
-        <source>A snapshot contains the configuration without passwords. `das-setup import` reads it.</source>
-        <translation>Um snapshot contém a configuração sem as senhas. Ele é lido por `das-setup import`.</translation>
-    </message>
-    <message>
-        <source>%1 takes the settings of %2, whose files are not on this computer; deploy over SSH, or enter a snapshot of %2</source>
-        <translation>%1 recebe as configurações de %2, cujos arquivos não estão neste computador; implante via SSH ou informe um snapshot de %2</translation>
-    </message>
-    <message>
         <source>As on %1</source>
         <translation>Como em %1</translation>
     </message>
@@ -5296,14 +5284,6 @@
     <message>
         <source>Deploy the plan to start it</source>
         <translation>Implante o plano para iniciá-lo</translation>
-    </message>
-    <message>
-        <source>the snapshot is incomplete or was edited; create it again</source>
-        <translation>o snapshot está incompleto ou foi editado; crie-o novamente</translation>
-    </message>
-    <message>
-        <source>contains several servers; give snapshot.sh the folder of one</source>
-        <translation>contém vários servidores; passe ao snapshot.sh a pasta de um deles</translation>
     </message>
     <message>
         <source>%1 has lost its configuration; choose the node whose settings it takes (&quot;like&quot;)</source>
@@ -5356,10 +5336,6 @@
     <message>
         <source>restarts together with all others, because the database password changes</source>
         <translation>reinicia junto com todos os outros, porque a senha do banco de dados muda</translation>
-    </message>
-    <message>
-        <source>%1 is on another host, %2; deploy over SSH, or create bundles</source>
-        <translation>%1 está em outro host, %2; implante via SSH ou crie bundles</translation>
     </message>
     <message>
         <source>Enter a heap size such as 4g or 2048m</source>
@@ -5714,10 +5690,6 @@
         <translation>A montagem fica gravada no registro local.</translation>
     </message>
     <message>
-        <source>Use the original pack. For installed nodes, import their snapshots</source>
-        <translation>Use o pacote original. Para nós já instalados, importe os snapshots deles</translation>
-    </message>
-    <message>
         <source>A certificate has expired</source>
         <translation>Um certificado expirou</translation>
     </message>
@@ -5984,14 +5956,6 @@
         <translation>O usuário que é proprietário das pastas de instalação e executa os servidores. Requer sudo. Padrão: o proprietário de cada pasta, que deve ser o usuário SSH, a menos que este seja root</translation>
     </message>
     <message>
-        <source>not all nodes returned a snapshot</source>
-        <translation>nem todos os nós retornaram um snapshot</translation>
-    </message>
-    <message>
-        <source>The snapshots of the plan were not updated (%1). Import the cluster again to update them.</source>
-        <translation>Os snapshots do plano não foram atualizados (%1). Importe o cluster novamente para atualizá-los.</translation>
-    </message>
-    <message>
         <source>%1 needs %2 as a link to its installation folder</source>
         <translation>%1 precisa de %2 como link para sua pasta de instalação</translation>
     </message>
@@ -6050,14 +6014,6 @@
     <message>
         <source>--timeout: %1 is not valid; enter more than 0 and at most 3600 seconds</source>
         <translation>--timeout: %1 não é válido; informe mais de 0 e no máximo 3600 segundos</translation>
-    </message>
-    <message>
-        <source>%1: %2 needs passwords that its snapshot lacks; run `das-setup deploy --local` on the node</source>
-        <translation>%1: %2 precisa de senhas que não estão no seu snapshot; execute `das-setup deploy --local` no nó</translation>
-    </message>
-    <message>
-        <source>%1 needs the passwords and keystores of %2; deploy over SSH, or create its snapshot with the option --with-secrets</source>
-        <translation>%1 precisa das senhas e dos keystores de %2; implante via SSH ou crie o snapshot dele com a opção --with-secrets</translation>
     </message>
     <message>
         <source>%1 (and %2 more)</source>
@@ -6332,14 +6288,6 @@
         <translation>&quot;%1&quot; não é um nome válido para SSH</translation>
     </message>
     <message>
-        <source>&quot;%1&quot; contains a placeholder of a snapshot</source>
-        <translation>&quot;%1&quot; contém um placeholder de um snapshot</translation>
-    </message>
-    <message>
-        <source>This part stayed on the node, because it could be a secret.</source>
-        <translation>Esta parte permaneceu no nó, porque poderia ser um segredo.</translation>
-    </message>
-    <message>
         <source>Set AutoCommit to false on this node: das-setup deploy --local</source>
         <translation>Defina AutoCommit como false neste nó: das-setup deploy --local</translation>
     </message>
@@ -6410,10 +6358,6 @@
     <message>
         <source>imported nodes: %1, issues: %2</source>
         <translation>nós importados: %1, problemas: %2</translation>
-    </message>
-    <message>
-        <source>USER@HOST of a node, the installation folders or snapshots of all nodes, or their parent folder</source>
-        <translation>USER@HOST de um nó, as pastas de instalação ou os snapshots de todos os nós, ou a pasta pai deles</translation>
     </message>
     <message>
         <source>failed: %1, warnings: %2, skipped: %3, passed: %4</source>
@@ -7589,10 +7533,6 @@
         <translation>O expurgo continua ativado e exclui eventos antigos; para desativá-lo, defina purging-enable como false no analytics-config.xml de todos os nós</translation>
     </message>
     <message>
-        <source>The applications in %1 are not copied, because the snapshot of %2 does not list them; create it again</source>
-        <translation>As aplicações em %1 não são copiadas, porque o snapshot de %2 não as lista; crie-o novamente</translation>
-    </message>
-    <message>
         <source>The web application %1 is not copied; copy it from %2</source>
         <translation>A aplicação web %1 não é copiada; copie-a de %2</translation>
     </message>
@@ -7643,10 +7583,6 @@
     <message>
         <source>Recording the deployment</source>
         <translation>Registrando a implantação</translation>
-    </message>
-    <message>
-        <source>Updating the snapshots</source>
-        <translation>Atualizando os snapshots</translation>
     </message>
     <message>
         <source>%1: it hands its index shards to the other indexers and stops, and its original files are restored</source>
@@ -8903,10 +8839,6 @@
         <translation>Os nós não foram comparados. Para comparar o plano com os arquivos neste computador, use --offline.</translation>
     </message>
     <message>
-        <source>It asks the nodes if the plan has SSH settings, or if --user is given. Otherwise, it compares the plan with the installation folders on this computer, the snapshots or the product pack. Its first line names the source. Exit code 1: there are differences.</source>
-        <translation>Consulta os nós se o plano tiver configurações de SSH ou se --user for informado. Caso contrário, compara o plano com as pastas de instalação neste computador, os snapshots ou o pacote do produto. A primeira linha indica a origem. Código de saída 1: há diferenças.</translation>
-    </message>
-    <message>
         <source>Does not ask the nodes</source>
         <translation>Não consulta os nós</translation>
     </message>
@@ -9025,10 +8957,6 @@
     <message>
         <source>%1, by %2</source>
         <translation>%1, por %2</translation>
-    </message>
-    <message>
-        <source>Compared with the files that were last read from the nodes. The nodes were not asked.</source>
-        <translation>Comparado com os últimos arquivos lidos dos nós. Os nós não foram consultados.</translation>
     </message>
     <message>
         <source>Compared with the original files of the product pack. The nodes were not asked.</source>
@@ -10613,10 +10541,6 @@
         <translation>Nenhum backup tem o banco de dados embutido de %1; informe-o manualmente em %2</translation>
     </message>
     <message>
-        <source>It gets these passwords, which its snapshot does not show: %1</source>
-        <translation>Ele recebe estas senhas, que seu snapshot não mostra: %1</translation>
-    </message>
-    <message>
         <source>Only the files in its folder were compared</source>
         <translation>Somente os arquivos da sua pasta foram comparados</translation>
     </message>
@@ -10659,10 +10583,6 @@
     <message>
         <source>The plan differs from the nodes</source>
         <translation>O plano difere dos nós</translation>
-    </message>
-    <message>
-        <source>The imported files are not on this computer, so it starts from the product pack, and lacks what was changed in them by hand</source>
-        <translation>Os arquivos importados não estão neste computador, por isso ele parte do pacote do produto e não tem o que foi alterado manualmente neles</translation>
     </message>
     <message>
         <source>Gives up the nodes that are no longer in the plan and cannot be reached. Otherwise, each deployment tries to remove them</source>
@@ -10985,10 +10905,6 @@
         <translation>%1 não tem Secure Vault</translation>
     </message>
     <message>
-        <source>%1 would start from the product pack, and lack the cluster&apos;s Secure Vault. For a new node, choose the node whose settings it takes (&quot;like&quot;). For the bundle of an existing node, import its snapshot</source>
-        <translation>%1 partiria do pacote do produto e ficaria sem o Secure Vault do cluster. Para um nó novo, escolha o nó do qual ele recebe as configurações (&quot;like&quot;). Para o bundle de um nó existente, importe o snapshot dele</translation>
-    </message>
-    <message>
         <source>Secure Vault needs the node&apos;s current key, with its alias and password. To replace them, first enter all passwords here as plain text in square brackets, with the new keystore password. Then deploy, and run ciphertool.sh again</source>
         <translation>O Secure Vault precisa da chave atual do nó, com seu alias e sua senha. Para substituí-los, primeiro informe aqui todas as senhas em texto simples entre colchetes, com a nova senha do keystore. Depois, implante e execute o ciphertool.sh novamente</translation>
     </message>
@@ -11185,10 +11101,6 @@
         <translation>%1 tem uma chave própria, que seria substituída pelo keystore do plano. Para confirmar isso, marque a caixa de seleção que substitui a chave</translation>
     </message>
     <message>
-        <source>%1 needs the passwords and keystores of %2; deploy over SSH</source>
-        <translation>%1 precisa das senhas e dos keystores de %2; implante via SSH</translation>
-    </message>
-    <message>
         <source>Enter the keystore password on the Security page</source>
         <translation>Informe a senha do keystore na página Segurança</translation>
     </message>
@@ -11207,10 +11119,6 @@
     <message>
         <source>With the keystore in the plan, click Renew certificate on the Security page</source>
         <translation>Com o keystore no plano, clique em Renovar certificado na página Segurança</translation>
-    </message>
-    <message>
-        <source>%1: %2 needs passwords that its snapshot lacks; deploy into its folder on its host</source>
-        <translation>%1: %2 precisa de senhas que não estão no seu snapshot; implante na pasta do nó, no próprio host</translation>
     </message>
     <message>
         <source>It keeps its Secure Vault, which the plan does not mention. Import the cluster again</source>
@@ -12429,6 +12337,74 @@
     <message>
         <source>%1 connects to %2 on %3 %4</source>
         <translation>%1 se conecta a %2 no %3 %4</translation>
+    </message>
+    <message>
+        <source>instead of `das-setup %1`, ask for a copy of each node&apos;s configuration, as the guide&apos;s page &quot;An existing cluster&quot; shows, and give the unpacked copies to `das-setup import`</source>
+        <translation>em vez de `das-setup %1`, peça uma cópia da configuração de cada nó, como mostra a página &quot;An existing cluster&quot; do guia, e passe as cópias descompactadas para `das-setup import`</translation>
+    </message>
+    <message>
+        <source>It asks the nodes if the plan has SSH settings, or if --user is given. Otherwise, it compares the plan with the installation folders on this computer or with the product pack. An imported node needs its folder or a copy. Its first line names the source. Exit code 1: there are differences.</source>
+        <translation>Consulta os nós se o plano tiver configurações de SSH ou se --user for informado. Caso contrário, compara o plano com as pastas de instalação neste computador ou com o pacote do produto. Um nó importado precisa da sua pasta ou de uma cópia. A primeira linha indica a origem. Código de saída 1: há diferenças.</translation>
+    </message>
+    <message>
+        <source>USER@HOST of a node, the installation folders of all nodes or unpacked copies of their configuration, or their parent folder</source>
+        <translation>USER@HOST de um nó, as pastas de instalação de todos os nós ou cópias descompactadas da configuração deles, ou a pasta pai delas</translation>
+    </message>
+    <message>
+        <source>The files of the imported node %1 are not on this computer. Use SSH, or enter an unpacked copy of its configuration as its &quot;localFolder&quot;</source>
+        <translation>Os arquivos do nó importado %1 não estão neste computador. Use SSH ou informe uma cópia descompactada da configuração dele como seu &quot;localFolder&quot;</translation>
+    </message>
+    <message>
+        <source>The files of the imported node %1 are not on this computer. Deploy over SSH, or choose an unpacked copy of its configuration under &quot;Into DAS_HOME folders&quot;</source>
+        <translation>Os arquivos do nó importado %1 não estão neste computador. Implante via SSH ou escolha uma cópia descompactada da configuração dele em “Em pastas DAS_HOME”</translation>
+    </message>
+    <message>
+        <source>%1 takes the settings of %2, whose files are not on this computer; deploy over SSH, or import a copy of the configuration of %2</source>
+        <translation>%1 recebe as configurações de %2, cujos arquivos não estão neste computador; implante via SSH ou importe uma cópia da configuração de %2</translation>
+    </message>
+    <message>
+        <source>%1 would start from the product pack, and lack the cluster&apos;s Secure Vault. For a new node, choose the node whose settings it takes (&quot;like&quot;). For the bundle of an existing node, import a copy of its configuration</source>
+        <translation>%1 partiria do pacote do produto e ficaria sem o Secure Vault do cluster. Para um nó novo, escolha o nó do qual ele recebe as configurações (&quot;like&quot;). Para o bundle de um nó existente, importe uma cópia da configuração dele</translation>
+    </message>
+    <message>
+        <source>The node has not sent its files</source>
+        <translation>O nó não enviou seus arquivos</translation>
+    </message>
+    <message>
+        <source>Add the driver&apos;s jar to the plan</source>
+        <translation>Adicione o jar do driver ao plano</translation>
+    </message>
+    <message>
+        <source>is not a folder; choose the installation folder of a node, or an unpacked copy of its configuration</source>
+        <translation>não é uma pasta; escolha a pasta de instalação de um nó ou uma cópia descompactada da configuração dele</translation>
+    </message>
+    <message>
+        <source>the files have arrived incomplete, or have changed while they were read; try again</source>
+        <translation>os arquivos chegaram incompletos ou mudaram durante a leitura; tente novamente</translation>
+    </message>
+    <message>
+        <source>this key was removed; import the cluster again, over SSH or from a copy of each node&apos;s configuration</source>
+        <translation>esta chave foi removida; importe o cluster novamente, via SSH ou de uma cópia da configuração de cada nó</translation>
+    </message>
+    <message>
+        <source>Only the plan&apos;s own values were checked, and not the files of %1</source>
+        <translation>Somente os valores do plano foram verificados, e não os arquivos de %1</translation>
+    </message>
+    <message>
+        <source>An import over SSH saves no file of a node on this computer.</source>
+        <translation>Uma importação via SSH não salva nenhum arquivo de um nó neste computador.</translation>
+    </message>
+    <message>
+        <source>Compare the plan with the nodes: `das-setup diff`</source>
+        <translation>Compare o plano com os nós: `das-setup diff`</translation>
+    </message>
+    <message>
+        <source>Compare the plan with the nodes on the Review page</source>
+        <translation>Compare o plano com os nós na página Revisão</translation>
+    </message>
+    <message>
+        <source>Use the original pack. To change installed nodes, import them</source>
+        <translation>Use o pacote original. Para alterar nós instalados, importe-os</translation>
     </message>
 </context>
 <context>
@@ -15349,10 +15325,6 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
         <translation>O DAS Setup não altera nada nos nós e não importa senhas.</translation>
     </message>
     <message>
-        <source>Or add the installation folder of each node. You can also drop folders or snapshots here.</source>
-        <translation>Ou adicione a pasta de instalação de cada nó. Você também pode arrastar pastas ou snapshots para cá.</translation>
-    </message>
-    <message>
         <source>The SSH user and the address of one node. DAS Setup finds the others. If its server is stopped, add the folder: admin@192.0.2.11:/opt/das</source>
         <translation>O usuário SSH e o endereço de um nó. O DAS Setup encontra os outros. Se o servidor dele estiver parado, acrescente a pasta: admin@192.0.2.11:/opt/das</translation>
     </message>
@@ -15417,6 +15389,10 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
     <message>
         <source>Importing...</source>
         <translation>Importando...</translation>
+    </message>
+    <message>
+        <source>Or add the installation folder of each node, or an unpacked copy of its configuration. You can also drop folders here.</source>
+        <translation>Ou adicione a pasta de instalação de cada nó ou uma cópia descompactada da configuração dele. Você também pode arrastar pastas para cá.</translation>
     </message>
 </context>
 <context>

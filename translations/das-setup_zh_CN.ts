@@ -5260,18 +5260,6 @@
         <translation>不经询问即登录其他成员</translation>
     </message>
     <message>
-        <source>Prints a script that takes a snapshot on a node</source>
-        <translation>输出用于在节点上创建快照的脚本</translation>
-    </message>
-    <message>
-        <source>A snapshot contains the configuration without passwords. `das-setup import` reads it.</source>
-        <translation>快照包含配置，但不含密码。可用 `das-setup import` 读取。</translation>
-    </message>
-    <message>
-        <source>%1 takes the settings of %2, whose files are not on this computer; deploy over SSH, or enter a snapshot of %2</source>
-        <translation>%1 沿用 %2 的设置，但后者的文件不在本机上；请通过 SSH 部署，或指定 %2 的快照</translation>
-    </message>
-    <message>
         <source>As on %1</source>
         <translation>与 %1 相同</translation>
     </message>
@@ -5290,14 +5278,6 @@
     <message>
         <source>Deploy the plan to start it</source>
         <translation>请部署方案以启动它</translation>
-    </message>
-    <message>
-        <source>the snapshot is incomplete or was edited; create it again</source>
-        <translation>快照不完整或被编辑过；请重新创建</translation>
-    </message>
-    <message>
-        <source>contains several servers; give snapshot.sh the folder of one</source>
-        <translation>包含多个服务器；请向 snapshot.sh 指定其中一个的目录</translation>
     </message>
     <message>
         <source>%1 has lost its configuration; choose the node whose settings it takes (&quot;like&quot;)</source>
@@ -5350,10 +5330,6 @@
     <message>
         <source>restarts together with all others, because the database password changes</source>
         <translation>将与其他所有节点一起重启，因为数据库密码有更改</translation>
-    </message>
-    <message>
-        <source>%1 is on another host, %2; deploy over SSH, or create bundles</source>
-        <translation>%1 位于另一台主机 %2 上；请通过 SSH 部署，或创建节点包</translation>
     </message>
     <message>
         <source>Enter a heap size such as 4g or 2048m</source>
@@ -5708,10 +5684,6 @@
         <translation>本地注册表会记住该挂载。</translation>
     </message>
     <message>
-        <source>Use the original pack. For installed nodes, import their snapshots</source>
-        <translation>请使用原始产品包。对于已安装的节点，请导入其快照</translation>
-    </message>
-    <message>
         <source>A certificate has expired</source>
         <translation>证书已过期</translation>
     </message>
@@ -5976,14 +5948,6 @@
         <translation>拥有安装目录并运行服务器的用户。需要 sudo。默认：各目录的所有者；除非 SSH 用户是 root，否则所有者必须是 SSH 用户</translation>
     </message>
     <message>
-        <source>not all nodes returned a snapshot</source>
-        <translation>部分节点未返回快照</translation>
-    </message>
-    <message>
-        <source>The snapshots of the plan were not updated (%1). Import the cluster again to update them.</source>
-        <translation>方案的快照未更新（%1）。请重新导入集群以更新快照。</translation>
-    </message>
-    <message>
         <source>%1 needs %2 as a link to its installation folder</source>
         <translation>%1 需要将 %2 作为指向其安装目录的链接</translation>
     </message>
@@ -6042,14 +6006,6 @@
     <message>
         <source>--timeout: %1 is not valid; enter more than 0 and at most 3600 seconds</source>
         <translation>--timeout：%1 无效；请输入大于 0 且不超过 3600 的秒数</translation>
-    </message>
-    <message>
-        <source>%1: %2 needs passwords that its snapshot lacks; run `das-setup deploy --local` on the node</source>
-        <translation>%1：%2 需要其快照中没有的密码；请在该节点上运行 `das-setup deploy --local`</translation>
-    </message>
-    <message>
-        <source>%1 needs the passwords and keystores of %2; deploy over SSH, or create its snapshot with the option --with-secrets</source>
-        <translation>%1 需要 %2 的密码和密钥库；请通过 SSH 部署，或使用 --with-secrets 选项创建其快照</translation>
     </message>
     <message>
         <source>%1 (and %2 more)</source>
@@ -6324,14 +6280,6 @@
         <translation>“%1”不是可用于 SSH 的有效名称</translation>
     </message>
     <message>
-        <source>&quot;%1&quot; contains a placeholder of a snapshot</source>
-        <translation>“%1”包含快照的占位符</translation>
-    </message>
-    <message>
-        <source>This part stayed on the node, because it could be a secret.</source>
-        <translation>这部分内容可能是机密，因此留在了节点上。</translation>
-    </message>
-    <message>
         <source>Set AutoCommit to false on this node: das-setup deploy --local</source>
         <translation>请在此节点上将 AutoCommit 设为 false：das-setup deploy --local</translation>
     </message>
@@ -6402,10 +6350,6 @@
     <message>
         <source>imported nodes: %1, issues: %2</source>
         <translation>已导入节点：%1，问题：%2</translation>
-    </message>
-    <message>
-        <source>USER@HOST of a node, the installation folders or snapshots of all nodes, or their parent folder</source>
-        <translation>某个节点的 USER@HOST，所有节点的安装目录或快照，或它们的上级目录</translation>
     </message>
     <message>
         <source>failed: %1, warnings: %2, skipped: %3, passed: %4</source>
@@ -7573,10 +7517,6 @@
         <translation>清除功能保持启用，会删除旧事件；若要停用，请在所有节点的 analytics-config.xml 中将 purging-enable 设为 false</translation>
     </message>
     <message>
-        <source>The applications in %1 are not copied, because the snapshot of %2 does not list them; create it again</source>
-        <translation>%2 的快照未列出 %1 中的应用，因此不会复制；请重新创建快照</translation>
-    </message>
-    <message>
         <source>The web application %1 is not copied; copy it from %2</source>
         <translation>不会复制 Web 应用 %1；请从 %2 复制</translation>
     </message>
@@ -7627,10 +7567,6 @@
     <message>
         <source>Recording the deployment</source>
         <translation>正在记录部署</translation>
-    </message>
-    <message>
-        <source>Updating the snapshots</source>
-        <translation>正在更新快照</translation>
     </message>
     <message>
         <source>%1: it hands its index shards to the other indexers and stops, and its original files are restored</source>
@@ -8880,10 +8816,6 @@
         <translation>未与节点比较。要将方案与本机上的文件比较，请使用 --offline。</translation>
     </message>
     <message>
-        <source>It asks the nodes if the plan has SSH settings, or if --user is given. Otherwise, it compares the plan with the installation folders on this computer, the snapshots or the product pack. Its first line names the source. Exit code 1: there are differences.</source>
-        <translation>如果方案中有 SSH 设置或指定了 --user，则查询节点。否则，将方案与本机上的安装目录、快照或产品包比较。输出的第一行会指明来源。退出码 1：存在差异。</translation>
-    </message>
-    <message>
         <source>Does not ask the nodes</source>
         <translation>不查询节点</translation>
     </message>
@@ -9002,10 +8934,6 @@
     <message>
         <source>%1, by %2</source>
         <translation>%1，由 %2 执行</translation>
-    </message>
-    <message>
-        <source>Compared with the files that were last read from the nodes. The nodes were not asked.</source>
-        <translation>已与上次从节点读取的文件比较。未查询节点。</translation>
     </message>
     <message>
         <source>Compared with the original files of the product pack. The nodes were not asked.</source>
@@ -10578,10 +10506,6 @@
         <translation>没有任何备份包含 %1 的嵌入式数据库；请在 %2 中手动填写</translation>
     </message>
     <message>
-        <source>It gets these passwords, which its snapshot does not show: %1</source>
-        <translation>它将获得以下密码（其快照中看不到这些密码）：%1</translation>
-    </message>
-    <message>
         <source>Only the files in its folder were compared</source>
         <translation>仅比较了其目录中的文件</translation>
     </message>
@@ -10624,10 +10548,6 @@
     <message>
         <source>The plan differs from the nodes</source>
         <translation>方案与节点不一致</translation>
-    </message>
-    <message>
-        <source>The imported files are not on this computer, so it starts from the product pack, and lacks what was changed in them by hand</source>
-        <translation>导入的文件不在本机上，因此它以产品包为起点，缺少在这些文件中手动更改的内容</translation>
     </message>
     <message>
         <source>Gives up the nodes that are no longer in the plan and cannot be reached. Otherwise, each deployment tries to remove them</source>
@@ -10950,10 +10870,6 @@
         <translation>%1 没有 Secure Vault</translation>
     </message>
     <message>
-        <source>%1 would start from the product pack, and lack the cluster&apos;s Secure Vault. For a new node, choose the node whose settings it takes (&quot;like&quot;). For the bundle of an existing node, import its snapshot</source>
-        <translation>%1 将基于产品包生成，因而缺少集群的 Secure Vault。对于新节点，请选择它要沿用哪个节点的设置（&quot;like&quot;）。对于现有节点的节点包，请导入其快照</translation>
-    </message>
-    <message>
         <source>Secure Vault needs the node&apos;s current key, with its alias and password. To replace them, first enter all passwords here as plain text in square brackets, with the new keystore password. Then deploy, and run ciphertool.sh again</source>
         <translation>Secure Vault 需要节点当前的密钥及其别名和密码。如需更换，请先在此处以方括号括起的明文填写所有密码以及新的密钥库密码，然后部署并重新运行 ciphertool.sh</translation>
     </message>
@@ -11150,10 +11066,6 @@
         <translation>%1 有自己的密钥，方案的密钥库会将其替换。要确认此操作，请勾选替换密钥的复选框</translation>
     </message>
     <message>
-        <source>%1 needs the passwords and keystores of %2; deploy over SSH</source>
-        <translation>%1 需要 %2 的密码和密钥库；请通过 SSH 部署</translation>
-    </message>
-    <message>
         <source>Enter the keystore password on the Security page</source>
         <translation>请在“安全”页面输入密钥库密码</translation>
     </message>
@@ -11172,10 +11084,6 @@
     <message>
         <source>With the keystore in the plan, click Renew certificate on the Security page</source>
         <translation>将密钥库填入方案后，在“安全”页面中点击“续期证书”</translation>
-    </message>
-    <message>
-        <source>%1: %2 needs passwords that its snapshot lacks; deploy into its folder on its host</source>
-        <translation>%1：%2 需要其快照中没有的密码；请在该节点的主机上部署到其目录</translation>
     </message>
     <message>
         <source>It keeps its Secure Vault, which the plan does not mention. Import the cluster again</source>
@@ -12388,6 +12296,74 @@
     <message>
         <source>%1 connects to %2 on %3 %4</source>
         <translation>%1 可连接到 %3 %4 上的 %2</translation>
+    </message>
+    <message>
+        <source>instead of `das-setup %1`, ask for a copy of each node&apos;s configuration, as the guide&apos;s page &quot;An existing cluster&quot; shows, and give the unpacked copies to `das-setup import`</source>
+        <translation>请不要使用 `das-setup %1`，而是按照指南的 &quot;An existing cluster&quot; 页面索取每个节点配置的副本，并将解压后的副本交给 `das-setup import`</translation>
+    </message>
+    <message>
+        <source>It asks the nodes if the plan has SSH settings, or if --user is given. Otherwise, it compares the plan with the installation folders on this computer or with the product pack. An imported node needs its folder or a copy. Its first line names the source. Exit code 1: there are differences.</source>
+        <translation>如果方案中有 SSH 设置或指定了 --user，则查询节点。否则，将方案与本机上的安装目录或产品包比较。导入的节点需要其目录或副本。输出的第一行会指明来源。退出码 1：存在差异。</translation>
+    </message>
+    <message>
+        <source>USER@HOST of a node, the installation folders of all nodes or unpacked copies of their configuration, or their parent folder</source>
+        <translation>某个节点的 USER@HOST，所有节点的安装目录或其配置的解压副本，或它们的上级目录</translation>
+    </message>
+    <message>
+        <source>The files of the imported node %1 are not on this computer. Use SSH, or enter an unpacked copy of its configuration as its &quot;localFolder&quot;</source>
+        <translation>导入的节点 %1 的文件不在本机上。请使用 SSH，或将其配置的解压副本填为它的 &quot;localFolder&quot;</translation>
+    </message>
+    <message>
+        <source>The files of the imported node %1 are not on this computer. Deploy over SSH, or choose an unpacked copy of its configuration under &quot;Into DAS_HOME folders&quot;</source>
+        <translation>导入的节点 %1 的文件不在本机上。请通过 SSH 部署，或在“写入 DAS_HOME 文件夹”下选择其配置的解压副本</translation>
+    </message>
+    <message>
+        <source>%1 takes the settings of %2, whose files are not on this computer; deploy over SSH, or import a copy of the configuration of %2</source>
+        <translation>%1 沿用 %2 的设置，但后者的文件不在本机上；请通过 SSH 部署，或导入 %2 的配置副本</translation>
+    </message>
+    <message>
+        <source>%1 would start from the product pack, and lack the cluster&apos;s Secure Vault. For a new node, choose the node whose settings it takes (&quot;like&quot;). For the bundle of an existing node, import a copy of its configuration</source>
+        <translation>%1 将基于产品包生成，因而缺少集群的 Secure Vault。对于新节点，请选择它要沿用哪个节点的设置（&quot;like&quot;）。对于现有节点的节点包，请导入其配置的副本</translation>
+    </message>
+    <message>
+        <source>The node has not sent its files</source>
+        <translation>该节点未发送其文件</translation>
+    </message>
+    <message>
+        <source>Add the driver&apos;s jar to the plan</source>
+        <translation>请将驱动程序的 jar 添加到方案中</translation>
+    </message>
+    <message>
+        <source>is not a folder; choose the installation folder of a node, or an unpacked copy of its configuration</source>
+        <translation>不是目录；请选择节点的安装目录，或其配置的解压副本</translation>
+    </message>
+    <message>
+        <source>the files have arrived incomplete, or have changed while they were read; try again</source>
+        <translation>文件未完整到达，或在读取期间发生了变化；请重试</translation>
+    </message>
+    <message>
+        <source>this key was removed; import the cluster again, over SSH or from a copy of each node&apos;s configuration</source>
+        <translation>此键已被移除；请通过 SSH 或从每个节点配置的副本重新导入集群</translation>
+    </message>
+    <message>
+        <source>Only the plan&apos;s own values were checked, and not the files of %1</source>
+        <translation>只检查了方案本身的值，未检查 %1 的文件</translation>
+    </message>
+    <message>
+        <source>An import over SSH saves no file of a node on this computer.</source>
+        <translation>通过 SSH 导入时，不会在本机上保存节点的任何文件。</translation>
+    </message>
+    <message>
+        <source>Compare the plan with the nodes: `das-setup diff`</source>
+        <translation>请将方案与节点比较：`das-setup diff`</translation>
+    </message>
+    <message>
+        <source>Compare the plan with the nodes on the Review page</source>
+        <translation>请在“审阅”页面将方案与节点比较</translation>
+    </message>
+    <message>
+        <source>Use the original pack. To change installed nodes, import them</source>
+        <translation>请使用原始产品包。要更改已安装的节点，请导入它们</translation>
     </message>
 </context>
 <context>
@@ -15261,10 +15237,6 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>DAS Setup 不会更改节点上的任何内容，也不会导入密码。</translation>
     </message>
     <message>
-        <source>Or add the installation folder of each node. You can also drop folders or snapshots here.</source>
-        <translation>或者添加每个节点的安装目录。也可以将目录或快照拖放到此处。</translation>
-    </message>
-    <message>
         <source>The SSH user and the address of one node. DAS Setup finds the others. If its server is stopped, add the folder: admin@192.0.2.11:/opt/das</source>
         <translation>SSH 用户和某个节点的地址。DAS Setup 会找到其他节点。如果其服务器已停止，请加上目录：admin@192.0.2.11:/opt/das</translation>
     </message>
@@ -15327,6 +15299,10 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>Importing...</source>
         <translation>正在导入...</translation>
+    </message>
+    <message>
+        <source>Or add the installation folder of each node, or an unpacked copy of its configuration. You can also drop folders here.</source>
+        <translation>或者添加每个节点的安装目录或其配置的解压副本。也可以将目录拖放到此处。</translation>
     </message>
 </context>
 <context>

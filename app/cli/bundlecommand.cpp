@@ -66,7 +66,8 @@ void runBundle(CommandContext &context)
     if (!reviewBundles(*input, context))
         return;
 
-    const Readiness readiness = readinessOfBundles(*input, *packs);
+    const Readiness readiness =
+        rememberedReadiness(*input, packsBehindBundles(input->plan, *packs));
     const Interruption interruption;
     const auto shouldContinue = [&](int /*doneCount*/) { return !interruption.isStopRequested(); };
     const Result<QStringList> paths =

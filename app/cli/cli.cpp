@@ -132,11 +132,10 @@ QString usageErrorMessage(const CLI::App *rootParser, const CLI::Error &error)
 
 QList<Command> commands()
 {
-    return {sandboxCommand(),   sampleCommand(),  productsCommand(), checkCommand(),
-            keysCommand(),      explainCommand(), testCommand(),     diffCommand(),
-            deployCommand(),    undoCommand(),    bundleCommand(),   diagramCommand(),
-            databasesCommand(), statusCommand(),  startCommand(),    stopCommand(),
-            restartCommand(),   reindexCommand(), importCommand(),   snapshotCommand()};
+    return {sandboxCommand(), sampleCommand(),  productsCommand(),  checkCommand(),  keysCommand(),
+            explainCommand(), testCommand(),    diffCommand(),      deployCommand(), undoCommand(),
+            bundleCommand(),  diagramCommand(), databasesCommand(), statusCommand(), startCommand(),
+            stopCommand(),    restartCommand(), reindexCommand(),   importCommand()};
 }
 
 CommandOption planOption()
@@ -191,6 +190,12 @@ QString describeReplacement(const QString &name)
     if (name == "report"_L1)
         return Text::tr("instead of `das-setup %1`, use `das-setup bundle` or `das-setup deploy "
                         "--local`: every export has the runbook")
+            .arg(name);
+    if (name == "snapshot-script"_L1)
+        return Text::tr(
+                   "instead of `das-setup %1`, ask for a copy of each node's configuration, as "
+                   "the guide's page \"An existing cluster\" shows, and give the unpacked "
+                   "copies to `das-setup import`")
             .arg(name);
     static const QHash<QString, QString> newNames{{u"apply"_s, u"deploy --local"_s},
                                                   {u"probe"_s, u"test"_s},

@@ -329,6 +329,10 @@ std::optional<PackInspectionResults> inspectBaselines(const QList<Baseline> &bas
     for (const Baseline &baseline : baselines) {
         const NodePlan &node = baseline.node;
         const QString &path = baseline.path;
+        if (baseline.kind == BaselineKind::Missing) {
+            context.reportError(ExitUsage, missingFilesError(node));
+            return std::nullopt;
+        }
         const bool startsFromProductPack =
             path == input.source && path != node.currentConfigurationPath();
         const bool isPartOfFolder = baseline.kind == BaselineKind::Folder && !openPack(path) &&

@@ -29,7 +29,6 @@ Command diagramCommand();
 Command databasesCommand();
 Command statusCommand();
 Command importCommand();
-Command snapshotCommand();
 
 // The following functions return the options that several subcommands share.
 CommandOption planOption();

@@ -141,9 +141,9 @@ Command diffCommand()
             Text::tr("Shows every line that will change, as a unified diff"),
             Text::tr(
                 "It asks the nodes if the plan has SSH settings, or if --user is given. Otherwise, "
-                "it compares the plan with the installation folders on this computer, the "
-                "snapshots or the product pack. Its first line names the source. Exit code 1: "
-                "there are "
+                "it compares the plan with the installation folders on this computer or with the "
+                "product pack. An imported node needs its folder or a copy. Its first line names "
+                "the source. Exit code 1: there are "
                 "differences."),
             {u"das-setup diff orders.dasplan --node receiver1"_s},
             QList<CommandOption>{

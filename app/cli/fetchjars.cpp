@@ -68,8 +68,11 @@ bool fetchMissingJars(DeploymentInput &input, CommandContext &context)
 {
     if (!context.hasFlag(u"--fetch-jars"_s))
         return true;
-    const std::optional<PackInspectionResults> packs = inspectBaselines(
-        input.source.isEmpty() ? knownBaselines(input) : bundleBaselines(input), input, context);
+    QList<Baseline> baselines =
+        input.source.isEmpty() ? knownBaselines(input) : bundleBaselines(input);
+    baselines.removeIf(
+        [](const Baseline &baseline) { return baseline.kind == BaselineKind::Missing; });
+    const std::optional<PackInspectionResults> packs = inspectBaselines(baselines, input, context);
     if (!packs)
         return false;
     if (const Result<> downloadResult = downloadMissingJars(input.plan, *packs, context);

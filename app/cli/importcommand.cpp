@@ -1,14 +1,12 @@
 #include "cli/commands.h"
 
-#include "change/keptsnapshots.h"
 #include "cli/secretsource.h"
 #include "import/remoteimport.h"
 #include "plan/planjson.h"
 #include "support/text.h"
 
-#include <QDir>
+#include <QFileInfo>
 #include <QJsonObject>
-#include <QScopeGuard>
 
 #include <algorithm>
 
@@ -86,7 +84,7 @@ bool askUserToContinueImport(RemoteImport &remoteImport, const CommandContext &c
 }
 
 std::optional<ImportedCluster> importOverSsh(const QStringList &addresses, const QStringList &paths,
-                                             const QString &folder, CommandContext &context)
+                                             CommandContext &context)
 {
     RemoteImport remoteImport(addresses);
     const auto neverCancel = [] { return false; };
@@ -97,7 +95,7 @@ std::optional<ImportedCluster> importOverSsh(const QStringList &addresses, const
             remoteImport.decline();
     }
     const Result<ImportedCluster> importedCluster = importStepResult.and_then(
-        [&] { return remoteImport.import(folder, context.text(u"--product"_s), paths); });
+        [&] { return remoteImport.import(context.text(u"--product"_s), paths); });
     if (!importedCluster)
         context.reportError(ExitFailure, importedCluster.error());
     return importedCluster ? std::optional(*importedCluster) : std::nullopt;
@@ -134,22 +132,13 @@ void runImport(CommandContext &context)
         warnOfIgnoredOptions({u"--yes"_s, u"--new-keys"_s},
                              Text::tr("This has no effect, because SSH is not used"), context);
     const QString planPath = context.text(u"--out"_s);
-    const QString folder = newSnapshotFolder();
-    // An import over SSH downloads the nodes' configuration files to `folder`. With --out, that
-    // folder is deleted at the end. Without --out, the plan is printed and contains paths into the
-    // folder, so the folder must stay.
-    const auto downloadFolderCleanup =
-        qScopeGuard([&] { return planPath.isEmpty() || QDir(folder).removeRecursively(); });
-    const std::optional<ImportedCluster> imported =
-        addresses.isEmpty() ? importFromPaths(paths, context)
-                            : importOverSsh(addresses, paths, folder, context);
+    const std::optional<ImportedCluster> imported = addresses.isEmpty()
+                                                        ? importFromPaths(paths, context)
+                                                        : importOverSsh(addresses, paths, context);
     if (!imported)
         return;
     if (!planPath.isEmpty()) {
-        const Result<ClusterPlan> plan = withSnapshotsCopiedNextToPlan(planPath, imported->plan);
-        if (!plan)
-            return context.reportError(ExitFailure, plan.error());
-        if (!context.write(planPath, planToJson(*plan)))
+        if (!context.write(planPath, planToJson(imported->plan)))
             return;
     } else if (!context.wantsJson()) {
         context.printJson(planToJson(imported->plan));
@@ -174,10 +163,11 @@ Command importCommand()
          u"das-setup diff found.dasplan"_s},
         {{u"HOME"_s,
           OptionKind::PositionalList,
-          Text::tr("USER@HOST of a node, the installation folders or snapshots of all nodes, or "
-                   "their parent folder"),
+          Text::tr("USER@HOST of a node, the installation folders of all nodes or unpacked copies "
+                   "of their "
+                   "configuration, or their parent folder"),
           {},
-          Completion::file(u"snapshot"_s)},
+          Completion::folder()},
          {u"--out"_s, OptionKind::Text, Text::tr("The plan file to create"), u"FILE"_s,
           Completion::file(u"dasplan"_s)},
          {u"--product"_s, OptionKind::Text,

@@ -42,18 +42,6 @@ Readiness rememberedReadiness(const DeploymentInput &input, const PackInspection
     return assessReadiness(probeInput, packs, rememberedTestResults(probeInput));
 }
 
-Readiness readinessOfBundles(const DeploymentInput &input, PackInspectionResults packs)
-{
-    // An imported folder is no baseline of a bundle, but the bundle can copy its jars.
-    QStringList folders;
-    for (const NodePlan &node : input.plan.nodes) {
-        if (node.wasImported() && node.snapshot.isEmpty())
-            folders.append(node.folderOnThisComputer());
-    }
-    packs.homes.insert(inspectInstallationFolders(folders, input.plan.product));
-    return rememberedReadiness(input, packsBehindBundles(input.plan, packs));
-}
-
 void printOpenRows(const Readiness &readiness, const CommandContext &context)
 {
     const QList<ReadinessRow> rows = readiness.openRows();

@@ -6,7 +6,6 @@
 #include "bundle/zipcopy.h"
 #include "bundle/zipwriter.h"
 #include "change/changecalculator.h"
-#include "profile/profilecatalog.h"
 #include "support/fileio.h"
 #include "support/text.h"
 
@@ -75,32 +74,17 @@ struct WrittenBundlesSummary {
                 originalFiles.insert(file.path, file.before);
         }
         node.files.clear();
-        node.snapshotFiles.clear();
+        node.unchangedFiles.clear();
         changes.append(std::move(node));
     }
 };
-
-/// Returns true if the settings in `home` were edited before any deployment. For a folder that has
-/// been deployed, the function reads the backups.
-bool wasConfiguredByHand(const PackInspectionResult &home)
-{
-    if (!home.wasDeployed)
-        return !home.editedFiles.isEmpty();
-    const ProductProfile *profile = profileById(home.productId);
-    const Result<NodeFiles> files = openPack(home.path).and_then(NodeFiles::read);
-    return profile != nullptr && files && !wasSetUpFromPack(*files, *profile);
-}
 
 } // namespace
 
 PackInspectionResults packsBehindBundles(const ClusterPlan &plan, PackInspectionResults packs)
 {
     for (const NodePlan &node : plan.nodes) {
-        // The bundle adds the files of a folder that was configured by hand to an unchanged pack.
-        const bool isCopied = node.wasImported() && packs.source &&
-                              packs.source->editedFiles.isEmpty() &&
-                              wasConfiguredByHand(packs.homes.value(node.folderOnThisComputer()));
-        if (node.snapshot.isEmpty() && !isCopied)
+        if (!node.wasImported())
             packs.homes.remove(node.folderOnThisComputer());
     }
     return packs;
@@ -114,7 +98,7 @@ Result<QStringList> writeBundles(const DeploymentInput &input, const QString &fo
     std::optional<ProductPackZip> pack;
     if (kind == BundleKind::WholePack) {
         for (const NodePlan &node : input.plan.nodes) {
-            if (!node.snapshot.isEmpty())
+            if (node.wasImported())
                 return fail(Text::tr("%1 is installed already; create bundles without the whole "
                                      "product")
                                 .arg(node.id));

@@ -66,8 +66,8 @@ QList<BundleFile> clusterWideFiles(const ProductProfile &profile, const ClusterP
 /// cluster. It is empty if the plan needs neither.
 QByteArray clientsDocument(const ProductProfile &profile, const ClusterPlan &plan);
 
-/// Returns `packs` without the installation folders from which no bundle of `plan` starts or
-/// copies. Their jars do not reach a node that is installed from the product pack.
+/// Returns `packs` without the installation folders from which no bundle of `plan` starts. Their
+/// jars do not reach a node that is installed from the product pack.
 PackInspectionResults packsBehindBundles(const ClusterPlan &plan, PackInspectionResults packs);
 
 /// Selects whether a bundle contains only the changed files or the whole product pack.

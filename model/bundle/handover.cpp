@@ -110,12 +110,11 @@ HandoverStep stepForPublishers(const ClusterPlan &plan)
 
 } // namespace
 
-QStringList existingNodesOfPlan(const ClusterPlan &plan, Delivery delivery)
+QStringList existingNodesOfPlan(const ClusterPlan &plan)
 {
     QStringList ids;
     for (const NodePlan &node : plan.nodes) {
-        // A bundle without a snapshot is made from the product pack, for a first installation.
-        if (delivery == Delivery::Folder ? node.wasImported() : !node.snapshot.isEmpty())
+        if (node.wasImported())
             ids.append(node.id);
     }
     return ids;

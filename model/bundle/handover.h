@@ -24,7 +24,7 @@ struct RemainingWork {
 };
 
 /// Returns the IDs of the nodes that are installed already, as far as `plan` alone tells.
-QStringList existingNodesOfPlan(const ClusterPlan &plan, Delivery delivery);
+QStringList existingNodesOfPlan(const ClusterPlan &plan);
 
 /// Returns the work for `plan`, of whose nodes `existingNodes` are installed already. A service
 /// that `readiness` shows to be ready needs no work.

@@ -39,7 +39,8 @@ QByteArray manifestJson(const ProductProfile &profile, const NodePlan &node,
             {u"path"_s, file.path},
             {u"mode"_s, u"%1"_s.arg(file.mode, 4, 8, QChar(u'0'))},
             {u"before"_s, file.isNew ? QJsonValue() : QJsonValue(sha256HexDigest(file.before))},
-            {u"after"_s, sha256HexDigest(file.after)}});
+            {u"after"_s,
+             file.after.isEmpty() ? QJsonValue() : QJsonValue(sha256HexDigest(file.after))}});
     }
     const QJsonObject root{{u"format"_s, u"das-setup-manifest"_s},
                            {u"version"_s, 1},
@@ -188,13 +189,11 @@ QString logFile(const ProductProfile &profile)
 
 QList<BundleFile> bundleFilesToInstall(const ChangeSet &changes)
 {
-    // Files computed from a copy of the node's configuration may have placeholders instead of
-    // secrets. Put them into a subfolder, so that unzipping the bundle into an installation folder
-    // does not overwrite working files.
-    const QString folder = changes.startsFromSnapshot ? u"das-setup/files/"_s : QString();
     QList<BundleFile> files;
-    for (const FileChange &file : changes.files)
-        files.append({folder + file.path, file.after, file.mode});
+    for (const FileChange &file : changes.files) {
+        if (!file.after.isEmpty())
+            files.append({file.path, file.after, file.mode});
+    }
     return files;
 }
 
@@ -228,7 +227,7 @@ QList<BundleFile> NodeBundles::filesForNode(const NodePlan &node, const ChangeSe
                      {u"manifest.json"_s, manifestJson(m_scripts.profile(), node, changes)}});
     for (const auto &[name, bytes] : ownFiles.asKeyValueRange())
         files.append({u"das-setup/"_s + name, bytes, name == "node.sh"_L1 ? kScriptMode : 0644});
-    if (!changes.startsFromSnapshot)
+    if (!changes.startsFromCopy)
         files += backupFiles(m_scripts.firstBackupRecords(node, changes), changes,
                              topFolder.has_value());
     return files;

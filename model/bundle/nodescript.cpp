@@ -1,7 +1,6 @@
 #include "bundle/nodescript.h"
 
 #include "bundle/nodebundles.h"
-#include "bundle/snapshotscript.h"
 #include "change/clusterkey.h"
 #include "document/xmlpath.h"
 #include "pack/jars.h"
@@ -43,7 +42,7 @@ const QString kScriptHeader =
 const QStringList kAllParts =
     u"output owner common home server log network events portguard backups identity otherhome "
     "originals java links hosts units service subversion firstsync databases transaction merge "
-    "pack change install bundle keep secretformats secrets keystore fill undo job "
+    "pack change install bundle keep keystore undo job "
     "start partners restart removal status check networkcheck deployment inspect inspecthost "
     "observe standby stream signin main"_s.split(u' ');
 
@@ -51,7 +50,6 @@ const QStringList kAllParts =
 const QString kBaseParts = u" output owner common home server backups identity main"_s;
 const QString kHostParts = u" log network events portguard java links hosts units service"_s;
 const QString kInstallParts = u" change install transaction links subversion"_s;
-const QString kFillParts = u" secretformats secrets keystore fill"_s;
 const QString kUndoParts = u" undo transaction links"_s;
 const QString kStartParts = kHostParts + u" job start subversion firstsync"_s;
 const QString kCheckParts = kHostParts + u" check networkcheck subversion"_s;
@@ -83,10 +81,9 @@ QByteArray concatenateShellFiles(const QStringList &names)
 }
 
 /// Returns the files that DAS Setup sends for `task`, apart from those that every command needs.
-QString partsForTask(const ScriptTask &task, const ChangeSet &changes)
+QString partsForTask(const ScriptTask &task)
 {
     const QString &command = task.command;
-    const QString installation = kInstallParts + (changes.startsFromSnapshot ? kFillParts : u""_s);
     const QString host = task.isFilesOnly ? QString() : kHostParts;
     const QString folder = task.folder.mayLackProduct ? u" pack"_s : QString();
     if (command == "lock"_L1 || command == "prune"_L1)
@@ -94,7 +91,7 @@ QString partsForTask(const ScriptTask &task, const ChangeSet &changes)
     if (command == "unlock"_L1)
         return task.folder.mayHaveOldBackups ? u" merge transaction links"_s : QString();
     if (command == "install"_L1)
-        return installation + host + folder;
+        return kInstallParts + host + folder;
     if (command == "undo"_L1)
         return kUndoParts + host + folder + (task.isFilesOnly ? u" pack"_s : QString());
     if (command == "check"_L1)
@@ -105,7 +102,7 @@ QString partsForTask(const ScriptTask &task, const ChangeSet &changes)
         return kStartParts + u" partners"_s;
     if (command == "stop"_L1 || command == "restart"_L1)
         return kStartParts + u" partners restart removal pack"_s + kUndoParts + folder +
-               (task.installsFiles ? installation : QString());
+               (task.installsFiles ? kInstallParts : QString());
     if (command == "stream"_L1)
         return u" stream"_s;
     if (command == "inspect"_L1 && task.isFilesOnly)
@@ -162,18 +159,13 @@ QStringList endpointsAsShellArguments(const QList<NetworkEndpoint> &connections,
     return lines;
 }
 
-/// Returns the files that node.sh gets: those that change, and then those of a snapshot that must
-/// not have changed. The previous contents are those that the node compares its files with.
-QList<FileChange> filesToInstall(const ChangeSet &changes)
+/// Returns a line with the SHA-256 hash and the path of each file, with "-" for a missing one.
+QString unchangedFilesTableText(const QMap<QString, QByteArray> &files)
 {
-    QList<FileChange> files = changes.files;
-    for (FileChange &file : files)
-        file.before = changes.snapshotFiles.value(file.path, file.before);
-    for (const auto &[path, bytes] : changes.snapshotFiles.asKeyValueRange()) {
-        if (changes.findFile(path) == nullptr)
-            files.append({path, bytes, bytes, 0644, bytes.isEmpty(), false, {}});
-    }
-    return files;
+    QStringList rows;
+    for (const auto &[path, bytes] : files.asKeyValueRange())
+        rows.append((bytes.isEmpty() ? u"-"_s : sha256HexDigest(bytes)) + u' ' + path);
+    return rows.join(u'\n');
 }
 
 /// Returns one line for each file, with its permissions, its SHA-256 hashes before and after the
@@ -387,8 +379,6 @@ QMap<QString, QByteArray> NodeScripts::bundleFiles(const NodePlan &node,
 {
     QString names = kInstallParts + kUndoParts + kStartParts + kCheckParts +
                     u" bundle originals otherhome merge databases restart status"_s;
-    if (changes.startsFromSnapshot)
-        names += kFillParts;
     if (!keptValuesTable(m_profile, changes).isEmpty())
         names += u" keep"_s;
     const QStringList parts = partsOfNode(node, names);
@@ -402,7 +392,7 @@ QMap<QString, QByteArray> NodeScripts::bundleFiles(const NodePlan &node,
 QByteArray NodeScripts::taskScript(const NodePlan &node, const ChangeSet &changes,
                                    const ScriptTask &task) const
 {
-    const QStringList parts = partsOfNode(node, partsForTask(task, changes) + u" deployment"_s);
+    const QStringList parts = partsOfNode(node, partsForTask(task) + u" deployment"_s);
     return entryPoint(node, changes, parts) + concatenateShellFiles(parts);
 }
 
@@ -416,9 +406,6 @@ QByteArray NodeScripts::changeToSend(const NodePlan &node, const ChangeSet &chan
     append(m_storedPlan);
     for (const FileChange &file : changes.files)
         append(file.after);
-    // A file that need not change is sent without contents.
-    for (qsizetype i = filesToInstall(changes).size(); i > changes.files.size(); --i)
-        append({});
     ChangeSet noChanges;
     noChanges.areRolesSetInStartScript = changes.areRolesSetInStartScript;
     QMap<QString, QByteArray> script = bundleFiles(node, noChanges);
@@ -553,17 +540,18 @@ QString NodeScripts::changeSettings(const QString &part, const NodePlan &node,
     if (part == "databases"_L1)
         return shellAssignment("planned_databases"_L1, plannedDatabaseTable(m_plan, node));
     if (part == "change"_L1)
-        return shellAssignment("changed_files"_L1, fileHashTableText(filesToInstall(changes)));
+        return shellAssignment("changed_files"_L1, fileHashTableText(changes.files));
     if (part == "bundle"_L1)
         return generateShellForEachFunction("each_with_passwords"_L1, "PATH LINES SHA256"_L1,
                                             fileHashesIgnoringPasswords(changes.files)) +
+               (changes.startsFromCopy
+                    ? shellFlagAssignment("starts_from_copy"_L1, true) +
+                          shellAssignment("unchanged_files"_L1,
+                                          unchangedFilesTableText(changes.unchangedFiles))
+                    : QString()) +
                jarFolderVariable(m_profile) + missingJarsShellFunction(m_profile, m_plan, changes);
     if (part == "keep"_L1)
         return shellAssignment("kept_values"_L1, keptValuesTable(m_profile, changes));
-    if (part == "secrets"_L1)
-        return secretMaskingShellVariables();
-    if (part == "fill"_L1)
-        return shellAssignment("saved_files"_L1, changes.savedFilesToFillFrom.join(u'\n'));
     if (part == "inspect"_L1)
         return jarFolderVariable(m_profile) +
                shellAssignment("status_files"_L1,
@@ -630,14 +618,10 @@ QString NodeScripts::portListShellFunctions(const NodePlan &node) const
                                         endpointsAsShellArguments(connections, false));
 }
 
-QByteArray snapshotScript(const QList<ProductProfile> &profiles, const QString &usualHome)
+QByteArray readScript(const QList<ProductProfile> &profiles, const FileSelection &selection)
 {
-    const QString settings =
-        kScriptHeader + snapshotShellVariables(profiles, usualHome) + secretMaskingShellVariables();
-    return settings.toUtf8() +
-           concatenateShellFiles(
-               u"output owner secretformats secrets keystore snapshot"_s.split(u' ')) +
-           "\nrun_snapshot \"$@\"\n";
+    return (kScriptHeader + readScriptSettings(profiles, selection)).toUtf8() +
+           concatenateShellFiles({u"output"_s, u"owner"_s, u"read"_s}) + "\nrun_read \"$@\"\n";
 }
 
 } // namespace das

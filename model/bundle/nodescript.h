@@ -5,6 +5,7 @@
 /// itself run it. Its parts are in resources/node/.
 
 #include "bundle/connections.h"
+#include "bundle/readscript.h"
 #include "change/changeset.h"
 #include "plan/clusterplan.h"
 #include "profile/ports.h"
@@ -88,9 +89,9 @@ private:
     QByteArray m_storedPlan; ///< The JSON of planToStore().
 };
 
-/// Returns a script that finds servers of the given products and prints a copy of their
-/// configuration, which is called a snapshot. `usualHome` is the installation folder to try if no
-/// server runs, and may be empty.
-QByteArray snapshotScript(const QList<ProductProfile> &profiles, const QString &usualHome = {});
+/// Returns a script that prints the files of a node with one of the given products, for
+/// parseSentHomes(). Its argument is the installation folder. Without one, it reads the folder of
+/// each running server.
+QByteArray readScript(const QList<ProductProfile> &profiles, const FileSelection &selection = {});
 
 } // namespace das

@@ -249,8 +249,8 @@ QByteArray runbook(const ProductProfile &profile, const ClusterPlan &originalPla
         {u"hasServices"_s, !services.isEmpty()},
         {u"services"_s, services}};
     values.insert(settingValues(profile, plan));
-    const RemainingWork work = remainingWork(profile, plan, details.readiness,
-                                             existingNodesOfPlan(plan, details.delivery));
+    const RemainingWork work =
+        remainingWork(profile, plan, details.readiness, existingNodesOfPlan(plan));
     values.insert(stepValues(profile, plan, work));
     values.insert(u"handover"_s, handoverValues(plan, work, details.delivery));
     return renderDocument(kRunbookFileName, values);

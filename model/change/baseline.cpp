@@ -4,6 +4,7 @@
 #include "pack/packfiles.h"
 #include "pack/packproduct.h"
 #include "pack/partialhome.h"
+#include "support/frontend.h"
 #include "support/text.h"
 
 #include <QDir>
@@ -13,28 +14,22 @@ namespace das {
 
 namespace {
 
-/// Returns true if the node's snapshot (the saved copy of its configuration) is older than the last
-/// deployment to the node. The time of that deployment is the modification time of the node's
-/// backup folder. Always returns false for a node on another computer.
-bool isSnapshotOutdatedByLocalDeployment(const NodePlan &node)
+Baseline knownBaselineOf(const NodePlan &node, const DeploymentInput &input)
 {
-    const QFileInfo backupFolderInfo(node.folderOnThisComputer() + u'/' + kBackupFolderName);
-    if (!backupFolderInfo.isReadable() ||
-        backupFolderInfo.lastModified() < QFileInfo(node.snapshot).lastModified())
-        return false;
-    const Result<Snapshot> snapshot = openSnapshot(node.snapshot);
-    return snapshot && snapshot->host == QSysInfo::machineHostName();
+    const QString &folder = node.folderOnThisComputer();
+    const bool hasFolder = node.hasOnlyRemoteFiles()
+                               ? isFolderOfNode(folder, *input.profile, input.plan, node)
+                               : QFileInfo(folder).isDir() && !needsUnpacking(node);
+    if (hasFolder)
+        return {node, folder, BaselineKind::Folder};
+    if (node.wasImported() && node.templateNodeId.isEmpty())
+        return {node, {}, BaselineKind::Missing};
+    return {node, input.source};
 }
 
 Result<std::unique_ptr<PackSource>> openFolderOfNode(const Baseline &baseline,
                                                      const ProductProfile &profile)
 {
-    // A folder with the same path on this computer would not be the node's installation folder.
-    const NodePlan &node = baseline.node;
-    if (const QString host = readSnapshotOrigin(node.snapshot).host;
-        !host.isEmpty() && host != QSysInfo::machineHostName() && node.localFolder.isEmpty())
-        return fail(Text::tr("%1 is on another host, %2; deploy over SSH, or create bundles")
-                        .arg(node.id, host));
     if (std::unique_ptr<PackSource> part =
             openPack(baseline.path) ? nullptr : PartialHome::open(baseline.path, profile))
         return part;
@@ -48,12 +43,10 @@ QString describeBaseline(BaselineKind kind)
     switch (kind) {
     case BaselineKind::Folder:
         return Text::tr("Compared with the installation folders on this computer.");
-    case BaselineKind::Snapshot:
-        return Text::tr("Compared with the files that were last read from the nodes. The nodes "
-                        "were not asked.");
     case BaselineKind::Node:
         return Text::tr("Compared with the nodes.");
     case BaselineKind::Pack:
+    case BaselineKind::Missing:
         break;
     }
     return Text::tr(
@@ -63,45 +56,53 @@ QString describeBaseline(BaselineKind kind)
 QList<Baseline> bundleBaselines(const DeploymentInput &input)
 {
     QList<Baseline> baselines;
-    for (const NodePlan &node : input.plan.nodes)
-        baselines.append(
-            {.node = node,
-             .path = node.snapshot.isEmpty() ? input.source : node.snapshot,
-             .kind = node.snapshot.isEmpty() ? BaselineKind::Pack : BaselineKind::Snapshot,
-             .isForBundle = true});
+    for (const NodePlan &node : input.plan.nodes) {
+        baselines.append(node.wasImported() ? knownBaselineOf(node, input)
+                                            : Baseline{node, input.source});
+        baselines.last().isForBundle = true;
+    }
     return baselines;
 }
 
 QList<Baseline> knownBaselines(const DeploymentInput &input)
 {
-    QList<Baseline> baselines = bundleBaselines(input);
-    for (Baseline &baseline : baselines) {
-        const NodePlan node = baseline.node;
-        baseline.isForBundle = false;
-        if (needsUnpacking(node))
-            continue;
-        const QString folder = node.folderOnThisComputer();
-        const bool prefersFolder = node.snapshot.isEmpty() || !node.localFolder.isEmpty();
-        if (prefersFolder ? QFileInfo(folder).isDir() : isSnapshotOutdatedByLocalDeployment(node))
-            baseline = {node, folder, BaselineKind::Folder};
-    }
+    QList<Baseline> baselines;
+    for (const NodePlan &node : input.plan.nodes)
+        baselines.append(knownBaselineOf(node, input));
     return baselines;
 }
 
 QList<Baseline> folderBaselines(const DeploymentInput &input)
 {
-    QList<Baseline> baselines;
-    for (const NodePlan &node : input.plan.nodes) {
-        const QString folder = node.folderOnThisComputer();
-        const bool needsPack = node.snapshot.isEmpty() && isMissingOrEmpty(folder);
-        baselines.append(needsPack ? Baseline{node, input.source}
-                                   : Baseline{node, folder, BaselineKind::Folder});
+    QList<Baseline> baselines = knownBaselines(input);
+    for (Baseline &baseline : baselines) {
+        const NodePlan node = baseline.node;
+        if (node.hasOnlyRemoteFiles() && baseline.kind != BaselineKind::Folder)
+            baseline = {node, {}, BaselineKind::Missing};
+        else if (baseline.kind != BaselineKind::Missing)
+            baseline = isMissingOrEmpty(node.folderOnThisComputer())
+                           ? Baseline{node, input.source}
+                           : Baseline{node, node.folderOnThisComputer(), BaselineKind::Folder};
     }
     return baselines;
 }
 
+Error missingFilesError(const NodePlan &node)
+{
+    return {
+        remedyText(Text::tr("The files of the imported node %1 are not on this computer. Use "
+                            "SSH, or enter an unpacked copy of its configuration as its "
+                            "\"localFolder\""),
+                   Text::tr("The files of the imported node %1 are not on this computer. Deploy "
+                            "over SSH, or choose an unpacked copy of its configuration under "
+                            "\"Into DAS_HOME folders\""))
+            .arg(node.id)};
+}
+
 Result<NodeFiles> openBaseline(const Baseline &baseline, const ProductProfile &profile)
 {
+    if (baseline.kind == BaselineKind::Missing)
+        return tl::unexpected(missingFilesError(baseline.node));
     if (baseline.kind == BaselineKind::Node)
         return findProductMismatch(*baseline.sentFiles, profile)
             .and_then([&baseline](const std::optional<Error> &mismatch) -> Result<NodeFiles> {

@@ -10,20 +10,18 @@
 namespace das {
 
 enum class BaselineKind : quint8 {
-    Pack,     ///< The product pack. Nothing is known about the node, or it has the same files.
-    Folder,   ///< The node's installation folder on this computer.
-    Snapshot, ///< The copy of the node's configuration that an import has saved.
-    Node,     ///< The files that the node has just sent.
+    Pack,    ///< The product pack. Nothing is known about the node, or it has the same files.
+    Folder,  ///< The node's installation folder on this computer, or a copy of it.
+    Node,    ///< The files that the node has just sent.
+    Missing, ///< The node was imported, and its files are not on this computer.
 };
 
 /// A node of the plan, and the files from which its changes start.
 struct Baseline {
     NodePlan node;
-    QString path; ///< The path of the pack, the folder or the saved snapshot.
+    QString path; ///< The path of the pack or the folder.
     BaselineKind kind = BaselineKind::Pack;
-    std::shared_ptr<const Snapshot> sentFiles = {}; ///< The files of BaselineKind::Node.
-    /// `sentFiles` with real passwords and keys. It is set only if a new node copies this node.
-    std::shared_ptr<const Snapshot> sentFilesWithSecrets = {};
+    std::shared_ptr<const HomeInMemory> sentFiles = {}; ///< The files of BaselineKind::Node.
     /// True if the files were deployed for another cluster, whose passwords the node must not keep.
     bool belongsToOtherCluster = false;
     bool isForBundle = false;
@@ -37,20 +35,25 @@ struct Baseline {
 /// Returns a translated sentence that says with which files a plan was compared.
 QString describeBaseline(BaselineKind kind);
 
-/// Returns the baselines of bundles: a node's snapshot if it has one, and otherwise the pack.
+/// Returns the baselines of bundles. An imported node starts from its own files, as
+/// knownBaselines() finds them, and every other node from the product pack.
 QList<Baseline> bundleBaselines(const DeploymentInput &input);
 
-/// Returns the newest files of each node that are known on this computer. These are those of its
-/// installation folder, its snapshot or the product pack. A snapshot takes precedence over
-/// NodePlan::home, unless that folder was deployed to after the snapshot was taken.
+/// Returns the files of each node that are known on this computer: those of NodePlan::localFolder,
+/// of NodePlan::home, or else of the product pack. If the node was imported from another host,
+/// `home` counts only if its files have the node's domain, address and port. An imported node
+/// starts from the pack only if it names a node to copy.
 QList<Baseline> knownBaselines(const DeploymentInput &input);
 
 /// Returns the baselines of a deployment into folders: a node's folder on this computer, or the
 /// product zip if that folder is still missing or empty.
 QList<Baseline> folderBaselines(const DeploymentInput &input);
 
+/// Returns the error for an imported node whose files are not on this computer.
+Error missingFilesError(const NodePlan &node);
+
 /// Opens the files of `baseline`. A folder may have only some of a node's files. Fails if they
-/// cannot be read, belong to another product, or are a folder of a node on another host.
+/// cannot be read, belong to another product, or are not on this computer.
 Result<NodeFiles> openBaseline(const Baseline &baseline, const ProductProfile &profile);
 
 /// Returns the error to show if `pack` does not contain the product of `profile`, or nullopt if it
@@ -58,13 +61,13 @@ Result<NodeFiles> openBaseline(const Baseline &baseline, const ProductProfile &p
 Result<std::optional<Error>> findProductMismatch(const PackSource &pack,
                                                  const ProductProfile &profile);
 
-/// Opens a product pack, snapshot or installation folder. Fails if it cannot be read or does not
+/// Opens a product pack or an installation folder. Fails if it cannot be read or does not
 /// contain the product of `profile`.
 Result<std::unique_ptr<PackSource>> openPackOfProduct(const ProductProfile &profile,
                                                       const QString &path);
 
 /// Returns true if a node had the settings of the product pack until its first deployment, or
-/// still has them. Otherwise it was configured by hand, and its bundle copies its files.
+/// still has them. Otherwise it was configured by hand.
 bool wasSetUpFromPack(const NodeFiles &files, const ProductProfile &profile);
 
 /// Returns true if `folder` does not exist or contains no complete product and no files of the

@@ -55,6 +55,26 @@ Result<ChangeSet> changesWithPasswords(NodeChangeCalculator &calculator,
     });
 }
 
+/// Returns the value of ChangeSet::unchangedFiles for `changes`, which start from `copy`.
+QMap<QString, QByteArray> unchangedFilesOfCopy(const DeploymentInput &input, const NodePlan &node,
+                                               const PackSource &copy, const ChangeSet &changes)
+{
+    const TemplateVariables variables = templateVariablesFor(*input.profile, input.plan, node);
+    const auto isOptionalSetting = [](const EditRule &rule) {
+        return rule.op.unsetValue.has_value();
+    };
+    QMap<QString, QByteArray> files;
+    for (const FileEditRules &file : input.profile->files) {
+        const QByteArray bytes = bytesOrEmpty(copy, file.path);
+        if (changes.findFile(file.path) == nullptr &&
+            (!bytes.isEmpty() || file.isCreatedIfMissing) &&
+            (variables.satisfies(file.condition) ||
+             std::ranges::any_of(file.edits, isOptionalSetting)))
+            files.insert(file.path, bytes);
+    }
+    return files;
+}
+
 } // namespace
 
 ChangeCalculator::ChangeCalculator(const DeploymentInput &input, QList<Baseline> known)
@@ -69,8 +89,12 @@ Result<ChangeSet> ChangeCalculator::changesFor(const Baseline &baseline)
     Result<ChangeSet> changes = chooseStartAndCompute(baseline);
     if (!changes)
         return changes;
-    if (baseline.kind == BaselineKind::Snapshot && !m_input.replacesKey &&
-        replacesOwnKey(*changes, m_profile))
+    changes->startsFromCopy =
+        baseline.isForBundle && baseline.kind == BaselineKind::Folder && !changes->isNew;
+    if (changes->startsFromCopy)
+        changes->unchangedFiles =
+            unchangedFilesOfCopy(m_input, baseline.node, *folderAsPack(baseline.path), *changes);
+    if (changes->startsFromCopy && !m_input.replacesKey && replacesOwnKey(*changes, m_profile))
         changes->refusalReason =
             remedyText(
                 Text::tr(
@@ -88,7 +112,7 @@ Result<ChangeSet> ChangeCalculator::changesFor(const Baseline &baseline)
         changes->effects = {.usesNewDatabase = changes->effects.usesNewDatabase,
                             .enablesClustering = true,
                             .newRetentionDays = m_input.plan.eventStore.eventRetentionDays};
-    if (!changes->startsFromSnapshot) { // A snapshot shows what its node has.
+    if (!changes->startsFromCopy) { // A copy shows what its node has.
         changes->keepsAdminPassword = !m_input.newPasswordNames.contains(kAdminPasswordName);
         changes->keepsKey = !m_input.replacesKey;
     }
@@ -207,13 +231,13 @@ Result<ChangeSet> ChangeCalculator::changesOfNewNode(const Baseline &baseline,
     if (isOriginal && namesPeer &&
         (peer == nullptr || peer->baseline.node.id != node.templateNodeId))
         return fail(Text::tr("%1 takes the settings of %2, whose files are not on this computer; "
-                             "deploy over SSH, or enter a snapshot of %2")
+                             "deploy over SSH, or import a copy of the configuration of %2")
                         .arg(node.id, node.templateNodeId));
     if (isOriginal && (namesPeer || canCopyUnasked(baseline, *peer))) {
-        // A snapshot lacks most of the files that the copies replace.
-        if (files.snapshot() != nullptr && !QFileInfo::exists(m_input.source))
+        // Over SSH, a node does not send most of the files that the copies replace.
+        if (files.sentFiles() != nullptr && !QFileInfo::exists(m_input.source))
             return fail(describeMissingPack(m_input, node.id));
-        Result<ChangeSet> copied = (files.snapshot() == nullptr ? files : openPack())
+        Result<ChangeSet> copied = (files.sentFiles() == nullptr ? files : openPack())
                                        .and_then([&](const NodeFiles &original) {
                                            return changesFromPeer(node, original, *peer);
                                        });
@@ -234,7 +258,8 @@ Result<ChangeSet> ChangeCalculator::changesWithoutCopies(const Baseline &baselin
     if (peer != nullptr && hasVault(peer->files, m_profile) && !hasVault(files, m_profile))
         return fail(Text::tr("%1 would start from the product pack, and lack the cluster's Secure "
                              "Vault. For a new node, choose the node whose settings it takes "
-                             "(\"like\"). For the bundle of an existing node, import its snapshot")
+                             "(\"like\"). For the bundle of an existing node, import a copy of its "
+                             "configuration")
                         .arg(node.id));
     if (const Result<> vaultCheck = checkPlannedVaultExists(
             m_input, files,
@@ -248,10 +273,6 @@ Result<ChangeSet> ChangeCalculator::changesWithoutCopies(const Baseline &baselin
             : changesFromOwnFiles(m_input, node, files, {.isNew = !node.wasImported()});
     if (changes && peer != nullptr && hasOriginalSettings(files.current(), m_profile))
         noteDifferencesFromPeer(files, *peer, *changes);
-    else if (changes && baseline.kind == BaselineKind::Pack && node.wasImported())
-        changes->notes.append(
-            Text::tr("The imported files are not on this computer, so it starts from the product "
-                     "pack, and lacks what was changed in them by hand"));
     return changes;
 }
 
@@ -262,14 +283,11 @@ bool ChangeCalculator::canCopyUnasked(const Baseline &baseline, const Member &pe
     // from the same files as the first one.
     if (baseline.differsFromPack || (baseline.isForBundle && peer.wasSetUpFromPack))
         return false;
-    // A running deployment asks the peer for its secrets, but a saved snapshot lacks them.
-    const bool hasSecrets = peer.baseline.kind == BaselineKind::Node || !peer.files.isMasked();
     // A colleague who lacks the plan's pack is asked for it, because the node needs the peer's key.
     const bool mayAskForPack = baseline.kind == BaselineKind::Node && !m_input.source.isEmpty() &&
                                !baseline.node.wasImported();
-    return hasSecrets &&
-           (baseline.kind == BaselineKind::Pack || baseline.kind == BaselineKind::Folder ||
-            mayAskForPack || QFileInfo::exists(m_input.source));
+    return baseline.kind != BaselineKind::Node || mayAskForPack ||
+           QFileInfo::exists(m_input.source);
 }
 
 /// Returns true if the copies of `peer` in `changes` replace a file that somebody has edited in the
@@ -292,60 +310,47 @@ Result<ChangeSet> ChangeCalculator::changesFromPeer(const NodePlan &node, const 
     if (const Result<> vaultCheck = checkPlannedVaultExists(m_input, peer.files, peerNode.id);
         !vaultCheck)
         return tl::unexpected(vaultCheck.error());
-    const Result<NodeFiles> peerFiles = peer.baseline.sentFilesWithSecrets
-                                            ? NodeFiles::read(peer.baseline.sentFilesWithSecrets)
-                                            : peer.files;
     // The values that belong to the peer alone, such as its heap size, are the model for the node.
     const QStringList importedSettings = peerNode.id == node.id
                                              ? peerNode.importedSettings
                                              : withoutSettingsOfNode(peerNode.importedSettings);
-    const Result<Snapshot> copies = peerFiles.and_then([&](const NodeFiles &files) {
-        return withdrawSettings(m_profile, m_input.plan, node, files, peerNode.id, importedSettings)
+    const Result<HomeInMemory> copies =
+        withdrawSettings(m_profile, m_input.plan, node, peer.files, peerNode.id, importedSettings)
             .and_then([&](const QList<FileChange> &withdrawn) {
-                return filesToCopyFromPeer(m_profile, m_input.plan, peerNode, files, withdrawn,
+                return filesToCopyFromPeer(m_profile, m_input.plan, peerNode, peer.files, withdrawn,
                                            node);
             });
-    });
     if (!copies)
         return tl::unexpected(copies.error());
 
     OverlayPack start(original.current());
-    for (const auto &[path, bytes] : copies->files.asKeyValueRange())
-        start.setFile(path, PackFile{bytes});
-    // A preview knows only the names of the peer's jars, which the deployment will copy.
-    for (const QString &path : copies->hasSecrets ? QStringList() : copies->jars)
+    // Over SSH, the first comparison finds the peer, and knows only the names of its jars.
+    for (const QString &path : copies->listedPaths)
         start.setFile(path, PackFile());
-    const bool keepsKey = !reasonToKeepKey(m_profile, m_input.plan, *peerFiles).isEmpty();
+    for (const auto &[path, file] : copies->files.asKeyValueRange())
+        start.setFile(path, PackFile{file.bytes});
+    const bool keepsKey = !reasonToKeepKey(m_profile, m_input.plan, peer.files).isEmpty();
     NodeChangeCalculator calculator(m_profile, m_input.plan, start,
-                                    {.isManaged = isManaged(*peerFiles),
+                                    {.isManaged = isManaged(peer.files),
                                      .isCopyOfPeer = peerNode.id != node.id,
                                      .keepsKey = keepsKey});
-    return changesWithPasswords(calculator, m_input, node, &*peerFiles, true)
+    return changesWithPasswords(calculator, m_input, node, &peer.files, true)
         .and_then([&](ChangeSet changes) {
             changes.isNew = true;
             QStringList &unrecorded = changes.unrecordedPaths;
-            unrecorded = findUnrecordedCopies(*copies, *peerFiles, peer.baseline.unconfirmedPaths,
+            unrecorded = findUnrecordedCopies(*copies, peer.files, peer.baseline.unconfirmedPaths,
                                               original.current(), changes);
             unrecorded += findUnplannedFiles({node, peerNode}, original,
                                              withChanges(start, changes.files), keepsKey);
             unrecorded.removeDuplicates();
             unrecorded.sort();
-            // A deployment asks a node for its secrets, but a saved snapshot cannot be completed.
-            if (!copies->hasSecrets && peer.baseline.kind != BaselineKind::Node)
-                changes.refusalReason =
-                    remedyText(
-                        Text::tr("%1 needs the passwords and keystores of %2; "
-                                 "deploy over SSH, or create its "
-                                 "snapshot with the option --with-secrets"),
-                        Text::tr("%1 needs the passwords and keystores of %2; deploy over SSH"))
-                        .arg(node.id, peerNode.id);
             if (peerNode.roles != node.roles &&
-                bytesOrEmpty(peerFiles->current(), m_profile.launcher) !=
+                bytesOrEmpty(peer.files.current(), m_profile.launcher) !=
                     bytesOrEmpty(original.current(), m_profile.launcher))
                 changes.notes.append(Text::tr("%1 is not copied, because %2 has other roles")
                                          .arg(m_profile.launcher, peerNode.id));
             changes.notes +=
-                uncopiedEmptyFileNotes(m_profile, peerNode.id, *peerFiles, original.current());
+                uncopiedEmptyFileNotes(m_profile, peerNode.id, peer.files, original.current());
             return addCopiedFiles(m_profile, m_input.plan, peerNode, *copies, original.current(),
                                   changes)
                 .map([&changes] { return changes; });
@@ -390,13 +395,13 @@ void ChangeCalculator::noteDifferencesFromPeer(const NodeFiles &original, const 
                 .arg(changes.nodeId, peerNode.id, userStores.join(u", "_s));
 
     QStringList paths = peer.files.editedPaths();
-    if (!peer.wasSetUpFromPack && peer.files.snapshot() != nullptr && !original.isMasked()) {
+    if (!peer.wasSetUpFromPack && peer.files.sentFiles() != nullptr) {
         NodeChangeCalculator calculator(m_profile, m_input.plan, original.current(),
                                         {.isNew = true});
         const Result<ChangeSet> asPlanned =
             changesWithPasswords(calculator, m_input, peerNode, nullptr, false);
         paths += filesWithOwnSettings(
-            m_profile, *peer.files.snapshot(),
+            m_profile, *peer.files.sentFiles(),
             withChanges(original.current(), asPlanned.value_or(ChangeSet()).files));
     }
     paths.removeDuplicates();
@@ -437,8 +442,7 @@ Result<> forEachNode(ChangeCalculator &calculator, const QList<Baseline> &baseli
 
 bool doBundlesKeepKey(const DeploymentInput &input)
 {
-    return hasKeystoreFile(input.plan) && !input.replacesKey &&
-           std::ranges::any_of(input.plan.nodes, &QString::isEmpty, &NodePlan::snapshot);
+    return hasKeystoreFile(input.plan) && !input.replacesKey && needsProductPack(input.plan);
 }
 
 } // namespace das

@@ -65,7 +65,7 @@ struct SettingEffects {
 /// the names.
 struct SecretChoice {
     QStringList writtenNames = {}; ///< The passwords that are written, including the missing ones.
-    /// The passwords that the user must still enter. A preview has dummy values for them.
+    /// The passwords that the user must still enter. A preview has kMissingPassword for them.
     QStringList missingNames = {};
     QStringList keptNames = {}; ///< The passwords that stay as the nodes have them.
     /// The names of the kept passwords for which this computer remembers another value.
@@ -100,16 +100,14 @@ struct ChangeSet {
     /// The ID of the node whose settings, passwords, key and jars a new node gets, if any.
     QString peerId = {};
     /// The paths of the files that are copied from that node, although no deployment has written
-    /// them in this form. A preview knows only the names of jars and the files that a plan can
-    /// edit.
+    /// them in this form.
     QStringList unrecordedPaths = {};
-    bool startsFromSnapshot = false;
-    /// The files on which such changes rest, as the snapshot has
-    /// them. A file that must be missing is empty. The node refuses if one has changed, and fills
-    /// in the text that the snapshot has masked.
-    QMap<QString, QByteArray> snapshotFiles = {};
-    /// The files of the node's backups from which further masked text is filled in.
-    QStringList savedFilesToFillFrom = {};
+    /// True if a bundle starts from a copy of the node's own files, and so fits no other files.
+    bool startsFromCopy = false;
+    /// The files of that copy which need no change, by path. A missing one is empty. The node
+    /// refuses the bundle if one has changed, because it may then have a setting that the plan
+    /// lacks.
+    QMap<QString, QByteArray> unchangedFiles = {};
     QString keyNote = {}; ///< The result of reasonToKeepKey().
     /// The paths of the deployed files that somebody has edited on the node.
     QStringList editedPaths = {};

@@ -24,15 +24,9 @@ FileChange binaryFileChange(const QString &path, const std::optional<PackFile> &
 }
 
 /// Returns the password of the truststore, or an empty string if it is unknown.
-///
-/// A truststore that was downloaded from a node is stripped of its checksum, so no password can be
-/// verified against it. In that case, the password in carbon.xml is trusted only if it is the
-/// product's default.
 QString knownTruststorePassword(const QByteArray &truststore, PackFiles &files)
 {
     const QString configuredPassword = files.value(u"truststore.password"_s).text.trimmed();
-    if (isStrippedOfPrivateKeys(truststore))
-        return configuredPassword == kDefaultKeystorePassword ? configuredPassword : QString();
     for (const QString &password : {configuredPassword, QString(kDefaultKeystorePassword)}) {
         if (isJksPasswordCorrect(truststore, password))
             return password;
@@ -99,11 +93,8 @@ Result<> checkVaultKeyIsUnchanged(const ProductProfile &profile, const PackSourc
         inspectInstalledKeystore(pack, profile, files).inspection;
     const QByteArray bytes =
         bytesOrEmpty(pack, relativeKeystorePath(profile, files.value(u"keystore.location"_s).text));
-    // A snapshot lacks the checksum with which a password is verified.
-    const bool mayHaveSamePassword = password.isEmpty() ||
-                                     password.startsWith(kPasswordPlaceholderPrefix) ||
-                                     installed.isPkcs12 || isStrippedOfPrivateKeys(bytes) ||
-                                     isJksPasswordCorrect(bytes, password);
+    const bool mayHaveSamePassword = password.isEmpty() || password == kMissingPassword ||
+                                     installed.isPkcs12 || isJksPasswordCorrect(bytes, password);
     if (installed.certificate &&
         installed.certificate->publicKey == key.inspection.certificate->publicKey &&
         installed.alias.compare(key.inspection.alias, Qt::CaseInsensitive) == 0 &&
@@ -126,8 +117,8 @@ Result<ClusterKey> readClusterKey(const ClusterPlan &plan, const Secrets &secret
     if (!bytes)
         return failAtPlanSetting(kKeystoreSettingPath, bytes.error());
     const QString password = secrets.value(kKeystorePasswordName);
-    const KeystoreInspectionResult inspection = inspectKeystoreCached(
-        *bytes, password.startsWith(kPasswordPlaceholderPrefix) ? QString() : password);
+    const KeystoreInspectionResult inspection =
+        inspectKeystoreCached(*bytes, password == kMissingPassword ? QString() : password);
     if (const QList<KeystoreProblem> keystoreProblems = findKeystoreProblems(inspection);
         !keystoreProblems.isEmpty())
         return failAtPlanSetting(kKeystoreSettingPath, {keystoreProblems.first().text(), path});
@@ -172,7 +163,7 @@ bool isKeystoreInstalled(const ProductProfile &profile, const PackSource &pack,
                          const QByteArray &keystore)
 {
     const QByteArray installed = bytesOrEmpty(pack, deployedKeystorePaths(profile).first());
-    return !installed.isEmpty() && isSameKeystore(installed, keystore);
+    return !installed.isEmpty() && installed == keystore;
 }
 
 QString reasonToKeepKey(const ProductProfile &profile, const ClusterPlan &plan,

@@ -12,9 +12,9 @@
 
 namespace das {
 
-/// The prefix of the dummy passwords that a preview uses until the user has entered the real ones.
-/// DAS Setup does not try to open a keystore with a dummy password.
-inline constexpr QLatin1StringView kPasswordPlaceholderPrefix{"@das-setup:"};
+/// Stands in a preview for a password that the user must still enter. DAS Setup does not try to
+/// open a keystore with it.
+inline const QString kMissingPassword = QStringLiteral("@das-setup:not-given-yet");
 
 /// The contents of the plan's keystore file, and the result of inspecting it.
 struct ClusterKey {

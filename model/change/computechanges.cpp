@@ -247,8 +247,7 @@ Result<QStringList> NodeChangeCalculator::neededPasswordNames(const NodePlan &no
             names.append(databasePasswordName(key));
     }
     if (const DeploymentSyncPlan &sync = m_plan.deploymentSync;
-        sync.kind == DeploymentSyncKind::Svn &&
-        !(m_subversionAccount && m_subversionAccount->mayBe(sync.url, sync.user)))
+        sync.kind == DeploymentSyncKind::Svn && m_subversionAccount != Account{sync.url, sync.user})
         names.append(kSvnPasswordName);
     if (m_plan.security.hasCustomAdminPassword && !m_hasOwnAdminPassword)
         names.append(kAdminPasswordName);

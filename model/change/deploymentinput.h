@@ -9,7 +9,7 @@ namespace das {
 /// Everything from which the configuration of a cluster's nodes is computed. The struct holds
 /// copies, so it can be passed to a worker thread.
 struct DeploymentInput {
-    ClusterPlan plan; ///< The plan, with absolute paths of jars and snapshots.
+    ClusterPlan plan; ///< The plan, with absolute paths of jars and folders.
     Secrets secrets;
     QString source; ///< The absolute path of the product pack.
     const ProductProfile *profile = nullptr;

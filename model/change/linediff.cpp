@@ -1,7 +1,6 @@
 #include "change/linediff.h"
 
 #include "document/secretvalues.h"
-#include "pack/snapshot.h"
 
 #include <QStringDecoder>
 
@@ -316,8 +315,6 @@ FileDiff unifiedDiff(const QString &nodeId, const FileChange &file,
     if (file.isBinary)
         return {u"Binary files %1 and %2 differ\n"_s.arg(oldPathInHeader, newPathInHeader), 0, 0};
     FileDiff diff = computeDiffHunks(file, passwordVisibility);
-    // A node replaces the text that it does not reveal by numbered placeholders.
-    diff.unified = withUniformPlaceholders(diff.unified);
     diff.unified.prepend(u"--- %1\n+++ %2\n"_s.arg(oldPathInHeader, newPathInHeader));
     return diff;
 }

@@ -8,29 +8,13 @@
 #include "pack/partialhome.h"
 #include "plan/databases.h"
 #include "plan/storedplan.h"
-#include "support/frontend.h"
 #include "support/text.h"
-
-#include <QRegularExpression>
 
 #include <algorithm>
 
 namespace das {
 
 namespace {
-
-/// Returns `passwords` and the parts of the plan's URLs. A snapshot masks such a part like a
-/// password, unless it knows that the part is harmless.
-Secrets valuesThatSnapshotsMask(const ClusterPlan &plan, Secrets passwords)
-{
-    static const QRegularExpression parameterSeparator(u"[?&;]"_s);
-    QStringList parts = plan.deploymentSync.url.split(u'/');
-    for (const DatabaseConnection &connection : plan.connections)
-        parts += (connection.url + u'&' + connection.urlOptions).split(parameterSeparator);
-    for (const QString &part : std::as_const(parts))
-        passwords.insert(u"url "_s + part, part);
-    return passwords;
-}
 
 /// Makes `changes`, which start from the result of `withdrawn`, include those changes too.
 void addWithdrawnSettings(ChangeSet &changes, const QList<FileChange> &withdrawn)
@@ -59,7 +43,7 @@ bool overwritesEdit(const FileChange &file, const NodeFiles &files, const Produc
         return deployed.has_value();
     const auto entryIn = [&rules](const QByteArray &bytes, const Change &change) {
         const SourceText source = decodeDocument(rules->kind, bytes, {}).value_or(SourceText());
-        return withUniformPlaceholders(entryText(rules->kind, source, change.edit));
+        return entryText(rules->kind, source, change.edit);
     };
     const bool wasWritten = std::ranges::any_of(files.backups(), [&file](const Backup &backup) {
         return backup.findFile(file.path) != nullptr;
@@ -91,50 +75,14 @@ QString reasonToKeepDatabase(const DeploymentInput &input, const ClusterPlan &st
     return {};
 }
 
-/// Adds what a node needs in order to fill in the text that its snapshot `files` have masked. It
-/// can take that text only from the same file and from that file's backups.
-void addSnapshotFiles(ChangeSet &changes, const NodeFiles &files)
+/// Leaves only those passwords in SettingEffects that are known to change.
+void describePasswordChanges(ChangeSet &changes)
 {
-    changes.startsFromSnapshot = true;
-    for (const FileChange &file : std::as_const(changes.files)) {
-        const QByteArray masked = changes.snapshotFiles[file.path] =
-            bytesOrEmpty(files.current(), file.path);
-        QSet<QString> placeholders =
-            secretPlaceholdersIn(file.after) - secretPlaceholdersIn(masked);
-        for (const Backup &backup : placeholders.isEmpty() ? QList<Backup>() : files.backups()) {
-            const QString savedPath = savedFilePath(backup, file.path);
-            const QSet<QString> saved =
-                secretPlaceholdersIn(bytesOrEmpty(files.current(), savedPath));
-            if (placeholders.intersects(saved))
-                changes.savedFilesToFillFrom.append(savedPath);
-            placeholders -= saved;
-        }
-        if (!placeholders.isEmpty())
-            changes.refusalReason =
-                remedyText(Text::tr("%1: %2 needs passwords that its snapshot lacks; run "
-                                    "`das-setup deploy --local` on the node"),
-                           Text::tr("%1: %2 needs passwords that its snapshot lacks; deploy into "
-                                    "its folder on its host"))
-                    .arg(changes.nodeId, file.path);
-    }
-}
-
-/// Adds the files that need no change according to a saved snapshot. The node must check them,
-/// because another bundle may have given them a setting that this plan lacks.
-void addUnchangedSnapshotFiles(ChangeSet &changes, const DeploymentInput &input,
-                               const NodePlan &node, const PackSource &snapshot)
-{
-    const TemplateVariables variables = templateVariablesFor(*input.profile, input.plan, node);
-    const auto isOptionalSetting = [](const EditRule &rule) {
-        return rule.op.unsetValue.has_value();
-    };
-    for (const FileEditRules &file : input.profile->files) {
-        const QByteArray bytes = bytesOrEmpty(snapshot, file.path);
-        if ((!bytes.isEmpty() || file.isCreatedIfMissing) &&
-            (variables.satisfies(file.condition) ||
-             std::ranges::any_of(file.edits, isOptionalSetting)))
-            changes.snapshotFiles.insert(file.path, bytes);
-    }
+    QStringList &names = changes.effects.changedPasswordNames;
+    names.removeIf(
+        [&changes](const QString &name) { return changes.passwords.missingNames.contains(name); });
+    if (names.contains(kAdminPasswordName) && !changes.isNew)
+        changes.notes.append(adminPasswordChangeAdvice());
 }
 
 /// Computes the changes of one node from its own files.
@@ -155,15 +103,6 @@ public:
     Result<ChangeSet> changesWith(const ChosenSecrets &secrets) const;
 
 private:
-    void dropRepeatedMaskedValues(ChangeSet &changes, const PackSource &start,
-                                  const Secrets &secrets) const;
-    void describePasswordChanges(ChangeSet &changes) const;
-    /// Returns true if the files are a masked snapshot that no run has just taken.
-    bool hasUnknownPasswords() const
-    {
-        return m_files.isMasked() && m_files.snapshot()->salt.isEmpty();
-    }
-
     const DeploymentInput &m_input;
     const ProductProfile &m_profile;
     const NodePlan &m_node;
@@ -189,26 +128,22 @@ Result<ChosenSecrets> OwnFilesComparison::choosePasswords() const
 
 Result<ChangeSet> OwnFilesComparison::changesWith(const ChosenSecrets &secrets) const
 {
-    // A password that the node has already must not count as a change.
-    const NodeFiles files =
-        m_files.withValuesUnmasked(valuesThatSnapshotsMask(m_input.plan, secrets.values));
     const Result<QList<FileChange>> withdrawn = withdrawSettings(
-        m_profile, m_input.plan, m_node, files, m_node.id, m_node.importedSettings);
+        m_profile, m_input.plan, m_node, m_files, m_node.id, m_node.importedSettings);
     if (!withdrawn)
         return tl::unexpected(withdrawn.error());
-    const OverlayPack start = withChanges(files.current(), *withdrawn);
+    const OverlayPack start = withChanges(m_files.current(), *withdrawn);
     Result<ChangeSet> changes =
         computeChanges(m_profile, m_input.plan, m_node, secrets.values, start, m_origin);
     if (!changes)
         return changes;
 
     changes->passwords = secrets.choice;
-    changes->editedPaths = files.editedPaths();
-    dropRepeatedMaskedValues(*changes, start, secrets.values);
+    changes->editedPaths = m_files.editedPaths();
     addWithdrawnSettings(*changes, *withdrawn);
-    const OverlayPack after = withChanges(files.current(), changes->files);
+    const OverlayPack after = withChanges(m_files.current(), changes->files);
     if (!withdrawn->isEmpty())
-        changes->effects = compareSettings(m_profile, files.current(), after);
+        changes->effects = compareSettings(m_profile, m_files.current(), after);
     if (m_storedPlan && changes->refusalReason.isEmpty())
         changes->refusalReason = reasonToKeepDatabase(m_input, *m_storedPlan, after);
     describePasswordChanges(*changes);
@@ -218,49 +153,10 @@ Result<ChangeSet> OwnFilesComparison::changesWith(const ChosenSecrets &secrets) 
             describeVaultedPasswords(m_node.id, changes->keptDatasourceAliases);
     changes->notes += secureVaultNotes(m_profile, m_input.plan, m_files.current(), *changes);
     for (const FileChange &file : std::as_const(changes->files)) {
-        if (overwritesEdit(file, files, m_profile, m_origin.isManaged))
+        if (overwritesEdit(file, m_files, m_profile, m_origin.isManaged))
             changes->overwrittenPaths.append(file.path);
     }
-    if (m_files.snapshot() != nullptr)
-        addSnapshotFiles(*changes, m_files);
-    if (m_files.snapshot() != nullptr && m_files.snapshot()->salt.isEmpty())
-        addUnchangedSnapshotFiles(*changes, m_input, m_node, m_files.current());
     return changes;
-}
-
-/// Removes the files that only seem to change, because the snapshot has masked a value that the
-/// last deployment wrote in the same way.
-void OwnFilesComparison::dropRepeatedMaskedValues(ChangeSet &changes, const PackSource &start,
-                                                  const Secrets &secrets) const
-{
-    const NodePlan *deployed =
-        m_storedPlan ? deployedNodeOf(m_files.backups().last(), *m_storedPlan, m_node.id) : nullptr;
-    if (deployed == nullptr || std::ranges::none_of(changes.files, changesOnlyMaskedText))
-        return;
-    const ChangeSet repeated =
-        computeChanges(m_profile, *m_storedPlan, *deployed, secrets, start, m_origin)
-            .value_or(ChangeSet());
-    changes.files.removeIf([&](const FileChange &file) {
-        const FileChange *same = repeated.findFile(file.path);
-        return changesOnlyMaskedText(file) && same != nullptr && same->after == file.after &&
-               !changes.editedPaths.contains(file.path);
-    });
-}
-
-/// Leaves only those passwords in SettingEffects that are known to change.
-void OwnFilesComparison::describePasswordChanges(ChangeSet &changes) const
-{
-    QStringList &names = changes.effects.changedPasswordNames;
-    names.removeIf(
-        [&changes](const QString &name) { return changes.passwords.missingNames.contains(name); });
-    if (names.contains(kAdminPasswordName) && !changes.isNew)
-        changes.notes.append(adminPasswordChangeAdvice());
-    if (!names.isEmpty() && hasUnknownPasswords()) {
-        changes.notes.append(
-            Text::tr("It gets these passwords, which its snapshot does not show: %1")
-                .arg(names.join(u", "_s)));
-        names.clear();
-    }
 }
 
 } // namespace

@@ -2,8 +2,8 @@
 
 #include "document/secretvalues.h"
 #include "pack/applications.h"
+#include "pack/homeinmemory.h"
 #include "pack/packfiles.h"
-#include "pack/snapshot.h"
 #include "support/fileio.h"
 #include "support/text.h"
 
@@ -26,9 +26,9 @@ QString pathInAnalyticsServer(const ProductProfile &profile, const QString &path
 
 /// Returns the paths of the deployed artifacts in `files` that are copied to a new node. Web
 /// applications are not copied.
-QStringList artifactPathsToCopy(const ProductProfile &profile, const Snapshot &files)
+QStringList artifactPathsToCopy(const ProductProfile &profile, const HomeInMemory &files)
 {
-    QStringList paths = files.applications.value_or(ArtifactHashes()).keys();
+    QStringList paths = files.applications.keys();
     paths.removeIf([&profile](const QString &path) {
         return !path.startsWith(artifactFolder(profile) + u'/') || isWebApplication(profile, path);
     });
@@ -36,8 +36,8 @@ QStringList artifactPathsToCopy(const ProductProfile &profile, const Snapshot &f
 }
 
 /// Reads the configuration, keystores, jars and applications of an installation folder on this
-/// computer into memory. Passwords are not masked. Fails if a file cannot be read.
-Result<Snapshot> readInstallationFolder(const ProductProfile &profile, const PackSource &home)
+/// computer into memory. Fails if a file cannot be read.
+Result<HomeInMemory> readInstallationFolder(const ProductProfile &profile, const PackSource &home)
 {
     const QDir root(home.describe({}));
     QStringList paths;
@@ -48,20 +48,18 @@ Result<Snapshot> readInstallationFolder(const ProductProfile &profile, const Pac
         while (files.hasNext())
             paths.append(root.relativeFilePath(files.next()));
     }
-    Snapshot snapshot;
-    snapshot.applications = readArtifactHashes(home, profile);
-    paths += artifactPathsToCopy(profile, snapshot);
-    snapshot.host = u"localhost"_s;
-    snapshot.home = root.path();
-    snapshot.hasSecrets = true;
+    HomeInMemory copy;
+    copy.home = root.path();
+    copy.applications = readArtifactHashes(home, profile).value_or(ArtifactHashes());
+    paths += artifactPathsToCopy(profile, copy);
     for (const QString &path : std::as_const(paths)) {
         const Result<std::optional<PackFile>> file = home.read(path);
         if (!file)
             return tl::unexpected(file.error());
         if (*file)
-            snapshot.files.insert(path, (*file)->bytes);
+            copy.files.insert(path, **file);
     }
-    return snapshot;
+    return copy;
 }
 
 /// Returns true if a new node should copy this file from the existing node that serves as its
@@ -97,7 +95,7 @@ QStringList generatedBundlePaths(const ProductProfile &profile, const PackSource
 
 /// Replaces the IP address and host names of `templateNode`, the node from which `files` were
 /// copied, with those of `node`. The cluster member list in axis2.xml is left unchanged.
-void replaceTemplateNodeAddresses(Snapshot &files, const ClusterPlan &plan,
+void replaceTemplateNodeAddresses(HomeInMemory &files, const ClusterPlan &plan,
                                   const NodePlan &templateNode, const NodePlan &node)
 {
     for (QString NodePlan::*addressMember :
@@ -119,12 +117,12 @@ void replaceTemplateNodeAddresses(Snapshot &files, const ClusterPlan &plan,
         const QString oldAddressPattern = addressPattern(templateNode.*addressMember);
         const QString replacementAddress =
             (node.*addressMember).isEmpty() ? node.ip : node.*addressMember;
-        for (auto [path, bytes] : files.files.asKeyValueRange()) {
+        for (auto [path, file] : files.files.asKeyValueRange()) {
             const QString notInMemberListLookbehind =
                 path.endsWith("/axis2.xml"_L1) ? u"(?<!<hostName>)"_s : QString();
             if (isFileWithNodeAddress(path))
-                bytes =
-                    QString::fromLatin1(bytes)
+                file.bytes =
+                    QString::fromLatin1(file.bytes)
                         .replace(QRegularExpression(notInMemberListLookbehind + oldAddressPattern),
                                  replacementAddress)
                         .toLatin1();
@@ -134,7 +132,8 @@ void replaceTemplateNodeAddresses(Snapshot &files, const ClusterPlan &plan,
 
 /// Returns `node` with the address and the names that its `files` have. They differ from those of
 /// the plan if the same deployment renames the node.
-NodePlan withInstalledAddresses(NodePlan node, const Snapshot &files, const ProductProfile &profile)
+NodePlan withInstalledAddresses(NodePlan node, const HomeInMemory &files,
+                                const ProductProfile &profile)
 {
     PackFiles settings(files, profile);
     const auto read = [&settings](const QString &id) {
@@ -148,8 +147,8 @@ NodePlan withInstalledAddresses(NodePlan node, const Snapshot &files, const Prod
 }
 
 /// Removes from the `files` of `peer` those that `node` does not copy.
-void removeUncopiedFiles(Snapshot &files, const ProductProfile &profile, const ClusterPlan &plan,
-                         const NodePlan &peer, const NodePlan &node)
+void removeUncopiedFiles(HomeInMemory &files, const ProductProfile &profile,
+                         const ClusterPlan &plan, const NodePlan &peer, const NodePlan &node)
 {
     // Do not copy deployed artifacts if Subversion synchronizes them, because the copies would
     // cause conflicts.
@@ -158,29 +157,35 @@ void removeUncopiedFiles(Snapshot &files, const ProductProfile &profile, const C
                                          : QStringList();
     for (const QString &path : generatedBundlePaths(profile, files)) {
         files.files.remove(path);
-        files.jars.removeAll(path);
+        files.listedPaths.removeAll(path);
     }
     for (const QString &path : files.files.keys()) {
         // Copy the start script only if both nodes have the same roles, because the script may
         // contain Java options that select the roles (facts: launcher, flags).
         if ((!isCopiedFromTemplateNode(profile, path) && !applications.contains(path)) ||
-            files.files.value(path).isEmpty() ||
+            files.files.value(path).bytes.isEmpty() ||
             (path == profile.launcher && peer.roles != node.roles))
             files.files.remove(path);
     }
 }
 
-/// Returns true if a setting in the masked file `bytes` is known not to be in `other`.
-bool hasLineMissingFrom(const QByteArray &bytes, const QByteArray &other)
+/// Returns true if `bytes` has a line that none of `others` has. Passwords are not compared.
+bool hasLineMissingFrom(const QByteArray &bytes, const QByteArrayList &others)
 {
-    return std::ranges::any_of(bytes.split('\n'), [&other](const QByteArray &line) {
-        return !other.contains(line.trimmed()) && secretPlaceholdersIn(line).isEmpty();
-    });
+    if (others.contains(bytes))
+        return false;
+    QString known;
+    for (const QByteArray &other : others)
+        known += withPasswordsMasked(QString::fromLatin1(other));
+    return std::ranges::any_of(
+        withPasswordsMasked(QString::fromLatin1(bytes)).split(u'\n'),
+        [&known](const QString &line) { return !known.contains(line.trimmed()); });
 }
 
 /// Returns the paths of the keystore and truststore that the user must copy to the new node by
 /// hand, because they are outside the folders that are copied automatically.
-QStringList keystoresToCopyByHand(const ProductProfile &profile, const Snapshot &templateNodeFiles)
+QStringList keystoresToCopyByHand(const ProductProfile &profile,
+                                  const HomeInMemory &templateNodeFiles)
 {
     PackFiles files(templateNodeFiles, profile);
     QStringList paths{files.value(u"keystore.location"_s).text,
@@ -195,16 +200,12 @@ QStringList keystoresToCopyByHand(const ProductProfile &profile, const Snapshot 
 
 /// Returns notes that tell the user which deployed artifacts are not copied from the existing node
 /// to the new one.
-QStringList uncopiedArtifactNotes(const ProductProfile &profile, const Snapshot &templateNodeFiles,
+QStringList uncopiedArtifactNotes(const ProductProfile &profile,
+                                  const HomeInMemory &templateNodeFiles,
                                   const PackSource &originalPack, const QString &templateNodeId)
 {
-    if (!templateNodeFiles.applications)
-        return {
-            Text::tr("The applications in %1 are not copied, because the snapshot of %2 does not "
-                     "list them; create it again")
-                .arg(artifactFolder(profile), templateNodeId)};
     QStringList notes;
-    for (QString path : templateNodeFiles.applications->keys()) {
+    for (QString path : templateNodeFiles.applications.keys()) {
         if (isWebApplication(profile, path) &&
             !originalPack.fileNames(path.section(u'/', 0, -2)).contains(path.section(u'/', -1)))
             notes.append(Text::tr("The web application %1 is not copied; copy it from %2")
@@ -289,18 +290,18 @@ QStringList pathsCopiedFromTemplateNode(const ProductProfile &profile)
         profile.launcher};
 }
 
-Result<Snapshot> filesToCopyFromPeer(const ProductProfile &profile, const ClusterPlan &plan,
-                                     const NodePlan &peer, const NodeFiles &peerFiles,
-                                     const QList<FileChange> &withdrawn, const NodePlan &node)
+Result<HomeInMemory> filesToCopyFromPeer(const ProductProfile &profile, const ClusterPlan &plan,
+                                         const NodePlan &peer, const NodeFiles &peerFiles,
+                                         const QList<FileChange> &withdrawn, const NodePlan &node)
 {
-    Result<Snapshot> files = peerFiles.snapshot() != nullptr
-                                 ? *peerFiles.snapshot()
-                                 : readInstallationFolder(profile, peerFiles.current());
+    Result<HomeInMemory> files = peerFiles.sentFiles() != nullptr
+                                     ? *peerFiles.sentFiles()
+                                     : readInstallationFolder(profile, peerFiles.current());
     if (!files)
         return files;
     const NodePlan installedPeer = withInstalledAddresses(peer, *files, profile);
     for (const FileChange &file : withdrawn)
-        files->files[file.path] = file.after;
+        files->files[file.path].bytes = file.after;
     removeUncopiedFiles(*files, profile, plan, peer, node);
     replaceTemplateNodeAddresses(*files, plan, peer, node);
     replaceTemplateNodeAddresses(*files, plan, installedPeer, node);
@@ -308,7 +309,8 @@ Result<Snapshot> filesToCopyFromPeer(const ProductProfile &profile, const Cluste
     if (const auto vaultSettings =
             files->files.find(profile.configuration + u"/security/secret-conf.properties"_s);
         vaultSettings != files->files.end() && !peer.home.isEmpty() && !node.home.isEmpty())
-        vaultSettings->replace('=' + peer.home.toUtf8() + '/', '=' + node.home.toUtf8() + '/');
+        vaultSettings->bytes.replace('=' + peer.home.toUtf8() + '/',
+                                     '=' + node.home.toUtf8() + '/');
     return files;
 }
 
@@ -316,7 +318,7 @@ QStringList uncopiedEmptyFileNotes(const ProductProfile &profile, const QString 
                                    const NodeFiles &peerFiles, const PackSource &originalPack)
 {
     QStringList paths;
-    if (peerFiles.snapshot() == nullptr) {
+    if (peerFiles.sentFiles() == nullptr) {
         const QDir root(peerFiles.current().describe({}));
         QDirIterator files(root.filePath(profile.configuration), QDir::Files,
                            QDirIterator::Subdirectories);
@@ -325,8 +327,11 @@ QStringList uncopiedEmptyFileNotes(const ProductProfile &profile, const QString 
                 paths.append(root.relativeFilePath(file.filePath()));
         }
         paths.sort();
-    } else if (!peerFiles.isMasked()) {
-        paths = peerFiles.snapshot()->files.keys(QByteArray());
+    } else {
+        for (const auto &[path, file] : peerFiles.sentFiles()->files.asKeyValueRange()) {
+            if (file.bytes.isEmpty())
+                paths.append(path);
+        }
     }
     QStringList notes;
     for (const QString &path : std::as_const(paths)) {
@@ -340,8 +345,8 @@ QStringList uncopiedEmptyFileNotes(const ProductProfile &profile, const QString 
 }
 
 Result<> addCopiedFiles(const ProductProfile &profile, const ClusterPlan &plan,
-                        const NodePlan &peer, const Snapshot &files, const PackSource &originalPack,
-                        ChangeSet &changes)
+                        const NodePlan &peer, const HomeInMemory &files,
+                        const PackSource &originalPack, ChangeSet &changes)
 {
     changes.peerId = peer.id;
     for (const QString &path : keystoresToCopyByHand(profile, files))
@@ -349,30 +354,21 @@ Result<> addCopiedFiles(const ProductProfile &profile, const ClusterPlan &plan,
             Text::tr("The keystore %1 is not copied; copy it from %2").arg(path, peer.id));
     if (plan.deploymentSync.kind != DeploymentSyncKind::Svn)
         changes.notes += uncopiedArtifactNotes(profile, files, originalPack, peer.id);
-    if (!files.hasSecrets)
-        return {};
-    for (const auto &[path, bytes] : files.files.asKeyValueRange()) {
-        if (Result<> added = recordCopiedFile(path, bytes, originalPack, peer.id, changes); !added)
+    for (const auto &[path, file] : files.files.asKeyValueRange()) {
+        if (Result<> added = recordCopiedFile(path, file.bytes, originalPack, peer.id, changes);
+            !added)
             return added;
     }
     return {};
 }
 
-QStringList findUnrecordedCopies(const Snapshot &copies, const NodeFiles &peerFiles,
+QStringList findUnrecordedCopies(const HomeInMemory &copies, const NodeFiles &peerFiles,
                                  const QStringList &unconfirmedPaths,
                                  const PackSource &originalPack, const ChangeSet &changes)
 {
     QStringList paths;
-    for (const auto &[path, bytes] : copies.files.asKeyValueRange()) {
-        const QByteArray original = bytesOrEmpty(originalPack, path);
-        const bool differs = copies.hasSecrets
-                                 ? bytes != original
-                                 : !bytes.contains('\0') && hasLineMissingFrom(bytes, original);
-        if (differs || unconfirmedPaths.contains(path))
-            paths.append(path);
-    }
-    for (const QString &path : copies.hasSecrets ? QStringList() : copies.jars) {
-        if (!originalPack.fileNames(path.section(u'/', 0, -2)).contains(path.section(u'/', -1)))
+    for (const auto &[path, file] : copies.files.asKeyValueRange()) {
+        if (file.bytes != bytesOrEmpty(originalPack, path) || unconfirmedPaths.contains(path))
             paths.append(path);
     }
     const QStringList editedPaths = peerFiles.editedPaths() + unconfirmedPaths;
@@ -390,35 +386,26 @@ QStringList findUnrecordedCopies(const Snapshot &copies, const NodeFiles &peerFi
 QStringList filesWithUnplannedLines(const ProductProfile &profile, const PackSource &files,
                                     const PackSource &original, const QList<FileChange> &planned)
 {
-    const auto masked = [](const QByteArray &bytes) {
-        return withPasswordsMasked(QString::fromLatin1(bytes)).toLatin1();
-    };
     QStringList paths;
     for (const FileEditRules &file : profile.files) {
-        QByteArray known = masked(bytesOrEmpty(original, file.path));
-        for (const FileChange &version : planned)
-            known += version.path == file.path ? masked(version.after) : QByteArray();
-        const QByteArray bytes = bytesOrEmpty(files, file.path);
-        QByteArrayList lines = masked(bytes).split('\n');
-        // The lines that a snapshot has masked are unknown, but no longer show that.
-        const QByteArrayList sentLines = bytes.split('\n');
-        for (qsizetype i = 0; i < std::min(lines.size(), sentLines.size()); ++i) {
-            if (!secretPlaceholdersIn(sentLines[i]).isEmpty())
-                lines[i].clear();
+        QByteArrayList known{bytesOrEmpty(original, file.path)};
+        for (const FileChange &version : planned) {
+            if (version.path == file.path)
+                known.append(version.after);
         }
-        if (hasLineMissingFrom(lines.join('\n'), known))
+        if (hasLineMissingFrom(bytesOrEmpty(files, file.path), known))
             paths.append(file.path);
     }
     return paths;
 }
 
-QStringList filesWithOwnSettings(const ProductProfile &profile, const Snapshot &files,
+QStringList filesWithOwnSettings(const ProductProfile &profile, const HomeInMemory &files,
                                  const PackSource &other)
 {
     QStringList paths;
-    for (const auto &[path, bytes] : files.files.asKeyValueRange()) {
-        if (isCopiedFromTemplateNode(profile, path) && !bytes.contains('\0') &&
-            hasLineMissingFrom(bytes, bytesOrEmpty(other, path)))
+    for (const auto &[path, file] : files.files.asKeyValueRange()) {
+        if (isCopiedFromTemplateNode(profile, path) && !file.bytes.contains('\0') &&
+            hasLineMissingFrom(file.bytes, {bytesOrEmpty(other, path)}))
             paths.append(path);
     }
     return paths;

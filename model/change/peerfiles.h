@@ -26,9 +26,9 @@ QString addressPattern(const QString &address);
 /// Returns the files that the new `node` copies from `peer`, with the addresses of `node` in them.
 /// `withdrawn` takes back the settings of the peer that the node does not have. Deployed artifacts
 /// are copied too, unless Subversion distributes them. Fails if a file cannot be read.
-Result<Snapshot> filesToCopyFromPeer(const ProductProfile &profile, const ClusterPlan &plan,
-                                     const NodePlan &peer, const NodeFiles &peerFiles,
-                                     const QList<FileChange> &withdrawn, const NodePlan &node);
+Result<HomeInMemory> filesToCopyFromPeer(const ProductProfile &profile, const ClusterPlan &plan,
+                                         const NodePlan &peer, const NodeFiles &peerFiles,
+                                         const QList<FileChange> &withdrawn, const NodePlan &node);
 
 /// Returns a note for each empty configuration file of a peer, unless `originalPack` has it empty
 /// too. Such a file cannot be copied, because a FileChange without content deletes its file.
@@ -36,16 +36,15 @@ QStringList uncopiedEmptyFileNotes(const ProductProfile &profile, const QString 
                                    const NodeFiles &peerFiles, const PackSource &originalPack);
 
 /// Makes `changes`, which start from the copied `files` of `peer`, start from `originalPack`, and
-/// adds notes about what is not copied. Masked files cannot be copied, so `changes` then only
-/// show how the node differs from its peer. Fails if a file cannot be read.
+/// adds notes about what is not copied. Fails if a file cannot be read.
 Result<> addCopiedFiles(const ProductProfile &profile, const ClusterPlan &plan,
-                        const NodePlan &peer, const Snapshot &files, const PackSource &originalPack,
-                        ChangeSet &changes);
+                        const NodePlan &peer, const HomeInMemory &files,
+                        const PackSource &originalPack, ChangeSet &changes);
 
 /// Returns the paths of the `copies` that differ from `originalPack`, although no deployment on the
 /// peer has written them, or that have changed since. Those among `unconfirmedPaths` count too.
 /// `changes` start from the copies.
-QStringList findUnrecordedCopies(const Snapshot &copies, const NodeFiles &peerFiles,
+QStringList findUnrecordedCopies(const HomeInMemory &copies, const NodeFiles &peerFiles,
                                  const QStringList &unconfirmedPaths,
                                  const PackSource &originalPack, const ChangeSet &changes);
 
@@ -54,9 +53,9 @@ QStringList findUnrecordedCopies(const Snapshot &copies, const NodeFiles &peerFi
 QStringList filesWithUnplannedLines(const ProductProfile &profile, const PackSource &files,
                                     const PackSource &original, const QList<FileChange> &planned);
 
-/// Returns the paths of the configuration files of a node's snapshot that have a line which `other`
-/// lacks. Masked lines cannot be compared.
-QStringList filesWithOwnSettings(const ProductProfile &profile, const Snapshot &files,
+/// Returns the paths of the configuration files among `files` that have a line which `other` lacks.
+/// Passwords are not compared.
+QStringList filesWithOwnSettings(const ProductProfile &profile, const HomeInMemory &files,
                                  const PackSource &other);
 
 } // namespace das

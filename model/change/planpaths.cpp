@@ -24,7 +24,7 @@ QList<QString *> localPathsExceptPack(ClusterPlan &plan)
     for (QString &jar : plan.deploymentSync.clientJars)
         paths.append(&jar);
     for (NodePlan &node : plan.nodes)
-        paths.append({&node.snapshot, &node.localFolder});
+        paths.append(&node.localFolder);
     return paths;
 }
 

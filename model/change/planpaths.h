@@ -12,7 +12,7 @@ namespace das {
 /// empty. If `planFile` is empty because the plan is unsaved, a relative path stays relative.
 QString resolvePlanPath(const QString &path, const QString &planFile);
 
-/// Applies resolvePlanPath() to the paths of the plan's jars, keystore, SSH key, snapshots and
+/// Applies resolvePlanPath() to the paths of the plan's jars, keystore, SSH key and
 /// local folders. The path of the product pack stays as it is, because DeploymentInput holds the
 /// resolved path separately.
 void resolvePlanPaths(ClusterPlan &plan, const QString &planFile);

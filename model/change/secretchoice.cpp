@@ -28,58 +28,6 @@ QString connectionPasswordName(const ClusterPlan &plan, const Database &database
     return databasePasswordNames(plan).contains(name) ? name : QString(kDatabasePasswordName);
 }
 
-/// Returns `password` in a form that can be compared between files, even if `pack` has masked it.
-QString comparablePassword(const QString &password, const PackSource &pack)
-{
-    constexpr qsizetype kHashLength = 16; // The result must be a valid administrator's password.
-    const auto *snapshot = dynamic_cast<const Snapshot *>(&pack);
-    const QByteArray hash =
-        snapshot == nullptr ? QByteArray() : snapshot->passwordHashByPlaceholder.value(password);
-    return hash.isEmpty()
-               ? withUniformPlaceholders(password)
-               : kPasswordPlaceholderPrefix + QString::fromLatin1(hash.left(kHashLength));
-}
-
-/// Returns the passwords that `files` have for the servers and users of the plan, and for the
-/// administrator. They can be placeholders. A password is left out if it cannot be read, or if two
-/// datasources disagree about it.
-Secrets passwordsInFiles(const DeploymentInput &input, const NodePlan &node, const PackSource &pack)
-{
-    const ClusterPlan &plan = input.plan;
-    PackFiles files(pack, *input.profile);
-    const Home home = readHome(files, *input.profile);
-    Secrets passwords;
-    QStringList uncertainNames;
-    const auto add = [&](const QString &name, const ConfigValue &value) {
-        if (!value.alias.isEmpty())
-            return;
-        const QString password = comparablePassword(value.exists ? value.text : QString(), pack);
-        if (password.isEmpty() || passwords.value(name, password) != password)
-            uncertainNames.append(name);
-        passwords.insert(name, password);
-    };
-    const QMap<QString, Database> databases = plannedDatabasesOfNode(plan, node);
-    for (const auto &[key, database] : databases.asKeyValueRange()) {
-        const InstalledDatasource *source = home.datasourceForDatabase(key);
-        if (source != nullptr && database.isPlanned() && source->variable.isEmpty() &&
-            source->user == effectiveDatabaseUser(plan, database) &&
-            isSameServer(source->url, jdbcUrl(plan, database)) &&
-            !readJdbcUrl(source->url).value_or(DatabaseUrl()).urlContainedPassword)
-            add(source->user == plan.connectionForDatabase(database).user
-                    ? connectionPasswordName(plan, database)
-                    : databasePasswordName(key),
-                source->password);
-    }
-    if (const std::optional<Account> account = readSubversionAccount(files);
-        account && account->mayBe(plan.deploymentSync.url, plan.deploymentSync.user))
-        add(kSvnPasswordName, files.value(u"sync.password"_s));
-    if (customAdminPassword(files))
-        add(kAdminPasswordName, files.value(u"admin.password"_s));
-    for (const QString &name : std::as_const(uncertainNames))
-        passwords.remove(name);
-    return passwords;
-}
-
 /// Returns the name under which `available` has the password `name`, or under which it is asked
 /// for. A database without a password of its own uses that of its connection.
 QString effectivePasswordName(const ClusterPlan &plan, const NodePlan &node, const QString &name,
@@ -93,19 +41,6 @@ QString effectivePasswordName(const ClusterPlan &plan, const NodePlan &node, con
         return available.contains(ownName) ? ownName : connectionPasswordName(plan, database);
     }
     return name;
-}
-
-/// Returns the names of the passwords of this computer that `files` are known not to have.
-QStringList differingPasswordNames(const DeploymentInput &input, const NodePlan &node,
-                                   const NodeFiles &files)
-{
-    if (input.secrets.isEmpty() || (files.isMasked() && files.snapshot()->salt.isEmpty()))
-        return {};
-    const Secrets own = installedPasswords(input, node, files);
-    QStringList names = own.keys();
-    names.removeIf(
-        [&](const QString &name) { return input.secrets.value(name, own[name]) == own[name]; });
-    return names;
 }
 
 } // namespace
@@ -124,9 +59,8 @@ ChosenSecrets chooseSecrets(const DeploymentInput &input, const NodePlan &node,
                             const QStringList &neededNames, const NodeFiles *configured,
                             bool keepsPasswords)
 {
-    const Secrets own = configured == nullptr || configured->isMasked() || neededNames.isEmpty()
-                            ? Secrets()
-                            : passwordsInFiles(input, node, configured->current());
+    const Secrets own =
+        configured == nullptr ? Secrets() : installedPasswords(input, node, configured->current());
     Secrets available = keepsPasswords ? input.secrets : own;
     available.insert(keepsPasswords ? own : input.secrets);
 
@@ -156,15 +90,48 @@ ChosenSecrets chooseSecrets(const DeploymentInput &input, const NodePlan &node,
     };
     chosen.choice.keptNames = missingRequiredPasswordNames(input.plan, {});
     chosen.choice.keptNames.removeIf(isWritten);
-    chosen.choice.differingNames = differingPasswordNames(input, node, *configured);
-    chosen.choice.differingNames.removeIf(isWritten);
+    chosen.choice.differingNames = own.keys();
+    chosen.choice.differingNames.removeIf([&](const QString &name) {
+        return isWritten(name) || input.secrets.value(name, own[name]) == own[name];
+    });
     return chosen;
 }
 
 Secrets installedPasswords(const DeploymentInput &input, const NodePlan &node,
-                           const NodeFiles &files)
+                           const PackSource &pack)
 {
-    return passwordsInFiles(input, node, files.withValuesUnmasked(input.secrets).current());
+    const ClusterPlan &plan = input.plan;
+    PackFiles files(pack, *input.profile);
+    const Home home = readHome(files, *input.profile);
+    Secrets passwords;
+    QStringList uncertainNames;
+    const auto add = [&](const QString &name, const ConfigValue &value) {
+        if (!value.alias.isEmpty())
+            return;
+        const QString password = value.exists ? value.text : QString();
+        if (password.isEmpty() || passwords.value(name, password) != password)
+            uncertainNames.append(name);
+        passwords.insert(name, password);
+    };
+    const QMap<QString, Database> databases = plannedDatabasesOfNode(plan, node);
+    for (const auto &[key, database] : databases.asKeyValueRange()) {
+        const InstalledDatasource *source = home.datasourceForDatabase(key);
+        if (source != nullptr && database.isPlanned() && source->variable.isEmpty() &&
+            source->user == effectiveDatabaseUser(plan, database) &&
+            isSameServer(source->url, jdbcUrl(plan, database)) &&
+            !readJdbcUrl(source->url).value_or(DatabaseUrl()).urlContainedPassword)
+            add(source->user == plan.connectionForDatabase(database).user
+                    ? connectionPasswordName(plan, database)
+                    : databasePasswordName(key),
+                source->password);
+    }
+    if (readSubversionAccount(files) == Account{plan.deploymentSync.url, plan.deploymentSync.user})
+        add(kSvnPasswordName, files.value(u"sync.password"_s));
+    if (customAdminPassword(files))
+        add(kAdminPasswordName, files.value(u"admin.password"_s));
+    for (const QString &name : std::as_const(uncertainNames))
+        passwords.remove(name);
+    return passwords;
 }
 
 bool hasOwnAdminPassword(const PackSource &files, const ProductProfile &profile)

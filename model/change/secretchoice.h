@@ -13,12 +13,9 @@
 
 namespace das {
 
-/// The dummy value of a password that the user must still enter.
-inline const QString kMissingPassword = kPasswordPlaceholderPrefix + u"not-given-yet"_s;
-
 /// The passwords that are written into the files of one node.
 struct ChosenSecrets {
-    Secrets values; ///< A password that the user must still enter has a dummy value.
+    Secrets values; ///< A password that the user must still enter is kMissingPassword.
     SecretChoice choice;
 };
 
@@ -33,11 +30,11 @@ ChosenSecrets chooseSecrets(const DeploymentInput &input, const NodePlan &node,
                             const QStringList &neededNames, const NodeFiles *configured,
                             bool keepsPasswords);
 
-/// Returns the passwords that `files` have for the servers and the users of the plan, and for the
-/// administrator. In a snapshot with a salt, each one that `input` lacks is a dummy value that is
-/// equal for equal passwords.
+/// Returns the passwords that `pack` has for the servers and the users of the plan, and for the
+/// administrator. A password is left out if it cannot be read, or if two datasources disagree about
+/// it.
 Secrets installedPasswords(const DeploymentInput &input, const NodePlan &node,
-                           const NodeFiles &files);
+                           const PackSource &pack);
 
 /// Returns true if `files` have another administrator's password than the default.
 bool hasOwnAdminPassword(const PackSource &files, const ProductProfile &profile);

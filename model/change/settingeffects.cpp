@@ -1,10 +1,7 @@
 #include "change/settingeffects.h"
 
 #include "pack/home.h"
-#include "pack/snapshot.h"
 #include "plan/databases.h"
-
-#include <QRegularExpression>
 
 namespace das {
 
@@ -54,7 +51,7 @@ void compareDatasources(FileVersion &before, FileVersion &after, const PackSourc
         if (!leadsToServer(next))
             continue;
         if (previous == nullptr || !leadsToServer(*previous) ||
-            !matchesMaskedText(databaseNameOf(*previous), databaseNameOf(next)))
+            databaseNameOf(*previous) != databaseNameOf(next))
             effects.usesNewDatabase = true;
         if (previous == nullptr || !leadsToServer(*previous) ||
             !differ(previous->password, next.password))
@@ -67,35 +64,11 @@ void compareDatasources(FileVersion &before, FileVersion &after, const PackSourc
 
 } // namespace
 
-bool Account::mayBe(const QString &otherUrl, const QString &otherUser) const
-{
-    return matchesMaskedText(url, otherUrl) && matchesMaskedText(user, otherUser);
-}
-
 std::optional<Account> readSubversionAccount(PackFiles &files)
 {
     if (files.value(u"sync.enabled"_s).text.trimmed() != "true"_L1)
         return std::nullopt;
     return Account{files.value(u"sync.url"_s).text, files.value(u"sync.user"_s).text};
-}
-
-bool matchesMaskedText(const QString &text, const QString &other)
-{
-    const QSet<QString> placeholders = secretPlaceholdersIn(text.toUtf8());
-    if (placeholders.isEmpty())
-        return text == other;
-    QString pattern = QRegularExpression::escape(text);
-    for (const QString &placeholder : placeholders)
-        pattern.replace(placeholder, u".+"_s);
-    return other.contains(QRegularExpression(QRegularExpression::anchoredPattern(pattern)));
-}
-
-bool changesOnlyMaskedText(const FileChange &file)
-{
-    return !file.changes.isEmpty() && std::ranges::all_of(file.changes, [](const Change &change) {
-        return !secretPlaceholdersIn(change.before.toUtf8()).isEmpty() &&
-               matchesMaskedText(change.before, change.after);
-    });
 }
 
 OverlayPack withChanges(const PackSource &files, const QList<FileChange> &changes)

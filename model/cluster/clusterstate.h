@@ -8,7 +8,6 @@
 #include "cluster/tablemeasurement.h"
 #include "node/nodeagreement.h"
 #include "pack/keystore.h"
-#include "pack/snapshot.h"
 #include "plan/clusterplan.h"
 #include "services/observation/servicestate.h"
 

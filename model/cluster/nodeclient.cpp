@@ -78,6 +78,18 @@ NodeOutput toNodeOutput(const HostResult &hostResult)
     return result;
 }
 
+SentFiles toSentFiles(const NodeOutput &result, const QString &node)
+{
+    if (result.failure)
+        return tl::unexpected(*result.failure);
+    const Result<QList<HomeInMemory>> homes = parseSentHomes(result.output, node);
+    if (!homes)
+        return tl::unexpected(NodeFailure{homes.error().message});
+    if (homes->isEmpty())
+        return tl::unexpected(NodeFailure{Text::tr("The node has not sent its files")});
+    return homes->first();
+}
+
 std::unique_ptr<Transport> createTransport(const NodeAccess &access)
 {
     if (access.isLocal)
@@ -208,35 +220,18 @@ NodeState NodeClient::waitUntilJoined(const QString &observerNode, const QString
     return queryNodeStates({observerNode}, {u"--wait-for"_s, endpoints.join(u' ')}).first();
 }
 
-QList<NodeOutput> NodeClient::takeSnapshots(const QStringList &nodes, const QByteArray &salt,
-                                            bool includeSecrets)
+QList<SentFiles> NodeClient::readFiles(const QStringList &nodes, const FileSelection &selection)
 {
-    if (nodes.isEmpty()) // Creating the script loads the profiles of all products.
+    if (nodes.isEmpty())
         return {};
-    const QByteArray text = "digest_salt=" + salt + '\n' + snapshotScript({*m_input.profile});
+    const QByteArray script = readScript({*m_input.profile}, selection);
     QList<HostCommand> commands;
-    for (const QString &name : nodes) {
-        QStringList arguments{installationFolder(name)};
-        if (includeSecrets)
-            arguments.prepend(u"--with-secrets"_s);
-        commands.append(hostCommand(name, text, arguments));
-    }
-    return runScripts(commands);
-}
-
-QMap<QString, QByteArray> NodeClient::readMaskedFiles(const QString &node, const QStringList &paths)
-{
-    if (paths.isEmpty())
-        return {};
-    const QByteArray text =
-        "wants_comparison=yes compared_paths=" + shellQuoted(paths.join(u'\n')).toUtf8() + '\n' +
-        snapshotScript({*m_input.profile});
-    const QString folder = installationFolder(node);
-    const NodeOutput result = runScripts({hostCommand(node, text, {folder})}).first();
-    const QList<Snapshot> snapshots =
-        readSnapshots(result.output, node).value_or(QList<Snapshot>());
-    return snapshots.isEmpty() ? QMap<QString, QByteArray>()
-                               : snapshots.first().filesForNodeComparison;
+    for (const QString &name : nodes)
+        commands.append(hostCommand(name, script, {installationFolder(name)}));
+    QList<SentFiles> files;
+    for (const NodeOutput &result : runScripts(commands))
+        files.append(toSentFiles(result, nodes[files.size()]));
+    return files;
 }
 
 QList<NodeOutput> NodeClient::run(const QList<NodeCommandLine> &commands)

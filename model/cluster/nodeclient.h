@@ -4,6 +4,7 @@
 #include "change/deploymentinput.h"
 #include "cluster/clusterstate.h"
 #include "cluster/remotelog.h"
+#include "pack/homeinmemory.h"
 #include "services/observation/serviceobserver.h"
 #include "transport/lastingshell.h"
 #include "transport/sshtransport.h"
@@ -57,6 +58,9 @@ struct NodeCommandLine {
     QByteArray input = {}; ///< The standard input of a command that gets neither files nor a pack.
 };
 
+/// The files that a node has sent, or the reason why it has not.
+using SentFiles = tl::expected<HomeInMemory, NodeFailure>;
+
 /// Runs node.sh on the nodes, either over SSH or on this computer, and reads their state from its
 /// output. `input` must outlive the object.
 class NodeClient {
@@ -89,15 +93,9 @@ public:
     /// Waits until all of `nodes` have joined the cluster, or until the timeout expires. The joins
     /// are read from the server log of the running node `observerNode`, whose state is returned.
     NodeState waitUntilJoined(const QString &observerNode, const QStringList &nodes);
-    /// Downloads a copy of the configuration files from each node. Passwords are masked unless
-    /// `includeSecrets` is true. If `salt` is not empty, the copy includes salted hashes of the
-    /// passwords, so that changed passwords can be detected.
-    QList<NodeOutput> takeSnapshots(const QStringList &nodes, const QByteArray &salt,
-                                    bool includeSecrets = false);
-    /// Returns the contents of text files on `node`, by their `paths` relative to its installation
-    /// folder. Comments are left out, and each secret is replaced by a checksum. A file that cannot
-    /// be read is missing from the result.
-    QMap<QString, QByteArray> readMaskedFiles(const QString &node, const QStringList &paths);
+    /// Reads the real files of each of `nodes` into memory, in parallel, and returns them in the
+    /// same order.
+    QList<SentFiles> readFiles(const QStringList &nodes, const FileSelection &selection = {});
     /// Runs each command of the helper script node.sh on its node, in parallel, and returns the
     /// results in the same order.
     QList<NodeOutput> run(const QList<NodeCommandLine> &commands);

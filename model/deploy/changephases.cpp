@@ -168,30 +168,6 @@ Result<> finishUndo(DeploymentRun &run)
     return judgeDiagnosis(run);
 }
 
-Result<> updateSnapshotFiles(DeploymentRun &run)
-{
-    QStringList nodes = run.nodeIds();
-    nodes.removeIf([&run](const QString &node) {
-        return run.schedule.batches.isEmpty() ||
-               !isSnapshotFile(run.nodeClient.node(node).snapshot);
-    });
-    const QList<NodeOutput> outputs = run.nodeClient.takeSnapshots(nodes, {});
-    const QString earlierWarnings =
-        run.result.warning.isEmpty() ? QString() : run.result.warning + u". "_s;
-    for (qsizetype i = 0; i < nodes.size(); ++i) {
-        const std::optional<NodeFailure> &failure = outputs[i].failure;
-        const Result<> saved = failure ? fail(failure->cause, nodes[i])
-                                       : writeFile(run.nodeClient.node(nodes[i]).snapshot,
-                                                   outputs[i].output, kPrivateFileMode);
-        if (!saved)
-            run.result.warning = earlierWarnings +
-                                 Text::tr("The snapshots of the plan were not updated (%1). Import "
-                                          "the cluster again to update them.")
-                                     .arg(saved.error().text());
-    }
-    return {};
-}
-
 Result<> diagnoseRestoredServers(DeploymentRun &run)
 {
     QStringList nodes = run.nodeIds();

@@ -22,27 +22,20 @@ Baseline &baselineOf(DeploymentRun &run, const QString &node)
                               [](const Baseline &baseline) { return baseline.node.id; });
 }
 
-/// Asks each of `nodes` for its files, and makes them its baseline. The files with their secrets
-/// are kept apart, because only a new node that copies them may see them.
-Result<> readFilesOfNodes(DeploymentRun &run, const QStringList &nodes, bool withSecrets = false)
+/// Asks each of `nodes` for its files, and makes them its baseline.
+void readFilesOfNodes(DeploymentRun &run, const QStringList &nodes,
+                      const FileSelection &selection = {})
 {
-    const QList<NodeOutput> outputs =
-        run.nodeClient.takeSnapshots(nodes, run.snapshotSalt, withSecrets);
+    const QList<SentFiles> files = run.nodeClient.readFiles(nodes, selection);
     for (qsizetype i = 0; i < nodes.size(); ++i) {
-        if (const std::optional<NodeFailure> &failure = outputs[i].failure) {
-            run.fail(nodes[i], *failure);
+        if (!files[i]) {
+            run.fail(nodes[i], files[i].error());
             continue;
         }
-        Result<QList<Snapshot>> snapshots = readSnapshots(outputs[i].output, nodes[i]);
-        if (!snapshots || snapshots->isEmpty())
-            return fail(Text::tr("not all nodes returned a snapshot"), nodes[i]);
-        snapshots->first().salt = run.snapshotSalt;
         Baseline &baseline = baselineOf(run, nodes[i]);
         baseline.kind = BaselineKind::Node;
-        (withSecrets ? baseline.sentFilesWithSecrets : baseline.sentFiles) =
-            std::make_shared<Snapshot>(snapshots->first());
+        baseline.sentFiles = std::make_shared<HomeInMemory>(*files[i]);
     }
-    return {};
 }
 
 /// Returns true if each file that a plan can change on the node is that of `pack`.
@@ -78,7 +71,8 @@ Result<> readBaselinesFromNodes(DeploymentRun &run)
         run.baselines.append(
             {.node = node, .path = run.input.source, .differsFromPack = differsFromPack});
     }
-    return readFilesOfNodes(run, nodesToRead);
+    readFilesOfNodes(run, nodesToRead);
+    return {};
 }
 
 /// Compares `nodes` with the plan, and stores the result in `comparison`.
@@ -112,17 +106,23 @@ Result<> finishComparison(DeploymentRun &run)
     return {};
 }
 
-/// Fails if an imported node has the original files again, and takes those of no other node.
+/// Fails if an imported node has the original files again, and takes those of no other node. Only a
+/// single server can have been imported with those files.
 Result<> checkNoConfigurationIsLost(DeploymentRun &run)
 {
+    const bool isSingleServer =
+        std::ranges::count(run.input.plan.nodes, true, &NodePlan::wasImported) == 1;
     for (const QString &id : run.nodeIds()) {
         const Baseline &baseline = baselineOf(run, id);
         const bool isOriginal =
             baseline.kind == BaselineKind::Pack ||
             (baseline.sentFiles &&
              PackFiles(*baseline.sentFiles, *run.input.profile).editedFiles().isEmpty());
-        if (isOriginal && run.comparison.pending[id].changes.peerId.isEmpty() &&
-            hasEditedSettings(baseline.node.snapshot, *run.input.profile))
+        const bool isUsedSingleServer =
+            isSingleServer && baseline.sentFiles &&
+            inspectPackFiles(*baseline.sentFiles, *run.input.profile).hasRun;
+        if (isOriginal && baseline.node.wasImported() && !isUsedSingleServer &&
+            run.comparison.pending[id].changes.peerId.isEmpty())
             return fail(Text::tr("%1 has lost its configuration; choose the node whose settings it "
                                  "takes (\"like\")")
                             .arg(id));
@@ -166,29 +166,31 @@ Result<> requestAdminPasswordLast(DeploymentRun &run, PasswordRequest request)
     });
 }
 
-/// Turns the preview in `run.comparison` into changes that can be installed. It gets the secrets of
-/// the peers that new nodes copy, and the passwords that are missing.
-Result<> completeChanges(DeploymentRun &run)
+/// Reads all files of the peers that new nodes copy over SSH, and compares the nodes again.
+Result<> addFilesOfPeers(DeploymentRun &run)
 {
     QStringList peers;
     for (const PendingChanges &pending : std::as_const(run.comparison.pending)) {
-        if (!pending.changes.peerId.isEmpty() && !run.isFilesOnly())
+        if (!pending.changes.peerId.isEmpty())
             peers.append(pending.changes.peerId);
     }
     peers.removeDuplicates();
-    const auto compareAgainIf = [&run](bool isNeeded) {
-        return isNeeded && run.canContinue() ? compareNodes(run, run.nodeIds(), run.comparison)
-                                             : Result<>();
-    };
+    readFilesOfNodes(run, peers, {.isForNewNode = true});
+    return peers.isEmpty() || !run.canContinue() ? Result<>()
+                                                 : compareNodes(run, run.nodeIds(), run.comparison);
+}
+
+/// Asks for the passwords that the preview in `run.comparison` lacks, which turns it into changes
+/// that can be installed.
+Result<> addMissingPasswords(DeploymentRun &run)
+{
     const Secrets secretsAtHand = run.input.secrets;
-    return readFilesOfNodes(run, peers, true)
-        .and_then([&] { return compareAgainIf(!peers.isEmpty()); })
-        .and_then([&run] {
-            return run.canContinue() ? requestAdminPasswordLast(
-                                           run, passwordRequestFor(run.input, run.comparison))
-                                     : Result<>();
-        })
-        .and_then([&] { return compareAgainIf(run.input.secrets != secretsAtHand); });
+    return requestAdminPasswordLast(run, passwordRequestFor(run.input, run.comparison))
+        .and_then([&] {
+            return run.input.secrets == secretsAtHand
+                       ? Result<>()
+                       : compareNodes(run, run.nodeIds(), run.comparison);
+        });
 }
 
 /// Decides whether the run creates databases. If the nodes keep their database password, it is
@@ -247,7 +249,11 @@ Result<> compareFiles(DeploymentRun &run)
     return compareNodes(run, run.nodeIds(), run.comparison)
         .and_then(
             [&run] { return run.isFilesOnly() ? Result<>() : checkNoConfigurationIsLost(run); })
-        .and_then([&run] { return run.input.isPreview ? Result<>() : completeChanges(run); })
+        .and_then([&run] { return run.isFilesOnly() ? Result<>() : addFilesOfPeers(run); })
+        .and_then([&run] {
+            return run.input.isPreview || !run.canContinue() ? Result<>()
+                                                             : addMissingPasswords(run);
+        })
         .and_then([&run] { return finishComparison(run); });
 }
 
@@ -275,20 +281,17 @@ Result<> compareFilesAgain(DeploymentRun &run)
         baselineOf(run, id) = {node, node.folderOnThisComputer(), BaselineKind::Folder};
     }
     Comparison remaining;
-    const Result<> compared =
-        (run.isFilesOnly() ? Result<>() : readFilesOfNodes(run, nodes)).and_then([&] {
-            return run.result.status == DeploymentResult::Status::Done
-                       ? compareNodes(run, nodes, remaining)
-                       : Result<>();
-        });
+    if (!run.isFilesOnly())
+        readFilesOfNodes(run, nodes);
+    const Result<> compared = run.result.status == DeploymentResult::Status::Done
+                                  ? compareNodes(run, nodes, remaining)
+                                  : Result<>();
     if (!compared)
         run.fail(nodes.first(), {compared.error().text()});
     for (const auto &[node, pending] : remaining.pending.asKeyValueRange()) {
         QStringList paths;
-        for (const FileChange &file : std::as_const(pending.changes.files)) {
-            if (!changesOnlyMaskedText(file))
-                paths.append(file.path);
-        }
+        for (const FileChange &file : std::as_const(pending.changes.files))
+            paths.append(file.path);
         if (!paths.isEmpty())
             run.fail(
                 node,

@@ -24,7 +24,6 @@ constexpr const char *kReviewing = QT_TRANSLATE_NOOP("das", "Reviewing the chang
 constexpr const char *kConfiguring = QT_TRANSLATE_NOOP("das", "Configuring the nodes");
 constexpr const char *kCheckingCluster = QT_TRANSLATE_NOOP("das", "Checking the cluster");
 constexpr const char *kRecording = QT_TRANSLATE_NOOP("das", "Recording the deployment");
-constexpr const char *kUpdatingSnapshots = QT_TRANSLATE_NOOP("das", "Updating the snapshots");
 
 QList<Phase> dryRunPhases()
 {
@@ -48,7 +47,6 @@ QList<Phase> deploymentPhases()
                         {kCheckingCluster, checkClusterAfterDeployment},
                         {kComparing, compareFilesAgain},
                         {kRecording, recordDeploymentAndUnlockNodes},
-                        {kUpdatingSnapshots, updateSnapshotFiles},
                         {kCheckingCluster, judgeDiagnosis}};
 }
 
@@ -65,7 +63,6 @@ QList<Phase> undoPhases()
             {kConfiguring, changeNodes},
             {kCheckingCluster, repairSpark},
             {kCheckingCluster, repairIndex},
-            {kUpdatingSnapshots, updateSnapshotFiles},
             {kCheckingCluster, diagnoseRestoredServers},
             {kRecording, finishUndo}};
 }

@@ -2,6 +2,8 @@
 
 #include "support/text.h"
 
+#include <QUuid>
+
 #include <algorithm>
 
 namespace das {

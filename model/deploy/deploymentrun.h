@@ -5,8 +5,6 @@
 #include "deploy/runidentity.h"
 #include "deploy/schedule.h"
 
-#include <QUuid>
-
 #include <algorithm>
 
 namespace das {
@@ -36,9 +34,7 @@ struct DeploymentRun {
     /// The files that an undo restores, for display, by node ID.
     QHash<QString, QList<FileChange>> restoredFiles;
     Schedule schedule;
-    QStringList notes; ///< Translated sentences for the review.
-    /// The salt of the password hashes in the snapshots of this run.
-    QByteArray snapshotSalt = QUuid::createUuid().toByteArray(QUuid::Id128);
+    QStringList notes;           ///< Translated sentences for the review.
     bool restsOnOneNode = false; ///< True if a new node copies a password that others lack.
     bool createsDatabases = false;
     std::optional<InputStream> pack; ///< The product pack, if a node needs it.

@@ -106,9 +106,9 @@ void markBaselines(QList<Baseline> &baselines, const ClusterState &state)
 void markMissedDeployments(Comparison &comparison, const NodeAgreement &agreement)
 {
     for (const auto &[node, pending] : comparison.pending.asKeyValueRange()) {
-        // A saved snapshot does not show what its node has now.
+        // A copy does not show what its node has now.
         if (agreement.missedDeployments.contains(node) && !pending.changes.isNew &&
-            pending.baseline != BaselineKind::Snapshot)
+            !pending.changes.startsFromCopy)
             pending.missed = agreement.missedDeployments[node];
     }
 }

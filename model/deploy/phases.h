@@ -78,9 +78,6 @@ Result<> recordDeploymentAndUnlockNodes(DeploymentRun &run);
 /// this phase, because the next undo now goes back another deployment. A node that cannot record
 /// the end causes only a warning.
 Result<> finishUndo(DeploymentRun &run);
-/// Updates the plan's snapshot files (local copies of the nodes' configuration), which are out of
-/// date after a deployment. A failure is only a warning.
-Result<> updateSnapshotFiles(DeploymentRun &run);
 /// Diagnoses the servers that should be running after an undo. The plan still describes the
 /// deployment that was undone, so only the issues that do not compare a node with it are kept.
 Result<> diagnoseRestoredServers(DeploymentRun &run);

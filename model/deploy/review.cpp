@@ -271,7 +271,7 @@ void addNotesAndRisks(Review &review, const ChangeSet &changes, const NodeState 
 
 /// Returns a sentence if `node` has had another installation folder on its host. `deployed` is the
 /// plan that is in effect, if it is known.
-QString describeChangedHome(const NodePlan &node, const NodeState &state, BaselineKind baseline,
+QString describeChangedHome(const NodePlan &node, const NodeState &state,
                             const std::optional<ClusterPlan> &deployed)
 {
     const QString text = Text::tr("%1 was installed in %2, but the plan has %3.");
@@ -281,8 +281,8 @@ QString describeChangedHome(const NodePlan &node, const NodeState &state, Baseli
     if (const NodePlan *before = deployed ? deployed->node(node.id) : nullptr;
         before != nullptr && before->ip == node.ip)
         home = before->home;
-    else if (baseline == BaselineKind::Snapshot || !state.history.isDeployed())
-        home = readSnapshotOrigin(node.snapshot).home;
+    else if (!node.importedFrom.startsWith(u'/') && !state.history.isDeployed())
+        home = node.importedFrom.section(u':', 1);
     return home.isEmpty() || node.home.isEmpty() ||
                    QDir::cleanPath(home) == QDir::cleanPath(node.home)
                ? QString()
@@ -316,14 +316,13 @@ QList<PastDeployment> historyOfPlanNodes(ClusterState state, const ClusterPlan &
     return deploymentHistory(state);
 }
 
-/// Returns what the restored `files` of a node mean. The node has replaced each password with its
-/// checksum, so passwords can be compared.
+/// Returns what the restored `files` of a node mean.
 SettingEffects effectsOfRestoring(const QList<FileChange> &files, const ProductProfile &profile)
 {
-    Snapshot current;
+    HomeInMemory current;
     for (const FileChange &file : files) {
         if (!file.isBinary)
-            current.files.insert(file.path, file.before);
+            current.files.insert(file.path, {file.before});
     }
     return compareSettings(profile, current, withChanges(current, files));
 }
@@ -447,7 +446,7 @@ void addComparison(Review &review, const DeploymentInput &input, const ClusterSt
                          : std::nullopt;
         node.hasStoredPlan = stored.has_value();
         changedHomes.append(describeChangedHome(
-            planned, nodeState, node.baseline,
+            planned, nodeState,
             nodeState.history.isDeployed() || history.isEmpty() ? stored : history.last().plan));
         if (stored && !comparedPlans.contains(*stored)) {
             comparedPlans.append(*stored);

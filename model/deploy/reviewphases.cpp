@@ -67,13 +67,17 @@ void checkPrerequisites(DeploymentRun &run, const NodePlan &node,
     for (const FileChange &file : run.comparison.pending.value(node.id).changes.files)
         jarNames.append(file.path.section(u'/', -1));
     const QStringList missingDrivers = missingDriverNames(run.input.plan, jarNames);
-    if (!missingDrivers.isEmpty())
-        run.fail(
-            node.id,
-            {Text::tr("Its JDBC driver is missing: %1").arg(missingDrivers.join(u", "_s)),
-             remedyText(
-                 Text::tr("Add the driver's jar to the plan, or download it with --fetch-jars"),
-                 Text::tr("Download or choose its jar on the Review page"))});
+    if (missingDrivers.isEmpty())
+        return;
+    // A download is offered only for the jars that this computer knows to be missing.
+    const QString remedy =
+        node.hasOnlyRemoteFiles()
+            ? Text::tr("Add the driver's jar to the plan")
+            : remedyText(
+                  Text::tr("Add the driver's jar to the plan, or download it with --fetch-jars"),
+                  Text::tr("Download or choose its jar on the Review page"));
+    run.fail(node.id, {Text::tr("Its JDBC driver is missing: %1").arg(missingDrivers.join(u", "_s)),
+                       remedy});
 }
 
 QStringList jarNamesInPack(const DeploymentInput &input)
@@ -186,21 +190,25 @@ bool isKeystoreOrJar(const QString &path)
     return path.endsWith(".jks"_L1) || path.endsWith(".jar"_L1);
 }
 
-/// Reads the current and the previous version of each file in `versions` from `node`, which masks
-/// their secrets. A file whose text cannot be shown is returned as a binary one, with its hash in
-/// place of its contents.
+/// Reads the current and the previous version of each file in `versions` from `node`. A file whose
+/// text cannot be shown is returned as a binary one, with its hash in place of its contents.
 QList<FileChange> readRestoredFiles(DeploymentRun &run, const QString &node,
                                     const QMap<QString, QString> &versions)
 {
     QStringList paths = versions.keys() + versions.values();
     paths.removeIf(isKeystoreOrJar);
-    const QMap<QString, QByteArray> texts = run.nodeClient.readMaskedFiles(node, paths);
+    const HomeInMemory texts =
+        run.nodeClient.readFiles({node}, {.furtherPaths = paths}).first().value_or(HomeInMemory());
     QList<FileChange> files;
     for (const auto &[path, previousPath] : versions.asKeyValueRange()) {
-        FileChange file{path, texts.value(path), texts.value(previousPath), {}, false, false, {}};
-        file.isBinary = file.before == file.after;
-        if (file.isBinary)
+        FileChange file{
+            path, bytesOrEmpty(texts, path), bytesOrEmpty(texts, previousPath), {}, false, false,
+            {}};
+        file.isBinary = file.before == file.after || (file.before + file.after).contains('\0');
+        if (file.isBinary) {
             file.before = run.state.find(node)->fileHashes.value(path).toLatin1();
+            file.after.clear();
+        }
         files.append(file);
     }
     return files;

@@ -22,7 +22,7 @@ Secrets passwordsAfterRun(const DeploymentRun &run, const Baseline &baseline)
     const Result<NodeFiles> files = openBaseline(baseline, *run.input.profile);
     if (!files)
         return {};
-    Secrets passwords = installedPasswords(run.input, baseline.node, *files);
+    Secrets passwords = installedPasswords(run.input, baseline.node, files->current());
     for (const QString &name : changes.passwords.writtenNames)
         passwords.insert(name, run.input.secrets.value(name));
     passwords.remove(databasePasswordName(kLocalRegistryJsonKey)); // Each node can have its own.

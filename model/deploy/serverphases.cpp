@@ -27,7 +27,7 @@ bool lacksClusterSettings(const DeploymentRun &run, const QString &node)
         return false;
     if (!state->otherNode.isEmpty())
         return true;
-    return !isDeployed(*state) && run.nodeClient.node(node).snapshot.isEmpty() &&
+    return !isDeployed(*state) && !run.nodeClient.node(node).wasImported() &&
            std::ranges::any_of(run.state.nodes, isDeployed);
 }
 

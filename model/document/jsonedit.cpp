@@ -38,11 +38,10 @@ QString quotedJsonString(const QString &text)
 
 Result<SourceText> decodeJsonDocument(const QByteArray &bytes, const QString &file)
 {
-    static const QRegularExpression placeholder(u"__kept_\\d+_\\d+__"_s);
     Result<SourceText> source = SourceText::decode(bytes, "UTF-8", file);
     if (!source)
         return source;
-    const QByteArray json = source->text().toString().replace(placeholder, u"0"_s).toUtf8();
+    const QByteArray json = source->text().toUtf8();
     QJsonParseError error;
     if (QJsonDocument::fromJson(json, &error).isNull())
         return fail(Text::tr("not valid JSON: %1").arg(error.errorString()), file,

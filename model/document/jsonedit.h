@@ -12,8 +12,7 @@ struct JsonLeaf {
     TextSpan span; ///< The span of the value, including its quotes.
 };
 
-/// Decodes a JSON file as UTF-8, and fails if it is not valid JSON. Unquoted placeholders such as
-/// __kept_1_2__ are accepted too. They replace secrets in files that were copied from a node.
+/// Decodes a JSON file as UTF-8, and fails if it is not valid JSON.
 Result<SourceText> decodeJsonDocument(const QByteArray &bytes, const QString &file);
 /// Returns all values in file order. `source` must come from decodeJsonDocument().
 QList<JsonLeaf> parseJsonLeaves(const SourceText &source);

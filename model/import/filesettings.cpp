@@ -13,20 +13,18 @@ namespace das {
 
 namespace {
 
-/// Returns `name` if it is safe to display, that is, if it looks like an identifier and is not
-/// masked. Otherwise returns an empty string.
+/// Returns `name` if it is safe to display, that is, if it looks like an identifier.
+/// Otherwise returns an empty string.
 QString displayableName(const QString &name)
 {
-    static const QRegularExpression identifierPattern(uR"(\A(?!.*__kept_)[\w.:/-]{1,80}\z)"_s);
+    static const QRegularExpression identifierPattern(uR"(\A[\w.:/-]{1,80}\z)"_s);
     return name.contains(identifierPattern) ? name : QString();
 }
 
 /// Returns the name that tells an XML element apart from its siblings: its name, key or path
-/// attribute, or the text of its <name> child. Returns an empty string if there is none, or if the
-/// name was replaced by a numbered placeholder when secrets were masked.
+/// attribute, or the text of its <name> child. Returns an empty string if there is none.
 QString identifyingNameOfElement(const XmlIndex &index, const XmlElement &element)
 {
-    static const QRegularExpression maskedSecretRegex(u"__kept_[1-9]"_s);
     QStringList candidates;
     for (const QString &name : {u"name"_s, u"key"_s, u"path"_s}) {
         if (const XmlAttribute *attribute = element.attribute(name))
@@ -36,7 +34,7 @@ QString identifyingNameOfElement(const XmlIndex &index, const XmlElement &elemen
         if (index.element(child).name.compare("name"_L1, Qt::CaseInsensitive) == 0)
             candidates.append(index.element(child).text.trimmed());
     }
-    return candidates.value(0).contains(maskedSecretRegex) ? QString() : candidates.value(0);
+    return candidates.value(0);
 }
 
 QList<FileSetting> xmlSettings(const SourceText &source, const LineTable &lines)
@@ -105,7 +103,7 @@ QList<FileSetting> propertySettings(const SourceText &source, const LineTable &l
 QList<FileSetting> javaOptionSettings(const SourceText &source, const LineTable &lines)
 {
     static const QRegularExpression javaOptionPattern(
-        uR"((?<!\S)(-[DX][^\s=]+|__kept_\w+)(?:=(\S*))?(?=[^\n]*\\\r?\n))"_s);
+        uR"((?<!\S)(-[DX][^\s=]+)(?:=(\S*))?(?=[^\n]*\\\r?\n))"_s);
     const QString text = source.text().toString();
     QList<FileSetting> settings;
     for (const QRegularExpressionMatch &match : javaOptionPattern.globalMatch(text)) {

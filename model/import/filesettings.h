@@ -15,8 +15,7 @@ struct FileSetting {
     /// element or attribute starts with the key of its parent and a slash. It may contain secrets.
     QString key;
     QString parentKey; ///< The key of the enclosing XML element. Empty if there is none.
-    /// The name of the setting for messages, such as "Offset". Empty if the name is masked or may
-    /// be secret.
+    /// The name of the setting for messages, such as "Offset". Empty if the name may be secret.
     QString name;
     QString value;
     int line = 0;

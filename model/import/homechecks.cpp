@@ -255,8 +255,8 @@ void checkNodeConfigurations(ImportState &state)
                      .arg(home.id, roleNames(home.plannedRoles()).join(u", "_s)),
                  Text::tr("A node that starts without options has all roles."),
                  Text::tr("Correct the roles in the plan"), Severity::Warning});
-        if (home.snapshot != nullptr && !home.snapshot->isRunning)
-            state.addIssue(home, {home.snapshot->host + u':' + home.path, 0},
+        if (home.sentFiles != nullptr && !home.sentFiles->isRunning)
+            state.addIssue(home, {home.sentFiles->location(), 0},
                            {u"import.node.stopped"_s, Text::tr("%1 is not running").arg(home.id),
                             QString(), Text::tr("Deploy the plan to start it"), Severity::Warning});
     }

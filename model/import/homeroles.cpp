@@ -119,7 +119,7 @@ bool isMinimumHaPair(const QList<ImportedInstallation> &homes)
 std::optional<Roles> rolesFromJavaOptions(const ImportedInstallation &home,
                                           const ProductProfile &profile)
 {
-    const bool isRunning = home.snapshot != nullptr && home.snapshot->isRunning;
+    const bool isRunning = home.sentFiles != nullptr && home.sentFiles->isRunning;
     Roles roles = kAllRoles;
     for (const EditRule &editRule : profile.settingRules) {
         if (!editRule.op.id.startsWith("without."_L1))
@@ -127,7 +127,7 @@ std::optional<Roles> rolesFromJavaOptions(const ImportedInstallation &home,
         QStringList values{home.settingValue(editRule.op.id).text};
         if (isRunning)
             values = QStringList{QString()} +
-                     home.snapshot->javaOptions.filter(editRule.op.location + u'=');
+                     home.sentFiles->javaOptions.filter(editRule.op.location + u'=');
         if (values.last().endsWith("true"_L1))
             roles &= ~(*roleFromKeyword(editRule.op.id.section(u'.', 1)) | Role::Dashboard);
     }
@@ -157,7 +157,7 @@ void assignNodeIds(QList<ImportedInstallation> &homes)
 {
     QList<QStringList> candidateNodeIdLists(6);
     for (const ImportedInstallation &home : homes) {
-        const QString host = home.snapshot == nullptr ? QString() : home.snapshot->host;
+        const QString host = home.sentFiles == nullptr ? QString() : home.sentFiles->hostName;
         const auto folder = [&home](int pathSegmentFromEnd) {
             return home.path.section(u'/', -pathSegmentFromEnd, -pathSegmentFromEnd);
         };

@@ -3,6 +3,7 @@
 #include "document/propertiesedit.h"
 #include "plan/databases.h"
 
+#include <QDir>
 #include <QRegularExpression>
 
 #include <algorithm>
@@ -54,6 +55,20 @@ void findSparkKeysWithoutSeparator(PackFiles &files, const EditRule &editRule,
 
 } // namespace
 
+QString ImportedInstallation::origin() const
+{
+    if (sentFiles != nullptr)
+        return sentFiles->location();
+    // The command with which the guide copies a node's configuration adds this file.
+    static const QRegularExpression location(uR"(\A[\w.-]+:/[^\n]*\z)"_s);
+    if (const QString text = QString::fromUtf8(bytesOrEmpty(*pack, u"copied-from"_s)).trimmed();
+        text.contains(location))
+        return QDir::cleanPath(text);
+    const NodePlan stored = storedPlan ? storedPlan->nodes[storedNodeIndex] : NodePlan();
+    const bool isCopy = stored.home.startsWith(u'/') && QFileInfo(stored.home) != QFileInfo(path);
+    return isCopy ? stored.ip + u':' + stored.home : path;
+}
+
 bool ImportedInstallation::isSettingUnused(const QString &settingId) const
 {
     const QString settingIdPrefix = settingId.section(u'.', 0, 0);
@@ -99,8 +114,8 @@ Result<ImportedInstallation> readHomeForImport(const OpenedInstallation &opened,
     PackFiles files(*opened.pack, profile);
     ImportedInstallation home{readHome(files, profile)};
     home.pack = opened.pack.get();
-    home.snapshot = dynamic_cast<const Snapshot *>(opened.pack.get());
-    home.path = home.snapshot == nullptr ? opened.path : home.snapshot->home;
+    home.sentFiles = dynamic_cast<const HomeInMemory *>(opened.pack.get());
+    home.path = opened.path;
     const TemplateVariables templateVariables =
         TemplateVariableBuilder(profile, {}, {}, home.names).forNode({});
     for (const EditRule &editRule : profile.settingRules) {

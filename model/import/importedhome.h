@@ -4,8 +4,8 @@
 #include "node/nodehistory.h"
 #include "pack/applications.h"
 #include "pack/home.h"
+#include "pack/homeinmemory.h"
 #include "pack/packinspection.h"
-#include "pack/snapshot.h"
 
 namespace das {
 
@@ -23,7 +23,7 @@ struct ImportedInstallation : Home {
     QString path = {};
     QString endpoint = {}; ///< The "host:port" under which other members should list the node.
     const PackSource *pack = nullptr;
-    const Snapshot *snapshot = nullptr;
+    const HomeInMemory *sentFiles = nullptr; ///< Equals `pack` if the node was read over SSH.
     /// The values in the configuration files, keyed by setting ID, such as "clustering.port".
     QHash<QString, ConfigValue> values = {};
     /// The keys in Spark's configuration that lack the space between key and value.
@@ -42,6 +42,9 @@ struct ImportedInstallation : Home {
     /// The node's deployed artifacts, or nullopt if they could not be listed.
     std::optional<ArtifactHashes> artifactHashes = {};
 
+    /// Returns the value of NodePlan::importedFrom. It differs from `path` for a node on another
+    /// host, whether that was read over SSH or from a copy.
+    QString origin() const;
     /// Returns the roles that the node gets in the plan. A guess never takes one away, because the
     /// start command would then turn a part of the server off (facts: launcher, role options).
     Roles plannedRoles() const;

@@ -19,10 +19,9 @@ namespace das {
 
 namespace {
 
-tl::unexpected<InstallationOpenError>
-unsupportedInstallationError(const Error &error, const QStringList &candidateProductIds = {})
+tl::unexpected<InstallationOpenError> unsupportedInstallationError(const Error &error)
 {
-    return tl::unexpected(InstallationOpenError{error, true, candidateProductIds});
+    return tl::unexpected(InstallationOpenError{error, true, {}});
 }
 
 /// Excludes a tie-breaker server from the import. Such a server joins the cluster only to provide a
@@ -68,9 +67,12 @@ PackInspectionResults addNodesToPlan(ImportState &state)
         node.id = home.id;
         node.roles = home.plannedRoles();
         node.portOffset = state.profile.traits.portOffset;
-        node.home = home.path;
-        node.snapshot = home.snapshot == nullptr ? QString() : home.inspection.path;
-        home.inspection.path = home.path;
+        const QString origin = home.origin();
+        node.home = origin.sliced(origin.indexOf(u'/'));
+        if (origin != home.path && home.sentFiles == nullptr)
+            node.localFolder = home.path;
+        if (!isUnconfigured(home))
+            node.importedFrom = origin;
         folderInspections.homes.insert(node.currentConfigurationPath(), home.inspection);
         state.fileLocationByPlanKey.insert(home.nodePlanKey() + u"/home"_s, {home.path});
         if (isUnconfigured(home))
@@ -88,6 +90,8 @@ PackInspectionResults addNodesToPlan(ImportState &state)
 /// Issues that the import has already reported in more detail are skipped.
 void addValidationIssues(ImportState &state, const PackInspectionResults &folderInspections)
 {
+    const bool mayBeCopies = std::ranges::any_of(
+        state.homes, [](const ImportedInstallation &home) { return home.origin() == home.path; });
     const QList<Issue> alreadyReportedIssues = state.issues;
     for (Issue &issue : validate(state.plan, &state.profile, folderInspections)) {
         const QString node = issue.where.section(u'/', 0, 1);
@@ -101,17 +105,19 @@ void addValidationIssues(ImportState &state, const PackInspectionResults &folder
         // Spark needs the same installation path on all analyzers. However, the imported folders
         // may be local copies whose paths differ from those on the hosts. So do not report
         // differing paths, and report a missing symbolic link only as a warning.
-        if (issue.id == "spark.home.different"_L1 && needsProductPack(state.plan))
+        if (issue.id == "spark.home.different"_L1 && mayBeCopies)
             continue;
-        if (issue.id == "spark.symbolic-link.missing"_L1 && needsProductPack(state.plan)) {
+        if (issue.id == "spark.symbolic-link.missing"_L1 && mayBeCopies) {
             issue.severity = Severity::Warning;
             issue.fix = {
                 Text::tr("If these are copies, enter the installation folders in the plan. "
                          "Otherwise use a symbolic link")};
         }
         // Skip the issue "pack.datasources", because the import has its own datasource checks. Skip
-        // "pack.purging", because an imported cluster is allowed to keep its events forever.
-        if (issue.id != "pack.datasources"_L1 && issue.id != "pack.purging"_L1 &&
+        // "pack.purging", because an imported cluster is allowed to keep its events forever. The
+        // nodes that were not read are reported already.
+        if (issue.id != "pack.unseen"_L1 && issue.id != "pack.datasources"_L1 &&
+            issue.id != "pack.purging"_L1 &&
             std::ranges::none_of(alreadyReportedIssues, isSameIssue))
             state.issues.append(issue);
     }
@@ -136,11 +142,11 @@ void dropClusterIssuesIfStandalone(ImportState &state)
                     QString(), Text::tr("To create a cluster, add a second node"), Severity::Hint});
 }
 
-/// Opens an installation folder or a snapshot. If `product` is named, a part of a folder is enough.
+/// Opens an installation folder. If `product` is named, a part of a folder is enough.
 Result<std::unique_ptr<PackSource>> openHome(const QString &path, const QString &product)
 {
     Result<std::unique_ptr<PackSource>> pack = openPack(path);
-    if (pack || !QFileInfo(path).isDir())
+    if (pack)
         return pack;
     if (product.isEmpty())
         pack.error().message +=
@@ -151,6 +157,33 @@ Result<std::unique_ptr<PackSource>> openHome(const QString &path, const QString 
         if (std::unique_ptr<PackSource> part = PartialHome::open(path, *profile))
             return part;
     return pack;
+}
+
+/// Sets the profile of `opened` to the product of `pack`. Returns an error for `path` if that is
+/// unknown, or if it is not `product` or that of the earlier installations.
+std::optional<InstallationOpenError> identifyProduct(const PackSource &pack, const QString &path,
+                                                     const QString &product,
+                                                     OpenedInstallations &opened)
+{
+    const Result<RecognisedPack> recognised = recognisePack(pack, product);
+    if (!recognised)
+        return InstallationOpenError{recognised.error(), false, {}};
+    const ProductProfile *profile = recognised->profile;
+    if (profile == nullptr)
+        return InstallationOpenError{
+            {recognised->errorMessage, path}, true, recognised->candidateProductIds};
+    if (!product.isEmpty() && profile->id != product)
+        return InstallationOpenError{
+            {Text::tr("is %1, not %2").arg(profile->id, product), path}, true, {}};
+    if (opened.profile != nullptr && profile != opened.profile)
+        return InstallationOpenError{
+            {Text::tr("is %1, but the folders before it are %2. A cluster has one product")
+                 .arg(profile->title, opened.profile->title),
+             path},
+            true,
+            {}};
+    opened.profile = profile;
+    return std::nullopt;
 }
 
 /// Says which files were not seen, and removes the issues that only their absence has caused.
@@ -196,38 +229,32 @@ QStringList installationFoldersIn(const QString &path)
     return folders.isEmpty() || isPackRoot(path) ? QStringList(path) : folders;
 }
 
-tl::expected<OpenedInstallations, InstallationOpenError> openInstallations(const QStringList &paths,
-                                                                           const QString &product)
+tl::expected<OpenedInstallations, InstallationOpenError>
+openInstallations(const QStringList &paths, const QString &product,
+                  const QList<HomeInMemory> &sentHomes)
 {
     OpenedInstallations opened;
+    for (const HomeInMemory &home : sentHomes) {
+        if (const auto error = identifyProduct(home, home.location(), product, opened))
+            return tl::unexpected(*error);
+        opened.homes.push_back({home.home, std::make_unique<HomeInMemory>(home)});
+    }
     QSet<QString> seenPaths;
     for (const QString &path : paths) {
-        const bool isSnapshot = isSnapshotFile(path);
-        if (!QFileInfo(path).isDir() && !isSnapshot)
+        if (!QFileInfo(path).isDir())
             return unsupportedInstallationError(
-                {Text::tr("is not a folder; choose the installation folder of a node"), path});
+                {Text::tr("is not a folder; choose the installation folder of a node, or an "
+                          "unpacked copy of its configuration"),
+                 path});
         Result<std::unique_ptr<PackSource>> pack = openHome(QDir(path).absolutePath(), product);
         if (!pack)
             return unsupportedInstallationError(pack.error());
-        const Result<RecognisedPack> recognisedPack = recognisePack(**pack, product);
-        if (!recognisedPack)
-            return tl::unexpected(InstallationOpenError{recognisedPack.error(), false, {}});
-        if (recognisedPack->profile == nullptr)
-            return unsupportedInstallationError({recognisedPack->errorMessage, path},
-                                                recognisedPack->candidateProductIds);
-        if (!product.isEmpty() && recognisedPack->profile->id != product)
-            return unsupportedInstallationError(
-                {Text::tr("is %1, not %2").arg(recognisedPack->profile->id, product), path});
-        if (opened.profile != nullptr && recognisedPack->profile != opened.profile)
-            return unsupportedInstallationError(
-                {Text::tr("is %1, but the folders before it are %2. A cluster has one product")
-                     .arg(recognisedPack->profile->title, opened.profile->title),
-                 path});
-        const QFileInfo root(isSnapshot ? path : QFileInfo((*pack)->describe(u"bin"_s)).path());
+        if (const auto error = identifyProduct(**pack, path, product, opened))
+            return tl::unexpected(*error);
+        const QFileInfo root(QFileInfo((*pack)->describe(u"bin"_s)).path());
         if (seenPaths.contains(root.canonicalFilePath()))
             return unsupportedInstallationError({Text::tr("is a duplicate"), path});
         seenPaths.insert(root.canonicalFilePath());
-        opened.profile = recognisedPack->profile;
         opened.homes.push_back({QDir::cleanPath(root.absoluteFilePath()), *std::move(pack)});
     }
     return opened;
@@ -268,12 +295,9 @@ Result<ImportedCluster> importHomes(const OpenedInstallations &opened)
         reportDifferingSettings(state);
         dropClusterIssuesIfStandalone(state);
         if (hasStoredPlan) {
-            // The stored plan has the values that were masked in the files, and a node of it that
-            // was not read is no new one.
-            state.issues.removeIf([](const Issue &issue) {
-                return issue.id == "node.like.missing"_L1 ||
-                       !secretPlaceholdersIn(issue.message.toUtf8()).isEmpty();
-            });
+            // A node of the stored plan that was not read is no new one.
+            state.issues.removeIf(
+                [](const Issue &issue) { return issue.id == "node.like.missing"_L1; });
         } else {
             for (const ImportedInstallation &home : std::as_const(state.homes))
                 state.plan.nodes[home.nodeIndex].importedSettings =

@@ -5,7 +5,7 @@
 ///
 /// Call openInstallations() and then importHomes(). The callers are the `import` command, the
 /// wizard's start page and the import over SSH in model/transport.
-#include "pack/packsource.h"
+#include "pack/homeinmemory.h"
 #include "plan/issue.h"
 #include "profile/productprofile.h"
 
@@ -14,10 +14,9 @@
 
 namespace das {
 
-/// A node's installation folder, or a snapshot file with a copy of its configuration, that has been
-/// opened for import.
+/// A node's installation folder, or a copy of it, that has been opened for import.
 struct OpenedInstallation {
-    QString path; ///< The absolute path of the installation folder or snapshot file.
+    QString path; ///< The absolute path of the folder, on the host that has it.
     std::unique_ptr<PackSource> pack;
 };
 
@@ -41,12 +40,14 @@ struct InstallationOpenError {
 /// such as Spark's. Returns `path` itself if it is an installation folder or contains none.
 QStringList installationFoldersIn(const QString &path);
 
-/// Opens installation folders or snapshot files and identifies their product.
+/// Opens the folders `paths`, and identifies their product and that of `sentHomes`, which were read
+/// over SSH.
 ///
 /// `product` is the expected product ID, or empty to detect it. Fails if a path cannot be read or
 /// is listed twice, or if the product is unknown, unexpected or not the same for all paths.
 tl::expected<OpenedInstallations, InstallationOpenError>
-openInstallations(const QStringList &paths, const QString &product = {});
+openInstallations(const QStringList &paths, const QString &product = {},
+                  const QList<HomeInMemory> &sentHomes = {});
 
 /// One row of the import summary: a setting that was found, and whether the plan contains it.
 struct ImportSummaryRow {

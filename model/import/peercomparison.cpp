@@ -1,6 +1,6 @@
 #include "import/importedhome.h"
 
-#include "bundle/snapshotscript.h"
+#include "bundle/readscript.h"
 #include "change/peerfiles.h"
 #include "import/filesettings.h"
 #include "plan/databases.h"
@@ -19,24 +19,8 @@ namespace {
 constexpr int kMaxDifferencesPerFile = 5;
 
 /// The text that replaces node-specific values, such as the node's address, so that they do not
-/// count as differences between nodes. It must match the placeholder in resources/node/secrets.sh.
-const QString kNodeSpecificValuePlaceholder = u"__kept_0_0__"_s;
-
-/// Describes how the secrets in a node's files are masked. Only files that are masked in the same
-/// way can be compared.
-enum class SecretMasking : quint8 {
-    Unmasked,             ///< The files contain their real passwords.
-    ChecksumPlaceholders, ///< Secrets are masked, and equal secrets have equal placeholders.
-    NumberedPlaceholders, ///< Secrets are masked with numbers, so they cannot be compared.
-};
-
-SecretMasking detectSecretMasking(const ImportedInstallation &home)
-{
-    if (home.snapshot == nullptr || home.snapshot->hasSecrets)
-        return SecretMasking::Unmasked;
-    return home.snapshot->filesForNodeComparison.isEmpty() ? SecretMasking::NumberedPlaceholders
-                                                           : SecretMasking::ChecksumPlaceholders;
-}
+/// count as differences between nodes.
+const QString kNodeSpecificValuePlaceholder = u"(specific to the node)"_s;
 
 using PeerNodes = QList<const ImportedInstallation *>;
 
@@ -45,11 +29,10 @@ using PeerNodes = QList<const ImportedInstallation *>;
 /// one role in common.
 QList<PeerNodes> groupNodesByRoles(const QList<ImportedInstallation> &homes, bool needsEqualRoles)
 {
-    QMap<std::pair<Roles::Int, SecretMasking>, PeerNodes> peersByRoles;
+    QMap<Roles::Int, PeerNodes> peersByRoles;
     for (const ImportedInstallation &home : homes) {
         for (const Role role : rolesAsList(home.roles)) {
-            PeerNodes &peers = peersByRoles[{(needsEqualRoles ? home.roles : Roles(role)).toInt(),
-                                             detectSecretMasking(home)}];
+            PeerNodes &peers = peersByRoles[(needsEqualRoles ? home.roles : Roles(role)).toInt()];
             if (!peers.endsWith(&home))
                 peers.append(&home);
         }
@@ -73,8 +56,6 @@ bool isFileRoleSpecific(const QString &path)
 /// Returns the paths of the node's configuration files that are compared with other nodes.
 QStringList comparedFilePaths(const ImportedInstallation &home, const ProductProfile &profile)
 {
-    if (detectSecretMasking(home) == SecretMasking::ChecksumPlaceholders)
-        return home.snapshot->filesForNodeComparison.keys();
     QStringList paths;
     for (const QString &pattern : filePatternsForNodeComparison(profile)) {
         const QString folder = pattern.section(u'/', 0, -2);
@@ -91,8 +72,6 @@ QStringList comparedFilePaths(const ImportedInstallation &home, const ProductPro
 
 std::optional<QByteArray> readComparedFile(const ImportedInstallation &home, const QString &path)
 {
-    if (detectSecretMasking(home) == SecretMasking::ChecksumPlaceholders)
-        return home.snapshot->filesForNodeComparison.value(path);
     const Result<std::optional<PackFile>> file = home.pack->read(path);
     return file && *file ? std::optional((*file)->bytes) : std::nullopt;
 }
@@ -133,7 +112,7 @@ QRegularExpression nodeIdentifiersPattern(const ImportState &state,
                                           const ImportedInstallation &home)
 {
     const NodePlan &node = state.plan.nodes[home.nodeIndex];
-    QStringList patterns{addressPattern(home.path)};
+    QStringList patterns{addressPattern(node.home)};
     for (const QString &name : {node.ip, node.hostName, node.managementHostName}) {
         if (!name.isEmpty() && name != "localhost"_L1 &&
             name != state.plan.cluster.loadBalancerHostName)
@@ -172,8 +151,7 @@ public:
         for (FileSetting &setting : *settings) {
             setting.key.replace(localRegistryKeySegment, u"/datasource[]"_s);
             setting.parentKey.replace(localRegistryKeySegment, u"/datasource[]"_s);
-            if (isNodeSpecificSetting(setting.key) || hasSecretMaskedByNumber(setting.key) ||
-                setting.key.contains(kNodeSpecificValuePlaceholder))
+            if (isNodeSpecificSetting(setting.key))
                 continue;
             if (setting.value.contains(nodeIdentifiersRegex))
                 setting.value = kNodeSpecificValuePlaceholder;
@@ -200,25 +178,14 @@ public:
     }
 
 private:
-    /// Returns true if `text` contains a secret that was masked with a serial number, such as
-    /// __kept_1_2__. Such a placeholder does not show whether two nodes have the same secret.
-    static bool hasSecretMaskedByNumber(const QString &text)
-    {
-        static const QRegularExpression maskedSecretRegex(u"__kept_[1-9]"_s);
-        return text.contains(maskedSecretRegex);
-    }
-
     /// Returns the value of `setting` in one node's file, or nullopt if the file lacks the setting.
-    /// Secrets that were masked with a serial number cannot be compared, so they all count as
-    /// equal.
     static std::optional<QString> comparableValueIn(const ComparedNodeFile &file,
                                                     const FileSetting &setting)
     {
         const auto matchingSetting = file.settingsByKey.constFind(setting.key);
         if (matchingSetting == file.settingsByKey.cend())
             return std::nullopt;
-        return hasSecretMaskedByNumber(matchingSetting->value) ? u"__kept_"_s
-                                                               : matchingSetting->value;
+        return matchingSetting->value;
     }
 
     void compareSetting(const FileSetting &setting, const QList<const ComparedNodeFile *> &files)
@@ -226,7 +193,7 @@ private:
         QMap<std::optional<QString>, int> countByValue;
         for (const ComparedNodeFile *file : files) {
             const std::optional<QString> value = comparableValueIn(*file, setting);
-            if (value && value->contains(kNodeSpecificValuePlaceholder))
+            if (value == kNodeSpecificValuePlaceholder)
                 return;
             ++countByValue[value];
         }
@@ -277,7 +244,7 @@ private:
         static const QRegularExpression harmlessValuePattern(
             uR"(\A(true|false|-?\d{1,10}(\.\d+)?([kKmMgG][bB]?|m?s)?|OFF|FATAL|ERROR|WARN|INFO|DEBUG|TRACE)\z)"_s);
         static const QRegularExpression secretKeyPattern(
-            u"pass|pwd|secret|key|token|credential|auth|pin|code|__kept_"_s,
+            u"pass|pwd|secret|key|token|credential|auth|pin|code"_s,
             QRegularExpression::CaseInsensitiveOption);
         return value.contains(harmlessValuePattern) && !setting.key.contains(secretKeyPattern);
     }

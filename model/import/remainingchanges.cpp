@@ -19,8 +19,7 @@ bool changesMoreThanPasswords(const FileChange &file)
 
 void reportFileChange(ImportState &state, const ImportedInstallation &home, const FileChange &file)
 {
-    const QString path = home.snapshot == nullptr ? home.path + u'/' + file.path
-                                                  : home.snapshot->describe(file.path);
+    const QString path = home.pack->describe(file.path);
     // Do not add a hint for a file that already has an error or warning. That issue already tells
     // the user that the file needs to change.
     const auto isErrorOrWarningForFile = [&path](const Issue &issue) {
@@ -58,7 +57,14 @@ void reportRemainingFileChanges(ImportState &state)
 {
     DeploymentInput input{state.plan, {}, {}, &state.profile};
     input.isPreview = true;
-    const QList<Baseline> baselines = knownBaselines(input);
+    QList<Baseline> baselines = knownBaselines(input);
+    for (const ImportedInstallation &home : std::as_const(state.homes)) {
+        if (home.sentFiles != nullptr)
+            baselines[home.nodeIndex] = {state.plan.nodes[home.nodeIndex],
+                                         {},
+                                         BaselineKind::Node,
+                                         std::make_shared<HomeInMemory>(*home.sentFiles)};
+    }
     ChangeCalculator changeCalculator(input, baselines);
     for (const ImportedInstallation &home : std::as_const(state.homes)) {
         // Ignore a node whose changes cannot be computed, because a deployment would fail too and

@@ -6,11 +6,9 @@
 #include "pack/packproduct.h"
 #include "plan/storedplan.h"
 #include "profile/profilecatalog.h"
-#include "support/fileio.h"
 #include "support/oneline.h"
 #include "support/text.h"
 
-#include <QDir>
 #include <QRegularExpression>
 
 #include <algorithm>
@@ -34,8 +32,7 @@ QRegularExpressionMatch matchSshAddress(const QString &text)
     return address.match(text);
 }
 
-/// A node's clustering settings, as read from the axis2.xml in a snapshot (a copy of the node's
-/// configuration files).
+/// A node's clustering settings, as read from its axis2.xml.
 struct ClusterMembership {
     QString domain;
     QString host;
@@ -43,21 +40,21 @@ struct ClusterMembership {
     QStringList members;
 };
 
-ClusterMembership readClusterMembership(const Snapshot &snapshot)
+ClusterMembership readClusterMembership(const HomeInMemory &sentHome)
 {
-    const Result<RecognisedPack> recognised = recognisePack(snapshot, {});
+    const Result<RecognisedPack> recognised = recognisePack(sentHome, {});
     const ProductProfile *profile = !recognised ? nullptr
                                     : recognised->profile != nullptr
                                         ? recognised->profile
                                         : profileById(recognised->candidateProductIds.value(0));
     if (profile == nullptr)
         return {}; // The product is unknown. The import reports this later.
-    PackFiles files(snapshot, *profile);
+    PackFiles files(sentHome, *profile);
     const Home home = readHome(files, *profile);
     QStringList members = home.isClustered ? home.names.members.keys() : QStringList();
     // The stored plan also has the nodes that are not well-known members.
     for (const NodePlan &node :
-         readStoredPlan(readBackups(snapshot).map(lastStoredPlan).value_or(QByteArray()))
+         readStoredPlan(readBackups(sentHome).map(lastStoredPlan).value_or(QByteArray()))
              .value_or(ClusterPlan())
              .nodes)
         members.append(node.endpoint());
@@ -70,13 +67,13 @@ ClusterMembership readClusterMembership(const Snapshot &snapshot)
 /// Removes the servers that belong to another cluster from `servers`, which were all found on
 /// `host`. A server is removed if its Hazelcast port is not in `ports`. If some of the remaining
 /// servers have `host` as their cluster address, only those are kept.
-void removeServersOfOtherClusters(QList<Snapshot> &servers, const QString &host,
+void removeServersOfOtherClusters(QList<HomeInMemory> &servers, const QString &host,
                                   const QStringList &ports)
 {
-    const auto hasOtherMemberHost = [&host](const Snapshot &server) {
+    const auto hasOtherMemberHost = [&host](const HomeInMemory &server) {
         return readClusterMembership(server).host != host;
     };
-    servers.removeIf([&ports](const Snapshot &server) {
+    servers.removeIf([&ports](const HomeInMemory &server) {
         return !ports.contains(readClusterMembership(server).port);
     });
     if (!std::ranges::all_of(servers, hasOtherMemberHost))
@@ -85,11 +82,11 @@ void removeServersOfOtherClusters(QList<Snapshot> &servers, const QString &host,
 
 /// Enters in `ssh` the user who has signed in. If all folders belong to one other user, that is the
 /// owner. Root needs no owner, so a stored one then stays.
-void enterSignIn(SshPlan &ssh, const QString &user, const QList<Snapshot> &snapshots)
+void enterSignIn(SshPlan &ssh, const QString &user, const QList<HomeInMemory> &homes)
 {
-    const QString owner = snapshots.first().owner;
+    const QString owner = homes.first().owner;
     const bool haveOneOwner =
-        std::ranges::count(snapshots, owner, &Snapshot::owner) == snapshots.size();
+        std::ranges::count(homes, owner, &HomeInMemory::owner) == homes.size();
     ssh.user = user;
     ssh.port = 0; // The import has worked with the user's SSH configuration.
     if (user != "root"_L1 && haveOneOwner)
@@ -138,7 +135,7 @@ Result<> RemoteImport::run(const CancelCheck &isCancelled)
     if (m_pendingQuestion == Question::HostKeys)
         m_trustedKeys += m_hostsAwaitingAnswer;
     setPendingQuestion(Question::None, {});
-    const QList<HostResult> results = takeSnapshots(isCancelled);
+    const QList<HostResult> results = readHosts(isCancelled);
     if (isCancelled())
         return fail(Text::tr("stopped; nothing was changed"));
     const QList<Host> hosts = std::exchange(m_hostsToRead, {});
@@ -148,7 +145,7 @@ Result<> RemoteImport::run(const CancelCheck &isCancelled)
             m_hostsToRead.append(host);
             continue;
         }
-        Result<> added = addSnapshots(host, results[i]);
+        Result<> added = addHomes(host, results[i]);
         if (!added && host.ports.isEmpty())
             return added;
         if (!added)
@@ -176,29 +173,15 @@ void RemoteImport::decline()
     setPendingQuestion(Question::None, {});
 }
 
-Result<ImportedCluster> RemoteImport::import(const QString &folder, const QString &product,
-                                             const QStringList &paths) const
+Result<ImportedCluster> RemoteImport::import(const QString &product, const QStringList &paths) const
 {
-    if (m_snapshots.isEmpty())
+    if (m_homes.isEmpty())
         return fail(Text::tr("no node was imported"));
-    QDir().mkpath(folder); // If this fails, writeFile() reports the reason.
-    QStringList files;
-    for (const Snapshot &snapshot : m_snapshots) {
-        files.append(
-            QDir(folder).absoluteFilePath(QString::number(files.size() + 1) + kSnapshotSuffix));
-        if (const Result<> written = writeFile(files.last(), snapshot.bytes, kPrivateFileMode);
-            !written)
-            return tl::unexpected(written.error());
-    }
-    auto opened = openInstallations(files + paths, product);
-    // Replace each snapshot that was just read from disk with its original in memory. A saved
-    // snapshot lacks some of the configuration files that the import compares between the nodes.
-    for (qsizetype i = 0; opened && i < m_snapshots.size(); ++i)
-        opened->homes[std::size_t(i)].pack = std::make_unique<Snapshot>(m_snapshots[i]);
+    const auto opened = openInstallations(paths, product, m_homes);
     Result<ImportedCluster> cluster =
         opened ? importHomes(*opened) : tl::unexpected(opened.error().error);
     if (cluster) {
-        enterSignIn(cluster->plan.ssh, m_user, m_snapshots);
+        enterSignIn(cluster->plan.ssh, m_user, m_homes);
         // The user has just signed in, which is better evidence than a stored plan.
         cluster->issues.removeIf(
             [](const Issue &issue) { return issue.id == "import.ssh-user"_L1; });
@@ -208,12 +191,11 @@ Result<ImportedCluster> RemoteImport::import(const QString &folder, const QStrin
     return cluster;
 }
 
-QList<HostResult> RemoteImport::takeSnapshots(const CancelCheck &isCancelled)
+QList<HostResult> RemoteImport::readHosts(const CancelCheck &isCancelled)
 {
     if (m_hostsToRead.isEmpty())
         return {};
-    const QByteArray script =
-        "wants_comparison=yes\n" + snapshotScript(builtInProfiles(), m_snapshots.value(0).home);
+    const QByteArray script = readScript(builtInProfiles(), {.usualHome = m_homes.value(0).home});
     QList<HostCommand> commands;
     for (const Host &host : std::as_const(m_hostsToRead)) {
         commands.append({.host = host.name,
@@ -251,29 +233,33 @@ bool RemoteImport::trustKeysOrAskUser(const QList<HostKey> &keys)
     return hostsAwaitingAnswer.isEmpty();
 }
 
-Result<> RemoteImport::addSnapshots(const Host &host, const HostResult &result)
+Result<> RemoteImport::addHomes(const Host &host, const HostResult &result)
 {
     if (!result)
         return fail(result.error().text(), host.name);
     if (result->exitCode != 0)
-        return fail(lastErrorLine(result->errors).remove(u"snapshot.sh: "_s).remove(u"node.sh: "_s),
-                    host.name);
-    Result<QList<Snapshot>> hostSnapshots = readSnapshots(result->output, host.name);
-    if (!hostSnapshots)
-        return tl::unexpected(hostSnapshots.error());
+        return fail(lastErrorLine(result->errors).remove(u"node.sh: "_s), host.name);
+    Result<QList<HomeInMemory>> sentHomes = parseSentHomes(result->output, host.name);
+    if (!sentHomes)
+        return tl::unexpected(sentHomes.error());
     if (!host.ports.isEmpty())
-        removeServersOfOtherClusters(*hostSnapshots, host.name, host.ports);
+        removeServersOfOtherClusters(*sentHomes, host.name, host.ports);
     QStringList clusterDomains;
     QStringList addresses;
-    for (const Snapshot &snapshot : std::as_const(*hostSnapshots)) {
-        const ClusterMembership membership = readClusterMembership(snapshot);
+    for (const HomeInMemory &sentHome : std::as_const(*sentHomes)) {
+        const ClusterMembership membership = readClusterMembership(sentHome);
         if (!clusterDomains.contains(membership.domain))
             clusterDomains.append(membership.domain);
-        addresses.append(u"%1@%2:%3"_s.arg(host.user, host.name, snapshot.home));
+        addresses.append(u"%1@%2:%3"_s.arg(host.user, host.name, sentHome.home));
         m_discoveredMemberAddresses << membership.host + u':' + membership.port
                                     << host.name + u':' + membership.port;
-        if (std::ranges::find(m_snapshots, snapshot.bytes, &Snapshot::bytes) == m_snapshots.end())
-            m_snapshots.append(snapshot);
+        // The user may have entered the same host under two names.
+        const auto isSameHome = [&sentHome](const HomeInMemory &other) {
+            return other.hostName == sentHome.hostName && other.home == sentHome.home &&
+                   other.files == sentHome.files;
+        };
+        if (std::ranges::none_of(m_homes, isSameHome))
+            m_homes.append(sentHome);
     }
     if (host.ports.isEmpty() && clusterDomains.size() > 1)
         return fail(Text::tr("runs servers of several clusters; enter one of them: %1")
@@ -290,8 +276,8 @@ void RemoteImport::discoverClusterMembers()
         u"\\A(?!127\\.|localhost:)(%1):(\\d+)\\z"_s.arg(kHostPattern));
     QStringList names;
     QStringList skippedMemberHosts;
-    for (const Snapshot &snapshot : std::as_const(m_snapshots)) {
-        for (const QString &member : readClusterMembership(snapshot).members) {
+    for (const HomeInMemory &sentHome : std::as_const(m_homes)) {
+        for (const QString &member : readClusterMembership(sentHome).members) {
             const QRegularExpressionMatch parts = endpoint.match(member);
             if (!parts.hasMatch() || m_discoveredMemberAddresses.contains(member))
                 continue;

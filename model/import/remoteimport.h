@@ -1,7 +1,7 @@
 #pragma once
 
 #include "import/importhomes.h"
-#include "pack/snapshot.h"
+#include "pack/homeinmemory.h"
 #include "support/progresscallbacks.h"
 #include "transport/sshtransport.h"
 
@@ -10,9 +10,9 @@ namespace das {
 /// Returns whether `text` has the form USER@HOST or USER@HOST:/FOLDER.
 bool isSshAddress(const QString &text);
 
-/// Copies the configuration files of a cluster over SSH: first from the servers at the given
+/// Reads the configuration files of a cluster over SSH: first from the servers at the given
 /// addresses, then from the cluster members that those servers list. It changes nothing on the
-/// hosts, and no password leaves a node.
+/// hosts, and saves none of their files.
 ///
 /// The import pauses whenever it needs an answer from the user, such as a password. The object can
 /// be copied, so that a worker thread can resume the import after the user has answered.
@@ -43,13 +43,10 @@ public:
     /// Supplies the password that the pending question() asks for.
     void setPassword(const QString &password);
 
-    /// Saves the configuration that run() has fetched in `folder`, and imports the cluster from it.
-    /// `paths` can name further nodes, as local installation folders or snapshot files. Call this
-    /// function after run() has finished without a pending question.
-    ///
-    /// Fails if run() has fetched nothing, if a file cannot be written to `folder`, or if the
-    /// nodes' files cannot be opened or imported.
-    Result<ImportedCluster> import(const QString &folder, const QString &product = {},
+    /// Imports the cluster from the files that run() has read. `paths` can name the folders of
+    /// further nodes on this computer. Call this function after run() has finished without a
+    /// pending question. Fails if run() has read nothing, or if the files cannot be imported.
+    Result<ImportedCluster> import(const QString &product = {},
                                    const QStringList &paths = {}) const;
 
 private:
@@ -65,9 +62,9 @@ private:
         QStringList ports = {};
     };
 
-    QList<HostResult> takeSnapshots(const CancelCheck &isCancelled);
+    QList<HostResult> readHosts(const CancelCheck &isCancelled);
     bool trustKeysOrAskUser(const QList<HostKey> &keys);
-    Result<> addSnapshots(const Host &host, const HostResult &result);
+    Result<> addHomes(const Host &host, const HostResult &result);
     void discoverClusterMembers();
     void setPendingQuestion(Question question, const QStringList &hostsAwaitingAnswer);
 
@@ -79,7 +76,7 @@ private:
         m_discoveredMemberAddresses; ///< The members that were already found, as "HOST:PORT".
     int m_discoveredHostCount = 0;
     QString m_user;
-    QList<Snapshot> m_snapshots;
+    QList<HomeInMemory> m_homes;
     QList<Issue> m_issues;
     Question m_pendingQuestion = Question::None;
     QStringList m_hostsAwaitingAnswer;

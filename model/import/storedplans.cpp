@@ -3,7 +3,6 @@
 #include "change/computechanges.h"
 #include "node/nodeagreement.h"
 #include "node/nodefiles.h"
-#include "pack/snapshot.h"
 #include "plan/planvalues.h"
 #include "plan/sshvalues.h"
 #include "plan/storedplan.h"
@@ -67,7 +66,7 @@ bool doFilesMatch(const ImportState &state, const Homes &witnesses, const Cluste
            std::ranges::all_of(witnesses, [&](const ImportedInstallation *home) {
                const Result<ChangeSet> changes =
                    computeChanges(state.profile, plan, *plan.node(home->id), {}, *home->pack);
-               return changes && std::ranges::all_of(changes->files, changesOnlyMaskedText);
+               return changes && changes->files.isEmpty();
            });
 }
 
@@ -94,7 +93,7 @@ void removeUntrustedSignIn(ImportState &state, const Homes &witnesses, SshPlan &
     if (!ssh.jumpHost.isEmpty() && isValid)
         state.issues.append(jumpHostIssue(ssh.jumpHost));
     ssh.jumpHost.clear();
-    const bool needsSsh = witnesses.first()->snapshot != nullptr; // Folders are on this computer.
+    const bool needsSsh = witnesses.first()->origin() != witnesses.first()->path;
     const bool isUserConfirmed = witnesses.size() > 1 && doAllName(&SshPlan::user);
     if (needsSsh && !isUserConfirmed && !ssh.user.isEmpty() && isValid)
         state.issues.append(
@@ -266,12 +265,16 @@ bool adoptStoredPlan(ImportState &state)
     if (hidesPurging)
         plan.eventStore.eventRetentionDays = state.plan.eventStore.eventRetentionDays;
     for (qsizetype i = 0; i < plan.nodes.size(); ++i) {
-        if (const NodePlan *imported = state.plan.node(plan.nodes[i].id)) {
-            plan.nodes[i].home = imported->home;
-            plan.nodes[i].snapshot = imported->snapshot;
+        NodePlan &node = plan.nodes[i];
+        if (const NodePlan *imported = state.plan.node(node.id)) {
+            node.home = imported->home;
+            node.localFolder = imported->localFolder;
+            node.importedFrom = imported->importedFrom;
+        } else {
+            node.importedFrom = node.ip + u':' + node.home;
         }
         if (hidesPurging)
-            plan.nodes[i].importedSettings = optionalSettingsOfNode(plan, i);
+            node.importedSettings = optionalSettingsOfNode(plan, i);
     }
     if (!doFilesMatch(state, witnesses, plan)) {
         state.issues.append(contradictedPlanIssue(

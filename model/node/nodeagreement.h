@@ -12,7 +12,7 @@
 namespace das {
 
 /// A deployment or an undo that other nodes have recorded, but of which a node has no trace. The
-/// node was skipped then, or its host was restored from an older snapshot.
+/// node was skipped then, or its host was restored from an older image.
 struct MissedDeployment {
     QString id;                 ///< The ID of the deployment.
     bool isUndo = false;        ///< True if the node has the deployment, and has missed its undo.

@@ -50,10 +50,6 @@ NodeHistory historyWith(const QList<Backup> &backups, const PackSource &files,
 
 Result<QList<Backup>> readBackups(const PackSource &files)
 {
-    // A snapshot of version 3.0 has only the last plan.
-    if (const QByteArray plan = bytesOrEmpty(files, u"das-setup/plan.dasplan"_s); !plan.isEmpty())
-        return QList{Backup{.name = {}, .plan = plan}};
-
     const Result<QStringList> names = files.folderNames(kBackupFolderName);
     if (!names)
         return tl::unexpected(names.error());
@@ -135,7 +131,7 @@ std::optional<QByteArray> NodeFiles::deployedVersionIfEdited(const QString &path
     for (qsizetype i = m_backups.size() - 1; i >= 0; --i) {
         if (m_backups[i].findFile(path) == nullptr)
             continue;
-        // A snapshot has this version only if the current one differs.
+        // Over SSH, a node sends this version only if the current one differs.
         const std::optional<PackFile> written =
             m_files->read(writtenFilePath(m_backups[i], path)).value_or(std::nullopt);
         if (written && written->bytes != bytesOrEmpty(*m_files, path))
@@ -156,14 +152,6 @@ QStringList NodeFiles::editedPaths() const
     paths.removeIf([this](const QString &path) { return !deployedVersionIfEdited(path); });
     paths.sort();
     return paths;
-}
-
-NodeFiles NodeFiles::withValuesUnmasked(const Secrets &values) const
-{
-    NodeFiles node = *this;
-    if (isMasked())
-        node.m_files = std::make_shared<Snapshot>(withKnownPasswordsUnmasked(*snapshot(), values));
-    return node;
 }
 
 } // namespace das

@@ -2,23 +2,23 @@
 
 /// \file
 /// Reads the files of a node together with their earlier versions. The same code reads an
-/// installation folder on this computer and a snapshot, which is how a node is read over SSH.
+/// installation folder on this computer and the files that a node has sent over SSH.
 
 #include "node/nodehistory.h"
+#include "pack/homeinmemory.h"
 #include "pack/packsource.h"
-#include "pack/snapshot.h"
 
 namespace das {
 
 /// The folder of an installation that contains its backups.
 inline const QString kBackupFolderName = u"das-setup-backup"_s;
 
-/// Returns the backups in an installation folder or a snapshot, oldest first. A snapshot has
-/// neither restored nor interrupted ones. Fails if a backup is damaged or cannot be read.
+/// Returns the backups in an installation folder, oldest first. Over SSH, a node sends neither
+/// restored nor interrupted ones. Fails if a backup is damaged or cannot be read.
 Result<QList<Backup>> readBackups(const PackSource &files);
 
 /// Returns the history of the node `identity`, with the backups that are in effect. It has none if
-/// they cannot be read. The history of a snapshot lists no nodes.
+/// they cannot be read.
 NodeHistory readHistoryOfFiles(const PackSource &files, const NodeIdentity &identity);
 
 /// Returns the JSON of the plan that is in effect according to `backups`, or an empty array.
@@ -38,10 +38,11 @@ public:
     static Result<NodeFiles> read(std::shared_ptr<const PackSource> files);
 
     const PackSource &current() const { return *m_files; }
-    /// Returns the snapshot that the files come from, or nullptr.
-    const Snapshot *snapshot() const { return dynamic_cast<const Snapshot *>(m_files.get()); }
-    /// Returns true if placeholders stand for all text that may be secret.
-    bool isMasked() const { return snapshot() != nullptr && !snapshot()->hasSecrets; }
+    /// Returns the files if a node has sent them over SSH, and otherwise nullptr.
+    const HomeInMemory *sentFiles() const
+    {
+        return dynamic_cast<const HomeInMemory *>(m_files.get());
+    }
     /// Returns the backups of the deployments that are in effect, oldest first.
     const QList<Backup> &backups() const { return m_backups; }
 
@@ -58,9 +59,6 @@ public:
     std::optional<QByteArray> deployedVersionIfEdited(const QString &path) const;
     /// Returns the sorted paths of the deployed files that somebody has edited since.
     QStringList editedPaths() const;
-
-    /// Returns the files with each of `values` in the places where the node has masked it.
-    NodeFiles withValuesUnmasked(const Secrets &values) const;
 
 private:
     std::shared_ptr<const PackSource> m_files;

@@ -74,7 +74,7 @@ struct BackupFileRecord {
 inline constexpr int kUndoableDeploymentCount = 5;
 
 /// Describes a deployment on one node, and the backup of the files that it has replaced.
-/// resources/node/backups.sh documents the layout of a backup. In a snapshot, all hashes are "x".
+/// resources/node/backups.sh documents the layout of a backup.
 struct Backup {
     QString name; ///< The folder name, such as "20261122T101500Z-101".
     QList<BackupFileRecord> files = {};

@@ -5,7 +5,6 @@
 #include "pack/packproduct.h"
 
 #include <QDir>
-#include <QFile>
 #include <QFileInfo>
 
 #include <algorithm>
@@ -64,16 +63,12 @@ QMap<QString, QStringList> readUsedFolders(const ProductProfile &profile, const 
 
 } // namespace
 
-SnapshotOrigin readSnapshotOrigin(const QString &path)
+bool isFolderOfNode(const QString &folder, const ProductProfile &profile, const ClusterPlan &plan,
+                    const NodePlan &node)
 {
-    constexpr qint64 kMaxSnapshotHeaderBytes = 8192;
-    QFile file(path);
-    if (!QFileInfo(path).isFile() || !file.open(QIODevice::ReadOnly))
-        return {};
-    const QStringList lines = QString::fromUtf8(file.read(kMaxSnapshotHeaderBytes)).split(u'\n');
-    if (!lines.value(1).startsWith("host "_L1) || !lines.value(2).startsWith("home "_L1))
-        return {};
-    return {lines[1].section(u' ', 1), lines[2].section(u' ', 1)};
+    // Every unpacked product pack has the address of a standalone server.
+    return !isStandalone(plan) &&
+           isIdentityOf(readClusterMemberIdentity(profile, folder), plan, node);
 }
 
 QHash<QString, QString> findOtherHomes(const ProductProfile &profile, const ClusterPlan &plan)

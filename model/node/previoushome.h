@@ -12,15 +12,10 @@
 
 namespace das {
 
-/// The host and the installation folder from which a node's configuration was saved to a file.
-struct SnapshotOrigin {
-    QString host;
-    QString home;
-};
-
-/// Reads the host and the installation folder from the header of the snapshot file `path`. Both are
-/// empty if the file cannot be read.
-SnapshotOrigin readSnapshotOrigin(const QString &path);
+/// Returns true if the files in `folder` have the cluster domain of `plan`, and the port and the
+/// address of `node`.
+bool isFolderOfNode(const QString &folder, const ProductProfile &profile, const ClusterPlan &plan,
+                    const NodePlan &node);
 
 /// Returns, by node ID, a folder on this computer in which that node has run, and which is beside
 /// the one that `plan` names. Such a folder has the node's cluster domain, port and address. A node

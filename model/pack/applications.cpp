@@ -1,6 +1,6 @@
 #include "pack/applications.h"
 
-#include "pack/snapshot.h"
+#include "pack/homeinmemory.h"
 #include "support/literals.h"
 #include "support/sha256.h"
 
@@ -56,8 +56,8 @@ bool isWebApplication(const ProductProfile &profile, const QString &path)
 std::optional<ArtifactHashes> readArtifactHashes(const PackSource &home,
                                                  const ProductProfile &profile)
 {
-    if (const auto *snapshot = dynamic_cast<const Snapshot *>(&home))
-        return snapshot->applications;
+    if (const auto *sent = dynamic_cast<const HomeInMemory *>(&home))
+        return sent->applications;
     const QDir root(home.describe({}));
     if (!root.exists())
         return std::nullopt;

@@ -3,7 +3,7 @@
 /// \file Lists the applications of a node: the deployed artifacts in repository/deployment/server,
 /// such as streams, event receivers and .car files (facts: files, applications). The import
 /// compares them between nodes, and a new node copies them from an existing node.
-/// resources/node/snapshot.sh lists the same files.
+/// resources/node/read.sh lists the same files.
 
 #include "pack/packsource.h"
 #include "profile/productprofile.h"
@@ -23,8 +23,8 @@ QString artifactFolder(const ProductProfile &profile);
 /// applications, because those in the product pack are large.
 bool isWebApplication(const ProductProfile &profile, const QString &path);
 
-/// Returns the deployed artifacts of an installation folder or snapshot. Returns nullopt if they
-/// cannot be listed, as for a snapshot that an earlier version of DAS Setup created.
+/// Returns the deployed artifacts of an installation folder. Returns nullopt if they cannot be
+/// listed.
 std::optional<ArtifactHashes> readArtifactHashes(const PackSource &home,
                                                  const ProductProfile &profile);
 

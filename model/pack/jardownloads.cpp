@@ -171,7 +171,17 @@ bool takesJarsFromTemplateNode(const NodePlan &node, const PackInspectionResult 
 
 QList<JarDownloadInfo> missingJars(const ClusterPlan &plan, const PackInspectionResults &packs)
 {
-    if (usesSamplePack(plan))
+    const auto hasUnknownJars = [&packs](const NodePlan &node) {
+        return node.hasOnlyRemoteFiles() && !packs.homes.contains(node.currentConfigurationPath());
+    };
+    const auto copiesOtherNode = [](const NodePlan &node) {
+        return !node.templateNodeId.isEmpty();
+    };
+    const bool areAllJarsUnknown = std::ranges::any_of(plan.nodes, hasUnknownJars) &&
+                                   std::ranges::all_of(plan.nodes, [&](const NodePlan &node) {
+                                       return hasUnknownJars(node) || copiesOtherNode(node);
+                                   });
+    if (usesSamplePack(plan) || areAllJarsUnknown)
         return {};
     QHash<QString, PackInspectionResult> homes = packs.homes;
     for (const NodePlan &node : plan.nodes) {
@@ -180,9 +190,9 @@ QList<JarDownloadInfo> missingJars(const ClusterPlan &plan, const PackInspection
             homes.erase(home);
     }
     QList<PackInspectionResult> packInspections = homes.values();
-    const auto startsFromExistingInstallation = [&packs](const NodePlan &node) {
-        return packs.homes.contains(node.currentConfigurationPath()) ||
-               !node.templateNodeId.isEmpty();
+    const auto startsFromExistingInstallation = [&](const NodePlan &node) {
+        return packs.homes.contains(node.currentConfigurationPath()) || hasUnknownJars(node) ||
+               copiesOtherNode(node);
     };
     if (packs.source && (packInspections.isEmpty() ||
                          !std::ranges::all_of(plan.nodes, startsFromExistingInstallation)))

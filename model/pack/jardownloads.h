@@ -20,7 +20,8 @@ bool hasOnlySampleNodes(const ClusterPlan &plan);
 bool takesJarsFromTemplateNode(const NodePlan &node, const PackInspectionResult &home);
 
 /// Returns the JDBC drivers and SVN client libraries that the nodes need but that are neither in
-/// the plan nor in the product pack or installation folders.
+/// the plan nor in the product pack or installation folders. Nothing is known to be missing on a
+/// node that was imported from another host, unless `packs` describes it.
 QList<JarDownloadInfo> missingJars(const ClusterPlan &plan, const PackInspectionResults &packs);
 
 /// Downloads the `jars` that are not in jarDownloadFolder() yet, and returns the path or the error
@@ -35,7 +36,7 @@ bool isJarDownloaded(const JarDownloadInfo &jar);
 
 /// Adds the jars from jarDownloadFolder() that the plan needs and lacks, and returns their file
 /// names. A jar is not added if the nodes get an equivalent one from the product pack at
-/// `packPath`, from their snapshots or from their installation folders on this computer. A JDBC
+/// `packPath` or from their installation folders, or if their jars are unknown here. A JDBC
 /// driver is not added if the plan names the class of another driver.
 ///
 /// The function never downloads anything, but it blocks on file access.

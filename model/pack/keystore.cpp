@@ -189,22 +189,16 @@ bool mayIssueCertificates(const ServerCertificate &certificate)
            isDerTrue(readDerValue(basicConstraintsReader));
 }
 
-/// The parsed contents of a Java keystore in the JKS format.
-struct JksContents {
-    QList<KeystoreEntry> entries;
-    bool isStrippedOfPrivateKeys = false;
-};
-
-/// Reads the next keystore entry into `contents`. Returns false if the entry is damaged.
-bool readJksEntry(BinaryReader &reader, JksContents &contents)
+/// Reads the next keystore entry into `entries`. Returns false if the entry is damaged.
+bool readJksEntry(BinaryReader &reader, QList<KeystoreEntry> &entries)
 {
     const QByteArrayView entryStart = reader.unreadBytes();
     const auto type = reader.readNumber<quint32>();
     KeystoreEntry entry{QString::fromUtf8(reader.readLengthPrefixedBytes<quint16>()),
                         type == kJksPrivateKeyEntry};
     reader.readNumber<quint64>(); // Skip the creation time.
-    if (entry.isPrivateKey && reader.readLengthPrefixedBytes<quint32>().isEmpty())
-        contents.isStrippedOfPrivateKeys = true;
+    if (entry.isPrivateKey)
+        reader.readLengthPrefixedBytes<quint32>(); // Skip the encrypted key.
     const quint32 chainLength = entry.isPrivateKey ? reader.readNumber<quint32>() : 1;
     for (quint32 i = 0; i < chainLength && !reader.hasFailed(); ++i) {
         reader.readLengthPrefixedBytes<quint16>(); // Skip the certificate type.
@@ -215,27 +209,8 @@ bool readJksEntry(BinaryReader &reader, JksContents &contents)
             entry.certificate = parseDerCertificate(certificate);
     }
     entry.bytes = entryStart.chopped(reader.unreadBytes().size()).toByteArray();
-    contents.entries.append(entry);
+    entries.append(entry);
     return !reader.hasFailed() && (entry.isPrivateKey || type == kJksCertificateEntry);
-}
-
-std::optional<JksContents> readJksContents(const QByteArray &keystore)
-{
-    BinaryReader reader(keystore);
-    if (reader.readNumber<quint32>() != kJksMagicNumber ||
-        reader.readNumber<quint32>() != kJksVersion)
-        return std::nullopt;
-    JksContents contents;
-    for (auto remainingEntryCount = reader.readNumber<quint32>(); remainingEntryCount > 0;
-         --remainingEntryCount) {
-        if (!readJksEntry(reader, contents))
-            return std::nullopt;
-    }
-    const bool containsPrivateKey =
-        std::ranges::any_of(contents.entries, &KeystoreEntry::isPrivateKey);
-    contents.isStrippedOfPrivateKeys =
-        contents.isStrippedOfPrivateKeys || (!containsPrivateKey && reader.isAtEnd());
-    return reader.hasFailed() ? std::nullopt : std::optional(contents);
 }
 
 template <typename Number>
@@ -282,8 +257,17 @@ QByteArray ServerCertificate::toPem() const
 
 std::optional<QList<KeystoreEntry>> readJksEntries(const QByteArray &keystore)
 {
-    const std::optional<JksContents> contents = readJksContents(keystore);
-    return contents ? std::optional(contents->entries) : std::nullopt;
+    BinaryReader reader(keystore);
+    if (reader.readNumber<quint32>() != kJksMagicNumber ||
+        reader.readNumber<quint32>() != kJksVersion)
+        return std::nullopt;
+    QList<KeystoreEntry> entries;
+    for (auto remainingEntryCount = reader.readNumber<quint32>(); remainingEntryCount > 0;
+         --remainingEntryCount) {
+        if (!readJksEntry(reader, entries))
+            return std::nullopt;
+    }
+    return reader.hasFailed() ? std::nullopt : std::optional(entries);
 }
 
 std::optional<ServerCertificate> serverCertificate(const QByteArray &keystore, const QString &alias)
@@ -299,23 +283,6 @@ bool isPkcs12(const QByteArray &keystore)
 {
     // A PKCS #12 file starts with an ASN.1 sequence (0x30) whose length is in the long form.
     return keystore.size() > 1 && keystore[0] == '\x30' && quint8(keystore[1]) >= 0x80;
-}
-
-bool isStrippedOfPrivateKeys(const QByteArray &keystore)
-{
-    if (isPkcs12(keystore))
-        return keystore.size() == 2 + kJksChecksumSize;
-    return readJksContents(keystore).value_or(JksContents()).isStrippedOfPrivateKeys;
-}
-
-bool isSameKeystore(const QByteArray &first, const QByteArray &second)
-{
-    // A keystore that was copied from a node lacks its private keys, so it cannot be compared byte
-    // by byte with the original. The copy keeps the original's last 20 bytes, which serve as a
-    // fingerprint: they are a checksum in JKS files, and contain a random salt in PKCS #12 files.
-    return first.size() > kJksChecksumSize &&
-           first.right(kJksChecksumSize) == second.right(kJksChecksumSize) &&
-           (first == second || isStrippedOfPrivateKeys(first) || isStrippedOfPrivateKeys(second));
 }
 
 bool isJksPasswordCorrect(const QByteArray &keystore, const QString &password)

@@ -65,15 +65,6 @@ std::optional<ServerCertificate> serverCertificate(const QByteArray &keystore,
 /// Returns true if the keystore starts like a PKCS #12 file.
 bool isPkcs12(const QByteArray &keystore);
 
-/// Returns true if `keystore` is a copy from which resources/node/keystore.sh has removed the
-/// private keys, so that they do not leave the node. The password of such a copy cannot be
-/// verified.
-bool isStrippedOfPrivateKeys(const QByteArray &keystore);
-
-/// Returns true if `first` and `second` are the same keystore. Either may be a copy from which the
-/// private keys were removed.
-bool isSameKeystore(const QByteArray &first, const QByteArray &second);
-
 /// Returns true if `password` is the password of the JKS keystore, by verifying its final checksum.
 bool isJksPasswordCorrect(const QByteArray &keystore, const QString &password);
 

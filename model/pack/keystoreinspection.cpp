@@ -2,7 +2,6 @@
 
 #include "pack/keytool.h"
 #include "pack/packfiles.h"
-#include "pack/snapshot.h"
 #include "support/fileio.h"
 #include "support/sha256.h"
 #include "support/text.h"
@@ -74,7 +73,7 @@ KeystoreInspectionResult inspectKeystore(const QByteArray &keystore, const QStri
     KeystoreInspectionResult inspection{.isPkcs12 = isPkcs12(keystore), .alias = alias};
     if (!inspection.isPkcs12)
         readKeyEntries(keystore, inspection);
-    if (password.isEmpty() || !inspection.problem.isEmpty() || isStrippedOfPrivateKeys(keystore))
+    if (password.isEmpty() || !inspection.problem.isEmpty())
         return inspection;
     if (inspection.isPkcs12)
         readPkcs12Entries(keystore, password, inspection);
@@ -84,13 +83,10 @@ KeystoreInspectionResult inspectKeystore(const QByteArray &keystore, const QStri
 }
 
 /// Returns the password that a configuration file contains in plain text. Returns an empty string
-/// if the file has only a reference to the password: a Secure Vault alias, a ${variable}, or a
-/// placeholder that was inserted when the file was copied from a node.
+/// if the file has only a reference to the password: a Secure Vault alias or a ${variable}.
 QString plainTextPasswordOrEmpty(const ConfigValue &value)
 {
-    const bool isHidden =
-        value.text.contains("${"_L1) || !secretPlaceholdersIn(value.text.toUtf8()).isEmpty();
-    return isHidden ? QString() : value.text.trimmed();
+    return value.text.contains("${"_L1) ? QString() : value.text.trimmed();
 }
 
 std::optional<PackFile> readKeystoreAt(const PackSource &pack, const ProductProfile &profile,
@@ -112,8 +108,7 @@ QStringList configFilesUsingDifferentKeystore(const ProductProfile &profile, Pac
         if (setting.op.value != "${keystore.location}"_L1)
             continue;
         const ConfigValue value = files.value(setting);
-        if (value.exists && normalizeLocation(value.text) != normalizeLocation(location) &&
-            secretPlaceholdersIn(value.text.toUtf8()).isEmpty())
+        if (value.exists && normalizeLocation(value.text) != normalizeLocation(location))
             names.append(setting.path.section(u'/', -1));
     }
     return names;

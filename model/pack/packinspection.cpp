@@ -3,7 +3,6 @@
 #include "pack/home.h"
 #include "pack/packfiles.h"
 #include "pack/packproduct.h"
-#include "pack/snapshot.h"
 #include "pack/vaultinspection.h"
 #include "profile/poolsettings.h"
 #include "profile/profilecatalog.h"
@@ -234,12 +233,6 @@ QStringList customUserStores(const PackSource &pack, const ProductProfile &profi
     return userStoreNames;
 }
 
-bool hasEditedSettings(const QString &path, const ProductProfile &profile)
-{
-    const Result<std::unique_ptr<PackSource>> pack = path.isEmpty() ? fail({}) : openPack(path);
-    return pack && !PackFiles(**pack, profile).editedFiles().isEmpty();
-}
-
 std::optional<PackInspectionResult> inspectPackAtPath(const QString &path, const QString &product)
 {
     if (path.isEmpty() || !QFileInfo::exists(path))
@@ -265,8 +258,7 @@ QHash<QString, PackInspectionResult> inspectInstallationFolders(const QStringLis
 {
     QHash<QString, PackInspectionResult> inspectionsByPath;
     for (const QString &home : homes) {
-        if (home.isEmpty() || inspectionsByPath.contains(home) ||
-            !(QFileInfo(home).isDir() || isSnapshotFile(home)))
+        if (home.isEmpty() || inspectionsByPath.contains(home) || !QFileInfo(home).isDir())
             continue;
         if (const std::optional<PackInspectionResult> inspection = inspectPackAtPath(home, product))
             inspectionsByPath.insert(home, *inspection);

@@ -141,9 +141,6 @@ PackInspectionResult inspectPackFiles(const PackSource &pack, const ProductProfi
 /// names of the secondary stores follow.
 QStringList customUserStores(const PackSource &pack, const ProductProfile &profile);
 
-/// Returns whether `path` can be opened as a pack and has settings that differ from the originals.
-bool hasEditedSettings(const QString &path, const ProductProfile &profile);
-
 /// Opens the product pack (a zip or a folder) at `path`, detects its product, and inspects it. If
 /// the pack could be one of several products, the product with the ID `product` is assumed. Returns
 /// std::nullopt if `path` does not exist. Other failures are reported in

@@ -1,6 +1,5 @@
 #include "pack/packsource.h"
 
-#include "pack/snapshot.h"
 #include "pack/zippack.h"
 #include "support/fileio.h"
 #include "support/posixfile.h"
@@ -192,11 +191,6 @@ Result<std::unique_ptr<PackSource>> openPack(const QString &path)
     const QString absolutePath = QDir::cleanPath(info.absoluteFilePath());
     if (info.isDir())
         return openFolderPack(absolutePath);
-    if (isSnapshotFile(absolutePath))
-        return openSnapshot(absolutePath)
-            .map([](Snapshot &&snapshot) -> std::unique_ptr<PackSource> {
-                return std::make_unique<Snapshot>(std::move(snapshot));
-            });
     return openZipPack(absolutePath);
 }
 

@@ -2,7 +2,7 @@
 
 /// \file
 /// Provides read-only access to a product pack or installation folder, whether it is a zip, a
-/// folder or a snapshot (a single-file copy of a node's configuration). change/, import/ and
+/// folder or the files that a node has sent. change/, import/ and
 /// bundle/ read the product's files through PackSource.
 
 #include "support/result.h"
@@ -34,7 +34,7 @@ public:
     /// Returns the names of the files directly in `folder`, or an empty list if it does not exist.
     virtual QStringList fileNames(const QString &folder) const = 0;
     /// Returns the sorted names of the folders directly in `folder`. Only an installation folder
-    /// and a snapshot list them. Fails if `folder` exists, but cannot be read.
+    /// lists them. Fails if `folder` exists, but cannot be read.
     virtual Result<QStringList> folderNames(const QString & /*folder*/) const { return {}; }
     /// Returns `path` together with the location of the pack, to identify the file in messages.
     virtual QString describe(const QString &path) const = 0;
@@ -69,7 +69,7 @@ QStringList packRootsIn(const QString &folder);
 /// or if none is found.
 QString nearestPackRoot(const QString &folder);
 
-/// Opens a folder, zip or snapshot file. If a zip or folder contains only one top-level folder,
+/// Opens a folder or a zip. If a zip or folder contains only one top-level folder,
 /// that folder becomes the root. Fails if `path` is not a readable pack or has unsafe zip entries.
 Result<std::unique_ptr<PackSource>> openPack(const QString &path);
 

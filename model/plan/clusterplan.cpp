@@ -127,9 +127,7 @@ bool isSvnKitBundle(const QString &path)
 
 bool needsProductPack(const ClusterPlan &plan)
 {
-    return plan.nodes.isEmpty() || std::ranges::any_of(plan.nodes, [](const NodePlan &node) {
-               return node.snapshot.isEmpty();
-           });
+    return plan.nodes.isEmpty() || !std::ranges::all_of(plan.nodes, &NodePlan::wasImported);
 }
 
 bool mayBeImported(const ClusterPlan &plan)

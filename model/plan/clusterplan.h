@@ -332,15 +332,15 @@ struct NodePlan {
     /// folder of the product pack, not wso2/analytics.
     QString home;
     /// An optional folder on this computer that stands in for the node's installation folder. For
-    /// example, it can be a copy that is later moved to the node's host. If it is set, a local
-    /// deployment changes this folder instead of `home`.
+    /// example, it can be a copy that is later moved to the node's host, or one that an import has
+    /// read. If it is set, a local deployment changes this folder instead of `home`.
     QString localFolder;
-    /// The path of the node's snapshot, a single file in which its configuration files are saved.
-    /// If it is set, a deployment starts from the saved files instead of those of the product pack.
-    QString snapshot;
     /// For a new node, the ID of the existing node from which the configuration, keystores and jars
     /// are copied. In the plan file, this setting is named "like".
     QString templateNodeId;
+    /// The installation folder from which the node was imported: a path on this computer, or
+    /// "HOST:PATH" for one on another host. It is empty for a node that was not imported.
+    QString importedFrom;
     /// The optional settings that an import has read from the node's files, each as "KEY=VALUE".
     /// The key is a plan key, or that of a node's setting, such as "heapSize". If the plan no
     /// longer has such a setting, a deployment takes it back, as it does with those of a stored
@@ -354,14 +354,19 @@ struct NodePlan {
     {
         return localFolder.isEmpty() ? home : localFolder;
     }
-    /// Returns the path from which to read the node's current configuration: its snapshot (a file
-    /// with a saved copy of the configuration) if it has one, and otherwise its installation folder
-    /// on this computer.
+    bool wasImported() const { return !importedFrom.isEmpty() || !importedSettings.isEmpty(); }
+    /// Returns true if the node was imported from another host, and the plan names no copy of its
+    /// files. A folder on this computer with the path `home` then need not be the node's.
+    bool hasOnlyRemoteFiles() const
+    {
+        return !importedFrom.isEmpty() && !importedFrom.startsWith(u'/') && localFolder.isEmpty();
+    }
+    /// Returns where the node's current configuration is: its folder on this computer, or
+    /// "HOST:PATH" if hasOnlyRemoteFiles() is true.
     const QString &currentConfigurationPath() const
     {
-        return snapshot.isEmpty() ? folderOnThisComputer() : snapshot;
+        return hasOnlyRemoteFiles() ? importedFrom : folderOnThisComputer();
     }
-    bool wasImported() const { return !snapshot.isEmpty() || !importedSettings.isEmpty(); }
     /// Returns the node's cluster address as "host:port", the form used in cluster member lists.
     QString endpoint() const { return ip + u':' + QString::number(port); }
     bool operator==(const NodePlan &) const = default;

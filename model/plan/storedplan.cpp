@@ -154,9 +154,9 @@ ClusterPlan planToStore(ClusterPlan plan)
     for (DatabaseConnection &connection : plan.connections)
         connection.driverJar.clear();
     for (NodePlan &node : plan.nodes) {
-        node.snapshot.clear();
         node.localFolder.clear();
         node.templateNodeId.clear();
+        node.importedFrom.clear();
         node.importedSettings.clear();
     }
     return plan;

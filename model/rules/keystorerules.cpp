@@ -227,7 +227,7 @@ bool installsDefaultPrivateKey(const RuleInput &input)
         return false;
     for (qsizetype i = 0; i < input.plan.nodes.size(); ++i) {
         const NodePlan &node = input.plan.nodes[i];
-        if (nodeInspectionResult(input, i) == nullptr && node.snapshot.isEmpty() &&
+        if (nodeInspectionResult(input, i) == nullptr && !node.wasImported() &&
             node.templateNodeId.isEmpty())
             return true;
     }

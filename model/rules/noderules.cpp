@@ -455,7 +455,9 @@ void checkNewNodeLacksTemplate(const RuleInput &input, Issues &issues)
         const QStringList &userStores = home.customUserStores;
         const bool wasSetUpByHand =
             !home.wasDeployed && (home.hasRun || !home.editedFiles.isEmpty());
-        return node.snapshot.isEmpty() && !wasSetUpByHand &&
+        // The entry of a new node may be a copy of that of an imported one.
+        const bool hasOriginalFiles = !home.productId.isEmpty() && home.editedFiles.isEmpty();
+        return (!node.wasImported() || hasOriginalFiles) && !wasSetUpByHand &&
                (userStores.isEmpty() || userStores == userStoresInProductPack);
     });
     for (qsizetype i = 0; i < input.plan.nodes.size() && !existingNodes.isEmpty(); ++i) {

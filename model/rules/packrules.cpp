@@ -5,6 +5,7 @@
 #include "profile/profilecatalog.h"
 #include "rules/rules.h"
 #include "rules/ruletools.h"
+#include "support/frontend.h"
 #include "support/text.h"
 
 #include <algorithm>
@@ -92,6 +93,25 @@ void checkIncompleteProductPack(const RuleInput &input, Issues &issues)
                            .arg(joinFirstFewNames(pack.contents.missingFiles)),
                        Text::tr("The nodes need this file."),
                        manualFix(Text::tr("Use the original pack, as downloaded")));
+}
+
+/// Says that the files of imported nodes were not checked, because they are on other hosts.
+void checkUnseenImportedNodes(const RuleInput &input, Issues &issues)
+{
+    QStringList nodes;
+    for (const NodePlan &node : input.plan.nodes) {
+        if (node.hasOnlyRemoteFiles() &&
+            !input.packs.homes.contains(node.currentConfigurationPath()))
+            nodes.append(node.id);
+    }
+    if (!nodes.isEmpty())
+        issues.add(
+            u"nodes"_s,
+            Text::tr("Only the plan's own values were checked, and not the files of %1")
+                .arg(joinFirstFewNames(nodes)),
+            Text::tr("An import over SSH saves no file of a node on this computer."),
+            manualFix(remedyText(Text::tr("Compare the plan with the nodes: `das-setup diff`"),
+                                 Text::tr("Compare the plan with the nodes on the Review page"))));
 }
 
 /// Reports installation folders in which the plan's product is missing or incomplete. This is only
@@ -235,7 +255,7 @@ void checkMissingMembershipSettings(const RuleInput &input, Issues &issues)
     if (input.plan.cluster.membership != Membership::KeepExisting)
         return;
     const auto startsFromProductPack = [&input](const NodePlan &node) {
-        return node.snapshot.isEmpty() && node.templateNodeId.isEmpty() &&
+        return !node.wasImported() && node.templateNodeId.isEmpty() &&
                input.packs.homes.value(node.folderOnThisComputer()).editedFiles.isEmpty();
     };
     for (const InspectedProductFiles &pack : allInspectedProductFiles(input)) {
@@ -260,12 +280,14 @@ void checkMissingSecureVault(const RuleInput &input, Issues &issues)
     if (!input.plan.cluster.usesSecureVault)
         return;
     const std::vector<InspectedProductFiles> packs = allInspectedProductFiles(input);
-    const bool isVaultKnown = std::ranges::any_of(
-        packs, [](const InspectedProductFiles &pack) { return pack.contents.hasSecureVault; });
+    const bool mayHaveVault =
+        std::ranges::any_of(input.plan.nodes, &NodePlan::hasOnlyRemoteFiles) ||
+        std::ranges::any_of(
+            packs, [](const InspectedProductFiles &pack) { return pack.contents.hasSecureVault; });
     for (const InspectedProductFiles &pack : packs) {
         const bool isConfiguredNode =
             pack.isInstallationFolder() && !pack.contents.editedFiles.isEmpty();
-        if (pack.contents.hasSecureVault || (isVaultKnown && !isConfiguredNode))
+        if (pack.contents.hasSecureVault || (mayHaveVault && !isConfiguredNode))
             continue;
         issues.add(u"cluster/secureVault"_s,
                    Text::tr("%1 has no Secure Vault").arg(pack.name) + u". "_s +
@@ -403,8 +425,7 @@ void checkPreconfiguredProductPack(const RuleInput &input, Issues &issues)
             pack.planKey,
             Text::tr("The product pack was configured before: %1").arg(packModificationsText),
             Text::tr("Every node would get these settings, unless the plan changes them."),
-            manualFix(
-                Text::tr("Use the original pack. For installed nodes, import their snapshots")));
+            manualFix(Text::tr("Use the original pack. To change installed nodes, import them")));
     }
 }
 
@@ -417,7 +438,7 @@ bool suppliesJarsToNode(const RuleInput &input, const InspectedProductFiles &pac
         return !takesJarsFromTemplateNode(input.plan.nodes[pack.nodeIndex], pack.contents);
     return std::ranges::any_of(input.plan.nodes, [&input](const NodePlan &node) {
         return !input.packs.homes.contains(node.currentConfigurationPath()) &&
-               node.templateNodeId.isEmpty();
+               node.templateNodeId.isEmpty() && !node.wasImported();
     });
 }
 
@@ -528,6 +549,7 @@ constexpr Rule kPackRules[] = {
     {"pack.incomplete", Severity::Error, checkIncompleteProductPack, "versions, product packs"},
     {"pack.vault", Severity::Error, checkMissingSecureVault, "vault, secure vault"},
     {"pack.home", Severity::Warning, checkProductIsInstalled, "versions, product packs"},
+    {"pack.unseen", Severity::Hint, checkUnseenImportedNodes, "files, own files of a node"},
     {"pack.node-id", Severity::Warning, checkDuplicateIndexNodeIds, "event store, node id"},
     {"pack.pid", Severity::Warning, checkForServerPidFile, "launcher, process id"},
     {"pack.hazelcast", Severity::Warning, checkHazelcastXmlOverridesPlan,

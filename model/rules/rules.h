@@ -46,7 +46,8 @@ struct RuleInput {
     QList<PlanValue> values;
 
     /// Returns true if the contents of the product pack, or of all installation folders, are known.
-    /// Only then can a rule determine which jars are missing.
+    /// Only then can a rule determine which jars are missing. A node that was imported from another
+    /// host does not count, because a deployment looks for its jars there.
     bool areInstalledJarsKnown() const;
     /// Returns the properties of the jar at `path`. If the jar has not been inspected, the
     /// properties are inferred from its file name.

@@ -58,7 +58,8 @@ void checkPlanKeepsDefaultAdminPassword(const RuleInput &input, Issues &issues)
         const auto home = input.packs.homes.constFind(node.currentConfigurationPath());
         return home != input.packs.homes.constEnd()
                    ? isUnconfiguredWithDefaultPassword(*home)
-                   : input.packs.source && isUnconfiguredWithDefaultPassword(*input.packs.source);
+                   : !node.wasImported() && input.packs.source &&
+                         isUnconfiguredWithDefaultPassword(*input.packs.source);
     };
     if (!input.plan.security.hasCustomAdminPassword && !input.plan.nodes.isEmpty() &&
         std::ranges::all_of(input.plan.nodes, wouldKeepDefaultPassword))

@@ -98,19 +98,18 @@ void checkHBaseMasterFormat(const RuleInput &input, Issues &issues)
                Text::tr("\"%1\" does not have the form host:port").arg(master), {}, fix);
 }
 
-/// Returns true if every node already has a customized analytics-config.xml. That file defines
+/// Returns true if every node has or may have a customized analytics-config.xml. That file defines
 /// where the search index is stored, so the plan then needs no HDFS address for the index.
 bool allNodesHaveEditedAnalyticsConfig(const RuleInput &input)
 {
     const auto hasEditedAnalyticsConfig = [&input](const NodePlan &node) {
-        return std::ranges::any_of(
-            input.packs.homes
-                .value(node.templateNodeId.isEmpty() ||
-                               input.plan.node(node.templateNodeId) == nullptr
-                           ? node.currentConfigurationPath()
-                           : input.plan.node(node.templateNodeId)->currentConfigurationPath())
-                .editedFiles,
-            [](const QString &path) { return path.endsWith("/analytics-config.xml"_L1); });
+        const NodePlan *peer = input.plan.node(node.templateNodeId);
+        const NodePlan &origin = peer == nullptr || node.templateNodeId.isEmpty() ? node : *peer;
+        const QString &folder = origin.currentConfigurationPath();
+        return (origin.hasOnlyRemoteFiles() && !input.packs.homes.contains(folder)) ||
+               std::ranges::any_of(
+                   input.packs.homes.value(folder).editedFiles,
+                   [](const QString &path) { return path.endsWith("/analytics-config.xml"_L1); });
     };
     return !input.plan.nodes.isEmpty() &&
            std::ranges::all_of(input.plan.nodes, hasEditedAnalyticsConfig);

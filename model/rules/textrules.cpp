@@ -60,10 +60,6 @@ void checkPlaceholdersInValues(const RuleInput &input, Issues &issues)
             issues.add(planKey, Text::tr("\"%1\" contains ${").arg(text),
                        Text::tr("The server replaces ${name} with a system property."),
                        manualFix(Text::tr("Enter the value itself")));
-        if (text.contains("__kept_"_L1))
-            issues.add(planKey, Text::tr("\"%1\" contains a placeholder of a snapshot").arg(text),
-                       Text::tr("This part stayed on the node, because it could be a secret."),
-                       manualFix(Text::tr("Enter the value itself")));
     });
 }
 

@@ -132,10 +132,12 @@ Readiness assessReadiness(const ProbeInput &input, const PackInspectionResults &
     for (const JarDownloadInfo &jar : missingJars(plan, packs))
         jars.append(jarForManualDownload(jar).name);
     jars.removeDuplicates();
-    readiness.rows.append(
-        {.subject = Subject::Jars,
-         .observation = jars.isEmpty() ? Observation::Ready : Observation::JarsMissing,
-         .names = jars});
+    // The jars of a node that was imported over SSH are seen only by a deployment.
+    if (!jars.isEmpty() || std::ranges::none_of(plan.nodes, &NodePlan::hasOnlyRemoteFiles))
+        readiness.rows.append(
+            {.subject = Subject::Jars,
+             .observation = jars.isEmpty() ? Observation::Ready : Observation::JarsMissing,
+             .names = jars});
     readiness.rows.append({.subject = Subject::Hosts});
 
     for (const auto &[probe, result] : results.asKeyValueRange()) {

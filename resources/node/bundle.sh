@@ -38,20 +38,20 @@ finish_if_copy() {
 
 # Verifies the bundle, and makes it the change that change.sh describes.
 read_bundle() {
-    bundle=${script_folder%/*} filled_table=''
+    bundle=${script_folder%/*} verified_table=''
     if_included find_kept_secrets
     ! is_copy || refuse "the script in the installation folder has no files to install: run that of a bundle"
     [ -f "$script_folder/stored-plan.json" ] || [ ! -f "$bundle/bin/version.txt" ] ||
         refuse "a bundle with the whole product cannot change $home: ask for a bundle without it"
     [ -f "$script_folder/stored-plan.json" ] || refuse_damaged_bundle "$script_folder/stored-plan.json"
     begin_buffer
-    open_scratch_file
+    if_included open_scratch_file
     append_to_buffer "$script_folder/stored-plan.json"
     each_file add_bundle_file || exit 3
     # shellcheck disable=SC2086 # The list must be split into names.
     tar -c -h -f - -C "$script_folder" node.sh $parts >&4 || refuse_temporary_folder
     finish_buffer
-    file_table=$filled_table
+    file_table=$verified_table
     if_included note_key_without_replacement
 }
 
@@ -60,15 +60,14 @@ refuse_damaged_bundle() { # FILE
 }
 
 add_bundle_file() { # MODE BEFORE AFTER PATH
-    if is_included fill_file; then
-        bundle_file=$script_folder/files/$4
-        fill_file "$@"
-        return
+    bundle_file=$bundle/$4 hash=-
+    if [ "$3" = - ]; then # The file is to be deleted.
+        bundle_file=/dev/null
+    else
+        has_hash "$bundle_file" "$3" || refuse_damaged_bundle "$bundle_file"
     fi
-    bundle_file=$bundle/$4
-    has_hash "$bundle_file" "$3" || refuse_damaged_bundle "$bundle_file"
     if_included keep_own_secret "$4" || return 0
-    filled_table="$filled_table$1 $2 $hash $4$newline"
+    verified_table="$verified_table$1 $2 $hash $4$newline"
     append_to_buffer "$bundle_file"
 }
 
@@ -112,7 +111,21 @@ add_decisions_of_bundle() {
     read_record "$backup" node
     [ "${record_value:-$node}" = "$node" ] || add_pending "the name of the node, from $record_value to $node"
     find_if_cloned
-    is_included fill_file || revert_other_files
+    if is_from_copy; then verify_unchanged_files; else revert_other_files; fi
+}
+
+# Succeeds if the bundle starts from a copy of this node's files, and not from the product pack. It then fits only those files.
+is_from_copy() {
+    [ -n "${starts_from_copy:-}" ]
+}
+
+# Rejects the installation if a file that needed no change in the copy has changed since. It may have a setting that the plan lacks.
+verify_unchanged_files() {
+    while read -r expected_hash path; do
+        [ -z "$path" ] || has_hash "$home/$path" "$expected_hash" </dev/null || reject_edited_file "$path"
+    done <<FILES
+${unchanged_files:-}
+FILES
 }
 
 # Sets `copied_index_id` if this folder is a copy of a node that the plan still has at its own address and folder.
@@ -126,7 +139,7 @@ find_if_cloned() {
 }
 
 # Adds the files to the change that only an earlier deployment has changed, so that they get their original content back. Added jars
-# are not removed, because something else may use them by now. A bundle that was created from a snapshot reverts no files.
+# are not removed, because something else may use them by now.
 revert_other_files() {
     while IFS= read -r path; do
         { [ -n "$path" ] && each_file is_other_path && if_included verify_kept_file "$path" </dev/null; } || continue
@@ -152,6 +165,7 @@ copy_original() { # PATH TARGET
 
 # Succeeds if the file PATH may be replaced although it does not have the hash BEFORE, which the bundle has started from.
 may_bundle_replace() { # BEFORE PATH
+    ! is_from_copy || return 1 # The passwords in the copy may be out of date.
     find_original "$2"
     [ "$is_deployed" = 0 ] || [ "$original_hash" != "$1" ] || return 0 # The last deployment started from the same original.
     # A password that somebody has entered after a deployment is not replaced.
@@ -172,13 +186,13 @@ compare_without_passwords() { # PATH LINES SHA256
 }
 
 explain_edited_files() {
-    print_error "to get a bundle that keeps these edits, ask the person who created this bundle to import the node, with \"das-setup import\" or \"das-setup snapshot-script\""
+    print_error "to get a bundle that keeps these edits, send the person who created this bundle a new copy of the node's configuration to import. The page \"An existing cluster\" of DAS Setup's guide has the command"
 }
 
 # Restricts the permissions of the files that contain a password and already have the bundle's content. This happens when the user
 # unzips the bundle over the installation folder, which can leave them readable by others.
 restrict_unzipped_files() {
-    is_included fill_file || each_file restrict_unzipped_file
+    each_file restrict_unzipped_file
 }
 
 restrict_unzipped_file() { # MODE BEFORE AFTER PATH

@@ -40,14 +40,6 @@ append_to_buffer() { # FILE
     { wc -c <"$1" && cat -- "$1"; } >&4 || refuse_temporary_folder
 }
 
-# Provides `scratch_file`, in which a file is completed with the node's own values. It lasts until finish_buffer.
-open_scratch_file() {
-    scratch_file=$(mktemp) || refuse_temporary_folder
-    exec 7<"$scratch_file"
-    rm -f -- "$scratch_file"
-    scratch_file=/proc/self/fd/7
-}
-
 # Prints the next content of the change.
 print_next_content() {
     read -r size <&3 && { [ "$size" = 0 ] || dd bs="$size" count=1 <&3 2>/dev/null; }
@@ -68,5 +60,4 @@ receive_change() {
     copy_report=$(dd bs="$input_size" count=1 iflag=fullblock 2>&1 >&4) || refuse_temporary_folder
     [ "$copy_report" != "${copy_report#1+0}" ] || refuse "nothing was changed: the files of this node have not arrived"
     finish_buffer
-    if_included fill_received_change
 }

@@ -11,7 +11,11 @@ reject_installation() {
 }
 
 reject_edited_file() { # PATH
-    reject_installation "$home/$1 is neither the original file nor this bundle's: it was edited"
+    if [ -n "${starts_from_copy:-}" ]; then
+        reject_installation "$home/$1 has changed since the copy from which this bundle was created"
+    else
+        reject_installation "$home/$1 is neither the original file nor this bundle's: it was edited"
+    fi
     is_edited=1
 }
 
@@ -111,7 +115,7 @@ find_pending() {
     each_file list_file
     each_link verify_link
     # A server that was set up by hand has no recorded command.
-    [ -z "$pending_changes" ] || [ -n "$old_command" ] || { ! is_included fill_file && ! has_run "$home"; } ||
+    [ -z "$pending_changes" ] || [ -n "$old_command" ] || { [ -z "${starts_from_copy:-}" ] && ! has_run "$home"; } ||
         add_pending "the start command, which is now \"$start_command\""
     [ "$is_edited" = 0 ] || if_included explain_edited_files
     [ "$is_refused" = 0 ] || refuse "nothing was changed in $home"

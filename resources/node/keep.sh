@@ -76,6 +76,14 @@ note_kept_secret() {
     fi
 }
 
+# Provides `scratch_file`, in which a file is completed with the node's own values. It lasts until finish_buffer.
+open_scratch_file() {
+    scratch_file=$(mktemp) || refuse_temporary_folder
+    exec 7<"$scratch_file"
+    rm -f -- "$scratch_file"
+    scratch_file=/proc/self/fd/7
+}
+
 # If the bundle's file PATH contains a secret that the node keeps, lets `bundle_file` and `hash` describe a copy with the node's
 # values. Fails if the node keeps the whole file.
 keep_own_secret() { # PATH

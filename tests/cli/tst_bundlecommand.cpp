@@ -176,7 +176,6 @@ private slots:
         QStringList filesWithPassword;
         for (const QByteArray &entry : unzipProcess.readAllStandardOutput().trimmed().split('\n')) {
             if (readZipEntry(path(u"out/receiver1.zip"_s), QString::fromUtf8(entry))
-                    .replace("--with-secrets", "")
                     .contains("-secret"))
                 filesWithPassword.append(QString::fromUtf8(entry).section(u'/', -1));
         }

@@ -1,5 +1,6 @@
 #include "cli/cli.h"
 #include "plan/secretsfile.h"
+#include "support/configurationcopy.h"
 #include "support/localpair.h"
 #include "support/resultmacros.h"
 #include "support/scenario.h"
@@ -246,10 +247,27 @@ private slots:
     {
         const ClusterPlan deployed = m_pair->plan;
         verify(m_pair->import({u"node2"_s}), ExitDone, "could not confirm the plan: node1");
+        for (NodePlan &node : m_pair->plan.nodes)
+            QVERIFY(!std::exchange(node.importedFrom, {}).isEmpty());
         QCOMPARE(m_pair->plan.nodes, deployed.nodes);
     }
 
-    void driver_that_a_bundle_copies_from_an_imported_folder_is_not_missing()
+    void import_of_copied_folders_keeps_the_stored_plan_and_the_real_paths()
+    {
+        m_pair->plan.spark.symbolicLink.clear();
+        for (NodePlan &node : m_pair->plan.nodes) {
+            node.home = u"/opt/das"_s;
+            node.localFolder = m_pair->unpack(node.id + u"-copy"_s);
+        }
+        deployAdminPassword("first-secret");
+        const CliRun run = m_pair->import({u"node1-copy"_s, u"node2-copy"_s});
+        QVERIFY2(!run.err.contains("import.stored-plan"), run.err.constData());
+        QVERIFY(m_pair->plan.security.hasCustomAdminPassword);
+        QCOMPARE(m_pair->plan.nodes.first().home, u"/opt/das"_s);
+        QCOMPARE(m_pair->plan.nodes.first().localFolder, m_pair->path(u"node1-copy"_s));
+    }
+
+    void driver_in_an_imported_folder_is_not_missing()
     {
         verify(runShell(u"rm -r node?/das-setup*"_s));
         m_pair->import({u"node1"_s, u"node2"_s});
@@ -260,34 +278,30 @@ private slots:
         verify(runShell(
             u"for lib in node1/repository/components/lib node2/repository/components/lib; do "
             "mkdir -p $lib; echo jar >$lib/mysql-connector-java-5.1.38-bin.jar; done"_s));
-        const auto verifyBundleHasDriver = [&] {
+        const auto verifyDriverIsNotMissing = [&] {
             const CliRun bundle = m_pair->run(u"bundle"_s, options);
-            verify(bundle, ExitDone, "lib/mysql-connector-java-5.1.38-bin.jar");
+            verify(bundle);
             QVERIFY2(!bundle.err.contains("will lack mysql-connector"), bundle.err.constData());
         };
-        verifyBundleHasDriver();
+        verifyDriverIsNotMissing();
 
         deployAdminPassword("second-secret");
-        verifyBundleHasDriver();
+        verifyDriverIsNotMissing();
     }
 
     void ssh_user_that_only_one_node_names_is_not_imported()
     {
         m_pair->plan.ssh.user = u"admin"_s;
         deployAdminPassword("second-secret");
-        QVERIFY_OK(writeFile(m_pair->path(u"snapshot.sh"_s),
-                             test::runCliCommand({u"snapshot-script"_s}).out, kPublicFileMode));
-        const QString takeSnapshots =
-            u"for node in node1 node2; do sh snapshot.sh $node >$node.snapshot; done"_s;
-        const QStringList snapshots{u"node1.snapshot"_s, u"node2.snapshot"_s};
-        verify(runShell(takeSnapshots));
-        m_pair->import(snapshots);
+        const QStringList copies{u"copies/node1"_s, u"copies/node2"_s};
+        for (const QString &copy : copies)
+            test::copyConfiguration(m_pair->path(copy.section(u'/', 1)), m_pair->path(copy));
+        m_pair->import(copies);
         QCOMPARE(m_pair->plan.ssh.user, u"admin"_s);
 
         verify(runShell(
-            u"rm imported.dasplan; sed -i 's/\"admin\"/\"other\"/' node1/das-setup-backup/*/plan.dasplan; "_s +
-            takeSnapshots));
-        verify(m_pair->import(snapshots), ExitDone, "deployed as the SSH user other");
+            u"rm imported.dasplan; sed -i 's/\"admin\"/\"other\"/' copies/node1/das-setup-backup/*/plan.dasplan"_s));
+        verify(m_pair->import(copies), ExitDone, "deployed as the SSH user other");
         QCOMPARE(m_pair->plan.ssh.user, QString());
     }
 };

@@ -470,10 +470,10 @@ private:
     void host_lost_during_a_change_stops_no_server()
     {
         m_plan.connection().user = u"second"_s;
-        // The host is lost while the snapshot is taken, while the lock is acquired, and during the
+        // The host is lost while its files are read, while the lock is acquired, and during the
         // restart.
         for (const char *pattern :
-             {"digest_salt=[0-9a-f]{32}", "das_as_user '?lock'? ", "das_as_user '?restart'? "}) {
+             {"^run_read ", "das_as_user '?lock'? ", "das_as_user '?restart'? "}) {
             deployWithHostOutageAt(pattern);
             QVERIFY2(hasDatabaseUser(0, "first") && hasDatabaseUser(1, "first"), pattern);
             QCOMPARE(m_fakeJava->startStopHistory().size(), 2);

@@ -198,6 +198,7 @@ void TestHelp::old_command_name_gets_one_line_with_the_new_name()
                                             oldName.toUtf8() + "`\n");
         }
     }
+    QVERIFY(runCliCommand({u"snapshot-script"_s}).err.contains("ask for a copy of each node's"));
     const CliRun ansible = runCliCommand({u"ansible"_s, u"a.dasplan"_s, u"--out"_s, u"out"_s});
     QCOMPARE(ansible.exitCode, int(ExitUsage));
     QCOMPARE(ansible.out + ansible.err,

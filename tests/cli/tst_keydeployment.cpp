@@ -1,11 +1,10 @@
-#include "bundle/nodescript.h"
 #include "cli/cli.h"
 #include "pack/keystoreinspection.h"
 #include "pack/keytool.h"
-#include "pack/snapshot.h"
 #include "plan/sampleplan.h"
 #include "profile/profilecatalog.h"
 #include "support/clirun.h"
+#include "support/configurationcopy.h"
 #include "support/keystorefixture.h"
 #include "support/localpair.h"
 #include "support/stock.h"
@@ -30,13 +29,13 @@ class TestKeyDeployment : public QObject, private test::KeystoreFixture {
 
     /// Saves a copy of each node's configuration files and makes the plan refer to these copies, as
     /// an import does.
-    void takeSnapshots()
+    void takeCopies()
     {
-        createFile(path(u"snapshot.sh"_s), snapshotScript(builtInProfiles(), {}));
         reloadPlan();
         for (NodePlan &node : m_plan.nodes) {
-            node.snapshot = node.id + kSnapshotSuffix;
-            createFile(path(node.snapshot), runShell(path({}), {u"snapshot.sh"_s, node.home}).out);
+            node.importedFrom = node.ip + u':' + node.home;
+            node.localFolder = path(u"copies/"_s + node.id);
+            test::copyConfiguration(node.home, node.localFolder);
         }
         savePlan();
     }
@@ -248,7 +247,7 @@ private slots:
         QVERIFY(fileContent(home() + u"/repository/conf/user-mgt.xml"_s).contains("another-one"));
         useKeystore(u"own.jks"_s);
         QVERIFY(run(u"deploy --local"_s).err.contains("use --accept key-change"));
-        takeSnapshots();
+        takeCopies();
         QVERIFY(installBundle().err.contains("use --accept key-change"));
     }
 
@@ -258,19 +257,16 @@ private slots:
         QVERIFY(QDir(home() + u"/das-setup-backup"_s).removeRecursively());
         QCOMPARE(fileContent(home() + kKeystore), fixtureKeystoreBytes(u"stock.jks"_s));
         useKeystore(u"usage.jks"_s);
-        takeSnapshots();
-        const QByteArray truststoreChecksum =
-            fixtureKeystoreBytes(u"trust.jks"_s).right(20).toHex();
-        QVERIFY(!fileContent(path(m_plan.nodes[0].snapshot)).contains(truststoreChecksum));
+        takeCopies();
         createFile(home() + kTruststore, fixtureKeystoreBytes(u"own.jks"_s));
         QVERIFY(installBundle().err.contains("client-truststore.jks has changed since"));
         createFile(home() + kTruststore, fixtureKeystoreBytes(u"trust.jks"_s));
         QVERIFY_EXIT(installBundle(), 0);
         verifyNodeUsesKeystore(u"usage.jks"_s);
-        takeSnapshots();
+        takeCopies();
         QVERIFY_EXIT(installBundle(), 0);
-        QVERIFY(!QFile::exists(path(u"bundle/das-setup/files"_s + kKeystore)));
-        QVERIFY(!QFile::exists(path(u"bundle/das-setup/files"_s + kTruststore)));
+        QVERIFY(!QFile::exists(path(u"bundle"_s + kKeystore)));
+        QVERIFY(!QFile::exists(path(u"bundle"_s + kTruststore)));
     }
 
     void encrypted_secure_vault_allows_certificate_renewal_but_not_a_new_key()

@@ -1,12 +1,11 @@
 #include "cli/cli.h"
 #include "document/secretvalues.h"
-#include "pack/snapshot.h"
 #include "plan/sampleplan.h"
 #include "support/clirun.h"
 #include "support/fileio.h"
+#include "support/manualclusterfixture.h"
 #include "support/resultmacros.h"
 #include "support/serverprocess.h"
-#include "support/snapshotfixture.h"
 #include "support/standinpack.h"
 #include "support/testmain.h"
 #include "support/treesnapshot.h"
@@ -29,8 +28,8 @@ const QString kUserStoreXml = u"/repository/deployment/server/userstores/CORP.xm
 } // namespace
 
 /// Tests that bundles and local deployments keep the settings and passwords of nodes that were
-/// configured by hand, and copy them to a new node. Most of the tests start from snapshots.
-class TestManualNodes : public QObject, private test::SnapshotFixture {
+/// configured by hand, and copy them to a new node. Most of the tests start from copies.
+class TestManualNodes : public QObject, private test::ManualClusterFixture {
     Q_OBJECT
 
     CliRun installBundle(const QString &node) const
@@ -46,7 +45,8 @@ class TestManualNodes : public QObject, private test::SnapshotFixture {
         node.ip = u"192.0.2.99"_s;
         node.hostName = node.managementHostName = u"indexer3.example.com"_s;
         node.home = home(node.id);
-        node.snapshot.clear();
+        node.localFolder = node.importedFrom = QString();
+        node.importedSettings.clear();
         node.templateNodeId = templateNodeId;
         m_plan.nodes.append(node);
         m_plan.source = path(u"pack"_s);
@@ -104,7 +104,7 @@ class TestManualNodes : public QObject, private test::SnapshotFixture {
 private slots:
     void init() { resetFixture(); }
 
-    void bundle_from_a_snapshot_sets_the_public_host_name_of_the_portal()
+    void bundle_from_a_copy_sets_the_public_host_name_of_the_portal()
     {
         const QString portalConfigPath =
             u"/repository/deployment/server/jaggeryapps/portal/configs/designer.json"_s;
@@ -122,12 +122,9 @@ private slots:
         }
         savePlan();
         QCOMPARE(runCliCommand({u"deploy"_s, u"--local"_s, planFile()}).exitCode, int(ExitDone));
-        importSnapshots();
+        importCopies();
         m_plan.cluster.loadBalancerHostName = u"das.example.com"_s;
         createAndUnzipBundle(u"node1"_s);
-        QVERIFY(!readFile(path(u"node1/das-setup/files"_s + portalConfigPath))
-                     .value()
-                     .contains("Own-Secret"));
         const CliRun run = installBundle(u"node1"_s);
         QVERIFY2(run.exitCode == 0, (run.out + run.err).constData());
         QCOMPARE(readFile(home(u"node1"_s) + portalConfigPath).value(),
@@ -145,7 +142,7 @@ private slots:
         QVERIFY(
             !withPasswordsMasked(QString::fromUtf8(urlParameter + "\nexport DB_PASSWORD=Trust-Me"))
                  .contains("Trust-Me"_L1));
-        importSnapshots();
+        importCopies();
         m_plan.connection().host = u"192.0.2.77"_s;
         createAndUnzipBundle(u"indexer1"_s);
         QCOMPARE(installBundle(u"indexer1"_s).exitCode, 0);
@@ -157,7 +154,7 @@ private slots:
     void bundle_with_a_new_password_changes_nothing_else()
     {
         simulateManualSetup();
-        importSnapshots();
+        importCopies();
         const QString node = u"receiver2"_s;
         test::FolderSnapshot expected =
             test::withoutModificationTimes(test::snapshotTree(home(node)));
@@ -165,10 +162,8 @@ private slots:
             entry.content.replace("Old-Secret", "new &lt;&amp;");
         qputenv(kDatabasePasswordVariable, "new <&");
         createAndUnzipBundle(node);
-        for (const test::TreeEntry &entry : test::snapshotTree(path(node)))
+        for (const test::TreeEntry &entry : test::snapshotTree(path(node + u"/das-setup"_s)))
             QVERIFY(!entry.content.contains("Own-Secret") && !entry.content.contains("Old-Secret"));
-        // Unzipping the bundle over the installation folder must not overwrite configuration files.
-        QVERIFY(!QFile::exists(path(node + u"/repository"_s)));
         const CliRun installRun = installBundle(node);
         QVERIFY2(installRun.exitCode == 0, installRun.err.constData());
         // The installation leaves a copy of node.sh, and changes nothing else.
@@ -181,7 +176,7 @@ private slots:
     void bundle_is_idempotent_and_a_later_bundle_keeps_its_changes()
     {
         simulateManualSetup();
-        importSnapshots();
+        importCopies();
         const QString node = u"receiver2"_s;
         const QString axis2Path = home(node) + kConfFolder + u"axis2/axis2.xml"_s;
         m_plan.cluster.domain = u"other.domain"_s;
@@ -191,24 +186,24 @@ private slots:
         const QByteArray changedContent = readFile(axis2Path).value();
         QVERIFY(changedContent.contains("other.domain") &&
                 changedContent.contains("Own-Secret-of-receiver2"));
-        takeSnapshot(node);
+        takeCopy(node);
         qputenv(kDatabasePasswordVariable, "New-Secret");
         createAndUnzipBundle(node);
         QVERIFY(installBundle(node).out.contains("master-datasources.xml"));
         QCOMPARE(readFile(axis2Path).value(), changedContent);
     }
 
-    void file_changed_since_the_snapshot_is_refused_data()
+    void file_changed_since_the_copy_is_refused_data()
     {
         QTest::addColumn<QString>("file");
         QTest::newRow("file that the bundle replaces") << u"datasources/master-datasources.xml"_s;
         QTest::newRow("file that the bundle expects to be unchanged") << u"axis2/axis2.xml"_s;
     }
-    void file_changed_since_the_snapshot_is_refused()
+    void file_changed_since_the_copy_is_refused()
     {
         simulateManualSetup();
         QFETCH(QString, file);
-        importSnapshots();
+        importCopies();
         const QString node = u"receiver2"_s;
         qputenv(kDatabasePasswordVariable, "New-Secret");
         createAndUnzipBundle(node);
@@ -221,17 +216,12 @@ private slots:
         QCOMPARE(test::firstDifference(test::snapshotTree(home(node)), snapshotBefore), u""_s);
     }
 
-    void new_node_copies_settings_from_an_unmasked_snapshot_of_its_template_node()
+    void new_node_copies_settings_from_a_copy_of_its_template_node()
     {
         simulateManualSetup();
-        importSnapshots();
+        importCopies();
         addNewNodeCopiedFrom(u"indexer1"_s);
-        savePlan();
-        QCOMPARE(runCliCommand({u"diff"_s, planFile()}).exitCode, int(ExitIssuesFound));
-        const CliRun refusedRun =
-            runCliCommand({u"bundle"_s, planFile(), u"--out"_s, path(u"zips"_s)});
-        QVERIFY2(refusedRun.err.contains("--with-secrets"), refusedRun.err.constData());
-        takeSnapshot(u"indexer1"_s, {u"--with-secrets"_s});
+        takeCopy(u"indexer1"_s);
         createAndUnzipBundle(u"indexer3"_s);
         const CliRun installRun = installBundle(u"indexer3"_s);
         QVERIFY2(installRun.exitCode == 0, installRun.err.constData());
@@ -274,20 +264,6 @@ private slots:
         QCOMPARE((run.out + run.err)
                      .count("The empty file repository/conf/empty.properties is not copied"),
                  1);
-    }
-
-    void unmasked_snapshot_gives_bundles_for_both_nodes_without_stray_files()
-    {
-        simulateManualSetup();
-        importSnapshots();
-        addNewNodeCopiedFrom(u"indexer1"_s);
-        takeSnapshot(u"indexer1"_s, {u"--with-secrets"_s});
-        const QString file = path(u"indexer1"_s + kSnapshotSuffix);
-        createFile(file, readFile(file).value().chopped(4) + "file 1 .profile\n:\nend\n");
-        createAndUnzipBundle(u"indexer3"_s);
-        QVERIFY(!QFile::exists(path(u"indexer3/.profile"_s)));
-        createAndUnzipBundle(u"indexer1"_s);
-        QCOMPARE(installBundle(u"indexer1"_s).exitCode, 0);
     }
 
     void bundle_keeps_the_existing_membership_scheme_or_fails()
@@ -351,7 +327,7 @@ private slots:
     void diff_reports_no_changes_after_a_local_deployment()
     {
         simulateManualSetup();
-        importSnapshots();
+        importCopies();
         m_plan.cluster.domain = u"other.domain"_s;
         savePlan();
         QCOMPARE(runCliCommand({u"deploy"_s, u"--local"_s, planFile()}).exitCode, int(ExitDone));
@@ -380,7 +356,8 @@ private slots:
             QCOMPARE(::chown(qPrintable(home(node) + file), owner, 65534), 0);
             QVERIFY(QFile::setPermissions(home(node) + file, hardenedPermissions));
         }
-        importSnapshots();
+        importCopies();
+        m_plan.nodes[1].localFolder.clear();
         qputenv(kDatabasePasswordVariable, "New-Secret");
         createAndUnzipBundle(nodes[0]);
         QCOMPARE(installBundle(nodes[0]).exitCode, 0);
@@ -397,13 +374,12 @@ private slots:
     void existing_passwords_are_kept_when_none_is_supplied()
     {
         simulateManualSetup();
-        importSnapshots();
+        importCopies();
         qunsetenv(kDatabasePasswordVariable);
         qunsetenv(kSvnPasswordVariable);
         m_plan.cluster.domain = u"other.domain"_s;
         createAndUnzipBundle(u"receiver1"_s);
-        QVERIFY(
-            !QFile::exists(path(u"receiver1/das-setup/files"_s) + kConfFolder + u"datasources"_s));
+        QVERIFY(!QFile::exists(path(u"receiver1"_s) + kConfFolder + u"datasources"_s));
         const QStringList deployArguments{u"deploy"_s, u"--local"_s, planFile(), u"--node"_s};
         const CliRun run = runCliCommand(deployArguments + QStringList{u"receiver2"_s});
         QVERIFY2(run.out.contains("axis2.xml") && !run.out.contains("datasources"),
@@ -420,14 +396,68 @@ private slots:
                     .err.contains("mysql.password is missing"));
     }
 
-    void local_folder_with_the_path_of_a_remote_node_is_refused()
+    void imported_node_without_its_files_never_starts_from_the_pack_data()
+    {
+        QTest::addColumn<QString>("kind");
+        for (const char *kind :
+             {"missing copy", "empty copy", "no copy", "foreign folder at home", "missing folder"})
+            QTest::newRow(kind) << QString::fromLatin1(kind);
+    }
+    void imported_node_without_its_files_never_starts_from_the_pack()
+    {
+        QFETCH(const QString, kind);
+        simulateManualSetup();
+        importCopies();
+        m_plan.source = path(u"pack"_s);
+        QVERIFY_OK(test::StandInPack(m_plan.product).writeTo(m_plan.source));
+        NodePlan &node = m_plan.nodes[1];
+        QVERIFY(QDir(node.localFolder).removeRecursively() && QDir(node.home).removeRecursively());
+        if (kind == "empty copy"_L1)
+            QVERIFY(QDir().mkpath(node.localFolder));
+        else if (kind != "missing copy"_L1)
+            node.localFolder.clear();
+        if (kind == "foreign folder at home"_L1)
+            QVERIFY_OK(test::StandInPack(m_plan.product).writeTo(node.home));
+        if (kind == "missing folder"_L1)
+            node.importedFrom = node.home;
+        savePlan();
+        const test::FolderSnapshot before = test::snapshotTree(m_folder->path());
+        for (const QString &command : {u"diff"_s, u"diff --offline"_s, u"deploy --local --yes"_s,
+                                       QString(u"bundle --out "_s + path(u"zips"_s))}) {
+            const CliRun run = runCliCommand(command.split(u' ') << planFile());
+            QVERIFY2(run.exitCode == ExitUsage &&
+                         run.err.contains("imported node receiver2 are not on this computer"),
+                     (command.toUtf8() + '\n' + run.err).constData());
+        }
+        QCOMPARE(test::firstDifference(test::snapshotTree(m_folder->path()), before), u""_s);
+    }
+
+    void plan_without_files_is_checked_by_its_own_values_and_says_so()
     {
         simulateManualSetup();
-        importSnapshots();
-        const QString file = path(u"receiver1"_s + kSnapshotSuffix);
-        createFile(file, readFile(file).value().replace("\nhost ", "\nhost other-"));
-        const CliRun run = runCliCommand({u"deploy"_s, u"--local"_s, planFile()});
-        QVERIFY2(run.err.contains("receiver1 is on another host"), run.err.constData());
+        importCopies();
+        QVERIFY(!runCliCommand({u"check"_s, planFile()}).out.contains("pack.unseen"));
+        for (NodePlan &node : m_plan.nodes)
+            node.localFolder.clear();
+        // The product pack tells nothing about these nodes.
+        m_plan.source = path(u"pack"_s);
+        QVERIFY_OK(test::StandInPack(m_plan.product).writeTo(m_plan.source));
+        savePlan();
+        const CliRun run = runCliCommand({u"check"_s, planFile()});
+        QCOMPARE(run.exitCode, int(ExitDone));
+        QVERIFY2(run.out.contains("Only the plan's own values were checked"), run.out.constData());
+        for (const char *id : {"driver", "svn-client", "client-jars", "ownAdminLogin", "keystore"})
+            QVERIFY2(!run.out.contains(id), run.out.constData());
+    }
+
+    void plan_with_a_snapshot_of_version_3_1_is_refused()
+    {
+        simulateManualSetup();
+        createFile(planFile(),
+                   planToJson(m_plan).replace("\"home\":", "\"snapshot\": \"a\", \"home\":"));
+        const CliRun run = runCliCommand({u"diff"_s, planFile()});
+        QCOMPARE(run.exitCode, int(ExitUsage));
+        QVERIFY2(run.err.contains("import the cluster again"), run.err.constData());
     }
 };
 

@@ -1,5 +1,6 @@
 #include "cli/cli.h"
 #include "plan/secrets.h"
+#include "support/configurationcopy.h"
 #include "support/localpair.h"
 #include "support/resultmacros.h"
 #include "support/scenario.h"
@@ -132,14 +133,13 @@ private slots:
         DAS_RUN_STEP(verifyVaultIsIntact());
     }
 
-    void bundle_after_ciphertool_needs_snapshots_and_then_installs()
+    void bundle_after_ciphertool_needs_copies_and_then_installs()
     {
         DAS_RUN_STEP(deployAndEncrypt());
-        DAS_RUN_STEP(verifyRefusal(u"bundle --out OUT"_s, "import its snapshot"));
-        QVERIFY_OK(writeFile(m_pair->path(u"snapshot.sh"_s),
-                             test::runCliCommand({u"snapshot-script"_s}).out, kPublicFileMode));
-        QCOMPARE(runShell(u"for n in node1 node2; do sh snapshot.sh $n >$n.snapshot; done"_s), 0);
-        const test::CliRun import = m_pair->import({u"node1.snapshot"_s, u"node2.snapshot"_s});
+        DAS_RUN_STEP(verifyRefusal(u"bundle --out OUT"_s, "import a copy of its"));
+        for (const NodePlan &node : std::as_const(m_pair->plan.nodes))
+            test::copyConfiguration(node.home, m_pair->path(u"copies/"_s + node.id));
+        const test::CliRun import = m_pair->import({u"copies/node1"_s, u"copies/node2"_s});
         QVERIFY((import.out + import.err).contains(kBackupAdvice));
         QVERIFY(m_pair->plan.cluster.usesSecureVault);
         DAS_RUN_STEP(succeed(u"diff"_s));

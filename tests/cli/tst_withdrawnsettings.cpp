@@ -3,6 +3,7 @@
 #include "pack/packfiles.h"
 #include "plan/storedplan.h"
 #include "profile/profilecatalog.h"
+#include "support/configurationcopy.h"
 #include "support/localpair.h"
 #include "support/resultmacros.h"
 #include "support/scenario.h"
@@ -49,17 +50,11 @@ class TestWithdrawnSettings : public QObject {
              m_pair->path(u"out"_s), node, m_pair->path(node)});
     }
 
-    void importSnapshots() const
+    void importCopies() const
     {
-        QVERIFY_OK(writeFile(m_pair->path(u"snapshot.sh"_s),
-                             test::runCliCommand({u"snapshot-script"_s}).out, kPublicFileMode));
         for (const QString &node : {u"node1"_s, u"node2"_s})
-            QCOMPARE(QProcess::execute(u"sh"_s,
-                                       {u"-c"_s,
-                                        u"cd \"$0\" && sh snapshot.sh \"$1\" >\"$1.snapshot\""_s,
-                                        m_pair->path({}), node}),
-                     0);
-        m_pair->import({u"node1.snapshot"_s, u"node2.snapshot"_s});
+            test::copyConfiguration(m_pair->path(node), m_pair->path(u"copies/"_s + node));
+        m_pair->import({u"copies/node1"_s, u"copies/node2"_s});
     }
 
 private slots:
@@ -158,7 +153,7 @@ private slots:
         m_pair->plan.connection().pool = pool;
         DAS_RUN_STEP(deploy());
         m_pair->edit(u"axis2/axis2.xml"_s, m_pair->plan.cluster.domain, u"edited.domain"_s);
-        DAS_RUN_STEP(importSnapshots());
+        importCopies();
         QCOMPARE(m_pair->plan.cluster.domain, u"edited.domain"_s);
         QCOMPARE(m_pair->plan.connection().pool, pool);
     }
@@ -169,7 +164,7 @@ private slots:
         m_pair->plan.connection().pool = pool;
         QCOMPARE(installBundle(u"node1"_s), 0);
         QCOMPARE(installBundle(u"node2"_s), 0);
-        DAS_RUN_STEP(importSnapshots());
+        importCopies();
         QCOMPARE(m_pair->plan.connection().pool, pool);
         qunsetenv(kDatabasePasswordVariable);
         const test::CliRun diff = m_pair->run(u"diff"_s);
@@ -285,13 +280,13 @@ private slots:
         QVERIFY(m_pair->file(kLauncherFile, u"node2"_s).contains("-Xmx4g"));
     }
 
-    void bundle_from_a_snapshot_restores_masked_text_from_the_backup()
+    void bundle_from_a_copy_restores_text_from_the_backup()
     {
         const QByteArray original = m_pair->file(u"carbon.xml"_s);
         DAS_RUN_STEP(deploy());
         QVERIFY(m_pair->file(u"carbon.xml"_s) != original);
         qunsetenv(kDatabasePasswordVariable);
-        DAS_RUN_STEP(importSnapshots());
+        importCopies();
         m_pair->plan.cluster.failoverSeconds = 0;
         m_pair->plan.nodes.first().hostName = m_pair->plan.nodes.first().managementHostName =
             QString();
@@ -303,10 +298,10 @@ private slots:
         }
     }
 
-    void bundle_from_an_old_snapshot_refuses_a_setting_that_it_cannot_withdraw()
+    void bundle_from_an_old_copy_refuses_a_setting_that_it_cannot_withdraw()
     {
         DAS_RUN_STEP(deploy());
-        DAS_RUN_STEP(importSnapshots());
+        importCopies();
         m_pair->plan.nodes.first().heapSize = u"3g"_s;
         QCOMPARE(installBundle(u"node1"_s), 0);
         m_pair->plan.nodes.first().heapSize.clear();
@@ -341,19 +336,21 @@ private slots:
         QCOMPARE(m_pair->run(u"diff"_s).exitCode, int(ExitDone));
     }
 
-    void bundle_of_a_new_node_names_what_only_its_peers_have()
+    void bundle_of_a_new_node_gets_what_only_its_peers_have()
     {
         m_pair->simulateManualSetup();
         m_pair->edit(u"user-mgt.xml"_s, u"</UserManager>"_s, u"\n<Directory/>\n</UserManager>"_s);
         const QString pack = m_pair->plan.source;
-        DAS_RUN_STEP(importSnapshots());
+        importCopies();
         m_pair->plan.source = pack;
-        m_pair->plan.nodes.last().snapshot.clear();
-        m_pair->plan.nodes.last().home = u"/srv/das"_s;
-        const test::CliRun run = m_pair->run(u"bundle"_s, {u"--out"_s, m_pair->path(u"out"_s)});
-        QVERIFY2(run.err.contains("lacks what was changed by hand on node1, in: ") &&
-                     run.err.contains("repository/conf/user-mgt.xml\n"),
-                 run.err.constData());
+        NodePlan &node = m_pair->plan.nodes.last();
+        node.importedFrom = node.localFolder = QString();
+        node.importedSettings.clear();
+        QVERIFY(QDir(node.home).removeRecursively());
+        m_pair->unpack(node.id);
+        m_pair->addLaunchers();
+        QCOMPARE(installBundle(node.id), 0);
+        QVERIFY(m_pair->file(u"user-mgt.xml"_s, node.id).contains("<Directory/>"));
     }
 
     void new_node_does_not_inherit_the_settings_of_its_peer()

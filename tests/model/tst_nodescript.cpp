@@ -377,8 +377,7 @@ private slots:
     void script_of_a_bundle_lacks_the_commands_of_a_deployment()
     {
         m_fixture->isRunByDasSetup = false;
-        for (const QString &command :
-             {u"lock"_s, u"inspect"_s, u"stream"_s, u"standby"_s, u"snapshot"_s})
+        for (const QString &command : {u"lock"_s, u"inspect"_s, u"stream"_s, u"standby"_s})
             VERIFY_EXIT(2, command);
     }
 

@@ -125,6 +125,11 @@ QList<Trace> tracesOfEarlierUse()
            [addInspectionForNode](ClusterPlan &plan, PackInspectionResults &packs) {
                addInspectionForNode(plan, packs, 1).missingFiles = {u"a"_s};
            });
+    addRow("imported nodes that were not read", {u"hint pack.unseen nodes"_s}, u"intake1"_s,
+           [](ClusterPlan &plan, PackInspectionResults &) {
+               for (NodePlan &node : plan.nodes)
+                   node.importedFrom = node.ip + u':' + node.home;
+           });
     addRow("node id in the pack", {u"warning pack.node-id source"_s}, u"my-node-id.dat"_s,
            [](ClusterPlan &, PackInspectionResults &packs) {
                packs.source->nodeId = {u"my-node-id.dat"_s, "1"};

@@ -190,8 +190,10 @@ QStringList comparedPlanValues(ClusterPlan plan)
     // An import cannot recover the product pack's path or the plan's /etc/hosts entries.
     plan.source.clear();
     plan.hosts.clear();
-    for (NodePlan &node : plan.nodes)
+    for (NodePlan &node : plan.nodes) {
+        node.importedFrom.clear();
         node.importedSettings.clear();
+    }
     for (Database Databases::*const member :
          {&Databases::users, &Databases::registry, &Databases::configRegistry, &Databases::metrics,
           &Databases::processedData, &Databases::eventStore, &Databases::statistics,
@@ -281,6 +283,7 @@ QStringList importableValues(ClusterPlan plan)
     plan.databases = Databases();
     for (NodePlan &node : plan.nodes) {
         node.database = node.databaseUser = node.databaseSchema = node.databaseUrl = QString();
+        node.importedFrom.clear();
         node.importedSettings.clear();
     }
     appendFlattenedValues({}, QJsonDocument::fromJson(planToJson(plan)).object(), values);

@@ -466,7 +466,7 @@ QList<Mistake> mistakes()
            [](ClusterPlan &plan) { plan.nodes[1].templateNodeId = u"gone"_s; });
     addRow("warning node.like.missing nodes/1/like", [](ClusterPlan &plan) {
         for (NodePlan &node : plan.nodes)
-            node.snapshot = &node == &plan.nodes[1] ? QString() : node.id + u".snapshot"_s;
+            node.importedFrom = &node == &plan.nodes[1] ? QString() : node.home;
     });
     addRow("error database.url.secret databases/users/url", [](ClusterPlan &plan) {
         plan.databases.users.url = u"jdbc:mysql:replication://a,b/u?password=s3cret"_s;
@@ -670,7 +670,8 @@ void TestRules::each_mistake_is_reported_and_its_fix_resolves_it()
     const QList<Issue> issues = validatePlan(plan);
     QStringList lines = issueLines(issues);
     if (plan.pattern == Pattern::MinimumHa && line != kSplitBrainHint)
-        lines.removeAll(kSplitBrainHint); // Every two-node cluster gets this hint.
+        lines.removeAll(kSplitBrainHint);         // Every two-node cluster gets this hint.
+    lines.removeAll(u"hint pack.unseen nodes"_s); // Every imported cluster gets this one.
     QCOMPARE(lines, QStringList{line});
 
     const auto issue = std::ranges::find(issues, line.section(u' ', 1, 1), &Issue::id);

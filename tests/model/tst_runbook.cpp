@@ -128,9 +128,9 @@ private slots:
     {
         ClusterPlan plan = m_plan;
         for (NodePlan &node : plan.nodes)
-            node.snapshot = u"/nowhere"_s;
+            node.importedFrom = u"/nowhere"_s;
         QCOMPARE(stepsOf(htmlOf(plan)), QStringList({u"existing"_s, u"clients"_s}));
-        plan.nodes.last().snapshot.clear();
+        plan.nodes.last().importedFrom.clear();
         QCOMPARE(stepsOf(htmlOf(plan)),
                  u"firewall databases existing start-dashboard clients"_s.split(u' '));
     }

@@ -54,8 +54,8 @@ void TestSamplePlan::default_sample_is_the_cluster_from_the_wso2_guide()
                          .databaseUrl = {},
                          .home = u"/home/receiver1/wso2das-3.0.0"_s,
                          .localFolder = {},
-                         .snapshot = {},
                          .templateNodeId = {},
+                         .importedFrom = {},
                          .importedSettings = {},
                          .unknownKeys = {}};
     QVERIFY(plan.nodes.first() == first);

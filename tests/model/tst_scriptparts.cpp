@@ -85,10 +85,8 @@ private slots:
         QFETCH(const QString, command);
         const NodeScripts scripts(m_profile, m_plan);
         for (const bool isSmallest : {false, true}) {
-            ChangeSet changes;
-            changes.startsFromSnapshot = !isSmallest;
             const QString script = QString::fromUtf8(
-                scripts.taskScript(*m_plan.node(u"receiver1"_s), changes,
+                scripts.taskScript(*m_plan.node(u"receiver1"_s), {},
                                    {command, !isSmallest, isSmallest, {!isSmallest, !isSmallest}}));
             QVERIFY(functionsIn(script).contains(u"run_"_s + command));
             QCOMPARE(missingFunctions(script), QStringList());

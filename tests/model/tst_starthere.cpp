@@ -127,7 +127,7 @@ private slots:
         const QString heading = u"Without node.sh"_s;
         QVERIFY(instructionsFor(m_plan, u"indexer1"_s).contains(heading));
         ChangeSet changes;
-        changes.startsFromSnapshot = true;
+        changes.startsFromCopy = true;
         const QByteArray text = startHere(NodeScripts(*profileById(m_plan.product), m_plan),
                                           m_plan.nodes.first(), changes, {}, Delivery::Bundle);
         QVERIFY(!text.contains(heading.toUtf8()) && !text.contains("product pack"));

@@ -91,7 +91,7 @@ private slots:
             plan.databases.users.unknownKeys = plan.ssh.unknownKeys = plan.nodes[0].unknownKeys =
                 unknown;
         plan.source = plan.connection().driverJar = plan.security.keystore = plan.ssh.keyFile =
-            plan.nodes[0].snapshot = plan.nodes[0].localFolder = path;
+            plan.nodes[0].importedFrom = plan.nodes[0].localFolder = path;
         plan.deploymentSync.clientJars = QStringList{path};
         QVERIFY(!planToJson(planToStore(plan)).contains("private"));
         QCOMPARE(readStoredPlan(planToJson(plan)), planToStore(plan));
@@ -128,7 +128,7 @@ private slots:
         QCOMPARE(keys.join(u' '),
                  u"source connections/main/driverJar deploymentSync/clientJars ssh/user ssh/port "
                  "ssh/keyFile ssh/jumpHost ssh/owner ssh/timeoutSeconds nodes/0/localFolder "
-                 "nodes/0/snapshot nodes/0/imported"_s);
+                 "nodes/0/importedFrom nodes/0/imported"_s);
     }
 
     void former_node_needs_more_than_the_word_of_one_host()

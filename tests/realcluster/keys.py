@@ -26,7 +26,7 @@ class SecuredPair(EventPair):
         expect('both servers run', list(self.servers()) == list(self.hosts), self.servers())
 
     def deploy_after_manual_edit(self):
-        """After a manual edit, the deployment starts from a snapshot of the node, which contains neither the key nor its password."""
+        """After a manual edit, the deployment starts from the node's own files, and keeps its key."""
         before = self.servers()
         self.hosts['node1'].run(f'echo "<!-- edited -->" >>{self.hosts["node1"].installation_folder}/repository/conf/tomcat/catalina-server.xml')
         self.deploy()

@@ -342,8 +342,8 @@ class ImportedPair(SmallCluster):
         expect('the plan has both nodes with all roles',
                [(node['id'], set(node['roles'])) for node in self.plan['nodes']] == [(node, set(ALL_ROLES)) for node in PAIR], self.plan)
         expect('no file has changed', self.configurations() == before)
-        snapshots = b''.join(path.read_bytes() for path in self.folder.glob('cluster.snapshots/*'))
-        expect('no password has left a node', snapshots and b'old password' not in snapshots and CUSTOM_SECRET not in snapshots)
+        saved = self.plan_file.read_bytes()
+        expect('the plan has no password', b'old password' not in saved and CUSTOM_SECRET not in saved)
 
     def change_password(self):
         self.owner = ''

@@ -1,6 +1,7 @@
 #include "keyring/desktopkeyring.h"
 #include "plan/planjson.h"
 #include "plan/sampleplan.h"
+#include "support/configurationcopy.h"
 #include "support/fileio.h"
 #include "support/mariadbserver.h"
 #include "support/passwordleakchecker.h"
@@ -59,7 +60,7 @@ private:
     void diff_bundle_and_deploy_leak_no_password(test::PasswordSource passwordSource);
     void password_change_and_restore_leak_no_password();
     void importing_homes_leaks_no_password();
-    void importing_snapshots_leaks_no_password();
+    void importing_copies_leaks_no_password();
     void failed_write_leaks_no_password();
     void kill_during_a_write_leaks_no_password(const QString &signal, int when);
     void killed_installation_leaks_no_password();
@@ -139,7 +140,7 @@ void TestPasswordLeaks::no_command_leaks_a_password()
         DAS_RUN_STEP(diff_bundle_and_deploy_leak_no_password(source));
     DAS_RUN_STEP(password_change_and_restore_leak_no_password());
     DAS_RUN_STEP(importing_homes_leaks_no_password());
-    DAS_RUN_STEP(importing_snapshots_leaks_no_password());
+    DAS_RUN_STEP(importing_copies_leaks_no_password());
     DAS_RUN_STEP(failed_write_leaks_no_password());
     for (const QString &signal : {u"TERM"_s, u"KILL"_s}) {
         for (const int when : {1, 5, 12})
@@ -268,21 +269,14 @@ void TestPasswordLeaks::importing_homes_leaks_no_password()
     run({u"check"_s, path(u"found.dasplan"_s)});
 }
 
-void TestPasswordLeaks::importing_snapshots_leaks_no_password()
+void TestPasswordLeaks::importing_copies_leaks_no_password()
 {
-    const QString script = path(u"snapshot.sh"_s);
-    QVERIFY_OK(writeFile(script, run({u"snapshot-script"_s}).out, kPublicFileMode));
-    QStringList snapshots;
-    for (const NodePlan &node : m_plan.nodes) {
-        snapshots.append(path(node.id + u".snapshot"_s));
-        QProcess shell;
-        shell.setStandardOutputFile(snapshots.last());
-        shell.start(u"sh"_s, {script, node.home});
-        QVERIFY(shell.waitForFinished(120'000));
-        QVERIFY2(shell.exitCode() == 0, shell.readAllStandardError().constData());
-    }
+    const QTemporaryDir folder;
+    QStringList copies;
+    for (const NodePlan &node : m_plan.nodes)
+        test::copyConfiguration(node.home, copies.emplaceBack(folder.filePath(node.id)));
     const QString importedPlanFile = path(u"afar.dasplan"_s);
-    QCOMPARE(run(QStringList{u"import"_s, u"--out"_s, importedPlanFile} + snapshots).exitCode, 0);
+    QCOMPARE(run(QStringList{u"import"_s, u"--out"_s, importedPlanFile} + copies).exitCode, 0);
     run({u"diff"_s, importedPlanFile}, File, PasswordLeakChecker::kNewPasswords);
 }
 

@@ -1,6 +1,5 @@
 #include "cli/cli.h"
 #include "plan/planjson.h"
-#include "review/plannedchanges.h"
 #include "session/deploymentstate.h"
 #include "session/startplan.h"
 #include "support/clirun.h"
@@ -83,7 +82,6 @@ private slots:
         m_cluster.plan.pattern = Pattern::Custom;
         m_cluster.plan.nodes.last().roles |= Role::Indexer | Role::Dashboard;
         m_cluster.createFile(u"cluster.dasplan"_s, planToJson(m_cluster.plan));
-        qputenv("XDG_CACHE_HOME", m_cluster.path(u"cache"_s).toUtf8());
         const test::CliRun run =
             test::runCliCommand({u"deploy"_s, u"--local"_s, m_cluster.path(u"cluster.dasplan"_s)});
         QVERIFY2(run.exitCode == ExitDone, run.err.constData());
@@ -132,18 +130,13 @@ private slots:
         const test::CliRun run = runImport({firstNodeAddress(), u"--new-keys"_s, u"--yes"_s});
         QVERIFY2(run.exitCode == ExitDone, run.err.constData());
         QCOMPARE(importedNodeIds(), (QStringList{u"receiver1"_s, u"receiver2"_s, u"analyzer1"_s}));
-        const test::FolderSnapshot snapshots =
-            test::snapshotTree(m_cluster.path(u"found.snapshots"_s));
-        QCOMPARE(snapshots.size(), 3);
-        for (const test::TreeEntry &snapshot : snapshots)
-            QVERIFY(!snapshot.content.contains("Passw0rd"));
         QCOMPARE(m_cluster.changesSinceSnapshot(), QString());
         const test::CliRun diffRun =
             test::runCliCommand({u"diff"_s, m_cluster.path(u"found.dasplan"_s)});
         QVERIFY2(diffRun.exitCode == ExitDone, (diffRun.out + diffRun.err).constData());
     }
 
-    void masked_values_are_compared_but_neither_shown_nor_saved()
+    void secret_values_are_compared_but_not_shown()
     {
         const auto writeSettings = [this](qsizetype index, const QByteArray &secretValue) {
             const NodePlan &node = m_cluster.plan.nodes[index];
@@ -160,13 +153,10 @@ private slots:
                      run.err.contains("receiver2: door has another value than on receiver1"),
                  run.err.constData());
         QVERIFY(!run.err.contains("-Secret"));
-        for (const test::TreeEntry &snapshot :
-             test::snapshotTree(m_cluster.path(u"found.snapshots"_s)))
-            QVERIFY(!snapshot.content.contains("__kept_0_"));
         QVERIFY_OK(writeSettings(1, "Usual-Secret"));
     }
 
-    void window_imports_remotely_and_shows_changes_without_a_pack()
+    void window_imports_remotely_and_lists_the_edits_since()
     {
         test::WizardDriver driver(createStartPlan(Pattern::FullyDistributed, kDefaultProductId));
         driver.click(u"allClustersButton"_s);
@@ -189,14 +179,10 @@ private slots:
         driver.click(u"closeReadingButton"_s);
 
         QVERIFY_OK(driver.session().save(m_cluster.path(u"window.dasplan"_s)));
-        QVERIFY(QDir(m_cluster.path(u"cache"_s)).removeRecursively());
         driver.session().update({}, [](ClusterPlan &plan) { plan.cluster.domain = u"other"_s; });
-        QVERIFY(driver.wizard().goToStep(u"review"_s));
-        const PlannedChanges &changes = PlannedChanges::of(driver.session());
-        QTRY_COMPARE_WITH_TIMEOUT(changes.state(), PlannedChanges::State::Ready,
-                                  test::kBackgroundWorkTimeoutMs);
-        QCOMPARE(changes.diffs().lineCount(), 6);
-        driver.saveScreenshot(u"changes-of-snapshots"_s);
+        const QList<SettingChange> &edits = DeploymentState::of(driver.session()).pendingSettings();
+        QCOMPARE(edits.size(), 1);
+        QCOMPARE(edits.first().key, u"cluster/domain"_s);
     }
 
     void unreachable_member_is_reported()

@@ -150,7 +150,6 @@ private slots:
         ClusterPlan &plan = m_cluster.plan;
         m_mysql.configurePlan(plan, u"das"_s);
         plan.connection().host = u"database"_s;
-        // A snapshot masks this parameter, which must not look like a change.
         plan.connection().urlOptions += "&sessionVariables=wait_timeout=600"_L1;
         plan.connection().driverJar = QFileInfo(plan.connection().driverJar).fileName();
         plan.name = u"Orders"_s;
@@ -423,7 +422,6 @@ private:
         VERIFY_EXIT(importRun, ExitDone);
         const ClusterPlan found = readPlan(u"found.dasplan"_s);
         QCOMPARE(planToJson(planToStore(found)), planToJson(planToStore(m_bob.plan)));
-        QVERIFY(QDir(m_cluster.path(u"found.snapshots"_s)).removeRecursively());
         const test::CliRun diffRun = run({u"bob/found.dasplan"_s, found}, u"diff"_s);
         VERIFY_EXIT(diffRun, ExitDone);
 

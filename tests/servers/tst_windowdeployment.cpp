@@ -1,4 +1,3 @@
-#include "change/keptsnapshots.h"
 #include "import/remoteimport.h"
 #include "page/dialogs.h"
 #include "page/planpage.h"
@@ -177,7 +176,7 @@ class TestWindowDeployment : public QObject {
         RemoteImport remoteImport(addresses);
         QVERIFY_OK(remoteImport.run([] { return false; }));
         QCOMPARE(remoteImport.question(), RemoteImport::Question::None);
-        auto cluster = remoteImport.import(newSnapshotFolder(), {}, {});
+        auto cluster = remoteImport.import();
         QVERIFY2(cluster, qPrintable(cluster ? QString() : cluster.error().text()));
         for (NodePlan &node : cluster->plan.nodes) {
             // DAS 3.0.0 has no option for a dashboard node, so that server runs with all roles.
@@ -394,9 +393,6 @@ private:
     {
         importCluster();
         QVERIFY(!QTest::currentTestFailed());
-        // A colleague may get the plan without its snapshots.
-        for (const NodePlan &node : driver().session().plan().nodes)
-            QVERIFY(QFile::remove(node.snapshot));
         driver().session().update({},
                                   [](ClusterPlan &plan) { plan.nodes[5].heapSize = u"700m"_s; });
         QVERIFY(driver().wizard().goToStep(u"review"_s));

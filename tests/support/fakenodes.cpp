@@ -18,7 +18,7 @@ constexpr char kFakeNodeScript[] = R"sh(#!/bin/sh
 here=${0%/*}
 state=$here/$1
 shift
-case $1 in /*) set -- snapshot "$@" ;; esac # The snapshot script gets only the installation folder.
+case $1 in /*) set -- read "$@" ;; esac # read.sh gets only the installation folder.
 echo "$*" >"$state.$1-arguments"
 case " $* " in
 *" --no-host-check "*) exit ;;
@@ -47,7 +47,7 @@ start | restart)
     ;;
 stop) rm -f "$state.server" "$state.member" "$state.installed" ;;
 lock | unlock | undo | standby) ;;
-snapshot) cat "$state.snapshot" ;;
+read) cat "$state.files" ;;
 *) exit 2 ;;
 esac
 )sh";
@@ -95,8 +95,8 @@ shift 3
 exec "$@"
 )sh";
 
-/// Returns a snapshot of the configuration in `files`, in which nothing is masked.
-QByteArray snapshotOf(const PackSource &files, const ProductProfile &profile)
+/// Returns what read.sh prints for the configuration in `files`.
+QByteArray outputOfReadScript(const PackSource &files, const ProductProfile &profile)
 {
     QStringList paths = deployedKeystorePaths(profile) << u"bin/version.txt"_s;
     for (const EditRule &rule : profile.settingRules)
@@ -104,12 +104,15 @@ QByteArray snapshotOf(const PackSource &files, const ProductProfile &profile)
     for (const QString &name : files.fileNames(profile.driverFolder))
         paths.append(profile.driverFolder + u'/' + name);
     paths.removeDuplicates();
-    QByteArray snapshot = "das-setup-snapshot 1\nsecrets sent\n";
+    QByteArray fileLines;
+    QByteArray contents;
     for (const QString &path : std::as_const(paths)) {
-        if (const QByteArray bytes = bytesOrEmpty(files, path); !bytes.isEmpty())
-            snapshot += u"file %1 %2\n"_s.arg(bytes.size()).arg(path).toUtf8() + bytes + '\n';
+        if (const QByteArray bytes = bytesOrEmpty(files, path); !bytes.isEmpty()) {
+            fileLines += u"file %1 644 %2\n"_s.arg(bytes.size()).arg(path).toUtf8();
+            contents += bytes;
+        }
     }
-    return snapshot + "end";
+    return "das-setup-home\n" + fileLines + "contents\n" + contents + "end";
 }
 
 QByteArray nodeIdentityLine(const ClusterPlan &plan, const QString &address, const QString &home)
@@ -148,8 +151,8 @@ void FakeNodes::prepareForDeployment(const DeploymentInput &input) const
         lines += "backup=1\nbackup_record=" + nodeIdentityLine(input.plan, node.ip, node.home) +
                  "backup_record=id=1";
         writeStateFile(node.ip, u"deployed"_s, lines);
-        writeStateFile(node.ip, u"snapshot"_s,
-                       snapshotOf(withChanges(*pack, bundle.files), *input.profile));
+        writeStateFile(node.ip, u"files"_s,
+                       outputOfReadScript(withChanges(*pack, bundle.files), *input.profile));
         writeStateFile(node.ip, u"endpoint"_s, "member=" + node.endpoint().toUtf8());
     }
 }

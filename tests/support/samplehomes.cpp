@@ -95,8 +95,10 @@ ClusterPlan asImported(ClusterPlan plan)
 {
     plan.source.clear();
     plan.hosts.clear();
-    for (qsizetype i = 0; i < plan.nodes.size(); ++i)
+    for (qsizetype i = 0; i < plan.nodes.size(); ++i) {
+        plan.nodes[i].importedFrom = plan.nodes[i].home;
         plan.nodes[i].importedSettings = optionalSettingsOfNode(plan, i);
+    }
     return plan;
 }
 

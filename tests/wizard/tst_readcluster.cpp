@@ -31,10 +31,12 @@ namespace {
 
 const QString kAxis2Path = u"/repository/conf/axis2/axis2.xml"_s;
 
-/// Returns `plan` without the values that an import cannot read from installation folders.
-ClusterPlan withoutUnimportableValues(ClusterPlan plan)
+/// Returns `plan` as an import from its installation folders gives it.
+ClusterPlan asReadFromFolders(ClusterPlan plan)
 {
     plan.source.clear();
+    for (NodePlan &node : plan.nodes)
+        node.importedFrom = node.home;
     return plan;
 }
 
@@ -95,7 +97,7 @@ private slots:
         QCOMPARE(driver.find<QPushButton>(u"readHomesButton"_s)->text(), u"Import 7 nodes"_s);
         driver.saveScreenshot(u"start-read-cluster"_s);
         driver.click(u"readHomesButton"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(driver.session().plan() == withoutUnimportableValues(m_plan),
+        QTRY_VERIFY_WITH_TIMEOUT(driver.session().plan() == asReadFromFolders(m_plan),
                                  kBackgroundWorkTimeoutMs);
         QVERIFY(driver.session().isModified());
         QVERIFY(driver.session().filePath().isEmpty());
@@ -206,7 +208,7 @@ private slots:
         driver.click(u"readClusterButton"_s);
         dropFolders(driver.find(u"homesList"_s)->parentWidget(), homePaths(m_plan));
         QTest::keyClick(driver.find(u"homesList"_s), Qt::Key_Return);
-        QTRY_VERIFY_WITH_TIMEOUT(driver.session().plan() == withoutUnimportableValues(m_plan),
+        QTRY_VERIFY_WITH_TIMEOUT(driver.session().plan() == asReadFromFolders(m_plan),
                                  kBackgroundWorkTimeoutMs);
         QTest::keyClick(driver.find(u"readingList"_s), Qt::Key_Escape);
         QCOMPARE(driver.step(), u"start"_s);

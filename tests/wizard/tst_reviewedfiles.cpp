@@ -5,6 +5,7 @@
 #include "review/plannedchanges.h"
 #include "review/reviewdialog.h"
 #include "support/clirun.h"
+#include "support/configurationcopy.h"
 #include "support/fileio.h"
 #include "support/resultmacros.h"
 #include "support/rundialogs.h"
@@ -12,6 +13,7 @@
 #include "support/scriptedprobes.h"
 #include "support/simulateduser.h"
 #include "support/testmain.h"
+#include "support/windowtexts.h"
 
 #include <QApplication>
 #include <QDir>
@@ -105,31 +107,24 @@ public:
         writtenFiles.removeIf(
             [&filesBefore](Files::iterator file) { return filesBefore[file.key()] == *file; });
         QCOMPARE(writtenFiles.keys(), reviewedFiles.keys());
-        // Each deployed file must have the content that the Review page showed. The exception is a
-        // plan that was imported from copies (snapshots) of the nodes' files. For such a plan, the
-        // Review page shows placeholders instead of passwords.
         for (const auto &[name, content] : writtenFiles.asKeyValueRange())
-            QVERIFY2(content == reviewedFiles[name] ||
-                         !driver.session().plan().nodes[0].snapshot.isEmpty(),
-                     qPrintable(name));
+            QVERIFY2(content == reviewedFiles[name], qPrintable(name));
     }
 
     /// Makes the installation folders look like a cluster that was configured by hand, and imports
     /// that cluster. The node indexer1 gets a different cluster domain than the others.
-    void importCluster(bool usesSnapshots)
+    void importCluster(bool usesCopies)
     {
         deployAndVerifyReviewedFiles(u"homes"_s);
         const QString axis2 = plan.node(u"indexer1")->home + kAxis2File;
         QVERIFY_OK(writeFile(axis2, readFile(axis2)->replace(plan.cluster.domain.toUtf8(), "odd"),
                              kPublicFileMode));
-        QVERIFY_OK(writeFile(path(u"snapshot.sh"_s),
-                             test::runCliCommand({u"snapshot-script"_s}).out, kPublicFileMode));
         QStringList paths;
         for (const NodePlan &node : std::as_const(plan.nodes)) {
             QVERIFY(QDir(node.home + u"/das-setup-backup"_s).removeRecursively());
-            paths.append(usesSnapshots ? path(node.id + u".snapshot"_s) : node.home);
-            if (usesSnapshots)
-                runShell(u"sh snapshot.sh homes/%1 >%1.snapshot"_s.arg(node.id));
+            paths.append(usesCopies ? path(u"copies/"_s + node.id) : node.home);
+            if (usesCopies)
+                test::copyConfiguration(node.home, paths.last());
         }
         const auto openedInstallations = openInstallations(paths);
         QVERIFY(openedInstallations);
@@ -243,6 +238,39 @@ private slots:
         QCOMPARE(window.driver.session().importIssues().isEmpty(), way == "homes"_L1);
         QCOMPARE(window.reviewedFiles.keys(), QStringList(u"indexer1"_s + kAxis2File));
         QVERIFY(!window.productFiles().values().join().contains("db-mistyped"));
+    }
+
+    void imported_node_without_its_files_gets_no_bundle_data()
+    {
+        QTest::addColumn<int>("remoteCount");
+        QTest::newRow("one node") << 1;
+        QTest::newRow("all nodes") << 3;
+    }
+    void imported_node_without_its_files_gets_no_bundle()
+    {
+        QFETCH(const int, remoteCount);
+        LocalClusterFixture window;
+        window.importCluster(true);
+        window.driver.session().update({}, [&](ClusterPlan &plan) {
+            plan.source = window.plan.source;
+            for (int i = 0; i < remoteCount; ++i) {
+                plan.nodes[i].localFolder.clear();
+                QVERIFY(QDir(plan.nodes[i].home).removeRecursively());
+            }
+        });
+        QVERIFY(window.driver.wizard().goToStep(u"review"_s));
+        window.driver.click(u"bundlesTargetRadio"_s);
+        window.driver.fill(u"writeFolderEdit"_s, window.path(u"bundles"_s));
+        const auto asksForFiles = [](const test::WindowText &shown) {
+            return shown.text.contains("receiver1 are not on this computer"_L1);
+        };
+        QTRY_VERIFY_WITH_TIMEOUT(
+            std::ranges::any_of(test::visibleTextsInWindow(window.driver.wizard()), asksForFiles),
+            kBackgroundWorkTimeoutMs);
+        QTRY_VERIFY_WITH_TIMEOUT(window.changes().state() != PlannedChanges::State::Running,
+                                 kBackgroundWorkTimeoutMs);
+        QVERIFY(!window.driver.isNextEnabled());
+        window.driver.saveScreenshot(u"review-imported-without-files"_s);
     }
 
     void review_page_lists_the_same_files_as_the_diff_command()

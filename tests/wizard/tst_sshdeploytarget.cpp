@@ -648,25 +648,6 @@ private slots:
         session.undoStack().undo();
         QCOMPARE(fixture.driver.find<QLineEdit>(u"sshOwnerEdit"_s)->text(), QString());
     }
-
-    void undo_warns_if_saved_copies_of_node_files_cannot_be_updated()
-    {
-        WizardWithFakeNodes fixture;
-        fixture.enterPasswords();
-        fixture.nodes.simulateServersNeedingRestart(fixture.plan());
-        DeploymentInput deploymentInput = deploymentInputFromSession(fixture.driver.session());
-        deploymentInput.plan.nodes.first().snapshot = fixture.path(u"receiver1.snapshot"_s);
-        QVERIFY_OK(writeFile(deploymentInput.plan.nodes.first().snapshot, "das-setup-snapshot 1\n",
-                             kPrivateFileMode));
-        fixture.nodes.setCommandFailure(fixture.plan().nodes.first().ip, u"snapshot"_s,
-                                        "unreadable");
-        const Result<DeploymentResult> undoResult =
-            deploy(deploymentInput, {.kind = DeploymentKind::Undo});
-        QVERIFY_OK(undoResult);
-        QVERIFY(undoResult->status == DeploymentResult::Status::Done);
-        QVERIFY2(undoResult->warning.contains(u"snapshots of the plan were not updated"_s),
-                 qPrintable(undoResult->warning));
-    }
 };
 
 const test::Registration<TestSshDeployTarget, QApplication> registration;

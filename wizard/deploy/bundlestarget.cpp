@@ -73,7 +73,7 @@ QString BundlesTarget::reasonNotReady() const
 {
     if (isProductPackMissing())
         return tr("Choose a product pack");
-    if (changes().state() == PlannedChanges::State::NotPossible)
+    if (!changes().error().message.isEmpty())
         return tr("The bundles cannot be created yet");
     if (folder().isEmpty())
         return tr("Choose a folder");
@@ -95,7 +95,7 @@ QList<CheckRow> BundlesTarget::checkRows()
                      tr("Bundles are created from the original files."),
                      {{tr("Go to %1").arg(stepTitle(u"start"_s)), u"goToStepButton"_s,
                        [this] { emit page().stepRequested(u"start"_s); }}}});
-    else if (changes().state() == PlannedChanges::State::NotPossible)
+    else if (!changes().error().message.isEmpty())
         rows.append(rowForImpossibleComparison(tr("The bundles cannot be created yet")));
     if (const QFileInfoList existing = existingBundles(); !existing.isEmpty())
         rows.append({u"replacedBundles"_s, CheckRow::State::Hint,
@@ -283,13 +283,13 @@ DeployResult BundlesTarget::resultForBundles(const QStringList &paths) const
             tr("A node that was deployed before keeps its key and its old certificate."));
     DeployResult result{tr("%n bundles are ready to hand over", nullptr, count()),
                         sentences.join(u' ')};
-    addHandover(result,
-                remainingWork(*session().profile(), plan(), m_readiness,
-                              existingNodesOfPlan(plan(), Delivery::Bundle)),
-                folder() + u"/cluster/"_s + kRunbookFileName, [this](const NodePlan &node) {
-                    const QString name = node.id + u".zip"_s;
-                    return Chip{name, node.roles, folder() + u'/' + name};
-                });
+    addHandover(
+        result,
+        remainingWork(*session().profile(), plan(), m_readiness, existingNodesOfPlan(plan())),
+        folder() + u"/cluster/"_s + kRunbookFileName, [this](const NodePlan &node) {
+            const QString name = node.id + u".zip"_s;
+            return Chip{name, node.roles, folder() + u'/' + name};
+        });
     return result;
 }
 

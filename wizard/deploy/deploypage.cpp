@@ -324,7 +324,7 @@ DeployTarget *DeployPage::defaultDeployMethod() const
     if (hasSsh && DeploymentState::of(session()).isKnownAsDeployed())
         return m_sshMethod;
     const bool hasAnyLocalFolder = std::ranges::any_of(plan().nodes, [](const NodePlan &node) {
-        return node.snapshot.isEmpty() && QFileInfo(node.folderOnThisComputer()).isDir();
+        return !node.hasOnlyRemoteFiles() && QFileInfo(node.folderOnThisComputer()).isDir();
     });
     if (SandboxRun::of(session()).state() == SandboxRun::State::Open ||
         (hasAnyLocalFolder && plan().source.isEmpty()) ||
@@ -521,7 +521,7 @@ void DeployPage::finish(DeployPhase finalPhase, DeployResult result)
         // because a colleague may change them in the meantime.
         session().clearNewPasswordNames();
     }
-    // Compare again, because the folders or the snapshots may have changed.
+    // Compare again, because the folders may have changed.
     PlannedChanges::of(session()).invalidate();
     PlannedChanges::of(session()).request();
     m_resultView->showResult(m_result);

@@ -107,13 +107,11 @@ QList<CheckRow> DeployTarget::rowsForUncontactedHosts(const QString &advice) con
 
 CheckRow DeployTarget::rowForImpossibleComparison(const QString &title) const
 {
-    const QString step = changes().stepIdForFixingError();
-    return {u"comparison"_s,
-            CheckRow::State::Error,
-            title,
-            changes().error().text(),
-            {{tr("Go to %1").arg(stepTitle(step)), u"goToStepButton"_s,
-              [this, step] { emit m_page.stepRequested(step); }}}};
+    CheckRow row{u"comparison"_s, CheckRow::State::Error, title, changes().error().text()};
+    if (const QString step = changes().stepIdForFixingError(); !step.isEmpty())
+        row.actions.append({tr("Go to %1").arg(stepTitle(step)), u"goToStepButton"_s,
+                            [this, step] { emit m_page.stepRequested(step); }});
+    return row;
 }
 
 void DeployTarget::addHandover(DeployResult &result, const RemainingWork &work,

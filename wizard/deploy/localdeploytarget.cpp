@@ -74,7 +74,7 @@ bool hasChosenFolder(const NodePlan &node, const NodeReview *preview)
         return true;
     return preview != nullptr
                ? preview->baseline == BaselineKind::Folder
-               : node.snapshot.isEmpty() && QFileInfo(node.folderOnThisComputer()).isDir();
+               : !node.hasOnlyRemoteFiles() && QFileInfo(node.folderOnThisComputer()).isDir();
 }
 
 /// Returns true if the deployment would write exactly what the Review page has `shown`.
@@ -152,7 +152,7 @@ void LocalDeployTarget::addRowForNode(const NodePlan &node, QList<DeployRow> &ro
         if (state == DeployState::Planned)
             m_nodesToChange.append(node.id);
     };
-    if (needsPack && !node.snapshot.isEmpty())
+    if (needsPack && node.wasImported() && node.templateNodeId.isEmpty())
         return addRow(DeployState::Failed,
                       tr("Choose a folder that contains the configuration of this node"));
     if (needsPack && !m_packRefusalReason.isEmpty())

@@ -131,7 +131,8 @@ QList<int> duplicateRows(ClusterPlan &plan, const ProductProfile *profile, const
         copy.database.clear();
         copy.home.clear();
         copy.localFolder.clear();
-        copy.snapshot.clear();
+        copy.importedFrom.clear();
+        copy.importedSettings.clear();
         deriveNamesFromTemplateNode(plan, originalNode, copy);
         portAllocator.assignPorts(copy);
         addedRows.append(rows.last() + 1 + static_cast<int>(addedRows.size()));

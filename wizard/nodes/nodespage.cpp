@@ -96,7 +96,8 @@ void NodesPage::load(const ClusterPlan &plan)
     QList<NodeColumn> inapplicableColumns;
     if (plan.databases.local.isEmbedded && isEmptyOnAllNodes(&NodePlan::database))
         inapplicableColumns.append(NodeColumn::Database);
-    if (isEmptyOnAllNodes(&NodePlan::templateNodeId) && isEmptyOnAllNodes(&NodePlan::snapshot))
+    if (isEmptyOnAllNodes(&NodePlan::templateNodeId) &&
+        std::ranges::none_of(plan.nodes, &NodePlan::wasImported))
         inapplicableColumns.append(NodeColumn::TemplateNodeId);
     m_table->setInapplicableColumns(inapplicableColumns);
     m_emptyTablePlaceholder->setVisible(plan.nodes.isEmpty());

@@ -193,7 +193,7 @@ void deriveNamesFromTemplateNode(const ClusterPlan &plan, const NodePlan &templa
         // Continue the numbering of the installation folders: /opt/das1 becomes /opt/das2.
         node.home = incrementedFolder(templateNode.home, 1);
     node.templateNodeId =
-        templateNode.snapshot.isEmpty() ? templateNode.templateNodeId : templateNode.id;
+        templateNode.wasImported() ? templateNode.id : templateNode.templateNodeId;
     // Compute the remaining empty values, such as the host name, from the new node's ID and
     // address. Do not increment the host name of `templateNode` ("web1" to "web2"), because "web2"
     // may be an unrelated host.

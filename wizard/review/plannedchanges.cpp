@@ -11,6 +11,26 @@
 
 namespace das {
 
+namespace {
+
+bool needsPack(const Baseline &baseline)
+{
+    return baseline.kind == BaselineKind::Pack;
+}
+
+bool lacksFiles(const Baseline &baseline)
+{
+    return baseline.kind == BaselineKind::Missing;
+}
+
+QString stepOfSetting(const QString &planKey)
+{
+    const QString step = stepForPlanKey(planKey);
+    return step.isEmpty() ? u"start"_s : step;
+}
+
+} // namespace
+
 PlannedChanges &PlannedChanges::of(PlanSession &session)
 {
     auto *found = session.findChild<PlannedChanges *>({}, Qt::FindDirectChildrenOnly);
@@ -45,12 +65,17 @@ void PlannedChanges::request()
     m_planFile = m_session.filePath();
     const DeploymentInput input = deploymentInputFromSession(m_session);
     if (input.profile == nullptr)
-        return setPreviewError({tr("Choose a supported product")}, u"product"_s);
-    if (input.source.isEmpty() &&
-        std::ranges::all_of(knownBaselines(input), &QString::isEmpty, &Baseline::path))
-        return setPreviewError({tr("Choose a product pack")}, u"source"_s);
+        return setPreviewError({tr("Choose a supported product")}, stepOfSetting(u"product"_s));
+    const QList<Baseline> baselines = knownBaselines(input);
+    if (input.source.isEmpty() && std::ranges::all_of(baselines, needsPack))
+        return setPreviewError({tr("Choose a product pack")}, stepOfSetting(u"source"_s));
     if (input.plan.nodes.isEmpty())
-        return setPreviewError({tr("Add nodes to the plan")}, u"nodes"_s);
+        return setPreviewError({tr("Add nodes to the plan")}, stepOfSetting(u"nodes"_s));
+    if (const auto missing = std::ranges::find_if(baselines, lacksFiles);
+        missing != baselines.end())
+        m_error = missingFilesError(missing->node);
+    if (std::ranges::all_of(baselines, lacksFiles))
+        return setPreviewError(m_error, {});
     m_state = State::Running;
     m_watcher.setFuture(QtConcurrent::run([input](QPromise<Result<OfflineResult>> &promise) {
         promise.addResult(
@@ -59,16 +84,14 @@ void PlannedChanges::request()
     emit changed();
 }
 
-/// Reviews the plan for the newest files that are known of each node. Without the product pack,
-/// the nodes that would need it are left out.
+/// Reviews the plan for the newest files that are known of each node. Imported nodes without files
+/// are left out, and so are the nodes that would need a missing product pack.
 Result<PlannedChanges::OfflineResult> PlannedChanges::compute(const DeploymentInput &input,
                                                               const ProgressCallback &progress)
 {
-    const auto needsPack = [](const Baseline &baseline) {
-        return baseline.kind == BaselineKind::Pack;
-    };
     const bool hasPack = QFileInfo::exists(input.source);
     QList<Baseline> baselines = knownBaselines(input);
+    baselines.removeIf(lacksFiles);
     if (!hasPack && !std::ranges::all_of(baselines, needsPack))
         baselines.removeIf(needsPack);
     return reviewOffline(input, baselines, progress).map([&](const OfflineReview &known) {
@@ -91,6 +114,7 @@ void PlannedChanges::invalidate()
     m_state = State::Outdated;
     m_result = {};
     m_error = {};
+    m_stepIdForFixingError.clear();
     emit changed();
 }
 
@@ -100,17 +124,16 @@ void PlannedChanges::finish()
         return;
     const Result<OfflineResult> result = m_watcher.result();
     if (!result)
-        return setPreviewError(result.error(), result.error().where);
+        return setPreviewError(result.error(), stepOfSetting(result.error().where));
     m_result = *result;
     m_state = State::Ready;
     emit changed();
 }
 
-void PlannedChanges::setPreviewError(const Error &error, const QString &settingPath)
+void PlannedChanges::setPreviewError(const Error &error, const QString &stepId)
 {
     m_error = error;
-    const QString step = stepForPlanKey(settingPath);
-    m_stepIdForFixingError = step.isEmpty() ? u"start"_s : step;
+    m_stepIdForFixingError = stepId;
     m_state = State::NotPossible;
     emit changed();
 }

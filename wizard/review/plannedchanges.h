@@ -41,10 +41,11 @@ public:
     {
         return m_result.passwordsMissingForBundles;
     }
-    /// Returns why the changes cannot be computed. Valid if the state is NotPossible.
+    /// Returns why the changes cannot be computed, or why review() lacks an imported node. Its
+    /// message is empty if there is no such problem.
     const Error &error() const { return m_error; }
     /// Returns the ID of the wizard page, such as "start", on which the user can correct the
-    /// problem that error() reports.
+    /// problem that error() reports. It is empty if that is the Review page itself.
     const QString &stepIdForFixingError() const { return m_stepIdForFixingError; }
 
 signals:
@@ -62,7 +63,7 @@ private:
 
     explicit PlannedChanges(PlanSession &session);
     void finish();
-    void setPreviewError(const Error &error, const QString &settingPath);
+    void setPreviewError(const Error &error, const QString &stepId);
 
     PlanSession &m_session;
     /// Delivers the result of the latest background computation of the file changes.

@@ -1,12 +1,10 @@
 #include "session/plansession.h"
 
-#include "change/keptsnapshots.h"
 #include "change/keypair.h"
 #include "change/planpaths.h"
 #include "defaults/derivedvalues.h"
 #include "defaults/initialplan.h"
 #include "pack/keystoreinspection.h"
-#include "pack/snapshot.h"
 #include "plan/databases.h"
 #include "plan/planjson.h"
 #include "plan/planvalues.h"
@@ -64,7 +62,7 @@ Secrets withDatabasePasswordsRenamed(Secrets secrets, const ClusterPlan &before,
 }
 
 /// Returns the index of the node to which `file` belongs, or -1 if there is none. The file may be
-/// in the node's folder or in the copy of its files that was imported over SSH.
+/// in the node's folder on this computer, or on its host as "HOST:FOLDER/PATH".
 qsizetype indexOfNodeOwningFile(const ClusterPlan &plan, const QString &file)
 {
     const auto node = std::ranges::find_if(plan.nodes, [&file](const NodePlan &candidate) {
@@ -217,15 +215,6 @@ void PlanSession::setImportIssues(const QList<Issue> &issues)
     for (Issue &issue : m_importIssues)
         issue.fix = fixInWindow(issue);
     m_importedPlan = m_plan;
-    // For a node imported over SSH, an issue gives its file as "HOST:FOLDER/PATH". Store
-    // "HOST:FOLDER" as the node's path in m_importedPlan, so that indexOfNodeOwningFile() can match
-    // the file to the node.
-    for (NodePlan &node : m_importedPlan.nodes) {
-        if (node.snapshot.isEmpty() || m_importIssues.isEmpty())
-            continue;
-        if (const Result<Snapshot> snapshot = openSnapshot(node.snapshot))
-            node.snapshot = snapshot->describe({}).chopped(1);
-    }
     emit issuesChanged();
 }
 
@@ -402,10 +391,8 @@ Result<> PlanSession::open(const QString &path)
     // relative to its own folder. The other paths stay as the user wrote them.
     if (hasKeystoreFile(*plan))
         plan->security.keystore = resolvePlanPath(plan->security.keystore, path);
-    for (NodePlan &node : plan->nodes) {
-        node.snapshot = resolvePlanPath(node.snapshot, path);
+    for (NodePlan &node : plan->nodes)
         node.localFolder = resolvePlanPath(node.localFolder, path);
-    }
     start(*plan, false, QFileInfo(path).absoluteFilePath());
     m_savedFileContent = *bytes;
     return {};
@@ -420,23 +407,13 @@ Result<> PlanSession::save(const QString &path)
         });
     update(tr("change to full paths"),
            [&](ClusterPlan &plan) { keepPathTargets(plan, m_filePath, absolutePath); });
-    Result<ClusterPlan> savedPlan = withSnapshotsCopiedNextToPlan(absolutePath, m_plan);
-    if (!savedPlan)
-        return tl::unexpected(savedPlan.error());
-    relativizeKeystorePath(*savedPlan, QFileInfo(absolutePath).dir());
-    const QByteArray bytes = planToJson(*savedPlan);
+    ClusterPlan savedPlan = m_plan;
+    relativizeKeystorePath(savedPlan, QFileInfo(absolutePath).dir());
+    const QByteArray bytes = planToJson(savedPlan);
     if (Result<> written = writeFile(absolutePath, bytes, kPublicFileMode); !written)
         return written;
     m_filePath = absolutePath;
     m_savedFileContent = bytes;
-    // The configuration files imported from the nodes (snapshots) have just been copied next to the
-    // plan file. Point the open plan to the copies, because later deployments update only the
-    // copies.
-    ClusterPlan planWithSavedSnapshotPaths = m_plan;
-    for (qsizetype i = 0; i < planWithSavedSnapshotPaths.nodes.size(); ++i)
-        planWithSavedSnapshotPaths.nodes[i].snapshot = resolvePath(savedPlan->nodes[i].snapshot);
-    if (planWithSavedSnapshotPaths != m_plan)
-        setPlan(planWithSavedSnapshotPaths);
     setCreatedInWizard(absolutePath, bytes, m_shouldRecomputeDefaults);
     endUndoMerging();
     m_undoStack.setClean();

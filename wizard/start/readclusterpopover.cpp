@@ -1,6 +1,5 @@
 #include "start/readclusterpopover.h"
 
-#include "change/keptsnapshots.h"
 #include "look/appstyle.h"
 #include "widgets/controls.h"
 #include "widgets/fieldhelp.h"
@@ -48,8 +47,8 @@ ReadClusterPopover::ReadClusterPopover(QWidget *host)
         tr("DAS Setup changes nothing on the nodes and does not import passwords.")));
     layout->addLayout(createAddressRow());
     m_foldersHintLabel =
-        new SecondaryLabel(tr("Or add the installation folder of each node. You can also "
-                              "drop folders or snapshots here."));
+        new SecondaryLabel(tr("Or add the installation folder of each node, or an unpacked copy of "
+                              "its configuration. You can also drop folders here."));
     layout->addWidget(m_foldersHintLabel);
     layout->addWidget(m_installationFolderList);
     layout->addLayout(buildFooter(), 1);
@@ -193,7 +192,7 @@ void ReadClusterPopover::runImport(const RemoteImport &remote)
                      !runResult)
                 attempt.cluster = tl::unexpected(runResult.error());
             else if (attempt.remote.question() == RemoteImport::Question::None)
-                attempt.cluster = attempt.remote.import(newSnapshotFolder(), {}, paths);
+                attempt.cluster = attempt.remote.import({}, paths);
             promise.addResult(attempt);
         }));
     m_remoteImport = RemoteImport();
@@ -289,8 +288,7 @@ QStringList draggedFolders(const QMimeData &data)
 {
     QStringList folders;
     for (const QUrl &url : data.urls()) {
-        if (url.isLocalFile() &&
-            (QFileInfo(url.toLocalFile()).isDir() || isSnapshotFile(url.toLocalFile())))
+        if (url.isLocalFile() && QFileInfo(url.toLocalFile()).isDir())
             folders.append(url.toLocalFile());
     }
     return folders;

@@ -27,7 +27,7 @@ public:
     /// Opens the popover and adds `homes` to the folders that it already lists.
     void openWithFolders(const QStringList &homes, QWidget *anchor);
     void addInstallationFolders(const QStringList &homes);
-    /// Returns true if the user has entered hosts, and not only folders or snapshots.
+    /// Returns true if the user has entered hosts, and not only folders.
     bool importsOverSsh() const { return !addresses().isEmpty(); }
 
 signals:
@@ -72,8 +72,7 @@ private:
     QFutureWatcher<ImportAttempt> m_watcher;
 };
 
-/// Returns the dragged paths that can be imported: local folders, and snapshot files with a saved
-/// copy of a node's configuration.
+/// Returns the local folders among the dragged paths.
 QStringList draggedFolders(const QMimeData &data);
 
 } // namespace das

@@ -188,8 +188,9 @@ void SetupWizard::connectStartPage()
 void SetupWizard::openImportedCluster(const ImportedCluster &cluster, bool isOverSsh)
 {
     m_planFiles->startUnsavedPlan(cluster.plan, [this, cluster, isOverSsh] {
-        if (isOverSsh)
-            DeploymentState::of(m_session).markAsDeployed();
+        if (isOverSsh) // The window then lists the edits since the import, even without a
+                       // connection.
+            DeploymentState::of(m_session).setStoredPlans({planToStore(cluster.plan)});
         m_session.setImportIssues(cluster.issues);
         goToStep(isOverSsh ? u"cluster"_s : stepIds().first());
         if (auto *product = qobject_cast<ProductPage *>(page(stepIds().first())))

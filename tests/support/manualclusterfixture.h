@@ -1,9 +1,9 @@
 #pragma once
 
 #include "cli/cli.h"
-#include "pack/snapshot.h"
 #include "plan/planjson.h"
 #include "support/clirun.h"
+#include "support/configurationcopy.h"
 #include "support/exhaustive.h"
 #include "support/fileio.h"
 #include "support/resultmacros.h"
@@ -18,10 +18,10 @@
 
 namespace das::test {
 
-/// A base class for tests that take snapshots of nodes. The sample nodes look as if they were
+/// A base class for tests that read existing nodes. The sample nodes look as if they were
 /// configured by hand: they have settings that a plan does not describe, and no backup from
 /// DAS Setup.
-class SnapshotFixture {
+class ManualClusterFixture {
 protected:
     static inline const QString kConfFolder = u"/repository/conf/"_s;
     static inline const QString kKeystore = u"/repository/resources/security/own.jks"_s;
@@ -37,27 +37,21 @@ protected:
         createFile(path, readFile(path).value_or(QByteArray()) + bytes);
     }
 
-    static CliRun runShell(const QStringList &arguments, const QString &path = {})
+    static CliRun runShell(const QStringList &arguments)
     {
         QProcess process;
-        QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
-        if (!path.isEmpty())
-            environment.insert(u"PATH"_s, path + u':' + environment.value(u"PATH"_s));
-        process.setProcessEnvironment(environment);
         process.start(u"/bin/sh"_s, arguments);
         process.waitForFinished(-1);
         return {process.exitCode(), process.readAllStandardOutput(),
                 process.readAllStandardError()};
     }
 
-    /// Creates an empty folder with snapshot.sh, and sets the passwords. Call it from init().
+    /// Creates an empty folder, and sets the passwords. Call it from init().
     void resetFixture()
     {
         m_folder = std::make_unique<QTemporaryDir>();
         qputenv(kDatabasePasswordVariable, "Old-Secret");
         qputenv(kSvnPasswordVariable, "Svn-Secret");
-        static const QByteArray script = runCliCommand({u"snapshot-script"_s}).out;
-        createFile(path(u"snapshot.sh"_s), script);
     }
 
     QString path(const QString &name) const { return m_folder->filePath(name); }
@@ -65,12 +59,8 @@ protected:
     QString planFile() const { return path(u"found.dasplan"_s); }
     void savePlan() const { createFile(planFile(), planToJson(m_plan)); }
 
-    void takeSnapshot(const QString &node, const QStringList &options = {}) const
-    {
-        const CliRun run = runShell(QStringList{path(u"snapshot.sh"_s)} + options << home(node));
-        QVERIFY2(run.exitCode == 0, run.err.constData());
-        createFile(path(node + kSnapshotSuffix), run.out);
-    }
+    QString copy(const QString &node) const { return path(u"copies/"_s + node); }
+    void takeCopy(const QString &node) const { copyConfiguration(home(node), copy(node)); }
 
     void simulateManualSetup()
     {
@@ -94,12 +84,12 @@ protected:
         }
     }
 
-    void importSnapshots()
+    void importCopies()
     {
         QStringList importArguments{u"import"_s, u"--out"_s, planFile()};
         for (const NodePlan &node : std::as_const(m_plan.nodes)) {
-            takeSnapshot(node.id);
-            importArguments.append(path(node.id + kSnapshotSuffix));
+            takeCopy(node.id);
+            importArguments.append(copy(node.id));
         }
         const CliRun run = runCliCommand(importArguments);
         QVERIFY2(run.exitCode == ExitDone, run.err.constData());
