@@ -7,6 +7,8 @@
 #include "document/xmlpath.h"
 #include "support/text.h"
 
+#include <QCache>
+
 #include <array>
 
 namespace das {
@@ -64,12 +66,19 @@ Result<SourceText> decodeDocument(DocumentKind kind, const QByteArray &bytes, co
         return fail(
             Text::tr("is too long; the limit is %1 MB").arg(kMaxEditableFileBytes / 1024 / 1024),
             file);
+    // Each step of a run asks for the documents that it needs, and most of them need the same ones.
+    constexpr qsizetype kCapacityInBytes = 4 << 20;
+    thread_local QCache<std::pair<QString, QByteArray>, SourceText> decoded(kCapacityInBytes);
+    const std::pair<QString, QByteArray> key{QString::number(int(kind)) + u' ' + file, bytes};
+    if (const SourceText *source = decoded.object(key))
+        return *source;
     Result<SourceText> source = handlerForFormat(kind).decode(bytes, file);
     if (!source)
         return source;
     if (const qsizetype nulOffset = source->text().indexOf(QChar()); nulOffset >= 0)
         return fail(Text::tr("contains a NUL byte; it is not a text file"), file,
                     source->lineAt(nulOffset));
+    decoded.insert(key, new SourceText(*source), bytes.size() + file.size());
     return source;
 }
 

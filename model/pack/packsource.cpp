@@ -5,6 +5,7 @@
 #include "support/posixfile.h"
 #include "support/text.h"
 
+#include <QCache>
 #include <QDir>
 #include <QDirIterator>
 #include <QFile>
@@ -14,6 +15,7 @@
 #include <sys/stat.h>
 
 #include <algorithm>
+#include <chrono>
 #include <utility>
 
 // Q_INIT_RESOURCE must be used outside any namespace.
@@ -31,6 +33,29 @@ const QString kSamplePackRoot = u":/das/samplepack/wso2das-3.0.0/"_s;
 QStringList listFileNames(const QDir &folder)
 {
     return folder.entryList(QDir::Files | QDir::Hidden | QDir::NoDotAndDotDot, QDir::Name);
+}
+
+/// Returns the contents of `file`, for which stat() has just returned `status`. The steps of a run
+/// open a node's folder independently, so the contents are kept until the file changes.
+Result<QByteArray> readFileOnce(const QString &file, const struct stat &status)
+{
+    using namespace std::chrono;
+    constexpr qsizetype kCapacityInBytes = 16 << 20;
+    thread_local QCache<QString, QByteArray> contentsByVersion(kCapacityInBytes);
+    const nanoseconds changeTime =
+        seconds(status.st_ctim.tv_sec) + nanoseconds(status.st_ctim.tv_nsec);
+    const QString version =
+        u"%1 %2 %3 "_s.arg(status.st_ino).arg(status.st_size).arg(changeTime.count()) + file;
+    if (const QByteArray *bytes = contentsByVersion.object(version))
+        return *bytes;
+    // The clock of a file system advances in steps, on some of them in steps of seconds. A file
+    // that has changed within the present step could change again without getting a later time.
+    const milliseconds step = status.st_ctim.tv_nsec == 0 ? 2000ms : 20ms;
+    const bool isSettled = system_clock::now().time_since_epoch() > changeTime + step;
+    Result<QByteArray> bytes = readFile(file);
+    if (bytes && isSettled)
+        contentsByVersion.insert(version, new QByteArray(*bytes), bytes->size() + version.size());
+    return bytes;
 }
 
 class FolderPack : public PackSource {
@@ -77,7 +102,7 @@ Result<std::optional<PackFile>> FolderPack::read(const QString &path) const
                         .arg(status.st_size)
                         .arg(kMaxFileSizeBytes),
                     file);
-    return readFile(file).map([&status](QByteArray bytes) {
+    return readFileOnce(file, status).map([&status](QByteArray bytes) {
         return std::optional(PackFile{std::move(bytes), static_cast<int>(status.st_mode & 0777U)});
     });
 }

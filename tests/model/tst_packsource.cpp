@@ -6,11 +6,15 @@
 
 #include <QDir>
 #include <QProcess>
+#include <QScopeGuard>
 #include <QTemporaryDir>
 #include <QTest>
 
+#include <sys/inotify.h>
 #include <sys/stat.h>
 #include <unistd.h>
+
+#include <array>
 
 using namespace Qt::StringLiterals;
 
@@ -55,6 +59,30 @@ class TestPackSource : public QObject {
     Q_OBJECT
 
 private slots:
+    void file_of_a_folder_is_opened_again_only_after_a_change()
+    {
+        const QTemporaryDir folder;
+        createFile(folder.filePath(kVersionFile), "0");
+        const int watcher = ::inotify_init1(IN_NONBLOCK);
+        const auto closeWatcher = qScopeGuard([watcher] { ::close(watcher); });
+        QVERIFY(::inotify_add_watch(watcher, qPrintable(folder.filePath(kVersionFile)),
+                                    IN_ACCESS) >= 0);
+        const auto isReadFromMemory = [&](const QByteArray &expected) {
+            std::array<char, 4096> events{};
+            return bytesOrEmpty(*folderAsPack(folder.path()), kVersionFile) == expected &&
+                   ::read(watcher, events.data(), events.size()) < 0;
+        };
+        QTRY_VERIFY(isReadFromMemory("0"));
+
+        // These changes keep the size and the inode, and follow each other faster than the clock.
+        for (char digit = '1'; digit <= '9'; ++digit) {
+            QFile file(folder.filePath(kVersionFile));
+            QVERIFY(file.open(QIODevice::ReadWrite) && file.putChar(digit) && file.flush());
+            QCOMPARE(bytesOrEmpty(*folderAsPack(folder.path()), kVersionFile),
+                     QByteArray(1, digit));
+        }
+    }
+
     void file_content_and_permissions_are_read_from_a_folder()
     {
         const QTemporaryDir folder;
