@@ -12555,10 +12555,6 @@
         <translation>فُحصت قيم الخطة فقط، ولم تُفحص ملفات %1</translation>
     </message>
     <message>
-        <source>An import over SSH saves no file of a node on this computer.</source>
-        <translation>لا يحفظ الاستيراد عبر SSH أي ملف من ملفات العقد على هذا الحاسوب.</translation>
-    </message>
-    <message>
         <source>Compare the plan with the nodes: `das-setup diff`</source>
         <translation>قارن الخطة بالعقد: `das-setup diff`</translation>
     </message>
@@ -12569,6 +12565,26 @@
     <message>
         <source>Use the original pack. To change installed nodes, import them</source>
         <translation>استخدم الحزمة الأصلية. لتغيير عقد مثبّتة، استوردها</translation>
+    </message>
+    <message>
+        <source>Compared with copies of the nodes&apos; configuration. The nodes were not asked.</source>
+        <translation>قورنت بنسخ من إعدادات العقد. لم تُستعلم العقد.</translation>
+    </message>
+    <message>
+        <source>This is only a copy of the configuration of %1. Create bundles, deploy over SSH, or enter its installation folder as its &quot;localFolder&quot;</source>
+        <translation>هذه مجرد نسخة من إعدادات %1. أنشئ رزمًا، أو انشر عبر SSH. أو أدخل مجلد التثبيت بوصفه &quot;localFolder&quot;</translation>
+    </message>
+    <message>
+        <source>This is only a copy of the configuration of %1. Create bundles, or deploy over SSH</source>
+        <translation>هذه مجرد نسخة من إعدادات %1. أنشئ رزمًا، أو انشر عبر SSH</translation>
+    </message>
+    <message>
+        <source>The bundle of an imported node changes its present installation. To install a node anew, remove &quot;importedFrom&quot;, &quot;imported&quot; and &quot;localFolder&quot; from its entry, and name another node in &quot;like&quot;.</source>
+        <translation>تغيّر رزمة العقدة المستوردة تثبيتها الحالي. لتثبيت عقدة من جديد، أزل &quot;importedFrom&quot; و&quot;imported&quot; و&quot;localFolder&quot; من مدخلها، وحدّد عقدة أخرى في &quot;like&quot;.</translation>
+    </message>
+    <message>
+        <source>Their files are not on this computer. An import over SSH saves none.</source>
+        <translation>ملفاتها ليست على هذا الحاسوب. لا يحفظ الاستيراد عبر SSH أيًا منها.</translation>
     </message>
 </context>
 <context>
@@ -14700,6 +14716,10 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>Write the folders of %1?</source>
         <translation>هل تريد كتابة مجلدات %1؟</translation>
+    </message>
+    <message>
+        <source>only a copy; create bundles</source>
+        <translation>مجرد نسخة؛ أنشئ رزمًا</translation>
     </message>
 </context>
 <context>

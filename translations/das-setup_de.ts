@@ -12391,10 +12391,6 @@
         <translation>Nur die Werte des Plans wurden geprüft, nicht die Dateien von %1</translation>
     </message>
     <message>
-        <source>An import over SSH saves no file of a node on this computer.</source>
-        <translation>Ein Import über SSH speichert keine Datei eines Knotens auf diesem Computer.</translation>
-    </message>
-    <message>
         <source>Compare the plan with the nodes: `das-setup diff`</source>
         <translation>Vergleichen Sie den Plan mit den Knoten: `das-setup diff`</translation>
     </message>
@@ -12405,6 +12401,26 @@
     <message>
         <source>Use the original pack. To change installed nodes, import them</source>
         <translation>Verwenden Sie das Originalpaket. Um installierte Knoten zu ändern, importieren Sie sie</translation>
+    </message>
+    <message>
+        <source>Compared with copies of the nodes&apos; configuration. The nodes were not asked.</source>
+        <translation>Verglichen mit Kopien der Konfiguration der Knoten. Die Knoten wurden nicht abgefragt.</translation>
+    </message>
+    <message>
+        <source>This is only a copy of the configuration of %1. Create bundles, deploy over SSH, or enter its installation folder as its &quot;localFolder&quot;</source>
+        <translation>Dies ist nur eine Kopie der Konfiguration von %1. Erstellen Sie Bundles oder stellen Sie über SSH bereit. Oder tragen Sie den Installationsordner als &quot;localFolder&quot; ein</translation>
+    </message>
+    <message>
+        <source>This is only a copy of the configuration of %1. Create bundles, or deploy over SSH</source>
+        <translation>Dies ist nur eine Kopie der Konfiguration von %1. Erstellen Sie Bundles oder stellen Sie über SSH bereit</translation>
+    </message>
+    <message>
+        <source>The bundle of an imported node changes its present installation. To install a node anew, remove &quot;importedFrom&quot;, &quot;imported&quot; and &quot;localFolder&quot; from its entry, and name another node in &quot;like&quot;.</source>
+        <translation>Das Bundle eines importierten Knotens ändert dessen vorhandene Installation. Um einen Knoten neu zu installieren, entfernen Sie &quot;importedFrom&quot;, &quot;imported&quot; und &quot;localFolder&quot; aus seinem Eintrag und nennen Sie in &quot;like&quot; einen anderen Knoten.</translation>
+    </message>
+    <message>
+        <source>Their files are not on this computer. An import over SSH saves none.</source>
+        <translation>Ihre Dateien liegen nicht auf diesem Computer. Ein Import über SSH speichert keine.</translation>
     </message>
 </context>
 <context>
@@ -14412,6 +14428,10 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
     <message>
         <source>Write the folders of %1?</source>
         <translation>Ordner von %1 schreiben?</translation>
+    </message>
+    <message>
+        <source>only a copy; create bundles</source>
+        <translation>nur eine Kopie; erstellen Sie Bundles</translation>
     </message>
 </context>
 <context>

@@ -12391,10 +12391,6 @@
         <translation>Solo se comprobaron los valores del plan, y no los archivos de %1</translation>
     </message>
     <message>
-        <source>An import over SSH saves no file of a node on this computer.</source>
-        <translation>Una importación por SSH no guarda ningún archivo de un nodo en este equipo.</translation>
-    </message>
-    <message>
         <source>Compare the plan with the nodes: `das-setup diff`</source>
         <translation>Compare el plan con los nodos: `das-setup diff`</translation>
     </message>
@@ -12405,6 +12401,26 @@
     <message>
         <source>Use the original pack. To change installed nodes, import them</source>
         <translation>Use la distribución original. Para cambiar nodos instalados, impórtelos</translation>
+    </message>
+    <message>
+        <source>Compared with copies of the nodes&apos; configuration. The nodes were not asked.</source>
+        <translation>Comparado con copias de la configuración de los nodos. No se consultaron los nodos.</translation>
+    </message>
+    <message>
+        <source>This is only a copy of the configuration of %1. Create bundles, deploy over SSH, or enter its installation folder as its &quot;localFolder&quot;</source>
+        <translation>Esto es solo una copia de la configuración de %1. Cree paquetes o despliegue por SSH. O indique su carpeta de instalación como &quot;localFolder&quot;</translation>
+    </message>
+    <message>
+        <source>This is only a copy of the configuration of %1. Create bundles, or deploy over SSH</source>
+        <translation>Esto es solo una copia de la configuración de %1. Cree paquetes o despliegue por SSH</translation>
+    </message>
+    <message>
+        <source>The bundle of an imported node changes its present installation. To install a node anew, remove &quot;importedFrom&quot;, &quot;imported&quot; and &quot;localFolder&quot; from its entry, and name another node in &quot;like&quot;.</source>
+        <translation>El paquete de un nodo importado cambia su instalación actual. Para instalar un nodo de nuevo, quite &quot;importedFrom&quot;, &quot;imported&quot; y &quot;localFolder&quot; de su entrada e indique otro nodo en &quot;like&quot;.</translation>
+    </message>
+    <message>
+        <source>Their files are not on this computer. An import over SSH saves none.</source>
+        <translation>Sus archivos no están en este equipo. Una importación por SSH no guarda ninguno.</translation>
     </message>
 </context>
 <context>
@@ -14412,6 +14428,10 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
     <message>
         <source>Write the folders of %1?</source>
         <translation>¿Escribir las carpetas de %1?</translation>
+    </message>
+    <message>
+        <source>only a copy; create bundles</source>
+        <translation>solo una copia; cree paquetes</translation>
     </message>
 </context>
 <context>

@@ -12391,10 +12391,6 @@
         <translation>Somente os valores do plano foram verificados, e não os arquivos de %1</translation>
     </message>
     <message>
-        <source>An import over SSH saves no file of a node on this computer.</source>
-        <translation>Uma importação via SSH não salva nenhum arquivo de um nó neste computador.</translation>
-    </message>
-    <message>
         <source>Compare the plan with the nodes: `das-setup diff`</source>
         <translation>Compare o plano com os nós: `das-setup diff`</translation>
     </message>
@@ -12405,6 +12401,26 @@
     <message>
         <source>Use the original pack. To change installed nodes, import them</source>
         <translation>Use o pacote original. Para alterar nós instalados, importe-os</translation>
+    </message>
+    <message>
+        <source>Compared with copies of the nodes&apos; configuration. The nodes were not asked.</source>
+        <translation>Comparado com cópias da configuração dos nós. Os nós não foram consultados.</translation>
+    </message>
+    <message>
+        <source>This is only a copy of the configuration of %1. Create bundles, deploy over SSH, or enter its installation folder as its &quot;localFolder&quot;</source>
+        <translation>Isto é apenas uma cópia da configuração de %1. Crie bundles ou implante via SSH. Ou informe a pasta de instalação como &quot;localFolder&quot;</translation>
+    </message>
+    <message>
+        <source>This is only a copy of the configuration of %1. Create bundles, or deploy over SSH</source>
+        <translation>Isto é apenas uma cópia da configuração de %1. Crie bundles ou implante via SSH</translation>
+    </message>
+    <message>
+        <source>The bundle of an imported node changes its present installation. To install a node anew, remove &quot;importedFrom&quot;, &quot;imported&quot; and &quot;localFolder&quot; from its entry, and name another node in &quot;like&quot;.</source>
+        <translation>O bundle de um nó importado altera a instalação atual dele. Para instalar um nó de novo, remova &quot;importedFrom&quot;, &quot;imported&quot; e &quot;localFolder&quot; da entrada dele e indique outro nó em &quot;like&quot;.</translation>
+    </message>
+    <message>
+        <source>Their files are not on this computer. An import over SSH saves none.</source>
+        <translation>Os arquivos deles não estão neste computador. Uma importação via SSH não salva nenhum.</translation>
     </message>
 </context>
 <context>
@@ -14412,6 +14428,10 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
     <message>
         <source>Write the folders of %1?</source>
         <translation>Gravar as pastas de %1?</translation>
+    </message>
+    <message>
+        <source>only a copy; create bundles</source>
+        <translation>apenas uma cópia; crie bundles</translation>
     </message>
 </context>
 <context>

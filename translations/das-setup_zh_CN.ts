@@ -12350,10 +12350,6 @@
         <translation>只检查了方案本身的值，未检查 %1 的文件</translation>
     </message>
     <message>
-        <source>An import over SSH saves no file of a node on this computer.</source>
-        <translation>通过 SSH 导入时，不会在本机上保存节点的任何文件。</translation>
-    </message>
-    <message>
         <source>Compare the plan with the nodes: `das-setup diff`</source>
         <translation>请将方案与节点比较：`das-setup diff`</translation>
     </message>
@@ -12364,6 +12360,26 @@
     <message>
         <source>Use the original pack. To change installed nodes, import them</source>
         <translation>请使用原始产品包。要更改已安装的节点，请导入它们</translation>
+    </message>
+    <message>
+        <source>Compared with copies of the nodes&apos; configuration. The nodes were not asked.</source>
+        <translation>已与节点配置的副本比较。未查询节点。</translation>
+    </message>
+    <message>
+        <source>This is only a copy of the configuration of %1. Create bundles, deploy over SSH, or enter its installation folder as its &quot;localFolder&quot;</source>
+        <translation>这只是 %1 的配置副本。请创建节点包，或通过 SSH 部署。也可以将其安装文件夹填写为 &quot;localFolder&quot;</translation>
+    </message>
+    <message>
+        <source>This is only a copy of the configuration of %1. Create bundles, or deploy over SSH</source>
+        <translation>这只是 %1 的配置副本。请创建节点包，或通过 SSH 部署</translation>
+    </message>
+    <message>
+        <source>The bundle of an imported node changes its present installation. To install a node anew, remove &quot;importedFrom&quot;, &quot;imported&quot; and &quot;localFolder&quot; from its entry, and name another node in &quot;like&quot;.</source>
+        <translation>导入节点的节点包会更改其现有安装。要重新安装某个节点，请从其条目中删除 &quot;importedFrom&quot;、&quot;imported&quot; 和 &quot;localFolder&quot;，并在 &quot;like&quot; 中指定另一个节点。</translation>
+    </message>
+    <message>
+        <source>Their files are not on this computer. An import over SSH saves none.</source>
+        <translation>它们的文件不在本机上。通过 SSH 导入时不会保存任何文件。</translation>
     </message>
 </context>
 <context>
@@ -14340,6 +14356,10 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>Write the folders of %1?</source>
         <translation>写入 %1 的目录？</translation>
+    </message>
+    <message>
+        <source>only a copy; create bundles</source>
+        <translation>只是副本；请创建节点包</translation>
     </message>
 </context>
 <context>

@@ -335,7 +335,7 @@ std::optional<PackInspectionResults> inspectBaselines(const QList<Baseline> &bas
         }
         const bool startsFromProductPack =
             path == input.source && path != node.currentConfigurationPath();
-        const bool isPartOfFolder = baseline.kind == BaselineKind::Folder && !openPack(path) &&
+        const bool isPartOfFolder = baseline.kind != BaselineKind::Pack && !openPack(path) &&
                                     PartialHome::open(path, *input.profile);
         if (isPartOfFolder)
             continue;

@@ -91,11 +91,19 @@ void compareInRun(const DeploymentInput &input, bool isLocal, CommandContext &co
                                       "files on this computer, use --offline."));
 }
 
+QString commandThatDeploys(const QList<Baseline> &baselines)
+{
+    if (std::ranges::count(baselines, BaselineKind::Copy, &Baseline::kind) > 0)
+        return u"bundle --out bundles"_s;
+    return std::ranges::count(baselines, BaselineKind::Folder, &Baseline::kind) == baselines.size()
+               ? u"deploy --local"_s
+               : u"deploy"_s;
+}
+
 void compareOnThisComputer(const DeploymentInput &input, CommandContext &context)
 {
     QList<Baseline> baselines = knownBaselines(input);
-    const bool areAllFolders =
-        std::ranges::count(baselines, BaselineKind::Folder, &Baseline::kind) == baselines.size();
+    const QString nextCommand = commandThatDeploys(baselines);
     const QString node = context.text(u"--node"_s);
     baselines.removeIf(
         [&node](const Baseline &baseline) { return !node.isEmpty() && baseline.node.id != node; });
@@ -108,8 +116,7 @@ void compareOnThisComputer(const DeploymentInput &input, CommandContext &context
     const Result<OfflineReview> offline = reviewOffline(input, baselines);
     if (!offline)
         return context.reportError(offline.error());
-    printDiffs(offline->review, input.plan, areAllFolders ? u"deploy --local"_s : u"deploy"_s,
-               context);
+    printDiffs(offline->review, input.plan, nextCommand, context);
 }
 
 void runDiff(CommandContext &context)

@@ -118,6 +118,18 @@ std::optional<ImportedCluster> importFromPaths(const QStringList &paths, Command
     return imported ? std::optional(*imported) : std::nullopt;
 }
 
+/// Returns `plan` with relative paths for the copies that are in the folder of `planFile`, so that
+/// the user can move that folder.
+ClusterPlan withRelativeCopies(ClusterPlan plan, const QString &planFile)
+{
+    const QString prefix = QFileInfo(planFile).absolutePath() + u'/';
+    for (NodePlan &node : plan.nodes) {
+        if (node.localFolder.startsWith(prefix))
+            node.localFolder.remove(0, prefix.size());
+    }
+    return plan;
+}
+
 void runImport(CommandContext &context)
 {
     QStringList addresses;
@@ -138,7 +150,7 @@ void runImport(CommandContext &context)
     if (!imported)
         return;
     if (!planPath.isEmpty()) {
-        if (!context.write(planPath, planToJson(imported->plan)))
+        if (!context.write(planPath, planToJson(withRelativeCopies(imported->plan, planPath))))
             return;
     } else if (!context.wantsJson()) {
         context.printJson(planToJson(imported->plan));

@@ -227,7 +227,7 @@ QList<BundleFile> NodeBundles::filesForNode(const NodePlan &node, const ChangeSe
                      {u"manifest.json"_s, manifestJson(m_scripts.profile(), node, changes)}});
     for (const auto &[name, bytes] : ownFiles.asKeyValueRange())
         files.append({u"das-setup/"_s + name, bytes, name == "node.sh"_L1 ? kScriptMode : 0644});
-    if (!changes.startsFromCopy)
+    if (changes.fitsProductPack())
         files += backupFiles(m_scripts.firstBackupRecords(node, changes), changes,
                              topFolder.has_value());
     return files;

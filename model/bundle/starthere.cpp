@@ -218,7 +218,7 @@ QByteArray startHere(const NodeScripts &scripts, const NodePlan &node, const Cha
     values.insert(startOrderValues(scripts.plan(), node));
 
     const bool isFolder = delivery == Delivery::Folder;
-    const bool isNew = isFolder || !changes.startsFromCopy;
+    const bool isNew = isFolder || changes.fitsProductPack();
     values.insert(openRowValues(readiness));
     values.insert({{u"isNew"_s, isNew},
                    {u"isFolder"_s, isFolder},

@@ -17,11 +17,15 @@ namespace {
 Baseline knownBaselineOf(const NodePlan &node, const DeploymentInput &input)
 {
     const QString &folder = node.folderOnThisComputer();
-    const bool hasFolder = node.hasOnlyRemoteFiles()
+    const bool hasFolder = node.wasImportedFromElsewhere()
                                ? isFolderOfNode(folder, *input.profile, input.plan, node)
                                : QFileInfo(folder).isDir() && !needsUnpacking(node);
     if (hasFolder)
-        return {node, folder, BaselineKind::Folder};
+        return {node, folder,
+                isCopyOfConfiguration(folder) ? BaselineKind::Copy : BaselineKind::Folder};
+    if (node.wasImportedFromElsewhere() && node.importedFrom.startsWith(u'/') &&
+        QFileInfo(node.importedFrom).isDir())
+        return {node, node.importedFrom, BaselineKind::Copy};
     if (node.wasImported() && node.templateNodeId.isEmpty())
         return {node, {}, BaselineKind::Missing};
     return {node, input.source};
@@ -43,6 +47,9 @@ QString describeBaseline(BaselineKind kind)
     switch (kind) {
     case BaselineKind::Folder:
         return Text::tr("Compared with the installation folders on this computer.");
+    case BaselineKind::Copy:
+        return Text::tr(
+            "Compared with copies of the nodes' configuration. The nodes were not asked.");
     case BaselineKind::Node:
         return Text::tr("Compared with the nodes.");
     case BaselineKind::Pack:
@@ -55,11 +62,11 @@ QString describeBaseline(BaselineKind kind)
 
 QList<Baseline> bundleBaselines(const DeploymentInput &input)
 {
-    QList<Baseline> baselines;
-    for (const NodePlan &node : input.plan.nodes) {
-        baselines.append(node.wasImported() ? knownBaselineOf(node, input)
-                                            : Baseline{node, input.source});
-        baselines.last().isForBundle = true;
+    QList<Baseline> baselines = knownBaselines(input);
+    for (Baseline &baseline : baselines) {
+        if (baseline.kind == BaselineKind::Folder && !baseline.node.wasImported())
+            baseline = {baseline.node, input.source};
+        baseline.isForBundle = true;
     }
     return baselines;
 }
@@ -77,18 +84,38 @@ QList<Baseline> folderBaselines(const DeploymentInput &input)
     QList<Baseline> baselines = knownBaselines(input);
     for (Baseline &baseline : baselines) {
         const NodePlan node = baseline.node;
-        if (node.hasOnlyRemoteFiles() && baseline.kind != BaselineKind::Folder)
+        const QString &folder = node.folderOnThisComputer();
+        const bool lacksItsCopy =
+            baseline.kind == BaselineKind::Missing && !node.localFolder.isEmpty();
+        const bool isElsewhere =
+            node.wasImportedFromElsewhere() && baseline.kind != BaselineKind::Folder;
+        if (baseline.kind == BaselineKind::Copy || lacksItsCopy || isElsewhere)
             baseline = {node, {}, BaselineKind::Missing};
-        else if (baseline.kind != BaselineKind::Missing)
-            baseline = isMissingOrEmpty(node.folderOnThisComputer())
-                           ? Baseline{node, input.source}
-                           : Baseline{node, node.folderOnThisComputer(), BaselineKind::Folder};
+        else if (isMissingOrEmpty(folder))
+            baseline = {node, input.source};
+        else
+            baseline = {node, folder, BaselineKind::Folder};
     }
     return baselines;
 }
 
+bool isCopyOfConfiguration(const QString &folder)
+{
+    return !folder.isEmpty() && QFileInfo::exists(folder + u'/' + kCopyOriginFileName);
+}
+
 Error missingFilesError(const NodePlan &node)
 {
+    const QString &folder = node.currentConfigurationPath();
+    if (isCopyOfConfiguration(folder) ||
+        (node.wasImportedFromElsewhere() && QFileInfo(folder).isDir()))
+        return {remedyText(Text::tr("This is only a copy of the configuration of %1. Create "
+                                    "bundles, deploy over SSH, or enter its installation folder "
+                                    "as its \"localFolder\""),
+                           Text::tr("This is only a copy of the configuration of %1. Create "
+                                    "bundles, or deploy over SSH"))
+                    .arg(node.id),
+                folder};
     return {
         remedyText(Text::tr("The files of the imported node %1 are not on this computer. Use "
                             "SSH, or enter an unpacked copy of its configuration as its "
@@ -96,7 +123,8 @@ Error missingFilesError(const NodePlan &node)
                    Text::tr("The files of the imported node %1 are not on this computer. Deploy "
                             "over SSH, or choose an unpacked copy of its configuration under "
                             "\"Into DAS_HOME folders\""))
-            .arg(node.id)};
+            .arg(node.id),
+        folder};
 }
 
 Result<NodeFiles> openBaseline(const Baseline &baseline, const ProductProfile &profile)
@@ -108,8 +136,8 @@ Result<NodeFiles> openBaseline(const Baseline &baseline, const ProductProfile &p
             .and_then([&baseline](const std::optional<Error> &mismatch) -> Result<NodeFiles> {
                 return mismatch ? tl::unexpected(*mismatch) : NodeFiles::read(baseline.sentFiles);
             });
-    return (baseline.kind == BaselineKind::Folder ? openFolderOfNode(baseline, profile)
-                                                  : openPackOfProduct(profile, baseline.path))
+    return (baseline.kind != BaselineKind::Pack ? openFolderOfNode(baseline, profile)
+                                                : openPackOfProduct(profile, baseline.path))
         .and_then(NodeFiles::read);
 }
 

@@ -9,9 +9,14 @@
 
 namespace das {
 
+/// The file in a copy of a node's configuration that names its origin, as "HOST:FOLDER". The
+/// command in resources/guide/existing-cluster.md adds it.
+inline const QString kCopyOriginFileName = u"copied-from"_s;
+
 enum class BaselineKind : quint8 {
     Pack,    ///< The product pack. Nothing is known about the node, or it has the same files.
-    Folder,  ///< The node's installation folder on this computer, or a copy of it.
+    Folder,  ///< The node's installation folder on this computer.
+    Copy,    ///< A copy of the configuration of a node that is installed elsewhere.
     Node,    ///< The files that the node has just sent.
     Missing, ///< The node was imported, and its files are not on this computer.
 };
@@ -35,21 +40,24 @@ struct Baseline {
 /// Returns a translated sentence that says with which files a plan was compared.
 QString describeBaseline(BaselineKind kind);
 
-/// Returns the baselines of bundles. An imported node starts from its own files, as
-/// knownBaselines() finds them, and every other node from the product pack.
+/// Returns the baselines of bundles. A node that was imported or has a copy starts from its own
+/// files, as knownBaselines() finds them, and every other node from the product pack.
 QList<Baseline> bundleBaselines(const DeploymentInput &input);
 
 /// Returns the files of each node that are known on this computer: those of NodePlan::localFolder,
-/// of NodePlan::home, or else of the product pack. If the node was imported from another host,
-/// `home` counts only if its files have the node's domain, address and port. An imported node
-/// starts from the pack only if it names a node to copy.
+/// of NodePlan::home, of the folder that it was imported from, or else of the product pack. If the
+/// node was imported from elsewhere, `home` counts only if its files have the node's domain,
+/// address and port. An imported node starts from the pack only if it names a node to copy.
 QList<Baseline> knownBaselines(const DeploymentInput &input);
 
 /// Returns the baselines of a deployment into folders: a node's folder on this computer, or the
-/// product zip if that folder is still missing or empty.
+/// product zip if that folder is still missing or empty. A copy is never deployed into.
 QList<Baseline> folderBaselines(const DeploymentInput &input);
 
-/// Returns the error for an imported node whose files are not on this computer.
+/// Returns true if `folder` was unpacked from the archive that the guide's command creates.
+bool isCopyOfConfiguration(const QString &folder);
+
+/// Returns the error for a node whose baseline is BaselineKind::Missing.
 Error missingFilesError(const NodePlan &node);
 
 /// Opens the files of `baseline`. A folder may have only some of a node's files. Fails if they

@@ -89,11 +89,11 @@ Result<ChangeSet> ChangeCalculator::changesFor(const Baseline &baseline)
     Result<ChangeSet> changes = chooseStartAndCompute(baseline);
     if (!changes)
         return changes;
-    changes->startsFromCopy =
-        baseline.isForBundle && baseline.kind == BaselineKind::Folder && !changes->isNew;
-    if (changes->startsFromCopy)
+    if (baseline.isForBundle && baseline.kind != BaselineKind::Pack && !changes->isNew) {
+        changes->startsFromCopy = true;
         changes->unchangedFiles =
             unchangedFilesOfCopy(m_input, baseline.node, *folderAsPack(baseline.path), *changes);
+    }
     if (changes->startsFromCopy && !m_input.replacesKey && replacesOwnKey(*changes, m_profile))
         changes->refusalReason =
             remedyText(
@@ -337,6 +337,7 @@ Result<ChangeSet> ChangeCalculator::changesFromPeer(const NodePlan &node, const 
     return changesWithPasswords(calculator, m_input, node, &peer.files, true)
         .and_then([&](ChangeSet changes) {
             changes.isNew = true;
+            changes.startsFromCopy = peer.baseline.kind == BaselineKind::Copy;
             QStringList &unrecorded = changes.unrecordedPaths;
             unrecorded = findUnrecordedCopies(*copies, peer.files, peer.baseline.unconfirmedPaths,
                                               original.current(), changes);

@@ -102,10 +102,12 @@ struct ChangeSet {
     /// The paths of the files that are copied from that node, although no deployment has written
     /// them in this form.
     QStringList unrecordedPaths = {};
-    /// True if a bundle starts from a copy of the node's own files, and so fits no other files.
+    /// True if a bundle starts from a copy of the node's own files, or of those of its peer. The
+    /// passwords in a copy may be out of date, so the bundle fits only the files that it starts
+    /// from.
     bool startsFromCopy = false;
-    /// The files of that copy which need no change, by path. A missing one is empty. The node
-    /// refuses the bundle if one has changed, because it may then have a setting that the plan
+    /// The files of the node's own copy that need no change, by path. A missing one is empty. The
+    /// node refuses the bundle if one has changed, because it may then have a setting that the plan
     /// lacks.
     QMap<QString, QByteArray> unchangedFiles = {};
     QString keyNote = {}; ///< The result of reasonToKeepKey().
@@ -116,6 +118,8 @@ struct ChangeSet {
     SettingEffects effects = {};
     SecretChoice passwords = {};
 
+    /// Returns true if a bundle of these changes is installed into an unpacked product pack.
+    bool fitsProductPack() const { return isNew || !startsFromCopy; }
     const FileChange *findFile(const QString &path) const
     {
         const auto file = std::ranges::find(files, path, &FileChange::path);

@@ -231,7 +231,9 @@ Result<> recordCopiedFile(const QString &path, const QByteArray &bytes,
         file = changes.files.insert(file, {path, {}, bytes, fileBeforeCopy.mode, false, false, {}});
     file->before = fileBeforeCopy.bytes;
     file->isNew = !originalFile->has_value();
-    file->isBinary = bytes.contains('\0');
+    // A key or a password can be the whole content of a file, which must then not be shown.
+    static const QRegularExpression keyFile(uR"(/security/(?!.*\.(xml|properties|policy)\z))"_s);
+    file->isBinary = bytes.contains('\0') || path.contains(keyFile);
     const bool containsSecrets = path.contains("/security/"_L1) ||
                                  (!file->isBinary && !secretNamesIn(file->after).isEmpty());
     file->mode =

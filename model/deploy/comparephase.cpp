@@ -247,8 +247,7 @@ Result<> compareFiles(DeploymentRun &run)
         return read;
     markBaselines(run.baselines, run.state);
     return compareNodes(run, run.nodeIds(), run.comparison)
-        .and_then(
-            [&run] { return run.isFilesOnly() ? Result<>() : checkNoConfigurationIsLost(run); })
+        .and_then([&run] { return checkNoConfigurationIsLost(run); })
         .and_then([&run] { return run.isFilesOnly() ? Result<>() : addFilesOfPeers(run); })
         .and_then([&run] {
             return run.input.isPreview || !run.canContinue() ? Result<>()

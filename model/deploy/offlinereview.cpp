@@ -3,6 +3,8 @@
 #include "node/previoushome.h"
 #include "support/text.h"
 
+#include <algorithm>
+
 namespace das {
 
 namespace {
@@ -18,6 +20,11 @@ NodeState stateFromFiles(const Baseline &baseline, const DeploymentInput &input)
     if (files)
         state.history = files->history({input.plan.cluster.domain, node.ip, node.home});
     return state;
+}
+
+bool fitsOnlyInstalledNode(const PendingChanges &pending)
+{
+    return !pending.changes.fitsProductPack();
 }
 
 } // namespace
@@ -44,6 +51,11 @@ Result<OfflineReview> reviewOffline(const DeploymentInput &input, QList<Baseline
         .map([&](Comparison comparison) {
             markMissedDeployments(comparison, agreement);
             addComparison(result.review, input, state, comparison);
+            if (std::ranges::any_of(comparison.pending, fitsOnlyInstalledNode))
+                result.review.notes.append(
+                    Text::tr("The bundle of an imported node changes its present installation. To "
+                             "install a node anew, remove \"importedFrom\", \"imported\" and "
+                             "\"localFolder\" from its entry, and name another node in \"like\"."));
             result.missingPasswords = passwordRequestFor(input, comparison);
             return result;
         });

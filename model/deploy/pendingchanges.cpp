@@ -108,7 +108,7 @@ void markMissedDeployments(Comparison &comparison, const NodeAgreement &agreemen
     for (const auto &[node, pending] : comparison.pending.asKeyValueRange()) {
         // A copy does not show what its node has now.
         if (agreement.missedDeployments.contains(node) && !pending.changes.isNew &&
-            !pending.changes.startsFromCopy)
+            pending.baseline != BaselineKind::Copy)
             pending.missed = agreement.missedDeployments[node];
     }
 }

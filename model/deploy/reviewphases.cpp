@@ -71,7 +71,7 @@ void checkPrerequisites(DeploymentRun &run, const NodePlan &node,
         return;
     // A download is offered only for the jars that this computer knows to be missing.
     const QString remedy =
-        node.hasOnlyRemoteFiles()
+        node.wasImportedFromElsewhere()
             ? Text::tr("Add the driver's jar to the plan")
             : remedyText(
                   Text::tr("Add the driver's jar to the plan, or download it with --fetch-jars"),

@@ -13,8 +13,8 @@ namespace {
 const QString kSecretNamePattern =
     uR"((?:(?:(?<!salted)password|passwd|passphrase|pass|pwd?|(?<![a-z])pin|secret|token|)"
     uR"(credentials?|(?:(?:secret|account)(?:[._-]?access)?|api|license|associationserver|)"
-    uR"(encryption|symmetric)[._-]?key)(?:[._-]?(?:old|new|prod|test|db|\d+))?|)"
-    uR"(azure\.(?:account\.key|sas)\.[\w.-]+|zookeeper\.auth))"_s;
+    uR"(encryption|symmetric|private)[._-]?key)(?:[._-]?(?:old|new|prod|test|db|\d+))?|)"
+    uR"(password(?:\.[\w.]+|For\w+)|azure\.(?:account\.key|sas)\.[\w.-]+|zookeeper\.auth))"_s;
 
 /// A regular expression for the words with which a comment introduces a password.
 const QString kPasswordWordPattern =
@@ -86,12 +86,14 @@ QStringList secretRegexStrings()
             shellWordPattern,
         // Matches an assignment in a properties file or script: some.password = value
         uR"(^[ \t#!]*(?:export[ \t]+)?)"_s + secretNameCapturePattern +
-            uR"([ \t]*[=:][ \t]*(?!\S+\.xml//)(?<value>[^\s"'<][^\r\n]*))"_s,
+            uR"([ \t]*[=:][ \t]*(?!\S+\.xml//)(?<value>(?:\\\r?\n|[^\s"'<])[^\r\n]*))"_s,
         // Matches a space-separated entry in a Spark configuration file: some.password value
         uR"(^[ \t#!]*(?=[\w-]+\.))"_s + secretNameCapturePattern +
-            uR"([ \t]+(?<value>[^\s"'<=:][^\r\n]*))"_s,
+            uR"([ \t]+(?<value>(?:\\\r?\n|[^\s"'<=:])[^\r\n]*))"_s,
         // Matches an entry in Secure Vault's cipher-text.properties: any.alias=[value]
         uR"(^[ \t#!]*(?<name>[\w.-]+)[ \t]*[=:][ \t]*\[(?<value>[^\s"'\]][^\r\n]*)\]\s*?$)"_s,
+        // Matches a private key in the PEM format.
+        uR"(-----BEGIN [A-Z ]*(?<name>PRIVATE KEY)-----(?<value>.+?)(?=-----END|\z))"_s,
         // Matches prose in an XML comment: <!-- the old password was value -->. Any following word
         // could be the password, so the rest of the comment is masked.
         uR"(<!--[^<>]*?)"_s + kPasswordWordPattern +

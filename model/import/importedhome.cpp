@@ -1,5 +1,6 @@
 #include "import/importedhome.h"
 
+#include "change/baseline.h"
 #include "document/propertiesedit.h"
 #include "plan/databases.h"
 
@@ -59,9 +60,8 @@ QString ImportedInstallation::origin() const
 {
     if (sentFiles != nullptr)
         return sentFiles->location();
-    // The command with which the guide copies a node's configuration adds this file.
     static const QRegularExpression location(uR"(\A[\w.-]+:/[^\n]*\z)"_s);
-    if (const QString text = QString::fromUtf8(bytesOrEmpty(*pack, u"copied-from"_s)).trimmed();
+    if (const QString text = QString::fromUtf8(bytesOrEmpty(*pack, kCopyOriginFileName)).trimmed();
         text.contains(location))
         return QDir::cleanPath(text);
     const NodePlan stored = storedPlan ? storedPlan->nodes[storedNodeIndex] : NodePlan();

@@ -172,7 +172,8 @@ bool takesJarsFromTemplateNode(const NodePlan &node, const PackInspectionResult 
 QList<JarDownloadInfo> missingJars(const ClusterPlan &plan, const PackInspectionResults &packs)
 {
     const auto hasUnknownJars = [&packs](const NodePlan &node) {
-        return node.hasOnlyRemoteFiles() && !packs.homes.contains(node.currentConfigurationPath());
+        return node.wasImportedFromElsewhere() &&
+               !packs.homes.contains(node.currentConfigurationPath());
     };
     const auto copiesOtherNode = [](const NodePlan &node) {
         return !node.templateNodeId.isEmpty();

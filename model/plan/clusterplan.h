@@ -355,17 +355,18 @@ struct NodePlan {
         return localFolder.isEmpty() ? home : localFolder;
     }
     bool wasImported() const { return !importedFrom.isEmpty() || !importedSettings.isEmpty(); }
-    /// Returns true if the node was imported from another host, and the plan names no copy of its
-    /// files. A folder on this computer with the path `home` then need not be the node's.
-    bool hasOnlyRemoteFiles() const
+    /// Returns true if the node was imported from another host or from another folder than `home`,
+    /// and has no `localFolder`. A folder on this computer with the path `home` then need not be
+    /// the node's.
+    bool wasImportedFromElsewhere() const
     {
-        return !importedFrom.isEmpty() && !importedFrom.startsWith(u'/') && localFolder.isEmpty();
+        return !importedFrom.isEmpty() && importedFrom != home && localFolder.isEmpty();
     }
-    /// Returns where the node's current configuration is: its folder on this computer, or
-    /// "HOST:PATH" if hasOnlyRemoteFiles() is true.
+    /// Returns where the node's current configuration is: its folder on this computer, or else the
+    /// place from which it was imported.
     const QString &currentConfigurationPath() const
     {
-        return hasOnlyRemoteFiles() ? importedFrom : folderOnThisComputer();
+        return wasImportedFromElsewhere() ? importedFrom : folderOnThisComputer();
     }
     /// Returns the node's cluster address as "host:port", the form used in cluster member lists.
     QString endpoint() const { return ip + u':' + QString::number(port); }

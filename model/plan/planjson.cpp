@@ -448,6 +448,23 @@ void checkValueFormats(ReadErrorRecorder &errorRecorder, const JsonNode &tree)
     }
 }
 
+/// Users add a node by copying the entry of an imported one. The copy was not imported, so it must
+/// not start from the other node's files.
+void forgetRepeatedOrigins(QList<NodePlan> &nodes)
+{
+    QSet<std::pair<QString, QString>> origins;
+    for (const NodePlan &node : std::as_const(nodes)) {
+        if (node.importedFrom == node.home)
+            origins.insert({node.importedFrom, node.localFolder});
+    }
+    for (NodePlan &node : nodes) {
+        const std::pair origin(node.importedFrom, node.localFolder);
+        if (origins.contains(origin) && node.importedFrom != node.home)
+            node.importedFrom.clear();
+        origins.insert(origin);
+    }
+}
+
 } // namespace
 
 Result<ClusterPlan> planFromJson(const QByteArray &json, const QString &file)
@@ -471,6 +488,7 @@ Result<ClusterPlan> planFromJson(const QByteArray &json, const QString &file)
         checkConnectionReferences(errorRecorder, *tree, plan);
         checkValueFormats(errorRecorder, *tree);
     }
+    forgetRepeatedOrigins(plan.nodes);
     plan.unknownKeys = root.unknownKeys();
     if (errorRecorder.error())
         return tl::unexpected(*errorRecorder.error());

@@ -95,13 +95,12 @@ void checkIncompleteProductPack(const RuleInput &input, Issues &issues)
                        manualFix(Text::tr("Use the original pack, as downloaded")));
 }
 
-/// Says that the files of imported nodes were not checked, because they are on other hosts.
+/// Says that the files of imported nodes were not checked, because they are not at hand.
 void checkUnseenImportedNodes(const RuleInput &input, Issues &issues)
 {
     QStringList nodes;
     for (const NodePlan &node : input.plan.nodes) {
-        if (node.hasOnlyRemoteFiles() &&
-            !input.packs.homes.contains(node.currentConfigurationPath()))
+        if (node.wasImported() && !input.packs.homes.contains(node.currentConfigurationPath()))
             nodes.append(node.id);
     }
     if (!nodes.isEmpty())
@@ -109,7 +108,7 @@ void checkUnseenImportedNodes(const RuleInput &input, Issues &issues)
             u"nodes"_s,
             Text::tr("Only the plan's own values were checked, and not the files of %1")
                 .arg(joinFirstFewNames(nodes)),
-            Text::tr("An import over SSH saves no file of a node on this computer."),
+            Text::tr("Their files are not on this computer. An import over SSH saves none."),
             manualFix(remedyText(Text::tr("Compare the plan with the nodes: `das-setup diff`"),
                                  Text::tr("Compare the plan with the nodes on the Review page"))));
 }
@@ -281,7 +280,7 @@ void checkMissingSecureVault(const RuleInput &input, Issues &issues)
         return;
     const std::vector<InspectedProductFiles> packs = allInspectedProductFiles(input);
     const bool mayHaveVault =
-        std::ranges::any_of(input.plan.nodes, &NodePlan::hasOnlyRemoteFiles) ||
+        std::ranges::any_of(input.plan.nodes, &NodePlan::wasImportedFromElsewhere) ||
         std::ranges::any_of(
             packs, [](const InspectedProductFiles &pack) { return pack.contents.hasSecureVault; });
     for (const InspectedProductFiles &pack : packs) {

@@ -106,7 +106,7 @@ bool allNodesHaveEditedAnalyticsConfig(const RuleInput &input)
         const NodePlan *peer = input.plan.node(node.templateNodeId);
         const NodePlan &origin = peer == nullptr || node.templateNodeId.isEmpty() ? node : *peer;
         const QString &folder = origin.currentConfigurationPath();
-        return (origin.hasOnlyRemoteFiles() && !input.packs.homes.contains(folder)) ||
+        return (origin.wasImportedFromElsewhere() && !input.packs.homes.contains(folder)) ||
                std::ranges::any_of(
                    input.packs.homes.value(folder).editedFiles,
                    [](const QString &path) { return path.endsWith("/analytics-config.xml"_L1); });

@@ -111,7 +111,7 @@ bool RuleInput::areInstalledJarsKnown() const
     return !plan.nodes.isEmpty() && std::ranges::all_of(plan.nodes, [&](const NodePlan &node) {
         const auto home = packs.homes.constFind(node.currentConfigurationPath());
         return home != packs.homes.constEnd() ? containsPlannedProduct(*home)
-                                              : node.hasOnlyRemoteFiles();
+                                              : node.wasImportedFromElsewhere();
     });
 }
 

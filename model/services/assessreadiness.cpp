@@ -133,7 +133,7 @@ Readiness assessReadiness(const ProbeInput &input, const PackInspectionResults &
         jars.append(jarForManualDownload(jar).name);
     jars.removeDuplicates();
     // The jars of a node that was imported over SSH are seen only by a deployment.
-    if (!jars.isEmpty() || std::ranges::none_of(plan.nodes, &NodePlan::hasOnlyRemoteFiles))
+    if (!jars.isEmpty() || std::ranges::none_of(plan.nodes, &NodePlan::wasImportedFromElsewhere))
         readiness.rows.append(
             {.subject = Subject::Jars,
              .observation = jars.isEmpty() ? Observation::Ready : Observation::JarsMissing,

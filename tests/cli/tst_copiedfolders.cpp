@@ -264,7 +264,7 @@ private slots:
         QVERIFY2(!run.err.contains("import.stored-plan"), run.err.constData());
         QVERIFY(m_pair->plan.security.hasCustomAdminPassword);
         QCOMPARE(m_pair->plan.nodes.first().home, u"/opt/das"_s);
-        QCOMPARE(m_pair->plan.nodes.first().localFolder, m_pair->path(u"node1-copy"_s));
+        QCOMPARE(m_pair->plan.nodes.first().localFolder, u"node1-copy"_s);
     }
 
     void driver_in_an_imported_folder_is_not_missing()

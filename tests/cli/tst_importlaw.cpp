@@ -90,7 +90,11 @@ private slots:
                              kPublicFileMode));
         DAS_RUN_STEP(verifyPlanIsAccepted(pair, pair.import({u"kept"_s})));
         QVERIFY(pair.run(u"diff"_s).err.contains("Only the files in its folder were compared"));
-        pair.plan.nodes.first().home = pair.path(u"node1"_s);
+        // Nothing shows that a single server's "home" on this computer is the imported server.
+        NodePlan &node = pair.plan.nodes.first();
+        node.home = pair.path(u"node1"_s);
+        QVERIFY(pair.deploy().err.contains("as its \"localFolder\""));
+        node.localFolder = node.home;
         pair.edit(file, u"org.h2.Driver"_s, u"com.mysql.jdbc.Driver"_s);
         verifyHarmlessChange(pair);
     }

@@ -324,11 +324,16 @@ private slots:
         QCOMPARE(installBundle(node).exitCode, 2);
     }
 
-    void diff_reports_no_changes_after_a_local_deployment()
+    void local_deployment_changes_the_installation_and_not_its_copy()
     {
         simulateManualSetup();
         importCopies();
-        m_plan.cluster.domain = u"other.domain"_s;
+        m_plan.cluster.failoverSeconds = 15;
+        savePlan();
+        QVERIFY(runCliCommand({u"diff"_s, planFile()}).err.contains("Next: das-setup bundle"));
+        QVERIFY(runCliCommand({u"deploy"_s, u"--local"_s, planFile()}).err.contains("only a copy"));
+        for (NodePlan &node : m_plan.nodes)
+            node.localFolder.clear();
         savePlan();
         QCOMPARE(runCliCommand({u"deploy"_s, u"--local"_s, planFile()}).exitCode, int(ExitDone));
         const CliRun diff = runCliCommand({u"diff"_s, planFile()});
@@ -380,6 +385,9 @@ private slots:
         m_plan.cluster.domain = u"other.domain"_s;
         createAndUnzipBundle(u"receiver1"_s);
         QVERIFY(!QFile::exists(path(u"receiver1"_s) + kConfFolder + u"datasources"_s));
+        for (NodePlan &node : m_plan.nodes) // The command now runs on the hosts.
+            node.localFolder = node.home;
+        savePlan();
         const QStringList deployArguments{u"deploy"_s, u"--local"_s, planFile(), u"--node"_s};
         const CliRun run = runCliCommand(deployArguments + QStringList{u"receiver2"_s});
         QVERIFY2(run.out.contains("axis2.xml") && !run.out.contains("datasources"),
@@ -400,7 +408,7 @@ private slots:
     {
         QTest::addColumn<QString>("kind");
         for (const char *kind :
-             {"missing copy", "empty copy", "no copy", "foreign folder at home", "missing folder"})
+             {"missing copy", "empty copy", "no copy", "foreign folder at home", "other home"})
             QTest::newRow(kind) << QString::fromLatin1(kind);
     }
     void imported_node_without_its_files_never_starts_from_the_pack()
@@ -411,25 +419,80 @@ private slots:
         m_plan.source = path(u"pack"_s);
         QVERIFY_OK(test::StandInPack(m_plan.product).writeTo(m_plan.source));
         NodePlan &node = m_plan.nodes[1];
-        QVERIFY(QDir(node.localFolder).removeRecursively() && QDir(node.home).removeRecursively());
+        QVERIFY(QDir(copy(node.id)).removeRecursively() && QDir(node.home).removeRecursively());
         if (kind == "empty copy"_L1)
-            QVERIFY(QDir().mkpath(node.localFolder));
+            QVERIFY(QDir().mkpath(copy(node.id)));
         else if (kind != "missing copy"_L1)
             node.localFolder.clear();
-        if (kind == "foreign folder at home"_L1)
+        if (kind.contains("home"_L1))
             QVERIFY_OK(test::StandInPack(m_plan.product).writeTo(node.home));
-        if (kind == "missing folder"_L1)
-            node.importedFrom = node.home;
+        if (kind == "other home"_L1)
+            node.importedFrom = path(u"gone"_s);
         savePlan();
         const test::FolderSnapshot before = test::snapshotTree(m_folder->path());
-        for (const QString &command : {u"diff"_s, u"diff --offline"_s, u"deploy --local --yes"_s,
-                                       QString(u"bundle --out "_s + path(u"zips"_s))}) {
+        for (const QString &command :
+             {u"diff"_s, u"diff --offline"_s, u"deploy --local --yes --node receiver2"_s,
+              QString(u"bundle --out "_s + path(u"zips"_s))}) {
             const CliRun run = runCliCommand(command.split(u' ') << planFile());
             QVERIFY2(run.exitCode == ExitUsage &&
                          run.err.contains("imported node receiver2 are not on this computer"),
                      (command.toUtf8() + '\n' + run.err).constData());
         }
         QCOMPARE(test::firstDifference(test::snapshotTree(m_folder->path()), before), u""_s);
+    }
+
+    void bundle_starts_from_the_imported_folder_after_the_real_home_was_entered()
+    {
+        simulateManualSetup();
+        importCopies();
+        for (NodePlan &node : m_plan.nodes) {
+            node.importedFrom = std::exchange(node.home, path(u"foreign/"_s + node.id));
+            node.localFolder.clear();
+            QVERIFY_OK(test::StandInPack(m_plan.product).writeTo(node.home));
+        }
+        m_plan.cluster.domain = u"other.domain"_s;
+        createAndUnzipBundle(u"receiver2"_s);
+        QVERIFY(readFile(path(u"receiver2"_s) + kConfFolder + u"axis2/axis2.xml"_s)
+                    .value()
+                    .contains("Own-Secret-of-receiver2"));
+        QVERIFY(runCliCommand({u"deploy"_s, u"--local"_s, planFile()}).err.contains("only a copy"));
+    }
+
+    void old_copy_of_a_peer_cannot_reset_the_password_of_a_new_node()
+    {
+        simulateManualSetup();
+        importCopies();
+        const QString node = u"indexer3"_s;
+        addNewNodeCopiedFrom(u"indexer1"_s);
+        qputenv(kDatabasePasswordVariable, "New-Secret");
+        createAndUnzipBundle(node);
+        QCOMPARE(installBundle(node).exitCode, 0);
+        qunsetenv(kDatabasePasswordVariable);
+        m_plan.cluster.failoverSeconds = 15;
+        createAndUnzipBundle(node);
+        QCOMPARE(installBundle(node).exitCode, 2);
+
+        takeCopy(node);
+        m_plan.nodes.last().localFolder = copy(node);
+        createAndUnzipBundle(node);
+        const CliRun run = installBundle(node);
+        QVERIFY2(run.exitCode == 0 && run.out.contains("hazelcast.properties"),
+                 (run.out + run.err).constData());
+        QVERIFY(!readFile(home(node) + kConfFolder + u"datasources/master-datasources.xml"_s)
+                     .value()
+                     .contains("Old-Secret"));
+    }
+
+    void key_file_of_a_peer_is_copied_but_not_shown()
+    {
+        simulateManualSetup();
+        addNewNodeCopiedFrom(u"indexer1"_s);
+        createFile(home(u"indexer1"_s) + u"/repository/resources/security/own.pass"_s,
+                   "Bare-Secret");
+        savePlan();
+        const CliRun run = runCliCommand({u"diff"_s, planFile()});
+        QVERIFY2(run.out.contains("security/own.pass") && !run.out.contains("Bare-Secret"),
+                 run.out.constData());
     }
 
     void plan_without_files_is_checked_by_its_own_values_and_says_so()

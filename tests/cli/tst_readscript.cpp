@@ -76,7 +76,8 @@ private slots:
             QCOMPARE(std::exchange(sent.nodes[i].importedFrom, folder), u"host:"_s + folder);
             QCOMPARE(std::exchange(m_plan.nodes[i].importedFrom, folder),
                      QSysInfo::machineHostName() + u':' + folder);
-            QCOMPARE(std::exchange(m_plan.nodes[i].localFolder, {}), copy(expected.nodes[i].id));
+            QCOMPARE(std::exchange(m_plan.nodes[i].localFolder, {}),
+                     u"copies/"_s + expected.nodes[i].id);
         }
         QCOMPARE(planToJson(sent), planToJson(expected));
         QCOMPARE(planToJson(m_plan), planToJson(expected));

@@ -169,6 +169,9 @@ private slots:
               "export A=1 PASSWORD_PROD=Qq && ENCRYPTION_KEY='Zz'",
               ": ${DB_PASSWORD:=Qq}",
               "# the old password: Qq",
+              "db.password.analytics=Qq\npasswordForLdap=Zz",
+              "a.password = \\\n  Qq",
+              "<a>-----BEGIN RSA PRIVATE KEY-----\nQq\nZz\n-----END RSA PRIVATE KEY-----</a>",
               "keytool -storepass Qq -file a; sshpass -p Zz scp a b:",
               "until mysql -h db -P3306 -p'Qq Zz' -e 'SELECT 1'; do :; done",
               "curl -s -u a:\"Qq\" b"})

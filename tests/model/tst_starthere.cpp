@@ -128,6 +128,7 @@ private slots:
         QVERIFY(instructionsFor(m_plan, u"indexer1"_s).contains(heading));
         ChangeSet changes;
         changes.startsFromCopy = true;
+        changes.isNew = false;
         const QByteArray text = startHere(NodeScripts(*profileById(m_plan.product), m_plan),
                                           m_plan.nodes.first(), changes, {}, Delivery::Bundle);
         QVERIFY(!text.contains(heading.toUtf8()) && !text.contains("product pack"));

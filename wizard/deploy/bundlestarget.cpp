@@ -109,11 +109,13 @@ PackInspectionResults BundlesTarget::packs() const
     return packsBehindBundles(plan(), session().packs());
 }
 
-/// A bundle does not start from a folder on this computer, so it lacks that folder's passwords.
+/// Only the bundle of an imported node starts from its folder, and has that folder's passwords.
 bool BundlesTarget::keepsPasswords(const Review &comparison) const
 {
-    return std::ranges::count(comparison.filesByNode, BaselineKind::Folder,
-                              &NodeReview::baseline) == 0;
+    return std::ranges::none_of(plan().nodes, [&comparison](const NodePlan &node) {
+        return !node.wasImported() &&
+               comparison.filesByNode.value(node.id).baseline == BaselineKind::Folder;
+    });
 }
 
 QString BundlesTarget::nextButtonText() const

@@ -323,8 +323,10 @@ DeployTarget *DeployPage::defaultDeployMethod() const
         !QStandardPaths::findExecutable(u"ssh"_s).isEmpty() && checkSshDeploymentSupport(plan());
     if (hasSsh && DeploymentState::of(session()).isKnownAsDeployed())
         return m_sshMethod;
+    if (std::ranges::any_of(plan().nodes, isCopyOfConfiguration, &NodePlan::localFolder))
+        return m_bundlesMethod;
     const bool hasAnyLocalFolder = std::ranges::any_of(plan().nodes, [](const NodePlan &node) {
-        return !node.hasOnlyRemoteFiles() && QFileInfo(node.folderOnThisComputer()).isDir();
+        return !node.wasImportedFromElsewhere() && QFileInfo(node.folderOnThisComputer()).isDir();
     });
     if (SandboxRun::of(session()).state() == SandboxRun::State::Open ||
         (hasAnyLocalFolder && plan().source.isEmpty()) ||

@@ -74,7 +74,7 @@ bool hasChosenFolder(const NodePlan &node, const NodeReview *preview)
         return true;
     return preview != nullptr
                ? preview->baseline == BaselineKind::Folder
-               : !node.hasOnlyRemoteFiles() && QFileInfo(node.folderOnThisComputer()).isDir();
+               : !node.wasImportedFromElsewhere() && QFileInfo(node.folderOnThisComputer()).isDir();
 }
 
 /// Returns true if the deployment would write exactly what the Review page has `shown`.
@@ -145,7 +145,12 @@ void LocalDeployTarget::addRowForNode(const NodePlan &node, QList<DeployRow> &ro
     const bool needsPack = needsUnpacking(node);
     if (!hasChosenFolder(node, preview)) {
         m_nodesWithoutFolder.append(node.id);
-        return rows.append({node.id, tr("no folder chosen"), {}, 0, DeployState::LeftOut});
+        const bool hasCopy = preview != nullptr && preview->baseline == BaselineKind::Copy;
+        return rows.append({node.id,
+                            hasCopy ? tr("only a copy; create bundles") : tr("no folder chosen"),
+                            {},
+                            0,
+                            DeployState::LeftOut});
     }
     const auto addRow = [&](DeployState state, const QString &text) {
         rows.append({node.id, text, folder, preview != nullptr ? preview->files.size() : 0, state});
