@@ -34,7 +34,7 @@ add_compile_options($<${DAS_HARDENED}:-ffile-prefix-map=${PROJECT_SOURCE_DIR}=.>
 include(dependencies.cmake)
 include(GNUInstallDirs)
 qt_standard_project_setup()
-set(CMAKE_AUTOMOC OFF) # Only the folders that contain QObject classes turn it on.
+set(CMAKE_AUTOMOC OFF) # It is slow; see wizard/CMakeLists.txt.
 set(CMAKE_AUTOUIC OFF)
 
 # Every target links this library privately to get the common warnings, definitions and sanitizers.

@@ -103,7 +103,8 @@ add_library(das_guitestsupport STATIC
     support/wizarddriver.cpp
 )
 target_link_libraries(das_guitestsupport PUBLIC das_testcli das_wizard PRIVATE das_options)
-set_target_properties(das_guitestsupport PROPERTIES AUTOMOC ON)
+qt_generate_moc(support/wizarddriver.h moc_wizarddriver.cpp)
+target_sources(das_guitestsupport PRIVATE moc_wizarddriver.cpp)
 target_precompile_headers(das_guitestsupport PRIVATE ${DAS_TEST_HEADERS}
                           <QApplication> <QCheckBox> <QComboBox> <QLabel> <QLineEdit> <QPushButton> <QTableView> support/simulateduser.h)
 

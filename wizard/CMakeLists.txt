@@ -1,5 +1,3 @@
-set(CMAKE_AUTOMOC ON)
-
 # The wizard is the only library that depends on Qt Widgets.
 add_library(das_wizard STATIC
     connections/connectionpanel.cpp
@@ -160,3 +158,19 @@ target_link_libraries(das_wizard PUBLIC das_model das_sandbox das_keyring Qt6::W
 target_precompile_headers(das_wizard PRIVATE
     <QApplication> <QBoxLayout> <QHash> <QLabel> <QList> <QPainter> <QString> <QStringList> <QWidget>
     <algorithm> <functional> <memory> <optional>)
+
+# AUTOMOC passes all include paths to moc, which then parses Qt again for each header and needs a hundred times as long. moc writes
+# an empty file for a header without Q_OBJECT. mocs.cpp includes all of its results, so that they are compiled together.
+file(GLOB_RECURSE headers CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} *.h)
+set(moc_includes "")
+foreach(header IN LISTS headers)
+    string(MAKE_C_IDENTIFIER ${header} name)
+    add_custom_command(OUTPUT ${name}.moc DEPENDS ${header} VERBATIM
+        COMMAND Qt6::moc --no-notes -f ${header} -o ${name}.moc ${CMAKE_CURRENT_SOURCE_DIR}/${header})
+    target_sources(das_wizard PRIVATE ${name}.moc)
+    string(APPEND moc_includes "#include \"${name}.moc\"\n")
+endforeach()
+file(CONFIGURE OUTPUT mocs.cpp CONTENT "${moc_includes}")
+qt_generate_moc(widgets/screenreader.cpp screenreader.moc)
+target_sources(das_wizard PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/mocs.cpp screenreader.moc)
+target_include_directories(das_wizard PRIVATE ${CMAKE_CURRENT_BINARY_DIR})
