@@ -152,6 +152,7 @@ add_library(das_wizard STATIC
     window/wizardpages.cpp
     window/wizardwindow.cpp
 )
+set_target_properties(das_wizard PROPERTIES UNITY_BUILD_BATCH_SIZE 56)
 target_include_directories(das_wizard PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
 target_link_libraries(das_wizard PUBLIC das_model das_sandbox das_keyring Qt6::Widgets PRIVATE das_options das_resources
                       Qt6::Concurrent Qt6::Svg)
