@@ -42,6 +42,7 @@ set(CMAKE_AUTOUIC OFF)
 # Every target links this library privately to get the common warnings, definitions and sanitizers.
 add_library(das_options INTERFACE)
 target_compile_options(das_options INTERFACE
+    -fPIC # Programs get the same option as libraries, so that they can use the same precompiled header.
     -Wall -Wextra -Wpedantic -Wshadow -Wnon-virtual-dtor -Woverloaded-virtual -Wcast-qual
     $<$<VERSION_LESS:${Qt6_VERSION},6.5>:-Wconversion> # Macros such as QTRY_COMPARE() trigger this warning since Qt 6.5.
     $<${DAS_HARDENED}:-Wdate-time>
@@ -62,6 +63,18 @@ if(DAS_SANITIZE)
 endif()
 if(DAS_FUZZ)
     target_compile_options(das_options INTERFACE -fsanitize=fuzzer-no-link)
+endif()
+
+# These headers are precompiled for all targets. Only a unity build adds the project's own, so that the other builds still report
+# a missing include, and the warnings that a precompiled header suppresses.
+set(DAS_COMMON_HEADERS
+    <QByteArray> <QCoreApplication> <QFile> <QHash> <QList> <QMap> <QString> <QStringList> <QStringView>
+    <algorithm> <functional> <memory> <optional>)
+if(CMAKE_UNITY_BUILD)
+    list(APPEND DAS_COMMON_HEADERS
+        <QDateTime> <QDir> <QFileInfo> <QJsonArray> <QJsonDocument> <QJsonObject> <QProcess> <QRegularExpression> <QSet> <QUrl>
+        <QVersionNumber> <support/fileio.h> <support/result.h> <support/text.h> <plan/clusterplan.h> <plan/issue.h> <plan/secrets.h>
+        <profile/productprofile.h>)
 endif()
 
 set(DAS_DOCS_DIR ${PROJECT_BINARY_DIR}/docs) # The folder for the generated man pages and shell completions.

@@ -41,11 +41,13 @@ add_subdirectory(docs)
 
 add_executable(das-setup climain.cpp)
 target_link_libraries(das-setup PRIVATE das_cli das_options)
+target_precompile_headers(das-setup REUSE_FROM das_support)
 
 add_executable(das-setup-wizard main.cpp wizardcommand.cpp)
 target_include_directories(das-setup-wizard PRIVATE ${CMAKE_CURRENT_SOURCE_DIR})
 target_link_libraries(das-setup-wizard PRIVATE das_wizard das_options)
 target_compile_definitions(das-setup-wizard PRIVATE DAS_SETUP_VERSION="${PROJECT_VERSION}")
+target_precompile_headers(das-setup-wizard REUSE_FROM das_support)
 
 install(TARGETS das-setup RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR} COMPONENT das-setup)
 install(TARGETS das-setup-wizard RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR} COMPONENT das-setup-wizard)

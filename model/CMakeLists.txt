@@ -25,9 +25,7 @@ das_add_model_library(support
     timespan.cpp
 )
 target_link_libraries(das_support PUBLIC Qt6::Core PRIVATE das_translations)
-target_precompile_headers(das_support PRIVATE
-    <QByteArray> <QCoreApplication> <QFile> <QHash> <QList> <QMap> <QString> <QStringList> <QStringView>
-    <algorithm> <functional> <memory> <optional>)
+target_precompile_headers(das_support PRIVATE ${DAS_COMMON_HEADERS})
 
 das_add_model_library(plan
     closestword.cpp

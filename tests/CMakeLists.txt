@@ -18,14 +18,11 @@ endif()
 
 # These headers are precompiled once and shared by all tests. The precompiled header must therefore not be built with a macro that
 # some test does not define.
-set(DAS_TEST_HEADERS
-    <QByteArray> <QDir> <QFile> <QHash> <QJsonArray> <QJsonDocument> <QJsonObject> <QList> <QProcess>
-    <QRegularExpression> <QString> <QStringList> <QTemporaryDir> <QTest> <algorithm> <functional> <memory> <optional>)
-# The precompiled header is built for the library das_testheaders, and the test programs reuse it. Reuse requires the same
-# compiler options, so all targets get -fPIC.
-add_compile_options(-fPIC)
+set(DAS_TEST_HEADERS ${DAS_COMMON_HEADERS}
+    <QDir> <QJsonArray> <QJsonDocument> <QJsonObject> <QProcess> <QRegularExpression> <QTemporaryDir> <QTest>)
+# The precompiled header is built for the library das_testheaders, and the test programs reuse it.
 add_library(das_testheaders STATIC support/treesnapshot.cpp)
-target_include_directories(das_testheaders PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
+target_include_directories(das_testheaders PUBLIC ${CMAKE_CURRENT_SOURCE_DIR} PRIVATE ${PROJECT_SOURCE_DIR}/model)
 target_link_libraries(das_testheaders PUBLIC Qt6::Network Qt6::Test PRIVATE das_options)
 target_precompile_headers(das_testheaders PRIVATE ${DAS_TEST_HEADERS})
 

@@ -156,9 +156,7 @@ set_target_properties(das_wizard PROPERTIES UNITY_BUILD_BATCH_SIZE 56)
 target_include_directories(das_wizard PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
 target_link_libraries(das_wizard PUBLIC das_model das_sandbox das_keyring Qt6::Widgets PRIVATE das_options das_resources
                       Qt6::Concurrent Qt6::Svg)
-target_precompile_headers(das_wizard PRIVATE
-    <QApplication> <QBoxLayout> <QHash> <QLabel> <QList> <QPainter> <QString> <QStringList> <QWidget>
-    <algorithm> <functional> <memory> <optional>)
+target_precompile_headers(das_wizard PRIVATE ${DAS_COMMON_HEADERS} <QApplication> <QBoxLayout> <QLabel> <QPainter> <QWidget>)
 
 # AUTOMOC passes all include paths to moc, which then parses Qt again for each header and needs a hundred times as long. moc writes
 # an empty file for a header without Q_OBJECT. mocs.cpp includes all of its results, so that they are compiled together.

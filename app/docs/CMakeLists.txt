@@ -10,6 +10,7 @@ add_executable(generate-docs
 )
 target_include_directories(generate-docs PRIVATE ${PROJECT_SOURCE_DIR}/wizard)
 target_link_libraries(generate-docs PRIVATE das_cli das_options)
+target_precompile_headers(generate-docs REUSE_FROM das_support)
 
 set(templates completion.bash.in completion.fish.in completion.zsh.in)
 set(documents)

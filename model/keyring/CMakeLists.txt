@@ -4,3 +4,4 @@ add_library(das_keyring STATIC
     keyringkeys.cpp
 )
 target_link_libraries(das_keyring PUBLIC das_plan PRIVATE das_support das_options qt6keychain)
+target_precompile_headers(das_keyring REUSE_FROM das_support)

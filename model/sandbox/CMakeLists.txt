@@ -2,8 +2,10 @@
 # to a minimum.
 add_library(das_localserver STATIC localserver.cpp mariadb.cpp)
 target_link_libraries(das_localserver PUBLIC das_support PRIVATE das_options Qt6::Network)
+target_precompile_headers(das_localserver REUSE_FROM das_support)
 
 add_library(das_sandbox STATIC sandbox.cpp sandboxnodes.cpp sandboxplan.cpp sandboxservers.cpp)
 target_link_libraries(das_sandbox
     PUBLIC das_support das_plan das_profile das_change das_localserver
     PRIVATE das_pack das_node das_rules das_bundle das_services das_options Qt6::Network)
+target_precompile_headers(das_sandbox REUSE_FROM das_support)

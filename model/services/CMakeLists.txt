@@ -73,8 +73,10 @@ target_link_libraries(das_services
     PUBLIC das_support das_plan das_profile das_pack das_change das_drawing das_bundle das_network
     PRIVATE das_rules das_options das_wire das_zookeeper
             Qt6::Concurrent Qt6::Network PkgConfig::LIBMARIADB das_svn)
-target_precompile_headers(das_services PRIVATE
-    <QByteArray> <QCoreApplication> <QHash> <QList> <QString> <QStringList> <algorithm> <functional> <memory> <optional>)
+# The macros that libsvn_ra requires rule out the precompiled header of das_support, and a single object gains nothing from its own.
+if(NOT CMAKE_UNITY_BUILD)
+    target_precompile_headers(das_services PRIVATE ${DAS_COMMON_HEADERS})
+endif()
 
 # Helper programs such as das-sql are installed in libexec. The build tree mirrors that layout, so the path from das-setup to its helpers is the same in both.
 set(helper_install_dir ${CMAKE_INSTALL_LIBEXECDIR}/das-setup)
@@ -86,6 +88,7 @@ set_source_files_properties(helperpath.cpp PROPERTIES COMPILE_DEFINITIONS DAS_HE
 add_executable(das-sql sql/pooltrial.cpp sql/sqlmain.cpp)
 target_include_directories(das-sql PRIVATE ..)
 target_link_libraries(das-sql PRIVATE Qt6::Sql das_options)
+target_precompile_headers(das-sql REUSE_FROM das_support)
 set_target_properties(das-sql PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${helper_build_dir} INSTALL_RPATH "")
 add_dependencies(das_services das-sql)
 install(TARGETS das-sql DESTINATION ${helper_install_dir} COMPONENT das-setup)
