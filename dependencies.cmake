@@ -9,7 +9,7 @@ macro(das_require description)
     endif()
 endmacro()
 
-set(qt_modules Concurrent Core DBus LinguistTools Network Sql Svg Widgets Xml)
+set(qt_modules Concurrent Core DBus Network Sql Svg Widgets Xml)
 find_package(Qt6 6.4 QUIET OPTIONAL_COMPONENTS ${qt_modules})
 list(JOIN qt_modules ", " qt_module_names)
 das_require("Qt 6.4 or later, with the modules ${qt_module_names}" Qt6_FOUND)
@@ -19,6 +19,9 @@ if(Qt6_FOUND)
     endforeach()
     find_package(Qt6Keychain QUIET) # Its CMake files fail with an obscure error if Qt was not found.
 endif()
+# Qt's CMake package LinguistTools would require the development files of all of Qt's tools.
+find_program(LRELEASE lrelease HINTS ${QT6_INSTALL_PREFIX}/${QT6_INSTALL_BINS})
+das_require("the program lrelease of Qt 6" LRELEASE)
 das_require("QtKeychain for Qt 6" Qt6Keychain_FOUND)
 
 foreach(package CLI11 Protobuf RapidJSON)

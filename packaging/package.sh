@@ -4,9 +4,10 @@
 set -eu
 cd "$(dirname "$0")/.."
 . packaging/prepare.sh
-install_missing packaging/packages-build
+install_missing packaging/packages-build packaging/packages-deb
 
-configure_release
+# The packages must contain the Java helper, which a build without a JDK omits.
+configure_release javac
 cmake --build --preset release
 rm -rf build/release/packages
 # Use the time of the last commit for all files, so that the packages of a commit are reproducible. In a source archive, that is the

@@ -9,7 +9,7 @@ cd "$(dirname "$0")/.."
 install_missing packaging/packages-build packaging/packages-sandbox
 
 configure_release mariadbd mariadb-install-db my_print_defaults svnserve svnadmin
-cmake --build --preset release
+cmake --build --preset release --target das-setup das-setup-wizard
 das_setup=build/release/app/das-setup
 sandbox=out/sandbox
 case $PWD in
