@@ -4594,6 +4594,10 @@
         <translation>ثبّت Java على هذا الحاسوب، واختر برنامج تشغيل JDBC في الخطة</translation>
     </message>
     <message>
+        <source>Install a JDK, and build DAS Setup again. This build lacks the program that runs JDBC drivers</source>
+        <translation>ثبّت JDK، ثم أعد بناء DAS Setup. يفتقر هذا البناء إلى البرنامج الذي يشغّل برامج تشغيل JDBC</translation>
+    </message>
+    <message>
         <source>%1 accepts connections</source>
         <translation>يقبل %1 الاتصالات</translation>
     </message>

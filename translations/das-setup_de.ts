@@ -4586,6 +4586,10 @@
         <translation>Installieren Sie Java auf diesem Computer und wählen Sie im Plan den JDBC-Treiber</translation>
     </message>
     <message>
+        <source>Install a JDK, and build DAS Setup again. This build lacks the program that runs JDBC drivers</source>
+        <translation>Installieren Sie ein JDK und bauen Sie DAS Setup erneut. Diesem Build fehlt das Programm, das JDBC-Treiber ausführt</translation>
+    </message>
+    <message>
         <source>%1 accepts connections</source>
         <translation>%1 nimmt Verbindungen an</translation>
     </message>

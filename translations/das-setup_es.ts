@@ -4586,6 +4586,10 @@
         <translation>Instale Java en este equipo y elija el controlador JDBC en el plan</translation>
     </message>
     <message>
+        <source>Install a JDK, and build DAS Setup again. This build lacks the program that runs JDBC drivers</source>
+        <translation>Instale un JDK y vuelva a compilar DAS Setup. A esta compilación le falta el programa que ejecuta los controladores JDBC</translation>
+    </message>
+    <message>
         <source>%1 accepts connections</source>
         <translation>%1 acepta conexiones</translation>
     </message>

@@ -4586,6 +4586,10 @@
         <translation>Instale o Java neste computador e escolha o driver JDBC no plano</translation>
     </message>
     <message>
+        <source>Install a JDK, and build DAS Setup again. This build lacks the program that runs JDBC drivers</source>
+        <translation>Instale um JDK e compile o DAS Setup novamente. Esta compilação não tem o programa que executa os drivers JDBC</translation>
+    </message>
+    <message>
         <source>%1 accepts connections</source>
         <translation>%1 aceita conexões</translation>
     </message>

@@ -4584,6 +4584,10 @@
         <translation>请在本机安装 Java，并在方案中选择 JDBC 驱动</translation>
     </message>
     <message>
+        <source>Install a JDK, and build DAS Setup again. This build lacks the program that runs JDBC drivers</source>
+        <translation>请安装 JDK，然后重新构建 DAS Setup。此构建缺少运行 JDBC 驱动的程序</translation>
+    </message>
+    <message>
         <source>%1 accepts connections</source>
         <translation>%1 接受连接</translation>
     </message>

@@ -38,8 +38,12 @@ void testThroughJdbcOnly(ProbeRun &run, const ProbeInput &input)
                    .arg(server.type->title));
     if (const auto driverResult = testWithJdbcDriver(run, input))
         return reportResult(run, kDriverCheckId, *driverResult);
-    run.report(kDriverCheckId, ProbeStatus::Warned, Text::tr("User and databases were not tested"),
-               Text::tr("Install Java on this computer, and choose the JDBC driver in the plan"));
+    run.report(
+        kDriverCheckId, ProbeStatus::Warned, Text::tr("User and databases were not tested"),
+        hasJdbcHelper()
+            ? Text::tr("Install Java on this computer, and choose the JDBC driver in the plan")
+            : Text::tr("Install a JDK, and build DAS Setup again. This build lacks the program "
+                       "that runs JDBC drivers"));
 }
 
 /// Tests the host at `index` of a failover list. That it is down or read-only is no failure while

@@ -99,7 +99,17 @@ QList<PlannedDatasource> datasourcesForNodeSignIn(ProbeInput server)
     return datasources << standard;
 }
 
+QString jdbcHelperPath()
+{
+    return helperProgramPath(u"DasSetupJdbc.class"_s);
+}
+
 } // namespace
+
+bool hasJdbcHelper()
+{
+    return QFileInfo(jdbcHelperPath()).isFile();
+}
 
 QByteArray nodeSignInInput(const ProbeInput &server)
 {
@@ -108,7 +118,7 @@ QByteArray nodeSignInInput(const ProbeInput &server)
     if (datasources.isEmpty() || connection.driverJar.isEmpty() ||
         !server.secrets.contains(kDatabasePasswordName))
         return {};
-    const Result<QByteArray> helper = readRegularFile(helperProgramPath(u"DasSetupJdbc.class"_s));
+    const Result<QByteArray> helper = readRegularFile(jdbcHelperPath());
     const Result<QByteArray> jar = readRegularFile(connection.driverJar);
     if (!helper || !jar)
         return {};
@@ -162,7 +172,7 @@ std::optional<CheckResult> testWithJdbcDriver(const ProbeRun &run, const ProbeIn
         server.port = relayPort;
     }
     const QString javaPath = findJavaExecutable();
-    const QFileInfo helperClassFile(helperProgramPath(u"DasSetupJdbc.class"_s));
+    const QFileInfo helperClassFile(jdbcHelperPath());
     const QFileInfo jar(server.driverJar);
     const QList<PlannedDatasource> datasources =
         datasourcesToOpen(inputWithHostResolved, databasesToSkip);

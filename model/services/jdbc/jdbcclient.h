@@ -11,6 +11,9 @@
 
 namespace das {
 
+/// Returns false if DasSetupJdbc.class is missing, as it is after a build without a JDK.
+bool hasJdbcHelper();
+
 /// Tests the database connections to one server with the same JDBC driver that the nodes will use.
 /// Returns std::nullopt if there is nothing to test, or if Java, the driver jar or
 /// DasSetupJdbc.class is missing.
