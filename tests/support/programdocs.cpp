@@ -3,6 +3,7 @@
 #include <QFile>
 #include <QProcess>
 #include <QRegularExpression>
+#include <QTemporaryDir>
 
 using namespace Qt::StringLiterals;
 
@@ -111,9 +112,9 @@ QStringList zshCompletions(const QStringList &typedWords, const QString &folder)
     // pseudo-terminal and types the command. It overrides zsh's compadd builtin to print the
     // matches.
     const QString script = uR"(
-        export TERM=dumb DOCS=$0 SETUP='
+        export TERM=dumb DOCS=$0 DUMP=$2 SETUP='
             fpath=($DOCS $fpath)
-            autoload -U compinit && compinit -u -D
+            autoload -U compinit && compinit -u -C -d $DUMP
             compadd() {
                 if (( ${@[(I)-[ADO]]} )); then builtin compadd "$@"; return; fi
                 local -a offers
@@ -133,8 +134,12 @@ QStringList zshCompletions(const QStringList &typedWords, const QString &folder)
         zpty -r shell output '*DONE*'
         zpty -d shell
         print -rl -- ${(ou)${(M)${(f)output//$'\r'}:#OFFER *}#OFFER })"_s;
-    return shellOutputLines(
-        u"zsh"_s, {u"-f"_s, u"-c"_s, script, generatedDocPath({}), typedWords.join(u' ')}, folder);
+    // Without its dump file, compinit reads the completions of all programs again in each call.
+    static const QTemporaryDir dumpFolder;
+    return shellOutputLines(u"zsh"_s,
+                            {u"-f"_s, u"-c"_s, script, generatedDocPath({}), typedWords.join(u' '),
+                             dumpFolder.filePath(u"dump"_s)},
+                            folder);
 }
 
 } // namespace das::test
