@@ -39,7 +39,9 @@ hostname "$NAME"
 mount --bind "/srv/$PROGRAMS" /usr/bin
 exec /usr/sbin/sshd -D -e -f /etc/sshd.conf
 '''
+# The default key exchange of OpenSSH 9.2 would cost 0.2 CPU seconds for each connection.
 SSHD_SETTINGS = '''HostKey /etc/hostkey
+KexAlgorithms curve25519-sha256
 AuthorizedKeysFile /srv/authorized_keys
 PidFile none
 StrictModes no

@@ -94,6 +94,8 @@ void SshServer::configure(const QString &publicKeyFile, const QByteArray &extraC
             "PasswordAuthentication no\n"
             "PermitRootLogin prohibit-password\n"
             "Subsystem sftp internal-sftp\n"
+            // The default key exchange of OpenSSH 9.2 costs 0.2 CPU seconds for each connection.
+            "KexAlgorithms curve25519-sha256\n"
             // Use a private HOME, or every command would run the user's .bashrc.
             "SetEnv HOME=" +
             m_process.path({}).toUtf8() + ' ' + sessionEnvironment + '\n' + extraConfig);
