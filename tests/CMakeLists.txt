@@ -49,6 +49,7 @@ add_library(das_testpacks STATIC
     support/packzip.cpp
     support/randomplans.cpp
     support/samplehomes.cpp
+    support/samplekeystores.cpp
     support/standinpack.cpp
     support/standinreceiver.cpp
     support/valuetable.cpp

@@ -3,6 +3,7 @@
 #include "support/configurationcopy.h"
 #include "support/localpair.h"
 #include "support/resultmacros.h"
+#include "support/samplekeystores.h"
 #include "support/scenario.h"
 #include "support/testmain.h"
 
@@ -57,6 +58,12 @@ class TestCopiedFolders : public QObject {
         verify(runShell(u"rm -r node1; mv saved node1"_s));
     }
 
+    void addKeystore() const
+    {
+        test::addSampleKeystore(m_pair->plan, m_pair->folder.path());
+        qputenv(kKeystorePasswordVariable, test::kSampleKeystorePassword);
+    }
+
     void addThirdNode() const
     {
         NodePlan node = m_pair->plan.nodes.last();
@@ -80,6 +87,7 @@ private slots:
     void init()
     {
         qputenv("DAS_SETUP_MYSQL_PASSWORD", "db-secret");
+        qunsetenv(kKeystorePasswordVariable);
         m_pair = std::make_unique<test::LocalPair>();
         m_pair->plan.spark.symbolicLink = m_pair->path(u"link"_s);
         m_pair->plan.security.hasCustomAdminPassword = true;
@@ -215,8 +223,7 @@ private slots:
 
     void files_of_deployments_are_not_named_when_a_colleague_adds_a_node()
     {
-        verify(m_pair->run(u"keys"_s));
-        m_pair->plan = planFromJson(readFile(m_pair->path(u"pair.dasplan"_s)).value(), {}).value();
+        addKeystore();
         m_pair->plan.connection().driverJar = m_pair->path(u"mysql-connector-java-5.1.49.jar"_s);
         verify(runShell(u"echo driver >mysql-connector-java-5.1.49.jar"_s));
         verify(m_pair->deploy());
@@ -230,8 +237,7 @@ private slots:
     void restored_folder_that_has_missed_the_key_needs_the_keystore()
     {
         verify(runShell(u"cp -a node1 saved"_s));
-        verify(m_pair->run(u"keys"_s));
-        m_pair->plan = planFromJson(readFile(m_pair->path(u"pair.dasplan"_s)).value(), {}).value();
+        addKeystore();
         verify(m_pair->deploy());
         verify(runShell(u"rm -r node1; mv saved node1"_s));
 

@@ -21,6 +21,7 @@ using namespace Qt::StringLiterals;
 namespace das::tst_keydeployment {
 
 using test::CliRun;
+using test::sampleKeystore;
 
 /// Tests how bundles and local deployments install the plan's keystore, and when a node keeps the
 /// key that it has.
@@ -57,7 +58,6 @@ class TestKeyDeployment : public QObject, private test::KeystoreFixture {
     }
 
 private slots:
-    void initTestCase() { createKeystores(); }
     void init() { resetFixture(); }
 
     void pkcs12_keystore_is_deployed_or_converted()
@@ -66,7 +66,7 @@ private slots:
         QVERIFY_EXIT(installBundle(), 0);
         verifyNodeUsesKeystore(u"expired.p12"_s);
         QVERIFY_EXIT(run(u"keys"_s), ExitDone);
-        QCOMPARE(fileContent(path(u"expired.p12"_s)), fixtureKeystoreBytes(u"expired.p12"_s));
+        QCOMPARE(fileContent(path(u"expired.p12"_s)), sampleKeystore(u"expired.p12"_s));
         QVERIFY(describeKeystore(u"cluster.jks"_s, kPassword).contains("Keystore type: JKS"));
         QVERIFY_EXIT(installBundle(u" --accept key-change"_s), 0);
         verifyNodeUsesKeystore(u"cluster.jks"_s);
@@ -77,15 +77,14 @@ private slots:
         useKeystore(u"issued.jks"_s);
         QVERIFY_EXIT(installBundle(), 0);
         verifyNodeUsesKeystore(u"issued.jks"_s);
-        QCOMPARE(
-            fileContent(path(u"zips/cluster/certificate.pem"_s)),
-            serverCertificate(fixtureKeystoreBytes(u"issued.jks"_s), u"leaf"_s).value().toPem());
+        QCOMPARE(fileContent(path(u"zips/cluster/certificate.pem"_s)),
+                 serverCertificate(sampleKeystore(u"issued.jks"_s), u"leaf"_s).value().toPem());
         QVERIFY(fileContent(path(u"zips/cluster/clients.md"_s)).contains("-file certificate.pem"));
         for (const test::TreeEntry &entry : test::snapshotTree(path(u"zips/cluster"_s)))
             QVERIFY(!entry.content.contains(kPassword));
         QVERIFY_EXIT(runShell(home(), {u"das-setup/node.sh"_s, u"undo"_s}), 0);
-        QCOMPARE(fileContent(home() + kKeystore), fixtureKeystoreBytes(u"stock.jks"_s));
-        QCOMPARE(fileContent(home() + kTruststore), fixtureKeystoreBytes(u"trust.jks"_s));
+        QCOMPARE(fileContent(home() + kKeystore), sampleKeystore(u"stock.jks"_s));
+        QCOMPARE(fileContent(home() + kTruststore), sampleKeystore(u"trust.jks"_s));
     }
 
     void renewal_as_the_runbook_describes_it_installs_the_new_certificate()
@@ -255,12 +254,12 @@ private slots:
     {
         QVERIFY_EXIT(run(u"deploy --local"_s), ExitDone);
         QVERIFY(QDir(home() + u"/das-setup-backup"_s).removeRecursively());
-        QCOMPARE(fileContent(home() + kKeystore), fixtureKeystoreBytes(u"stock.jks"_s));
+        QCOMPARE(fileContent(home() + kKeystore), sampleKeystore(u"stock.jks"_s));
         useKeystore(u"usage.jks"_s);
         takeCopies();
-        createFile(home() + kTruststore, fixtureKeystoreBytes(u"own.jks"_s));
+        createFile(home() + kTruststore, sampleKeystore(u"own.jks"_s));
         QVERIFY(installBundle().err.contains("client-truststore.jks has changed since"));
-        createFile(home() + kTruststore, fixtureKeystoreBytes(u"trust.jks"_s));
+        createFile(home() + kTruststore, sampleKeystore(u"trust.jks"_s));
         QVERIFY_EXIT(installBundle(), 0);
         verifyNodeUsesKeystore(u"usage.jks"_s);
         takeCopies();

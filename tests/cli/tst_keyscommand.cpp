@@ -19,6 +19,7 @@ using namespace Qt::StringLiterals;
 namespace das::tst_keyscommand {
 
 using test::CliRun;
+using test::sampleKeystore;
 
 /// Tests how `das-setup keys` creates and renews a keystore, and which issues the commands report
 /// about keystores.
@@ -43,7 +44,6 @@ class TestKeysCommand : public QObject, private test::KeystoreFixture {
     }
 
 private slots:
-    void initTestCase() { createKeystores(); }
     void init() { resetFixture(); }
 
     void new_keystore_has_all_host_names_and_a_saved_password()
@@ -244,8 +244,7 @@ private slots:
         QFETCH(QString, name);
         QFETCH(QString, alias);
         QFETCH(QString, issue);
-        createFile(home() + u"/repository/resources/security/own.jks"_s,
-                   fixtureKeystoreBytes(name));
+        createFile(home() + u"/repository/resources/security/own.jks"_s, sampleKeystore(name));
         replaceInFile(home() + kCarbonXml, "wso2carbon.jks", "own.jks");
         replaceInFile(home() + kCarbonXml, "<KeyAlias>wso2carbon", "<KeyAlias>" + alias.toUtf8());
         replaceInFile(home() + kCarbonXml, "\n<Password>wso2carbon", "\n<Password>" + kPassword);

@@ -1,6 +1,7 @@
 #include "pack/keystore.h"
 #include "support/fileio.h"
 #include "support/resultmacros.h"
+#include "support/samplekeystores.h"
 #include "support/testmain.h"
 
 #include <QProcess>
@@ -19,18 +20,18 @@ class TestKeystore : public QObject {
 
     /// Creates a keystore and returns its bytes, or an empty array if keytool fails. Like WSO2's
     /// default keystore, it contains a CA certificate in addition to the server's key.
-    QByteArray createKeystore(const QString &name, const QString &type,
-                              const QString &subject) const
+    QByteArray createKeystore(const QString &subject) const
     {
-        const QString file = m_folder.filePath(name);
-        const QStringList commonArguments{u"-keystore"_s,  file,           u"-storetype"_s, type,
-                                          u"-storepass"_s, u"wso2carbon"_s};
+        const QString file = m_folder.filePath(u"stock.jks"_s);
+        const QStringList commonArguments{
+            u"-keystore"_s, file, u"-storetype"_s, u"JKS"_s, u"-storepass"_s, u"wso2carbon"_s};
         const auto runKeytool = [&commonArguments](const QStringList &arguments) {
             QProcess process;
-            process.start(u"keytool"_s, arguments + commonArguments);
-            return process.waitForFinished() && process.exitCode() == 0;
+            process.start(u"keytool"_s, QStringList(u"-J-XX:TieredStopAtLevel=1"_s) + arguments +
+                                            commonArguments);
+            return process.waitForFinished(-1) && process.exitCode() == 0;
         };
-        const QString certificateFile = m_folder.filePath(name + u".cer"_s);
+        const QString certificateFile = m_folder.filePath(u"stock.cer"_s);
         const QStringList generateKeyArguments{
             u"-genkeypair"_s, u"-keyalg"_s,    u"EC"_s,         u"-validity"_s,          u"100"_s,
             u"-keypass"_s,    u"wso2carbon"_s, u"-startdate"_s, u"2017/03/21 09:13:07"_s};
@@ -50,8 +51,8 @@ private slots:
 
     void certificate_expiry_and_owner_are_read()
     {
-        const QByteArray defaultKeystore = createKeystore(
-            u"stock"_s, u"JKS"_s, u"CN=localhost, O=WSO2, L=Mountain View, ST=CA, C=US"_s);
+        const QByteArray defaultKeystore =
+            createKeystore(u"CN=localhost, O=WSO2, L=Mountain View, ST=CA, C=US"_s);
         QVERIFY(!defaultKeystore.isEmpty());
         const auto defaultCertificate = serverCertificate(defaultKeystore, u"WSO2carbon"_s);
         QVERIFY(defaultCertificate.has_value());
@@ -59,21 +60,19 @@ private slots:
                  QDateTime(QDate(2017, 6, 29), QTime(9, 13, 7), Qt::UTC));
         QVERIFY(defaultCertificate->isWso2Default);
         QVERIFY(!serverCertificate(defaultKeystore, u"b"_s)); // The entry "b" has no private key.
-        const auto customCertificate = serverCertificate(
-            createKeystore(u"own"_s, u"JKS"_s, u"CN=das.example.com"_s), u"wso2carbon"_s);
+        const auto customCertificate =
+            serverCertificate(test::sampleKeystore(u"own.jks"_s), u"das"_s);
         QVERIFY(customCertificate && !customCertificate->isWso2Default);
     }
 
     void encrypted_keystore_yields_no_certificate()
     {
-        const QByteArray store = createKeystore(u"p12"_s, u"PKCS12"_s, u"CN=localhost, O=WSO2"_s);
-        QVERIFY(!store.isEmpty());
-        QVERIFY(!serverCertificate(store, u"wso2carbon"_s));
+        QVERIFY(!serverCertificate(test::sampleKeystore(u"expired.p12"_s), u"1"_s));
     }
 
     void damaged_keystore_does_not_crash()
     {
-        const QByteArray store = createKeystore(u"cut"_s, u"JKS"_s, u"CN=localhost, O=WSO2"_s);
+        const QByteArray store = test::sampleKeystore(u"stock.jks"_s);
         for (qsizetype size = 0; size < store.size(); ++size) {
             serverCertificate(store.first(size), u"wso2carbon"_s);
             QByteArray corruptedKeystore = store;

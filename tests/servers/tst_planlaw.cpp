@@ -11,6 +11,7 @@
 #include "support/networksandbox.h"
 #include "support/resultmacros.h"
 #include "support/samplehomes.h"
+#include "support/samplekeystores.h"
 #include "support/scenario.h"
 #include "support/standinjava.h"
 #include "support/testmain.h"
@@ -150,14 +151,11 @@ class TestPlanLaw : public QObject {
         m_plan.security.hasCustomAdminPassword = true;
         if (isOverSsh)
             prepareHosts();
-        savePasswords();
         if (QFileInfo::exists(keystorePath(m_plan.nodes.first())) || !isOverSsh) {
-            const test::CliRun keys = run(Person::Author, u"keys"_s);
-            QVERIFY2(keys.exitCode == ExitDone, keys.err.constData());
-            m_plan = planFromJson(readFile(m_pair->path(u"pair.dasplan"_s)).value(), {}).value();
-            m_passwords.insert(readSecretsFileOfPlan(m_pair->path(u"pair.dasplan"_s)).value());
-            m_passwords.insert(kPasswords);
+            test::addSampleKeystore(m_plan, m_pair->folder.path());
+            m_passwords[kKeystorePasswordName] = QString::fromLatin1(test::kSampleKeystorePassword);
         }
+        savePasswords();
         const test::CliRun first = run(Person::Author, u"deploy --yes"_s);
         QVERIFY2(first.exitCode == ExitDone, (first.err + first.out).constData());
         m_keystore = readFile(keystorePath(m_plan.nodes.first())).value_or(QByteArray());

@@ -8,6 +8,7 @@
 #include "support/fileio.h"
 #include "support/resultmacros.h"
 #include "support/samplehomes.h"
+#include "support/samplekeystores.h"
 
 #include <QCryptographicHash>
 #include <QDir>
@@ -26,34 +27,6 @@
 
 namespace das::test {
 
-/// A script that creates the keystores for all tests. stock.jks and trust.jks imitate the default
-/// keystore and truststore of a WSO2 product pack.
-inline const QString kCreateKeystoresScript =
-    u"keytool() { command keytool -J-XX:TieredStopAtLevel=1 \"$@\" 2>&1; }\n"
-    "key() { file=$1 alias=$2; shift 2\n"
-    "    keytool -genkeypair -keystore $file -alias $alias -storepass Key-Secret-1 -keysize 1024 "
-    "-keyalg RSA -validity 500 \"$@\"; }\n"
-    "stock='-storetype JKS -storepass wso2carbon'\n"
-    "jks='-storetype JKS -keypass Key-Secret-1'\n"
-    "keytool -genkeypair -keystore stock.jks $stock -keypass wso2carbon -alias wso2carbon -keyalg "
-    "EC -validity 500 -dname 'CN=localhost, O=WSO2'\n"
-    "keytool -exportcert -keystore stock.jks $stock -alias wso2carbon -file stock.cer\n"
-    "key own.jks das $jks -dname CN=own\n"
-    "keytool -exportcert -keystore own.jks -storepass Key-Secret-1 -alias das -file partner.cer\n"
-    "keytool -importcert -noprompt -keystore trust.jks $stock -alias wso2carbon -file stock.cer\n"
-    "keytool -importcert -noprompt -keystore trust.jks $stock -alias partner -file partner.cer\n"
-    "key usage.jks das $jks -dname CN=usage -ext "
-    "KeyUsage:critical=digitalSignature,keyEncipherment\n"
-    "key expired.p12 1 -storetype PKCS12 -dname CN=old -startdate -600d\n"
-    "key keypass.jks das -storetype JKS -keypass Another-Secret -dname CN=keypass\n"
-    "cp own.jks two.jks\n"
-    "key two.jks example.com $jks -dname CN=second\n"
-    "cp two.jks issued.jks\n"
-    "key issued.jks leaf $jks -dname CN=leaf -signer das\n"
-    "for alias in das example.com; do keytool -delete -keystore issued.jks -storepass Key-Secret-1 "
-    "-alias $alias; done\n"
-    "echo text >text.jks\n"_s;
-
 /// A base class for tests of a two-node cluster with keystores. Java's keytool creates the
 /// keystores and reads the results.
 class KeystoreFixture {
@@ -67,7 +40,7 @@ protected:
         u"/repository/conf/data-bridge/data-bridge-config.xml"_s;
     static inline const QByteArray kDefaultKeystoreLocation =
         "${carbon.home}/repository/resources/security/wso2carbon.jks";
-    static inline const QByteArray kPassword = "Key-Secret-1";
+    static inline const QByteArray kPassword = kSampleKeystorePassword;
 
     static void createFile(const QString &path, const QByteArray &bytes)
     {
@@ -103,13 +76,6 @@ protected:
         return !(QFile::permissions(path) & (QFile::ReadGroup | QFile::ReadOther));
     }
 
-    /// Creates the keystores that the tests choose from. Call it from initTestCase().
-    void createKeystores()
-    {
-        QVERIFY_EXIT(runShell(m_fixtureKeystoresFolder.path(), {u"-ec"_s, kCreateKeystoresScript}),
-                     0);
-    }
-
     /// Creates a two-node plan whose installation folders contain the default keystores and the
     /// settings that refer to them. Call it from init().
     void resetFixture()
@@ -128,8 +94,8 @@ protected:
             const QString &folder = sevenNodePlan.nodes[i].home;
             if (i < 2)
                 m_plan.nodes[i].home = folder;
-            createFile(folder + kKeystore, fixtureKeystoreBytes(u"stock.jks"_s));
-            createFile(folder + kTruststore, fixtureKeystoreBytes(u"trust.jks"_s));
+            createFile(folder + kKeystore, sampleKeystore(u"stock.jks"_s));
+            createFile(folder + kTruststore, sampleKeystore(u"trust.jks"_s));
             replaceInFile(folder + kCarbonXml, "</Server>",
                           "<Security><KeyStore><Location>" + kDefaultKeystoreLocation +
                               "</Location>\n<Password>wso2carbon</Password>\n<KeyAlias>wso2carbon"
@@ -152,10 +118,6 @@ protected:
     QString path(const QString &name) const { return m_folder->filePath(name); }
     QString planFile() const { return samplePlanPath(m_folder->path()); }
     QString home() const { return m_plan.nodes.first().home; }
-    QByteArray fixtureKeystoreBytes(const QString &name) const
-    {
-        return fileContent(m_fixtureKeystoresFolder.filePath(name));
-    }
     void savePlan() const { createFile(planFile(), planToJson(m_plan)); }
     void reloadPlan() { m_plan = planFromJson(fileContent(planFile()), planFile()).value(); }
 
@@ -168,7 +130,7 @@ protected:
 
     void useKeystore(const QString &name)
     {
-        createFile(path(name), fixtureKeystoreBytes(name));
+        createFile(path(name), sampleKeystore(name));
         m_plan.security.keystore = name;
         savePlan();
     }
@@ -176,10 +138,11 @@ protected:
     /// Returns what keytool prints about a keystore, or an empty array if it cannot open it.
     QByteArray describeKeystore(const QString &file, const QByteArray &password) const
     {
-        const CliRun list = runShell(
-            m_folder->path(),
-            {u"-c"_s, u"keytool -J-Duser.language=en -list -v -keystore \"$0\" -storepass $1"_s,
-             file, QString::fromUtf8(password)});
+        const CliRun list =
+            runShell(m_folder->path(), {u"-c"_s,
+                                        u"keytool -J-Duser.language=en -J-XX:TieredStopAtLevel=1 "
+                                        "-list -v -keystore \"$0\" -storepass $1"_s,
+                                        file, QString::fromUtf8(password)});
         return list.exitCode == 0 ? list.out : QByteArray();
     }
 
@@ -205,7 +168,6 @@ protected:
                 .toUpper()));
     }
 
-    QTemporaryDir m_fixtureKeystoresFolder;
     std::unique_ptr<QTemporaryDir> m_folder;
     ClusterPlan m_plan;
 };
