@@ -1,6 +1,7 @@
 #include "cli/cli.h"
 #include "plan/secretsfile.h"
 #include "profile/profilecatalog.h"
+#include "support/exhaustive.h"
 #include "support/localpair.h"
 #include "support/resultmacros.h"
 #include "support/testmain.h"
@@ -35,7 +36,9 @@ private slots:
     void admin_password_is_written_to_each_products_configuration_data()
     {
         QTest::addColumn<QString>("product");
-        for (const ProductProfile &profile : builtInProfiles())
+        // Only Enterprise Integrator has BPMN dashboards.
+        for (const ProductProfile &profile :
+             testedProducts({u"wso2das-3.1.0"_s, u"wso2ei-6.1.1"_s}))
             QTest::newRow(qPrintable(profile.id)) << profile.id;
     }
 

@@ -38,7 +38,9 @@ private slots:
     {
         QTest::addColumn<QString>("product");
         QTest::addColumn<Pattern>("pattern");
-        for (const ProductProfile &profile : builtInProfiles())
+        // tst_goldens computes every product. These two differ in the layout of their folders.
+        for (const ProductProfile &profile :
+             test::testedProducts({u"wso2das-3.1.0"_s, u"wso2ei-6.1.1"_s}))
             for (const Pattern pattern :
                  test::isExhaustiveRun() ? profile.patterns : profile.patterns.first(1))
                 QTest::addRow("%s, %s", qPrintable(profile.id), qPrintable(patternName(pattern)))

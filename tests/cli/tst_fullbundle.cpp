@@ -3,6 +3,7 @@
 #include "plan/sampleplan.h"
 #include "profile/profilecatalog.h"
 #include "support/clirun.h"
+#include "support/exhaustive.h"
 #include "support/fileio.h"
 #include "support/packzip.h"
 #include "support/resultmacros.h"
@@ -62,7 +63,9 @@ private slots:
     void unpack_commands_in_the_instructions_work_for_every_product_data()
     {
         QTest::addColumn<QString>("product");
-        for (const ProductProfile &profile : builtInProfiles())
+        // The server of Enterprise Integrator is in a subfolder of its pack.
+        for (const ProductProfile &profile :
+             test::testedProducts({u"wso2das-3.1.0"_s, u"wso2ei-6.1.1"_s}))
             QTest::newRow(qPrintable(profile.id)) << profile.id;
     }
 

@@ -92,21 +92,19 @@ private slots:
         QTest::addColumn<EventStoreKind>("store");
         QTest::addColumn<QString>("stock");
         const QStringList realPackNames = test::unpackedPackNames();
-        for (const ProductProfile &profile : builtInProfiles()) {
-            // Unless the run is exhaustive, only the product of the sample pack gets all of its
-            // patterns and variants.
-            const bool usesAllPatterns =
-                test::isExhaustiveRun() || profile.id == kSamplePackProductId;
+        // tst_importhomes imports every product. These two differ in the layout of their folders.
+        for (const ProductProfile &profile :
+             test::testedProducts({kSamplePackProductId, u"wso2ei-6.1.1"_s})) {
             for (const Pattern pattern :
-                 usesAllPatterns ? profile.patterns : profile.patterns.first(1)) {
+                 test::isExhaustiveRun() ? profile.patterns : profile.patterns.first(1)) {
                 const QString name = profile.id + u", "_s + patternName(pattern);
                 const ClusterPlan plan = samplePlan(pattern, profile.id);
                 QTest::newRow(qPrintable(name))
                     << profile.id << pattern << plan.eventStore.kind << QString();
-                if (usesAllPatterns && plan.eventStore.kind == EventStoreKind::HBase)
+                if (test::isExhaustiveRun() && plan.eventStore.kind == EventStoreKind::HBase)
                     QTest::newRow(qPrintable(name + u", MySQL"_s))
                         << profile.id << pattern << EventStoreKind::Database << QString();
-                if (usesAllPatterns && realPackNames.contains(profile.id))
+                if (realPackNames.contains(profile.id))
                     QTest::newRow(qPrintable(name + u", real product pack"_s))
                         << profile.id << pattern << plan.eventStore.kind
                         << QString(test::unpackedPacksFolder() + u'/' + profile.id);

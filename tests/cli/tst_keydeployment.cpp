@@ -5,6 +5,7 @@
 #include "profile/profilecatalog.h"
 #include "support/clirun.h"
 #include "support/configurationcopy.h"
+#include "support/exhaustive.h"
 #include "support/keystorefixture.h"
 #include "support/localpair.h"
 #include "support/stock.h"
@@ -186,8 +187,11 @@ private slots:
     {
         QTest::addColumn<QString>("product");
         QTest::newRow("sample files") << QString();
-        for (const QString &product : test::unpackedPackNames())
-            QTest::newRow(qPrintable(product)) << product;
+        for (const QString &product : test::unpackedPackNames()) {
+            // The folders of Enterprise Integrator have another layout than the sample files.
+            if (test::isExhaustiveRun() || product == "wso2ei-6.1.1"_L1)
+                QTest::newRow(qPrintable(product)) << product;
+        }
     }
 
     /// The colleague has neither the keystore nor the administrator's password.

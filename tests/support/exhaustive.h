@@ -4,6 +4,8 @@
 /// das_add_test() adds that run, which `packaging/check.sh long` starts.
 #pragma once
 
+#include "profile/profilecatalog.h"
+
 #include <QStringList>
 #include <QTest>
 
@@ -19,6 +21,18 @@ template <typename T>
 QList<T> variants(std::initializer_list<T> values)
 {
     return isExhaustiveRun() ? QList<T>(values) : QList<T>{*values.begin()};
+}
+
+/// Returns all products in an exhaustive run. Otherwise, returns those with `productIds`, which
+/// should be one for each difference between the products that matters to the test.
+inline QList<ProductProfile> testedProducts(const QStringList &productIds)
+{
+    if (isExhaustiveRun())
+        return builtInProfiles();
+    QList<ProductProfile> products;
+    for (const QString &id : productIds)
+        products.append(*profileById(id));
+    return products;
 }
 
 /// Returns the command lines of the shells that node.sh is tested with.
