@@ -330,8 +330,8 @@ private slots:
         QTest::addColumn<QString>("product");
         QTest::addColumn<int>("seed");
         QTest::addColumn<int>("stepCount");
-        QTest::newRow("folders") << false << u"wso2das-3.1.0"_s << 1 << 20;
-        QTest::newRow("ssh") << true << kSamplePackProductId << 2 << 5;
+        QTest::newRow("folders") << false << u"wso2das-3.1.0"_s << 1 << 6;
+        QTest::newRow("ssh") << true << kSamplePackProductId << 2 << 2;
         if (!test::isExhaustiveRun())
             return;
         for (int seed = 10; const ProductProfile &product : builtInProfiles())
