@@ -1,6 +1,7 @@
 #include "cli/cli.h"
 #include "plan/secretsfile.h"
 #include "support/configurationcopy.h"
+#include "support/foldercopy.h"
 #include "support/localpair.h"
 #include "support/resultmacros.h"
 #include "support/samplekeystores.h"
@@ -26,6 +27,8 @@ class TestCopiedFolders : public QObject {
     Q_OBJECT
 
     std::unique_ptr<test::LocalPair> m_pair;
+    ClusterPlan m_deployedPlan;
+    std::optional<test::FolderCopy> m_deployedFolders;
 
     CliRun runShell(const QString &script) const
     {
@@ -84,14 +87,24 @@ class TestCopiedFolders : public QObject {
     }
 
 private slots:
+    void initTestCase()
+    {
+        qputenv("DAS_SETUP_MYSQL_PASSWORD", "db-secret");
+        m_pair = std::make_unique<test::LocalPair>();
+        qputenv("XDG_DATA_HOME", m_pair->path(u"data"_s).toUtf8()); // It is restored too.
+        m_pair->plan.spark.symbolicLink = m_pair->path(u"link"_s);
+        m_pair->plan.security.hasCustomAdminPassword = true;
+        deployAdminPassword("first-secret");
+        m_deployedPlan = m_pair->plan;
+        m_deployedFolders.emplace(m_pair->folder.path());
+    }
+
     void init()
     {
         qputenv("DAS_SETUP_MYSQL_PASSWORD", "db-secret");
         qunsetenv(kKeystorePasswordVariable);
-        m_pair = std::make_unique<test::LocalPair>();
-        m_pair->plan.spark.symbolicLink = m_pair->path(u"link"_s);
-        m_pair->plan.security.hasCustomAdminPassword = true;
-        deployAdminPassword("first-secret");
+        m_pair->plan = m_deployedPlan;
+        m_deployedFolders->restore();
     }
 
     void folder_of_an_earlier_version_gets_its_id_without_a_backup()

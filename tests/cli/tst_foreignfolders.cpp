@@ -1,4 +1,5 @@
 #include "cli/cli.h"
+#include "support/foldercopy.h"
 #include "support/localpair.h"
 #include "support/resultmacros.h"
 #include "support/testmain.h"
@@ -17,6 +18,8 @@ class TestForeignFolders : public QObject {
     Q_OBJECT
 
     std::unique_ptr<test::LocalPair> m_pair;
+    ClusterPlan m_deployedPlan;
+    std::optional<test::FolderCopy> m_deployedFolders;
 
     /// Creates the bundles, and installs that of the plan's node `index` in the folder of node1.
     CliRun installBundle(qsizetype index, const QStringList &options = {}) const
@@ -56,13 +59,22 @@ class TestForeignFolders : public QObject {
     }
 
 private slots:
-    void init()
+    void initTestCase()
     {
         qputenv("DAS_SETUP_MYSQL_PASSWORD", "db-secret");
         m_pair = std::make_unique<test::LocalPair>();
+        qputenv("XDG_DATA_HOME", m_pair->path(u"data"_s).toUtf8()); // It is restored too.
         m_pair->plan.spark.symbolicLink = m_pair->path(u"link"_s);
         const CliRun deployment = m_pair->deploy();
         QVERIFY2(deployment.exitCode == ExitDone, deployment.err.constData());
+        m_deployedPlan = m_pair->plan;
+        m_deployedFolders.emplace(m_pair->folder.path());
+    }
+
+    void init()
+    {
+        m_pair->plan = m_deployedPlan;
+        m_deployedFolders->restore();
     }
 
     void bundle_of_another_node_needs_its_own_confirmation_data()

@@ -2,6 +2,7 @@
 #include "plan/planjson.h"
 #include "support/clirun.h"
 #include "support/fileio.h"
+#include "support/foldercopy.h"
 #include "support/resultmacros.h"
 #include "support/samplehomes.h"
 #include "support/standinserver.h"
@@ -40,19 +41,23 @@ class TestLocalDeployment : public QObject {
     }
 
 private slots:
-    void init()
+    void initTestCase()
     {
-        m_folder = std::make_unique<QTemporaryDir>();
         qputenv("DAS_SETUP_MYSQL_PASSWORD", "db-secret");
         qputenv("DAS_SETUP_SVN_PASSWORD", "svn-secret");
-        m_plan = test::samplePlanWithHomes(m_folder->path(), {u"receiver1"_s, u"dashboard"_s});
-        m_filesAtTestStart = test::snapshotTree(installationsFolder());
+        qputenv("XDG_DATA_HOME", path(u"data"_s).toUtf8()); // It is restored with the folders.
+        m_plan = m_originalPlan =
+            test::samplePlanWithHomes(m_folder.path(), {u"receiver1"_s, u"dashboard"_s});
+        m_originalFolders.emplace(m_folder.path());
+        QCOMPARE(runDeploy().exitCode, int(ExitDone));
+        m_deployedFolders.emplace(m_folder.path());
     }
 
-    void cleanup()
+    void init()
     {
-        qunsetenv("DAS_SETUP_MYSQL_PASSWORD");
-        qunsetenv("DAS_SETUP_SVN_PASSWORD");
+        m_plan = m_originalPlan;
+        m_originalFolders->restore();
+        m_filesAtTestStart = test::snapshotTree(installationsFolder());
     }
 
     void diff_reports_no_changes_after_a_deployment()
@@ -94,7 +99,7 @@ private slots:
 
     void second_deployment_changes_nothing()
     {
-        QCOMPARE(runDeploy().exitCode, int(ExitDone));
+        m_deployedFolders->restore();
         const test::FolderSnapshot filesAfterFirstDeployment =
             test::snapshotTree(installationsFolder());
         const CliRun secondRun = runDeploy();
@@ -119,7 +124,7 @@ private slots:
 
     void undo_reverts_only_the_nodes_that_the_last_deployment_changed()
     {
-        QCOMPARE(runDeploy().exitCode, int(ExitDone));
+        m_deployedFolders->restore();
         const test::FolderSnapshot receiverFiles = test::snapshotTree(home(u"receiver1"_s));
         const test::FolderSnapshot dashboardFiles =
             test::withoutScriptCopies(test::snapshotTree(home(u"dashboard"_s)));
@@ -161,7 +166,7 @@ private slots:
 
     void restore_recovers_file_contents_permissions_and_timestamps()
     {
-        QCOMPARE(runDeploy().exitCode, int(ExitDone));
+        m_deployedFolders->restore();
         const CliRun run = runRestore({});
         QVERIFY2(run.exitCode == ExitDone, run.err.constData());
         QVERIFY(run.out.contains(home(u"receiver1"_s).toUtf8() + "/repository/conf/carbon.xml\n"));
@@ -175,7 +180,7 @@ private slots:
 
     void restore_refuses_edited_files_unless_forced()
     {
-        QCOMPARE(runDeploy().exitCode, int(ExitDone));
+        m_deployedFolders->restore();
         const QString carbonXmlPath = home(u"receiver1"_s) + u"/repository/conf/carbon.xml"_s;
         const QByteArray editedContent = readFile(carbonXmlPath).value() + "<!-- by hand -->\n";
         QVERIFY_OK(writeFile(carbonXmlPath, editedContent, kPublicFileMode));
@@ -229,7 +234,7 @@ private slots:
     void manual_edit_survives_later_deployments()
     {
         const QString file = home(u"receiver1"_s) + u"/repository/conf/axis2/axis2.xml"_s;
-        QCOMPARE(runDeploy().exitCode, int(ExitDone));
+        m_deployedFolders->restore();
         QVERIFY_OK(writeFile(file, readFile(file).value() + "<!-- by hand -->", kPublicFileMode));
         for (const QString &domain : {u"second.domain"_s, u"third.domain"_s}) {
             m_plan.cluster.domain = domain;
@@ -255,7 +260,7 @@ private slots:
         QFETCH(const QString, shownSetting);
         const QString file =
             home(u"receiver1"_s) + u"/repository/conf/datasources/master-datasources.xml"_s;
-        QCOMPARE(runDeploy().exitCode, int(ExitDone));
+        m_deployedFolders->restore();
         const QByteArray edited = QString::fromUtf8(readFile(file).value())
                                       .replace(QRegularExpression(pattern), replacement)
                                       .toUtf8();
@@ -292,7 +297,7 @@ private slots:
 
     void import_takes_the_roles_from_the_last_deployment()
     {
-        QCOMPARE(runDeploy().exitCode, int(ExitDone));
+        m_deployedFolders->restore();
         QStringList arguments{u"import"_s};
         for (const NodePlan &node : std::as_const(m_plan.nodes)) {
             arguments.append(home(u"n%1"_s.arg(arguments.size())));
@@ -333,7 +338,7 @@ private slots:
 
     void no_node_is_restored_if_one_backup_is_damaged()
     {
-        QCOMPARE(runDeploy().exitCode, int(ExitDone));
+        m_deployedFolders->restore();
         const test::FolderSnapshot snapshotBefore = test::snapshotTree(installationsFolder());
         const QString backupCopy =
             backupFolders(u"dashboard"_s).first() + u"/files/repository/conf/carbon.xml"_s;
@@ -350,7 +355,7 @@ private slots:
 
     void restore_list_option_prints_each_backup_and_its_state()
     {
-        QCOMPARE(runDeploy().exitCode, int(ExitDone));
+        m_deployedFolders->restore();
         QCOMPARE(runRestore({}).exitCode, int(ExitDone));
         QCOMPARE(runDeploy().exitCode, int(ExitDone));
         const CliRun run =
@@ -399,7 +404,7 @@ private slots:
 
     void restored_backups_are_removed_on_request()
     {
-        QCOMPARE(runDeploy().exitCode, int(ExitDone));
+        m_deployedFolders->restore();
         QCOMPARE(runRestore({}).exitCode, int(ExitDone));
         QCOMPARE(runDeploy().exitCode, int(ExitDone));
         QVERIFY(runRestore({u"--list"_s}).out.contains("restored"));
@@ -550,7 +555,7 @@ private slots:
 
     void refused_deployment_admits_that_it_has_undone_an_interrupted_one()
     {
-        QCOMPARE(runDeploy().exitCode, int(ExitDone));
+        m_deployedFolders->restore();
         QVERIFY_OK(
             writeFile(backupFolders(u"receiver1"_s).first() + u"/open"_s, {}, kPublicFileMode));
         const test::StandInServer server(home(u"receiver1"_s));
@@ -563,7 +568,7 @@ private slots:
 
     void node_script_can_undo_the_deploy_command()
     {
-        QCOMPARE(runDeploy().exitCode, int(ExitDone));
+        m_deployedFolders->restore();
         m_plan.source = home(u"dashboard"_s);
         QVERIFY_OK(writeFile(planFile(), planToJson(m_plan), kPublicFileMode));
         QCOMPARE(runCliCommand({u"bundle"_s, planFile(), u"--out"_s, path(u"out"_s)}).exitCode,
@@ -582,10 +587,10 @@ private slots:
     }
 
 private:
-    QString path(const QString &name) const { return m_folder->filePath(name); }
+    QString path(const QString &name) const { return m_folder.filePath(name); }
     QString installationsFolder() const { return path(u"homes"_s); }
     QString home(const QString &node) const { return installationsFolder() + u'/' + node; }
-    QString planFile() const { return test::samplePlanPath(m_folder->path()); }
+    QString planFile() const { return test::samplePlanPath(m_folder.path()); }
     CliRun runDeploy(const QStringList &options = {}) const
     {
         return runCliCommand(QStringList{u"deploy"_s, u"--local"_s, planFile()} + options);
@@ -620,7 +625,10 @@ private:
         return tree;
     }
 
-    std::unique_ptr<QTemporaryDir> m_folder;
+    QTemporaryDir m_folder;
+    std::optional<test::FolderCopy> m_originalFolders;
+    std::optional<test::FolderCopy> m_deployedFolders;
+    ClusterPlan m_originalPlan;
     ClusterPlan m_plan;
     test::FolderSnapshot m_filesAtTestStart;
 };
