@@ -85,6 +85,13 @@ is_number() { # TEXT
     [ -n "$1" ] && [ "$1" = "${1#*[!0-9]}" ]
 }
 
+# Pauses a loop that waits for something. The first pauses are short, so that a short wait ends promptly. Later ones take a second,
+# as all do with a version of sleep that accepts only whole seconds.
+pause() {
+    pause_count=$((${pause_count:-0} + 1))
+    { [ "$pause_count" -le 25 ] && sleep 0.2 2>/dev/null; } || sleep 1
+}
+
 find_hash_command() {
     for hash_command in sha256sum 'shasum -a 256' 'openssl dgst -sha256 -r'; do
         ! command -v "${hash_command%% *}" >/dev/null 2>&1 || return 0

@@ -57,7 +57,7 @@ wait_for_members() {
     until member_lines=$newline$(print_members) && has_awaited_members; do
         [ -n "$(server_process)" ] || break
         [ "$(date +%s)" -lt "$deadline" ] || break
-        sleep 1
+        pause
     done
     [ "$member_lines" = "$newline" ] || say "${member_lines#"$newline"}"
 }

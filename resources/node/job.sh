@@ -53,11 +53,11 @@ print_job_result() {
 
 # Tells a user every 45 seconds that the job is still running, and whether the server is writing to its log.
 report_waiting() { # PROCESS
-    waited_seconds=0
-    while sleep 1 && grep -q -s '^State:.[^Z]' "/proc/$1/status"; do
-        waited_seconds=$((waited_seconds + 1))
-        [ $((waited_seconds % 45)) != 0 ] ||
-            say "Still waiting for the server ($waited_seconds s).$(as_owner date -r "$log_file" '+ Its log was last written at %T.' 2>/dev/null)"
+    wait_begin=$(date +%s) reported_seconds=0
+    while pause && grep -q -s '^State:.[^Z]' "/proc/$1/status"; do
+        [ $(($(date +%s) - wait_begin)) -ge $((reported_seconds + 45)) ] || continue
+        reported_seconds=$((reported_seconds + 45))
+        say "Still waiting for the server ($reported_seconds s).$(as_owner date -r "$log_file" '+ Its log was last written at %T.' 2>/dev/null)"
     done
 }
 

@@ -70,6 +70,6 @@ wait_for_job() {
     deadline=$(($(date +%s) + 3 * timeout))
     while is_job_running; do
         [ "$(date +%s)" -le "$deadline" ] || refuse "another start or stop of this server is still running: try again later"
-        sleep 1
+        pause
     done
 }

@@ -17,7 +17,7 @@ run_standby() {
     close_event_ports drop
     deadline=$(($(date +%s) + 22))
     until print_new_log | grep -q -a 'Became CEP HA Active Member' || [ "$(date +%s)" -ge "$deadline" ]; do
-        sleep 1
+        pause
     done
     open_event_ports
 }

@@ -29,7 +29,7 @@ stop_server() {
             print_error "the server was told to stop, but has not ended within $timeout s. It may still end later: check it, then try again"
             return 1
         fi
-        sleep 1
+        pause
     done
 }
 
@@ -104,7 +104,7 @@ watch_start() {
     begin=$(date +%s)
     last_progress=$begin leader_found_at=$begin was_server_seen=0
     [ "$start_goal" = cluster ] && goal='Cluster initialization completed' || goal='WSO2 Carbon started in'
-    while sleep 1; do
+    while pause; do
         log_matches=$(print_new_log | grep -a -E -o "$start_log_pattern|$fatal_log_pattern|$leader_log_pattern") # Read the log first, or a server could start in between.
         server=$(server_process)
         fatal_error=$(say "$log_matches" | grep -E "$fatal_log_pattern")
@@ -173,7 +173,7 @@ wait_until_ready() {
         elif [ $((now - last_progress)) -gt $((timeout < 180 ? timeout : 180)) ] || [ $((now - begin)) -gt $((2 * timeout)) ]; then
             print_result warning "the server runs, but its log does not show that it $awaited_part" && return 0
         fi
-        sleep 1
+        pause
     done
 }
 
@@ -229,7 +229,7 @@ wait_for_first_node() {
     note "Start that node now, or press Ctrl-C and start this one later. After ten minutes, $node starts anyway."
     deadline=$(($(date +%s) + 600))
     until is_earlier_member_up || [ "$(date +%s)" -ge "$deadline" ]; do
-        sleep 1
+        pause
     done
     note "$node starts now."
 }
