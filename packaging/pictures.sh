@@ -23,7 +23,8 @@ take_screenshots() (
     LC_ALL=C.UTF-8 LANGUAGE='' QT_QPA_PLATFORM=offscreen DAS_SETUP_PALETTE=light DAS_REQUIRE_SERVERS=1 \
         "$OLDPWD/build/release/tests/server_tests" "$@"
 )
-take_screenshots tst_clusterpage page_follows_a_running_cluster
+# Only the exhaustive run has seven nodes.
+(export DAS_SETUP_EXHAUSTIVE=1 && take_screenshots tst_clusterpage page_follows_a_running_cluster)
 cp "$work/screenshots/cluster-page.png" "$folder/cluster.png"
 
 take_screenshots tst_sandboxwindow new_user_reaches_passed_tests_and_written_folders_within_three_clicks

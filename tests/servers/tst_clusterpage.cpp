@@ -9,6 +9,7 @@
 #include "profile/profilecatalog.h"
 #include "session/deploymentstate.h"
 #include "support/clirun.h"
+#include "support/exhaustive.h"
 #include "support/fakenodes.h"
 #include "support/fileio.h"
 #include "support/networksandbox.h"
@@ -104,9 +105,24 @@ ClusterPlan remoteHaPairPlan()
     return samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s);
 }
 
+/// Saves a plan whose installation folders are in `folder`. It has seven nodes in an exhaustive
+/// run, and otherwise two receivers and a node with all other roles.
+ClusterPlan createLocalCluster(const QString &folder)
+{
+    if (test::isExhaustiveRun())
+        return test::samplePlanWithHomes(folder);
+    ClusterPlan plan =
+        test::samplePlanWithHomes(folder, {u"receiver1"_s, u"receiver2"_s, u"dashboard"_s});
+    plan.nodes.first().roles = Role::Receiver;
+    plan.nodes.last().roles |= Role::Indexer | Role::Analyzer;
+    if (!writeFile(test::samplePlanPath(folder), planToJson(plan), kPublicFileMode))
+        qFatal("The plan cannot be saved.");
+    return plan;
+}
+
 } // namespace
 
-/// Tests the wizard's Cluster page with seven installation folders on this computer. The script
+/// Tests the wizard's Cluster page with installation folders on this computer. The script
 /// node.sh is real, but java is a fake, and so is ssh in the sign-in tests.
 class TestClusterPage : public QObject {
     Q_OBJECT
@@ -127,6 +143,10 @@ class TestClusterPage : public QObject {
                                                            : fail(result.firstFailureText());
             });
     }
+    QString runningSummary(qsizetype count) const
+    {
+        return u"%1 of %2 running"_s.arg(count).arg(m_plan.nodes.size());
+    }
     int serverProcessIdForNode(const QString &node) const
     {
         return test::StandInJava::serverProcessId(m_plan.node(node)->home);
@@ -143,14 +163,14 @@ private slots:
         if (!m_network.enterNamespaces())
             DAS_SKIP_UNPRIVILEGED("this user may not create a network namespace");
         applyStyleAndPalette();
-        m_plan = test::samplePlanWithHomes(m_folder.path());
+        m_plan = createLocalCluster(m_folder.path());
         qputenv("DAS_SETUP_MYSQL_PASSWORD", "s3cret");
         qputenv("DAS_SETUP_SVN_PASSWORD", "s3cret");
         qputenv("JAVA_HOME", m_java.home().toUtf8());
         const test::CliRun run =
             test::runCliCommand({u"deploy"_s, test::samplePlanPath(m_folder.path()), u"--local"_s});
         QVERIFY2(run.exitCode == 0, run.err.constData());
-        for (const NodePlan &node : std::as_const(m_plan.nodes))
+        for (const NodePlan &node : samplePlan(Pattern::FullyDistributed, m_plan.product).nodes)
             QVERIFY(test::NetworkSandbox::addLoopbackAddress(node.ip.toLatin1()));
     }
 
@@ -399,18 +419,22 @@ private:
         }
         // In a real cluster, only one analyzer leads Spark, but every fake server logs that it
         // does. Remove that line from the log of analyzer2.
-        const QString log = m_plan.node(u"analyzer2")->home + u"/repository/logs/wso2carbon.log"_s;
-        QVERIFY(
-            writeFile(log, readFile(log)->replace("Started Spark CLIENT", "-"), kPublicFileMode));
+        const NodePlan *secondAnalyzer = m_plan.node(u"analyzer2");
+        if (secondAnalyzer != nullptr) {
+            const QString log = secondAnalyzer->home + u"/repository/logs/wso2carbon.log"_s;
+            QVERIFY(writeFile(log, readFile(log)->replace("Started Spark CLIENT", "-"),
+                              kPublicFileMode));
+        }
         ClusterPageFixture page(m_plan);
         QVERIFY(page.waitForNodeState(u"receiver1"_s, u"Running"_s));
         page.driver.saveScreenshot(u"cluster"_s);
         // Save a screenshot of the Cluster page for use in the user guide.
         QVERIFY(page.driver.wizard().currentPage()->grab().save(u"screenshots/cluster-page.png"_s));
-        QCOMPARE(page.label(u"analyzer2"_s), u"analyzer2, Running, Spark standby"_s);
+        if (secondAnalyzer != nullptr)
+            QCOMPARE(page.label(u"analyzer2"_s), u"analyzer2, Running, Spark standby"_s);
         QCOMPARE(page.label(u"receiver1"_s), u"receiver1, Running, Active"_s);
         QCOMPARE(page.label(u"receiver2"_s), u"receiver2, Running, Standby"_s);
-        QCOMPARE(page.status().summary, u"7 of 7 running"_s);
+        QCOMPARE(page.status().summary, runningSummary(m_plan.nodes.size()));
         QVERIFY(page.status().state == StepState::Complete);
         QVERIFY(page.driver.find<QLabel>(u"pageSubtitle"_s)->text().contains(u':'));
         QCOMPARE(page.headline(), u"The cluster works"_s);
@@ -418,7 +442,7 @@ private:
 
         page.driver.wizard().goToStep(u"nodes"_s);
         QTRY_VERIFY(page.status().state == StepState::NotVisited);
-        QVERIFY(page.status().summary.startsWith("7 of 7 running at "_L1));
+        QVERIFY(page.status().summary.startsWith(runningSummary(m_plan.nodes.size()) + u" at "_s));
         page.driver.wizard().goToStep(u"cluster"_s);
         QVERIFY(!page.hasGreenIcon());
     }
@@ -426,13 +450,13 @@ private:
     void killed_node_turns_red_shows_its_log_and_can_be_started()
     {
         ClusterPageFixture page(m_plan);
-        QVERIFY(page.waitForNodeState(u"indexer2"_s, u"Running"_s));
-        QVERIFY(killServer(u"indexer2"_s));
-        QVERIFY(page.waitForNodeState(u"indexer2"_s, u"Stopped"_s));
-        QVERIFY2(page.firstIssueTitle().startsWith("indexer2"_L1),
+        QVERIFY(page.waitForNodeState(u"dashboard"_s, u"Running"_s));
+        QVERIFY(killServer(u"dashboard"_s));
+        QVERIFY(page.waitForNodeState(u"dashboard"_s, u"Stopped"_s));
+        QVERIFY2(page.firstIssueTitle().startsWith("dashboard"_L1),
                  qPrintable(page.firstIssueTitle()));
         page.driver.wizard().goToAdjacentIssue(true); // As the key F8 does.
-        QCOMPARE(page.view->selectedCard().id, u"node:indexer2"_s);
+        QCOMPARE(page.view->selectedCard().id, u"node:dashboard"_s);
         QCOMPARE(page.view->selectedCard().fill, ColourRole::ErrorTint);
         QVERIFY(page.status().state == StepState::Error);
         page.driver.saveScreenshot(u"cluster-node-stopped"_s);
@@ -441,7 +465,7 @@ private:
         auto *log = page.driver.find<QPlainTextEdit>(u"logText"_s);
         QTRY_VERIFY_WITH_TIMEOUT(log->toPlainText().contains("WSO2 Carbon started"_L1),
                                  kCheckTimeoutMs);
-        const QString path = m_plan.node(u"indexer2")->home + u"/repository/logs/wso2carbon.log"_s;
+        const QString path = m_plan.node(u"dashboard")->home + u"/repository/logs/wso2carbon.log"_s;
         for (const QByteArray &line :
              {QByteArray("A long line. ").repeated(30) + "End", "More"_ba}) {
             QVERIFY(writeFile(path, *readFile(path) + QByteArray(line + '\n').repeated(100),
@@ -452,8 +476,8 @@ private:
         log->window()->close();
 
         page.driver.click(u"startServerButton"_s);
-        QCOMPARE(page.label(u"indexer2"_s), u"indexer2, Starting"_s);
-        QVERIFY(page.waitForNodeState(u"indexer2"_s, u"Running"_s));
+        QCOMPARE(page.label(u"dashboard"_s), u"dashboard, Starting"_s);
+        QVERIFY(page.waitForNodeState(u"dashboard"_s, u"Running"_s));
         QCOMPARE(page.driver.dialogs().shownDialogTexts, QStringList());
     }
 
@@ -517,7 +541,7 @@ private:
         actions.last()->trigger();
         page.driver.click(u"cancelCommandButton"_s);
         QVERIFY(page.waitUntilCommandHasEnded());
-        QCOMPARE(page.status().summary, u"7 of 7 running"_s);
+        QCOMPARE(page.status().summary, runningSummary(m_plan.nodes.size()));
         page.driver.dialogs().confirmationQuestions.clear();
 
         actions.last()->trigger();
@@ -529,10 +553,10 @@ private:
         page.driver.dialogs().shouldAcceptQuestions = true;
         QCOMPARE(page.driver.session().plan(), m_plan);
         QVERIFY(page.waitUntilCommandHasEnded());
-        QCOMPARE(page.status().summary, u"0 of 7 running"_s);
+        QCOMPARE(page.status().summary, runningSummary(0));
         actions.first()->trigger();
         QVERIFY(page.waitUntilCommandHasEnded());
-        QVERIFY2(page.status().summary == "7 of 7 running"_L1,
+        QVERIFY2(page.status().summary == runningSummary(m_plan.nodes.size()),
                  qPrintable(page.driver.dialogs().shownDialogTexts.last()));
         QCOMPARE(page.driver.dialogs().confirmationQuestions,
                  QStringList{u"Stop these servers?"_s});
@@ -545,7 +569,7 @@ private:
         page.driver.find<QPushButton>(u"startAndStopButton"_s)->menu()->actions().last()->trigger();
         QVERIFY(!page.driver.wizard().close());
         QTRY_VERIFY_WITH_TIMEOUT(!page.driver.wizard().isVisible(), kCheckTimeoutMs);
-        QCOMPARE(m_java.runningServerCount(), 7);
+        QCOMPARE(m_java.runningServerCount(), m_plan.nodes.size());
     }
 
     void no_status_is_green_when_all_servers_are_down()
@@ -556,7 +580,7 @@ private:
         QVERIFY(page.waitForNodeState(u"receiver1"_s, u"Running"_s));
         for (const NodePlan &node : std::as_const(m_plan.nodes))
             QVERIFY(killServer(node.id));
-        QTRY_COMPARE_WITH_TIMEOUT(page.status().summary, u"0 of 7 running"_s, kCheckTimeoutMs);
+        QTRY_COMPARE_WITH_TIMEOUT(page.status().summary, runningSummary(0), kCheckTimeoutMs);
         QVERIFY(!page.hasGreenIcon());
         QVERIFY(page.status().state == StepState::Error);
         QVERIFY(!page.driver.find(u"openDashboardButton"_s)->isEnabled());
