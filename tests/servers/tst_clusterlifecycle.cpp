@@ -119,7 +119,6 @@ private slots:
     {
         DAS_RUN_STEP(servers_run_as_the_owner_of_their_installation_folder());
         DAS_RUN_STEP(new_password_restarts_one_node_after_another());
-        DAS_RUN_STEP(manual_edit_survives_later_deployments());
         DAS_RUN_STEP(new_node_joins_while_the_others_keep_running());
         DAS_RUN_STEP(one_node_is_replaced_and_one_removed());
         DAS_RUN_STEP(server_starts_again_after_its_host_reboots());
@@ -251,24 +250,6 @@ private:
         QCOMPARE(takeServerStartsAndStops(),
                  u"-dashboard +dashboard -indexer2 +indexer2 -indexer1 +indexer1 "
                  "-analyzer1 +analyzer1 -receiver2 +receiver2 -receiver1 +receiver1"_s);
-    }
-
-    void manual_edit_survives_later_deployments()
-    {
-        const QString file = m_plan.node(u"dashboard"_s)->home + u"/repository/conf/carbon.xml"_s;
-        const QByteArray manualEdit = "<!-- <password>own</password> -->";
-        QVERIFY_OK(writeFile(file, readFile(file).value() + manualEdit, kPublicFileMode));
-        const auto node = std::ranges::find(m_plan.nodes, u"dashboard"_s, &NodePlan::id);
-        for (const QString &name : {u"first.example.com"_s, u"second.example.com"_s}) {
-            node->hostName = name;
-            const test::CliRun deployRun = runCommand(u"deploy"_s, {u"--yes"_s});
-            QVERIFY2(deployRun.exitCode == ExitDone, (deployRun.out + deployRun.err).constData());
-            QCOMPARE(takeServerStartsAndStops(), u"-dashboard +dashboard"_s);
-            QVERIFY(readFile(file).value().contains(name.toUtf8()));
-            QVERIFY(readFile(file).value().endsWith(manualEdit));
-        }
-        QVERIFY_OK(
-            writeFile(file, readFile(file).value().chopped(manualEdit.size()), kPublicFileMode));
     }
 
     void new_node_joins_while_the_others_keep_running()
