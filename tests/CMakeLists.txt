@@ -133,12 +133,10 @@ endfunction()
 # das_add_ctest(NAME PROGRAM TEST LABELS [VARIABLE=VALUE...]) registers the CTest test NAME, which runs "PROGRAM TEST".
 # RESOURCE_LOCK keeps CTest from running tst_x and tst_x_exhaustive at the same time, because both use the same data folder.
 function(das_add_ctest name program test labels)
+    # The limit only ends a test that hangs. A busy computer must not reach it.
+    set(seconds 3600)
     if("long" IN_LIST labels)
-        set(seconds 7200)
-    elseif(DAS_SANITIZE OR "slow" IN_LIST labels)
-        set(seconds 1200)
-    else()
-        set(seconds 600)
+        set(seconds 14400)
     endif()
     set(environment QT_QPA_PLATFORM=offscreen LC_ALL=C.UTF-8 DBUS_SESSION_BUS_ADDRESS=disabled:
                     QTEST_FUNCTION_TIMEOUT=${seconds}000 ${ARGN})

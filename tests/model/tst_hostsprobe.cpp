@@ -121,12 +121,12 @@ private slots:
         QVERIFY(server.listen(QHostAddress::LocalHost, 9443));
         QTcpSocket client;
         client.connectToHost(QHostAddress::LocalHost, 9443);
-        QVERIFY(server.waitForNewConnection(5000));
+        QVERIFY(server.waitForNewConnection(test::kBackgroundWorkTimeoutMs));
         // The side that closes first keeps the port in the state TIME_WAIT.
         QTcpSocket *accepted = server.nextPendingConnection();
         accepted->disconnectFromHost();
         QVERIFY(client.state() == QAbstractSocket::UnconnectedState ||
-                client.waitForDisconnected(5000));
+                client.waitForDisconnected(test::kBackgroundWorkTimeoutMs));
         delete accepted;
         server.close();
         QVERIFY(!isPortTaken({}, 9443));

@@ -96,7 +96,7 @@ void TestKeyringPasswords::storePassword(const QString &key, const QString &pass
     DesktopKeyring keyring(10s);
     std::optional<KeyringReply> reply;
     keyring.write(key, password, [&](const KeyringReply &receivedReply) { reply = receivedReply; });
-    QVERIFY(QTest::qWaitFor([&] { return reply.has_value(); }, 15000));
+    QVERIFY(QTest::qWaitFor([&] { return reply.has_value(); }, test::kBackgroundWorkTimeoutMs));
     QCOMPARE(reply->kind, KeyringReply::Done);
 }
 

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "plan/clusterplan.h"
+#include "support/timeouts.h"
 #include "support/wizarddriver.h"
 
 #include <QAbstractItemView>
@@ -8,9 +9,6 @@
 #include <QTemporaryDir>
 
 namespace das::test {
-
-/// The timeout in milliseconds for background work, enough for a slow machine with sanitizers.
-inline constexpr int kBackgroundWorkTimeoutMs = 60000;
 
 /// Returns the contents of all files below `folder`, keyed by relative path.
 QMap<QString, QByteArray> readFilesBelow(const QString &folder);

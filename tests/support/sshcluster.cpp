@@ -56,7 +56,7 @@ void SshCluster::start(const QStringList &nodes)
     plan.ssh.keyFile = path(u"key"_s);
     plan.ssh.owner = QString::fromLatin1(kServerUserName);
     plan.ssh.installsService = false;
-    plan.ssh.timeoutSeconds = 30;
+    plan.ssh.timeoutSeconds = 120;
     if (!nodes.isEmpty())
         plan.nodes.removeIf([&](const NodePlan &node) { return !nodes.contains(node.id); });
     createFile(u"cluster.dasplan"_s, planToJson(plan));

@@ -13,6 +13,8 @@
 /// other arguments to Qt Test, as in `model_tests tst_rules rule_ids_are_unique`.
 #pragma once
 
+#include "support/timeouts.h"
+
 #include <QCoreApplication>
 
 #include <memory>

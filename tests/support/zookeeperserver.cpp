@@ -1,5 +1,7 @@
 #include "support/zookeeperserver.h"
 
+#include "support/timeouts.h"
+
 #define THREADED // Enables the synchronous API of libzookeeper.
 #include <zookeeper/zookeeper.h>
 
@@ -23,7 +25,8 @@ public:
                                    ignoreZooKeeperEvent, 10'000, nullptr, nullptr, 0,
                                    ignoreZooKeeperLogMessage))
     {
-        if (!QTest::qWaitFor([this] { return zoo_state(m_handle) == ZOO_CONNECTED_STATE; }, 20'000))
+        if (!QTest::qWaitFor([this] { return zoo_state(m_handle) == ZOO_CONNECTED_STATE; },
+                             kBackgroundWorkTimeoutMs))
             qWarning("ZooKeeper gives no session");
     }
     ~ZooKeeperSession() { zookeeper_close(m_handle); }

@@ -47,8 +47,10 @@ struct SecurityPageFixture {
     {
         std::optional<Result<>> result;
         passwords().saveAsync([&result](const Result<> &saved) { result = saved; });
-        return QTest::qWaitFor([&result] { return result.has_value(); }) ? *result
-                                                                         : fail(u"no reply"_s);
+        return QTest::qWaitFor([&result] { return result.has_value(); },
+                               test::kBackgroundWorkTimeoutMs)
+                   ? *result
+                   : fail(u"no reply"_s);
     }
 
     QTemporaryDir folder;

@@ -26,7 +26,7 @@ namespace {
 /// The number of pixels that must change when a widget gets the focus. A text cursor alone changes
 /// fewer.
 constexpr int kMinFocusIndicatorPixels = 24;
-constexpr int kBackgroundWorkTimeoutMs = 60000;
+using test::kBackgroundWorkTimeoutMs;
 /// The focus frame may extend this many pixels beyond its widget.
 constexpr int kFocusFrameMargin = 3;
 

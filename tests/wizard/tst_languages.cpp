@@ -47,11 +47,13 @@ protected:
 /// whose size changes asks the layout around it for another one.
 void settleLayouts()
 {
-    QVERIFY(QTest::qWaitFor([] {
-        LayoutRequestSpy spy;
-        QTest::qWait(0);
-        return !spy.hasSeenRequest;
-    }));
+    QVERIFY(QTest::qWaitFor(
+        [] {
+            LayoutRequestSpy spy;
+            QTest::qWait(0);
+            return !spy.hasSeenRequest;
+        },
+        test::kBackgroundWorkTimeoutMs));
 }
 
 /// Shows the pages of the wizard one after the other, with the sample plan.

@@ -491,7 +491,7 @@ private slots:
         QSignalSpy openedSpy(&wizard, &SetupWizard::opened);
         QCOMPARE(wizard.findChildren<PlanPage *>().size(), 1);
         wizard.show();
-        QVERIFY(openedSpy.wait());
+        QVERIFY(openedSpy.wait(test::kBackgroundWorkTimeoutMs));
         QCOMPARE(wizard.findChildren<PlanPage *>().size(), 5);
         wizard.repaint();
         QCoreApplication::processEvents();
@@ -510,7 +510,7 @@ private slots:
         QSignalSpy issuesChangedSpy(&session, &PlanSession::issuesChanged);
         wizard.show();
         QVERIFY(session.issues().isEmpty());
-        QVERIFY(issuesChangedSpy.wait());
+        QVERIFY(issuesChangedSpy.wait(test::kBackgroundWorkTimeoutMs));
         QCOMPARE(countIssues(session.issues()).errors, 1);
     }
 
