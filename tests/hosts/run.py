@@ -4,6 +4,7 @@ Each scenario runs in its own namespaces; see lab.py.
 """
 
 import argparse
+import concurrent.futures
 import os
 import subprocess
 import sys
@@ -61,6 +62,14 @@ SHORT_SCENARIOS = (sudo_without_password, sudo_with_terminal_and_password, *stra
 SCENARIOS = {scenario.__name__: scenario for scenario in SHORT_SCENARIOS + years.SCENARIOS}
 
 
+def run_scenario(scenario):
+    """Runs a scenario in a new process, prints its output in one piece, and returns its exit code."""
+    result = subprocess.run([sys.executable, '-B', *sys.argv, '--scenario', scenario.__name__], stdin=subprocess.DEVNULL,
+                            stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, errors='replace')
+    print(result.stdout, end='', flush=True)
+    return result.returncode
+
+
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument('program', metavar='DAS-SETUP')
@@ -71,8 +80,9 @@ def main():
         SCENARIOS[arguments.scenario](lab.Lab(lab.enter_namespaces(), arguments.program))
         print(f'passed: {arguments.scenario}')
         return 0
-    exit_codes = [subprocess.call([sys.executable, '-B', *sys.argv, '--scenario', scenario.__name__])
-                  for scenario in (years.SCENARIOS if arguments.years else SHORT_SCENARIOS)]
+    # The scenarios mostly wait, and share neither a network nor files, so they run at the same time.
+    with concurrent.futures.ThreadPoolExecutor(2 * os.cpu_count()) as pool:
+        exit_codes = list(pool.map(run_scenario, years.SCENARIOS if arguments.years else SHORT_SCENARIOS))
     return 1 if any(exit_codes) else 0
 
 
