@@ -311,6 +311,7 @@ das_add_test(wizard_tests wizard/tst_connectionpanel)
 das_add_test(wizard_tests wizard/tst_connectionrows)
 das_add_test(wizard_tests wizard/tst_connectiontests threads)
 das_add_test(wizard_tests wizard/tst_databasespage threads)
+das_add_test(wizard_tests wizard/tst_deployfromwindow)
 das_add_test(wizard_tests wizard/tst_deploymentsyncpage)
 das_add_test(wizard_tests wizard/tst_deploypage threads)
 das_add_test(wizard_tests wizard/tst_diagramexport)
@@ -358,6 +359,7 @@ das_add_test(server_tests servers/tst_createtables)
 das_add_test(server_tests servers/tst_databasesscript)
 das_add_test(server_tests servers/tst_databaseswindow)
 das_add_test(server_tests servers/tst_databasewrites)
+das_add_test(server_tests servers/tst_deployasreviewed)
 das_add_test(server_tests servers/tst_hbaseprobe)
 das_add_test(server_tests servers/tst_hdfsprobe)
 das_add_test(server_tests servers/tst_jumphost)
@@ -399,9 +401,9 @@ das_add_test(slow_tests servers/tst_service)
 das_add_test(slow_tests servers/tst_twoadministrators long)
 das_add_test(slow_tests servers/tst_windowchanges)
 das_add_test(slow_tests servers/tst_windowdeployment)
-# Without root, these tests share the computer's network. The first three open the product's ports, which the others must find free.
+# Without root, these tests share the computer's network. The first four open the product's ports, which the others must find free.
 # tst_planlaw takes longest and starts first, so that the others do not wait for it at the end.
-set_property(TEST tst_planlaw tst_deploycommand tst_interruptions tst_probecommand tst_sandbox tst_sandboxwindow tst_passwordleaks
+set_property(TEST tst_deployasreviewed tst_planlaw tst_deploycommand tst_interruptions tst_probecommand tst_sandbox tst_sandboxwindow tst_passwordleaks
              APPEND PROPERTY RESOURCE_LOCK product_ports)
 set_tests_properties(tst_planlaw PROPERTIES COST 1000)
 # tst_remoteimport searches this computer for running servers. It runs alone, so that it cannot find a server that another test

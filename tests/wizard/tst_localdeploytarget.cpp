@@ -1,9 +1,9 @@
-#include "deploy/deploymodel.h"
 #include "deploy/deploypage.h"
 #include "review/changesview.h"
 #include "review/diffview.h"
 #include "support/clirun.h"
 #include "support/fileio.h"
+#include "support/localdeploymentfixture.h"
 #include "support/resultmacros.h"
 #include "support/rundialogs.h"
 #include "support/samplehomes.h"
@@ -13,143 +13,25 @@
 #include "support/treesnapshot.h"
 #include "support/wizarddriver.h"
 
-#include <QAbstractItemModelTester>
 #include <QApplication>
 #include <QCheckBox>
 #include <QDir>
 #include <QLabel>
 #include <QPushButton>
 #include <QSettings>
-#include <QTableView>
 
 using namespace Qt::StringLiterals;
 
 namespace das::tst_localdeploytarget {
 
-using test::WizardDriver;
+using test::LocalDeploymentFixture;
 
-namespace {
-
-/// A wizard on the Review page, with the sample plan and an installation folder for each node.
-class LocalDeploymentFixture {
-public:
-    LocalDeploymentFixture()
-    {
-        plan = test::samplePlanWithHomes(m_folder.path(),
-                                         {u"receiver1"_s, u"indexer1"_s, u"dashboard"_s});
-        initialSnapshot = test::snapshotTree(homesFolder());
-        QVERIFY_OK(driver.session().open(planFile()));
-        driver.wizard().resize(1180, 800);
-        QVERIFY(driver.wizard().goToStep(u"review"_s));
-        driver.click(u"homesTargetRadio"_s);
-    }
-
-    void enterPasswords()
-    {
-        driver.fill(u"writeDatabasePasswordEdit"_s, u"mysql-pass"_s);
-        driver.fill(u"writeSvnPasswordEdit"_s, u"svn-pass"_s);
-        QTRY_VERIFY2_WITH_TIMEOUT(page()->isComplete(), qPrintable(page()->reasonNotReady()),
-                                  test::kBackgroundWorkTimeoutMs);
-    }
-    void deployAndWait()
-    {
-        QVERIFY(!page()->validatePage());
-        QTRY_COMPARE_WITH_TIMEOUT(headline(), u"3 nodes configured"_s,
-                                  test::kBackgroundWorkTimeoutMs);
-    }
-    /// Undoes the last deployment on the History page.
-    void undo()
-    {
-        clickUndo();
-        QVERIFY(test::answerReview(true).startsWith(u"Undo this deployment?"_s));
-        waitForEndOfRun();
-    }
-
-    void clickUndo(bool restoresEditedFiles = false)
-    {
-        QVERIFY(driver.wizard().goToStep(u"history"_s));
-        QTRY_VERIFY2_WITH_TIMEOUT(driver.find(u"undoDeploymentButton"_s)->isEnabled(),
-                                  qPrintable(headline() + detail()),
-                                  test::kBackgroundWorkTimeoutMs);
-        if (restoresEditedFiles)
-            driver.click(u"restoreEditedCheck"_s);
-        driver.saveScreenshot(u"history-folders"_s);
-        driver.click(u"undoDeploymentButton"_s);
-    }
-
-    void waitForEndOfRun()
-    {
-        QTRY_VERIFY_WITH_TIMEOUT(!driver.wizard().isNavigationBlocked(),
-                                 test::kBackgroundWorkTimeoutMs);
-    }
-
-    QString homesFolder() const { return m_folder.filePath(u"homes"_s); }
-    QString home(const QString &node) const { return homesFolder() + u'/' + node; }
-    QString planFile() const { return test::samplePlanPath(m_folder.path()); }
-    DeployPage *page() { return qobject_cast<DeployPage *>(driver.wizard().page(u"review"_s)); }
-    QString headline() { return driver.headline(); }
-    QString detail() { return driver.detail(); }
-    QString nodeStateText(int row)
-    {
-        return driver.find<QTableView>(u"homesTable"_s)
-            ->model()
-            ->index(row, DeployModel::StateColumn)
-            .data()
-            .toString();
-    }
-    /// Describes the first difference between the installation folders and their initial snapshot.
-    /// Returns an empty string if there is none.
-    QString firstChangeSinceSnapshot() const
-    {
-        return test::firstDifference(test::snapshotTree(homesFolder()), initialSnapshot);
-    }
-
-    /// Simulates a program that was killed during a deployment. Creates the marker file "open" in
-    /// each node's backup folder, which means that the deployment has not finished.
-    void simulateInterruptedDeployment()
-    {
-        for (const NodePlan &node : plan.nodes) {
-            QDir folder(node.home + u"/das-setup-backup"_s);
-            folder.cd(folder.entryList({u"*Z-*"_s}, QDir::Dirs).first());
-            QVERIFY(QFile(folder.filePath(u"open"_s)).open(QIODevice::WriteOnly));
-        }
-    }
-
-    ClusterPlan plan;
-    test::FolderSnapshot initialSnapshot;
-    QTemporaryDir m_folder;
-    WizardDriver driver;
-};
-
-} // namespace
-
+/// Tests the questions and failures of a deployment to folders from the window.
+/// tst_deployfromwindow has the ordinary cases.
 class TestLocalDeployTarget : public QObject {
     Q_OBJECT
 
 private slots:
-    void local_deployment_matches_the_command_line()
-    {
-        LocalDeploymentFixture fixture;
-        const QAbstractItemModelTester tester(
-            fixture.driver.find<QTableView>(u"homesTable"_s)->model());
-        fixture.enterPasswords();
-        QCOMPARE(fixture.page()->nextButtonText(), u"&Deploy to 3 nodes"_s);
-        fixture.driver.saveScreenshot(u"write-homes-ready"_s);
-        QCOMPARE(fixture.firstChangeSinceSnapshot(), QString());
-        fixture.deployAndWait();
-        fixture.driver.saveScreenshot(u"write-homes-done"_s);
-        QCOMPARE(fixture.page()->nextButtonText(), u"&Open folder"_s);
-        QVERIFY2(fixture.detail().contains(u"Administrator of receiver1. Starts alone"_s) &&
-                     fixture.detail().contains(u"sh das-setup/node.sh start"_s),
-                 qPrintable(fixture.detail()));
-        qputenv("DAS_SETUP_MYSQL_PASSWORD", "mysql-pass");
-        qputenv("DAS_SETUP_SVN_PASSWORD", "svn-pass");
-        const test::CliRun run = test::runCliCommand({u"diff"_s, fixture.planFile()});
-        qunsetenv("DAS_SETUP_MYSQL_PASSWORD");
-        qunsetenv("DAS_SETUP_SVN_PASSWORD");
-        QVERIFY2(run.exitCode == 0, run.out.constData());
-    }
-
     void unpacked_pack_fills_a_missing_folder_unless_a_server_has_run_in_it()
     {
         LocalDeploymentFixture fixture;
@@ -180,46 +62,6 @@ private slots:
         fixture.waitForEndOfRun();
         fixture.driver.saveScreenshot(u"history-removed-folder"_s);
         QVERIFY2(!QFileInfo::exists(home), qPrintable(fixture.detail()));
-    }
-
-    void restore_asks_for_confirmation_and_can_be_repeated()
-    {
-        LocalDeploymentFixture fixture;
-        fixture.enterPasswords();
-        fixture.deployAndWait();
-        const test::FolderSnapshot afterFirstDeployment = test::snapshotTree(fixture.homesFolder());
-        fixture.driver.session().update(
-            u"domain"_s, [](ClusterPlan &plan) { plan.cluster.domain = u"other"_s; });
-        QTRY_COMPARE_WITH_TIMEOUT(fixture.page()->nextButtonText(), u"&Deploy to 3 nodes"_s,
-                                  test::kBackgroundWorkTimeoutMs);
-        QTRY_VERIFY_WITH_TIMEOUT(fixture.page()->isComplete(), test::kBackgroundWorkTimeoutMs);
-        QCOMPARE(fixture.headline(), u"Deploy 1 change to cluster?"_s);
-        fixture.driver.saveScreenshot(u"homes-change"_s);
-        fixture.deployAndWait();
-        QVERIFY2(fixture.detail().contains(u"Change and restart one node at a time"_s) &&
-                     !fixture.detail().contains(u"Firewall"_s),
-                 qPrintable(fixture.detail()));
-        {
-            const test::StandInServer server(fixture.home(u"receiver1"_s));
-            fixture.clickUndo();
-            QVERIFY(test::answerReview(false).contains(u"1 server is running: receiver1"_s));
-            fixture.waitForEndOfRun();
-        }
-        QFile::remove(fixture.home(u"receiver1"_s) + u"/wso2carbon.pid"_s);
-        QCOMPARE(fixture.headline(), u"Nothing was changed"_s);
-        for (const test::FolderSnapshot &expected :
-             {afterFirstDeployment, fixture.initialSnapshot}) {
-            fixture.undo();
-            QVERIFY(fixture.headline().startsWith(u"3 nodes restored"_s));
-            QCOMPARE(test::firstDifference(
-                         test::withoutScriptCopies(test::snapshotTree(fixture.homesFolder())),
-                         test::withoutScriptCopies(expected)),
-                     QString());
-        }
-        fixture.driver.click(u"writeRemedyButton"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"No deployment to undo"_s,
-                                  test::kBackgroundWorkTimeoutMs);
-        QVERIFY(!fixture.driver.find(u"undoDeploymentButton"_s)->isEnabled());
     }
 
     void plan_that_is_behind_takes_over_the_change_and_keeps_its_own()

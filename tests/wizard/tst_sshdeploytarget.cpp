@@ -17,6 +17,7 @@
 #include "support/testmain.h"
 #include "support/windowtexts.h"
 #include "support/wizarddriver.h"
+#include "support/wizardwithfakenodes.h"
 
 #include <QApplication>
 #include <QCheckBox>
@@ -30,84 +31,11 @@ using namespace Qt::StringLiterals;
 
 namespace das::tst_sshdeploytarget {
 
-using test::WizardDriver;
+using test::kDeployedHeadline;
+using test::WizardWithFakeNodes;
 
-namespace {
-
-/// The simulated nodes have no logs, which gives each of them a warning. The state of the six
-/// servers around them is unknown.
-const QString kDeployedHeadline = u"All 7 nodes are running. There are 7 warnings."_s;
-
-/// A wizard on the Review page, with the sample plan and simulated nodes.
-class WizardWithFakeNodes {
-public:
-    explicit WizardWithFakeNodes(bool choosesSsh = true)
-    {
-        QCOMPARE(test::runCliCommand({u"sample"_s, u"--out"_s, m_folder.path()}).exitCode, 0);
-        QVERIFY_OK(driver.session().open(path(u"sample.dasplan"_s)));
-        driver.wizard().resize(1180, 800);
-        QVERIFY(driver.wizard().goToStep(u"review"_s));
-        // Clear the check box that creates the databases, because the test has no database server.
-        driver.find<QCheckBox>(u"sshDeployDatabasesCheck"_s)->setChecked(false);
-        if (choosesSsh)
-            chooseSsh();
-    }
-
-    QString path(const QString &name) const { return m_folder.filePath(name); }
-    QString nodeAddress(const QString &node) const { return plan().node(node)->ip; }
-    void enterPasswords()
-    {
-        driver.session().setSecret(kDatabasePasswordName, u"mysql-pass"_s);
-        driver.session().setSecret(kSvnPasswordName, u"svn-pass"_s);
-        QTRY_VERIFY2_WITH_TIMEOUT(page()->isComplete(), qPrintable(page()->reasonNotReady()),
-                                  test::kBackgroundWorkTimeoutMs);
-        nodes.prepareForDeployment(deploymentInputFromSession(driver.session()));
-    }
-    void waitUntilNodesAreReady() { driver.waitForDetail(u"7 hosts are ready"_s); }
-    bool hasRun(const QString &address, const QString &command) const
-    {
-        return nodes.lastArguments(address, command).contains(command);
-    }
-    void waitForEndOfRun(const QString &expectedHeadline)
-    {
-        QTRY_VERIFY_WITH_TIMEOUT(!page()->blocksNavigation(), test::kBackgroundWorkTimeoutMs);
-        QVERIFY2(headline() == expectedHeadline, qPrintable(headline() + u' ' + detail()));
-    }
-    /// Presses Next, accepts all questions, and waits for the given headline.
-    void deployAndExpectHeadline(const QString &expectedHeadline)
-    {
-        driver.dialogs().shouldAcceptQuestions = true;
-        page()->validatePage();
-        waitForEndOfRun(expectedHeadline);
-    }
-    const ClusterPlan &plan() const { return driver.session().plan(); }
-    DeployPage *page() { return qobject_cast<DeployPage *>(driver.wizard().page(u"review"_s)); }
-    QString headline() { return driver.headline(); }
-    QString detail() { return driver.detail(); }
-    QString cardLabel(const QString &node)
-    {
-        return driver.find<DiagramView>(u"sshDeployView"_s)->card(u"node:"_s + node).label;
-    }
-    void chooseSsh() { driver.click(u"rolloutTargetRadio"_s); }
-    void waitForHeadline(const QString &text)
-    {
-        QTRY_COMPARE_WITH_TIMEOUT(headline(), text, test::kBackgroundWorkTimeoutMs);
-    }
-    void checkAgain()
-    {
-        const bool showsResult = driver.find(u"returnToReviewButton"_s)->isVisible();
-        driver.click(showsResult ? u"returnToReviewButton"_s : u"testAllButton"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(!detail().contains(u"Checking the hosts"_s),
-                                 test::kBackgroundWorkTimeoutMs);
-    }
-
-    QTemporaryDir m_folder;
-    test::FakeNodes nodes;
-    mutable WizardDriver driver;
-};
-
-} // namespace
-
+/// Tests the questions and failures of a deployment over SSH from the window. tst_deployfromwindow
+/// has the ordinary cases.
 class TestSshDeployTarget : public QObject {
     Q_OBJECT
 
@@ -182,20 +110,6 @@ private slots:
         fixture.waitForHeadline(u"No deployment to undo"_s);
         fixture.driver.session().start({});
         QCOMPARE(DeploymentState::of(fixture.driver.session()).access().password, QString());
-    }
-
-    void one_click_deploys_and_the_result_leads_to_the_cluster()
-    {
-        WizardWithFakeNodes fixture;
-        fixture.enterPasswords();
-        fixture.driver.saveScreenshot(u"ssh-ready"_s);
-        fixture.deployAndExpectHeadline(kDeployedHeadline);
-        QCOMPARE(fixture.driver.dialogs().shownDialogTexts, QStringList());
-        QVERIFY(fixture.cardLabel(u"receiver1"_s).contains(u"Running"_s));
-        QVERIFY(fixture.detail().contains(u"Send a test event"_s));
-        fixture.driver.saveScreenshot(u"ssh-done"_s);
-        fixture.driver.next();
-        QCOMPARE(fixture.driver.step(), u"cluster"_s);
     }
 
     void equal_warnings_of_several_hosts_are_one_line()
@@ -359,38 +273,6 @@ private slots:
                                   test::kBackgroundWorkTimeoutMs);
     }
 
-    void reopened_plan_offers_to_undo_its_deployment()
-    {
-        WizardWithFakeNodes fixture;
-        fixture.enterPasswords();
-        fixture.page()->validatePage();
-        QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), kDeployedHeadline,
-                                  test::kBackgroundWorkTimeoutMs);
-
-        // Open the plan again, as after a restart of the program.
-        fixture.driver.session().start({});
-        QVERIFY_OK(fixture.driver.session().open(fixture.path(u"sample.dasplan"_s)));
-        QVERIFY(fixture.driver.wizard().goToStep(u"review"_s));
-        QVERIFY(fixture.driver.wizard().goToStep(u"history"_s));
-        fixture.waitForHeadline(u"1 deployment can be undone"_s);
-        QVERIFY(fixture.driver.find(u"pastDeployment"_s)->isVisible());
-        fixture.driver.click(u"undoDeploymentButton"_s);
-        // This is the first deployment, so the user must agree to remove the cluster.
-        auto *review = test::waitForDialog<ReviewDialog>();
-        QVERIFY(review != nullptr);
-        QVERIFY(!review->findChild<QPushButton *>(u"acceptReviewButton"_s)->isEnabled());
-        review->findChild<QCheckBox *>(u"reviewRiskCheck-remove-cluster"_s)->click();
-        QVERIFY(test::answerReview(true).startsWith(u"Undo this deployment?"_s));
-        fixture.waitForHeadline(u"7 nodes restored"_s);
-        fixture.driver.click(u"writeRemedyButton"_s);
-        fixture.waitForHeadline(u"No deployment to undo"_s);
-
-        // The plan still opens on the Cluster page.
-        QVERIFY_OK(fixture.driver.session().open(fixture.path(u"sample.dasplan"_s)));
-        fixture.driver.wizard().showOpenedPlan();
-        QCOMPARE(fixture.driver.step(), u"cluster"_s);
-    }
-
     void closing_the_window_cancels_an_undo()
     {
         WizardWithFakeNodes fixture;
@@ -530,43 +412,6 @@ private slots:
         fixture.driver.wizard().goToStep(u"start"_s);
         fixture.driver.wizard().offerRecovery();
         QCOMPARE(fixture.driver.step(), u"start"_s);
-    }
-
-    void rolling_update_starts_only_after_the_restart_order_is_shown()
-    {
-        WizardWithFakeNodes fixture;
-        fixture.enterPasswords();
-        fixture.nodes.simulateServersNeedingRestart(fixture.plan());
-        fixture.page()->validatePage();
-        auto *dialog = test::waitForDialog<ReviewDialog>();
-        QVERIFY(dialog != nullptr);
-        test::saveDialogScreenshot(*dialog, u"review-dialog-restarts"_s);
-        const QString review = test::answerReview(false);
-        QVERIFY2(review.contains(u"1. dashboard  restarts, because its files have changed"_s),
-                 qPrintable(review));
-        fixture.waitForEndOfRun(u"Nothing was changed"_s);
-        QVERIFY(!fixture.hasRun(fixture.nodeAddress(u"dashboard"_s), u"restart"_s));
-
-        fixture.nodes.setCommandFailure(fixture.nodeAddress(u"indexer2"_s), u"restart"_s,
-                                        "error=no line");
-        // Once the page has shown the restarts, no question follows.
-        fixture.checkAgain();
-        QVERIFY(
-            fixture.driver.find(u"restartOrder"_s)->accessibleName().startsWith(u"dashboard, "_s));
-        QVERIFY2(fixture.detail().contains(u": restarts, because its files have changed"_s),
-                 qPrintable(fixture.detail()));
-        auto *firewall = fixture.driver.find<QCheckBox>(u"sshDeployEventPortsCheck"_s);
-        QVERIFY(firewall->isVisible() && !firewall->isChecked());
-        firewall->click();
-        QVERIFY(fixture.plan().cluster.closesEventPorts);
-        fixture.driver.waitForDetail(u"A temporary firewall rule"_s);
-        fixture.driver.saveScreenshot(u"ssh-restarts"_s);
-        fixture.page()->validatePage();
-        fixture.waitForEndOfRun(u"Failed on indexer2"_s);
-        QVERIFY2(fixture.detail().contains(u"Error: indexer2: no line"_s),
-                 qPrintable(fixture.detail()));
-        QCOMPARE(fixture.page()->nextButtonText(), u"&Resume from indexer2"_s);
-        fixture.driver.saveScreenshot(u"ssh-changefailed"_s);
     }
 
     void removing_a_node_needs_confirmation()

@@ -1,0 +1,106 @@
+#pragma once
+
+#include "deploy/deploymodel.h"
+#include "deploy/deploypage.h"
+#include "support/resultmacros.h"
+#include "support/rundialogs.h"
+#include "support/samplehomes.h"
+#include "support/simulateduser.h"
+#include "support/treesnapshot.h"
+
+#include <QDir>
+#include <QTableView>
+
+namespace das::test {
+
+using namespace Qt::StringLiterals;
+
+/// A wizard on the Review page, with the sample plan and an installation folder for each node.
+class LocalDeploymentFixture {
+public:
+    LocalDeploymentFixture()
+    {
+        plan =
+            samplePlanWithHomes(m_folder.path(), {u"receiver1"_s, u"indexer1"_s, u"dashboard"_s});
+        initialSnapshot = snapshotTree(homesFolder());
+        QVERIFY_OK(driver.session().open(planFile()));
+        driver.wizard().resize(1180, 800);
+        QVERIFY(driver.wizard().goToStep(u"review"_s));
+        driver.click(u"homesTargetRadio"_s);
+    }
+
+    void enterPasswords()
+    {
+        driver.fill(u"writeDatabasePasswordEdit"_s, u"mysql-pass"_s);
+        driver.fill(u"writeSvnPasswordEdit"_s, u"svn-pass"_s);
+        QTRY_VERIFY2_WITH_TIMEOUT(page()->isComplete(), qPrintable(page()->reasonNotReady()),
+                                  kBackgroundWorkTimeoutMs);
+    }
+    void deployAndWait()
+    {
+        QVERIFY(!page()->validatePage());
+        QTRY_COMPARE_WITH_TIMEOUT(headline(), u"3 nodes configured"_s, kBackgroundWorkTimeoutMs);
+    }
+    /// Undoes the last deployment on the History page.
+    void undo()
+    {
+        clickUndo();
+        QVERIFY(answerReview(true).startsWith(u"Undo this deployment?"_s));
+        waitForEndOfRun();
+    }
+
+    void clickUndo(bool restoresEditedFiles = false)
+    {
+        QVERIFY(driver.wizard().goToStep(u"history"_s));
+        QTRY_VERIFY2_WITH_TIMEOUT(driver.find(u"undoDeploymentButton"_s)->isEnabled(),
+                                  qPrintable(headline() + detail()), kBackgroundWorkTimeoutMs);
+        if (restoresEditedFiles)
+            driver.click(u"restoreEditedCheck"_s);
+        driver.saveScreenshot(u"history-folders"_s);
+        driver.click(u"undoDeploymentButton"_s);
+    }
+
+    void waitForEndOfRun()
+    {
+        QTRY_VERIFY_WITH_TIMEOUT(!driver.wizard().isNavigationBlocked(), kBackgroundWorkTimeoutMs);
+    }
+
+    QString homesFolder() const { return m_folder.filePath(u"homes"_s); }
+    QString home(const QString &node) const { return homesFolder() + u'/' + node; }
+    QString planFile() const { return samplePlanPath(m_folder.path()); }
+    DeployPage *page() { return qobject_cast<DeployPage *>(driver.wizard().page(u"review"_s)); }
+    QString headline() { return driver.headline(); }
+    QString detail() { return driver.detail(); }
+    QString nodeStateText(int row)
+    {
+        return driver.find<QTableView>(u"homesTable"_s)
+            ->model()
+            ->index(row, DeployModel::StateColumn)
+            .data()
+            .toString();
+    }
+    /// Describes the first difference between the installation folders and their initial snapshot.
+    /// Returns an empty string if there is none.
+    QString firstChangeSinceSnapshot() const
+    {
+        return firstDifference(snapshotTree(homesFolder()), initialSnapshot);
+    }
+
+    /// Simulates a program that was killed during a deployment. Creates the marker file "open" in
+    /// each node's backup folder, which means that the deployment has not finished.
+    void simulateInterruptedDeployment()
+    {
+        for (const NodePlan &node : plan.nodes) {
+            QDir folder(node.home + u"/das-setup-backup"_s);
+            folder.cd(folder.entryList({u"*Z-*"_s}, QDir::Dirs).first());
+            QVERIFY(QFile(folder.filePath(u"open"_s)).open(QIODevice::WriteOnly));
+        }
+    }
+
+    ClusterPlan plan;
+    FolderSnapshot initialSnapshot;
+    QTemporaryDir m_folder;
+    WizardDriver driver;
+};
+
+} // namespace das::test

@@ -1,0 +1,181 @@
+#include "review/reviewdialog.h"
+#include "support/clirun.h"
+#include "support/localdeploymentfixture.h"
+#include "support/rundialogs.h"
+#include "support/standinserver.h"
+#include "support/testmain.h"
+#include "support/wizardwithfakenodes.h"
+
+#include <QAbstractItemModelTester>
+#include <QApplication>
+#include <QCheckBox>
+#include <QPushButton>
+
+using namespace Qt::StringLiterals;
+
+namespace das::tst_deployfromwindow {
+
+using test::kDeployedHeadline;
+using test::LocalDeploymentFixture;
+using test::WizardWithFakeNodes;
+
+/// Deploys, changes and undoes a cluster from the window, in folders and over SSH. The variants are
+/// in tst_localdeploytarget, tst_sshdeploytarget and tst_reviewedfiles.
+class TestDeployFromWindow : public QObject {
+    Q_OBJECT
+
+private slots:
+    void init() { QTest::failOnWarning(QRegularExpression(u"^QFSFileEngine"_s)); }
+
+    void local_deployment_matches_the_command_line()
+    {
+        LocalDeploymentFixture fixture;
+        const QAbstractItemModelTester tester(
+            fixture.driver.find<QTableView>(u"homesTable"_s)->model());
+        fixture.enterPasswords();
+        QCOMPARE(fixture.page()->nextButtonText(), u"&Deploy to 3 nodes"_s);
+        fixture.driver.saveScreenshot(u"write-homes-ready"_s);
+        QCOMPARE(fixture.firstChangeSinceSnapshot(), QString());
+        fixture.deployAndWait();
+        fixture.driver.saveScreenshot(u"write-homes-done"_s);
+        QCOMPARE(fixture.page()->nextButtonText(), u"&Open folder"_s);
+        QVERIFY2(fixture.detail().contains(u"Administrator of receiver1. Starts alone"_s) &&
+                     fixture.detail().contains(u"sh das-setup/node.sh start"_s),
+                 qPrintable(fixture.detail()));
+        qputenv("DAS_SETUP_MYSQL_PASSWORD", "mysql-pass");
+        qputenv("DAS_SETUP_SVN_PASSWORD", "svn-pass");
+        const test::CliRun run = test::runCliCommand({u"diff"_s, fixture.planFile()});
+        qunsetenv("DAS_SETUP_MYSQL_PASSWORD");
+        qunsetenv("DAS_SETUP_SVN_PASSWORD");
+        QVERIFY2(run.exitCode == 0, run.out.constData());
+    }
+
+    void restore_asks_for_confirmation_and_can_be_repeated()
+    {
+        LocalDeploymentFixture fixture;
+        fixture.enterPasswords();
+        fixture.deployAndWait();
+        const test::FolderSnapshot afterFirstDeployment = test::snapshotTree(fixture.homesFolder());
+        fixture.driver.session().update(
+            u"domain"_s, [](ClusterPlan &plan) { plan.cluster.domain = u"other"_s; });
+        QTRY_COMPARE_WITH_TIMEOUT(fixture.page()->nextButtonText(), u"&Deploy to 3 nodes"_s,
+                                  test::kBackgroundWorkTimeoutMs);
+        QTRY_VERIFY_WITH_TIMEOUT(fixture.page()->isComplete(), test::kBackgroundWorkTimeoutMs);
+        QCOMPARE(fixture.headline(), u"Deploy 1 change to cluster?"_s);
+        fixture.driver.saveScreenshot(u"homes-change"_s);
+        fixture.deployAndWait();
+        QVERIFY2(fixture.detail().contains(u"Change and restart one node at a time"_s) &&
+                     !fixture.detail().contains(u"Firewall"_s),
+                 qPrintable(fixture.detail()));
+        {
+            const test::StandInServer server(fixture.home(u"receiver1"_s));
+            fixture.clickUndo();
+            QVERIFY(test::answerReview(false).contains(u"1 server is running: receiver1"_s));
+            fixture.waitForEndOfRun();
+        }
+        QFile::remove(fixture.home(u"receiver1"_s) + u"/wso2carbon.pid"_s);
+        QCOMPARE(fixture.headline(), u"Nothing was changed"_s);
+        for (const test::FolderSnapshot &expected :
+             {afterFirstDeployment, fixture.initialSnapshot}) {
+            fixture.undo();
+            QVERIFY(fixture.headline().startsWith(u"3 nodes restored"_s));
+            QCOMPARE(test::firstDifference(
+                         test::withoutScriptCopies(test::snapshotTree(fixture.homesFolder())),
+                         test::withoutScriptCopies(expected)),
+                     QString());
+        }
+        fixture.driver.click(u"writeRemedyButton"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"No deployment to undo"_s,
+                                  test::kBackgroundWorkTimeoutMs);
+        QVERIFY(!fixture.driver.find(u"undoDeploymentButton"_s)->isEnabled());
+    }
+
+    void one_click_deploys_and_the_result_leads_to_the_cluster()
+    {
+        WizardWithFakeNodes fixture;
+        fixture.enterPasswords();
+        fixture.driver.saveScreenshot(u"ssh-ready"_s);
+        fixture.deployAndExpectHeadline(kDeployedHeadline);
+        QCOMPARE(fixture.driver.dialogs().shownDialogTexts, QStringList());
+        QVERIFY(fixture.cardLabel(u"receiver1"_s).contains(u"Running"_s));
+        QVERIFY(fixture.detail().contains(u"Send a test event"_s));
+        fixture.driver.saveScreenshot(u"ssh-done"_s);
+        fixture.driver.next();
+        QCOMPARE(fixture.driver.step(), u"cluster"_s);
+    }
+
+    void reopened_plan_offers_to_undo_its_deployment()
+    {
+        WizardWithFakeNodes fixture;
+        fixture.enterPasswords();
+        fixture.page()->validatePage();
+        QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), kDeployedHeadline,
+                                  test::kBackgroundWorkTimeoutMs);
+
+        // Open the plan again, as after a restart of the program.
+        fixture.driver.session().start({});
+        QVERIFY_OK(fixture.driver.session().open(fixture.path(u"sample.dasplan"_s)));
+        QVERIFY(fixture.driver.wizard().goToStep(u"review"_s));
+        QVERIFY(fixture.driver.wizard().goToStep(u"history"_s));
+        fixture.waitForHeadline(u"1 deployment can be undone"_s);
+        QVERIFY(fixture.driver.find(u"pastDeployment"_s)->isVisible());
+        fixture.driver.click(u"undoDeploymentButton"_s);
+        // This is the first deployment, so the user must agree to remove the cluster.
+        auto *review = test::waitForDialog<ReviewDialog>();
+        QVERIFY(review != nullptr);
+        QVERIFY(!review->findChild<QPushButton *>(u"acceptReviewButton"_s)->isEnabled());
+        review->findChild<QCheckBox *>(u"reviewRiskCheck-remove-cluster"_s)->click();
+        QVERIFY(test::answerReview(true).startsWith(u"Undo this deployment?"_s));
+        fixture.waitForHeadline(u"7 nodes restored"_s);
+        fixture.driver.click(u"writeRemedyButton"_s);
+        fixture.waitForHeadline(u"No deployment to undo"_s);
+
+        // The plan still opens on the Cluster page.
+        QVERIFY_OK(fixture.driver.session().open(fixture.path(u"sample.dasplan"_s)));
+        fixture.driver.wizard().showOpenedPlan();
+        QCOMPARE(fixture.driver.step(), u"cluster"_s);
+    }
+
+    void rolling_update_starts_only_after_the_restart_order_is_shown()
+    {
+        WizardWithFakeNodes fixture;
+        fixture.enterPasswords();
+        fixture.nodes.simulateServersNeedingRestart(fixture.plan());
+        fixture.page()->validatePage();
+        auto *dialog = test::waitForDialog<ReviewDialog>();
+        QVERIFY(dialog != nullptr);
+        test::saveDialogScreenshot(*dialog, u"review-dialog-restarts"_s);
+        const QString review = test::answerReview(false);
+        QVERIFY2(review.contains(u"1. dashboard  restarts, because its files have changed"_s),
+                 qPrintable(review));
+        fixture.waitForEndOfRun(u"Nothing was changed"_s);
+        QVERIFY(!fixture.hasRun(fixture.nodeAddress(u"dashboard"_s), u"restart"_s));
+
+        fixture.nodes.setCommandFailure(fixture.nodeAddress(u"indexer2"_s), u"restart"_s,
+                                        "error=no line");
+        // Once the page has shown the restarts, no question follows.
+        fixture.checkAgain();
+        QVERIFY(
+            fixture.driver.find(u"restartOrder"_s)->accessibleName().startsWith(u"dashboard, "_s));
+        QVERIFY2(fixture.detail().contains(u": restarts, because its files have changed"_s),
+                 qPrintable(fixture.detail()));
+        auto *firewall = fixture.driver.find<QCheckBox>(u"sshDeployEventPortsCheck"_s);
+        QVERIFY(firewall->isVisible() && !firewall->isChecked());
+        firewall->click();
+        QVERIFY(fixture.plan().cluster.closesEventPorts);
+        fixture.driver.waitForDetail(u"A temporary firewall rule"_s);
+        fixture.driver.saveScreenshot(u"ssh-restarts"_s);
+        fixture.page()->validatePage();
+        fixture.waitForEndOfRun(u"Failed on indexer2"_s);
+        QVERIFY2(fixture.detail().contains(u"Error: indexer2: no line"_s),
+                 qPrintable(fixture.detail()));
+        QCOMPARE(fixture.page()->nextButtonText(), u"&Resume from indexer2"_s);
+        fixture.driver.saveScreenshot(u"ssh-changefailed"_s);
+    }
+};
+
+const test::Registration<TestDeployFromWindow, QApplication> registration;
+
+} // namespace das::tst_deployfromwindow
+
+#include "tst_deployfromwindow.moc"
