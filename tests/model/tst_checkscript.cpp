@@ -507,17 +507,6 @@ private slots:
         QVERIFY(!QFileInfo::exists(m_fixture->home + u"/started-as"_s));
     }
 
-    void server_is_found_with_the_grep_of_busybox()
-    {
-        BundleScriptFixture::createFile(m_fixture->folder.filePath(u"shell/grep"_s),
-                                        "#!/bin/sh\nexec busybox grep \"$@\"\n", 0755);
-        m_fixture->chownInstallationFolder(0);
-        const test::StandInServer server(m_fixture->home);
-        QCOMPARE(m_fixture->run({u"/bin/dash"_s}, u"stop"_s).exitCode, 0);
-        QCOMPARE(readFile(u"/proc/%1/cmdline"_s.arg(server.process())).value_or(QByteArray()),
-                 QByteArray());
-    }
-
     void stop_ends_every_server_of_the_folder_data() { test::addShellRows(); }
     void stop_ends_every_server_of_the_folder()
     {

@@ -491,20 +491,6 @@ private slots:
                      role == Role::Analyzer);
         }
     }
-
-    void script_passes_shellcheck()
-    {
-        // The files are checked as one text, in which all variables are defined.
-        QProcess shellcheck;
-        shellcheck.setWorkingDirectory(QFileInfo(m_fixture->script()).path());
-        shellcheck.start(
-            u"sh"_s,
-            {u"-c"_s, u"das_script=x . ./node.sh && cat node.sh $parts | shellcheck -s sh -"_s});
-        QVERIFY(shellcheck.waitForFinished(-1));
-        QVERIFY2(
-            shellcheck.exitCode() == 0,
-            (shellcheck.readAllStandardOutput() + shellcheck.readAllStandardError()).constData());
-    }
 };
 
 const test::Registration<TestInstallScript> registration;

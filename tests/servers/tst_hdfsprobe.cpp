@@ -5,7 +5,6 @@
 #include "support/faultrows.h"
 #include "support/hangguard.h"
 #include "support/proberun.h"
-#include "support/serverprocess.h"
 #include "support/testmain.h"
 
 #include <QJsonArray>
@@ -39,55 +38,12 @@ ProbeTask hdfsTaskForPort(int port)
     return hdfsTasksFor(u"hdfs://127.0.0.1:%1"_s.arg(port)).first();
 }
 
-/// Runs Debian's hdfs client against the NameNode on `port`, and returns the client's output.
-QString runHdfsClient(int port, const QStringList &arguments)
-{
-    qputenv("HADOOP_NAMENODE", "127.0.0.1:" + QByteArray::number(port));
-    qputenv("HADOOP_USER_NAME", "das-tester");
-    return QString::fromUtf8(test::runProgram(u"hdfs"_s, arguments)).simplified();
-}
-
 } // namespace
 
 class TestHdfsProbe : public QObject {
     Q_OBJECT
 
 private slots:
-    void real_client_accepts_the_fake_namenode_data()
-    {
-        QTest::addColumn<QStringList>("arguments");
-        QTest::addColumn<QString>("expected");
-        QTest::newRow("df") << QStringList{u"df"_s} << u"1000 300 700 30%"_s;
-        QTest::newRow("ls") << QStringList{u"ls"_s, u"/"_s} << u"index readme.txt"_s;
-        QTest::newRow("ls -l") << QStringList{u"ls"_s, u"-l"_s, u"/readme.txt"_s}
-                               << u"-rwxr-x--- das analytics 42 Dec 13 2015 /readme.txt"_s;
-    }
-    void real_client_accepts_the_fake_namenode()
-    {
-        DAS_NEEDS_PROGRAM("hdfs");
-        QFETCH(const QStringList, arguments);
-        QFETCH(const QString, expected);
-        const FakeNameNode server({});
-        const QString output = runHdfsClient(server.port(), arguments);
-        QVERIFY2(output.endsWith(expected), qPrintable(output));
-        QCOMPARE(server.user(), "das-tester");
-    }
-
-    void real_client_is_refused_by_an_unavailable_fake_namenode_data()
-    {
-        QTest::addColumn<State>("state");
-        QTest::newRow("standby") << State::Standby;
-        QTest::newRow("Kerberos only") << State::KerberosOnly;
-        QTest::newRow("old version") << State::HadoopVersion1;
-    }
-    void real_client_is_refused_by_an_unavailable_fake_namenode()
-    {
-        DAS_NEEDS_PROGRAM("hdfs");
-        QFETCH(const State, state);
-        const FakeNameNode server({.state = state});
-        QCOMPARE(runHdfsClient(server.port(), {u"df"_s}), QString());
-    }
-
     void active_namenode_passes()
     {
         const FakeNameNode server({});

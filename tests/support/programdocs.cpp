@@ -1,9 +1,13 @@
 #include "support/programdocs.h"
 
+#include "support/clirun.h"
+
+#include <QDir>
 #include <QFile>
 #include <QProcess>
 #include <QRegularExpression>
 #include <QTemporaryDir>
+#include <QTest>
 
 using namespace Qt::StringLiterals;
 
@@ -73,6 +77,19 @@ QSet<QString> acceptedLongOptions(const Command &command)
     for (const CommandOption &option : command.options)
         names += longOptionsIn(option.name);
     return names;
+}
+
+void createFilesToComplete(const QTemporaryDir &folder)
+{
+    QDir(folder.path()).mkdir(u"folder"_s);
+    for (const QString &name : {u"orders.dasplan"_s, u"other.txt"_s}) {
+        QFile file(folder.filePath(name));
+        QVERIFY(file.open(QIODevice::WriteOnly));
+        file.write(runCliCommand({u"sample"_s}).out);
+        // This node ID contains a command substitution, which the completion scripts must never
+        // execute.
+        file.write("\"id\": \"receiver$(touch folder/owned)\"\n");
+    }
 }
 
 QStringList bashCompletions(const QStringList &typedWords, const QString &folder)

@@ -5,6 +5,7 @@
 #include <QSet>
 #include <QString>
 #include <QStringList>
+#include <QTemporaryDir>
 
 namespace das::test {
 
@@ -20,6 +21,9 @@ QSet<QString> longOptionsIn(const QString &text);
 
 /// Returns the long options that `command` accepts.
 QSet<QString> acceptedLongOptions(const Command &command);
+
+/// Creates orders.dasplan, other.txt and a subfolder named "folder" in `folder`.
+void createFilesToComplete(const QTemporaryDir &folder);
 
 /// Returns bash's tab completions for the last word of `typedWords`. The shell runs in `folder`.
 /// Bash splits words at "=", so pass "--out=x" as three words: "--out", "=" and "x".

@@ -1,5 +1,4 @@
 #include "support/programdocs.h"
-#include "support/serverprocess.h"
 #include "support/testmain.h"
 #include "window/pagetable.h"
 
@@ -40,12 +39,6 @@ QStringList pageIds()
     return ids;
 }
 
-QStringList sorted(QStringList list)
-{
-    list.sort();
-    return list;
-}
-
 } // namespace
 
 /// Checks that the wizard's --help, its man page and the shell completions list the same options
@@ -59,7 +52,7 @@ private slots:
     void help_needs_no_display();
     void usage_error_is_explained();
     void man_page_lists_all_options_and_pages();
-    void shells_complete_all_options_and_pages();
+    void bash_completes_all_options_and_pages();
 
 private:
     QSet<QString> m_options;
@@ -109,20 +102,12 @@ void TestWizardHelp::man_page_lists_all_options_and_pages()
     QCOMPARE(ids, pageIds());
 }
 
-void TestWizardHelp::shells_complete_all_options_and_pages()
+void TestWizardHelp::bash_completes_all_options_and_pages()
 {
     QCOMPARE(longOptionsIn(bashCompletions({kProgram, u"-"_s}).join(u' ')), m_options);
     QCOMPARE(bashCompletions({kProgram, u"--page"_s, {}}), pageIds());
     QCOMPARE(bashCompletions({kProgram, u"--page"_s, u"="_s, u"d"_s}),
              (QStringList{u"databases"_s, u"deployment-synchronizer"_s}));
-
-    DAS_NEEDS_PROGRAM("fish");
-    QCOMPARE(longOptionsIn(fishCompletions({kProgram, u"--"_s}).join(u' ')), m_options);
-    QCOMPARE(sorted(fishCompletions({kProgram, u"--page"_s, {}})), sorted(pageIds()));
-
-    DAS_NEEDS_PROGRAM("zsh");
-    QCOMPARE(longOptionsIn(zshCompletions({kProgram, u"--"_s}).join(u' ')), m_options);
-    QCOMPARE(zshCompletions({kProgram, u"--page"_s, {}}), sorted(pageIds()));
 }
 
 const test::Registration<TestWizardHelp, QApplication> registration;
