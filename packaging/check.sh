@@ -146,13 +146,22 @@ threads() {
 # To lint everything, run packaging/tidy.sh without arguments.
 lint() { sh packaging/tidy.sh HEAD~3; }
 
+# run STEP...: runs the steps, and prints the cost of each. The CPU time lacks the processes that a step has detached.
 run() {
     for step; do
         printf '\n== %s (%s)\n' "$step" "$(date +%T)"
-        "$step"
+        (
+            begin=$(date +%s)
+            "$step"
+            times >"build/times-$step" # In a pipe, "times" would report those of a new shell.
+            awk -F '[ms ]+' -v step="$step" -v wall=$(($(date +%s) - begin)) '
+                { cpu += ($1 + $3) * 60 + $2 + $4 }
+                END { printf "== %s took %d s of CPU time and %d s of wall time\n", step, cpu, wall }' "build/times-$step"
+        )
     done
 }
 
+mkdir -p build
 if [ $# -gt 0 ]; then
     run "$@"
     exit
