@@ -20,7 +20,7 @@ servers() {
 }
 
 # Deploys a pair of real servers with the commands of the README, and checks that it stores an event.
-cluster() { sh packaging/testcluster.sh readme; }
+cluster() { sh tests/realcluster/run.sh build/release/app/das-setup readme; }
 
 # Builds the Java helper while JAVA_HOME is a JDK 8, as it is for most users. The step "cluster" has downloaded that JDK.
 java8() (
@@ -91,15 +91,19 @@ readme() {
     done
 }
 
-# Runs the tests that packaging/test.sh leaves out because they take minutes.
-slow() {
-    build_with release all
-    ctest --preset release -L slow -LE long -j 4
-}
+# Builds the tests that packaging/test.sh leaves out.
+all_tests() { build_with release all; }
+
+# Runs the tests that packaging/test.sh leaves out because they take minutes. Many of them wait for servers, so several share a core.
+slow() (
+    all_tests
+    keep_test_files_in_memory
+    ctest --preset release -L slow -LE long -j $((3 * $(nproc)))
+)
 
 # Runs the longest scenarios, and repeats some of the quick tests with other shells, awks, products and sizes.
 long() {
-    build_with release all
+    all_tests
     ctest --preset release -L long -j "$(nproc)"
 }
 
@@ -166,4 +170,14 @@ if [ $# -gt 0 ]; then
     run "$@"
     exit
 fi
-run style cluster java8 packages hosts slow lint
+run style
+
+# The step "cluster" waits for downloads and servers much of the time. Steps that only compute run beside it, at a low priority.
+nice sh packaging/check.sh packages all_tests lint >build/beside-cluster.log 2>&1 &
+status=0
+sh packaging/check.sh cluster || status=$?
+wait $! || status=$?
+cat build/beside-cluster.log
+[ "$status" = 0 ] || exit "$status"
+
+run java8 hosts slow

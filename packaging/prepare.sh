@@ -79,6 +79,13 @@ can_hold_test_files() {
         ! grep -q " $1 .*noexec" /proc/mounts
 }
 
+# Sets TMPDIR to a folder in memory, if there is a suitable one. The tests write and flush many small files, which costs less there.
+keep_test_files_in_memory() {
+    if [ -z "${TMPDIR:-}" ] && can_hold_test_files /dev/shm; then
+        export TMPDIR=/dev/shm
+    fi
+}
+
 # configure_release [PROGRAM...]: configures the release build. Exits with a list of what is missing if a build tool, a library
 # or one of the given programs is not installed. dependencies.cmake lists the missing libraries.
 configure_release() {

@@ -13,12 +13,8 @@ fi
 
 # The tests need these programs. A test that needs any other missing program is skipped.
 configure_release bash busybox dash openssl patch python3 shellcheck unzip xmllint zip
+keep_test_files_in_memory
 status=0
-
-# The tests write and flush many small files, which costs less in memory.
-if [ -z "${TMPDIR:-}" ] && can_hold_test_files /dev/shm; then
-    export TMPDIR=/dev/shm
-fi
 
 if [ $# -gt 0 ]; then
     cmake --build --preset release --target "$@"
@@ -26,7 +22,7 @@ if [ $# -gt 0 ]; then
     ctest --preset release -R "^(${names#|})\$" || status=$?
 else
     cmake --build --preset release --target das-setup das-setup-wizard das_quick_tests
-    ctest --preset release -LE slow -j "$(nproc)" ${DAS_SETUP_SHUFFLE:+--schedule-random} || status=$?
+    ctest --preset release -LE slow -j $(($(nproc) + 1)) ${DAS_SETUP_SHUFFLE:+--schedule-random} || status=$?
 fi
 echo
 sh packaging/skipped.sh build/release/Testing/Temporary/LastTest.log

@@ -406,11 +406,16 @@ das_add_test(slow_tests servers/tst_service)
 das_add_test(slow_tests servers/tst_twoadministrators long)
 das_add_test(slow_tests servers/tst_windowchanges)
 das_add_test(slow_tests servers/tst_windowdeployment)
-# Without root, these tests share the computer's network. The first four open the product's ports, which the others must find free.
-# tst_planlaw takes longest and starts first, so that the others do not wait for it at the end.
-set_property(TEST tst_deployasreviewed tst_planlaw tst_deploycommand tst_interruptions tst_probecommand tst_sandbox tst_sandboxwindow tst_passwordleaks
-             APPEND PROPERTY RESOURCE_LOCK product_ports)
-set_tests_properties(tst_planlaw PROPERTIES COST 1000)
+# These tests need the product's ports to be free. The second group opens them, in a network of its own if it may create one.
+set(port_users tst_probecommand tst_sandbox tst_sandboxwindow tst_passwordleaks)
+execute_process(COMMAND unshare --net --mount true RESULT_VARIABLE unshare_result ERROR_QUIET)
+if(NOT unshare_result EQUAL 0)
+    list(APPEND port_users tst_deployasreviewed tst_planlaw tst_deploycommand tst_interruptions)
+endif()
+set_property(TEST ${port_users} APPEND PROPERTY RESOURCE_LOCK product_ports)
+# The longest tests start first, so that a run does not end with one of them alone.
+set_tests_properties(tst_clusterpage tst_deployasreviewed tst_clusterlifecycle tst_deploycommand tst_localfaults tst_service
+                     tst_windowdeployment PROPERTIES COST 1000)
 # tst_remoteimport searches this computer for running servers. It runs alone, so that it cannot find a server that another test
 # has started.
 set_tests_properties(tst_remoteimport PROPERTIES RUN_SERIAL ON)
