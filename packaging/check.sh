@@ -94,22 +94,23 @@ readme() {
 # Builds the tests that packaging/test.sh leaves out.
 all_tests() { build_with release all; }
 
-# Runs the tests that packaging/test.sh leaves out because they take minutes. Many of them wait for servers, so several share a core.
+# Runs the tests that packaging/test.sh leaves out. Many of them wait for servers, so several share a core.
 slow() (
     all_tests
     keep_test_files_in_memory
-    ctest --preset release -L slow -LE long -j $((3 * $(nproc)))
+    ctest --preset release -L 'variants|slow' -LE long -j $((3 * $(nproc)))
 )
 
-# Runs the longest scenarios, and repeats some of the quick tests with other shells, awks, products and sizes.
+# Runs the longest scenarios, and repeats some of the other tests with other shells, awks, products and sizes.
 long() {
     all_tests
     ctest --preset release -L long -j "$(nproc)"
 }
 
-# Checks that the quick tests depend neither on their order nor on the speed of this computer. They run twice, each time with the
-# tests and their functions in a new random order, while four other processes keep the processor busy.
+# Checks that the quick tests and their variants depend neither on their order nor on the speed of this computer. They run twice, each
+# time with the tests and their functions in a new random order, while four other processes keep the processor busy.
 shuffled() (
+    all_tests
     busy=
     trap 'kill $busy' EXIT
     trap exit INT TERM
@@ -121,6 +122,7 @@ shuffled() (
         seed=$(date +%s)
         echo "DAS_SETUP_SHUFFLE=$seed"
         DAS_SETUP_SHUFFLE=$seed sh packaging/test.sh
+        DAS_SETUP_SHUFFLE=$seed ctest --preset release -L variants -j "$(nproc)" --schedule-random
     done
 )
 
@@ -132,7 +134,7 @@ build_with() {
 # Compiles each source by itself, as a plain "cmake -B build" does. The unity builds of all other steps hide missing includes.
 non_unity() { build_with dev all; }
 
-# Runs the quick tests with the address and undefined-behaviour sanitizers.
+# Runs the quick tests and their variants with the address and undefined-behaviour sanitizers.
 sanitizers() {
     build_with asan all
     ctest --preset asan -LE "slow|broad" -j "$(nproc)"

@@ -1,6 +1,6 @@
 #!/bin/sh
 # Installs missing packages, then builds and runs the quick tests or the named ones. It ends by listing the tests that were
-# skipped, with the reason. The slow tests and all other checks are in packaging/check.sh.
+# skipped, with the reason. Variants, slow tests and all other checks are in packaging/check.sh.
 # On a system other than Debian, it continues if everything is installed, and otherwise lists what is missing.
 # Usage: sh packaging/test.sh [TEST...]
 set -eu
@@ -12,7 +12,7 @@ if $has_all_packages; then
 fi
 
 # The tests need these programs. A test that needs any other missing program is skipped.
-configure_release bash busybox dash openssl patch python3 shellcheck unzip xmllint zip
+configure_release bash dash openssl patch python3 unzip xmllint zip
 keep_test_files_in_memory
 status=0
 
@@ -22,7 +22,7 @@ if [ $# -gt 0 ]; then
     ctest --preset release -R "^(${names#|})\$" || status=$?
 else
     cmake --build --preset release --target das-setup das-setup-wizard das_quick_tests
-    ctest --preset release -LE slow -j $(($(nproc) + 1)) ${DAS_SETUP_SHUFFLE:+--schedule-random} || status=$?
+    ctest --preset release -LE 'variants|slow' -j $(($(nproc) + 1)) ${DAS_SETUP_SHUFFLE:+--schedule-random} || status=$?
 fi
 echo
 sh packaging/skipped.sh build/release/Testing/Temporary/LastTest.log

@@ -42,7 +42,7 @@ public:
             QFile::link(test::findProgram(name), programPath(name));
         for (
             const QString &name :
-            u"bash busybox c++ dash mariadb-install-db mariadbd my_print_defaults ninja openssl patch python3 sh shellcheck svnadmin svnserve unzip xmllint zip"_s
+            u"bash c++ dash mariadb-install-db mariadbd my_print_defaults ninja openssl patch python3 sh svnadmin svnserve unzip xmllint zip"_s
                 .split(u' '))
             installStubProgram(name, {});
         installStubProgram(u"ctest"_s, "echo \"Servers required: ${DAS_REQUIRE_SERVERS:-no}\"");
@@ -112,7 +112,7 @@ private slots:
         QTest::addColumn<QString>("script");
         QTest::addColumn<QString>("program");
         QTest::newRow("run.sh") << u"run.sh"_s << u"svnserve"_s;
-        QTest::newRow("test.sh") << u"test.sh"_s << u"shellcheck"_s;
+        QTest::newRow("test.sh") << u"test.sh"_s << u"xmllint"_s;
     }
     void missing_programs_are_listed_before_the_build()
     {

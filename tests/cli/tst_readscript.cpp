@@ -146,13 +146,6 @@ private slots:
         QCOMPARE(run.exitCode, 4);
         QCOMPARE(run.out, QByteArray());
     }
-
-    void script_passes_shellcheck()
-    {
-        createFile(path(u"read.sh"_s), readScript(builtInProfiles()));
-        const CliRun run = runShell({u"-c"_s, u"shellcheck \"$0\""_s, path(u"read.sh"_s)});
-        QVERIFY2(run.exitCode == 0, (run.out + run.err).constData());
-    }
 };
 
 const test::Registration<TestReadScript> registration;

@@ -1,3 +1,5 @@
+#include "bundle/nodescript.h"
+#include "profile/profilecatalog.h"
 #include "support/bundlescriptfixture.h"
 #include "support/serverprocess.h"
 #include "support/standinserver.h"
@@ -45,6 +47,17 @@ private slots:
         QVERIFY2(
             shellcheck.exitCode() == 0,
             (shellcheck.readAllStandardOutput() + shellcheck.readAllStandardError()).constData());
+    }
+
+    void read_script_passes_shellcheck()
+    {
+        DAS_NEEDS_PROGRAM("shellcheck");
+        QProcess shellcheck;
+        shellcheck.start(u"shellcheck"_s, {u"-"_s});
+        shellcheck.write(readScript(builtInProfiles()));
+        shellcheck.closeWriteChannel();
+        QVERIFY(shellcheck.waitForFinished(-1));
+        QVERIFY2(shellcheck.exitCode() == 0, shellcheck.readAllStandardOutput().constData());
     }
 };
 

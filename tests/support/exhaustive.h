@@ -1,7 +1,7 @@
 /// \file
-/// packaging/test.sh runs each behaviour once. A test that can repeat a behaviour with other
-/// shells, awks, products or sizes does so only in its exhaustive run. The option EXHAUSTIVE of
-/// das_add_test() adds that run, which `packaging/check.sh long` starts.
+/// A test that can repeat its rows with other shells, products or sizes does so only in its
+/// exhaustive run. The option EXHAUSTIVE of das_add_test() adds that run, which
+/// `packaging/check.sh long` starts before a release.
 #pragma once
 
 #include "profile/profilecatalog.h"
