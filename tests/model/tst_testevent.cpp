@@ -271,7 +271,8 @@ private slots:
                  u"store dashboard not-read-back"_s);
         QVERIFY(!cluster.sharedServerState.receivedBytes.contains("Authorization"));
         cluster.plan.nodes.last().hostName = u"das.example.com"_s;
-        QVERIFY(cluster.send().hasPassed);
+        const TestEventResult result = cluster.send();
+        QVERIFY2(result.hasPassed, qPrintable(firstStepThatDidNotPass(result).message));
     }
 
     void closed_event_port_fails_the_send_step_and_the_other_receiver_is_tested()
