@@ -13,8 +13,8 @@ set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 
-# Each object of a unity build instantiates the same templates of Qt again, which takes seconds. So a library is one object, unless
-# it is so large that it sets its own batch size.
+# Each object of a unity build instantiates the same templates of Qt again, which takes seconds. So each library is compiled as one
+# object. A very large target overrides this with its own UNITY_BUILD_BATCH_SIZE.
 set(CMAKE_UNITY_BUILD_BATCH_SIZE 0)
 
 find_program(CCACHE ccache)

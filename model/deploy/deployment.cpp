@@ -188,7 +188,8 @@ QString DeploymentResult::firstFailureText() const
 
 Result<> checkSshDeploymentSupport(const ClusterPlan &plan)
 {
-    if (isStandalone(plan)) // Its address would lead to this computer.
+    // A standalone server has the address 127.0.0.1, so SSH would connect to this computer.
+    if (isStandalone(plan))
         return fail(
             remedyText(Text::tr("%1 is a standalone server without an address; create a bundle, or "
                                 "run `das-setup deploy --local` on its host"),

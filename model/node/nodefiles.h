@@ -17,8 +17,8 @@ inline const QString kBackupFolderName = u"das-setup-backup"_s;
 /// restored nor interrupted ones. Fails if a backup is damaged or cannot be read.
 Result<QList<Backup>> readBackups(const PackSource &files);
 
-/// Returns the history of the node `identity`, with the backups that are in effect. It has none if
-/// they cannot be read.
+/// Returns the history of the node `identity`, with the backups that are in effect. The history
+/// lists no backups if the backups in `files` cannot be read.
 NodeHistory readHistoryOfFiles(const PackSource &files, const NodeIdentity &identity);
 
 /// Returns the JSON of the plan that is in effect according to `backups`, or an empty array.

@@ -91,7 +91,8 @@ private slots:
     {
         qputenv("DAS_SETUP_MYSQL_PASSWORD", "db-secret");
         m_pair = std::make_unique<test::LocalPair>();
-        qputenv("XDG_DATA_HOME", m_pair->path(u"data"_s).toUtf8()); // It is restored too.
+        // DAS Setup's own records are kept beside the nodes, so that both are restored together.
+        qputenv("XDG_DATA_HOME", m_pair->path(u"data"_s).toUtf8());
         m_pair->plan.spark.symbolicLink = m_pair->path(u"link"_s);
         m_pair->plan.security.hasCustomAdminPassword = true;
         deployAdminPassword("first-secret");

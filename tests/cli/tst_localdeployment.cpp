@@ -45,7 +45,8 @@ private slots:
     {
         qputenv("DAS_SETUP_MYSQL_PASSWORD", "db-secret");
         qputenv("DAS_SETUP_SVN_PASSWORD", "svn-secret");
-        qputenv("XDG_DATA_HOME", path(u"data"_s).toUtf8()); // It is restored with the folders.
+        // DAS Setup's own records are kept beside the nodes, so that both are restored together.
+        qputenv("XDG_DATA_HOME", path(u"data"_s).toUtf8());
         m_plan = m_originalPlan =
             test::samplePlanWithHomes(m_folder.path(), {u"receiver1"_s, u"dashboard"_s});
         m_originalFolders.emplace(m_folder.path());

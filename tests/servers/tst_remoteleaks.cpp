@@ -64,7 +64,7 @@ class TestRemoteLeaks : public QObject {
     test::SshCluster m_cluster;
     QTemporaryDir m_desk; ///< The home folder, the temporary folder and the plan of the user.
     const QList<QByteArray> m_secrets = test::encodingsOfPasswords({kMarker});
-    QByteArray m_output; ///< What the last command has printed.
+    QByteArray m_output; ///< The output of the most recent das-setup command.
 
     QString planFile() const { return m_desk.filePath(u"found.dasplan"_s); }
     QByteArray fileOfFirstNode(const QString &path) const
@@ -129,7 +129,7 @@ class TestRemoteLeaks : public QObject {
         plan.connection().urlOptions = u"useSSL=true"_s;
         plan.connection().driverJar = m_cluster.plan.connection().driverJar;
         plan.ssh = m_cluster.plan.ssh;
-        plan.deploymentSync.url = m_cluster.plan.deploymentSync.url; // It lacks the user.
+        plan.deploymentSync.url = m_cluster.plan.deploymentSync.url;
         plan.pattern = m_cluster.plan.pattern;
         plan.nodes.first().roles = m_cluster.plan.nodes.first().roles;
         QVERIFY_OK(writeFile(planFile(), planToJson(plan), kPublicFileMode));
