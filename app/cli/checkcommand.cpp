@@ -78,10 +78,12 @@ Command checkCommand()
     return {
         u"check"_s,
         Text::tr("Checks the plan, the product pack, the keystore and the installation folders"),
-        Text::tr("Prints each issue with its plan key and its ID, and its remedy below it. Exit "
+        Text::tr("Prints each issue with its plan key and its ID, and its reason and remedy below "
+                 "it. Exit "
                  "code 1: an error was found."),
         {u"das-setup check orders.dasplan"_s},
-        {planOption(), secretsOption(), jsonOption(u"rule, severity, where, message, fix"_s)},
+        {planOption(), secretsOption(),
+         jsonOption(u"rule, severity, where, message, detail, fix"_s)},
         runCheck};
 }
 

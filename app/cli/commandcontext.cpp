@@ -19,6 +19,7 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <functional>
 #include <iostream>
 
 namespace das {
@@ -383,36 +384,38 @@ QList<Row> issueRows(const QList<Issue> &issues)
             return issue.id == first.id && issue.severity == first.severity &&
                    issue.fix.label == first.fix.label;
         };
-        QList<Row> findings;
-        for (const Issue &issue : std::as_const(remaining)) {
-            if (isAlike(issue))
-                findings.append(
-                    {{},
-                     issue.where,
-                     issue.message,
-                     {unbreakable(issue.place.line > 0 ? issue.place.text() : issue.place.file)}});
-        }
+        QList<Issue> alike = remaining;
+        alike.removeIf(std::not_fn(isAlike));
         remaining.removeIf(isAlike);
+        const bool hasOneReason =
+            std::ranges::count(alike, first.detail, &Issue::detail) == alike.size();
+        QList<Row> findings;
+        for (const Issue &issue : std::as_const(alike))
+            findings.append(
+                {{},
+                 issue.where,
+                 issue.message,
+                 {unbreakable(issue.place.line > 0 ? issue.place.text() : issue.place.file),
+                  hasOneReason ? QString() : issue.detail}});
         QStringList lines;
         for (const Row &finding : withEqualRowsMerged(findings))
             lines << (finding.subject.isEmpty() ? finding.text
                                                 : u"%1: %2"_s.arg(finding.subject, finding.text))
                   << finding.linesBelow;
-        rows.append({severityName(first.severity),
-                     {},
-                     u"%1 [%2]"_s.arg(lines.first(), first.id),
-                     lines.sliced(1) << first.fix.label});
+        rows.append(
+            {severityName(first.severity),
+             {},
+             u"%1 [%2]"_s.arg(lines.first(), first.id),
+             lines.sliced(1) << (hasOneReason ? first.detail : QString()) << first.fix.label});
     }
     return rows;
 }
 
 QJsonObject issueToJson(const Issue &issue)
 {
-    return {{u"rule"_s, issue.id},
-            {u"severity"_s, severityName(issue.severity)},
-            {u"where"_s, issue.where},
-            {u"message"_s, issue.message},
-            {u"fix"_s, issue.fix.label}};
+    return {{u"rule"_s, issue.id},       {u"severity"_s, severityName(issue.severity)},
+            {u"where"_s, issue.where},   {u"message"_s, issue.message},
+            {u"detail"_s, issue.detail}, {u"fix"_s, issue.fix.label}};
 }
 
 } // namespace das

@@ -190,7 +190,7 @@ Command importCommand()
          {u"--json"_s, OptionKind::Flag,
           Text::tr("Prints the issues instead of the plan, as a JSON array of objects with these "
                    "keys: %1")
-              .arg(u"rule, severity, where, message, fix, file, line"_s)}},
+              .arg(u"rule, severity, where, message, detail, fix, file, line"_s)}},
         runImport};
 }
 

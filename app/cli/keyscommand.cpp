@@ -25,8 +25,7 @@ Result<> checkCertificateHostNamesAreValid(const DeploymentInput &input)
     for (const Issue &issue : validate(input.plan, input.profile)) {
         if (issue.severity == Severity::Error &&
             planKeysForHostAddresses.contains(issue.where.section(u'/', -1)))
-            return fail(u"%1: %2. %3"_s.arg(issue.where, issue.message, issue.fix.label),
-                        input.planFile);
+            return fail(u"%1: %2"_s.arg(issue.where, issue.text()), input.planFile);
     }
     return {};
 }

@@ -20,4 +20,9 @@ QString FileLocation::text() const
     return file + u':' + QString::number(line);
 }
 
+QString Issue::text() const
+{
+    return message + u". "_s + (detail.isEmpty() ? QString() : detail + u' ') + fix.label;
+}
+
 } // namespace das

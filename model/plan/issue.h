@@ -53,6 +53,9 @@ struct Issue {
     FileLocation place = {};
     /// The number of times that the issue occurred, for example in a log.
     int count = 1;
+
+    /// Returns the message, the detail and the label of the fix as one paragraph.
+    QString text() const;
 };
 
 } // namespace das

@@ -46,7 +46,7 @@ Result<> checkSandboxPlan(const DeploymentInput &input)
 {
     for (const Issue &issue : validate(input.plan, input.profile)) {
         if (issue.severity == Severity::Error)
-            return fail(issue.message + u". "_s + issue.fix.label, input.planFile);
+            return fail(issue.text(), input.planFile);
     }
     return {};
 }

@@ -383,7 +383,8 @@ private slots:
         QCOMPARE(wrongProductRun.exitCode, int(ExitIssuesFound));
         QVERIFY2(wrongProductRun.out.contains("error        source: The product pack is WSO2 DAS "
                                               "3.0.0, but the plan is for WSO2 DAS 3.1.0 "
-                                              "[pack.product]\n             Change the plan"),
+                                              "[pack.product]\n             The files differ "
+                                              "between versions.\n             Change the plan"),
                  wrongProductRun.out.constData());
         QVERIFY_OK(writeFile(path(u"bad.zip"_s), "PK", kPublicFileMode));
         plan.source = u"bad.zip"_s;

@@ -7,6 +7,7 @@
 #include "support/fileio.h"
 #include "support/testmain.h"
 
+#include <QDir>
 #include <QFile>
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -42,6 +43,7 @@ private slots:
     void sample_plan_has_no_errors();
     void plan_with_an_error_exits_with_1();
     void issues_are_printed_as_json();
+    void reason_of_an_unusable_pack_is_printed();
     void each_issue_stays_on_one_line();
     void driver_of_each_connection_is_checked();
     void unreadable_plan_is_a_usage_error();
@@ -153,7 +155,7 @@ void TestCheckCommand::plan_with_an_error_exits_with_1()
     QCOMPARE(result.exitCode, int(ExitIssuesFound));
     QVERIFY2(result.out.contains("error        nodes/4/port: receiver1 and indexer1 have the same "
                                  "address and port, 192.0.2.205:4000 [cluster.port.shared]\n       "
-                                 "      Use port 4001 for indexer1\n"),
+                                 "      Hazelcast would move"),
              result.out.constData());
 }
 
@@ -168,7 +170,19 @@ void TestCheckCommand::issues_are_printed_as_json()
                                       {u"severity"_s, u"error"_s},
                                       {u"where"_s, u"connections/main/port"_s},
                                       {u"message"_s, u"0 is not a valid port"_s},
+                                      {u"detail"_s, u"Enter a port from 1 to 65535."_s},
                                       {u"fix"_s, u"Use 3306"_s}}));
+}
+
+void TestCheckCommand::reason_of_an_unusable_pack_is_printed()
+{
+    ClusterPlan plan = samplePlan(Pattern::MinimumHa, u"wso2is-analytics-5.6.0"_s);
+    plan.source = m_folder.filePath(u"later"_s);
+    QVERIFY(QDir().mkpath(plan.source + u"/bin"_s));
+    QVERIFY(writeFile(plan.source + u"/bin/version.txt"_s, "WSO2 Identity Server Analytics v5.8.0",
+                      kPublicFileMode));
+    QVERIFY(run({u"check"_s, savePlan(plan)}).out.contains("Stream Processor"));
+    QVERIFY(run({u"check"_s, u"--json"_s, savePlan(plan)}).out.contains("Stream Processor"));
 }
 
 void TestCheckCommand::each_issue_stays_on_one_line()
@@ -238,6 +252,7 @@ void TestCheckCommand::mistyped_keys_in_the_plan_file_are_reported()
         checkOutputAfterEditingPlan(R"("portOffset":)", R"("heapsize": "4g", "portOffset":)")
             .contains(
                 R"(nodes/0/heapsize, nodes/1/heapsize: The unknown key "heapsize" is ignored [key.mistyped])"
+                "\n             Correct it in the plan file."
                 "\n             Did you mean \"heapSize\"?"));
     QVERIFY(
         checkOutputAfterEditingPlan(R"("port": 4000,)", "").contains("nodes/0/port: is missing"));

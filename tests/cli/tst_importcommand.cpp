@@ -198,8 +198,9 @@ private slots:
         const QJsonArray array = QJsonDocument::fromJson(run.out).array();
         QVERIFY(!array.isEmpty());
         const QJsonObject firstIssue = array.first().toObject();
-        QCOMPARE(firstIssue.keys(), (QStringList{u"file"_s, u"fix"_s, u"line"_s, u"message"_s,
-                                                 u"rule"_s, u"severity"_s, u"where"_s}));
+        QCOMPARE(firstIssue.keys(),
+                 (QStringList{u"detail"_s, u"file"_s, u"fix"_s, u"line"_s, u"message"_s, u"rule"_s,
+                              u"severity"_s, u"where"_s}));
         QCOMPARE(firstIssue.value(u"severity"_s).toString(), u"error"_s);
         QVERIFY(run.err.isEmpty());
     }
