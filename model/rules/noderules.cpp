@@ -296,7 +296,7 @@ void checkMissingInstallationFolder(const ClusterPlan &plan, qsizetype index, Is
 void checkInstallationFolderIsAbsolute(const ClusterPlan &plan, qsizetype index, Issues &issues)
 {
     const QString home = plan.nodes[index].home.trimmed();
-    if (home.isEmpty() || isAbsolutePath(home))
+    if (home.isEmpty() || home.startsWith(u'/'))
         return;
     issues.add(nodePlanKey(index, "home"_L1),
                Text::tr("The installation folder \"%1\" is not a full path").arg(home),

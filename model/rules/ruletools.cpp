@@ -52,6 +52,10 @@ Fix manualFix(QString label)
 Fix absolutePathFix(const QString &path,
                     const std::function<void(ClusterPlan &, const QString &)> &storeAbsolutePath)
 {
+    static const QRegularExpression windowsPathPattern(uR"(\A[A-Za-z]:|\\)"_s);
+    if (matches(windowsPathPattern, path))
+        return manualFix(
+            Text::tr("Enter a path that begins with a slash. Windows hosts are not supported"));
     if (path.startsWith(u'~'))
         return manualFix(Text::tr("Enter the full path"));
     const QString absolutePath = u'/' + path;
@@ -91,12 +95,6 @@ bool isHostName(QStringView text)
     static const QRegularExpression numericLastLabelPattern(u"(?:\\A|\\.)[0-9]+\\z"_s);
     return text.size() <= 253 && matches(pattern, text) &&
            (isIpv4(text) || !matches(numericLastLabelPattern, text));
-}
-
-bool isAbsolutePath(QStringView path)
-{
-    static const QRegularExpression windowsRootPattern(u"\\A(?:[A-Za-z]:[\\\\/]|\\\\\\\\)"_s);
-    return path.startsWith(u'/') || matches(windowsRootPattern, path);
 }
 
 QString hostFromEndpoint(QStringView endpoint)

@@ -24,8 +24,8 @@ Fix makeNodeFix(QString label, qsizetype index, std::function<void(NodePlan &)> 
 /// Returns a fix that only instructs the user and cannot be applied automatically.
 Fix manualFix(QString label);
 /// Returns a fix for an issue about a relative `path`. Applying the fix prepends "/" and passes the
-/// result to `storeAbsolutePath`. If the path starts with "~", the fix only asks the user to
-/// correct it.
+/// result to `storeAbsolutePath`. If the path starts with "~" or is a Windows path, the fix only
+/// asks the user to correct it.
 Fix absolutePathFix(const QString &path,
                     const std::function<void(ClusterPlan &, const QString &)> &storeAbsolutePath);
 
@@ -40,8 +40,6 @@ bool isLoopbackCluster(const ClusterPlan &plan);
 /// Returns true if `text` is an RFC 1123 host name or an IPv4 address. Underscores are also
 /// accepted, because container names often contain them.
 bool isHostName(QStringView text);
-/// Returns true if `path` is an absolute Unix or Windows path.
-bool isAbsolutePath(QStringView path);
 /// Returns the host part of `endpoint`, which has the form "host:port" or "host".
 QString hostFromEndpoint(QStringView endpoint);
 /// Returns true if `text` has the form "host:port" with a valid host name and port.

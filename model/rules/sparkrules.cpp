@@ -50,7 +50,7 @@ void checkSingleSparkMaster(const RuleInput &input, Issues &issues)
 void checkSparkSymlinkIsAbsolute(const RuleInput &input, Issues &issues)
 {
     const QString link = input.plan.spark.symbolicLink.trimmed();
-    if (!link.isEmpty() && !isAbsolutePath(link))
+    if (!link.isEmpty() && !link.startsWith(u'/'))
         issues.add(u"spark/symbolicLink"_s, Text::tr("\"%1\" is not a full path").arg(link),
                    Text::tr("The link must have the same path on every analyzer."),
                    absolutePathFix(link, [](ClusterPlan &plan, const QString &path) {

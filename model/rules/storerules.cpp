@@ -203,7 +203,7 @@ void checkUnusedHdfsSettings(const RuleInput &input, Issues &issues)
 void checkDfsDataDirIsAbsolute(const RuleInput &input, Issues &issues)
 {
     const QString folder = input.plan.eventStore.dfsDataDir.trimmed();
-    if (!usesHdfs(input) || folder.isEmpty() || isAbsolutePath(folder))
+    if (!usesHdfs(input) || folder.isEmpty() || folder.startsWith(u'/'))
         return;
     issues.add(u"eventStore/dfsDataDir"_s, Text::tr("\"%1\" is not a full path").arg(folder), {},
                absolutePathFix(folder, [](ClusterPlan &plan, const QString &path) {

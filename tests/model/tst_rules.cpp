@@ -123,6 +123,7 @@ private slots:
     void unsupported_pattern_is_reported();
     void mistyped_ip_address_is_not_accepted_as_a_host_name();
     void home_starting_with_a_tilde_is_not_absolute();
+    void windows_path_on_a_node_is_an_error();
     void every_rule_has_a_test_row();
     void rule_ids_are_unique();
     void svn_commit_node_with_the_id_of_a_receiver_is_accepted();
@@ -717,6 +718,21 @@ void TestRules::home_starting_with_a_tilde_is_not_absolute()
     const QList<Issue> issues = validatePlan(plan);
     QCOMPARE(issueLines(issues), QStringList{u"error node.home.not-absolute nodes/0/home"_s});
     QVERIFY(!issues.first().fix.apply);
+}
+
+void TestRules::windows_path_on_a_node_is_an_error()
+{
+    for (const QString &key : {u"nodes/0/home"_s, u"nodes/0/javaHome"_s, u"cluster/javaHome"_s,
+                               u"spark/symbolicLink"_s, u"eventStore/dfsDataDir"_s}) {
+        for (const QString &path : {uR"(C:\wso2\das)"_s, u"d:/das"_s, uR"(\\server\das)"_s}) {
+            ClusterPlan plan = planWithoutIssues();
+            setValueAt(plan, key, path);
+            const Issue issue = validatePlan(plan).value(0);
+            QCOMPARE(issue.where, key);
+            QVERIFY(issue.id.endsWith(".not-absolute"_L1));
+            QVERIFY(!issue.fix.apply);
+        }
+    }
 }
 
 void TestRules::every_rule_has_a_test_row()
