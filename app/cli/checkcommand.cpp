@@ -1,5 +1,6 @@
 #include "cli/commands.h"
 
+#include "change/changecalculator.h"
 #include "cli/secretsource.h"
 #include "pack/jardownloads.h"
 #include "support/text.h"
@@ -21,6 +22,32 @@ Issue missingPackIssue(const QString &path)
                 .arg(path),
             {},
             {Text::tr("Enter the path of the zip from WSO2"), {}}};
+}
+
+/// Applies the plan to the pack and the folders in memory, and returns an issue for the first file
+/// that cannot be edited, such as a start script without its java command.
+std::optional<Issue> findUneditableFile(DeploymentInput input, const PackInspectionResults &packs)
+{
+    input.isPreview = true;
+    const QList<Baseline> known = knownBaselines(input);
+    ChangeCalculator calculator(input, known);
+    for (const Baseline &baseline : known + bundleBaselines(input)) {
+        const bool isPack = baseline.kind == BaselineKind::Pack;
+        const PackInspectionResult contents = isPack ? packs.source.value_or(PackInspectionResult())
+                                                     : packs.homes.value(baseline.path);
+        if (contents.productId != input.plan.product || !contents.missingFiles.isEmpty())
+            continue; // The rules report these.
+        const Result<ChangeSet> changes = calculator.changesFor(baseline);
+        if (!changes && changes.error().where.isEmpty() &&
+            changes.error().file.startsWith(baseline.path))
+            return Issue{u"pack.unreadable"_s,
+                         Severity::Error,
+                         isPack ? u"source"_s : u"nodes"_s,
+                         Text::tr("A file of %1 cannot be edited").arg(baseline.node.id),
+                         changes.error().text(),
+                         {Text::tr("Correct the file, or copy it from the original pack")}};
+    }
+    return std::nullopt;
 }
 
 void runCheck(CommandContext &context)
@@ -47,6 +74,10 @@ void runCheck(CommandContext &context)
         packs.keystore = inspectKeystoreFile(input->plan.security.keystore,
                                              input->secrets.value(kKeystorePasswordName));
     QList<Issue> issues = validate(input->plan, input->profile, packs);
+    if (std::ranges::count(issues, Severity::Error, &Issue::severity) == 0) {
+        if (const std::optional<Issue> issue = findUneditableFile(*input, packs))
+            issues.prepend(*issue);
+    }
     const qsizetype errorCount = std::ranges::count(issues, Severity::Error, &Issue::severity);
     const bool isPackMissing = !packs.source && !packPath.isEmpty();
     if (isPackMissing)

@@ -49,6 +49,29 @@ QStringList missingFiles(const PackSource &pack, const ProductProfile &profile)
     return missingPaths;
 }
 
+/// Returns an error for each file that a deployment may edit or must read, and cannot parse.
+QList<Error> findUnreadableFiles(const PackSource &pack, const ProductProfile &profile,
+                                 PackFiles &files)
+{
+    QMap<QString, DocumentKind> kindByPath;
+    for (const FileEditRules &file : profile.files)
+        kindByPath.insert(file.path, file.kind);
+    for (const EditRule &rule : profile.settingRules) {
+        if (!rule.isOptional)
+            kindByPath.insert(rule.path, rule.kind);
+    }
+    QList<Error> errors;
+    for (const auto &[path, kind] : kindByPath.asKeyValueRange()) {
+        if (!files.document(path, kind, true).source.text().isEmpty())
+            continue;
+        PackFiles reader(pack, profile); // `files` keeps only its first error.
+        reader.document(path, kind);
+        if (reader.error())
+            errors.append(*reader.error());
+    }
+    return errors;
+}
+
 /// Returns the *-datasources.xml files that are invalid or define a datasource a second time. The
 /// server loads every file with such a name, so even a backup copy that a user has left is checked.
 QList<InvalidDatasourceFile> findInvalidDatasourceFiles(PackFiles &files,
@@ -168,6 +191,7 @@ PackInspectionResult inspectPackFiles(const PackSource &pack, const ProductProfi
     PackInspectionResult inspection;
     inspection.productId = profile.id;
     inspection.missingFiles = missingFiles(pack, profile);
+    inspection.unreadableFiles = findUnreadableFiles(pack, profile, files);
     inspection.editedFiles = files.editedFiles();
     inspection.customUserStores = customUserStores(pack, profile);
     inspection.containsNodeBundle = containsFile(pack, u"das-setup/manifest.json"_s);
@@ -182,6 +206,11 @@ PackInspectionResult inspectPackFiles(const PackSource &pack, const ProductProfi
     if (profile.traits.readsHazelcastXml && containsFile(pack, hazelcastConfigPath))
         inspection.hazelcastConfigPath = hazelcastConfigPath;
     inspection.invalidDatasourceFiles = findInvalidDatasourceFiles(files, profile);
+    // A file that the product needs must be repaired, whereas an added one can be removed.
+    for (const Error &error : std::as_const(inspection.unreadableFiles))
+        inspection.invalidDatasourceFiles.removeIf([&error](const InvalidDatasourceFile &invalid) {
+            return error.file.endsWith(u'/' + invalid.file);
+        });
     inspection.databaseTypesLackingInsertQuery = findDatabaseTypesLackingInsertQuery(files);
     inspection.mailSenderAndHost = mailSenderAndHost(files);
     inspection.isQuorumEnabled = files.value(u"quorum.enabled"_s).text == "true"_L1;

@@ -51,6 +51,8 @@ struct PackInspectionResult {
     QString productId;
     /// The paths of the configuration files that a deployment must edit but that do not exist.
     QStringList missingFiles;
+    /// The errors of the configuration files that exist, but cannot be read or parsed.
+    QList<Error> unreadableFiles;
     /// The paths of the files in which a setting differs from its original value.
     QStringList editedFiles;
     /// True if the configuration files that `das-setup bundle` generates for a node have been

@@ -95,6 +95,15 @@ void checkIncompleteProductPack(const RuleInput &input, Issues &issues)
                        manualFix(Text::tr("Use the original pack, as downloaded")));
 }
 
+void checkUnreadableFiles(const RuleInput &input, Issues &issues)
+{
+    for (const InspectedProductFiles &pack : allInspectedProductFiles(input))
+        for (const Error &error : pack.contents.unreadableFiles)
+            issues.add(pack.planKey, Text::tr("%1 has a file that cannot be read").arg(pack.name),
+                       error.text(),
+                       manualFix(Text::tr("Correct the file, or copy it from the original pack")));
+}
+
 /// Says that the files of imported nodes were not checked, because they are not at hand.
 void checkUnseenImportedNodes(const RuleInput &input, Issues &issues)
 {
@@ -546,6 +555,7 @@ constexpr Rule kPackRules[] = {
     {"pack.unusable", Severity::Error, checkUnusableProductPack, "versions, product packs"},
     {"pack.product", Severity::Error, checkPackMatchesProduct, "versions, product packs"},
     {"pack.incomplete", Severity::Error, checkIncompleteProductPack, "versions, product packs"},
+    {"pack.unreadable", Severity::Error, checkUnreadableFiles, "files, bytes"},
     {"pack.vault", Severity::Error, checkMissingSecureVault, "vault, secure vault"},
     {"pack.home", Severity::Warning, checkProductIsInstalled, "versions, product packs"},
     {"pack.unseen", Severity::Hint, checkUnseenImportedNodes, "files, own files of a node"},

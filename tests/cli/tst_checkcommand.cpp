@@ -5,6 +5,7 @@
 #include "plan/sampleplan.h"
 #include "support/clirun.h"
 #include "support/fileio.h"
+#include "support/localpair.h"
 #include "support/testmain.h"
 
 #include <QDir>
@@ -44,6 +45,8 @@ private slots:
     void plan_with_an_error_exits_with_1();
     void issues_are_printed_as_json();
     void reason_of_an_unusable_pack_is_printed();
+    void each_broken_file_is_an_error();
+    void start_script_without_java_is_an_error();
     void each_issue_stays_on_one_line();
     void driver_of_each_connection_is_checked();
     void unreadable_plan_is_a_usage_error();
@@ -183,6 +186,41 @@ void TestCheckCommand::reason_of_an_unusable_pack_is_printed()
                       kPublicFileMode));
     QVERIFY(run({u"check"_s, savePlan(plan)}).out.contains("Stream Processor"));
     QVERIFY(run({u"check"_s, u"--json"_s, savePlan(plan)}).out.contains("Stream Processor"));
+}
+
+void TestCheckCommand::each_broken_file_is_an_error()
+{
+    const test::LocalPair pair;
+    pair.addLaunchers();
+    QCOMPARE(pair.run(u"check"_s).exitCode, int(ExitDone));
+    QMap<QString, DocumentKind> kindByPath;
+    for (const FileEditRules &file : profileById(pair.plan.product)->files)
+        kindByPath.insert(file.path, file.kind);
+    for (const QString &folder : {u"pack/"_s, u"node2/"_s}) {
+        for (const auto &[name, kind] : kindByPath.asKeyValueRange()) {
+            const QString path = pair.path(folder + name);
+            const Result<QByteArray> bytes = readFile(path);
+            const bool hasSyntax = kind == DocumentKind::Xml || kind == DocumentKind::Json;
+            QVERIFY(QDir().mkpath(QFileInfo(path).path()));
+            QVERIFY(writeFile(path, hasSyntax ? "<cut>"_ba : "a\0b"_ba, kPublicFileMode));
+            const Run result = pair.run(u"check"_s);
+            QVERIFY2(result.exitCode == ExitIssuesFound && result.out.contains(path.toUtf8()),
+                     qPrintable(path + QString::fromUtf8(result.out)));
+            QVERIFY(bytes ? writeFile(path, *bytes, kPublicFileMode).has_value()
+                          : QFile::remove(path));
+        }
+    }
+}
+
+void TestCheckCommand::start_script_without_java_is_an_error()
+{
+    test::LocalPair pair;
+    pair.addLaunchers();
+    pair.plan.nodes[1].heapSize = u"4g"_s;
+    QVERIFY(writeFile(pair.path(u"pack/bin/wso2server.sh"_s), "#!/bin/sh\n", kPublicFileMode));
+    const Run result = pair.run(u"check"_s);
+    QCOMPARE(result.exitCode, int(ExitIssuesFound));
+    QVERIFY2(result.out.contains("the java command"), result.out.constData());
 }
 
 void TestCheckCommand::each_issue_stays_on_one_line()

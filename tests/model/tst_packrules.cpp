@@ -280,6 +280,10 @@ QList<Trace> tracesOfEarlierUse()
                addInspectionForNode(plan, packs, 0).hazelcastConfigPath =
                    packs.source->hazelcastConfigPath;
            });
+    addRow("broken file", {u"error pack.unreadable source"_s}, u"cannot be read"_s,
+           [](ClusterPlan &, PackInspectionResults &packs) {
+               packs.source->unreadableFiles = {{u"is cut off"_s, u"registry.xml"_s}};
+           });
     addRow("copies of data sources",
            {u"warning pack.datasources source"_s, u"warning pack.datasources source"_s,
             u"warning pack.datasources nodes/0/home"_s},

@@ -280,8 +280,9 @@ void TestPackChoice::traces_of_an_earlier_server_run_are_reported()
     test::WizardDriver driver(planForProduct(u"wso2das-"_s + version));
     // The test makes the sample pack (DAS 3.0.0) look like a later version. Add tasks-config.xml,
     // because the later versions have that file.
-    files.append(u"repository/conf/etc/tasks-config.xml"_s);
-    const QString folder = unpackSamplePack(driver.files(), files);
+    const QString tasksFile = u"repository/conf/etc/tasks-config.xml"_s;
+    const QString folder = unpackSamplePack(driver.files(), files << tasksFile);
+    QVERIFY_OK(writeFile(folder + u'/' + tasksFile, "<tasks-configuration/>", kPublicFileMode));
     QVERIFY_OK(writeFile(folder + u"/bin/version.txt"_s,
                          "WSO2 Data Analytics Server v" + version.toUtf8(), kPublicFileMode));
     driver.fill(u"sourceEdit"_s, folder);
