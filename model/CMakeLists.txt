@@ -14,6 +14,7 @@ endmacro()
 
 das_add_model_library(support
     fileio.cpp
+    folderpaths.cpp
     frontend.cpp
     languages.cpp
     oneline.cpp

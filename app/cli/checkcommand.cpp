@@ -3,6 +3,7 @@
 #include "change/changecalculator.h"
 #include "cli/secretsource.h"
 #include "pack/jardownloads.h"
+#include "support/folderpaths.h"
 #include "support/text.h"
 
 #include <algorithm>
@@ -70,6 +71,8 @@ void runCheck(CommandContext &context)
         inspectPackAtPath(packPath, input->plan.product),
         inspectInstallationFolders(jarSearchPaths.installationFolders, input->plan.product),
         scanForJars(jarSearchPaths)};
+    for (const QString &folder : std::as_const(jarSearchPaths.installationFolders))
+        packs.realPathByFolder.insert(folder, realFolderPath(folder));
     if (hasKeystore)
         packs.keystore = inspectKeystoreFile(input->plan.security.keystore,
                                              input->secrets.value(kKeystorePasswordName));

@@ -1,9 +1,9 @@
 #include "deploy/phases.h"
 
 #include "deploy/localfolders.h"
+#include "support/folderpaths.h"
 #include "support/text.h"
 
-#include <QDir>
 #include <QFileInfo>
 
 #include <algorithm>
@@ -17,19 +17,23 @@ QString folderOfNode(const DeploymentRun &run, const QString &node)
     return run.input.plan.node(node)->folderOnThisComputer();
 }
 
-/// Fails if two nodes have the same folder, even under different paths.
+/// Fails if the folders of two nodes are the same or nested, even under different paths.
 Result<> checkFoldersDiffer(const DeploymentRun &run)
 {
-    QHash<QString, QString> nodeByFolder;
-    for (const QString &node : run.nodeIds()) {
-        const QFileInfo folder(folderOfNode(run, node));
-        QString &other = nodeByFolder[folder.exists() ? folder.canonicalFilePath()
-                                                      : QDir::cleanPath(folder.filePath())];
-        if (!other.isEmpty())
-            return fail(Text::tr("%1 and %2 have the same installation folder; choose another one")
-                            .arg(other, node),
-                        folder.filePath());
-        other = node;
+    const QStringList nodesOfRun = run.nodeIds();
+    QMap<QString, QString> folderByNode;
+    for (const NodePlan &node : run.input.plan.nodes) {
+        if (node.localFolder.isEmpty() && !nodesOfRun.contains(node.id))
+            continue;
+        const QString folder = realFolderPath(node.folderOnThisComputer());
+        for (const auto &[other, otherFolder] : folderByNode.asKeyValueRange()) {
+            if (doFoldersOverlap(folder, otherFolder))
+                return fail(Text::tr("%1 and %2 have the same installation folder, or one is "
+                                     "inside the other; choose another one")
+                                .arg(other, node.id),
+                            node.folderOnThisComputer());
+        }
+        folderByNode.insert(node.id, folder);
     }
     return {};
 }

@@ -122,6 +122,8 @@ struct PackInspectionResults {
     JarInventory jars{}; ///< The jars on this computer.
     /// The keystore that the plan names, if it was inspected.
     std::optional<KeystoreInspectionResult> keystore = {};
+    /// The realFolderPath() of each NodePlan::currentConfigurationPath(), even of a missing folder.
+    QHash<QString, QString> realPathByFolder = {};
 
     bool operator==(const PackInspectionResults &) const = default;
 };

@@ -1,6 +1,7 @@
 #include "plan/databases.h"
 #include "rules/rules.h"
 #include "rules/ruletools.h"
+#include "support/folderpaths.h"
 #include "support/text.h"
 
 #include <QDir>
@@ -338,6 +339,35 @@ void checkDuplicateInstallationFolder(const ClusterPlan &plan, qsizetype index, 
                manualFix(Text::tr("Enter a different folder for each node")));
 }
 
+/// Reports a local folder that overlaps the folder of another node on this computer. Nodes on
+/// different hosts usually have the same `home`, so two of those are not compared.
+void checkOverlappingLocalFolders(const RuleInput &input, Issues &issues)
+{
+    const QList<NodePlan> &nodes = input.plan.nodes;
+    QStringList folders;
+    for (const NodePlan &node : nodes) {
+        const bool isHere = !node.localFolder.isEmpty() ||
+                            input.packs.homes.contains(node.currentConfigurationPath());
+        folders.append(isHere ? input.realPath(node.currentConfigurationPath()) : QString());
+    }
+    for (qsizetype j = 1; j < nodes.size(); ++j) {
+        for (qsizetype i = 0; i < j; ++i) {
+            const qsizetype reported = nodes[j].localFolder.isEmpty() ? i : j;
+            if (nodes[reported].localFolder.isEmpty() || !doFoldersOverlap(folders[i], folders[j]))
+                continue;
+            issues.add(nodePlanKey(reported, "localFolder"_L1),
+                       Text::tr("%1 and %2 share a folder on this computer")
+                           .arg(nodeLabel(input.plan, i), nodeLabel(input.plan, j)),
+                       folders[i] == folders[j] ? Text::tr("Both folders are %1.").arg(folders[i])
+                                                : Text::tr("%1 is inside %2.")
+                                                      .arg(std::max(folders[i], folders[j]),
+                                                           std::min(folders[i], folders[j])),
+                       manualFix(Text::tr("Choose a separate folder for each node")));
+            break;
+        }
+    }
+}
+
 Fix makeSuggestedDatabaseNameFix(const ClusterPlan &plan, qsizetype index)
 {
     const QString name = suggestLocalDatabaseName(plan, index);
@@ -509,6 +539,7 @@ constexpr Rule kNodeRules[] = {
      "launcher, installation folder"},
     {"node.home.shared", Severity::Error, checkEachNode<checkDuplicateInstallationFolder>,
      "launcher, process id"},
+    {"node.folder.shared", Severity::Error, checkOverlappingLocalFolders, "launcher, process id"},
     {"node.heap-size.invalid", Severity::Error, checkEachNode<checkInvalidHeapSize>,
      "launcher, heap size"},
     {"node.like.unknown", Severity::Error, checkEachNode<checkUnknownTemplateNode>,

@@ -52,6 +52,8 @@ struct RuleInput {
     /// Returns the properties of the jar at `path`. If the jar has not been inspected, the
     /// properties are inferred from its file name.
     JarInfo jar(const QString &path) const;
+    /// Returns the clean path of a node's `folder`, without symbolic links if it was inspected.
+    QString realPath(const QString &folder) const;
 };
 
 /// Returns a fix that selects a suitable JDBC driver found on this computer. If there is none, the

@@ -5,6 +5,7 @@
 #include "rules/rulefacts.h"
 #include "rules/rules.h"
 
+#include <QDir>
 #include <QHash>
 #include <QSet>
 
@@ -99,6 +100,11 @@ JarInfo RuleInput::jar(const QString &path) const
     const auto found = packs.jars.jarInfoByPathInPlan.constFind(path);
     return found == packs.jars.jarInfoByPathInPlan.constEnd() ? identifyJarByFileName(path)
                                                               : *found;
+}
+
+QString RuleInput::realPath(const QString &folder) const
+{
+    return packs.realPathByFolder.value(folder, QDir::cleanPath(folder));
 }
 
 bool RuleInput::areInstalledJarsKnown() const

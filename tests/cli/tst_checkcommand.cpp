@@ -47,6 +47,7 @@ private slots:
     void reason_of_an_unusable_pack_is_printed();
     void each_broken_file_is_an_error();
     void start_script_without_java_is_an_error();
+    void overlapping_folders_are_refused_before_they_exist();
     void each_issue_stays_on_one_line();
     void driver_of_each_connection_is_checked();
     void unreadable_plan_is_a_usage_error();
@@ -221,6 +222,23 @@ void TestCheckCommand::start_script_without_java_is_an_error()
     const Run result = pair.run(u"check"_s);
     QCOMPARE(result.exitCode, int(ExitIssuesFound));
     QVERIFY2(result.out.contains("the java command"), result.out.constData());
+}
+
+void TestCheckCommand::overlapping_folders_are_refused_before_they_exist()
+{
+    test::LocalPair pair;
+    QVERIFY(QDir().mkpath(pair.path(u"real"_s)));
+    QVERIFY(QFile::link(u"real"_s, pair.path(u"link"_s)));
+    QVERIFY(QFile::link(u"real/new"_s, pair.path(u"dangling"_s)));
+    pair.plan.nodes[0].localFolder = u"real/new"_s;
+    for (const QString &folder : {u"link/new"_s, u"link/new/inner"_s, u"link"_s, u"dangling"_s}) {
+        pair.plan.nodes[1].localFolder = folder;
+        QVERIFY2(pair.run(u"check"_s).out.contains("[node.folder.shared]"), qPrintable(folder));
+        const Run deployment = pair.deploy();
+        QVERIFY2(deployment.exitCode != ExitDone && deployment.err.contains("node1 and node2"),
+                 deployment.err.constData());
+        QVERIFY(QDir(pair.path(u"real"_s)).isEmpty());
+    }
 }
 
 void TestCheckCommand::each_issue_stays_on_one_line()

@@ -360,6 +360,11 @@ QList<Mistake> mistakes()
         putTwoNodesOnOneHost(plan);
         plan.nodes[4].home = plan.nodes[0].home + u'/';
     });
+    addRow("error node.folder.shared nodes/1/localFolder", [](ClusterPlan &plan) {
+        plan.nodes[0].localFolder = u"/srv/copies/"_s;
+        plan.nodes[1].localFolder = u"/srv/copies/second"_s;
+        plan.nodes[2].localFolder = u"/srv/copies2"_s;
+    });
     addRow("error node.home.blank nodes/0/home",
            [](ClusterPlan &plan) { plan.nodes[0].home = u"/home/receiver 1/das"_s; });
     addRow("error node.database.missing nodes/0/database",

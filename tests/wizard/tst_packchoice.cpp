@@ -15,10 +15,12 @@
 #include <QApplication>
 #include <QDir>
 #include <QDropEvent>
+#include <QFile>
 #include <QLabel>
 #include <QLineEdit>
 #include <QMimeData>
 #include <QPushButton>
+#include <QTemporaryDir>
 #include <QTest>
 #include <QThreadPool>
 
@@ -102,6 +104,7 @@ private slots:
     void traces_of_an_earlier_server_run_are_reported();
     void jars_that_the_deployment_downloads_are_no_issue();
     void local_installation_folders_are_checked();
+    void missing_folders_are_compared_through_links();
     void only_the_last_chosen_product_pack_is_used();
 };
 
@@ -315,6 +318,20 @@ void TestPackChoice::jars_that_the_deployment_downloads_are_no_issue()
             .issuesForSettings({u"connections/main/driverJar"_s, u"deploymentSync/clientJars"_s})
             .size(),
         0);
+}
+
+void TestPackChoice::missing_folders_are_compared_through_links()
+{
+    const QTemporaryDir folder;
+    QVERIFY(QFile::link(folder.path(), folder.filePath(u"link"_s)));
+    test::WizardDriver driver(planForProduct(u"wso2das-3.0.0"_s));
+    driver.session().update(u"x"_s, [&folder](ClusterPlan &plan) {
+        plan.nodes.resize(2);
+        plan.nodes[0].localFolder = folder.filePath(u"new"_s);
+        plan.nodes[1].localFolder = folder.filePath(u"link/new"_s);
+    });
+    QTRY_COMPARE(driver.session().issuesForSettings({u"nodes/1/localFolder"_s}).value(0).id,
+                 u"node.folder.shared"_s);
 }
 
 void TestPackChoice::local_installation_folders_are_checked()

@@ -1,6 +1,8 @@
 #include "product/folderscanner.h"
 
+#include "change/planpaths.h"
 #include "session/plansession.h"
+#include "support/folderpaths.h"
 
 #include <QFileInfo>
 #include <QStandardPaths>
@@ -20,7 +22,8 @@ FolderScanner::FolderScanner(PlanSession &session, QObject *parent)
     connect(&m_scanWatcher, &QFutureWatcherBase::finished, this, [this] {
         if (!m_scanWatcher.isCanceled())
             m_session.setFolderAndJarScanResults(m_scanWatcher.result().homes,
-                                                 m_scanWatcher.result().jars);
+                                                 m_scanWatcher.result().jars,
+                                                 m_scanWatcher.result().realPathByFolder);
     });
     connect(&session, &PlanSession::planReplaced, this, [this] { m_lastScannedPaths.reset(); });
     connect(&session, &PlanSession::planChanged, this, &FolderScanner::scheduleFolderScanIfNeeded);
@@ -61,11 +64,16 @@ void FolderScanner::startFolderAndJarScan()
     m_lastScannedProductId = m_session.plan().product;
     m_scanWatcher.setFuture({}); // Discard the result of an earlier scan that is still running.
     m_scanWatcher.setFuture(
-        QtConcurrent::run([searchPaths = *m_lastScannedPaths, product = m_lastScannedProductId] {
-            return PackInspectionResults{
+        QtConcurrent::run([searchPaths = *m_lastScannedPaths, product = m_lastScannedProductId,
+                           planFile = m_session.filePath()] {
+            PackInspectionResults results{
                 .source = {},
                 .homes = inspectInstallationFolders(searchPaths.installationFolders, product),
                 .jars = scanForJars(searchPaths)};
+            for (const QString &folder : searchPaths.installationFolders)
+                results.realPathByFolder.insert(folder,
+                                                realFolderPath(resolvePlanPath(folder, planFile)));
+            return results;
         }));
 }
 

@@ -266,20 +266,23 @@ const ProductProfile *PlanSession::profile() const
 void PlanSession::setProductPackInspection(const std::optional<PackInspectionResult> &inspection)
 {
     setPackInspectionResults({inspection, m_packInspectionResults.homes,
-                              m_packInspectionResults.jars, m_packInspectionResults.keystore});
+                              m_packInspectionResults.jars, m_packInspectionResults.keystore,
+                              m_packInspectionResults.realPathByFolder});
 }
 
 void PlanSession::setFolderAndJarScanResults(
-    const QHash<QString, PackInspectionResult> &inspectionsByHomePath, const JarInventory &jars)
+    const QHash<QString, PackInspectionResult> &inspectionsByHomePath, const JarInventory &jars,
+    const QHash<QString, QString> &realPathByFolder)
 {
     setPackInspectionResults({m_packInspectionResults.source, inspectionsByHomePath, jars,
-                              m_packInspectionResults.keystore});
+                              m_packInspectionResults.keystore, realPathByFolder});
 }
 
 void PlanSession::setKeystoreInspection(const std::optional<KeystoreInspectionResult> &inspection)
 {
     setPackInspectionResults({m_packInspectionResults.source, m_packInspectionResults.homes,
-                              m_packInspectionResults.jars, inspection});
+                              m_packInspectionResults.jars, inspection,
+                              m_packInspectionResults.realPathByFolder});
 }
 
 void PlanSession::setSecrets(const Secrets &secrets)

@@ -39,10 +39,12 @@ public:
     /// Returns the latest results of inspecting the product pack, installation folders and jars.
     const PackInspectionResults &packs() const { return m_packInspectionResults; }
     void setProductPackInspection(const std::optional<PackInspectionResult> &inspection);
-    /// Stores the results of inspecting the installation folders (keyed by path) and the jars.
+    /// Stores the results of inspecting the installation folders (keyed by path) and the jars,
+    /// and the folders' paths without symbolic links.
     void
     setFolderAndJarScanResults(const QHash<QString, PackInspectionResult> &inspectionsByHomePath,
-                               const JarInventory &jars);
+                               const JarInventory &jars,
+                               const QHash<QString, QString> &realPathByFolder = {});
     /// Stores the result of inspecting the plan's keystore.
     void setKeystoreInspection(const std::optional<KeystoreInspectionResult> &inspection);
 
