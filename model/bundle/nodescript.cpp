@@ -140,7 +140,7 @@ QString symlinkListShellFunction(const ClusterPlan &plan, const NodePlan &node)
     QStringList lines;
     // Spark needs the server's folder at the same path on all analyzer nodes, which a symbolic link
     // can provide. Other nodes do not need the link (facts: spark, settings).
-    if (node.roles.testFlag(Role::Analyzer) && !plan.spark.symbolicLink.isEmpty())
+    if (node.roles.testFlag(Role::Analyzer) && !sparkLinkPath(plan).isEmpty())
         lines.append(shellQuoted(plan.spark.symbolicLink) + u" server || return 1"_s);
     for (const QString &home : symlinkPathsForSpark(plan, node))
         lines.append(shellQuoted(home) + u" home || return 1"_s);

@@ -66,7 +66,7 @@ QStringList sparkSymlinkCommands(const ProductProfile &profile, const ClusterPla
     // If the link's path is an existing folder, -T makes ln fail instead of creating the link
     // inside that folder.
     QStringList commands;
-    if (node.roles.testFlag(Role::Analyzer) && !plan.spark.symbolicLink.isEmpty()) {
+    if (node.roles.testFlag(Role::Analyzer) && !sparkLinkPath(plan).isEmpty()) {
         const QString folder = profile.analyticsFolder();
         commands.append(u"ln -sT %1 %2"_s.arg(shellQuotedInstallationFolder(node) +
                                                   (folder.isEmpty() ? QString() : u'/' + folder),

@@ -68,8 +68,7 @@ int deriveSparkMasterCount(const ClusterPlan &plan)
 /// their installation folders differ (facts: spark, symbolic link).
 QString deriveSparkSymbolicLink(const ClusterPlan &plan)
 {
-    return haveDifferentHomePaths(plan.nodesWith(Role::Analyzer)) ? QString(kDefaultSparkLinkPath)
-                                                                  : QString();
+    return needsSparkLink(plan) ? QString(kDefaultSparkLinkPath) : QString();
 }
 
 /// Calls `visit` for each cluster-wide setting that has a computed default, such as the HDFS URL.

@@ -1,12 +1,33 @@
 #include "plan/sparklinks.h"
 
 #include <QRegularExpression>
+#include <QSet>
 
 namespace das {
 
 bool runsSparkWorker(const ClusterPlan &plan, const NodePlan &node)
 {
     return node.roles.testFlag(Role::Analyzer) && !isExternalSparkUrl(plan.spark.master);
+}
+
+bool doAnalyzersShareHost(const ClusterPlan &plan)
+{
+    QSet<QString> addresses;
+    for (const NodePlan &node : plan.nodes) {
+        if (node.ip.isEmpty() || !node.roles.testFlag(Role::Analyzer))
+            continue;
+        if (addresses.contains(node.ip))
+            return true;
+        addresses.insert(node.ip);
+    }
+    return false;
+}
+
+QString sparkLinkPath(const ClusterPlan &plan)
+{
+    return plan.spark.symbolicLink.isEmpty() || doAnalyzersShareHost(plan)
+               ? QString()
+               : plan.spark.symbolicLink;
 }
 
 QStringList symlinkPathsForSpark(const ClusterPlan &plan, const NodePlan &node)

@@ -10,6 +10,14 @@ namespace das {
 /// an external Spark cluster.
 bool runsSparkWorker(const ClusterPlan &plan, const NodePlan &node);
 
+/// Returns true if two analyzers have the same address. One link cannot lead to both of them, so
+/// such a cluster relies on symlinkPathsForSpark() alone (facts: spark, symbolic link).
+bool doAnalyzersShareHost(const ClusterPlan &plan);
+
+/// Returns the path of the link that the analyzers get: that of the plan, or an empty string if
+/// they cannot use one.
+QString sparkLinkPath(const ClusterPlan &plan);
+
 /// Returns the paths at which `node` needs a symbolic link to its installation folder.
 ///
 /// The Spark driver on one analyzer node sends its own file paths to the other analyzers. For

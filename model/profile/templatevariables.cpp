@@ -2,6 +2,7 @@
 
 #include "plan/hostnames.h"
 #include "plan/planvalues.h"
+#include "plan/sparklinks.h"
 #include "profile/purging.h"
 #include "profile/startline.h"
 
@@ -217,10 +218,10 @@ QString configurationFolderForSpark(const ProductProfile &profile, const Cluster
 {
     static const QRegularExpression plainAbsolutePath(uR"(\A/[\w./+@-]+\z)"_s);
     const QString folderName = profile.configuration.section(u'/', -1);
-    const QString path = plan.spark.symbolicLink.isEmpty()
-                             ? node.home + u'/' + profile.configuration
-                             : plan.spark.symbolicLink + u'/' + folderName;
-    const bool isKnown = !node.home.isEmpty() || !plan.spark.symbolicLink.isEmpty();
+    const QString link = sparkLinkPath(plan);
+    const QString path =
+        link.isEmpty() ? node.home + u'/' + profile.configuration : link + u'/' + folderName;
+    const bool isKnown = !node.home.isEmpty() || !link.isEmpty();
     return isKnown && path.contains(plainAbsolutePath) ? path : u"../../../"_s + folderName;
 }
 
@@ -300,6 +301,7 @@ TemplateVariableBuilder::TemplateVariableBuilder(const ProductProfile &profile,
     addPlanSettingVariables(m_clusterWideVariables, "deploymentSync"_L1, plan.deploymentSync);
     addPlanSettingVariables(m_clusterWideVariables, "cluster"_L1, plan.cluster);
     addPlanSettingVariables(m_clusterWideVariables, "spark"_L1, plan.spark);
+    m_clusterWideVariables.flags[u"spark.symbolicLink"_s] = !sparkLinkPath(plan).isEmpty();
     addPlanSettingVariables(m_clusterWideVariables, "eventProcessor"_L1, plan.eventProcessor);
     addPlanSettingVariables(m_clusterWideVariables, "security"_L1, plan.security);
     addInstallationVariables(m_clusterWideVariables, installedSettings);

@@ -1,5 +1,6 @@
 #include "rules/ruletools.h"
 
+#include "plan/sparklinks.h"
 #include "support/oneline.h"
 #include "support/text.h"
 
@@ -124,6 +125,11 @@ bool haveDifferentHomePaths(const QList<NodePlan> &nodes)
             homes.insert(QDir::cleanPath(node.home));
     }
     return homes.size() > 1;
+}
+
+bool needsSparkLink(const ClusterPlan &plan)
+{
+    return haveDifferentHomePaths(plan.nodesWith(Role::Analyzer)) && !doAnalyzersShareHost(plan);
 }
 
 bool hasWideEventTables(const ProductProfile &profile)

@@ -68,5 +68,7 @@ QStringList missingMariaDbOptions(const QVersionNumber &version, const QString &
 inline constexpr QLatin1StringView kDefaultSparkLinkPath{"/home/das_symlink"};
 /// Returns true if the installation folders of `nodes` have different paths. Ignores empty paths.
 bool haveDifferentHomePaths(const QList<NodePlan> &nodes);
+/// Returns true if the analyzers have different installation folders, each on a host of its own.
+bool needsSparkLink(const ClusterPlan &plan);
 
 } // namespace das

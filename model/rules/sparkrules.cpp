@@ -63,8 +63,7 @@ void checkSparkSymlinkIsAbsolute(const RuleInput &input, Issues &issues)
 /// to the installation folder provides (facts: spark, settings).
 void checkMissingSparkSymlink(const RuleInput &input, Issues &issues)
 {
-    if (haveDifferentHomePaths(input.plan.nodesWith(Role::Analyzer)) &&
-        input.plan.spark.symbolicLink.isEmpty())
+    if (needsSparkLink(input.plan) && input.plan.spark.symbolicLink.isEmpty())
         issues.add(u"spark/symbolicLink"_s,
                    Text::tr("The installation folders of the analyzers differ"),
                    Text::tr("Spark needs one path for all of them: a symbolic link."),
@@ -80,7 +79,7 @@ void checkMissingSparkSymlink(const RuleInput &input, Issues &issues)
 /// paths. Only the first affected node is reported.
 void checkAnalyzersNeedExtraSymlinks(const RuleInput &input, Issues &issues)
 {
-    if (input.plan.spark.symbolicLink.isEmpty())
+    if (input.plan.spark.symbolicLink.isEmpty() && !doAnalyzersShareHost(input.plan))
         return;
     for (qsizetype i = 0; i < input.plan.nodes.size(); ++i) {
         const NodePlan &node = input.plan.nodes[i];
@@ -113,21 +112,16 @@ void checkSparkSymlinkIsNotInstallPath(const RuleInput &input, Issues &issues)
                 [](ClusterPlan &plan) { plan.spark.symbolicLink = kDefaultSparkLinkPath; }});
 }
 
+/// Reports a link that is not used. Analyzers that also share their folder have an error instead.
 void checkSparkSymlinkClashOnHost(const RuleInput &input, Issues &issues)
 {
-    if (input.plan.spark.symbolicLink.isEmpty())
-        return;
-    const QList<NodePlan> analyzers = input.plan.nodesWith(Role::Analyzer);
-    for (qsizetype j = 1; j < analyzers.size(); ++j)
-        for (qsizetype i = 0; i < j; ++i)
-            if (!analyzers[j].ip.isEmpty() && analyzers[i].ip == analyzers[j].ip) {
-                issues.add(u"spark/symbolicLink"_s,
-                           Text::tr("%1 and %2 use the same link on %3")
-                               .arg(analyzers[i].id, analyzers[j].id, analyzers[j].ip),
-                           Text::tr("It can point to only one installation folder."),
-                           manualFix(Text::tr("Move the analyzers to different hosts")));
-                return;
-            }
+    if (!input.plan.spark.symbolicLink.isEmpty() && doAnalyzersShareHost(input.plan) &&
+        haveDifferentHomePaths(input.plan.nodesWith(Role::Analyzer)))
+        issues.add(
+            u"spark/symbolicLink"_s,
+            Text::tr("The symbolic link is not used, because analyzers share a host"),
+            Text::tr("It can point to only one installation folder."),
+            {Text::tr("Remove it"), [](ClusterPlan &plan) { plan.spark.symbolicLink.clear(); }});
 }
 
 constexpr Rule kSparkRules[] = {
@@ -140,7 +134,7 @@ constexpr Rule kSparkRules[] = {
      "spark, symbolic link"},
     {"spark.symbolic-link.is-home", Severity::Error, checkSparkSymlinkIsNotInstallPath,
      "spark, symbolic link"},
-    {"spark.symbolic-link.shared", Severity::Warning, checkSparkSymlinkClashOnHost,
+    {"spark.symbolic-link.shared", Severity::Hint, checkSparkSymlinkClashOnHost,
      "spark, symbolic link"},
     {"spark.home.different", Severity::Hint, checkAnalyzersNeedExtraSymlinks,
      "spark, different folders"},

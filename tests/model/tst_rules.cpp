@@ -639,7 +639,7 @@ QList<Mistake> mistakes()
            [](ClusterPlan &plan) { plan.nodes[3].home = u"/srv/das"_s; });
     addRow("error spark.symbolic-link.is-home spark/symbolicLink",
            [](ClusterPlan &plan) { plan.spark.symbolicLink = plan.nodes[0].home; });
-    addRow("warning spark.symbolic-link.shared spark/symbolicLink", [](ClusterPlan &plan) {
+    addRow("hint spark.symbolic-link.shared spark/symbolicLink", [](ClusterPlan &plan) {
         plan.nodes[3].ip = plan.nodes[2].ip;
         plan.nodes[3].home = u"/srv/das"_s;
         plan.nodes[3].port = 4001;

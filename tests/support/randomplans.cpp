@@ -2,6 +2,7 @@
 
 #include "plan/databases.h"
 #include "plan/sampleplan.h"
+#include "plan/sparklinks.h"
 
 #include <algorithm>
 
@@ -278,6 +279,7 @@ ClusterPlan randomPlan(const ProductProfile &profile, QRandomGenerator &random)
     randomizeLocalRegistries(plan, chooser);
     randomizeWellKnownMembers(plan, chooser);
     randomizeClusterSettings(plan, profile, chooser);
+    plan.spark.symbolicLink = sparkLinkPath(plan); // No file has a link that is not used.
     return plan;
 }
 
