@@ -242,6 +242,7 @@ das_add_model_library(import
     homebalancer.cpp
     homechecks.cpp
     homedatabases.cpp
+    homehamode.cpp
     homemembers.cpp
     homepurging.cpp
     homeroles.cpp

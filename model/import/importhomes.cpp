@@ -287,6 +287,8 @@ Result<ImportedCluster> importHomes(const OpenedInstallations &opened)
         importEventPurgingSettings(state);
         importDatabases(state);
         importClusterMembers(state);
+        for (const ImportedInstallation &home : std::as_const(state.homes))
+            state.plan.nodes[home.nodeIndex].importedSettings = haSettingsToKeep(state, home);
         checkNodeConfigurations(state);
         compareDeployedArtifacts(state);
         const bool hasStoredPlan = adoptStoredPlan(state);
@@ -300,7 +302,7 @@ Result<ImportedCluster> importHomes(const OpenedInstallations &opened)
                 [](const Issue &issue) { return issue.id == "node.like.missing"_L1; });
         } else {
             for (const ImportedInstallation &home : std::as_const(state.homes))
-                state.plan.nodes[home.nodeIndex].importedSettings =
+                state.plan.nodes[home.nodeIndex].importedSettings +=
                     optionalSettingsOfNode(state.plan, home.nodeIndex);
             reportRemainingFileChanges(state);
         }

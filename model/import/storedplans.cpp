@@ -270,11 +270,12 @@ bool adoptStoredPlan(ImportState &state)
             node.home = imported->home;
             node.localFolder = imported->localFolder;
             node.importedFrom = imported->importedFrom;
+            node.importedSettings = imported->importedSettings;
         } else {
             node.importedFrom = node.ip + u':' + node.home;
         }
         if (hidesPurging)
-            node.importedSettings = optionalSettingsOfNode(plan, i);
+            node.importedSettings += optionalSettingsOfNode(plan, i);
     }
     if (!doFilesMatch(state, witnesses, plan)) {
         state.issues.append(contradictedPlanIssue(

@@ -344,7 +344,7 @@ struct NodePlan {
     /// The optional settings that an import has read from the node's files, each as "KEY=VALUE".
     /// The key is a plan key, or that of a node's setting, such as "heapSize". If the plan no
     /// longer has such a setting, a deployment takes it back, as it does with those of a stored
-    /// plan.
+    /// plan. Keys that begin with "ha." say what the node keeps in the HA mode.
     QStringList importedSettings;
     QJsonObject unknownKeys;
 

@@ -179,6 +179,15 @@ QStringList optionalSettingsOfNode(const ClusterPlan &plan, qsizetype nodeIndex)
     return settings;
 }
 
+QString importedValue(const NodePlan &node, const QString &key)
+{
+    for (const QString &setting : node.importedSettings) {
+        if (setting.section(u'=', 0, 0) == key)
+            return setting.section(u'=', 1);
+    }
+    return {};
+}
+
 QStringList withoutSettingsOfNode(QStringList settings)
 {
     settings.removeIf(

@@ -23,6 +23,9 @@ std::optional<ClusterPlan> readStoredPlan(const QByteArray &json);
 /// import has just created.
 QStringList optionalSettingsOfNode(const ClusterPlan &plan, qsizetype nodeIndex);
 
+/// Returns the value of `key` in NodePlan::importedSettings, or an empty string if it is absent.
+QString importedValue(const NodePlan &node, const QString &key);
+
 /// Returns those of these `settings` that belong to the whole cluster.
 QStringList withoutSettingsOfNode(QStringList settings);
 

@@ -1,5 +1,6 @@
 #include "profile/ports.h"
 
+#include "plan/storedplan.h"
 #include "profile/templatevariables.h"
 #include "support/text.h"
 
@@ -14,10 +15,9 @@ namespace {
 constexpr int kDefaultHazelcastPort = 4000;
 constexpr int kMaxPortOffset = 1000;
 
-} // namespace
-
-QList<EffectivePort> effectivePorts(const ProductProfile &profile, const ClusterPlan &plan,
-                                    const NodePlan &node)
+/// Returns the ports that a node with the original files would open.
+QList<EffectivePort> originalPorts(const ProductProfile &profile, const ClusterPlan &plan,
+                                   const NodePlan &node)
 {
     const TemplateVariables variables = conditionFlagsFor(profile, plan, node);
     QList<EffectivePort> ports;
@@ -34,6 +34,20 @@ QList<EffectivePort> effectivePorts(const ProductProfile &profile, const Cluster
     return ports;
 }
 
+} // namespace
+
+bool areOnSameHost(const NodePlan &left, const NodePlan &right)
+{
+    const QStringView ip = QStringView(left.ip).trimmed();
+    return !ip.isEmpty() && ip == QStringView(right.ip).trimmed();
+}
+
+QList<EffectivePort> effectivePorts(const ProductProfile &profile, const ClusterPlan &plan,
+                                    const NodePlan &node)
+{
+    return PortAllocator(plan, &profile).portsOpenedBy(node);
+}
+
 PortAllocator::PortAllocator(ClusterPlan plan, const ProductProfile *profile)
     : m_plan(std::move(plan)),
       m_profile(profile)
@@ -41,6 +55,43 @@ PortAllocator::PortAllocator(ClusterPlan plan, const ProductProfile *profile)
 }
 
 QList<EffectivePort> PortAllocator::portsOpenedBy(const NodePlan &node) const
+{
+    QList<EffectivePort> ownPorts = preferredPorts(node);
+    if (std::ranges::none_of(ownPorts, &EffectivePort::isMovable))
+        return ownPorts;
+    QList<NodePlan> nodesOnHost;
+    for (const NodePlan &other : m_plan.nodes) {
+        if (other.id == node.id || areOnSameHost(other, node))
+            nodesOnHost.append(other.id == node.id ? node : other);
+    }
+    QSet<int> takenPorts;
+    QSet<int> avoidedPorts; // A port that moves must not displace another one.
+    for (const NodePlan &other : std::as_const(nodesOnHost)) {
+        for (const EffectivePort &port : preferredPorts(other)) {
+            avoidedPorts.insert(port.number);
+            // The user chooses the Hazelcast port, so that port gives way instead.
+            if (!port.isMovable() && port.id != "hazelcast"_L1)
+                takenPorts.insert(port.number);
+        }
+    }
+    for (const NodePlan &other : std::as_const(nodesOnHost)) {
+        QList<EffectivePort> ports = preferredPorts(other);
+        for (EffectivePort &port : ports) {
+            if (!port.isMovable())
+                continue;
+            const bool mustMove = takenPorts.contains(port.number);
+            while (mustMove && avoidedPorts.contains(port.number))
+                ++port.number;
+            takenPorts.insert(port.number);
+            avoidedPorts.insert(port.number);
+        }
+        if (other.id == node.id)
+            return ports;
+    }
+    return ownPorts;
+}
+
+QList<EffectivePort> PortAllocator::preferredPorts(const NodePlan &node) const
 {
     if (m_profile == nullptr)
         return {{u"hazelcast"_s, node.port, {}, {}, false}};
@@ -50,11 +101,16 @@ QList<EffectivePort> PortAllocator::portsOpenedBy(const NodePlan &node) const
         NodePlan nodeWithoutOffset = node;
         nodeWithoutOffset.portOffset = 0;
         cacheEntry = m_portCacheByRoles.insert(
-            cacheKey, effectivePorts(*m_profile, m_plan, nodeWithoutOffset));
+            cacheKey, originalPorts(*m_profile, m_plan, nodeWithoutOffset));
     }
     QList<EffectivePort> ports = *cacheEntry;
-    for (EffectivePort &port : ports)
+    for (EffectivePort &port : ports) {
+        if (const int imported =
+                port.isMovable() ? importedValue(node, port.settingId()).toInt() : 0;
+            isValidPortNumber(imported))
+            port.number = imported;
         port.number += port.isShiftedByPortOffset ? node.portOffset : 0;
+    }
     ports.first().number = node.port;
     return ports;
 }
@@ -62,9 +118,8 @@ QList<EffectivePort> PortAllocator::portsOpenedBy(const NodePlan &node) const
 QSet<int> PortAllocator::portsOfOtherNodesOnHost(qsizetype nodeIndex) const
 {
     QSet<int> occupiedPorts;
-    const QString host = m_plan.nodes[nodeIndex].ip.trimmed();
     for (qsizetype i = 0; i < m_plan.nodes.size(); ++i) {
-        if (i == nodeIndex || host.isEmpty() || m_plan.nodes[i].ip.trimmed() != host)
+        if (i == nodeIndex || !areOnSameHost(m_plan.nodes[i], m_plan.nodes[nodeIndex]))
             continue;
         for (const EffectivePort &port : portsOpenedBy(m_plan.nodes[i]))
             occupiedPorts.insert(port.number);
@@ -92,6 +147,8 @@ std::optional<int> PortAllocator::findFreePortOffset(qsizetype nodeIndex) const
          ++node.portOffset) {
         QSet<int> nodePorts;
         const auto isPortFree = [&](const EffectivePort &port) {
+            if (port.isMovable())
+                return true;
             const bool isDuplicate = nodePorts.contains(port.number);
             nodePorts.insert(port.number);
             // The first port in the list is the Hazelcast port, which ignores the port offset.
@@ -100,7 +157,7 @@ std::optional<int> PortAllocator::findFreePortOffset(qsizetype nodeIndex) const
             return !isDuplicate && isValidPortNumber(port.number) &&
                    (nodePorts.size() == 1 || !occupiedPorts.contains(port.number));
         };
-        if (std::ranges::all_of(portsOpenedBy(node), isPortFree))
+        if (std::ranges::all_of(preferredPorts(node), isPortFree))
             return node.portOffset;
     }
     return std::nullopt;

@@ -17,6 +17,9 @@ inline bool isValidPortNumber(int number)
     return number >= 1 && number <= 65535;
 }
 
+/// Returns true if both nodes have the same address, which is not empty.
+bool areOnSameHost(const NodePlan &left, const NodePlan &right);
+
 /// A port that a node of the plan opens, with its final number.
 struct EffectivePort {
     /// The ID of the port in the product profile, or "hazelcast" for the Hazelcast port.
@@ -28,6 +31,13 @@ struct EffectivePort {
     /// The translated purpose of the port, such as "Cluster membership (Hazelcast)".
     QString description;
     bool isShiftedByPortOffset = true;
+
+    /// Returns true for the two ports of the HA mode. A deployment moves such a port if its number
+    /// is taken on the host (facts: ports, ports of the ha mode).
+    bool isMovable() const { return id.startsWith("ha."_L1); }
+    /// Returns the name of a movable port as a template variable, as the ID of its edit and in
+    /// NodePlan::importedSettings, such as "ha.eventSyncPort".
+    QString settingId() const { return id + u"Port"_s; }
 
     bool operator==(const EffectivePort &) const = default;
 };
@@ -42,8 +52,11 @@ class PortAllocator {
 public:
     PortAllocator(ClusterPlan plan, const ProductProfile *profile);
 
-    /// Returns all ports that `node` opens. The result is cached for nodes with the same roles.
+    /// Returns all ports that `node` opens. A movable port that is taken gets the next free number.
     QList<EffectivePort> portsOpenedBy(const NodePlan &node) const;
+    /// Returns the ports of `node` before any is moved. A movable port has the number that an
+    /// import has found, or else that of the product pack.
+    QList<EffectivePort> preferredPorts(const NodePlan &node) const;
     /// Returns the first free Hazelcast port on the host of the node at `nodeIndex`, starting at
     /// its configured port. Returns std::nullopt if no port up to 65535 is free.
     std::optional<int> findFreeClusterPort(qsizetype nodeIndex) const;

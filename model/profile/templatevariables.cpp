@@ -3,6 +3,7 @@
 #include "plan/hostnames.h"
 #include "plan/planvalues.h"
 #include "plan/sparklinks.h"
+#include "profile/ports.h"
 #include "profile/purging.h"
 #include "profile/startline.h"
 
@@ -210,6 +211,29 @@ void addLoadBalancerVariables(TemplateVariables &variables, const ClusterPlan &p
     }
 }
 
+/// Adds the template variables for the two ports of the HA mode, as event-processor.xml needs them.
+/// A node keeps what it has, unless it is a copy or its ports could collide with others.
+void addHaPortVariables(TemplateVariables &variables, const ProductProfile &profile,
+                        const ClusterPlan &plan, const NodePlan &node, bool isCopyOfPeer)
+{
+    variables.texts[u"ha.eventSyncPort"_s] = variables.texts[u"ha.managementPort"_s] = QString();
+    variables.flags[u"ha.setsPorts"_s] = false;
+    if (!isHaWorker(plan, node))
+        return;
+    const PortAllocator allocator(plan, &profile);
+    const QList<EffectivePort> ports = allocator.portsOpenedBy(node);
+    for (const EffectivePort &port : ports) {
+        if (port.isMovable())
+            variables.texts[port.settingId()] =
+                QString::number(port.number - (port.isShiftedByPortOffset ? node.portOffset : 0));
+    }
+    variables.flags[u"ha.setsPorts"_s] =
+        isCopyOfPeer || ports != allocator.preferredPorts(node) ||
+        std::ranges::any_of(plan.nodes, [&node](const NodePlan &other) {
+            return other.id != node.id && areOnSameHost(other, node);
+        });
+}
+
 /// Returns the path by which Spark's executors find the server's configuration. If the plan has no
 /// absolute path that can stand in a list of Java options, the path is relative to the executor's
 /// working directory (facts: spark, executors).
@@ -332,6 +356,7 @@ TemplateVariables TemplateVariableBuilder::forNode(const NodePlan &node) const
     variables.flags.insert(conditionFlagsFor(m_profile, m_plan, node).flags);
     addPlanSettingVariables(variables, "node"_L1, node);
     addLoadBalancerVariables(variables, m_plan, node, m_installedSettings);
+    addHaPortVariables(variables, m_profile, m_plan, node, m_installedSettings.isCopyOfPeer);
     addDatabaseVariables(variables, m_plan, node, m_secrets, m_installedSettings);
     variables.flags[u"node.isImported"_s] = m_installedSettings.isClusterMembershipConfigured &&
                                             !m_installedSettings.isManaged && mayBeImported(m_plan);

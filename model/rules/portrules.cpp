@@ -51,12 +51,6 @@ QList<int> duplicatePortNumbers(const QList<EffectivePort> &ports)
     return portNumbers;
 }
 
-bool areOnSameHost(const NodePlan &left, const NodePlan &right)
-{
-    const QStringView ip = QStringView(left.ip).trimmed();
-    return !ip.isEmpty() && ip == QStringView(right.ip).trimmed();
-}
-
 QString joinPortNumbers(const QList<int> &portNumbers)
 {
     QStringList texts;

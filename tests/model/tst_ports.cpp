@@ -112,7 +112,6 @@ private slots:
     void each_port_error_is_reported_with_a_fix_data();
     void each_port_error_is_reported_with_a_fix();
     void several_port_errors_are_all_reported_and_fixed();
-    void two_ha_receivers_cannot_share_a_host_before_das_3_1();
 
 private:
     QTemporaryDir m_folder;
@@ -175,13 +174,11 @@ void TestPorts::ports_collide_only_at_known_offset_differences_data()
 {
     QTest::addColumn<QString>("product");
     QTest::addColumn<QSet<int>>("differences");
-    // These offset differences make two ports equal, such as 9999 and 10005, 9711 and 9763, 8000
+    // These offset differences make two ports equal, such as 9711 and 9763, 8000
     // and 8081, or 7611 and 7711 (facts: ports, collisions).
-    const QSet<int> collidingOffsetDifferences{6,   52,  81,  100, 111, 113, 152, 168, 224,
-                                               236, 242, 268, 276, 288, 289, 294, 320};
+    const QSet<int> collidingOffsetDifferences{52, 81, 100, 111, 152, 168, 236, 268, 288, 289, 320};
     for (const ProductProfile &profile : builtInProfiles())
-        if (!isDas30x(profile.id))
-            QTest::newRow(qPrintable(profile.id)) << profile.id << collidingOffsetDifferences;
+        QTest::newRow(qPrintable(profile.id)) << profile.id << collidingOffsetDifferences;
 }
 
 void TestPorts::ports_collide_only_at_known_offset_differences()
@@ -293,14 +290,6 @@ void TestPorts::each_port_error_is_reported_with_a_fix_data()
         addRow(u"offset that leaves the range"_s, u"node.offset.range nodes/1/portOffset"_s,
                u"50000"_s,
                [](ClusterPlan &changedPlan) { changedPlan.nodes[1].portOffset = 50000; });
-        if (!isDas30x(profile.id))
-            continue;
-        // DAS 3.0.x adds the port offset to the JMX port 9999, but not to the high-availability
-        // port 10005. An offset of 6 therefore makes the two collide.
-        addRow(u"offset 6, 9999 and 10005"_s, collisionRuleId + u" nodes/3/portOffset"_s,
-               u":10005"_s, [](ClusterPlan &changedPlan) { changedPlan.nodes[3].portOffset = 6; });
-        addRow(u"offset 6 of the receiver itself"_s, u"node.ports.twice nodes/0/portOffset"_s,
-               u"10005"_s, [](ClusterPlan &changedPlan) { changedPlan.nodes[0].portOffset = 6; });
     }
 }
 
@@ -349,28 +338,6 @@ void TestPorts::several_port_errors_are_all_reported_and_fixed()
         issues.first().fix.apply(plan);
     }
     QCOMPARE(errorLines(validatePlan(plan)), QStringList());
-}
-
-/// DAS 3.0.x does not apply the port offset to 11224 and 10005 (facts: ports, port offset), so
-/// there is no automatic fix.
-void TestPorts::two_ha_receivers_cannot_share_a_host_before_das_3_1()
-{
-    for (const ProductProfile &profile : builtInProfiles()) {
-        ClusterPlan plan = samplePlan(Pattern::MinimumHa, profile.id);
-        plan.nodes[1].ip = plan.nodes[0].ip;
-        plan.nodes[1].home = u"/opt/second"_s;
-        plan.nodes[1].port = 4001;
-        plan.nodes[1].portOffset = plan.nodes[0].portOffset + 1;
-        const QList<Issue> issues = validatePlan(plan);
-        if (!isDas30x(profile.id)) {
-            QCOMPARE(errorLines(issues), QStringList());
-            continue;
-        }
-        QCOMPARE(errorLines(issues), QStringList{u"node.ports.collide nodes/1/portOffset"_s});
-        QVERIFY(issues[0].message.contains(u":11224 (HA event synchronisation)"_s));
-        QVERIFY(!issues[0].fix.apply);
-        QVERIFY(!issues[0].fix.label.isEmpty());
-    }
 }
 
 const test::Registration<TestPorts> registration;

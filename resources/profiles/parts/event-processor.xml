@@ -14,6 +14,10 @@
              when="node.isHaWorker" why="Address for event sync with the other receiver" issue="import.ha.host"/>
         <set id="ha.management" at="/eventProcessorConfiguration/mode[@name='HA']/management/hostName" value="${node.ip}"
              when="node.isHaWorker" why="Address for state requests of the other receiver" issue="import.ha.host"/>
+        <set id="ha.eventSyncPort" at="/eventProcessorConfiguration/mode[@name='HA']/eventSync/port" value="${ha.eventSyncPort}" default="11224"
+             when="ha.setsPorts" why="A port for event sync that is free on this host" issue="import.ha.port"/>
+        <set id="ha.managementPort" at="/eventProcessorConfiguration/mode[@name='HA']/management/port" value="${ha.managementPort}" default="10005"
+             when="ha.setsPorts" why="A port for state requests that is free on this host" issue="import.ha.port"/>
         <set id="ha.presentation" at="/eventProcessorConfiguration/mode[@name='HA']/presentation/hostName" value="${node.ip}"
              when="node.isHaWorker" why="0.0.0.0 would be announced to the other nodes"/>
         <set id="ha.presentationPort" at="/eventProcessorConfiguration/mode[@name='HA']/presentation/port" value="11002"
