@@ -39,7 +39,7 @@ struct Fix {
 /// An error, warning or hint from a validation rule, an import or a log analysis. The message, the
 /// detail and the label of the fix are translated texts for users.
 struct Issue {
-    /// A stable identifier of the kind of issue, such as "cluster.port.shared".
+    /// A stable identifier of the kind of issue, such as "node.host.shared".
     QString id;
     Severity severity = Severity::Error;
     /// The path of the affected value in the plan file, such as "nodes/1/port" or "cluster/domain".

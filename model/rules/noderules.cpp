@@ -4,7 +4,6 @@
 #include "support/folderpaths.h"
 #include "support/text.h"
 
-#include <QDir>
 #include <QRegularExpression>
 
 #include <algorithm>
@@ -322,23 +321,6 @@ void checkSpacesInInstallationFolder(const ClusterPlan &plan, qsizetype index, I
                    manualFix(Text::tr("Unpack the product pack in a folder without spaces")));
 }
 
-void checkDuplicateInstallationFolder(const ClusterPlan &plan, qsizetype index, Issues &issues)
-{
-    const qsizetype conflictingNodeIndex =
-        findEarlierConflictingNode(plan, index, [](const NodePlan &a, const NodePlan &b) {
-            return !b.home.isEmpty() && !b.ip.isEmpty() && a.ip == b.ip &&
-                   QDir::cleanPath(a.home) == QDir::cleanPath(b.home);
-        });
-    if (conflictingNodeIndex < 0)
-        return;
-    issues.add(nodePlanKey(index, "home"_L1),
-               Text::tr("%1 and %2 have the same installation folder on %3")
-                   .arg(nodeLabel(plan, conflictingNodeIndex), nodeLabel(plan, index),
-                        plan.nodes[index].ip),
-               Text::tr("Each node needs its own installation folder."),
-               manualFix(Text::tr("Enter a different folder for each node")));
-}
-
 /// Reports a local folder that overlaps the folder of another node on this computer. Nodes on
 /// different hosts usually have the same `home`, so two of those are not compared.
 void checkOverlappingLocalFolders(const RuleInput &input, Issues &issues)
@@ -537,8 +519,6 @@ constexpr Rule kNodeRules[] = {
      "launcher, installation folder"},
     {"node.home.blank", Severity::Error, checkEachNode<checkSpacesInInstallationFolder>,
      "launcher, installation folder"},
-    {"node.home.shared", Severity::Error, checkEachNode<checkDuplicateInstallationFolder>,
-     "launcher, process id"},
     {"node.folder.shared", Severity::Error, checkOverlappingLocalFolders, "launcher, process id"},
     {"node.heap-size.invalid", Severity::Error, checkEachNode<checkInvalidHeapSize>,
      "launcher, heap size"},

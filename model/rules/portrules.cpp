@@ -1,8 +1,10 @@
 #include "profile/ports.h"
 #include "rules/rules.h"
 #include "rules/ruletools.h"
+#include "support/folderpaths.h"
 #include "support/text.h"
 
+#include <QMap>
 #include <QSet>
 
 #include <algorithm>
@@ -11,34 +13,6 @@
 namespace das {
 
 namespace {
-
-bool isHazelcastPort(const EffectivePort &port)
-{
-    return port.id == "hazelcast"_L1;
-}
-
-/// A port number that two nodes on the same host both open.
-struct PortCollision {
-    const EffectivePort *left = nullptr;
-    const EffectivePort *right = nullptr;
-
-    int number() const { return left->number; }
-};
-
-/// Returns the ports that occur in both lists. A collision of two Hazelcast ports is omitted,
-/// because checkDuplicateClusterPorts() reports it. The result holds pointers to elements of `left`
-/// and `right`, so both lists must outlive it.
-QList<PortCollision> findPortCollisions(const QList<EffectivePort> &left,
-                                        const QList<EffectivePort> &right)
-{
-    QList<PortCollision> collisions;
-    for (const EffectivePort &leftPort : left)
-        for (const EffectivePort &rightPort : right)
-            if (leftPort.number == rightPort.number &&
-                !(isHazelcastPort(leftPort) && isHazelcastPort(rightPort)))
-                collisions.append(PortCollision{&leftPort, &rightPort});
-    return collisions;
-}
 
 /// Returns the port numbers that occur more than once in `ports`.
 QList<int> duplicatePortNumbers(const QList<EffectivePort> &ports)
@@ -57,15 +31,6 @@ QString joinPortNumbers(const QList<int> &portNumbers)
     for (const int number : portNumbers)
         texts.append(QString::number(number));
     return texts.join(u", "_s);
-}
-
-QList<int> distinctPortNumbers(const QList<PortCollision> &collisions)
-{
-    QList<int> portNumbers;
-    for (const PortCollision &collision : collisions)
-        if (!portNumbers.contains(collision.number()))
-            portNumbers.append(collision.number());
-    return portNumbers;
 }
 
 Fix makeFreeClusterPortFix(const RuleInput &input, qsizetype index)
@@ -97,27 +62,6 @@ void checkClusterPortRange(const RuleInput &input, Issues &issues)
             issues.add(nodePlanKey(i, "port"_L1),
                        Text::tr("%1 is not a valid port").arg(input.plan.nodes[i].port),
                        Text::tr("Enter a port from 1 to 65535."), makeFreeClusterPortFix(input, i));
-}
-
-/// Reports nodes on one host that have the same Hazelcast port. Different port offsets do not help,
-/// because the offset does not apply to that port (facts: clustering, port).
-void checkDuplicateClusterPorts(const RuleInput &input, Issues &issues)
-{
-    const QList<NodePlan> &nodes = input.plan.nodes;
-    for (qsizetype j = 1; j < nodes.size(); ++j) {
-        for (qsizetype i = 0; i < j; ++i) {
-            if (!areOnSameHost(nodes[i], nodes[j]) || nodes[i].port != nodes[j].port)
-                continue;
-            issues.add(nodePlanKey(j, "port"_L1),
-                       Text::tr("%1 and %2 have the same address and port, %3:%4")
-                           .arg(nodeLabel(input.plan, i), nodeLabel(input.plan, j), nodes[j].ip,
-                                QString::number(nodes[j].port)),
-                       Text::tr("Hazelcast would move one of them to another port, where other "
-                                "nodes cannot find it."),
-                       makeFreeClusterPortFix(input, j));
-            break;
-        }
-    }
 }
 
 void checkPortOffsetRange(const RuleInput &input, Issues &issues)
@@ -164,92 +108,164 @@ void checkPortCollisionsWithinNode(const RuleInput &input, Issues &issues)
     }
 }
 
-/// Returns the message for a port collision, such as "receiver1 and receiver2 both open
-/// 192.0.2.1:10005 (JMX registry, HA management)".
-QString collisionMessage(const ClusterPlan &plan, qsizetype firstNodeIndex,
-                         qsizetype secondNodeIndex, const QList<PortCollision> &collisions)
-{
-    const PortCollision &firstCollision = collisions.first();
-    const QString serviceNamesText =
-        firstCollision.left->description == firstCollision.right->description
-            ? firstCollision.left->description
-            : firstCollision.left->description + u", "_s + firstCollision.right->description;
-    const QString portText = u"%1:%2 (%3)"_s.arg(
-        plan.nodes[secondNodeIndex].ip, QString::number(firstCollision.number()), serviceNamesText);
-    const QString left = nodeLabel(plan, firstNodeIndex);
-    const QString right = nodeLabel(plan, secondNodeIndex);
-    const qsizetype additionalCollisionCount = distinctPortNumbers(collisions).size() - 1;
-    if (additionalCollisionCount == 0)
-        return Text::tr("%1 and %2 both open %3").arg(left, right, portText);
-    return Text::tr("%1 and %2 both open %3 and %n more ports", nullptr,
-                    int(additionalCollisionCount))
-        .arg(left, right, portText);
-}
-
-/// Reports the ports that two nodes on the same host would both open. Port numbers are added to
-/// `portsAlreadyReported` as they are reported, so that no collision is reported twice.
-void checkPortCollisionsBetweenTwoNodes(const RuleInput &input, qsizetype leftNodeIndex,
-                                        qsizetype rightNodeIndex, QSet<int> &portsAlreadyReported,
-                                        Issues &issues)
-{
-    QList<PortCollision> leftNodeHazelcastCollisions;
-    QList<PortCollision> rightNodeHazelcastCollisions;
-    QList<PortCollision> portOffsetCollisions;
-    for (const PortCollision &collision :
-         findPortCollisions(input.ports[leftNodeIndex], input.ports[rightNodeIndex])) {
-        if (isHazelcastPort(*collision.left))
-            leftNodeHazelcastCollisions.append(collision);
-        else if (isHazelcastPort(*collision.right))
-            rightNodeHazelcastCollisions.append(collision);
-        else if (!portsAlreadyReported.contains(collision.number()))
-            portOffsetCollisions.append(collision);
-    }
-    for (const int number : distinctPortNumbers(portOffsetCollisions))
-        portsAlreadyReported.insert(number);
-    // The port offset does not apply to the Hazelcast port, so a collision of that port can only be
-    // resolved by choosing another Hazelcast port.
-    const auto reportClusterPortCollisions = [&](const QList<PortCollision> &collisions,
-                                                 qsizetype nodeIndex) {
-        if (!collisions.isEmpty())
-            issues.add(
-                nodePlanKey(nodeIndex, "port"_L1),
-                collisionMessage(input.plan, leftNodeIndex, rightNodeIndex, collisions),
-                Text::tr("No other service on the host may use the cluster port. The port offset "
-                         "does not change it."),
-                makeFreeClusterPortFix(input, nodeIndex));
-    };
-    reportClusterPortCollisions(leftNodeHazelcastCollisions, leftNodeIndex);
-    reportClusterPortCollisions(rightNodeHazelcastCollisions, rightNodeIndex);
-    if (!portOffsetCollisions.isEmpty())
-        issues.add(
-            nodePlanKey(rightNodeIndex, "portOffset"_L1),
-            collisionMessage(input.plan, leftNodeIndex, rightNodeIndex, portOffsetCollisions),
-            Text::tr("Both run on %1. The second one would fail to start. Nodes on one host "
-                     "need different port offsets.")
-                .arg(joinPortNumbers(distinctPortNumbers(portOffsetCollisions))),
-            makeFreePortOffsetFix(input, rightNodeIndex));
-}
-
-/// Reports port collisions between nodes on the same host. If three nodes open the same port, the
-/// second and third are each reported as colliding with the first.
-void checkPortCollisionsBetweenNodes(const RuleInput &input, Issues &issues)
-{
-    const QList<NodePlan> &nodes = input.plan.nodes;
-    for (qsizetype j = 1; j < nodes.size(); ++j) {
-        QSet<int> portsAlreadyReported;
-        for (qsizetype i = 0; i < j; ++i) {
-            if (areOnSameHost(nodes[i], nodes[j]))
-                checkPortCollisionsBetweenTwoNodes(input, i, j, portsAlreadyReported, issues);
+/// Changes a copy of the plan until the nodes of one host have separate ports and folders. Of two
+/// nodes that collide, the later one changes.
+class HostSeparation {
+public:
+    HostSeparation(const RuleInput &input, const QList<qsizetype> &nodeIndexes)
+        : m_input(input),
+          m_nodeIndexes(nodeIndexes),
+          m_plan(input.plan)
+    {
+        for (const qsizetype index : nodeIndexes)
+            separatePortOffset(index);
+        for (const qsizetype index : nodeIndexes) {
+            separateClusterPort(index);
+            separateFolder(index);
         }
+    }
+
+    /// Adds one issue for all changes, if there are any.
+    void report(Issues &issues) const
+    {
+        QStringList names;
+        QStringList changes;
+        QString planKey;
+        for (const qsizetype index : m_nodeIndexes) {
+            const NodePlan &before = m_input.plan.nodes[index];
+            const NodePlan &after = m_plan.nodes[index];
+            QStringList values;
+            const auto addIf = [&](bool isChanged, QLatin1StringView key, const QString &text) {
+                if (isChanged && planKey.isEmpty())
+                    planKey = nodePlanKey(index, key);
+                if (isChanged)
+                    values.append(text);
+            };
+            addIf(after.port != before.port, "port"_L1, Text::tr("port %1").arg(after.port));
+            addIf(after.portOffset != before.portOffset, "portOffset"_L1,
+                  Text::tr("port offset %1").arg(after.portOffset));
+            addIf(after.home != before.home, "home"_L1, Text::tr("folder %1").arg(after.home));
+            names.append(nodeLabel(m_plan, index));
+            if (!values.isEmpty())
+                changes.append(u"%1 (%2)"_s.arg(names.last(), values.join(u", "_s)));
+        }
+        if (changes.isEmpty() && m_isPossible)
+            return;
+        const QString message =
+            Text::tr("Nodes on %1 have the same ports or folders: %2")
+                .arg(m_plan.nodes[m_nodeIndexes.first()].ip, joinFirstFewNames(names));
+        if (!m_isPossible)
+            return issues.add(nodePlanKey(m_nodeIndexes.last(), "ip"_L1), message,
+                              Text::tr("The host has too few free ports."),
+                              manualFix(Text::tr("Move the nodes to different hosts")));
+        issues.add(planKey, message,
+                   Text::tr("If an address is mistyped, correct it. To share the host, the nodes "
+                            "need these values: %1.")
+                       .arg(changes.join(u"; "_s)),
+                   {Text::tr("Use separate ports and folders"),
+                    [indexes = m_nodeIndexes, nodes = m_plan.nodes](ClusterPlan &plan) {
+                        copyPortsAndFolders(nodes, indexes, plan);
+                    }});
+    }
+
+private:
+    static void copyPortsAndFolders(const QList<NodePlan> &nodes, const QList<qsizetype> &indexes,
+                                    ClusterPlan &plan)
+    {
+        if (plan.nodes.size() != nodes.size())
+            return;
+        for (const qsizetype index : indexes) {
+            plan.nodes[index].port = nodes[index].port;
+            plan.nodes[index].portOffset = nodes[index].portOffset;
+            plan.nodes[index].home = nodes[index].home;
+        }
+        if (needsSparkLink(plan) && plan.spark.symbolicLink.isEmpty())
+            plan.spark.symbolicLink = kDefaultSparkLinkPath;
+    }
+
+    /// Sets `setting` to `freeValue`, or records that there is none.
+    void assign(int &setting, std::optional<int> freeValue)
+    {
+        m_isPossible = m_isPossible && freeValue;
+        setting = freeValue.value_or(setting);
+    }
+
+    void separatePortOffset(qsizetype index)
+    {
+        const auto shiftedPorts = [this, index] {
+            QSet<int> numbers;
+            for (const EffectivePort &port :
+                 m_originalPorts.preferredPorts(m_plan.nodes.at(index)).sliced(1)) {
+                if (!port.isMovable())
+                    numbers.insert(port.number);
+            }
+            return numbers;
+        };
+        if (m_isPossible && shiftedPorts().intersects(m_shiftedPorts)) {
+            const auto offset = PortAllocator(m_plan, m_input.profile).findFreePortOffset(index);
+            assign(m_plan.nodes[index].portOffset, offset);
+        }
+        m_shiftedPorts += shiftedPorts();
+    }
+
+    /// The port offset does not apply to the cluster port (facts: clustering, port).
+    void separateClusterPort(qsizetype index)
+    {
+        const PortAllocator allocator(m_plan, m_input.profile);
+        const int port = m_plan.nodes.at(index).port;
+        const auto opensPort = [&](qsizetype other) {
+            const QList<EffectivePort> ports = allocator.portsOpenedBy(m_plan.nodes.at(other));
+            return other != index && std::ranges::count(ports.sliced(other < index ? 0 : 1), port,
+                                                        &EffectivePort::number) > 0;
+        };
+        if (std::ranges::any_of(m_nodeIndexes, opensPort))
+            assign(m_plan.nodes[index].port, allocator.findFreeClusterPort(index));
+    }
+
+    void separateFolder(qsizetype index)
+    {
+        QString folder = m_input.realPath(m_plan.nodes.at(index).home);
+        const auto overlaps = [&folder](const QString &other) {
+            return doFoldersOverlap(folder, other);
+        };
+        if (std::ranges::any_of(m_folders, overlaps)) {
+            // The new folder lies beside the outermost one. A longer name ends any further overlap.
+            for (const QString &other : std::as_const(m_folders))
+                folder = overlaps(other) ? std::min(folder, other) : folder;
+            folder += u'-' + QString::number(m_nodeIndexes.indexOf(index) + 1);
+            while (std::ranges::any_of(m_folders, overlaps))
+                folder += u'_';
+            m_plan.nodes[index].home = folder;
+        }
+        m_folders.append(folder);
+    }
+
+    const RuleInput &m_input;
+    QList<qsizetype> m_nodeIndexes;
+    ClusterPlan m_plan;
+    PortAllocator m_originalPorts{m_input.plan, m_input.profile};
+    QSet<int> m_shiftedPorts; ///< The ports of the nodes whose offsets are settled.
+    QStringList m_folders;    ///< The folders that are settled.
+    bool m_isPossible = true;
+};
+
+void checkSharedHosts(const RuleInput &input, Issues &issues)
+{
+    QMap<QString, QList<qsizetype>> nodeIndexesByHost;
+    for (qsizetype i = 0; i < input.plan.nodes.size(); ++i)
+        nodeIndexesByHost[input.plan.nodes[i].ip.trimmed()].append(i);
+    nodeIndexesByHost.remove({});
+    for (const QList<qsizetype> &indexes : std::as_const(nodeIndexesByHost)) {
+        if (indexes.size() > 1)
+            HostSeparation(input, indexes).report(issues);
     }
 }
 
 constexpr Rule kPortRules[] = {
     {"node.port.range", Severity::Error, checkClusterPortRange, "ports, port offset"},
-    {"cluster.port.shared", Severity::Error, checkDuplicateClusterPorts, "clustering, port"},
     {"node.offset.range", Severity::Error, checkPortOffsetRange, "ports, port offset"},
     {"node.ports.twice", Severity::Error, checkPortCollisionsWithinNode, "ports, collisions"},
-    {"node.ports.collide", Severity::Error, checkPortCollisionsBetweenNodes, "ports, collisions"},
+    {"node.host.shared", Severity::Error, checkSharedHosts, "ports, collisions"},
 };
 
 } // namespace

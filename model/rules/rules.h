@@ -78,7 +78,7 @@ struct Rule {
 std::span<const Rule> clusterRules();
 /// Returns the rules about each node's ID, address, host names, installation folder and database.
 std::span<const Rule> nodeRules();
-/// Returns the rules about ports and port offsets.
+/// Returns the rules about ports, port offsets, and nodes that share a host.
 std::span<const Rule> portRules();
 /// Returns the rules about database servers, JDBC URLs and driver classes.
 std::span<const Rule> connectionRules();

@@ -157,9 +157,11 @@ void TestCheckCommand::plan_with_an_error_exits_with_1()
     plan.nodes[4].portOffset = 1;
     const Run result = run({u"check"_s, savePlan(plan)});
     QCOMPARE(result.exitCode, int(ExitIssuesFound));
-    QVERIFY2(result.out.contains("error        nodes/4/port: receiver1 and indexer1 have the same "
-                                 "address and port, 192.0.2.205:4000 [cluster.port.shared]\n       "
-                                 "      Hazelcast would move"),
+    QVERIFY2(result.out.contains("error        nodes/4/port: Nodes on 192.0.2.205 have the same "
+                                 "ports or folders: receiver1, indexer1 [node.host.shared]\n"
+                                 "             If an address is mistyped, correct it. To share the "
+                                 "host, the nodes need these values: indexer1 (port 4001).\n"
+                                 "             Use separate ports and folders\n"),
              result.out.constData());
 }
 

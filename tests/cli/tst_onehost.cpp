@@ -99,6 +99,30 @@ private slots:
         }
     }
 
+    void shared_address_is_one_issue_with_one_fix_data()
+    {
+        every_node_gets_the_listed_ports_and_no_link_data();
+    }
+
+    void shared_address_is_one_issue_with_one_fix()
+    {
+        QFETCH(ClusterPlan, plan);
+        plan.spark.symbolicLink.clear();
+        for (NodePlan &node : plan.nodes)
+            node.home = u"/opt/das"_s;
+        QList<ClusterPlan> plans(plan.nodes.size(), plan);
+        for (qsizetype i = 1; i < plan.nodes.size(); ++i)
+            plans[0].nodes[i].ip = plans[i].nodes[i].ip = plan.nodes[0].ip;
+        plans[0].nodes.last().home = u"/opt/das/inner"_s;
+        for (ClusterPlan &shared : plans) {
+            QCOMPARE(errorsOf(shared).size(), 1);
+            const Issue issue = validate(shared, profileById(plan.product)).first();
+            QVERIFY(issue.detail.contains("mistyped"_L1));
+            issue.fix.apply(shared);
+            QCOMPARE(errorsOf(shared), QStringList());
+        }
+    }
+
     void moved_ports_are_imported_and_return_on_separate_hosts()
     {
         test::LocalPair pair(u"wso2das-3.0.0"_s);

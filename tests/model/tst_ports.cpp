@@ -87,7 +87,7 @@ QList<Issue> validatePlan(const ClusterPlan &plan)
     return validate(plan, profileById(plan.product));
 }
 
-/// Returns a line such as "node.ports.collide nodes/4/port" for each error.
+/// Returns a line such as "node.host.shared nodes/4/port" for each error.
 QStringList errorLines(const QList<Issue> &issues)
 {
     QStringList lines;
@@ -193,7 +193,7 @@ void TestPorts::ports_collide_only_at_known_offset_differences()
     for (int difference = 1; difference <= 320; ++difference) {
         plan.nodes[1].portOffset = defaultOffset + difference;
         const QStringList expected = differences.contains(difference)
-                                         ? QStringList{u"node.ports.collide nodes/1/portOffset"_s}
+                                         ? QStringList{u"node.host.shared nodes/1/portOffset"_s}
                                          : QStringList();
         const QList<Issue> issues = validatePlan(plan);
         QVERIFY2(errorLines(issues) == expected,
@@ -228,7 +228,7 @@ void TestPorts::each_port_error_is_reported_with_a_fix_data()
     QTest::addColumn<QString>("product");
     QTest::addColumn<PlanMutation>("change");
     QTest::addColumn<QString>("error");
-    QTest::addColumn<QString>("text"); ///< A part of the issue's message.
+    QTest::addColumn<QString>("text"); ///< A part of the issue's text.
 
     // The other products have no port that these two lack, as
     // effective_ports_list_every_port_of_a_node() shows.
@@ -248,13 +248,11 @@ void TestPorts::each_port_error_is_reported_with_a_fix_data()
         const auto portsOfNode = [&](int index) {
             return effectivePorts(profile, plan, plan.nodes[index]);
         };
-        const QString collisionRuleId = u"node.ports.collide"_s;
+        const QString collisionRuleId = u"node.host.shared"_s;
         for (const EffectivePort &port : portsOfNode(4) + portsOfNode(5)) {
-            const bool isHazelcastPort = port.id == u"hazelcast"_s;
             addRow(u"cluster port on a neighbour's %1 %2"_s.arg(port.id).arg(port.number),
-                   (isHazelcastPort ? u"cluster.port.shared"_s : collisionRuleId) +
-                       u" nodes/6/port"_s,
-                   u":%1"_s.arg(port.number), [number = port.number](ClusterPlan &changedPlan) {
+                   collisionRuleId + u" nodes/6/port"_s, u"m2n3 (port "_s,
+                   [number = port.number](ClusterPlan &changedPlan) {
                        changedPlan.nodes[6].port = number;
                    });
         }
@@ -262,7 +260,7 @@ void TestPorts::each_port_error_is_reported_with_a_fix_data()
             if (port.id == u"hazelcast"_s)
                 continue;
             addRow(u"cluster port on a later neighbour's %1"_s.arg(port.id),
-                   collisionRuleId + u" nodes/4/port"_s, u":%1"_s.arg(port.number),
+                   collisionRuleId + u" nodes/4/port"_s, u"m2n1 (port "_s,
                    [number = port.number](ClusterPlan &changedPlan) {
                        changedPlan.nodes[4].port = number;
                    });
@@ -277,12 +275,12 @@ void TestPorts::each_port_error_is_reported_with_a_fix_data()
                    [number](ClusterPlan &changedPlan) { changedPlan.nodes[7].port = number; });
         const int defaultOffset = profile.traits.portOffset;
         addRow(u"offset of the neighbour"_s, collisionRuleId + u" nodes/10/portOffset"_s,
-               u"m3n2 and m3n3 both open 192.0.2.23:"_s + QString::number(9444 + defaultOffset),
-               [](ClusterPlan &changedPlan) {
+               u"m3n3 (port offset %1)"_s.arg(defaultOffset + 2), [](ClusterPlan &changedPlan) {
                    changedPlan.nodes[10].portOffset = changedPlan.nodes[9].portOffset;
                });
         addRow(u"offset 100, 7611 and 7711"_s, collisionRuleId + u" nodes/3/portOffset"_s,
-               QString::number(7711 + defaultOffset), [defaultOffset](ClusterPlan &changedPlan) {
+               u"m1n4 (port offset %1)"_s.arg(defaultOffset + 3),
+               [defaultOffset](ClusterPlan &changedPlan) {
                    changedPlan.nodes[3].portOffset = defaultOffset + 100;
                });
         addRow(u"negative offset"_s, u"node.offset.range nodes/0/portOffset"_s, u"-1"_s,
@@ -303,7 +301,7 @@ void TestPorts::each_port_error_is_reported_with_a_fix()
     change(plan);
     const QList<Issue> issues = validatePlan(plan);
     QCOMPARE(errorLines(issues), QStringList{error});
-    QVERIFY2(issues[0].message.contains(text), qPrintable(issues[0].message));
+    QVERIFY2(issues[0].text().contains(text), qPrintable(issues[0].text()));
 
     const QString file = m_folder.filePath(u"wrong.dasplan"_s);
     QVERIFY_OK(writeFile(file, planToJson(plan), kPublicFileMode));
@@ -326,10 +324,9 @@ void TestPorts::several_port_errors_are_all_reported_and_fixed()
     plan.nodes[6].port = 9443;
     plan.nodes[7].portOffset = plan.nodes[5].portOffset;
     plan.nodes[11].port = plan.nodes[11].portOffset + 7611;
-    const QStringList expected{
-        u"cluster.port.shared nodes/1/port"_s, u"node.ports.collide nodes/6/port"_s,
-        u"node.ports.collide nodes/6/portOffset"_s, u"node.ports.collide nodes/7/portOffset"_s,
-        u"node.ports.twice nodes/11/port"_s};
+    const QStringList expected{u"node.host.shared nodes/1/port"_s,
+                               u"node.host.shared nodes/6/port"_s,
+                               u"node.ports.twice nodes/11/port"_s};
     QCOMPARE(errorLines(validatePlan(plan)), expected);
     for (int step = 0; step < expected.size(); ++step) {
         const QList<Issue> issues = validatePlan(plan);

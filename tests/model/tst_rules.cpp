@@ -356,7 +356,7 @@ QList<Mistake> mistakes()
            [](ClusterPlan &plan) { plan.nodes[0].home.clear(); });
     addRow("error node.home.not-absolute nodes/0/home",
            [](ClusterPlan &plan) { plan.nodes[0].home = u"das/home"_s; });
-    addRow("error node.home.shared nodes/4/home", [](ClusterPlan &plan) {
+    addRow("error node.host.shared nodes/4/home", [](ClusterPlan &plan) {
         putTwoNodesOnOneHost(plan);
         plan.nodes[4].home = plan.nodes[0].home + u'/';
     });
@@ -378,7 +378,7 @@ QList<Mistake> mistakes()
 
     addRow("error node.port.range nodes/0/port",
            [](ClusterPlan &plan) { plan.nodes[0].port = 70000; });
-    addRow("error cluster.port.shared nodes/4/port", [](ClusterPlan &plan) {
+    addRow("error node.host.shared nodes/4/port", [](ClusterPlan &plan) {
         putTwoNodesOnOneHost(plan);
         plan.nodes[4].port = plan.nodes[0].port;
     });
@@ -388,15 +388,15 @@ QList<Mistake> mistakes()
            [](ClusterPlan &plan) { plan.nodes[0].portOffset = 60000; });
     addRow("error node.ports.twice nodes/0/port",
            [](ClusterPlan &plan) { plan.nodes[0].port = 9443; });
-    addRow("error node.ports.collide nodes/4/portOffset", [](ClusterPlan &plan) {
+    addRow("error node.host.shared nodes/4/portOffset", [](ClusterPlan &plan) {
         putTwoNodesOnOneHost(plan);
         plan.nodes[4].portOffset = 0;
     });
-    addRow("error node.ports.collide nodes/4/port", [](ClusterPlan &plan) {
+    addRow("error node.host.shared nodes/4/port", [](ClusterPlan &plan) {
         putTwoNodesOnOneHost(plan);
         plan.nodes[4].port = 9443;
     });
-    addRow("error node.ports.collide nodes/0/port", [](ClusterPlan &plan) {
+    addRow("error node.host.shared nodes/0/port", [](ClusterPlan &plan) {
         putTwoNodesOnOneHost(plan);
         plan.nodes[0].port = 9444;
     });

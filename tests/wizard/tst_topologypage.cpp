@@ -86,7 +86,8 @@ private slots:
                           fixture.cardCenter(u"node:receiver2"_s));
         QCOMPARE(fixture.view->selectedCard().id, u"node:receiver2"_s);
         QCOMPARE(fixture.labelText(u"topologySelectionName"_s), u"receiver2   192.0.2.205"_s);
-        QVERIFY(fixture.labelText(u"topologySelectionFinding"_s).contains("192.0.2.205:4000"_L1));
+        QVERIFY(
+            fixture.labelText(u"topologySelectionFinding"_s).contains("Nodes on 192.0.2.205"_L1));
         QVERIFY(fixture.labelText(u"topologySelectionPorts"_s)
                     .startsWith("Cluster 4000. HTTPS 9443, HTTP 9763. Thrift 7611, 7711. "_L1));
         QApplication::processEvents();

@@ -306,7 +306,7 @@ void NodeTableModel::reloadCellIssues()
         QList<NodeColumn> columns = columnsForPlanKey(issue.where);
         // If two nodes use the same port, also highlight the address cell, because changing the
         // address is another way to resolve the conflict.
-        if (issue.id == "cluster.port.shared"_L1 || issue.id == "node.ports.collide"_L1)
+        if (issue.id == "node.host.shared"_L1)
             columns.append(NodeColumn::Address);
         for (const NodeColumn column : std::as_const(columns)) {
             const int key = first.row() * kNodeColumnCount + static_cast<int>(column);
