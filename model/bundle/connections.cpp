@@ -2,6 +2,7 @@
 
 #include "plan/databaseservers.h"
 #include "plan/hdfs.h"
+#include "plan/storedplan.h"
 #include "support/text.h"
 
 #include <QSet>
@@ -98,7 +99,9 @@ QList<NetworkEndpoint> peerEndpoints(const ClusterPlan &plan, const PortAllocato
         if (++peerCount > kMaxPeerNodesToCheck)
             break;
         for (const EffectivePort &port : ports.portsOpenedBy(peer)) {
-            if (clusterPortIdsOfNode.contains(port.id))
+            // The plan does not have the second address, on which the other ports may listen.
+            if (clusterPortIdsOfNode.contains(port.id) &&
+                (port.id == "hazelcast"_L1 || !mayListenOnOtherAddress(peer)))
                 connections.append({peer.ip, QString::number(port.number),
                                     peer.id + u": "_s + port.description, false});
         }

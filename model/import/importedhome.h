@@ -149,9 +149,9 @@ void importEventPurgingSettings(ImportState &state);
 void importDatabases(ImportState &state);
 /// Sets the plan's membership settings and reports errors in the nodes' member lists.
 void importClusterMembers(ImportState &state);
-/// Returns the entries of NodePlan::importedSettings that make the node keep its own ports in the
-/// HA mode.
-QStringList haSettingsToKeep(const ImportState &state, const ImportedInstallation &home);
+/// Records in NodePlan::importedSettings which ports and addresses of the HA mode the nodes keep.
+/// An address is not kept if it is a wildcard, a loopback address or that of another host.
+void importHaSettings(ImportState &state);
 /// Reports configuration errors of individual nodes, such as broken mounts or missing datasources.
 void checkNodeConfigurations(ImportState &state);
 /// Reports deployed artifacts that are missing or different on some nodes. Reports nothing if

@@ -287,8 +287,7 @@ Result<ImportedCluster> importHomes(const OpenedInstallations &opened)
         importEventPurgingSettings(state);
         importDatabases(state);
         importClusterMembers(state);
-        for (const ImportedInstallation &home : std::as_const(state.homes))
-            state.plan.nodes[home.nodeIndex].importedSettings = haSettingsToKeep(state, home);
+        importHaSettings(state);
         checkNodeConfigurations(state);
         compareDeployedArtifacts(state);
         const bool hasStoredPlan = adoptStoredPlan(state);

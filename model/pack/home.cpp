@@ -193,6 +193,14 @@ void readEventProcessorMode(PackFiles &files, Home &home)
     home.names.isHighAvailabilityWorker = home.isClustered && home.isHaWorker;
     home.names.isPresenter =
         isHighAvailabilityMode(home.eventProcessorMode.text) && !home.isHaWorker;
+    static const QRegularExpression unreachableAddress(
+        uR"(\A([0.:\[\]]*|\*|127\..*|\[?[0:]*:1\]?|localhost(\..*)?)\z)"_s,
+        QRegularExpression::CaseInsensitiveOption);
+    for (const QString &id : home.isHaWorker ? kHaAddressEditIds : QStringList()) {
+        if (const QString address = files.value(id).text;
+            !address.trimmed().contains(unreachableAddress))
+            home.names.haAddresses.insert(id, address);
+    }
 }
 
 void readEventPurgingSettings(PackFiles &files, Home &home)

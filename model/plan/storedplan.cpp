@@ -188,6 +188,11 @@ QString importedValue(const NodePlan &node, const QString &key)
     return {};
 }
 
+bool mayListenOnOtherAddress(const NodePlan &node)
+{
+    return !node.ip.isEmpty() && importedValue(node, kAnnouncedAddressKey) == node.ip;
+}
+
 QStringList withoutSettingsOfNode(QStringList settings)
 {
     settings.removeIf(

@@ -26,6 +26,14 @@ QStringList optionalSettingsOfNode(const ClusterPlan &plan, qsizetype nodeIndex)
 /// Returns the value of `key` in NodePlan::importedSettings, or an empty string if it is absent.
 QString importedValue(const NodePlan &node, const QString &key);
 
+/// The key in NodePlan::importedSettings that says that the cluster's hosts have second addresses.
+/// Its value is the address that the node announced when it was imported.
+inline const QString kAnnouncedAddressKey = u"ha.announcedAddress"_s;
+
+/// Returns true if the node still has the address of its import, and may listen on another one. Its
+/// host then need not have `node.ip` at all (facts: event processing, addresses).
+bool mayListenOnOtherAddress(const NodePlan &node);
+
 /// Returns those of these `settings` that belong to the whole cluster.
 QStringList withoutSettingsOfNode(QStringList settings);
 

@@ -51,6 +51,10 @@ struct AdministratorInfo {
     bool isUsedByBpmnDashboards = false;
 };
 
+/// The IDs of the edits that write the node's address for the HA mode.
+inline const QStringList kHaAddressEditIds{u"ha.eventSync"_s, u"ha.management"_s,
+                                           u"ha.presentation"_s};
+
 /// The datasource names and other settings that already exist in an installation folder. A
 /// deployment reuses them, so that a manually configured server keeps its names.
 struct InstalledSettings {
@@ -76,6 +80,9 @@ struct InstalledSettings {
     QSet<QString> recordStoresWithOwnDatabase;
     /// The address that the node announces to the cluster (localMemberHost in axis2.xml).
     QString address;
+    /// The addresses of the HA mode by the ID of their edit, such as "ha.eventSync". Those that no
+    /// other host can reach, which are wildcards and loopback addresses, are left out.
+    QMap<QString, QString> haAddresses;
     /// The line number in axis2.xml of each well-known member, keyed by "host:port".
     QHash<QString, qint64> members;
     /// The names of the enabled <mode> elements that precede the high-availability mode in

@@ -1,5 +1,6 @@
 #include "profile/startline.h"
 
+#include "plan/storedplan.h"
 #include "support/shellquote.h"
 
 #include <QSet>
@@ -50,7 +51,8 @@ QStringList javaPropertiesForRoles(const ProductProfile &profile, Roles roles)
 
 QString sparkBindAddress(const ProductProfile &profile, const NodePlan &node)
 {
-    return profile.traits.readsSparkLocalIp && node.roles.testFlag(Role::Analyzer)
+    return profile.traits.readsSparkLocalIp && node.roles.testFlag(Role::Analyzer) &&
+                   !mayListenOnOtherAddress(node)
                ? node.ip.trimmed()
                : QString();
 }

@@ -14,7 +14,8 @@ namespace das {
 QStringList javaPropertiesForRoles(const ProductProfile &profile, Roles roles);
 
 /// Returns the address to put in the environment variable SPARK_LOCAL_IP, or an empty string if the
-/// node does not need it. The variable keeps Spark from binding to an interface such as docker0.
+/// node does not need it, or if its host may lack the address. The variable keeps Spark from
+/// binding to an interface such as docker0.
 QString sparkBindAddress(const ProductProfile &profile, const NodePlan &node);
 
 /// Returns the start script's arguments that select the node's roles: an option such as

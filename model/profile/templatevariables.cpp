@@ -3,6 +3,7 @@
 #include "plan/hostnames.h"
 #include "plan/planvalues.h"
 #include "plan/sparklinks.h"
+#include "plan/storedplan.h"
 #include "profile/ports.h"
 #include "profile/purging.h"
 #include "profile/startline.h"
@@ -211,8 +212,23 @@ void addLoadBalancerVariables(TemplateVariables &variables, const ClusterPlan &p
     }
 }
 
+/// Adds the template variables for the addresses of the HA mode. An imported node keeps its second
+/// address until the plan gives the node a new one (facts: event processing, addresses).
+void addHaAddressVariables(TemplateVariables &variables, const NodePlan &node,
+                           const InstalledSettings &installedSettings)
+{
+    const bool keepsAddresses =
+        mayListenOnOtherAddress(node) && !installedSettings.isCopyOfPeer &&
+        (installedSettings.address == node.ip || installedSettings.isLocalMemberHostPlaceholder);
+    const QMap<QString, QString> kept =
+        keepsAddresses ? installedSettings.haAddresses : QMap<QString, QString>();
+    for (const QString &id : kHaAddressEditIds)
+        variables.texts[id + u"Address"_s] =
+            kept.value(id, kept.isEmpty() ? node.ip : kept.first());
+}
+
 /// Adds the template variables for the two ports of the HA mode, as event-processor.xml needs them.
-/// A node keeps what it has, unless it is a copy or its ports could collide with others.
+/// They are written only if they may differ from those of the product pack, or could collide.
 void addHaPortVariables(TemplateVariables &variables, const ProductProfile &profile,
                         const ClusterPlan &plan, const NodePlan &node, bool isCopyOfPeer)
 {
@@ -222,13 +238,16 @@ void addHaPortVariables(TemplateVariables &variables, const ProductProfile &prof
         return;
     const PortAllocator allocator(plan, &profile);
     const QList<EffectivePort> ports = allocator.portsOpenedBy(node);
+    bool hasImportedPort = false;
     for (const EffectivePort &port : ports) {
-        if (port.isMovable())
-            variables.texts[port.settingId()] =
-                QString::number(port.number - (port.isShiftedByPortOffset ? node.portOffset : 0));
+        if (!port.isMovable())
+            continue;
+        variables.texts[port.settingId()] =
+            QString::number(port.number - (port.isShiftedByPortOffset ? node.portOffset : 0));
+        hasImportedPort = hasImportedPort || !importedValue(node, port.settingId()).isEmpty();
     }
     variables.flags[u"ha.setsPorts"_s] =
-        isCopyOfPeer || ports != allocator.preferredPorts(node) ||
+        isCopyOfPeer || hasImportedPort || ports != allocator.preferredPorts(node) ||
         std::ranges::any_of(plan.nodes, [&node](const NodePlan &other) {
             return other.id != node.id && areOnSameHost(other, node);
         });
@@ -356,6 +375,7 @@ TemplateVariables TemplateVariableBuilder::forNode(const NodePlan &node) const
     variables.flags.insert(conditionFlagsFor(m_profile, m_plan, node).flags);
     addPlanSettingVariables(variables, "node"_L1, node);
     addLoadBalancerVariables(variables, m_plan, node, m_installedSettings);
+    addHaAddressVariables(variables, node, m_installedSettings);
     addHaPortVariables(variables, m_profile, m_plan, node, m_installedSettings.isCopyOfPeer);
     addDatabaseVariables(variables, m_plan, node, m_secrets, m_installedSettings);
     variables.flags[u"node.isImported"_s] = m_installedSettings.isClusterMembershipConfigured &&

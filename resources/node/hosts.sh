@@ -7,6 +7,24 @@ find_if_manages_hosts() {
     [ -z "$hosts_file" ] || [ "$user" != 0 ] || manages_hosts=1
 }
 
+print_addresses_of_this_host() {
+    awk '/32 host LOCAL/ { print found } { found = $2 }' /proc/net/fib_trie
+}
+
+is_address_of_this_host() { # ADDRESS
+    print_addresses_of_this_host | grep -q -x -F "$1"
+}
+
+# Prints the address to which this host's own name should resolve. That is the node's ADDRESS, unless the node was imported with a
+# second address and the host lacks ADDRESS, on which Spark could then not listen.
+address_for_own_name() { # ADDRESS
+    if [ "$has_second_address" = 1 ] && ! is_address_of_this_host "$1"; then
+        print_addresses_of_this_host | grep -v '^127\.' | head -n 1
+    else
+        say "$1"
+    fi
+}
+
 # Prints the lines that a deployment adds to /etc/hosts: the cluster's host names, and this host's own name if it would not
 # resolve otherwise (facts: spark, own host name).
 print_hosts_block() {
@@ -15,7 +33,7 @@ print_hosts_block() {
     if grep -q -F -e " $host_name $own_name_mark" "$hosts_file" ||
         [ -z "$(say "$hosts_lines" | address_in_lines "$host_name")$(resolve "$host_name")" ]; then
         own_address=$(say "$hosts_lines" | address_in_lines "$address")
-        own_address=${own_address:-$(resolve "$address")}
+        own_address=$(address_for_own_name "${own_address:-$(resolve "$address")}")
         [ -z "$own_address" ] || say "$own_address $host_name $own_name_mark"
     fi
 }

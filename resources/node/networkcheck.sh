@@ -20,8 +20,11 @@ check_address() {
     own_address=$(lookup "$address")
     if [ -z "$own_address" ]; then
         failed "%1 is the address of this node in the plan, but does not resolve on this host: add it to DNS or /etc/hosts" "$address"
-    elif awk '/32 host LOCAL/ { print found } { found = $2 }' /proc/net/fib_trie | grep -q -x -F "$own_address"; then
+    elif is_address_of_this_host "$own_address"; then
         passed "this host has the address $address"
+    elif [ "$has_second_address" = 1 ]; then
+        own_address=$(address_for_own_name "$own_address")
+        note "the imported node announces $address, which is not an address of this host: the network must translate it"
     else
         failed "this host does not have the address %1: is this the bundle of another node?" "$address"
     fi

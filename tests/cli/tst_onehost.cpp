@@ -157,6 +157,50 @@ private slots:
         QVERIFY(
             pair.import().err.contains(R"(node2 has "11224", but needs "11225" [import.ha.port])"));
     }
+
+    void imported_second_address_stays_until_the_plan_has_a_new_one()
+    {
+        test::LocalPair pair;
+        pair.simulateManualSetup();
+        pair.edit(u"axis2/axis2.xml"_s, u">192\\.0\\.2\\."_s, u">203.0.113."_s);
+        pair.edit(kEventProcessorXml, u"<presentation>\\s*<hostName>[^<]*"_s,
+                  u"<presentation><hostName>0.0.0.0"_s);
+        const test::CliRun imported = pair.import();
+        QVERIFY2(imported.exitCode == ExitDone &&
+                     imported.err.contains("[import.ha.second-address]"),
+                 imported.err.constData());
+        QCOMPARE(pair.deploy().exitCode, int(ExitDone));
+        for (const QString &part : {u"eventSync"_s, u"management"_s, u"presentation"_s})
+            QCOMPARE(haValue(pair.file(kEventProcessorXml), part + u"/hostName"_s),
+                     u"192.0.2.217"_s);
+        QVERIFY(
+            !readFile(pair.path(u"node1/das-setup/node.sh"_s)).value().contains("SPARK_LOCAL_IP="));
+        const test::CliRun hostCheck = pair.run(u"deploy"_s, {u"--local"_s, u"--check"_s});
+        QVERIFY(!QByteArray(hostCheck.out + hostCheck.err).contains("does not have the address"));
+        QVERIFY(!readFile(pair.path(u"node1/das-setup/node.sh"_s))
+                     .value()
+                     .contains("203.0.113.218 11224"));
+
+        QCOMPARE(pair.import().exitCode, int(ExitDone)); // The nodes now have a stored plan.
+        QCOMPARE(pair.run(u"diff"_s).exitCode, int(ExitDone));
+        pair.plan.nodes[0].ip = u"203.0.113.9"_s;
+        QCOMPARE(pair.deploy().exitCode, int(ExitDone));
+        QCOMPARE(haValue(pair.file(kEventProcessorXml), u"eventSync/hostName"_s), u"203.0.113.9"_s);
+        QCOMPARE(haValue(pair.file(kEventProcessorXml, u"node2"_s), u"eventSync/hostName"_s),
+                 u"192.0.2.218"_s);
+    }
+
+    void address_that_cannot_be_the_nodes_own_is_an_error()
+    {
+        test::LocalPair pair;
+        pair.simulateManualSetup();
+        for (const QString &address :
+             {u"0.0.0.0"_s, u"127.0.0.1"_s, u"localhost"_s, u"10.0.0.1"_s, u"192.0.2.217"_s}) {
+            pair.edit(kEventProcessorXml, u"<eventSync>\\s*<hostName>[^<]*"_s,
+                      u"<eventSync><hostName>"_s + address);
+            QVERIFY2(pair.import().err.contains(R"(but needs "192.0.2.218")"), qPrintable(address));
+        }
+    }
 };
 
 const test::Registration<TestOneHost> registration;

@@ -1,5 +1,6 @@
 #include "cluster/logs/verdictchecks.h"
 
+#include "plan/storedplan.h"
 #include "rules/ruletools.h"
 #include "support/text.h"
 
@@ -69,12 +70,19 @@ void checkSparkClientRuns(const LogCheckInput &input)
 
 /// Reports a Spark master that uses another IP address than the node's address in the plan. A
 /// typical case is the address of docker0, which is the same on several hosts. Spark then counts
-/// those masters as one, and its workers never start.
+/// those masters as one, and its workers never start. The second address of an imported node is
+/// accepted, unless another host has it too.
 void checkSparkAddress(const LogCheckInput &input)
 {
     const QString address = QUrl(input.facts().sparkMasterStartedLine.value).host();
+    const auto usesSameAddress = [&](const LogCheckInput &other) {
+        return other.node().ip != input.node().ip &&
+               QUrl(other.facts().sparkMasterStartedLine.value).host() == address;
+    };
     if (isAnalyzer(input) && isIpv4(address) && isIpv4(input.node().ip) &&
-        address != input.node().ip)
+        address != input.node().ip &&
+        (!mayListenOnOtherAddress(input.node()) || isLoopback(address) ||
+         input.anyNodeMatches(usesSameAddress)))
         input.addIssue(
             input.facts().sparkMasterStartedLine.place,
             Text::tr("Spark uses the address %1 instead of %2").arg(address, input.node().ip),

@@ -10,15 +10,15 @@
              why="One receiver is active, the other is on standby" stock="false"/>
         <set id="ha.worker" at="/eventProcessorConfiguration/mode[@name='HA']/nodeType/worker/@enable" value="true"
              when="node.isHaWorker node.isPresenter" why="One receiver is active, the other is on standby"/>
-        <set id="ha.eventSync" at="/eventProcessorConfiguration/mode[@name='HA']/eventSync/hostName" value="${node.ip}"
+        <set id="ha.eventSync" at="/eventProcessorConfiguration/mode[@name='HA']/eventSync/hostName" value="${ha.eventSyncAddress}"
              when="node.isHaWorker" why="Address for event sync with the other receiver" issue="import.ha.host"/>
-        <set id="ha.management" at="/eventProcessorConfiguration/mode[@name='HA']/management/hostName" value="${node.ip}"
+        <set id="ha.management" at="/eventProcessorConfiguration/mode[@name='HA']/management/hostName" value="${ha.managementAddress}"
              when="node.isHaWorker" why="Address for state requests of the other receiver" issue="import.ha.host"/>
         <set id="ha.eventSyncPort" at="/eventProcessorConfiguration/mode[@name='HA']/eventSync/port" value="${ha.eventSyncPort}" default="11224"
              when="ha.setsPorts" why="A port for event sync that is free on this host" issue="import.ha.port"/>
         <set id="ha.managementPort" at="/eventProcessorConfiguration/mode[@name='HA']/management/port" value="${ha.managementPort}" default="10005"
              when="ha.setsPorts" why="A port for state requests that is free on this host" issue="import.ha.port"/>
-        <set id="ha.presentation" at="/eventProcessorConfiguration/mode[@name='HA']/presentation/hostName" value="${node.ip}"
+        <set id="ha.presentation" at="/eventProcessorConfiguration/mode[@name='HA']/presentation/hostName" value="${ha.presentationAddress}"
              when="node.isHaWorker" why="0.0.0.0 would be announced to the other nodes"/>
         <set id="ha.presentationPort" at="/eventProcessorConfiguration/mode[@name='HA']/presentation/port" value="11002"
              when="node.isHaWorker !node.isInHa" why="The original 11000 is also the port of the Spark worker"/>
