@@ -57,12 +57,10 @@ bool isPlanConfirmed(const ImportState &state, const Homes &witnesses)
            });
 }
 
-/// Returns true if `plan` has no error, and the files of no witness are known to differ from it.
+/// Returns true if the files of no witness are known to differ from `plan`.
 bool doFilesMatch(const ImportState &state, const Homes &witnesses, const ClusterPlan &plan)
 {
-    const QList<Issue> issues = validate(plan, &state.profile);
     return plan.product == state.plan.product &&
-           std::ranges::count(issues, Severity::Error, &Issue::severity) == 0 &&
            std::ranges::all_of(witnesses, [&](const ImportedInstallation *home) {
                const Result<ChangeSet> changes =
                    computeChanges(state.profile, plan, *plan.node(home->id), {}, *home->pack);
@@ -267,8 +265,11 @@ bool adoptStoredPlan(ImportState &state)
     for (qsizetype i = 0; i < plan.nodes.size(); ++i) {
         NodePlan &node = plan.nodes[i];
         if (const NodePlan *imported = state.plan.node(node.id)) {
-            node.home = imported->home;
-            node.localFolder = imported->localFolder;
+            // A folder on this computer says nothing about the path on the node's host.
+            const bool isLocalFolder = imported->importedFrom == imported->home;
+            node.home = isLocalFolder ? node.home : imported->home;
+            node.localFolder = isLocalFolder && node.home != imported->home ? imported->home
+                                                                            : imported->localFolder;
             node.importedFrom = imported->importedFrom;
             node.importedSettings = imported->importedSettings;
         } else {
@@ -276,6 +277,13 @@ bool adoptStoredPlan(ImportState &state)
         }
         if (hidesPurging)
             node.importedSettings += optionalSettingsOfNode(plan, i);
+    }
+    if (const QList<Issue> issues = validate(plan, &state.profile);
+        !issues.isEmpty() && issues.first().severity == Severity::Error) {
+        state.issues.append(
+            contradictedPlanIssue(Text::tr("The plan that the nodes have stored has an error: %1")
+                                      .arg(issues.first().message)));
+        return false;
     }
     if (!doFilesMatch(state, witnesses, plan)) {
         state.issues.append(contradictedPlanIssue(

@@ -6,6 +6,7 @@
 #include "support/clirun.h"
 #include "support/exhaustive.h"
 #include "support/fileio.h"
+#include "support/localpair.h"
 #include "support/resultmacros.h"
 #include "support/samplehomes.h"
 #include "support/standinpack.h"
@@ -61,6 +62,30 @@ private slots:
     {
         qputenv("DAS_SETUP_MYSQL_PASSWORD", "db-secret");
         qputenv("DAS_SETUP_SVN_PASSWORD", "svn-secret");
+    }
+
+    void folders_that_were_just_written_give_their_stored_plan_data()
+    {
+        QTest::addColumn<QString>("home");
+        QTest::newRow("folder on the host") << u"/opt/das"_s;
+        QTest::newRow("no folder on the host") << QString();
+    }
+
+    void folders_that_were_just_written_give_their_stored_plan()
+    {
+        QFETCH(QString, home);
+        test::LocalPair pair;
+        pair.plan.spark.symbolicLink.clear();
+        pair.plan.cluster.javaHome = u"/opt/java"_s; // Only the stored plan has this value.
+        for (NodePlan &node : pair.plan.nodes)
+            node.localFolder = std::exchange(node.home, home);
+        QCOMPARE(pair.deploy().exitCode, int(ExitDone));
+        const CliRun run = pair.import();
+        QVERIFY2(run.exitCode == ExitDone && !run.err.contains("import.stored-plan"),
+                 run.err.constData());
+        QCOMPARE(pair.plan.cluster.javaHome, u"/opt/java"_s);
+        QCOMPARE(pair.plan.nodes[1].home, home);
+        QCOMPARE(pair.run(u"diff"_s).exitCode, int(ExitDone));
     }
 
     void jump_host_that_only_the_nodes_name_is_not_used()
