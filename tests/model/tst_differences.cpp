@@ -2,6 +2,8 @@
 // compared with the output of DAS Setup, and with the text of the guide if a copy is available.
 #include "bundle/databasesql.h"
 #include "change/computechanges.h"
+#include "defaults/initialplan.h"
+#include "plan/sparklinks.h"
 #include "profile/profilecatalog.h"
 #include "profile/startline.h"
 #include "rules/validate.h"
@@ -46,6 +48,8 @@ struct RowCheck {
     QString output;
     QStringList places = {}; ///< The XML paths or property keys to read from the file.
     QString nodeId = {};     ///< The node to examine. The default is the first node.
+    bool usesNewPlan =
+        false; ///< True for the defaults of a new plan, instead of the guide's values.
 };
 
 /// Returns the check for each row, by the text in the row's first column.
@@ -62,6 +66,18 @@ QMap<QString, RowCheck> checksBySetting()
     const QString spark = u"analytics/spark/spark-defaults.conf"_s;
     const QString master = u"datasources/master-datasources.xml"_s;
     return {
+        {u"Local database of each node"_s,
+         {u"3306/%1</url>"_s, master, {poolOf(u"WSO2_CARBON_DB"_s) + u"url"_s}, {}, true}},
+        {u"Nodes on one host"_s, {u"<%1>"_s, u"issues on one host"_s}},
+        {u"registry.xml: URL of `remoteInstance`"_s,
+         {u"url=.https://localhost.>"_s,
+          u"registry.xml"_s,
+          {u"/wso2registry/remoteInstance/@url"_s}}},
+        {u"event-processor.xml: `presenter`"_s,
+         {u"as the presenter node"_s,
+          u"event-processor.xml"_s,
+          {mode + u"[@name='HA']/nodeType/presenter/@enable"_s}}},
+        {u"Spark's link in a new plan"_s, {u"%1"_s, u"Spark's link"_s, {}, {}, true}},
         {u"analytics-config.xml: stores"_s,
          {u"analytics-config"_s,
           u"analytics/analytics-config.xml"_s,
@@ -137,14 +153,21 @@ QMap<QString, RowCheck> checksBySetting()
 Result<QStringList> outputFor(const Guide &guide, const RowCheck &check)
 {
     const ProductProfile &profile = *profileById(guide.product);
-    const ClusterPlan plan = test::samplePlanWithWso2GuideHomes(guide.pattern, guide.product);
+    ClusterPlan plan = check.usesNewPlan
+                           ? createExamplePlan(guide.pattern, guide.product)
+                           : test::samplePlanWithWso2GuideHomes(guide.pattern, guide.product);
+    if (check.output == "issues on one host"_L1)
+        plan.nodes[1].ip = plan.nodes[0].ip;
     const NodePlan &node = check.nodeId.isEmpty() ? plan.nodes.first() : *plan.node(check.nodeId);
     QStringList values;
     if (check.output == "start command"_L1)
         return QStringList{startCommandLine(profile, node, true)};
     if (check.output == "SQL script"_L1)
         return QStringList{createDatabasesSql(profile, plan)};
-    if (check.output == "issues"_L1) {
+    if (check.output == "Spark's link"_L1)
+        return QStringList{sparkLinkPath(plan).isEmpty() ? u"none"_s
+                                                         : u"carbon.das.symbolic.link"_s};
+    if (check.output.startsWith("issues"_L1)) {
         for (const Issue &issue : validate(plan, &profile))
             values.append(issue.id);
         return values;
@@ -209,6 +232,8 @@ void addPageRows()
     for (const QString &line : QString::fromUtf8(*page).split(u'\n')) {
         if (line.startsWith("## "_L1))
             heading = line.mid(3);
+        if (heading == "Steps that are left to you"_L1)
+            break; // These steps write no value.
         if (!line.startsWith(u'|') || line.startsWith("| Setting |"_L1) ||
             line.startsWith("| ---"_L1))
             continue;
