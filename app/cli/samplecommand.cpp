@@ -95,7 +95,8 @@ Command sampleCommand()
     return {
         u"sample"_s,
         Text::tr("Prints a complete sample plan"),
-        Text::tr("It has the same defaults as a new cluster in the window. Replace its addresses "
+        Text::tr("It has the same defaults as a new cluster in the window, except for the key "
+                 "pair, which `das-setup keys` creates. Replace its addresses "
                  "and hosts with your own."),
         {u"das-setup sample > orders.dasplan"_s,
          u"das-setup sample --pattern minimum-ha --name orders > orders.dasplan"_s},
