@@ -103,10 +103,6 @@
         <translation>يحفظ صورة لكل صفحة ثم يخرج.</translation>
     </message>
     <message>
-        <source>%1 and %2 have the same installation folder; choose another one</source>
-        <translation>للعقدتين %1 و%2 مجلد التثبيت نفسه؛ اختر مجلدًا آخر</translation>
-    </message>
-    <message>
         <source>stopped; nothing was changed</source>
         <translation>تم الإيقاف؛ لم يتغير شيء</translation>
     </message>
@@ -2579,18 +2575,6 @@
         <translation>تحتاج البرامج النصية والرابط الرمزي إلى المسار الكامل.</translation>
     </message>
     <message>
-        <source>%1 and %2 have the same installation folder on %3</source>
-        <translation>للعقدتين %1 و%2 مجلد التثبيت نفسه على %3</translation>
-    </message>
-    <message>
-        <source>Each node needs its own installation folder.</source>
-        <translation>تحتاج كل عقدة إلى مجلد تثبيت خاص بها.</translation>
-    </message>
-    <message>
-        <source>Enter a different folder for each node</source>
-        <translation>أدخل مجلدًا مختلفًا لكل عقدة</translation>
-    </message>
-    <message>
         <source>The database of %1 is missing</source>
         <translation>قاعدة بيانات %1 مفقودة</translation>
     </message>
@@ -2755,14 +2739,6 @@
         <translation>استخدم إزاحة المنافذ %1 لـ %2</translation>
     </message>
     <message>
-        <source>%1 and %2 have the same address and port, %3:%4</source>
-        <translation>للعقدتين %1 و%2 العنوان والمنفذ نفساهما، %3:%4</translation>
-    </message>
-    <message>
-        <source>Hazelcast would move one of them to another port, where other nodes cannot find it.</source>
-        <translation>سينقل Hazelcast إحداهما إلى منفذ آخر لا تجدها عليه العقد الأخرى.</translation>
-    </message>
-    <message>
         <source>Port offset %1 is not valid</source>
         <translation>إزاحة المنافذ %1 غير صالحة</translation>
     </message>
@@ -2781,18 +2757,6 @@
     <message>
         <source>Two of its services use this port.</source>
         <translation>تستخدم اثنتان من خدماتها هذا المنفذ.</translation>
-    </message>
-    <message>
-        <source>%1 and %2 both open %3</source>
-        <translation>تفتح كل من %1 و%2 المنفذ %3</translation>
-    </message>
-    <message>
-        <source>No other service on the host may use the cluster port. The port offset does not change it.</source>
-        <translation>يجب ألا تستخدم أي خدمة أخرى على المضيف منفذ العنقود. لا تغيّره إزاحة المنافذ.</translation>
-    </message>
-    <message>
-        <source>Both run on %1. The second one would fail to start. Nodes on one host need different port offsets.</source>
-        <translation>كلتاهما تعملان على %1. سيفشل تشغيل الثانية. تحتاج العقد التي على مضيف واحد إلى إزاحات منافذ مختلفة.</translation>
     </message>
     <message>
         <source>node %1</source>
@@ -2839,16 +2803,8 @@
         <translation>لا يمكن أن يكون مسار الرابط هو مسار هدفه.</translation>
     </message>
     <message>
-        <source>%1 and %2 use the same link on %3</source>
-        <translation>تستخدم %1 و%2 الرابط نفسه على %3</translation>
-    </message>
-    <message>
         <source>It can point to only one installation folder.</source>
         <translation>لا يمكن أن يشير إلا إلى مجلد تثبيت واحد.</translation>
-    </message>
-    <message>
-        <source>Move the analyzers to different hosts</source>
-        <translation>انقل المحللات إلى مضيفات مختلفة</translation>
     </message>
     <message>
         <source>The ZooKeeper quorum is empty</source>
@@ -8311,17 +8267,6 @@
         <source>Without them, nothing is synchronized. These files are missing: %1.</source>
         <translation>من دونها لا تتم مزامنة أي شيء. هذه الملفات مفقودة: %1.</translation>
     </message>
-    <message numerus="yes">
-        <source>%1 and %2 both open %3 and %n more ports</source>
-        <translation>
-            <numerusform>تفتح كل من %1 و%2 المنفذ %3</numerusform>
-            <numerusform>تفتح كل من %1 و%2 المنفذ %3 ومنفذًا آخر</numerusform>
-            <numerusform>تفتح كل من %1 و%2 المنفذ %3 ومنفذين آخرين</numerusform>
-            <numerusform>تفتح كل من %1 و%2 المنفذ %3 و%n منافذ أخرى</numerusform>
-            <numerusform>تفتح كل من %1 و%2 المنفذ %3 و%n منفذًا آخر</numerusform>
-            <numerusform>تفتح كل من %1 و%2 المنفذ %3 و%n منفذ آخر</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Set security/ownAdminLogin, so that a password is generated</source>
         <translation>عيّن security/ownAdminLogin، كي تُولَّد كلمة مرور</translation>
@@ -12159,10 +12104,6 @@
         <translation>أعد تشغيل المحللات. إذا عاد الخطأ فاقرأ سجل المنفّذ</translation>
     </message>
     <message>
-        <source>Prints each issue with its plan key and its ID, and its remedy below it. Exit code 1: an error was found.</source>
-        <translation>يطبع كل مشكلة مع مفتاحها في الخطة ومعرّفها، وتحتها حلّها. رمز الخروج 1: عُثر على خطأ.</translation>
-    </message>
-    <message>
         <source>This has no effect with %1</source>
         <translation>لا تأثير لهذا مع %1</translation>
     </message>
@@ -12201,10 +12142,6 @@
     <message>
         <source>To check that events arrive, run: das-setup status --event</source>
         <translation>للتحقق من وصول الأحداث، شغّل: das-setup status --event</translation>
-    </message>
-    <message>
-        <source>It has the same defaults as a new cluster in the window. Replace its addresses and hosts with your own.</source>
-        <translation>لها الإعدادات الافتراضية نفسها لعنقود جديد في النافذة. استبدل عناوينها ومضيفيها بما لديك.</translation>
     </message>
     <message>
         <source>The name of the cluster. Its domain and its databases are named after it</source>
@@ -12589,6 +12526,98 @@
     <message>
         <source>Their files are not on this computer. An import over SSH saves none.</source>
         <translation>ملفاتها ليست على هذا الحاسوب. لا يحفظ الاستيراد عبر SSH أيًا منها.</translation>
+    </message>
+    <message>
+        <source>A file of %1 cannot be edited</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Correct the file, or copy it from the original pack</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Prints each issue with its plan key and its ID, and its reason and remedy below it. Exit code 1: an error was found.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It has the same defaults as a new cluster in the window, except for the key pair, which `das-setup keys` creates. Replace its addresses and hosts with your own.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 and %2 have the same installation folder, or one is inside the other; choose another one</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 announces %2, but its HA mode listens on %3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Both addresses stay, unless you change the node&apos;s address in the plan.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check that the host has the address of the HA mode</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The plan that the nodes have stored has an error: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 and %2 share a folder on this computer</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Both folders are %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is inside %2.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Choose a separate folder for each node</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has a file that cannot be read</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>port %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>port offset %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>folder %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Nodes on %1 have the same ports or folders: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The host has too few free ports.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>If an address is mistyped, correct it. To share the host, the nodes need these values: %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Use separate ports and folders</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter a path that begins with a slash. Windows hosts are not supported</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The symbolic link is not used, because analyzers share a host</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -17544,6 +17573,14 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>Machine learner (H2O), if enabled</source>
         <translation>متعلّم الآلة (H2O)، إن كان مفعّلًا</translation>
+    </message>
+    <message>
+        <source>A port for event sync that is free on this host</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A port for state requests that is free on this host</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 </TS>

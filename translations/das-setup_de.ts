@@ -99,10 +99,6 @@
         <translation>Speichert ein Bild jeder Seite und beendet sich.</translation>
     </message>
     <message>
-        <source>%1 and %2 have the same installation folder; choose another one</source>
-        <translation>%1 und %2 haben denselben Installationsordner; wählen Sie einen anderen</translation>
-    </message>
-    <message>
         <source>stopped; nothing was changed</source>
         <translation>angehalten; es wurde nichts geändert</translation>
     </message>
@@ -2575,18 +2571,6 @@
         <translation>Skripte und der symbolische Link benötigen den vollständigen Pfad.</translation>
     </message>
     <message>
-        <source>%1 and %2 have the same installation folder on %3</source>
-        <translation>%1 und %2 haben auf %3 denselben Installationsordner</translation>
-    </message>
-    <message>
-        <source>Each node needs its own installation folder.</source>
-        <translation>Jeder Knoten benötigt einen eigenen Installationsordner.</translation>
-    </message>
-    <message>
-        <source>Enter a different folder for each node</source>
-        <translation>Geben Sie für jeden Knoten einen anderen Ordner ein</translation>
-    </message>
-    <message>
         <source>The database of %1 is missing</source>
         <translation>Die Datenbank von %1 fehlt</translation>
     </message>
@@ -2751,14 +2735,6 @@
         <translation>Port-Offset %1 für %2 verwenden</translation>
     </message>
     <message>
-        <source>%1 and %2 have the same address and port, %3:%4</source>
-        <translation>%1 und %2 haben dieselbe Adresse und denselben Port, %3:%4</translation>
-    </message>
-    <message>
-        <source>Hazelcast would move one of them to another port, where other nodes cannot find it.</source>
-        <translation>Hazelcast würde einen von ihnen auf einen anderen Port verlegen, wo andere Knoten ihn nicht finden.</translation>
-    </message>
-    <message>
         <source>Port offset %1 is not valid</source>
         <translation>Der Port-Offset %1 ist ungültig</translation>
     </message>
@@ -2777,18 +2753,6 @@
     <message>
         <source>Two of its services use this port.</source>
         <translation>Zwei seiner Dienste verwenden diesen Port.</translation>
-    </message>
-    <message>
-        <source>%1 and %2 both open %3</source>
-        <translation>%1 und %2 öffnen beide %3</translation>
-    </message>
-    <message>
-        <source>No other service on the host may use the cluster port. The port offset does not change it.</source>
-        <translation>Kein anderer Dienst auf dem Host darf den Cluster-Port verwenden. Der Port-Offset ändert ihn nicht.</translation>
-    </message>
-    <message>
-        <source>Both run on %1. The second one would fail to start. Nodes on one host need different port offsets.</source>
-        <translation>Beide laufen auf %1. Der zweite würde nicht starten. Knoten auf demselben Host benötigen unterschiedliche Port-Offsets.</translation>
     </message>
     <message>
         <source>node %1</source>
@@ -2835,16 +2799,8 @@
         <translation>Der Link kann nicht denselben Pfad wie sein Ziel haben.</translation>
     </message>
     <message>
-        <source>%1 and %2 use the same link on %3</source>
-        <translation>%1 und %2 verwenden auf %3 denselben Link</translation>
-    </message>
-    <message>
         <source>It can point to only one installation folder.</source>
         <translation>Er kann nur auf einen Installationsordner zeigen.</translation>
-    </message>
-    <message>
-        <source>Move the analyzers to different hosts</source>
-        <translation>Verteilen Sie die Analyzer auf verschiedene Hosts</translation>
     </message>
     <message>
         <source>The ZooKeeper quorum is empty</source>
@@ -8243,13 +8199,6 @@
         <source>Without them, nothing is synchronized. These files are missing: %1.</source>
         <translation>Ohne sie wird nichts synchronisiert. Diese Dateien fehlen: %1.</translation>
     </message>
-    <message numerus="yes">
-        <source>%1 and %2 both open %3 and %n more ports</source>
-        <translation>
-            <numerusform>%1 und %2 öffnen beide %3 und %n weiteren Port</numerusform>
-            <numerusform>%1 und %2 öffnen beide %3 und %n weitere Ports</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Set security/ownAdminLogin, so that a password is generated</source>
         <translation>Setzen Sie security/ownAdminLogin, damit ein Passwort generiert wird</translation>
@@ -11995,10 +11944,6 @@
         <translation>Starten Sie die Analyzer neu. Wenn der Fehler wiederkehrt, lesen Sie das Log des Executors</translation>
     </message>
     <message>
-        <source>Prints each issue with its plan key and its ID, and its remedy below it. Exit code 1: an error was found.</source>
-        <translation>Gibt jedes Problem mit seinem Planschlüssel und seiner ID aus, darunter die Abhilfe. Exit-Code 1: Ein Fehler wurde gefunden.</translation>
-    </message>
-    <message>
         <source>This has no effect with %1</source>
         <translation>Dies hat mit %1 keine Wirkung</translation>
     </message>
@@ -12037,10 +11982,6 @@
     <message>
         <source>To check that events arrive, run: das-setup status --event</source>
         <translation>So prüfen Sie, ob Ereignisse ankommen: das-setup status --event</translation>
-    </message>
-    <message>
-        <source>It has the same defaults as a new cluster in the window. Replace its addresses and hosts with your own.</source>
-        <translation>Er hat dieselben Vorgaben wie ein neuer Cluster im Fenster. Ersetzen Sie seine Adressen und Hosts durch Ihre eigenen.</translation>
     </message>
     <message>
         <source>The name of the cluster. Its domain and its databases are named after it</source>
@@ -12425,6 +12366,98 @@
     <message>
         <source>Their files are not on this computer. An import over SSH saves none.</source>
         <translation>Ihre Dateien liegen nicht auf diesem Computer. Ein Import über SSH speichert keine.</translation>
+    </message>
+    <message>
+        <source>A file of %1 cannot be edited</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Correct the file, or copy it from the original pack</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Prints each issue with its plan key and its ID, and its reason and remedy below it. Exit code 1: an error was found.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It has the same defaults as a new cluster in the window, except for the key pair, which `das-setup keys` creates. Replace its addresses and hosts with your own.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 and %2 have the same installation folder, or one is inside the other; choose another one</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 announces %2, but its HA mode listens on %3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Both addresses stay, unless you change the node&apos;s address in the plan.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check that the host has the address of the HA mode</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The plan that the nodes have stored has an error: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 and %2 share a folder on this computer</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Both folders are %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is inside %2.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Choose a separate folder for each node</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has a file that cannot be read</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>port %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>port offset %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>folder %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Nodes on %1 have the same ports or folders: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The host has too few free ports.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>If an address is mistyped, correct it. To share the host, the nodes need these values: %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Use separate ports and folders</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter a path that begins with a slash. Windows hosts are not supported</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The symbolic link is not used, because analyzers share a host</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -17148,6 +17181,14 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
     <message>
         <source>Machine learner (H2O), if enabled</source>
         <translation>Machine Learner (H2O), falls aktiviert</translation>
+    </message>
+    <message>
+        <source>A port for event sync that is free on this host</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A port for state requests that is free on this host</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 </TS>

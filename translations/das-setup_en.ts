@@ -123,13 +123,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%1 and %2 both open %3 and %n more ports</source>
-        <translation>
-            <numerusform>%1 and %2 both open %3 and %n more port</numerusform>
-            <numerusform>%1 and %2 both open %3 and %n more ports</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n targets</source>
         <translation>
             <numerusform>%n target</numerusform>

@@ -99,10 +99,6 @@
         <translation>Guarda una imagen de cada página y sale.</translation>
     </message>
     <message>
-        <source>%1 and %2 have the same installation folder; choose another one</source>
-        <translation>%1 y %2 tienen la misma carpeta de instalación; elija otra</translation>
-    </message>
-    <message>
         <source>stopped; nothing was changed</source>
         <translation>detenido; no se cambió nada</translation>
     </message>
@@ -2575,18 +2571,6 @@
         <translation>Los scripts y el enlace simbólico necesitan la ruta completa.</translation>
     </message>
     <message>
-        <source>%1 and %2 have the same installation folder on %3</source>
-        <translation>%1 y %2 tienen la misma carpeta de instalación en %3</translation>
-    </message>
-    <message>
-        <source>Each node needs its own installation folder.</source>
-        <translation>Cada nodo necesita su propia carpeta de instalación.</translation>
-    </message>
-    <message>
-        <source>Enter a different folder for each node</source>
-        <translation>Introduzca una carpeta distinta para cada nodo</translation>
-    </message>
-    <message>
         <source>The database of %1 is missing</source>
         <translation>Falta la base de datos de %1</translation>
     </message>
@@ -2751,14 +2735,6 @@
         <translation>Usar el offset de puertos %1 para %2</translation>
     </message>
     <message>
-        <source>%1 and %2 have the same address and port, %3:%4</source>
-        <translation>%1 y %2 tienen la misma dirección y el mismo puerto, %3:%4</translation>
-    </message>
-    <message>
-        <source>Hazelcast would move one of them to another port, where other nodes cannot find it.</source>
-        <translation>Hazelcast movería uno de ellos a otro puerto, donde los demás nodos no pueden encontrarlo.</translation>
-    </message>
-    <message>
         <source>Port offset %1 is not valid</source>
         <translation>El offset de puertos %1 no es válido</translation>
     </message>
@@ -2777,18 +2753,6 @@
     <message>
         <source>Two of its services use this port.</source>
         <translation>Dos de sus servicios usan este puerto.</translation>
-    </message>
-    <message>
-        <source>%1 and %2 both open %3</source>
-        <translation>Tanto %1 como %2 abren %3</translation>
-    </message>
-    <message>
-        <source>No other service on the host may use the cluster port. The port offset does not change it.</source>
-        <translation>Ningún otro servicio del host debe usar el puerto de clúster. El offset de puertos no lo cambia.</translation>
-    </message>
-    <message>
-        <source>Both run on %1. The second one would fail to start. Nodes on one host need different port offsets.</source>
-        <translation>Ambos se ejecutan en %1. El segundo no podría iniciarse. Los nodos de un mismo host necesitan offsets de puertos distintos.</translation>
     </message>
     <message>
         <source>node %1</source>
@@ -2835,16 +2799,8 @@
         <translation>El enlace no puede tener la ruta de su destino.</translation>
     </message>
     <message>
-        <source>%1 and %2 use the same link on %3</source>
-        <translation>%1 y %2 usan el mismo enlace en %3</translation>
-    </message>
-    <message>
         <source>It can point to only one installation folder.</source>
         <translation>Solo puede apuntar a una carpeta de instalación.</translation>
-    </message>
-    <message>
-        <source>Move the analyzers to different hosts</source>
-        <translation>Mueva los analizadores a hosts distintos</translation>
     </message>
     <message>
         <source>The ZooKeeper quorum is empty</source>
@@ -8243,13 +8199,6 @@
         <source>Without them, nothing is synchronized. These files are missing: %1.</source>
         <translation>Sin ellas no se sincroniza nada. Faltan estos archivos: %1.</translation>
     </message>
-    <message numerus="yes">
-        <source>%1 and %2 both open %3 and %n more ports</source>
-        <translation>
-            <numerusform>Tanto %1 como %2 abren %3 y %n puerto más</numerusform>
-            <numerusform>Tanto %1 como %2 abren %3 y %n puertos más</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Set security/ownAdminLogin, so that a password is generated</source>
         <translation>Establezca security/ownAdminLogin para que se genere una contraseña</translation>
@@ -11995,10 +11944,6 @@
         <translation>Reinicie los analizadores. Si el error se repite, lea el registro del ejecutor</translation>
     </message>
     <message>
-        <source>Prints each issue with its plan key and its ID, and its remedy below it. Exit code 1: an error was found.</source>
-        <translation>Muestra cada problema con su clave del plan y su ID, y debajo su solución. Código de salida 1: se encontró un error.</translation>
-    </message>
-    <message>
         <source>This has no effect with %1</source>
         <translation>Esto no tiene efecto con %1</translation>
     </message>
@@ -12037,10 +11982,6 @@
     <message>
         <source>To check that events arrive, run: das-setup status --event</source>
         <translation>Para comprobar que llegan eventos, ejecute: das-setup status --event</translation>
-    </message>
-    <message>
-        <source>It has the same defaults as a new cluster in the window. Replace its addresses and hosts with your own.</source>
-        <translation>Tiene los mismos valores predeterminados que un clúster nuevo en la ventana. Sustituya sus direcciones y hosts por los suyos.</translation>
     </message>
     <message>
         <source>The name of the cluster. Its domain and its databases are named after it</source>
@@ -12425,6 +12366,98 @@
     <message>
         <source>Their files are not on this computer. An import over SSH saves none.</source>
         <translation>Sus archivos no están en este equipo. Una importación por SSH no guarda ninguno.</translation>
+    </message>
+    <message>
+        <source>A file of %1 cannot be edited</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Correct the file, or copy it from the original pack</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Prints each issue with its plan key and its ID, and its reason and remedy below it. Exit code 1: an error was found.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It has the same defaults as a new cluster in the window, except for the key pair, which `das-setup keys` creates. Replace its addresses and hosts with your own.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 and %2 have the same installation folder, or one is inside the other; choose another one</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 announces %2, but its HA mode listens on %3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Both addresses stay, unless you change the node&apos;s address in the plan.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check that the host has the address of the HA mode</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The plan that the nodes have stored has an error: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 and %2 share a folder on this computer</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Both folders are %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is inside %2.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Choose a separate folder for each node</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has a file that cannot be read</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>port %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>port offset %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>folder %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Nodes on %1 have the same ports or folders: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The host has too few free ports.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>If an address is mistyped, correct it. To share the host, the nodes need these values: %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Use separate ports and folders</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter a path that begins with a slash. Windows hosts are not supported</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The symbolic link is not used, because analyzers share a host</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -17148,6 +17181,14 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
     <message>
         <source>Machine learner (H2O), if enabled</source>
         <translation>Machine Learner (H2O), si está activado</translation>
+    </message>
+    <message>
+        <source>A port for event sync that is free on this host</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A port for state requests that is free on this host</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 </TS>

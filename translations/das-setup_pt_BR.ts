@@ -99,10 +99,6 @@
         <translation>Salva uma imagem de cada página e sai.</translation>
     </message>
     <message>
-        <source>%1 and %2 have the same installation folder; choose another one</source>
-        <translation>%1 e %2 têm a mesma pasta de instalação; escolha outra</translation>
-    </message>
-    <message>
         <source>stopped; nothing was changed</source>
         <translation>interrompido; nada foi alterado</translation>
     </message>
@@ -2575,18 +2571,6 @@
         <translation>Os scripts e o link simbólico precisam do caminho completo.</translation>
     </message>
     <message>
-        <source>%1 and %2 have the same installation folder on %3</source>
-        <translation>%1 e %2 têm a mesma pasta de instalação em %3</translation>
-    </message>
-    <message>
-        <source>Each node needs its own installation folder.</source>
-        <translation>Cada nó precisa da sua própria pasta de instalação.</translation>
-    </message>
-    <message>
-        <source>Enter a different folder for each node</source>
-        <translation>Informe uma pasta diferente para cada nó</translation>
-    </message>
-    <message>
         <source>The database of %1 is missing</source>
         <translation>Falta o banco de dados de %1</translation>
     </message>
@@ -2751,14 +2735,6 @@
         <translation>Usar o offset de porta %1 para %2</translation>
     </message>
     <message>
-        <source>%1 and %2 have the same address and port, %3:%4</source>
-        <translation>%1 e %2 têm o mesmo endereço e a mesma porta, %3:%4</translation>
-    </message>
-    <message>
-        <source>Hazelcast would move one of them to another port, where other nodes cannot find it.</source>
-        <translation>O Hazelcast moveria um deles para outra porta, onde os outros nós não o encontrariam.</translation>
-    </message>
-    <message>
         <source>Port offset %1 is not valid</source>
         <translation>O offset de porta %1 não é válido</translation>
     </message>
@@ -2777,18 +2753,6 @@
     <message>
         <source>Two of its services use this port.</source>
         <translation>Dois dos serviços dele usam esta porta.</translation>
-    </message>
-    <message>
-        <source>%1 and %2 both open %3</source>
-        <translation>Tanto %1 quanto %2 abrem %3</translation>
-    </message>
-    <message>
-        <source>No other service on the host may use the cluster port. The port offset does not change it.</source>
-        <translation>Nenhum outro serviço no host pode usar a porta do cluster. O offset de porta não a altera.</translation>
-    </message>
-    <message>
-        <source>Both run on %1. The second one would fail to start. Nodes on one host need different port offsets.</source>
-        <translation>Ambos são executados em %1. O segundo falharia ao iniciar. Nós no mesmo host precisam de offsets de porta diferentes.</translation>
     </message>
     <message>
         <source>node %1</source>
@@ -2835,16 +2799,8 @@
         <translation>O link não pode ter o mesmo caminho do seu destino.</translation>
     </message>
     <message>
-        <source>%1 and %2 use the same link on %3</source>
-        <translation>%1 e %2 usam o mesmo link em %3</translation>
-    </message>
-    <message>
         <source>It can point to only one installation folder.</source>
         <translation>Ele só pode apontar para uma pasta de instalação.</translation>
-    </message>
-    <message>
-        <source>Move the analyzers to different hosts</source>
-        <translation>Mova os analisadores para hosts diferentes</translation>
     </message>
     <message>
         <source>The ZooKeeper quorum is empty</source>
@@ -8243,13 +8199,6 @@
         <source>Without them, nothing is synchronized. These files are missing: %1.</source>
         <translation>Sem elas, nada é sincronizado. Faltam estes arquivos: %1.</translation>
     </message>
-    <message numerus="yes">
-        <source>%1 and %2 both open %3 and %n more ports</source>
-        <translation>
-            <numerusform>Tanto %1 quanto %2 abrem %3 e mais %n porta</numerusform>
-            <numerusform>Tanto %1 quanto %2 abrem %3 e mais %n portas</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Set security/ownAdminLogin, so that a password is generated</source>
         <translation>Defina security/ownAdminLogin para que uma senha seja gerada</translation>
@@ -11995,10 +11944,6 @@
         <translation>Reinicie os analisadores. Se o erro voltar, leia o log do executor</translation>
     </message>
     <message>
-        <source>Prints each issue with its plan key and its ID, and its remedy below it. Exit code 1: an error was found.</source>
-        <translation>Mostra cada problema com sua chave do plano e seu ID, e abaixo a solução. Código de saída 1: foi encontrado um erro.</translation>
-    </message>
-    <message>
         <source>This has no effect with %1</source>
         <translation>Isto não tem efeito com %1</translation>
     </message>
@@ -12037,10 +11982,6 @@
     <message>
         <source>To check that events arrive, run: das-setup status --event</source>
         <translation>Para verificar se os eventos chegam, execute: das-setup status --event</translation>
-    </message>
-    <message>
-        <source>It has the same defaults as a new cluster in the window. Replace its addresses and hosts with your own.</source>
-        <translation>Ele tem os mesmos padrões de um novo cluster na janela. Substitua os endereços e hosts pelos seus.</translation>
     </message>
     <message>
         <source>The name of the cluster. Its domain and its databases are named after it</source>
@@ -12425,6 +12366,98 @@
     <message>
         <source>Their files are not on this computer. An import over SSH saves none.</source>
         <translation>Os arquivos deles não estão neste computador. Uma importação via SSH não salva nenhum.</translation>
+    </message>
+    <message>
+        <source>A file of %1 cannot be edited</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Correct the file, or copy it from the original pack</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Prints each issue with its plan key and its ID, and its reason and remedy below it. Exit code 1: an error was found.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It has the same defaults as a new cluster in the window, except for the key pair, which `das-setup keys` creates. Replace its addresses and hosts with your own.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 and %2 have the same installation folder, or one is inside the other; choose another one</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 announces %2, but its HA mode listens on %3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Both addresses stay, unless you change the node&apos;s address in the plan.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check that the host has the address of the HA mode</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The plan that the nodes have stored has an error: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 and %2 share a folder on this computer</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Both folders are %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is inside %2.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Choose a separate folder for each node</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has a file that cannot be read</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>port %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>port offset %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>folder %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Nodes on %1 have the same ports or folders: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The host has too few free ports.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>If an address is mistyped, correct it. To share the host, the nodes need these values: %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Use separate ports and folders</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter a path that begins with a slash. Windows hosts are not supported</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The symbolic link is not used, because analyzers share a host</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -17148,6 +17181,14 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
     <message>
         <source>Machine learner (H2O), if enabled</source>
         <translation>Machine Learner (H2O), se ativado</translation>
+    </message>
+    <message>
+        <source>A port for event sync that is free on this host</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A port for state requests that is free on this host</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 </TS>

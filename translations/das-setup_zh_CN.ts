@@ -98,10 +98,6 @@
         <translation>保存每个页面的截图后退出。</translation>
     </message>
     <message>
-        <source>%1 and %2 have the same installation folder; choose another one</source>
-        <translation>%1 和 %2 的安装目录相同；请另选一个</translation>
-    </message>
-    <message>
         <source>stopped; nothing was changed</source>
         <translation>已停止；未做任何更改</translation>
     </message>
@@ -2574,18 +2570,6 @@
         <translation>脚本和符号链接需要完整路径。</translation>
     </message>
     <message>
-        <source>%1 and %2 have the same installation folder on %3</source>
-        <translation>%1 和 %2 在 %3 上的安装目录相同</translation>
-    </message>
-    <message>
-        <source>Each node needs its own installation folder.</source>
-        <translation>每个节点都需要自己的安装目录。</translation>
-    </message>
-    <message>
-        <source>Enter a different folder for each node</source>
-        <translation>请为每个节点输入不同的目录</translation>
-    </message>
-    <message>
         <source>The database of %1 is missing</source>
         <translation>缺少 %1 的数据库</translation>
     </message>
@@ -2750,14 +2734,6 @@
         <translation>为 %2 使用端口偏移量 %1</translation>
     </message>
     <message>
-        <source>%1 and %2 have the same address and port, %3:%4</source>
-        <translation>%1 和 %2 的地址和端口相同，都是 %3:%4</translation>
-    </message>
-    <message>
-        <source>Hazelcast would move one of them to another port, where other nodes cannot find it.</source>
-        <translation>Hazelcast 会将其中一个改到其他端口，其他节点将找不到它。</translation>
-    </message>
-    <message>
         <source>Port offset %1 is not valid</source>
         <translation>端口偏移量 %1 无效</translation>
     </message>
@@ -2776,18 +2752,6 @@
     <message>
         <source>Two of its services use this port.</source>
         <translation>它有两项服务使用此端口。</translation>
-    </message>
-    <message>
-        <source>%1 and %2 both open %3</source>
-        <translation>%1 和 %2 都会打开 %3</translation>
-    </message>
-    <message>
-        <source>No other service on the host may use the cluster port. The port offset does not change it.</source>
-        <translation>主机上的其他服务不得使用集群端口。端口偏移量不影响该端口。</translation>
-    </message>
-    <message>
-        <source>Both run on %1. The second one would fail to start. Nodes on one host need different port offsets.</source>
-        <translation>两者都运行在 %1 上，第二个将无法启动。同一主机上的节点须使用不同的端口偏移量。</translation>
     </message>
     <message>
         <source>node %1</source>
@@ -2834,16 +2798,8 @@
         <translation>链接的路径不能与其目标相同。</translation>
     </message>
     <message>
-        <source>%1 and %2 use the same link on %3</source>
-        <translation>%1 和 %2 在 %3 上使用同一个链接</translation>
-    </message>
-    <message>
         <source>It can point to only one installation folder.</source>
         <translation>它只能指向一个安装目录。</translation>
-    </message>
-    <message>
-        <source>Move the analyzers to different hosts</source>
-        <translation>请将分析器移到不同的主机</translation>
     </message>
     <message>
         <source>The ZooKeeper quorum is empty</source>
@@ -8226,12 +8182,6 @@
         <source>Without them, nothing is synchronized. These files are missing: %1.</source>
         <translation>没有它们就无法同步。缺少以下文件：%1。</translation>
     </message>
-    <message numerus="yes">
-        <source>%1 and %2 both open %3 and %n more ports</source>
-        <translation>
-            <numerusform>%1 和 %2 都会打开 %3 及另外 %n 个端口</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Set security/ownAdminLogin, so that a password is generated</source>
         <translation>请设置 security/ownAdminLogin，以生成密码</translation>
@@ -11954,10 +11904,6 @@
         <translation>请重启分析器。如果错误再次出现，请阅读执行器的日志</translation>
     </message>
     <message>
-        <source>Prints each issue with its plan key and its ID, and its remedy below it. Exit code 1: an error was found.</source>
-        <translation>输出每个问题及其计划键和 ID，并在下方给出解决办法。退出码 1：发现了错误。</translation>
-    </message>
-    <message>
         <source>This has no effect with %1</source>
         <translation>与 %1 一起使用时无效</translation>
     </message>
@@ -11996,10 +11942,6 @@
     <message>
         <source>To check that events arrive, run: das-setup status --event</source>
         <translation>要检查事件是否到达，请运行：das-setup status --event</translation>
-    </message>
-    <message>
-        <source>It has the same defaults as a new cluster in the window. Replace its addresses and hosts with your own.</source>
-        <translation>其默认值与窗口中的新集群相同。请将其中的地址和主机替换为您自己的。</translation>
     </message>
     <message>
         <source>The name of the cluster. Its domain and its databases are named after it</source>
@@ -12384,6 +12326,98 @@
     <message>
         <source>Their files are not on this computer. An import over SSH saves none.</source>
         <translation>它们的文件不在本机上。通过 SSH 导入时不会保存任何文件。</translation>
+    </message>
+    <message>
+        <source>A file of %1 cannot be edited</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Correct the file, or copy it from the original pack</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Prints each issue with its plan key and its ID, and its reason and remedy below it. Exit code 1: an error was found.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It has the same defaults as a new cluster in the window, except for the key pair, which `das-setup keys` creates. Replace its addresses and hosts with your own.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 and %2 have the same installation folder, or one is inside the other; choose another one</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 announces %2, but its HA mode listens on %3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Both addresses stay, unless you change the node&apos;s address in the plan.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check that the host has the address of the HA mode</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The plan that the nodes have stored has an error: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 and %2 share a folder on this computer</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Both folders are %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is inside %2.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Choose a separate folder for each node</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has a file that cannot be read</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>port %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>port offset %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>folder %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Nodes on %1 have the same ports or folders: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The host has too few free ports.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>If an address is mistyped, correct it. To share the host, the nodes need these values: %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Use separate ports and folders</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter a path that begins with a slash. Windows hosts are not supported</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The symbolic link is not used, because analyzers share a host</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -17049,6 +17083,14 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>Machine learner (H2O), if enabled</source>
         <translation>机器学习器（H2O），如已启用</translation>
+    </message>
+    <message>
+        <source>A port for event sync that is free on this host</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A port for state requests that is free on this host</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 </TS>
