@@ -79,6 +79,7 @@ das_add_model_library(profile
     databasefacts.cpp
     expand.cpp
     hostneeds.cpp
+    mysqlstores.cpp
     poolsettings.cpp
     ports.cpp
     productfacts.cpp

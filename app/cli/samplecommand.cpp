@@ -68,6 +68,7 @@ void runSample(CommandContext &context)
     // The sample pack comes with the cluster of the blog that it was modelled on.
     ClusterPlan plan =
         folder.isEmpty() ? createExamplePlan(*pattern, productId) : samplePlan(*pattern, productId);
+    plan.eventStore.innoDb = true;
     plan.security.hasCustomAdminPassword = true;
     if (const QString clusterName = context.text(u"--name"_s); !clusterName.isEmpty())
         nameNewCluster(plan, clusterName);

@@ -2,6 +2,7 @@
 
 #include "plan/databases.h"
 #include "plan/hdfs.h"
+#include "profile/mysqlstores.h"
 #include "profile/profilecatalog.h"
 #include "rules/ruletools.h"
 
@@ -84,6 +85,8 @@ void forEachDerivedClusterSetting(const auto &visit)
         [](auto &plan) -> auto & { return plan.eventStore.hbaseMaster; }, deriveHbaseMaster);
     visit(
         [](auto &plan) -> auto & { return plan.eventStore.hdfs; }, deriveHdfsUrl);
+    visit(
+        [](auto &plan) -> auto & { return plan.eventStore.innoDb; }, hasRecordStoreOnMySql);
     visit(
         [](auto &plan) -> auto & { return plan.deploymentSync.autoCommitNodeId; },
         deriveSvnCommitNode);

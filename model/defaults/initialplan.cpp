@@ -27,6 +27,7 @@ ClusterPlan planWithDefaultsOf(const ClusterPlan &sample)
     plan.security.hasCustomAdminPassword = true;
     plan.cluster.failoverSeconds = sample.cluster.failoverSeconds;
     plan.eventStore.kind = sample.eventStore.kind;
+    plan.eventStore.innoDb = true;
     plan.eventStore.dfsDataDir = sample.eventStore.dfsDataDir;
     plan.deploymentSync.kind = sample.pattern == Pattern::MinimumHa ? DeploymentSyncKind::None
                                                                     : sample.deploymentSync.kind;

@@ -193,6 +193,12 @@ QString unsupportedJdbcScheme(const ClusterPlan &plan, const DatabaseConnection 
     return urlMatchesConnectionType ? QString() : scheme;
 }
 
+const DatabaseType &databaseTypeOf(const ClusterPlan &plan, const Database &database)
+{
+    const DatabaseType *type = databaseTypeOfUrl(jdbcUrl(plan, database));
+    return type != nullptr ? *type : *plan.connectionForDatabase(database).type;
+}
+
 bool usesOnlyEmbeddedDatabases(const ClusterPlan &plan)
 {
     return isStandalone(plan) && !localRegistryDatabase(plan, plan.nodes.first()).isPlanned() &&

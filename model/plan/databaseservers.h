@@ -28,6 +28,10 @@ QList<DatabaseServer> databaseServers(const ClusterPlan &plan, const Secrets &se
 /// that DAS Setup does not support. Otherwise returns an empty string.
 QString unsupportedJdbcScheme(const ClusterPlan &plan, const DatabaseConnection &connection);
 
+/// Returns the type of server that the JDBC URL of `database` names. If DAS Setup does not know
+/// that type, returns the type of the database's connection.
+const DatabaseType &databaseTypeOf(const ClusterPlan &plan, const Database &database);
+
 /// Returns true if the plan is for a standalone server that needs no database server.
 bool usesOnlyEmbeddedDatabases(const ClusterPlan &plan);
 

@@ -270,10 +270,9 @@ constexpr Setting kEventStoreSettings[]{
      .accessor = kStructMemberAccessor<&EventStorePlan::innoDb>,
      .presence = OmittedIfDefault,
      .label = QT_TRANSLATE_NOOP("das", "&Use InnoDB instead of MyISAM"),
-     .help =
-         QT_TRANSLATE_NOOP("das", "Sets the category of the stores in analytics-config.xml. Group "
-                                  "replication and many managed MySQL services refuse MyISAM. "
-                                  "Existing tables stay unchanged.")},
+     .help = QT_TRANSLATE_NOOP("das", "Sets the category of the stores in analytics-config.xml. On "
+                                      "MyISAM, purging and Spark scripts can hang, and many MySQL "
+                                      "services refuse it. Existing tables stay unchanged.")},
 };
 
 constexpr Setting kSyncSettings[]{

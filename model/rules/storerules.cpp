@@ -1,4 +1,5 @@
 #include "plan/hdfs.h"
+#include "profile/mysqlstores.h"
 #include "profile/purging.h"
 #include "rules/rules.h"
 #include "rules/ruletools.h"
@@ -336,9 +337,26 @@ void checkPurgingDeletesSparkResults(const RuleInput &input, Issues &issues)
                                       "purge-include-tables in analytics-config.xml")));
 }
 
+/// Reports the purging of DAS 3.0.x on MyISAM tables. The later versions, which have the
+/// write-optimized store, purge with other code.
+void checkPurgingOnMyIsam(const RuleInput &input, Issues &issues)
+{
+    const EventStorePlan &store = input.plan.eventStore;
+    if (store.eventRetentionDays > 0 && !store.innoDb && input.profile != nullptr &&
+        !input.profile->traits.hasWriteOptimizedStore &&
+        hasMyIsamStoreByDefault(*input.profile, input.plan))
+        issues.add(
+            u"eventStore/innoDb"_s,
+            Text::tr("Purging can hang on the MyISAM tables of this version"),
+            Text::tr("New records then wait too. InnoDB applies to new tables, and the "
+                     "connection test lists those that you must convert."),
+            {Text::tr("Use InnoDB"), [](ClusterPlan &plan) { plan.eventStore.innoDb = true; }});
+}
+
 constexpr Rule kEventStoreRules[] = {
     {"purging.days.range", Severity::Error, checkNegativeEventRetention, "event store, purging"},
     {"purging.days.few", Severity::Warning, checkEventRetentionTooShort, "event store, purging"},
+    {"purging.myisam", Severity::Warning, checkPurgingOnMyIsam, "databases, kinds of table"},
     {"purging.all-tables", Severity::Hint, checkPurgingDeletesSparkResults,
      "event store, purged tables"},
     {"hbase.quorum.empty", Severity::Error, checkEmptyZooKeeperQuorum, "event store, hbase"},

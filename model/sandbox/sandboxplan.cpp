@@ -80,6 +80,7 @@ ClusterPlan sandboxPlan(const ProductProfile &profile, const QString &pack, cons
 {
     ClusterPlan plan = samplePlan(Pattern::MinimumHa, profile.id);
     plan.source = pack;
+    plan.eventStore.innoDb = true;
     plan.name = u"Sandbox"_s;
     plan.cluster.domain = u"sandbox.domain"_s;
     plan.security.hasCustomAdminPassword = true;

@@ -92,6 +92,7 @@ void TestCheckCommand::sample_command_accepts_pattern_and_product_options()
     const ClusterPlan plan = planFromJson(result.out, {}).value();
     QCOMPARE(plan.product, u"wso2ei-6.1.1"_s);
     QCOMPARE(plan.nodes.size(), 2);
+    QVERIFY(plan.eventStore.innoDb);
     QCOMPARE(plan.cluster.domain, u"orders.das.domain"_s);
     QCOMPARE(plan.databases.users.name, u"orders_userdb"_s);
     QCOMPARE(plan.nodes.first().home, u"/opt/wso2ei-6.1.1"_s);

@@ -210,10 +210,14 @@ QList<Mistake> mistakes()
     });
     addRow("error purging.days.range eventStore/keepDays",
            [](ClusterPlan &plan) { plan.eventStore.eventRetentionDays = -1; });
-    addRow("warning purging.days.few eventStore/keepDays",
-           [](ClusterPlan &plan) { plan.eventStore.eventRetentionDays = 1; });
-    addRow("hint purging.all-tables eventStore/keepDays",
-           [](ClusterPlan &plan) { plan.eventStore.eventRetentionDays = 30; });
+    addRow("warning purging.days.few eventStore/keepDays", [](ClusterPlan &plan) {
+        plan.eventStore.innoDb = true;
+        plan.eventStore.eventRetentionDays = 1;
+    });
+    addRow("hint purging.all-tables eventStore/keepDays", [](ClusterPlan &plan) {
+        plan.eventStore.innoDb = true;
+        plan.eventStore.eventRetentionDays = 30;
+    });
     addRow("hint cluster.members.many nodes", [](ClusterPlan &plan) {
         for (int i = 1; i <= 50; ++i) {
             NodePlan node = plan.nodes.last();
@@ -747,6 +751,8 @@ void TestRules::every_rule_has_a_test_row()
         testedRuleIds.insert(mistake.issueLine.section(u' ', 1, 1));
     // unsupported_pattern_is_reported() tests this rule.
     testedRuleIds.insert(u"pattern.unsupported"_s);
+    // This rule never comes alone, and tst_innodb tests it.
+    testedRuleIds.insert(u"purging.myisam"_s);
     // This rule needs a pack, so tst_packrules tests it.
     testedRuleIds.insert(u"security.admin-password"_s);
     // The rules about the content of jars are tested in tst_jars.

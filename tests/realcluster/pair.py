@@ -109,9 +109,9 @@ class SmallCluster(Cluster):
 class DeployedPair(SmallCluster):
     """DAS Setup deploys a pair, changes it under adverse conditions, and undoes everything."""
 
-    STEPS = ('deploy_to_empty_hosts', 'synchronize_artifact', 'deploy_without_changes', 'control_servers', 'change_database_user',
-             'lose_connection', 'add_node', 'deploy_wrong_password', 'remove_node', 'recover_from_power_cut', 'lose_task_server_count',
-             'turn_on_purging', 'move_repository', 'undo_all_deployments')
+    STEPS = ('deploy_to_empty_hosts', 'create_write_optimized_table', 'synchronize_artifact', 'deploy_without_changes', 'control_servers',
+             'change_database_user', 'lose_connection', 'add_node', 'deploy_wrong_password', 'remove_node', 'recover_from_power_cut',
+             'lose_task_server_count', 'turn_on_purging', 'move_repository', 'undo_all_deployments')
 
     def deploy_to_empty_hosts(self):
         self.set_nodes(*PAIR)
@@ -119,6 +119,18 @@ class DeployedPair(SmallCluster):
         self.subversion.delay_large_commits(COMMIT_DELAY_SECONDS)
         self.deploy()
         self.expect_running(*PAIR)
+
+    def create_write_optimized_table(self):
+        """Lets Spark create a table in EVENT_STORE_WO, which is the store that uses MyISAM in the pack."""
+        def engines():
+            return self.database.execute("SELECT engine FROM information_schema.tables WHERE table_name LIKE 'ANX%'").split()
+
+        count_before = len(engines())
+        leader = next(host for host in self.pair if host.has_logged(LEADER_MESSAGE))
+        run_queries(leader, 'CREATE TEMPORARY TABLE raw USING CarbonAnalytics OPTIONS (tableName "RAW", recordStore "EVENT_STORE_WO", schema "id INT")',
+                    'INSERT INTO TABLE raw SELECT 1')
+        found = engines()
+        expect('the new table and all other record tables use InnoDB', len(found) > count_before and set(found) == {'InnoDB'}, found)
 
     def synchronize_artifact(self, name='notes.txt'):
         """Adds a file to a folder that the pack already has, as an administrator does who deploys an application."""

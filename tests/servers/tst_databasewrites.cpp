@@ -245,6 +245,27 @@ private slots:
         VERIFY_SETTINGS(Passed, u"correct"_s);
     }
 
+    void myisam_tables_of_the_stores_get_a_conversion_that_keeps_their_rows()
+    {
+        useMariaDb();
+        QVERIFY(m_mariaDb.execute(
+            {u"CREATE TABLE events.ANX___a (id INT PRIMARY KEY) ENGINE=MyISAM"_s,
+             u"INSERT INTO events.ANX___a VALUES (7)"_s,
+             u"CREATE TABLE analytics_processed_data_store.ANX___b (id INT) ENGINE=MyISAM"_s}));
+        const QString countQuery = u"SELECT COUNT(*) FROM information_schema.TABLES WHERE "
+                                   "TABLE_NAME LIKE 'ANX%' AND ENGINE = 'InnoDB'"_s;
+        VERIFY_SETTINGS(Warned, u"can hang on these MyISAM tables"_s);
+        applyOfferedFix();
+        VERIFY_SETTINGS(Warned, u"ENGINE=InnoDB"_s);
+        QCOMPARE(m_mariaDb.rows(countQuery), QList<QStringList>{{u"0"_s}});
+
+        QVERIFY(m_mariaDb.execute(
+            m_lastCheckReport.facts.value(u"conversion"_s).toVariant().toStringList()));
+        QCOMPARE(m_mariaDb.rows(countQuery), QList<QStringList>{{u"2"_s}});
+        QCOMPARE(m_mariaDb.rows(u"SELECT * FROM events.ANX___a"_s), QList<QStringList>{{u"7"_s}});
+        VERIFY_SETTINGS(Passed, u"correct"_s);
+    }
+
     void postgresql_write_leaves_no_table()
     {
         usePostgres();

@@ -107,6 +107,9 @@ private slots:
                  checkRun.out.constData());
         QVERIFY(readFileContent(m_folder + u"/dashboard/repository/conf/axis2/axis2.xml"_s)
                     .contains("sandbox.domain"));
+        QVERIFY(!readFileContent(m_folder +
+                                 u"/dashboard/repository/conf/analytics/analytics-config.xml"_s)
+                     .contains(">large_dataset_optimized<"));
 
         QCOMPARE(QFile::permissions(m_secretsFile) & 0x77, QFile::Permissions());
         const QJsonObject secrets =

@@ -328,8 +328,8 @@ void TestEventStorePage::tab_visits_the_fields_from_top_to_bottom()
             names.append(tabStop->objectName());
     names.removeAll(QString());
     QCOMPARE(names.join(u' '),
-             u"hbaseRadio databaseRadio zookeeperQuorumEdit hdfsEdit keepDaysEdit advancedButton "
-             "testConnection addHostButton pasteHostsButton hostsTable"_s);
+             u"hbaseRadio databaseRadio zookeeperQuorumEdit hdfsEdit innoDbCheck keepDaysEdit "
+             "advancedButton testConnection addHostButton pasteHostsButton hostsTable"_s);
 }
 
 void TestEventStorePage::navigating_to_a_host_setting_selects_its_row()

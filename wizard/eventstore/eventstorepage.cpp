@@ -5,6 +5,7 @@
 #include "eventstore/hadoophosts.h"
 #include "eventstore/hostspanel.h"
 #include "plan/databases.h"
+#include "profile/mysqlstores.h"
 #include "widgets/choicecard.h"
 #include "widgets/controls.h"
 #include "widgets/fieldhelp.h"
@@ -91,9 +92,10 @@ void EventStorePage::load(const ClusterPlan &plan)
     m_dataFolderRow->setVisible(hasHdfs);
     m_hdfsRow->setVisible(isHBase && hasHdfs);
     m_databaseRow->setVisible(!isHBase);
-    m_useInnoDbRow->setVisible(
-        plan.eventStore.innoDb ||
-        (!isHBase && isMySql(*plan.connectionForDatabase(plan.databases.eventStore).type)));
+    // Without MySQL, the check box is shown only so that the user can remove the unused setting.
+    const ProductProfile *profile = session().profile();
+    m_useInnoDbRow->setVisible((profile != nullptr && hasMyIsamStoreByDefault(*profile, plan)) ||
+                               (plan.eventStore.innoDb && !hasRecordStoreOnMySql(plan)));
     m_connectionTestPanel->setServiceUsed(isHBase); // Databases are tested on the Databases page.
     m_hostsPanel->setVisible(isHBase || !plan.hosts.isEmpty());
     // Collect the settings that currently have no visible input field. Their validation issues are

@@ -129,17 +129,21 @@ bool readPrimaryKeys(MySqlSession &session, const ProbeInput &input, MySqlServer
     return rows.has_value();
 }
 
-bool readMyIsamTables(MySqlSession &session, MySqlServer &server)
+bool readMyIsamTables(MySqlSession &session, const ProbeInput &input, MySqlServer &server)
 {
-    if (!(server.usesGroupReplication() || server.isGaleraWithoutMyIsam()) ||
-        server.tables.isEmpty())
-        return true;
+    const bool refusesMyIsam = server.usesGroupReplication() || server.isGaleraWithoutMyIsam();
     QStringList names;
-    for (const QString &name : server.tables.keys())
-        names.append(session.quoteString(name));
-    const auto rows =
-        session.query(u"SELECT TABLE_SCHEMA, TABLE_NAME FROM information_schema.TABLES "
-                      "WHERE TABLE_SCHEMA IN (%1) AND ENGINE = 'MyISAM'"_s.arg(names.join(u',')));
+    for (const PlannedDatabase &database : plannedDatabases(input.plan)) {
+        const QString name = server.findSchemaName(database.name);
+        if (server.tables.contains(name) &&
+            (refusesMyIsam || database.tables == TableCreationMethod::CreatedAtRuntime))
+            names.append(session.quoteString(name));
+    }
+    if (names.isEmpty())
+        return true;
+    const auto rows = session.query(
+        u"SELECT TABLE_SCHEMA, TABLE_NAME FROM information_schema.TABLES "
+        "WHERE TABLE_SCHEMA IN (%1) AND ENGINE = 'MyISAM' ORDER BY 1, 2"_s.arg(names.join(u',')));
     for (const QStringList &row : rows.value_or(ResultRows()))
         server.myIsamTables.append(qualifiedTableName(row));
     return rows.has_value();
@@ -220,7 +224,7 @@ std::optional<MySqlServer> readMySqlServer(MySqlSession &session, const ProbeInp
     if (!readUserAndServerTime(session, run, server) || !readMySqlVariables(session, server) ||
         !readCharacterSets(session, server) || !readSchemas(session, run, server) ||
         !readGrants(session, server) || !readTables(session, input, server) ||
-        !readPrimaryKeys(session, input, server) || !readMyIsamTables(session, server) ||
+        !readPrimaryKeys(session, input, server) || !readMyIsamTables(session, input, server) ||
         !readStatisticsColumns(session, input, server))
         return {};
     readAdministratorRow(session, input, server);

@@ -66,8 +66,8 @@ struct MySqlServer {
     /// The WSO2 registry and user management tables (REG_* and UM_*) that were found to have a
     /// primary key, each as a quoted "database.table".
     QStringList tablesWithPrimaryKey;
-    /// The quoted, qualified names of the MyISAM tables in the planned databases. They are read
-    /// only if the server cannot replicate them.
+    /// The quoted, qualified names of the MyISAM tables in the databases of the record stores. If
+    /// the server cannot replicate such tables, the list covers all planned databases.
     QStringList myIsamTables;
     /// The columns of API Manager's statistics tables in their order, keyed by table name.
     QMap<QString, QList<MySqlStatisticsColumn>> statisticsColumns;
@@ -120,7 +120,8 @@ CheckResult checkPrivileges(const ProbeInput &input, const MySqlServer &server);
 /// lists the SQL statements in CheckResult::facts, under the key "conversion".
 CheckResult checkCharacterSets(const ProbeInput &input, const MySqlServer &server);
 /// Checks the server for read-only mode, an unsuitable sql_mode, refused writes, clock
-/// skew and incomplete sets of tables.
+/// skew, incomplete sets of tables and MyISAM tables. The result lists the SQL statements that
+/// convert the latter in CheckResult::facts, under the key "conversion".
 CheckResult checkServerSettings(const ProbeInput &input, const MySqlServer &server);
 /// Checks that the server allows as many connections as the connection pools of all nodes may open
 /// (facts: databases, connections).

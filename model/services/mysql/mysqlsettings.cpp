@@ -56,6 +56,11 @@ bool wasTableScriptRun(const MySqlServer &server, const PlannedDatabase &databas
 constexpr int kMaxIndexedPathLength = 256;
 constexpr int kMaxMyIsamKeyBytes = 1000;
 
+int maxInnoDbKeyBytes(const MySqlServer &server)
+{
+    return server.supportsLongIndexKeys() ? 3072 : 767;
+}
+
 bool willStoreAnalyticsFileSystem(const ProbeInput &input, const PlannedDatabase &database)
 {
     return productProfileOrDefault(input).traits.hasAnalyticsFileSystem &&
@@ -94,7 +99,8 @@ std::optional<CheckResult> findEncodingIssue(const ProbeInput &input, const MySq
     if (willContainWideTables(input, database))
         return makeRowOrKeyTooLongError(u"1118"_s);
     if (willStoreAnalyticsFileSystem(input, database) &&
-        kMaxIndexedPathLength * bytesPerCharacter > kMaxMyIsamKeyBytes)
+        kMaxIndexedPathLength * bytesPerCharacter >
+            (input.plan.eventStore.innoDb ? maxInnoDbKeyBytes(server) : kMaxMyIsamKeyBytes))
         return makeRowOrKeyTooLongError(u"1071"_s);
     // The product's Spark scripts will create tables in this database, with keys of up to eight
     // text columns. With a multi-byte character set, MySQL rejects such keys as too long (error
@@ -320,7 +326,7 @@ CheckResult checkCharacterSets(const ProbeInput &input, const MySqlServer &serve
     }
     QJsonObject facts{{u"serverCharacterSet"_s, server.variables.value(u"character_set_server"_s)},
                       {u"serverCollation"_s, server.variables.value(u"collation_server"_s)},
-                      {u"keyBytes"_s, server.supportsLongIndexKeys() ? 3072 : 767},
+                      {u"keyBytes"_s, maxInnoDbKeyBytes(server)},
                       {u"databases"_s, databases}};
     if (!conversionSql.isEmpty())
         facts.insert(u"conversion"_s,
@@ -364,13 +370,14 @@ CheckResult checkServerSettings(const ProbeInput &input, const MySqlServer &serv
         issues.append(zeroDatesRejectedWarning(tableScriptPath));
     issues.append(findIssuesThatBlockWrites(input, server));
     issues.append(findClockIssues(server));
-    const QJsonObject facts{
-        {u"sqlMode"_s, server.variables.value(u"sql_mode"_s)},
-        {u"lowerCaseTableNames"_s, server.number(u"lower_case_table_names"_s)},
-        {u"clockAheadSeconds"_s, server.clockAheadSeconds},
-        {u"storageEngine"_s, server.variables.value(u"default_storage_engine"_s)},
-        {u"acceptedWrite"_s, server.testWriteResult.wasAccepted},
-        {u"tables"_s, tableStatusByDatabase}};
+    QJsonObject facts{{u"sqlMode"_s, server.variables.value(u"sql_mode"_s)},
+                      {u"lowerCaseTableNames"_s, server.number(u"lower_case_table_names"_s)},
+                      {u"clockAheadSeconds"_s, server.clockAheadSeconds},
+                      {u"storageEngine"_s, server.variables.value(u"default_storage_engine"_s)},
+                      {u"acceptedWrite"_s, server.testWriteResult.wasAccepted},
+                      {u"tables"_s, tableStatusByDatabase}};
+    if (const QStringList conversion = innoDbConversionStatements(server); !conversion.isEmpty())
+        facts.insert(u"conversion"_s, QJsonArray::fromStringList(conversion));
     return combineIssues(
         issues,
         server.testWriteResult.wasAccepted

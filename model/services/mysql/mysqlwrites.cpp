@@ -1,12 +1,11 @@
 #include "services/mysql/mysqlwrites.h"
 
+#include "profile/mysqlstores.h"
 #include "services/databases/databasefixes.h"
 #include "services/databases/databasehosts.h"
 #include "services/mysql/mysqlsession.h"
 #include "services/mysql/mysqlsignin.h"
 #include "support/text.h"
-
-#include <algorithm>
 
 namespace das {
 
@@ -56,20 +55,10 @@ QStringList testWriteStatements(const ProbeInput &input, const MySqlServer &serv
     return {};
 }
 
-/// Returns whether DAS will try to create MyISAM tables on this server. DAS 3.0.x uses MyISAM for
-/// all analytics data, and later versions only for one event store
-/// (facts: databases, kinds of table).
 bool productCreatesMyIsamTables(const ProbeInput &input)
 {
-    const bool onlyEventStoreUsesMyIsam =
-        productProfileOrDefault(input).traits.hasWriteOptimizedStore;
     return !input.plan.eventStore.innoDb &&
-           std::ranges::any_of(sharedDatabases(), [&](const SharedDatabase &database) {
-               return database.isNeededBy(input.plan) &&
-                      (onlyEventStoreUsesMyIsam
-                           ? database.isEventStoreDatabase
-                           : database.tables == TableCreationMethod::CreatedAtRuntime);
-           });
+           hasMyIsamStoreByDefault(productProfileOrDefault(input), input.plan);
 }
 
 bool isMyIsamDisabled(const MySqlServer &server)
@@ -111,21 +100,35 @@ QList<CheckResult> findNewMyIsamTableIssues(const ProbeInput &input, const MySql
     return {};
 }
 
-/// Reports existing tables that group replication or Galera cannot replicate. DAS Setup does not
-/// alter them, because that locks and rebuilds tables that contain data.
+/// Reports existing MyISAM tables (facts: databases, kinds of table). DAS Setup does not alter
+/// them, because that locks and rebuilds tables that contain data.
+QList<CheckResult> findExistingMyIsamTableIssues(const ProbeInput &input, const MySqlServer &server)
+{
+    if (server.myIsamTables.isEmpty())
+        return {};
+    CheckResult issue{ProbeStatus::Failed,
+                      {},
+                      Text::tr("Stop the servers, and run this for each of these tables: %1")
+                          .arg(innoDbConversionStatements(server).first().chopped(1))};
+    if (server.usesGroupReplication()) {
+        issue.summary = Text::tr("Group replication refuses writes to these MyISAM tables: %1");
+    } else if (server.isGaleraWithoutMyIsam()) {
+        issue.summary = Text::tr("Galera does not replicate these MyISAM tables: %1");
+    } else {
+        issue.status = ProbeStatus::Warned;
+        issue.summary = Text::tr("Purging and Spark scripts can hang on these MyISAM tables, and "
+                                 "new events then wait: %1");
+    }
+    issue.summary = issue.summary.arg(abbreviatedList(server.myIsamTables));
+    if (productCreatesMyIsamTables(input))
+        issue.facts.insert(kSuggestedFixJsonKey, kUseInnoDbFixId);
+    return {issue};
+}
+
+/// Reports existing tables that group replication refuses because they have no primary key.
 QList<CheckResult> findUnreplicableTableIssues(const MySqlServer &server)
 {
     QList<CheckResult> issues;
-    if ((server.usesGroupReplication() || server.isGaleraWithoutMyIsam()) &&
-        !server.myIsamTables.isEmpty())
-        issues.append(
-            {ProbeStatus::Failed,
-             (server.usesGroupReplication()
-                  ? Text::tr("Group replication refuses writes to these MyISAM tables: %1")
-                  : Text::tr("Galera does not replicate these MyISAM tables: %1"))
-                 .arg(abbreviatedList(server.myIsamTables)),
-             Text::tr("Run this for each of these tables: %1")
-                 .arg(u"ALTER TABLE %1 ENGINE=InnoDB"_s.arg(server.myIsamTables.first()))});
     if (server.testWriteResult.errorCode == kGroupReplicationErrorCode &&
         !server.tablesWithoutPrimaryKey.isEmpty())
         issues.append(
@@ -216,7 +219,16 @@ MySqlTestWriteResult performTestWrite(MySqlSession &session, const ProbeInput &i
 QList<CheckResult> findIssuesThatBlockWrites(const ProbeInput &input, const MySqlServer &server)
 {
     return findTestWriteIssues(server) + findNewMyIsamTableIssues(input, server) +
-           findPrimaryKeyRequirementIssues(input, server) + findUnreplicableTableIssues(server);
+           findPrimaryKeyRequirementIssues(input, server) +
+           findExistingMyIsamTableIssues(input, server) + findUnreplicableTableIssues(server);
+}
+
+QStringList innoDbConversionStatements(const MySqlServer &server)
+{
+    QStringList statements;
+    for (const QString &table : server.myIsamTables)
+        statements.append(u"ALTER TABLE %1 ENGINE=InnoDB;"_s.arg(table));
+    return statements;
 }
 
 } // namespace das

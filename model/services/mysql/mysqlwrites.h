@@ -22,4 +22,7 @@ MySqlTestWriteResult performTestWrite(MySqlSession &session, const ProbeInput &i
 /// Returns the reasons why the server refuses or loses writes of the nodes, each with its remedy.
 QList<CheckResult> findIssuesThatBlockWrites(const ProbeInput &input, const MySqlServer &server);
 
+/// Returns one SQL statement for each of `server.myIsamTables`, which converts it to InnoDB.
+QStringList innoDbConversionStatements(const MySqlServer &server);
+
 } // namespace das

@@ -7,15 +7,15 @@
     <taxonomy-writer-cache><cacheType>DEFAULT</cacheType></taxonomy-writer-cache>
     <primaryRecordStore>EVENT_STORE</primaryRecordStore>
     <analytics-record-store name="EVENT_STORE">
-        <properties><property name="datasource">WSO2_ANALYTICS_EVENT_STORE_DB</property></properties>
+        <properties><property name="datasource">WSO2_ANALYTICS_EVENT_STORE_DB</property><property name="category">read_write_optimized</property></properties>
         <implementation>org.wso2.carbon.analytics.datasource.rdbms.RDBMSAnalyticsRecordStore</implementation>
     </analytics-record-store>
     <analytics-record-store name="EVENT_STORE_WO">
-        <properties><property name="datasource">WSO2_ANALYTICS_EVENT_STORE_DB</property></properties>
+        <properties><property name="datasource">WSO2_ANALYTICS_EVENT_STORE_DB</property><property name="category">write_optimized</property></properties>
         <implementation>org.wso2.carbon.analytics.datasource.rdbms.RDBMSAnalyticsRecordStore</implementation>
     </analytics-record-store>
     <analytics-record-store name="PROCESSED_DATA_STORE">
-        <properties><property name="datasource">WSO2_ANALYTICS_PROCESSED_DATA_STORE_DB</property></properties>
+        <properties><property name="datasource">WSO2_ANALYTICS_PROCESSED_DATA_STORE_DB</property><property name="category">read_write_optimized</property></properties>
         <implementation>org.wso2.carbon.analytics.datasource.rdbms.RDBMSAnalyticsRecordStore</implementation>
     </analytics-record-store>
 </analytics-dataservice-configuration>
