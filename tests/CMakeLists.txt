@@ -332,6 +332,7 @@ das_add_test(wizard_tests wizard/tst_wizardhelp)
 
 das_add_test_program(server_tests server das_guitestsupport das_testservers Qt6::DBus)
 add_dependencies(server_tests das-setup)
+das_add_test(server_tests servers/tst_charactersets)
 das_add_test(server_tests servers/tst_clusterpage EXHAUSTIVE)
 das_add_test(server_tests servers/tst_createtables)
 das_add_test(server_tests servers/tst_databasesscript)

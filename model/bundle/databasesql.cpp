@@ -22,9 +22,12 @@ void addOrMergeDatabase(QList<PlannedDatabase> &databases, const PlannedDatabase
             return candidate.name == database.name && candidate.schema == database.schema;
         });
     if (existing == databases.end())
-        databases.append(database);
-    else
-        existing->purpose += u", "_s + database.purpose;
+        return databases.append(database);
+    existing->purpose += u", "_s + database.purpose;
+    for (const TableCreationMethod tables : database.tableKinds) {
+        if (!existing->has(tables))
+            existing->tableKinds.append(tables);
+    }
 }
 
 QString sqlCommentOnTableCreation(const DatabaseType &type, const ProductProfile &profile,
@@ -76,19 +79,38 @@ QString creationSqlForServer(const ProductProfile &profile, const ClusterPlan &p
                                                     oneLine(serverAddressText(connection))) +
         QString(connection.type->creationSqlComment).replace(u"{user}"_s, oneLine(connection.user));
     for (const PlannedDatabase &database : plannedDatabases(plan)) {
-        sql += u"\n-- %1; %2\n"_s.arg(
-            oneLine(database.purpose),
-            sqlCommentOnTableCreation(*connection.type, profile, database.tables));
+        sql += u"\n-- "_s + oneLine(database.purpose);
+        for (const TableCreationMethod tables : database.tableKinds)
+            sql += u"; "_s + sqlCommentOnTableCreation(*connection.type, profile, tables);
+        sql += u'\n';
         if (!connection.type->usesUserSchemasAsDatabases && database.user != connection.user)
             sql += u"-- The user %1 needs all privileges on it, not %2.\n"_s.arg(
                 oneLine(database.user), oneLine(connection.user));
         DatabaseConnection owner = connectionWithSchema(connection, database.schema);
         if (!connection.type->usesUserSchemasAsDatabases)
             owner.user = database.user;
-        sql += connection.type->creationSql(
-            owner, database.name, mySqlCharacterSetForDatabase(profile, database.tables, true));
+        sql += connection.type->creationSql(owner, database.name,
+                                            mySqlCharacterSetForDatabase(profile, database, true));
     }
     return sql;
+}
+
+/// Returns the shell command that creates `tables` in `database`, or an empty string if no script
+/// of the product pack creates them.
+QString tableScriptCommand(const ProductProfile &profile, const DatabaseConnection &connection,
+                           const QString &database, TableCreationMethod tables, bool isStrict)
+{
+    const DatabaseType &type = *connection.type;
+    const QString script = tableCreationScriptPath(type, profile, tables, isStrict);
+    if (script.isEmpty())
+        return {};
+    const bool disablesStrictMode = isStrict && type.strictModeWorkaround != nullptr &&
+                                    tables == TableCreationMethod::ServerScript &&
+                                    script != type.strictModeWorkaround->script;
+    return hasShortUserNameColumns(profile, script)
+               ? u"sed 's/VARCHAR *(20)/VARCHAR(31)/' %1 | "_s.arg(script) +
+                     type.clientCommand(connection, database, u"-"_s, disablesStrictMode)
+               : type.clientCommand(connection, database, script, disablesStrictMode);
 }
 
 } // namespace
@@ -98,14 +120,17 @@ QList<PlannedDatabase> plannedDatabases(const ClusterPlan &plan)
     QList<PlannedDatabase> databases;
     for (const NodePlan &node : plan.databases.local.isEmbedded ? QList<NodePlan>() : plan.nodes)
         addOrMergeDatabase(databases,
-                           {node.database, u"local registry of "_s + node.id,
-                            TableCreationMethod::ServerScript, effectiveDatabaseUser(plan, node),
+                           {node.database,
+                            u"local registry of "_s + node.id,
+                            {TableCreationMethod::ServerScript},
+                            effectiveDatabaseUser(plan, node),
                             databaseSchemaName(plan, localRegistryDatabase(plan, node))});
     for (const SharedDatabase &shared : sharedDatabases()) {
         if (shared.isNeededBy(plan))
             addOrMergeDatabase(databases,
                                {effectiveDatabaseName(plan, plan.databases.*shared.member),
-                                shared.purpose, shared.tables,
+                                shared.purpose,
+                                {shared.tables},
                                 effectiveDatabaseUser(plan, plan.databases.*shared.member),
                                 databaseSchemaName(plan, plan.databases.*shared.member)});
     }
@@ -170,15 +195,21 @@ QString tableCreationNote(TableCreationMethod tables)
     return {};
 }
 
-QString mySqlCharacterSetForDatabase(const ProductProfile &profile, TableCreationMethod tables,
+QString mySqlCharacterSetForDatabase(const ProductProfile &profile, const PlannedDatabase &database,
                                      bool allowsLongKeys)
 {
-    if (tables == TableCreationMethod::ScheduledSparkScripts)
+    using enum TableCreationMethod;
+    if (database.has(ScheduledSparkScripts))
         return u"binary"_s;
-    const bool storesUserNames = tables == TableCreationMethod::ServerScript;
-    return storesUserNames && allowsLongKeys && profile.traits.hasMySqlStrictModeScript
-               ? u"utf8"_s
-               : u"latin1"_s;
+    const bool holdsPlaces = database.has(Manual);
+    const bool needsSingleBytes = database.has(CreatedAtRuntime) ||
+                                  (database.has(ServerScript) &&
+                                   !(allowsLongKeys && profile.traits.hasMySqlStrictModeScript));
+    if (needsSingleBytes)
+        return holdsPlaces ? u"binary"_s : u"latin1"_s;
+    if (database.has(ServerScript))
+        return u"utf8"_s;
+    return holdsPlaces ? u"utf8mb4"_s : u"latin1"_s;
 }
 
 int databaseCountPerNode(const ClusterPlan &plan)
@@ -231,24 +262,12 @@ QString createTablesCommands(const ProductProfile &profile, const ClusterPlan &p
 {
     QString commands;
     for (const DatabaseConnection &connection : plan.connections) {
-        const DatabaseType &type = *connection.type;
         for (const PlannedDatabase &database :
              plannedDatabases(planForSingleDatabaseServer(plan, connection))) {
-            const QString script =
-                tableCreationScriptPath(type, profile, database.tables, isStrict);
-            if (script.isEmpty())
-                continue;
-            const bool disablesStrictMode = isStrict && type.strictModeWorkaround != nullptr &&
-                                            database.tables == TableCreationMethod::ServerScript &&
-                                            script != type.strictModeWorkaround->script;
-            const DatabaseConnection schemaConnection =
-                connectionWithSchema(connection, database.schema);
-            commands += hasShortUserNameColumns(profile, script)
-                            ? u"sed 's/VARCHAR *(20)/VARCHAR(31)/' %1 | "_s.arg(script) +
-                                  type.clientCommand(schemaConnection, database.name, u"-"_s,
-                                                     disablesStrictMode)
-                            : type.clientCommand(schemaConnection, database.name, script,
-                                                 disablesStrictMode);
+            for (const TableCreationMethod tables : database.tableKinds)
+                commands +=
+                    tableScriptCommand(profile, connectionWithSchema(connection, database.schema),
+                                       database.name, tables, isStrict);
         }
     }
     return commands;

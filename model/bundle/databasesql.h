@@ -12,13 +12,16 @@
 
 namespace das {
 
-/// A database that must exist before the cluster starts.
+/// A database that must exist before the cluster starts. It can serve several purposes.
 struct PlannedDatabase {
     QString name;
     QString purpose; ///< An English description, such as "local registry of receiver1".
-    TableCreationMethod tables = TableCreationMethod::ServerScript;
+    /// The kinds of tables that the purposes of the database need, each of them once.
+    QList<TableCreationMethod> tableKinds;
     QString user = {};   ///< The database user with which the nodes connect.
     QString schema = {}; ///< The schema that contains the tables. Only PostgreSQL uses it.
+
+    bool has(TableCreationMethod tables) const { return tableKinds.contains(tables); }
 };
 
 /// Returns every database that the plan needs: first the local registries, then the shared
@@ -40,11 +43,9 @@ QStringList splitSqlStatements(const ProductProfile &profile, const QString &scr
 /// product pack creates them.
 QString tableCreationNote(TableCreationMethod tables);
 
-/// Returns the MySQL character set for a database. Registry and user databases get utf8 if the
-/// product's script supports it and the database server allows long index keys. API Manager's
-/// statistics get binary (facts: databases, names in statistics). All others get latin1, the only
-/// character set in which every product version can create its event tables.
-QString mySqlCharacterSetForDatabase(const ProductProfile &profile, TableCreationMethod tables,
+/// Returns the MySQL character set that suits all purposes of a new database (facts: databases,
+/// shared databases). `allowsLongKeys` is true if the server allows index keys of 3072 bytes.
+QString mySqlCharacterSetForDatabase(const ProductProfile &profile, const PlannedDatabase &database,
                                      bool allowsLongKeys);
 
 /// Returns the number of databases that each node uses: its local registry and the shared ones.

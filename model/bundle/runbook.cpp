@@ -49,6 +49,17 @@ QVariantList nodeTableValues(const ProductProfile &profile, const ClusterPlan &p
     return rows;
 }
 
+QVariantList tableKindValues(const PlannedDatabase &database)
+{
+    QVariantList kinds;
+    for (const TableCreationMethod tables : database.tableKinds)
+        kinds.append(
+            QVariantMap{{u"isFirstKind"_s, kinds.isEmpty()},
+                        {u"isCreatedByServer"_s, tables == TableCreationMethod::CreatedAtRuntime},
+                        {u"creationNote"_s, tableCreationNote(tables)}});
+    return kinds;
+}
+
 QVariantList databaseTableValues(const ClusterPlan &plan)
 {
     QVariantList rows;
@@ -58,13 +69,11 @@ QVariantList databaseTableValues(const ClusterPlan &plan)
                                QString::number(connection.port));
         for (const PlannedDatabase &database :
              plannedDatabases(planForSingleDatabaseServer(plan, connection)))
-            rows.append(QVariantMap{
-                {u"database"_s, database.name},
-                {u"purpose"_s, database.purpose},
-                {u"server"_s, server},
-                {u"user"_s, database.user},
-                {u"isCreatedByServer"_s, database.tables == TableCreationMethod::CreatedAtRuntime},
-                {u"tables"_s, tableCreationNote(database.tables)}});
+            rows.append(QVariantMap{{u"database"_s, database.name},
+                                    {u"purpose"_s, database.purpose},
+                                    {u"server"_s, server},
+                                    {u"user"_s, database.user},
+                                    {u"tables"_s, tableKindValues(database)}});
     }
     return rows;
 }

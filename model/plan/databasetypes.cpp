@@ -90,15 +90,19 @@ QString quotedSqlString(const QString &text)
     return u'\'' + QString(text).replace(u'\'', u"''"_s) + u'\'';
 }
 
+/// Returns the psql statements that create a PostgreSQL database in UTF8. If the server's default
+/// is another encoding, its locale may not allow UTF8, so the database then gets the locale C.
 QString postgreSqlCreationSql(const DatabaseConnection &connection, const QString &database,
                               const QString & /*characterSet*/)
 {
     const QString statement =
         u"CREATE DATABASE %1 OWNER %2"_s.arg(quotedIdentifier(*connection.type, database),
                                              quotedIdentifier(*connection.type, connection.user));
-    QString sql =
-        u"SELECT %1 WHERE NOT EXISTS (SELECT FROM pg_database WHERE datname = %2)\\gexec\n"_s.arg(
-            quotedSqlString(statement), quotedSqlString(database));
+    QString sql = u"SELECT %1 || COALESCE((SELECT ' TEMPLATE template0 ENCODING ''UTF8'' "
+                  u"LC_COLLATE ''C'' LC_CTYPE ''C'''::text FROM pg_database "
+                  "WHERE datname = 'template1' AND pg_encoding_to_char(encoding) <> 'UTF8'), '') "
+                  "WHERE NOT EXISTS (SELECT FROM pg_database WHERE datname = %2)\\gexec\n"_s.arg(
+                      quotedSqlString(statement), quotedSqlString(database));
     if (const QString schema = postgreSqlSchemaFromUrlParameters(connection); !schema.isEmpty())
         sql += u"\\connect %1\nCREATE SCHEMA IF NOT EXISTS %2 AUTHORIZATION %3;\n"_s.arg(
             quotedIdentifier(*connection.type, database), schema,

@@ -1,7 +1,10 @@
 #include "plan/databases.h"
+#include "plan/databaseservers.h"
 #include "rules/rules.h"
 #include "rules/ruletools.h"
 #include "support/text.h"
+
+#include <algorithm>
 
 namespace das {
 
@@ -100,6 +103,23 @@ void checkDuplicateDatabaseNames(const RuleInput &input, Issues &issues)
     }
 }
 
+/// Reports users in the MySQL database of the statistics, which has the character set binary.
+void checkUsersInStatisticsDatabase(const RuleInput &input, Issues &issues)
+{
+    const ClusterPlan &plan = input.plan;
+    const SharedDatabase &statistics =
+        *std::ranges::find(sharedDatabases(), &Databases::statistics, &SharedDatabase::member);
+    if (statistics.isNeededBy(plan) && plan.databases.statistics.isPlanned() &&
+        isMySql(databaseTypeOf(plan, plan.databases.statistics)) &&
+        isSameUrl(jdbcUrl(plan, plan.databases.statistics), jdbcUrl(plan, plan.databases.users)))
+        issues.add(
+            statistics.planKeyOfDatabaseName(),
+            Text::tr("User names become case-sensitive in the database of the statistics"),
+            Text::tr("The statistics need the character set binary. In user tables that are "
+                     "created with it, a search that ignores case misses names with capitals."),
+            manualFix(Text::tr("Use separate databases only for a new cluster")));
+}
+
 void checkMissingConfigRegistryPath(const RuleInput &input, Issues &issues)
 {
     const QString defaultRegistryPath = defaultConfigRegistryPath(input.plan.product);
@@ -123,6 +143,8 @@ constexpr Rule kDatabaseRules[] = {
      "databases, purposes"},
     {"database.name.invalid", Severity::Error, checkInvalidDatabaseNames, "databases, jdbc url"},
     {"database.name.shared", Severity::Hint, checkDuplicateDatabaseNames, "databases, purposes"},
+    {"database.statistics.users", Severity::Warning, checkUsersInStatisticsDatabase,
+     "databases, shared databases"},
     {"registry.config-path", Severity::Hint, checkMissingConfigRegistryPath,
      "registry, config registry"},
 };

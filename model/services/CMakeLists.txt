@@ -34,6 +34,7 @@ add_library(das_services STATIC
     hosts/hostsprobe.cpp
     hosts/localports.cpp
     jdbc/jdbcclient.cpp
+    mysql/mysqlcharactersets.cpp
     mysql/mysqlcreation.cpp
     mysql/mysqldriver.cpp
     mysql/mysqlgrants.cpp

@@ -104,8 +104,8 @@ QStringList unpreparedDatabases(const ClusterPlan &plan, const ProbeReport &repo
     QStringList names;
     for (const PlannedDatabase &database : plannedDatabases(plan)) {
         const bool needsTables = !hasOnlySampleNodes(plan) && // No server will ever start.
-                                 (database.tables == TableCreationMethod::ServerScript ||
-                                  database.tables == TableCreationMethod::MetricsScript);
+                                 (database.has(TableCreationMethod::ServerScript) ||
+                                  database.has(TableCreationMethod::MetricsScript));
         if (report.facts[u"missing"_s].toArray().contains(database.name) ||
             (needsTables && report.facts[u"tableCounts"_s][database.name].toInt(-1) == 0))
             names.append(database.name);

@@ -226,12 +226,22 @@ private slots:
             QVERIFY2(commands.contains(command), qPrintable(commands));
         };
         verifySqlAndCommand("postgresql",
-                            u"'CREATE DATABASE \"userdb\" OWNER \"wso2\"' WHERE NOT EXISTS"_s,
+                            u"'CREATE DATABASE \"userdb\" OWNER \"wso2\"' || COALESCE("_s,
                             u"-d userdb -v ON_ERROR_STOP=1 -f -"_s);
         verifySqlAndCommand("oracle", u"CREATE USER userdb IDENTIFIED BY"_s,
                             u"@dbscripts/oracle.sql"_s);
         verifySqlAndCommand("sqlserver", u"CREATE DATABASE [userdb] COLLATE"_s,
                             u"-i dbscripts/mssql.sql"_s);
+    }
+
+    void shared_database_gets_the_script_of_each_purpose()
+    {
+        ClusterPlan plan = planWithDatabaseType(u"mysql"_s);
+        plan.databases.metrics.name = plan.databases.users.name;
+        const QString commands = createTablesCommands(*profileById(plan.product), plan, false);
+        QVERIFY2(commands.contains(u"userdb < dbscripts/mysql.sql"_s) &&
+                     commands.contains(u"userdb < dbscripts/metrics/mysql.sql"_s),
+                 qPrintable(commands));
     }
 
     void script_warns_before_the_password_prompt_that_it_does_not_enforce_tls_data()

@@ -115,6 +115,18 @@ private slots:
         QVERIFY(planFromJson(planToJson(plan), {}).value().ssh == plan.ssh);
     }
 
+    void users_among_statistics_are_reported_on_mysql()
+    {
+        const QString line = u"warning database.statistics.users databases/statistics/name"_s;
+        ClusterPlan plan = samplePlan(Pattern::MinimumHa, u"wso2am-analytics-2.2.0"_s);
+        plan.databases.statistics.name = plan.databases.processedData.name;
+        QVERIFY(!issueLines(validatePlan(plan)).contains(line));
+        plan.databases.statistics.name = plan.databases.users.name;
+        QVERIFY(issueLines(validatePlan(plan)).contains(line));
+        changeDatabaseType(plan.connection(), *databaseTypeOfUrl(u"jdbc:postgresql:"_s));
+        QVERIFY(!issueLines(validatePlan(plan)).contains(line));
+    }
+
     void valid_plan_has_no_issues();
     void sample_plans_have_no_errors_data();
     void sample_plans_have_no_errors();
@@ -751,8 +763,9 @@ void TestRules::every_rule_has_a_test_row()
         testedRuleIds.insert(mistake.issueLine.section(u' ', 1, 1));
     // unsupported_pattern_is_reported() tests this rule.
     testedRuleIds.insert(u"pattern.unsupported"_s);
-    // This rule never comes alone, and tst_innodb tests it.
-    testedRuleIds.insert(u"purging.myisam"_s);
+    // These rules never come alone. tst_innodb and users_among_statistics_are_reported_on_mysql()
+    // test them.
+    testedRuleIds += {u"purging.myisam"_s, u"database.statistics.users"_s};
     // This rule needs a pack, so tst_packrules tests it.
     testedRuleIds.insert(u"security.admin-password"_s);
     // The rules about the content of jars are tested in tst_jars.

@@ -62,7 +62,8 @@ private slots:
         server.configurePlan(plan, u"root"_s);
         runScript(plan, test::MariaDbServer::kRootPassword);
         for (const PlannedDatabase &database : plannedDatabases(plan)) {
-            const bool areTablesCreatedByScript = tableCreationNote(database.tables).isEmpty();
+            const bool areTablesCreatedByScript =
+                tableCreationNote(database.tableKinds.first()).isEmpty();
             QCOMPARE(server.rows(u"SHOW TABLES FROM `%1`"_s.arg(database.name)).size(),
                      areTablesCreatedByScript ? 1 : 0);
         }
@@ -79,7 +80,8 @@ private slots:
         runScript(plan, test::PostgresProcess::kRootPassword);
         const QString countQuery = u"SELECT count(*) FROM pg_tables WHERE tablename = 't'"_s;
         for (const PlannedDatabase &database : plannedDatabases(plan)) {
-            const bool areTablesCreatedByScript = tableCreationNote(database.tables).isEmpty();
+            const bool areTablesCreatedByScript =
+                tableCreationNote(database.tableKinds.first()).isEmpty();
             const QByteArray queryOutput = server.run({countQuery}, database.name).trimmed();
             QCOMPARE(queryOutput.split('\n').last(),
                      QByteArray(areTablesCreatedByScript ? "1" : "0"));

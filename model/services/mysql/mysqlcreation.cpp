@@ -77,7 +77,7 @@ Result<> createMySqlDatabases(ProbeRun &run, const ProbeInput &input, QStringLis
             continue;
         const QString name = quotedIdentifier(*input.plan.connection().type, database.name);
         const QString characterSet = mySqlCharacterSetForDatabase(
-            productProfileOrDefault(input), database.tables, server->supportsLongIndexKeys());
+            productProfileOrDefault(input), database, server->supportsLongIndexKeys());
         if (session.query(u"CREATE DATABASE %1 CHARACTER SET %2"_s.arg(name, characterSet)))
             createdDatabases.append(database.name);
         else if (session.errorCode() != kDatabaseExistsError)

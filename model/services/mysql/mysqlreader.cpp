@@ -112,7 +112,7 @@ bool readPrimaryKeys(MySqlSession &session, const ProbeInput &input, MySqlServer
     QStringList names;
     for (const PlannedDatabase &database : plannedDatabases(input.plan)) {
         const QString name = server.findSchemaName(database.name);
-        if (database.tables == TableCreationMethod::ServerScript &&
+        if (database.has(TableCreationMethod::ServerScript) &&
             !server.tables.value(name).isEmpty() &&
             (names.isEmpty() || server.usesGroupReplication()))
             names.append(session.quoteString(name));
@@ -136,7 +136,7 @@ bool readMyIsamTables(MySqlSession &session, const ProbeInput &input, MySqlServe
     for (const PlannedDatabase &database : plannedDatabases(input.plan)) {
         const QString name = server.findSchemaName(database.name);
         if (server.tables.contains(name) &&
-            (refusesMyIsam || database.tables == TableCreationMethod::CreatedAtRuntime))
+            (refusesMyIsam || database.has(TableCreationMethod::CreatedAtRuntime)))
             names.append(session.quoteString(name));
     }
     if (names.isEmpty())
@@ -149,24 +149,23 @@ bool readMyIsamTables(MySqlSession &session, const ProbeInput &input, MySqlServe
     return rows.has_value();
 }
 
-bool readStatisticsColumns(MySqlSession &session, const ProbeInput &input, MySqlServer &server)
+/// Reads the columns of the tables of `kind`, whose upper-case names match `namePattern`.
+bool readColumns(MySqlSession &session, const ProbeInput &input, const MySqlServer &server,
+                 TableCreationMethod kind, const QString &namePattern, MySqlColumnsByTable &columns)
 {
     for (const PlannedDatabase &database : plannedDatabases(input.plan)) {
         const QString name = server.findSchemaName(database.name);
-        if (database.tables != TableCreationMethod::ScheduledSparkScripts || name.isEmpty())
+        if (!database.has(kind) || name.isEmpty())
             continue;
-        // Numbers and binary strings have no collation.
-        const auto rows = session.query(
-            u"SELECT TABLE_NAME, COLUMN_NAME, COALESCE(COLLATION_NAME NOT REGEXP '^utf8.*_bin$', "
-            u"0) "
-            "FROM information_schema.COLUMNS WHERE TABLE_SCHEMA = %1 AND "
-            "UPPER(TABLE_NAME) REGEXP '^API_.*_SUMMARY$' ORDER BY ORDINAL_POSITION"_s.arg(
-                session.quoteString(name)));
+        const auto rows =
+            session.query(u"SELECT TABLE_NAME, COLUMN_NAME, COALESCE(COLLATION_NAME, '') "
+                          "FROM information_schema.COLUMNS WHERE TABLE_SCHEMA = %1 AND "
+                          "UPPER(TABLE_NAME) REGEXP '%2' ORDER BY ORDINAL_POSITION"_s.arg(
+                              session.quoteString(name), namePattern));
         if (!rows)
             return false;
         for (const QStringList &row : *rows)
-            server.statisticsColumns[row.value(0)].append(
-                MySqlStatisticsColumn{row.value(1), row.value(2) == "1"_L1});
+            columns[row.value(0)].append(MySqlColumn{row.value(1), row.value(2)});
     }
     return true;
 }
@@ -225,7 +224,10 @@ std::optional<MySqlServer> readMySqlServer(MySqlSession &session, const ProbeInp
         !readCharacterSets(session, server) || !readSchemas(session, run, server) ||
         !readGrants(session, server) || !readTables(session, input, server) ||
         !readPrimaryKeys(session, input, server) || !readMyIsamTables(session, input, server) ||
-        !readStatisticsColumns(session, input, server))
+        !readColumns(session, input, server, TableCreationMethod::ScheduledSparkScripts,
+                     u"^API_.*_SUMMARY$"_s, server.statisticsColumns) ||
+        !readColumns(session, input, server, TableCreationMethod::Manual, u"^(IP_)?LOCATION$"_s,
+                     server.placeColumns))
         return {};
     readAdministratorRow(session, input, server);
     readAuthPlugin(session, run, server);

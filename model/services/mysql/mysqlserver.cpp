@@ -88,6 +88,34 @@ QString MySqlServer::findSchemaName(const QString &name) const
     return {};
 }
 
+bool MySqlServer::hasAnyOfTables(const PlannedDatabase &database,
+                                 const QStringList &tableNames) const
+{
+    const QStringList existingNames = tables.value(findSchemaName(database.name));
+    return std::ranges::any_of(tableNames, [&existingNames](const QString &name) {
+        return existingNames.contains(name, Qt::CaseInsensitive);
+    });
+}
+
+bool MySqlServer::hasTables(const PlannedDatabase &database, TableCreationMethod kind) const
+{
+    switch (kind) {
+    case TableCreationMethod::ServerScript:
+        return hasAnyOfTables(database, {u"REG_PATH"_s}) &&
+               hasAnyOfTables(database, {u"UM_USER"_s, u"UM_SYSTEM_USER"_s});
+    case TableCreationMethod::MetricsScript:
+        return hasAnyOfTables(database, {u"METRIC_GAUGE"_s});
+    case TableCreationMethod::ScheduledSparkScripts:
+        // Spark cannot create this table in an unsuitable character set, unlike some of the others.
+        return hasAnyOfTables(database, {u"API_REQUEST_SUMMARY"_s});
+    case TableCreationMethod::Manual:
+        return hasAnyOfTables(database, {u"LOCATION"_s});
+    case TableCreationMethod::CreatedAtRuntime:
+        break;
+    }
+    return false;
+}
+
 bool MySqlServer::supportsLongIndexKeys() const
 {
     const QString defaultRowFormat = variables.value(u"innodb_default_row_format"_s).toLower();

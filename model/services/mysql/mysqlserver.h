@@ -19,13 +19,20 @@ struct MySqlSchema {
     QString collation;
 };
 
-/// A column of one of API Manager's statistics tables.
-struct MySqlStatisticsColumn {
+/// A column of a table that stores names.
+struct MySqlColumn {
     QString name;
-    /// True for a text column that cannot store every name, or that treats different names as
-    /// equal.
-    bool needsConversion = false;
+    QString collation; ///< Empty for numbers and binary strings.
+
+    bool storesAnyScript() const { return collation.isEmpty() || collation.startsWith("utf8"_L1); }
+    /// Returns whether the column stores every name, and treats no two names as equal.
+    bool keepsNamesApart() const
+    {
+        return storesAnyScript() && (collation.isEmpty() || collation.endsWith("_bin"_L1));
+    }
 };
+/// The columns of tables in their order, keyed by table name.
+using MySqlColumnsByTable = QMap<QString, QList<MySqlColumn>>;
 
 /// The SQL definition of a primary key column that is added to tables that have none. The column is
 /// invisible, so it does not affect the product's queries. MySQL adds the same column itself if
@@ -69,8 +76,10 @@ struct MySqlServer {
     /// The quoted, qualified names of the MyISAM tables in the databases of the record stores. If
     /// the server cannot replicate such tables, the list covers all planned databases.
     QStringList myIsamTables;
-    /// The columns of API Manager's statistics tables in their order, keyed by table name.
-    QMap<QString, QList<MySqlStatisticsColumn>> statisticsColumns;
+    /// The columns of API Manager's statistics tables.
+    MySqlColumnsByTable statisticsColumns;
+    /// The columns of the geolocation tables that contain the names of places.
+    MySqlColumnsByTable placeColumns;
     /// The row of administratorQuery(). Empty if there is no administrator, or it cannot be read.
     QStringList administrator = {};
     MySqlTestWriteResult testWriteResult;
@@ -92,6 +101,11 @@ struct MySqlServer {
     /// Returns the database name as the server spells it, which may differ in case from `name`.
     /// Returns an empty string if the user cannot see such a database.
     QString findSchemaName(const QString &name) const;
+    /// Returns whether `database` has a table with one of these names, ignoring their case.
+    bool hasAnyOfTables(const PlannedDatabase &database, const QStringList &tableNames) const;
+    /// Returns whether `database` has its tables of this `kind`, judging by typical ones.
+    /// The record stores can always create further tables, so the result is false for them.
+    bool hasTables(const PlannedDatabase &database, TableCreationMethod kind) const;
     /// Returns whether an index key may have 3072 bytes (the default since MySQL 5.7 and MariaDB
     /// 10.2) instead of 767 bytes.
     bool supportsLongIndexKeys() const;
@@ -116,7 +130,7 @@ CheckResult checkDatabasesExist(const ProbeInput &input, const MySqlServer &serv
 CheckResult checkPrivileges(const ProbeInput &input, const MySqlServer &server);
 /// Checks that the product's tables can be created with each database's character set. Multi-byte
 /// character sets can make index keys too long (facts: databases, character sets). Also checks that
-/// API Manager's statistics can store every name. If the tables must be converted, the result
+/// statistics and places can have every name. If the statistics must be converted, the result
 /// lists the SQL statements in CheckResult::facts, under the key "conversion".
 CheckResult checkCharacterSets(const ProbeInput &input, const MySqlServer &server);
 /// Checks the server for read-only mode, an unsuitable sql_mode, refused writes, clock

@@ -150,7 +150,7 @@ QList<CheckResult> findPrimaryKeyRequirementIssues(const ProbeInput &input,
 {
     QStringList emptyDatabases;
     for (const PlannedDatabase &database : plannedDatabases(input.plan)) {
-        if (database.tables == TableCreationMethod::ServerScript &&
+        if (database.has(TableCreationMethod::ServerScript) &&
             server.tables.value(server.findSchemaName(database.name)).isEmpty())
             emptyDatabases.append(database.name);
     }

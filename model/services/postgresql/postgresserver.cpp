@@ -144,18 +144,20 @@ CheckResult checkCharacterSets(const PostgresServer &server)
     QJsonObject databases;
     QStringList nonUtf8Databases;
     for (const PostgresDatasource &datasource : server.datasources) {
-        if (!server.databases.contains(datasource.database) ||
-            databases.contains(datasource.database))
+        if (!server.databases.contains(datasource.database))
             continue;
         const QString encoding = server.databases.value(datasource.database).encoding;
         databases.insert(datasource.database, QJsonObject{{u"characterSet"_s, encoding}});
-        if (encoding != "UTF8"_L1 && datasource.tables == TableCreationMethod::ServerScript)
+        const bool storesNames = datasource.tables != TableCreationMethod::CreatedAtRuntime &&
+                                 datasource.tables != TableCreationMethod::MetricsScript;
+        if (encoding != "UTF8"_L1 && storesNames)
             nonUtf8Databases.append(u"%1 (%2)"_s.arg(datasource.database, encoding));
     }
+    nonUtf8Databases.removeDuplicates();
     const QJsonObject facts{{u"databases"_s, databases}};
     if (!nonUtf8Databases.isEmpty())
         return {ProbeStatus::Warned,
-                Text::tr("%1 cannot store all letters of user names")
+                Text::tr("%1 cannot store all letters in the names of users, APIs or places")
                     .arg(abbreviatedList(nonUtf8Databases)),
                 Text::tr("Create the databases again with ENCODING 'UTF8' TEMPLATE template0"),
                 facts};

@@ -76,8 +76,8 @@ CheckResult checkDatabasesExist(const ProbeInput &input, const PostgresServer &s
 /// Checks that each user may create and use the tables of its datasources. Since PostgreSQL 15,
 /// users may not create tables in the schema `public` by default (PostgreSQL 15, release notes).
 CheckResult checkPrivileges(const PostgresServer &server);
-/// Checks that the databases with the product's user and registry tables are encoded in UTF8, so
-/// that they can store any user name.
+/// Checks that the databases for users, registries, statistics and places are encoded in UTF8, so
+/// that they can store any name.
 CheckResult checkCharacterSets(const PostgresServer &server);
 /// Checks that the server accepts writes and prepared statements, and that its version supports the
 /// SQL that the WSO2 product uses.
