@@ -120,6 +120,24 @@ void checkUsersInStatisticsDatabase(const RuleInput &input, Issues &issues)
             manualFix(Text::tr("Use separate databases only for a new cluster")));
 }
 
+/// Reports IS Analytics without a geolocation database. Its own script needs one for each sign-in.
+void checkMissingGeolocationDatabase(const RuleInput &input, Issues &issues)
+{
+    const SharedDatabase &places =
+        *std::ranges::find(sharedDatabases(), &Databases::geolocation, &SharedDatabase::member);
+    if (!input.plan.product.startsWith("wso2is-analytics-"_L1) || places.isNeededBy(input.plan))
+        return;
+    issues.add(
+        u"databases/geolocation"_s, Text::tr("The dashboards will show no countries"),
+        Text::tr(
+            "In a cluster, Spark cannot read the geolocation file of the product pack. "
+            "It needs a shared database, which you fill as the troubleshooting guide describes."),
+        {Text::tr("Add a geolocation database"), [&places](ClusterPlan &plan) {
+             plan.databases.geolocation = {
+                 .name = databaseNameInCluster(plan.name, places.defaultDatabaseName)};
+         }});
+}
+
 void checkMissingConfigRegistryPath(const RuleInput &input, Issues &issues)
 {
     const QString defaultRegistryPath = defaultConfigRegistryPath(input.plan.product);
@@ -145,6 +163,8 @@ constexpr Rule kDatabaseRules[] = {
     {"database.name.shared", Severity::Hint, checkDuplicateDatabaseNames, "databases, purposes"},
     {"database.statistics.users", Severity::Warning, checkUsersInStatisticsDatabase,
      "databases, shared databases"},
+    {"database.geolocation.missing", Severity::Warning,
+     runCheckIfClustered<checkMissingGeolocationDatabase>, "clients, places"},
     {"registry.config-path", Severity::Hint, checkMissingConfigRegistryPath,
      "registry, config registry"},
 };

@@ -216,7 +216,8 @@ void TestPorts::twelve_nodes_on_three_hosts_are_accepted()
     const ClusterPlan plan = twelveNodePlan(product);
     QCOMPARE(plan.nodes.size(), 12);
     for (const Issue &issue : validatePlan(plan))
-        QVERIFY2(issue.severity == Severity::Hint, qPrintable(issue.message));
+        QVERIFY2(issue.severity == Severity::Hint || issue.id == "database.geolocation.missing"_L1,
+                 qPrintable(issue.message));
     const QString file = m_folder.filePath(u"good.dasplan"_s);
     QVERIFY_OK(writeFile(file, planToJson(plan), kPublicFileMode));
     const test::CliRun run = test::runCliCommand({u"check"_s, file});

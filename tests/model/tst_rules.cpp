@@ -165,6 +165,8 @@ void TestRules::sample_plans_have_no_errors_data()
 void TestRules::sample_plans_have_no_errors()
 {
     QFETCH(ClusterPlan, plan);
+    if (plan.product.startsWith("wso2is-analytics-"_L1))
+        plan.databases.geolocation.name = u"places"_s;
     for (const Issue &issue : validatePlan(plan))
         QVERIFY2(issue.severity == Severity::Hint, qPrintable(issue.message));
 }
@@ -542,6 +544,10 @@ QList<Mistake> mistakes()
                switchToApiManager(plan);
                plan.databases.statistics = {};
            });
+    addRow("warning database.geolocation.missing databases/geolocation", [](ClusterPlan &plan) {
+        plan.product = u"wso2is-analytics-5.3.0"_s;
+        switchToMinimumHa(plan);
+    });
     addRow("hint registry.config-path registry/configPath",
            [switchToApiManager](ClusterPlan &plan) {
                switchToApiManager(plan);
