@@ -273,6 +273,8 @@ void importLocalRegistry(ImportState &state, const NodeValue &name)
     if (!isSameUrl(jdbcUrl(plan, node), url)) {
         node.databaseSchema.clear();
         node.databaseUrl = url;
+        state.fileLocationByPlanKey.insert(name.home->nodePlanKey() + u"/databaseUrl"_s,
+                                           source.urlValue.place);
     }
     if (source.userValue.alias.isEmpty() &&
         effectiveUser(url, source.user) != effectiveDatabaseUser(plan, node))

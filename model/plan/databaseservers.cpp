@@ -63,6 +63,16 @@ QString databaseNameInUrl(const QString &url, const QString &fallback)
     return name.isEmpty() ? fallback : name;
 }
 
+/// Returns whether a complete URL decides the server or the name of `database`. The URL of a
+/// connection decides the name if it lacks the placeholder for it.
+bool isDefinedByUrl(const ClusterPlan &plan, const Database &database)
+{
+    const DatabaseConnection &connection = plan.connectionForDatabase(database);
+    return !database.url.isEmpty() ||
+           (!connection.url.isEmpty() && !connection.url.contains("{database}"_L1) &&
+            !databaseNameInUrl(connection.url, {}).isEmpty());
+}
+
 PlanWithAllConnections planWithAllConnections(const ClusterPlan &plan)
 {
     PlanWithAllConnections completedPlan{plan, {}};
@@ -72,7 +82,7 @@ PlanWithAllConnections planWithAllConnections(const ClusterPlan &plan)
     }
     for (const SharedDatabase &sharedDatabase : sharedDatabases()) {
         const Database &originalDatabase = plan.databases.*sharedDatabase.member;
-        if (originalDatabase.url.isEmpty() || !sharedDatabase.isNeededBy(plan))
+        if (!isDefinedByUrl(plan, originalDatabase) || !sharedDatabase.isNeededBy(plan))
             continue;
         const QString url = jdbcUrl(plan, originalDatabase);
         Database &database = completedPlan.plan.databases.*sharedDatabase.member;
@@ -87,7 +97,7 @@ PlanWithAllConnections planWithAllConnections(const ClusterPlan &plan)
     completedPlan.plan.databases.local.url.clear();
     for (qsizetype i = 0; i < plan.nodes.size() && !local.isEmbedded; ++i) {
         const NodePlan &node = plan.nodes[i];
-        if (node.databaseUrl.isEmpty() && local.url.isEmpty())
+        if (!isDefinedByUrl(plan, localRegistryDatabase(plan, node)))
             continue;
         const QString url = jdbcUrl(plan, node);
         completedPlan.findOrAddConnection(url, u"local-"_s + node.id,

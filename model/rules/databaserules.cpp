@@ -2,6 +2,7 @@
 #include "plan/databaseservers.h"
 #include "rules/rules.h"
 #include "rules/ruletools.h"
+#include "rules/urlproblems.h"
 #include "support/text.h"
 
 #include <algorithm>
@@ -63,6 +64,13 @@ void checkInvalidDatabaseNames(const RuleInput &input, Issues &issues)
                    Text::tr("Use at most 64 letters, digits, underscores, hyphens and $."),
                    makeDefaultDatabaseNameFix(database));
     }
+}
+
+void checkMalformedJdbcUrls(const RuleInput &input, Issues &issues)
+{
+    for (const MalformedUrl &url : findMalformedUrls(input.plan))
+        issues.add(url.planKey, url.message, Text::tr("The nodes could not use the database."),
+                   manualFix(url.remedy));
 }
 
 void checkSharedDatabasesNotEmbedded(const RuleInput &input, Issues &issues)
@@ -160,6 +168,7 @@ constexpr Rule kDatabaseRules[] = {
     {"database.embedded", Severity::Error, runCheckIfClustered<checkSharedDatabasesNotEmbedded>,
      "databases, purposes"},
     {"database.name.invalid", Severity::Error, checkInvalidDatabaseNames, "databases, jdbc url"},
+    {"database.url.format", Severity::Error, checkMalformedJdbcUrls, "databases, jdbc url"},
     {"database.name.shared", Severity::Hint, checkDuplicateDatabaseNames, "databases, purposes"},
     {"database.statistics.users", Severity::Warning, checkUsersInStatisticsDatabase,
      "databases, shared databases"},

@@ -1,12 +1,60 @@
 #include "rules/urlproblems.h"
 
 #include "plan/databases.h"
+#include "plan/databaseurls.h"
 #include "plan/serverlists.h"
+#include "rules/ruletools.h"
 #include "support/text.h"
+
+#include <QHash>
+#include <QRegularExpression>
+
+#include <algorithm>
 
 namespace das {
 
 namespace {
+
+/// Returns whether `url` continues after its scheme as the drivers of `type` expect.
+bool hasFormOfType(const QString &url, const DatabaseType &type)
+{
+    static const QHash<QString, QRegularExpression> patternByType{
+        {u"mysql"_s, QRegularExpression(uR"(\A(\w+:)?//[^/?]*/([^/?]|\?(.*&)?dbname=))"_s)},
+        {u"postgresql"_s, QRegularExpression(uR"(\A(//|/?(\?|\z)|[^/:?]+(\?|\z)))"_s)},
+        {u"oracle"_s, QRegularExpression(uR"(\A\w+:[^@]*@.)"_s)},
+        {u"sqlserver"_s, QRegularExpression(uR"(\A//)"_s)}};
+    return url.sliced(type.scheme.size()).contains(patternByType.value(type.name));
+}
+
+/// Returns an example of a JDBC URL for `type`, such as "jdbc:mysql://HOST:3306/{database}".
+QString exampleUrl(const DatabaseType &type)
+{
+    DatabaseConnection connection;
+    changeDatabaseType(connection, type);
+    connection.host = u"HOST"_s;
+    connection.service = u"SERVICE"_s;
+    connection.urlOptions.clear();
+    return jdbcUrl(connection, u"{database}"_s);
+}
+
+/// Returns a sentence that says what is wrong with the form of `url`, or an empty string.
+QString describeMalformedUrl(const QString &url)
+{
+    static const QRegularExpression schemePattern(uR"(\Ajdbc:[\w+.-]+:.)"_s);
+    if (!url.contains(schemePattern))
+        return Text::tr("A JDBC URL must begin with \"jdbc:\", the type of database and a colon");
+    const DatabaseType *type = databaseTypeOfUrl(url);
+    if (type == nullptr)
+        return {};
+    if (!hasFormOfType(url, *type))
+        return Text::tr("The JDBC URL does not name a server and a database in the form of %1")
+            .arg(type->title);
+    // The hosts of Connector/J's form [host1:port1,host2:port2] are not parsed.
+    if (url.contains(u'[') || std::ranges::all_of(hostsInFailoverOrder(connectionForUrl(url, {})),
+                                                  isValidPortNumber, &DatabaseHost::port))
+        return {};
+    return Text::tr("The port in the JDBC URL is not a number from 1 to 65535");
+}
 
 /// Returns the parameter `name` as "name=value", with the value that a list of hosts should have.
 QString recommendedParameter(const DatabaseType &type, const QString &name)
@@ -81,6 +129,40 @@ QList<UrlProblem> findProblemsOfUrl(const QString &url, const JarInfo &driver)
 }
 
 } // namespace
+
+QList<MalformedUrl> findMalformedUrls(const ClusterPlan &plan)
+{
+    QList<MalformedUrl> malformedUrls;
+    const auto check = [&malformedUrls](const QString &planKey, const QString &text,
+                                        const DatabaseConnection &connection) {
+        // Other rules report passwords, blanks and placeholders.
+        const QString url = withoutUrlPassword(text).trimmed();
+        if (text.isEmpty() || url.contains("${"_L1))
+            return;
+        const DatabaseType *type = databaseTypeOfUrl(url);
+        if (const QString message = describeMalformedUrl(url); !message.isEmpty())
+            malformedUrls.append(
+                {planKey, message,
+                 Text::tr("Enter a URL such as %1")
+                     .arg(exampleUrl(type != nullptr ? *type : *connection.type))});
+    };
+    for (const DatabaseConnection &connection : plan.connections)
+        check(connectionPlanKey(connection, "url"_L1), connection.url, connection);
+    for (const SharedDatabase &shared : sharedDatabases()) {
+        const Database &database = plan.databases.*shared.member;
+        if (shared.isNeededBy(plan))
+            check(u"databases/%1/url"_s.arg(shared.key), database.url,
+                  plan.connectionForDatabase(database));
+    }
+    const Database &local = plan.databases.local;
+    if (local.isEmbedded)
+        return malformedUrls;
+    check(u"databases/local/url"_s, local.url, plan.connectionForDatabase(local));
+    for (qsizetype i = 0; i < plan.nodes.size(); ++i)
+        check(nodePlanKey(i, "databaseUrl"_L1), plan.nodes[i].databaseUrl,
+              plan.connectionForDatabase(local));
+    return malformedUrls;
+}
 
 QString UrlProblem::remedy() const
 {

@@ -127,6 +127,31 @@ private slots:
         QVERIFY(!issueLines(validatePlan(plan)).contains(line));
     }
 
+    void only_malformed_jdbc_urls_are_refused()
+    {
+        const auto isRefused = [](const char *url) {
+            ClusterPlan plan = planWithoutIssues();
+            plan.databases.users.url = QString::fromLatin1(url);
+            return std::ranges::count(validatePlan(plan), u"database.url.format"_s, &Issue::id) > 0;
+        };
+        for (const char *url :
+             {"jdbc:mysql:", "jdbc:mysql:/db/a", "jdbc:mysql:db:3306/a", "jdbc:mysql://db:3306",
+              "jdbc:mysql://db/?useSSL=false", "jdbc:mysql://db:33o6/a", "jdbc:postgresql:/db/a",
+              "jdbc:postgresql:db:5432/a", "jdbc:postgresql://db:99999/a",
+              "sqlserver://db;database=a", "jdbc:sqlserver:db;database=a",
+              "jdbc:oracle:thin:db:1521/a", "jdbc:oracle://db/a"})
+            QVERIFY2(isRefused(url), url);
+        for (const char *url :
+             {"jdbc:mysql://[::1]:3306/a", "jdbc:mysql:loadbalance://a:1,b:2/a",
+              "jdbc:mysql+srv://db/a", "jdbc:mysql://address=(host=a)(port=1)/a",
+              "jdbc:mariadb://db/a", "jdbc:postgresql:a", "jdbc:postgresql://db/",
+              "jdbc:sqlserver://;serverName=db", "jdbc:sqlserver://db\\i;database=a",
+              "jdbc:jtds:sqlserver://db/a", "jdbc:oracle:thin:@PROD",
+              "jdbc:oracle:thin:@//db:1521/a",
+              "jdbc:oracle:oci:@(DESCRIPTION=(ADDRESS=(HOST=a)(PORT=1)))", "jdbc:db2://db:50000/a"})
+            QVERIFY2(!isRefused(url), url);
+    }
+
     void valid_plan_has_no_issues();
     void sample_plans_have_no_errors_data();
     void sample_plans_have_no_errors();
@@ -433,6 +458,14 @@ QList<Mistake> mistakes()
            [](ClusterPlan &plan) { plan.connection().host = u"jdbc:mysql://db1:3307/regdb"_s; });
     addRow("warning database.host.unused connections/main/host",
            [](ClusterPlan &plan) { plan.connection().url = u"jdbc:mysql://db1/{database}"_s; });
+    addRow("error database.url.format connections/main/url",
+           [](ClusterPlan &plan) { plan.connection().url = u"mysql://192.0.2.53/{database}"_s; });
+    addRow("error database.url.format databases/users/url",
+           [](ClusterPlan &plan) { plan.databases.users.url = u"jdbc:mysql//db1/users"_s; });
+    addRow("error database.url.format databases/local/url",
+           [](ClusterPlan &plan) { plan.databases.local.url = u"db1:3306/{database}"_s; });
+    addRow("error database.url.format nodes/1/databaseUrl",
+           [](ClusterPlan &plan) { plan.nodes[1].databaseUrl = u"jdbc://db1/own"_s; });
     addRow("error mysql.host.loopback connections/main/host",
            [](ClusterPlan &plan) { plan.connection().host = u"localhost"_s; });
     addRow("error mysql.port.range connections/main/port",

@@ -430,6 +430,20 @@ private slots:
                  qPrintable(changed.join(u'\n')));
     }
 
+    void imported_url_without_jdbc_is_an_error_at_its_place()
+    {
+        InMemoryHomes homes(
+            test::samplePlanWithWso2GuideHomes(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
+        homes.replaceOnAllNodes(u"repository/conf/"_s + kAnalyticsDatasources, u"jdbc:mysql:"_s,
+                                u"mysql:"_s);
+        const Result<ImportedCluster> imported = importHomes(homes.opened);
+        QVERIFY_OK(imported);
+        const auto issue =
+            std::ranges::find(imported->issues, u"database.url.format"_s, &Issue::id);
+        QVERIFY(issue != imported->issues.end());
+        QVERIFY2(issue->place.file.endsWith(kAnalyticsDatasources), qPrintable(issue->place.file));
+    }
+
     void new_node_on_db2_gets_a_db2_validation_query()
     {
         ClusterPlan plan =

@@ -6,6 +6,7 @@
 #include "services/probecatalog.h"
 #include "support/mariadbserver.h"
 #include "support/postgresprocess.h"
+#include "support/proberun.h"
 #include "support/resultmacros.h"
 #include "support/testmain.h"
 
@@ -60,6 +61,11 @@ class TestCreateTables : public QObject {
         return {samplePlan(Pattern::FullyDistributed, product),
                 profileById(product),
                 {{kDatabasePasswordName, kPassword}}};
+    }
+
+    static QList<ProbeReport> testDatabases(const ProbeInput &input)
+    {
+        return test::runProbeTask(databaseProbe().tasks(input).first(), std::chrono::minutes(1));
     }
 
     QString tableNamesIn(const QString &database)
@@ -173,6 +179,26 @@ private slots:
         }
         QCOMPARE(lines.mid(1), (QStringList{u"further 2 metrics"_s, u"own 1 um"_s,
                                             u"local 1 %1 other"_s.arg(plan.nodes[0].database)}));
+    }
+
+    void malformed_url_is_neither_tested_nor_used()
+    {
+        ProbeInput input = probeInputFor(u"wso2das-3.1.0"_s);
+        m_mysql.configurePlan(input.plan, u"das"_s);
+        input.plan.connection().url = u"mysql://127.0.0.1:%1/{database}"_s.arg(m_mysql.port());
+        const QList<ProbeReport> reports = testDatabases(input);
+        QCOMPARE(reports.first().status, ProbeStatus::Failed);
+        QCOMPARE(reports.first().where, u"connections/main/url"_s);
+        QCOMPARE(std::ranges::count(reports, ProbeStatus::Passed, &ProbeReport::status), 0);
+        QVERIFY_ERROR(createMissingDatabases(input), u"connections/main/url: A JDBC URL must"_s);
+    }
+
+    void url_without_the_placeholder_names_the_database_to_create()
+    {
+        ProbeInput input = probeInputFor(u"wso2das-3.1.0"_s);
+        m_mysql.configurePlan(input.plan, u"das"_s);
+        input.plan.connection().url = u"jdbc:mysql://127.0.0.1:%1/fixed"_s.arg(m_mysql.port());
+        QCOMPARE(createMissingDatabases(input).value_or(QStringList()), QStringList{u"fixed"_s});
     }
 
     void script_that_fails_on_mysql_leaves_no_table()

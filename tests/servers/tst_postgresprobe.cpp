@@ -407,7 +407,7 @@ private slots:
         m_secrets.insert(kDatabasePasswordName, u"wrong"_s);
         const QList<ProbeReport> wrongPasswordReports = runProbe();
         QVERIFY2(reportForCheck(wrongPasswordReports, u"driver"_s)
-                     .summary.contains(u"cannot connect to das as das"_s),
+                     .summary.contains(u"cannot connect to postgres as das"_s),
                  qPrintable(test::formatReports(wrongPasswordReports)));
         QVERIFY(!test::formatReports(wrongPasswordReports).contains(u"wrong\""_s));
     }

@@ -1,6 +1,7 @@
 #include "services/databases/databaseclient.h"
 
 #include "rules/ruletools.h"
+#include "rules/urlproblems.h"
 #include "services/blocking.h"
 #include "services/databases/databasehosts.h"
 #include "services/jdbc/jdbcclient.h"
@@ -75,9 +76,29 @@ void testHostOfList(ProbeRun &run, const QList<ProbeInput> &hosts, qsizetype ind
     run.skipRemainingChecks(Text::tr("Requires the server"));
 }
 
+/// Returns a test that fails without contacting a server, because it would have to guess which one
+/// the URL means.
+ProbeTask failingTaskFor(const MalformedUrl &url)
+{
+    return {kDatabaseProbeName,
+            url.planKey,
+            url.planKey,
+            databaseChecks(),
+            {},
+            {},
+            [url](ProbeRun &run) {
+                run.failAndSkipRemaining(kServerCheckId, {url.message, url.remedy},
+                                         Text::tr("Requires the server"));
+            }};
+}
+
 QList<ProbeTask> createDatabaseTestTasks(const ProbeInput &input)
 {
     QList<ProbeTask> tasks;
+    for (const MalformedUrl &url : findMalformedUrls(input.plan))
+        tasks.append(failingTaskFor(url));
+    if (!tasks.isEmpty())
+        return tasks;
     for (const ProbeInput &server : splitInputByServer(input)) {
         const DatabaseClient client = databaseClientFor(*server.plan.connection().type);
         QList<ProbeCheck> checks = databaseChecks();

@@ -1,6 +1,7 @@
 #include "services/databases/preparation.h"
 
 #include "bundle/databasesql.h"
+#include "rules/urlproblems.h"
 #include "services/databases/databaseclient.h"
 #include "services/testresults.h"
 #include "support/text.h"
@@ -128,6 +129,9 @@ Result<QStringList> createMissingDatabases(const ProbeInput &input,
                                            std::chrono::milliseconds timeBudget,
                                            const CancelCheck &isCancelled)
 {
+    if (const QList<MalformedUrl> urls = findMalformedUrls(input.plan); !urls.isEmpty())
+        return failWithConnectionError(
+            {urls.first().planKey + u": "_s + urls.first().message, urls.first().remedy});
     forgetTestResult(kDatabaseProbeName, input);
     QStringList createdDatabases;
     for (const ProbeInput &server : splitInputByServer(input)) {

@@ -19,9 +19,9 @@ using TableScriptsByPath = QHash<QString, QByteArray>;
 bool canCreateDatabases(const DatabaseType &type);
 
 /// Creates the databases of the plan that do not exist yet, and returns their names. Skips servers
-/// on which an administrator must create them (see canCreateDatabases()). Fails if a connection,
-/// sign-in or statement fails, or if one server takes longer than `timeBudget`. `isCancelled` may
-/// be called from other threads.
+/// on which an administrator must create them (see canCreateDatabases()). Fails if a JDBC URL is
+/// malformed, if a connection, sign-in or statement fails, or if one server takes longer than
+/// `timeBudget`. `isCancelled` may be called from other threads.
 Result<QStringList>
 createMissingDatabases(const ProbeInput &input,
                        std::chrono::milliseconds timeBudget = kDefaultProbeTimeout,
