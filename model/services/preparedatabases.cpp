@@ -17,14 +17,10 @@ namespace das {
 
 namespace {
 
-/// Reads the table creation scripts (SQL) that ship in the product pack, the DAS zip file. Fails if
-/// the pack cannot be read.
-Result<TableScriptsByPath> readTableScripts(const DeploymentInput &input)
+/// Returns the table creation scripts (SQL) in `pack`, which is a product pack or an installation
+/// folder. Fails if one of them cannot be read.
+Result<TableScriptsByPath> readTableScriptsIn(const PackSource &pack, const DeploymentInput &input)
 {
-    const Result<std::unique_ptr<PackSource>> pack =
-        openPackOfProduct(*input.profile, input.source);
-    if (!pack)
-        return tl::unexpected(pack.error());
     const QString folder = input.profile->analyticsFolder();
     TableScriptsByPath scripts;
     for (const DatabaseServer &server : databaseServers(input.plan)) {
@@ -34,13 +30,34 @@ Result<TableScriptsByPath> readTableScripts(const DeploymentInput &input)
                 const QString name = tableCreationScriptPath(
                     *server.plan.connection().type, *input.profile, source, useStrictModeScript);
                 const Result<std::optional<PackFile>> script =
-                    (*pack)->read(folder.isEmpty() ? name : folder + u'/' + name);
+                    pack.read(folder.isEmpty() ? name : folder + u'/' + name);
                 if (!script)
                     return tl::unexpected(script.error());
                 if (*script)
                     scripts.insert(name, (*script)->bytes);
             }
         }
+    }
+    return scripts;
+}
+
+/// Returns the table creation scripts of the product pack, or else those of the first installation
+/// folder on this computer that has any. Fails if the pack exists, but cannot be read.
+Result<TableScriptsByPath> readTableScripts(const DeploymentInput &input)
+{
+    const auto readFrom = [&input](const QString &path) {
+        return openPackOfProduct(*input.profile, path).and_then([&input](const auto &pack) {
+            return readTableScriptsIn(*pack, input);
+        });
+    };
+    Result<TableScriptsByPath> scripts =
+        QFileInfo::exists(input.source) ? readFrom(input.source) : TableScriptsByPath();
+    for (const Baseline &baseline : knownBaselines(input)) {
+        const bool isFolder =
+            baseline.kind == BaselineKind::Folder || baseline.kind == BaselineKind::Copy;
+        // A folder may be incomplete or belong to another product. The next one is then tried.
+        if (scripts && scripts->isEmpty() && isFolder)
+            scripts = readFrom(baseline.path).value_or(TableScriptsByPath());
     }
     return scripts;
 }
@@ -84,20 +101,23 @@ Result<> checkTableScripts(const DeploymentInput &input)
         input.profile == nullptr ? TableScriptsByPath() : readTableScripts(input);
     if (!scripts)
         return tl::unexpected(scripts.error());
-    if (scripts->isEmpty())
-        return fail(Text::tr("The product pack has no scripts that create the tables. Choose the "
-                             "complete zip from WSO2"));
-    return {};
+    if (!scripts->isEmpty())
+        return {};
+    if (input.source.isEmpty())
+        return fail(Text::tr(
+            "Choose the product pack first. It contains the scripts that create the tables"));
+    if (const auto pack = openPack(input.source); !pack)
+        return tl::unexpected(pack.error());
+    return fail(Text::tr("The product pack has no scripts that create the tables. Choose the "
+                         "complete zip from WSO2"));
 }
 
 Result<PreparedDatabases>
 prepareDatabases(const DeploymentInput &input, const CancelCheck &isCancelled,
                  const std::function<void(const QString &)> &onDatabaseStarted)
 {
-    // Without a product pack (the zip from WSO2), there are no scripts to read. The nodes are then
-    // already installed, so their tables exist.
-    const Result<TableScriptsByPath> scripts =
-        QFileInfo::exists(input.source) ? readTableScripts(input) : TableScriptsByPath();
+    // A script may be missing, as long as no database needs it.
+    const Result<TableScriptsByPath> scripts = readTableScripts(input);
     if (!scripts)
         return tl::unexpected(scripts.error());
     const ProbeInput probeInput{input.plan, input.profile, input.secrets};

@@ -17,10 +17,12 @@ struct PreparedDatabases {
 /// cannot do that for their database type. Each entry is a copy of the plan with only one server.
 QList<ClusterPlan> serverPlansNeedingAdministrator(const ClusterPlan &plan);
 
-/// Fails if the product pack cannot be read, or contains no scripts that create tables.
+/// Fails if the product pack cannot be read, or if neither it nor an installation folder on this
+/// computer contains the scripts that create tables.
 Result<> checkTableScripts(const DeploymentInput &input);
 
-/// Creates the plan's missing databases, and creates the product's tables in empty databases. Skips
+/// Creates the plan's missing databases, and creates the product's tables in empty databases. The
+/// scripts come from the product pack, or else from an installation folder on this computer. Skips
 /// the servers that serverPlansNeedingAdministrator() returns. Fails if the product's zip file
 /// cannot be read, a database operation fails or the call is cancelled. `onDatabaseStarted`
 /// receives the name of each database before its tables are created.

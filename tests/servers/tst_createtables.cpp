@@ -238,7 +238,7 @@ private slots:
         dropDatabases(input.plan);
         QVERIFY_OK(createMissingDatabases(input));
         QVERIFY_ERROR(createMissingTables(input, {}),
-                      u"The product pack does not contain dbscripts/mysql.sql"_s);
+                      u"dbscripts/mysql.sql, which creates the tables, is neither"_s);
     }
 
     void postgresql_tables_are_created_once_or_not_at_all()

@@ -124,6 +124,19 @@ private slots:
         QTRY_VERIFY(visibleButton(u"Create tables"_s) == nullptr);
     }
 
+    void plan_without_a_pack_gets_the_tables_from_an_installation_folder()
+    {
+        m_user->driver().session().update(u"folders"_s, [this](ClusterPlan &plan) {
+            plan.source.clear();
+            plan.nodes.last().localFolder = m_packFolder.path();
+        });
+        for (const PlannedDatabase &database : plannedDatabases(m_user->plan()))
+            QVERIFY(m_server.execute({u"CREATE DATABASE "_s + database.name}));
+        clickWhenShown(u"Test connect"_s);
+        clickWhenShown(u"Create tables"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(hasTestPassedAndFoundTables(), test::kBackgroundWorkTimeoutMs);
+    }
+
     void unusable_pack_is_named_as_the_reason_for_missing_tables_data()
     {
         QTest::addColumn<QString>("pathInPack");

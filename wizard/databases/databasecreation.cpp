@@ -1,5 +1,6 @@
 #include "databases/databasecreation.h"
 
+#include "change/planpaths.h"
 #include "connections/connectiontests.h"
 #include "services/databases/preparation.h"
 #include "services/preparedatabases.h"
@@ -11,9 +12,9 @@ namespace das {
 
 namespace {
 
-/// Creates the missing databases. It also creates their tables if the product pack contains the SQL
-/// scripts. The built-in sample pack has no such scripts. Fails if only tables are missing, and the
-/// pack cannot supply them.
+/// Creates the missing databases. It also creates their tables if the product pack or an
+/// installation folder contains the SQL scripts. The built-in sample pack has no such scripts.
+/// Fails if only tables are missing, and there are no scripts.
 Result<QStringList>
 createDatabasesWithTables(const ProbeInput &input, const CancelCheck &isCancelled,
                           const DatabaseCreation::DatabaseCallback &onDatabaseStarted)
@@ -57,6 +58,7 @@ void DatabaseCreation::start()
         return;
     ProbeInput input{m_session.plan(), m_session.profile(), m_session.secrets()};
     input.plan.source = m_session.resolvePath(input.plan.source);
+    resolvePlanPaths(input.plan, m_session.filePath());
     setProgressText(tr("Creating the databases..."));
     const DatabaseCallback reportDatabase = [this](const QString &database) {
         QMetaObject::invokeMethod(this, [this, database] {

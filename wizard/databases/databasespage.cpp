@@ -379,7 +379,8 @@ void DatabasesPage::askToCreateDatabases()
         hasSingleConnection
             ? tr("Create %n databases on %1?", nullptr, count).arg(plan().connection().host)
             : tr("Create %n databases?", nullptr, count),
-        tr("%1. Empty databases get the tables from the product pack, if it has them. Nothing else "
+        tr("%1. Empty databases get the tables from the product pack or an installation folder, if "
+           "it has them. Nothing else "
            "changes on the server.")
             .arg(databaseNames.join(", "_L1)),
         tr("&Create"), tr("Cancel"),
@@ -388,13 +389,9 @@ void DatabasesPage::askToCreateDatabases()
 
 void DatabasesPage::askToCreateTables()
 {
-    if (plan().source.isEmpty())
-        return m_connectionTestPanel->showError(
-            tr("The tables were not created"),
-            tr("Choose the product pack first. It contains the scripts that create the tables."));
     dialogs().ask(tr("Create the tables?"),
                   tr("Missing databases are created, and empty databases get the tables from the "
-                     "product pack. Nothing else changes on the server."),
+                     "product pack or an installation folder. Nothing else changes on the server."),
                   tr("&Create"), tr("Cancel"),
                   [this](bool isConfirmed) { createDatabasesIfConfirmed(isConfirmed); });
 }

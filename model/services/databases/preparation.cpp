@@ -70,7 +70,8 @@ Result<QStringList> tableCreationStatements(const ProbeInput &input,
         const QString scriptPath = tableCreationScriptPath(
             *input.plan.connection().type, *input.profile, creationMethod, useStrictModeScript);
         if (!scripts.contains(scriptPath))
-            return fail(Text::tr("The product pack does not contain %1, which creates the tables. "
+            return fail(Text::tr("%1, which creates the tables, is neither in the product pack nor "
+                                 "in an installation folder on this computer. "
                                  "Choose the original pack, as downloaded")
                             .arg(scriptPath));
         const Result<QStringList> scriptStatements =
