@@ -97,7 +97,7 @@ Command databasesCommand()
             Text::tr("Prints the SQL that creates the databases, or creates them"),
             {},
             {u"das-setup databases orders.dasplan > databases.sql"_s,
-             u"das-setup databases orders.dasplan --create"_s},
+             u"das-setup databases orders.dasplan --create --tables"_s},
             {planOption(),
              secretsOption(),
              {u"--create"_s, OptionKind::Flag,

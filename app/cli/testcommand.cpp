@@ -24,7 +24,7 @@ QString hintWithCommand(const ProbeReport &report)
     const QString fixId = report.facts.value(kSuggestedFixJsonKey).toString();
     QString command;
     if (fixId == kCreateDatabasesFixId)
-        command = Text::tr("Create them with `das-setup databases --create`");
+        command = Text::tr("Create them with `das-setup databases --create --tables`");
     else if (fixId == kCreateTablesFixId)
         command = Text::tr("Run `das-setup databases --create --tables`");
     else if (fixId == kUseInnoDbFixId)

@@ -101,13 +101,12 @@ ReadinessRow serviceRow(Subject subject, const TestResult &result)
 
 QStringList unpreparedDatabases(const ClusterPlan &plan, const ProbeReport &report)
 {
+    const QStringList emptyNames =
+        databasesLackingScriptTables(plan, report.facts[u"tableCounts"_s].toObject());
     QStringList names;
     for (const PlannedDatabase &database : plannedDatabases(plan)) {
-        const bool needsTables = !hasOnlySampleNodes(plan) && // No server will ever start.
-                                 (database.has(TableCreationMethod::ServerScript) ||
-                                  database.has(TableCreationMethod::MetricsScript));
         if (report.facts[u"missing"_s].toArray().contains(database.name) ||
-            (needsTables && report.facts[u"tableCounts"_s][database.name].toInt(-1) == 0))
+            emptyNames.contains(database.name))
             names.append(database.name);
     }
     names.removeDuplicates();

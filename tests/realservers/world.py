@@ -151,6 +151,8 @@ def test_connection(plan, service, environment=None):
     """Runs the connection test of `service`, and returns its worst status with the summary of that result."""
     reports = json.loads(run_das_setup('test', plan, '--only', service, '--json', '--timeout', 8, exit_codes=(0, 1),
                                        environment=environment))
+    # These comparisons need no tables. The warning that they are missing would agree with any client, and hide a difference.
+    reports = [report for report in reports if (report['check'], report['facts'].get('fix')) != ('databases', 'create-tables')]
     for status in ('failed', 'warned', 'passed'):
         found = [report for report in reports if report['status'] == status]
         if found:

@@ -1,15 +1,23 @@
 #include "bundle/databasesql.h"
 #include "plan/databaseservers.h"
+#include "plan/planjson.h"
 #include "plan/sampleplan.h"
 #include "profile/profilecatalog.h"
 #include "services/databases/preparation.h"
 #include "services/probecatalog.h"
+#include "support/clirun.h"
+#include "support/fileio.h"
 #include "support/mariadbserver.h"
 #include "support/postgresprocess.h"
 #include "support/proberun.h"
 #include "support/resultmacros.h"
+#include "support/standinpack.h"
+#include "support/tablescripts.h"
 #include "support/testmain.h"
 
+#include <QDir>
+#include <QScopeGuard>
+#include <QTemporaryDir>
 #include <QTest>
 
 using namespace Qt::StringLiterals;
@@ -275,6 +283,88 @@ private slots:
         QCOMPARE(*secondCreationResult, QStringList());
     }
 
+    void advice_of_the_test_leads_to_tables_in_a_plan_without_a_pack()
+    {
+        const QTemporaryDir folder;
+        ProbeInput input = probeInputFor(u"wso2das-3.0.0"_s);
+        m_mysql.configurePlan(input.plan, u"das"_s);
+        dropDatabases(input.plan);
+        input.plan.source.clear();
+        input.plan.nodes[1].localFolder = u"home"_s;
+        QVERIFY_OK(test::StandInPack(input.plan.product).writeTo(folder.filePath(u"home"_s)));
+        QVERIFY(QDir(folder.path()).mkpath(u"home/dbscripts/metrics"_s));
+        const TableScriptsByPath scripts = test::standInTableScripts();
+        for (const auto &[path, script] : scripts.asKeyValueRange())
+            QVERIFY_OK(writeFile(folder.filePath(u"home/"_s + path), script, kPublicFileMode));
+        const QString planFile = folder.filePath(u"p.dasplan"_s);
+        QVERIFY_OK(writeFile(planFile, planToJson(input.plan), kPublicFileMode));
+        qputenv("DAS_SETUP_MYSQL_PASSWORD", kPassword.toUtf8());
+        const auto forgetPassword = qScopeGuard([] { qunsetenv("DAS_SETUP_MYSQL_PASSWORD"); });
+        const auto advisesTables = [&planFile] {
+            return test::runCliCommand({u"test"_s, planFile, u"--only=databases"_s, u"--json"_s})
+                .out.contains("--create --tables");
+        };
+        QStringList create{u"databases"_s, planFile, u"--create"_s};
+
+        QVERIFY(advisesTables());
+        QCOMPARE(test::runCliCommand(create).exitCode, 0);
+        QVERIFY(advisesTables());
+        const test::CliRun creation = test::runCliCommand(create << u"--tables"_s);
+        QVERIFY2(creation.exitCode == 0, creation.err.constData());
+        QCOMPARE(tableNamesIn(u"userdb"_s), u"REG_PATH UM_USER"_s);
+        QVERIFY(!advisesTables());
+    }
+
+    void only_databases_that_no_server_fills_are_reported_as_empty()
+    {
+        ProbeInput input = probeInputFor(u"wso2am-analytics-2.2.0"_s);
+        m_mysql.configurePlan(input.plan, u"das"_s);
+        input.plan.databases.local = {.isEmbedded = true};
+        input.plan.databases.geolocation.name = u"places"_s;
+        dropDatabases(input.plan);
+        QVERIFY_OK(createMissingDatabases(input));
+        QVERIFY(m_mysql.execute({u"CREATE TABLE metrics.SOMEBODYS (ID INTEGER)"_s}));
+        const QList<ProbeReport> reports = testDatabases(input);
+        const ProbeReport report = test::reportForCheck(reports, u"databases"_s);
+        QCOMPARE(report.status, ProbeStatus::Warned);
+        QCOMPARE(report.summary,
+                 u"These databases have no tables: userdb, regdb; places has no tables "
+                 "of places, so no country will be found"_s);
+        QVERIFY(test::reportForCheck(reports, u"settings"_s)
+                    .summary.contains(
+                        u"metrics has tables, but lacks some of those of dbscripts/metrics"_s));
+    }
+
+    void each_postgresql_schema_gets_its_tables()
+    {
+        if (!test::PostgresProcess::isInstalled())
+            DAS_SKIP_MISSING_DEPENDENCY("PostgreSQL is not installed");
+        test::PostgresProcess server;
+        QVERIFY2(server.start({}), server.output().constData());
+        ProbeInput input = probeInputFor(u"wso2das-3.1.0"_s);
+        server.configurePlan(input.plan, u"postgres"_s);
+        input.secrets[kDatabasePasswordName] =
+            QString::fromLatin1(test::PostgresProcess::kRootPassword);
+        input.plan.databases.local = input.plan.databases.metrics = {.isEmbedded = true};
+        input.plan.databases.users = {.name = u"one"_s, .schema = u"um"_s};
+        input.plan.databases.registry = {.name = u"one"_s, .schema = u"reg"_s};
+        QVERIFY_OK(createMissingDatabases(input));
+        QVERIFY(!server
+                     .run({u"CREATE SCHEMA um"_s, u"CREATE SCHEMA reg"_s,
+                           u"CREATE TABLE um.somebodys (id INTEGER)"_s},
+                          u"one"_s)
+                     .isEmpty());
+        const QList<ProbeReport> reports = testDatabases(input);
+        QCOMPARE(test::reportForCheck(reports, u"databases"_s).summary,
+                 u"These databases have no tables: one"_s);
+        QCOMPARE(test::reportForCheck(reports, u"settings"_s).summary,
+                 u"one has tables, but lacks some of those of dbscripts/postgresql.sql"_s);
+        QVERIFY_OK(createMissingTables(input, test::standInTableScripts()));
+        QVERIFY(!server.run({u"SELECT * FROM reg.reg_path"_s}, u"one"_s).isEmpty());
+        QCOMPARE(test::reportForCheck(testDatabases(input), u"databases"_s).status,
+                 ProbeStatus::Passed);
+    }
+
     void existing_administrator_is_seen_and_its_password_is_compared()
     {
         ProbeInput input = probeInputFor(u"wso2das-3.1.0"_s);
@@ -292,6 +382,9 @@ private slots:
             task.run(run);
             return statusByCheck.value(u"databases"_s, ProbeStatus::Skipped);
         };
+        QVERIFY_OK(createMissingTables(
+            input, {{u"dbscripts/mysql5.7.sql"_s, "CREATE TABLE REG_PATH (ID INT);"},
+                    {u"dbscripts/metrics/mysql.sql"_s, kMetricsScript}}));
         QVERIFY(m_mysql.execute(
             {u"CREATE TABLE userdb.UM_USER (UM_USER_NAME TEXT, UM_USER_PASSWORD TEXT, UM_SALT_VALUE TEXT, UM_TENANT_ID INT)"_s}));
         QCOMPARE(statusWithPassword(u"generated"_s), ProbeStatus::Passed);

@@ -13,6 +13,7 @@
 #include "support/mariadbserver.h"
 #include "support/proberun.h"
 #include "support/resultmacros.h"
+#include "support/tablescripts.h"
 #include "support/testmain.h"
 
 #include <QFile>
@@ -114,6 +115,8 @@ private slots:
 
     void healthy_server_passes()
     {
+        const auto emptyDatabasesAgain = qScopeGuard([this] { QVERIFY(dropDatabases()); });
+        QVERIFY_OK(createMissingTables(probeInput(), test::standInTableScripts()));
         const QList<ProbeReport> reports = runProbe();
         QCOMPARE(checksWithStatus(reports, ProbeStatus::Passed).join(u' '),
                  u"server sign-in databases rights encoding settings connections driver"_s);
@@ -199,7 +202,10 @@ private slots:
         m_plan.connection().user = user;
         const QList<ProbeReport> reports = runProbe();
         const QString text = test::formatReports(reports);
-        QVERIFY2(checksWithStatus(reports, status) == QStringList{check}, qPrintable(text));
+        // The databases have no tables, which is a warning of its own.
+        const QStringList expectedChecks =
+            status == ProbeStatus::Warned ? QStringList{u"databases"_s, check} : QStringList{check};
+        QVERIFY2(checksWithStatus(reports, status) == expectedChecks, qPrintable(text));
         QVERIFY2(status == ProbeStatus::Failed ||
                      checksWithStatus(reports, ProbeStatus::Failed).isEmpty(),
                  qPrintable(text));
@@ -464,7 +470,7 @@ private slots:
         const QList<ProbeReport> reports = runProbe();
         QVERIFY2(checksWithStatus(reports, ProbeStatus::Failed).isEmpty(),
                  qPrintable(test::formatReports(reports)));
-        QCOMPARE(reportForCheck(reports, u"databases"_s).status, ProbeStatus::Passed);
+        QCOMPARE(reportForCheck(reports, u"databases"_s).facts[u"missing"_s], QJsonArray());
         QVERIFY(m_server.execute({u"DROP DATABASE "_s + quoteSqlName(nameWithSpecialCharacters)}));
     }
 
@@ -518,6 +524,8 @@ private slots:
         const test::CliRun secondRun = runCreateCommand();
         QCOMPARE(secondRun.exitCode, 0);
         QCOMPARE(secondRun.out.count("exists   "), 11);
+        const auto emptyDatabasesAgain = qScopeGuard([this] { QVERIFY(dropDatabases()); });
+        QVERIFY_OK(createMissingTables(probeInput(), test::standInTableScripts()));
 
         const QStringList arguments{u"test"_s, file.fileName(), u"--only"_s, u"mysql"_s,
                                     u"--json"_s};

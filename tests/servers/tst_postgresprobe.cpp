@@ -17,11 +17,13 @@
 #include "support/proberun.h"
 #include "support/resultmacros.h"
 #include "support/scriptedserver.h"
+#include "support/tablescripts.h"
 #include "support/testmain.h"
 
 #include <QElapsedTimer>
 #include <QJsonArray>
 #include <QJsonDocument>
+#include <QScopeGuard>
 #include <QTest>
 
 using namespace Qt::StringLiterals;
@@ -93,10 +95,7 @@ private slots:
     void missing_databases_are_created_once()
     {
         useSevenNodes();
-        QStringList dropStatements;
-        for (const PlannedDatabase &database : plannedDatabases(m_plan))
-            dropStatements.append(u"DROP DATABASE IF EXISTS "_s + quoteSqlName(database.name));
-        QVERIFY(!m_server.run(dropStatements).isEmpty());
+        QVERIFY(dropDatabases());
         const QList<ProbeReport> reportsBeforeCreation = runProbe();
         QCOMPARE(reportForCheck(reportsBeforeCreation, u"databases"_s).status, ProbeStatus::Warned);
         QVERIFY2(reportForCheck(reportsBeforeCreation, u"databases"_s)
@@ -123,7 +122,9 @@ private slots:
     void healthy_server_passes()
     {
         useSevenNodes();
+        const auto emptyDatabasesAgain = qScopeGuard([this] { QVERIFY(dropDatabases()); });
         QVERIFY_OK(createMissingDatabases(probeInput()));
+        QVERIFY_OK(createMissingTables(probeInput(), test::standInTableScripts()));
         const QList<ProbeReport> reports = runProbe();
         QVERIFY2(checksWithStatus(reports, ProbeStatus::Passed).join(u' ') ==
                      u"server tls sign-in databases rights encoding settings connections driver"_s,
@@ -297,7 +298,11 @@ private slots:
         const QList<ProbeReport> reports = runProbe();
         QVERIFY(resetServer());
         const QString text = test::formatReports(reports);
-        QVERIFY2(checksWithStatus(reports, status) == QStringList{check}, qPrintable(text));
+        // The databases have no tables, which is a warning of its own.
+        QStringList expectedChecks{check};
+        if (status == ProbeStatus::Warned && check != "databases"_L1)
+            expectedChecks.prepend(u"databases"_s);
+        QVERIFY2(checksWithStatus(reports, status) == expectedChecks, qPrintable(text));
         QVERIFY2(status == ProbeStatus::Failed ||
                      checksWithStatus(reports, ProbeStatus::Failed).isEmpty(),
                  qPrintable(text));
@@ -540,7 +545,8 @@ private slots:
                  QStringList{u"sign-in"_s});
         QVERIFY(reportForCheck(wrongPasswordReports, u"sign-in"_s)
                     .summary.contains(u"Access denied for reg"_s));
-        QCOMPARE(reportForCheck(wrongPasswordReports, u"databases"_s).status, ProbeStatus::Passed);
+        QCOMPARE(reportForCheck(wrongPasswordReports, u"databases"_s).facts[u"missing"_s],
+                 QJsonArray());
     }
 
     void names_with_special_characters_are_quoted()
@@ -684,6 +690,14 @@ private slots:
     }
 
 private:
+    bool dropDatabases()
+    {
+        QStringList statements;
+        for (const PlannedDatabase &database : plannedDatabases(m_plan))
+            statements.append(
+                u"DROP DATABASE IF EXISTS %1 (FORCE)"_s.arg(quoteSqlName(database.name)));
+        return !m_server.run(statements).isEmpty();
+    }
     void useSevenNodes()
     {
         m_plan.nodes = samplePlan(Pattern::FullyDistributed, m_plan.product).nodes;

@@ -188,7 +188,7 @@ private slots:
     {
         m_plan.databases.users.name = u"not_created"_s;
         const QStringList options{u"--only"_s, u"databases"_s};
-        QVERIFY(runTestCommand(options).out.contains("cluster.dasplan --create`"));
+        QVERIFY(runTestCommand(options).out.contains("cluster.dasplan --create --tables`"));
         useUserWithoutCreatePrivilege();
         QVERIFY(runTestCommand(options).out.contains("cluster.dasplan` prints that SQL"));
     }

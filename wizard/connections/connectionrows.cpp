@@ -33,9 +33,13 @@ bool offersToCreateDatabases(const ProbeReport &report)
 
 bool isProblemReport(const ProbeReport &report)
 {
-    // Missing databases have advice only if something else is wrong, such as the case of a name.
+    // The table of databases shows missing databases and tables. Their report has advice only if
+    // something else is wrong, such as the case of a name.
+    const bool isShownInTable =
+        offersToCreateDatabases(report) ||
+        report.facts.value(kSuggestedFixJsonKey).toString() == kCreateTablesFixId;
     if (report.status == ProbeStatus::Warned)
-        return !offersToCreateDatabases(report) || !report.hint.isEmpty();
+        return !isShownInTable || !report.hint.isEmpty();
     return report.status == ProbeStatus::Failed;
 }
 

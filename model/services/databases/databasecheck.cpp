@@ -1,6 +1,7 @@
 #include "services/databases/databasecheck.h"
 
 #include "bundle/databasesql.h"
+#include "pack/jardownloads.h"
 #include "plan/pooloptions.h"
 #include "rules/urlproblems.h"
 #include "services/databases/databasefixes.h"
@@ -33,6 +34,26 @@ QString allDatabasesExistMessage(qsizetype databaseCount, const QJsonObject &tab
     else if (tableCounts.size() == databaseCount)
         text += u"; "_s + Text::tr("all empty");
     return text;
+}
+
+/// Returns a warning for the empty databases that the servers do not fill themselves.
+QList<CheckResult> findEmptyDatabaseIssues(const ClusterPlan &plan, const QJsonObject &tableCounts)
+{
+    QList<CheckResult> issues;
+    if (const QStringList names = databasesLackingScriptTables(plan, tableCounts); !names.isEmpty())
+        issues.append({ProbeStatus::Warned,
+                       Text::tr("These databases have no tables: %1").arg(abbreviatedList(names)),
+                       {},
+                       {{kSuggestedFixJsonKey, kCreateTablesFixId}}});
+    for (const PlannedDatabase &database : plannedDatabases(plan)) {
+        if (database.has(TableCreationMethod::Manual) && tableCounts[database.name].toInt(-1) == 0)
+            issues.append(
+                {ProbeStatus::Warned,
+                 Text::tr("%1 has no tables of places, so no country will be found")
+                     .arg(database.name),
+                 Text::tr("Fill the geolocation database as the troubleshooting guide describes")});
+    }
+    return issues;
 }
 
 } // namespace
@@ -94,7 +115,7 @@ CheckResult combineIssues(const QList<CheckResult> &issues, const QString &succe
         if (issue.status == ProbeStatus::Failed)
             combinedResult.status = ProbeStatus::Failed;
         summaries.append(issue.summary);
-        if (!hints.contains(issue.hint))
+        if (!issue.hint.isEmpty() && !hints.contains(issue.hint))
             hints.append(issue.hint);
         if (issue.facts.contains(kSuggestedFixJsonKey) &&
             !combinedResult.facts.contains(kSuggestedFixJsonKey))
@@ -114,6 +135,21 @@ QString localizedNumber(qsizetype value)
 QString abbreviatedList(const QStringList &names)
 {
     return joinNamesUpTo(names, 5);
+}
+
+QStringList databasesLackingScriptTables(const ClusterPlan &plan, const QJsonObject &tableCounts)
+{
+    if (hasOnlySampleNodes(plan)) // No server will ever start.
+        return {};
+    QStringList names;
+    for (const PlannedDatabase &database : plannedDatabases(plan)) {
+        if ((database.has(TableCreationMethod::ServerScript) ||
+             database.has(TableCreationMethod::MetricsScript)) &&
+            tableCounts[database.name].toInt(-1) == 0)
+            names.append(database.name);
+    }
+    names.removeDuplicates();
+    return names;
 }
 
 CheckResult checkDatabasesExist(const ProbeInput &input,
@@ -144,10 +180,10 @@ CheckResult checkDatabasesExist(const ProbeInput &input,
     const QString databaseCountText =
         localizedNumber(existingDatabases.size() + missingDatabaseNames.size());
     if (missingDatabaseNames.isEmpty())
-        return {ProbeStatus::Passed,
-                allDatabasesExistMessage(existingDatabases.size(), serverDatabases.tableCounts),
-                {},
-                facts};
+        return combineIssues(
+            findEmptyDatabaseIssues(input.plan, serverDatabases.tableCounts),
+            allDatabasesExistMessage(existingDatabases.size(), serverDatabases.tableCounts), {},
+            facts);
     facts.insert(kSuggestedFixJsonKey,
                  uncreatableDatabases.isEmpty() ? kCreateDatabasesFixId : kRunSqlFixId);
     if (!uncreatableDatabases.isEmpty())
@@ -164,6 +200,13 @@ CheckResult checkDatabasesExist(const ProbeInput &input,
                 .arg(localizedNumber(missingDatabaseNames.size()), databaseCountText,
                      abbreviatedList(missingDatabaseNames)),
             nameCaseMismatchHint.trimmed(), facts};
+}
+
+CheckResult otherTablesWarning(const QString &database, const QString &script)
+{
+    return {ProbeStatus::Warned,
+            Text::tr("%1 has tables, but lacks some of those of %2").arg(database, script),
+            Text::tr("Run the script by hand, because DAS Setup fills only empty databases")};
 }
 
 CheckResult checkConnectionLimits(const ProbeInput &input, const ConnectionLimits &limits)

@@ -104,10 +104,17 @@ struct DatabasesFoundOnServer {
     /// True if the server hides the databases on which the user has no privileges.
     bool hidesInaccessibleDatabases = false;
 };
+/// Returns the databases of `plan` that need the tables of a script before the first start, and
+/// have none according to `tableCounts`. The servers fill the record stores and the statistics
+/// themselves (facts: databases, tables).
+QStringList databasesLackingScriptTables(const ClusterPlan &plan, const QJsonObject &tableCounts);
 /// Checks that each database of the plan exists. Missing databases cause a warning if the user may
-/// create all of them, and a failure if not.
+/// create all of them, and a failure if not. Databases that lack their tables cause a warning.
 CheckResult checkDatabasesExist(const ProbeInput &input,
                                 const DatabasesFoundOnServer &serverDatabases);
+
+/// Returns the warning for a `database` that has tables, but lacks those that `script` creates.
+CheckResult otherTablesWarning(const QString &database, const QString &script);
 
 /// The maximum number of simultaneous connections for one database user or one database.
 struct UserOrDatabaseConnectionLimit {

@@ -88,17 +88,21 @@ Result<> createTablesOnServer(const ProbeInput &input, const TableScriptsByPath 
                               const std::function<void(const QString &)> &onDatabaseStarted,
                               QStringList &databasesWithNewTables)
 {
-    // Collect the databases whose tables are created by WSO2's SQL scripts. Several datasources may
-    // share a database, so list only one datasource for each database.
+    // Collect the schemas whose tables are created by WSO2's SQL scripts. Several datasources may
+    // share a schema, so list only one datasource for each.
+    const auto schemaKey = [](const PlannedDatasource &datasource) -> QString {
+        return datasource.database + u'/' + datasource.schema;
+    };
     QList<PlannedDatasource> datasources;
-    QHash<QString, QList<TableCreationMethod>> creationMethodsByDatabase;
+    QHash<QString, QList<TableCreationMethod>> creationMethodsBySchema;
     for (const PlannedDatasource &datasource : plannedDatasources(input)) {
         if (!tableCreationNote(datasource.tables).isEmpty())
             continue;
-        if (!creationMethodsByDatabase.contains(datasource.database))
+        QList<TableCreationMethod> &methods = creationMethodsBySchema[schemaKey(datasource)];
+        if (methods.isEmpty())
             datasources.append(datasource);
-        if (!creationMethodsByDatabase[datasource.database].contains(datasource.tables))
-            creationMethodsByDatabase[datasource.database].append(datasource.tables);
+        if (!methods.contains(datasource.tables))
+            methods.append(datasource.tables);
     }
     const DatabaseClient client = databaseClientFor(*input.plan.connection().type);
     for (const PlannedDatasource &datasource : std::as_const(datasources)) {
@@ -108,12 +112,12 @@ Result<> createTablesOnServer(const ProbeInput &input, const TableScriptsByPath 
         const Result<bool> didCreateTables =
             client.createTables(run, input, datasource, [&](bool useStrictModeScript) {
                 return tableCreationStatements(input, scripts,
-                                               creationMethodsByDatabase.value(datasource.database),
+                                               creationMethodsBySchema.value(schemaKey(datasource)),
                                                useStrictModeScript);
             });
         if (!didCreateTables)
             return fail(datasource.database + u": "_s + didCreateTables.error().text());
-        if (*didCreateTables)
+        if (*didCreateTables && !databasesWithNewTables.contains(datasource.database))
             databasesWithNewTables.append(datasource.database);
     }
     return {};

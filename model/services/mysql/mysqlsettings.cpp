@@ -64,15 +64,19 @@ QList<CheckResult> findClockIssues(const MySqlServer &server)
              Text::tr("Synchronize the clocks of all hosts (NTP)")}};
 }
 
-/// Warns if a database contains only some of the product's tables. The SQL script that creates them
-/// was then interrupted, and it cannot be run a second time (facts: databases, tables).
+/// Warns if a database that is not empty lacks the tables of `missingScripts`. An SQL script that
+/// was interrupted cannot be run a second time (facts: databases, tables).
 QList<CheckResult> warnIfSomeTablesAreMissing(const MySqlServer &server,
-                                              const PlannedDatabase &database)
+                                              const PlannedDatabase &database,
+                                              const QStringList &missingScripts)
 {
+    if (missingScripts.isEmpty() ||
+        server.tables.value(server.findSchemaName(database.name)).isEmpty())
+        return {};
     if (!database.has(TableCreationMethod::ServerScript) ||
         !server.hasAnyOfTables(database, {u"REG_PATH"_s}) ||
         server.hasTables(database, TableCreationMethod::ServerScript))
-        return {};
+        return {otherTablesWarning(database.name, missingScripts.join(u", "_s))};
     return {{ProbeStatus::Warned,
              Text::tr("%1 contains only some of its tables: a script or -Dsetup was interrupted")
                  .arg(database.name),
@@ -115,7 +119,7 @@ CheckResult checkServerSettings(const ProbeInput &input, const MySqlServer &serv
         tableStatusByDatabase.insert(database.name,
                                      missingScripts.value(0, hasScript ? u"there"_s : u"server"_s));
         scriptsToRun += missingScripts;
-        issues += warnIfSomeTablesAreMissing(server, database);
+        issues += warnIfSomeTablesAreMissing(server, database, missingScripts);
     }
     scriptsToRun.removeDuplicates();
     const QString tableScriptPath =

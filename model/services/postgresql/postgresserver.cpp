@@ -9,6 +9,7 @@
 #include <QSet>
 
 #include <algorithm>
+#include <numeric>
 
 namespace das {
 
@@ -100,12 +101,21 @@ CheckResult checkDatabasesExist(const ProbeInput &input, const PostgresServer &s
         Text::tr("Ask an administrator to run the SQL that creates the databases, or ALTER ROLE %1 "
                  "CREATEDB")
             .arg(quotedName(user))};
+    QMap<QString, QMap<QString, int>> tableCountsBySchema;
+    QSet<QString> databasesWithEmptySchema;
     for (const PostgresDatasource &datasource : server.datasources) {
-        if (datasource.inspectedSchema)
-            serverDatabases.tableCounts.insert(
-                datasource.database, serverDatabases.tableCounts[datasource.database].toInt() +
-                                         datasource.inspectedSchema->tableCount);
+        if (const std::optional<PostgresSchema> &schema = datasource.inspectedSchema) {
+            tableCountsBySchema[datasource.database][schema->name] = schema->tableCount;
+            if (schema->tableCount == 0 && tableCreationNote(datasource.tables).isEmpty())
+                databasesWithEmptySchema.insert(datasource.database);
+        }
     }
+    // A database counts as empty as long as one of its schemas still needs a script.
+    for (const auto &[database, counts] : tableCountsBySchema.asKeyValueRange())
+        serverDatabases.tableCounts.insert(database,
+                                           databasesWithEmptySchema.contains(database)
+                                               ? 0
+                                               : std::reduce(counts.begin(), counts.end()));
     return checkDatabasesExist(input, serverDatabases);
 }
 
@@ -172,6 +182,7 @@ CheckResult checkServerSettings(const ProbeInput &input, const PostgresServer &s
 {
     QJsonObject tables;
     QStringList scriptsToRun;
+    QList<CheckResult> issues = server.writeTestIssues + findUrlParameterIssues(input);
     for (const PostgresDatasource &datasource : server.datasources) {
         const bool tablesExist =
             datasource.inspectedSchema && datasource.inspectedSchema->tableCount > 0;
@@ -183,6 +194,9 @@ CheckResult checkServerSettings(const ProbeInput &input, const PostgresServer &s
                                                               : script);
         if (!tablesExist && !script.isEmpty() && !scriptsToRun.contains(script))
             scriptsToRun.append(script);
+        if (tablesExist && datasource.tables == TableCreationMethod::ServerScript &&
+            datasource.inspectedSchema->tablesForWriteTest.isEmpty())
+            issues.append(otherTablesWarning(datasource.database, script));
     }
     const QJsonObject facts{{u"tables"_s, tables}, {u"acceptedWrite"_s, server.hasPassedWriteTest}};
     if (!server.isWritable && !input.isSpareHost)
@@ -191,7 +205,6 @@ CheckResult checkServerSettings(const ProbeInput &input, const PostgresServer &s
     constexpr int kFirstPostgresWithUpsert = 90500;
     const bool productUsesUpsert =
         input.profile == nullptr || input.profile->traits.hasWriteOptimizedStore;
-    QList<CheckResult> issues = server.writeTestIssues + findUrlParameterIssues(input);
     if (server.serverVersionNum < kFirstPostgresWithUpsert && productUsesUpsert)
         issues.append(
             {ProbeStatus::Warned,
