@@ -73,6 +73,7 @@ void createDatabases(DeploymentInput &input, CommandContext &context)
                   });
     if (!preparedDatabases)
         return context.reportError(ExitFailure, preparedDatabases.error());
+    rememberDatabaseSignIn({input.plan, input.profile, input.secrets});
     printDatabaseCreationResults(input.plan, *preparedDatabases, context);
     printSqlForAdministrators(input, context);
     context.suggestNextCommand(u"test"_s);

@@ -22,6 +22,7 @@ QString observationSentence(const ReadinessRow &row)
     case ReadyWithWarnings:
         return Text::tr("The connection test passed with warnings.");
     case DatabasesNotChecked:
+    case OnlySignedIn:
         return Text::tr("The password is right, but the databases were not checked.");
     case OtherPassword:
         return Text::tr("The nodes keep another password than the one that was tested.");
@@ -68,6 +69,7 @@ ReadinessRow::Action ReadinessRow::action() const
     case Observation::JarsMissing:
         return Action::AddJars;
     case Observation::NotChecked:
+    case Observation::OnlySignedIn:
     case Observation::TestFailed:
         break;
     }

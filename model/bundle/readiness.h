@@ -20,6 +20,7 @@ struct ReadinessRow {
         ReadyWithWarnings,
         NotChecked,
         DatabasesNotChecked, ///< The sign-in works, but the test could not look at the databases.
+        OnlySignedIn,        ///< The sign-in works, and the rest of the test has yet to run.
         OtherPassword,       ///< The nodes keep another password than the one that was tested.
         TestFailed,
         SignInRefused,

@@ -57,6 +57,9 @@ ReadinessRow databaseServerRow(const ClusterPlan &plan, const QList<ProbeReport>
     const ProbeReport *driver = reportOfCheck(reports, u"driver"_s);
     if (!row.names.isEmpty())
         row.observation = Observation::DatabasesMissing;
+    else if (row.observation == Observation::Ready && !wereDatabasesChecked &&
+             reportOfCheck(reports, kSignInCheckId) != nullptr)
+        row.observation = Observation::OnlySignedIn;
     else if (row.state() == ReadinessRow::State::Ok && !wereDatabasesChecked)
         row.observation = driver != nullptr && driver->status == ProbeStatus::Passed
                               ? Observation::DatabasesNotChecked

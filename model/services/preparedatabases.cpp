@@ -7,6 +7,7 @@
 #include "services/databases/administrator.h"
 #include "services/databases/preparation.h"
 #include "services/probecatalog.h"
+#include "services/testresults.h"
 #include "support/text.h"
 
 #include <QFileInfo>
@@ -62,8 +63,8 @@ Result<TableScriptsByPath> readTableScripts(const DeploymentInput &input)
     return scripts;
 }
 
-/// Returns the report of `check` for each database host. The connection test ends after `check`,
-/// because some later checks write to the database.
+/// Returns the report of `check` for each database host that has it. The connection test ends after
+/// `check`, because some later checks write to the database.
 QList<ProbeReport> testDatabasesUpTo(const QString &check, const ProbeInput &input,
                                      const CancelCheck &isCancelled)
 {
@@ -73,6 +74,8 @@ QList<ProbeReport> testDatabasesUpTo(const QString &check, const ProbeInput &inp
             reports.append(report);
     };
     for (const ProbeTask &task : probeTasks(input, {kDatabaseProbeName})) {
+        if (std::ranges::count(task.checks, check, &ProbeCheck::id) == 0)
+            continue;
         const qsizetype countBefore = reports.size();
         ProbeRun run(task, kDefaultProbeTimeout, keepReport, [&] {
             return reports.size() > countBefore || (isCancelled && isCancelled());
@@ -162,6 +165,11 @@ Result<QString> testDatabasePasswords(const DeploymentInput &input, const Cancel
                    std::ranges::count(signIns, ProbeStatus::Skipped, &ProbeReport::status) > 0
                ? Text::tr("This computer could not test the new database password.")
                : QString();
+}
+
+void rememberDatabaseSignIn(const ProbeInput &input)
+{
+    rememberTestResults(input, testDatabasesUpTo(u"sign-in"_s, input, {}));
 }
 
 bool hasOtherAdminPasswordInDatabase(const DeploymentInput &input)

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "change/deploymentinput.h"
+#include "services/proberunner.h"
 #include "support/progresscallbacks.h"
 
 namespace das {
@@ -38,6 +39,10 @@ Result<QString> createDatabasesForDeployment(const DeploymentInput &input,
 /// Signs in to the database servers with the passwords of a deployment. Fails if a server
 /// refuses that. Returns a warning if a server could not be asked, and otherwise an empty string.
 Result<QString> testDatabasePasswords(const DeploymentInput &input, const CancelCheck &isCancelled);
+
+/// Signs in to the database servers, and saves that as the result of their connection test. Call it
+/// after creating databases, which discards the previous result.
+void rememberDatabaseSignIn(const ProbeInput &input);
 
 /// Returns true if this computer sees an administrator in the plan's user database, and
 /// `input.secrets` does not have that administrator's password.

@@ -3,6 +3,7 @@
 #include "plan/planjson.h"
 #include "plan/sampleplan.h"
 #include "profile/profilecatalog.h"
+#include "services/assessreadiness.h"
 #include "services/databases/preparation.h"
 #include "services/probecatalog.h"
 #include "support/clirun.h"
@@ -312,6 +313,11 @@ private slots:
         const test::CliRun creation = test::runCliCommand(create << u"--tables"_s);
         QVERIFY2(creation.exitCode == 0, creation.err.constData());
         QCOMPARE(tableNamesIn(u"userdb"_s), u"REG_PATH UM_USER"_s);
+        const ReadinessRow row =
+            assessReadiness(input, {}, rememberedTestResults(input)).rows.first();
+        QVERIFY2(row.description().startsWith(u"The password is right, but"_s),
+                 qPrintable(row.description()));
+        QCOMPARE(row.action(), ReadinessRow::Action::Test);
         QVERIFY(!advisesTables());
     }
 

@@ -75,6 +75,7 @@ CheckRow rowForObservation(const ReadinessRow &service, const QString &name)
     case DatabasesMissing:
         return {{}, State::Passed, accepted};
     case DatabasesNotChecked:
+    case OnlySignedIn:
         return {{}, State::NotChecked, accepted, Text::tr("The databases were not checked.")};
     case SignInRefused:
     case TestFailed:
