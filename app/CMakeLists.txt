@@ -29,6 +29,7 @@ add_library(das_cli STATIC
     cli/statusreport.cpp
     cli/terminal.cpp
     cli/testcommand.cpp
+    cli/timeoutoption.cpp
     cli/undocommand.cpp
     cli/waitreporter.cpp
 )

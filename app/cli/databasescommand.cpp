@@ -2,6 +2,7 @@
 #include "bundle/databasesql.h"
 #include "cli/commands.h"
 #include "cli/secretsource.h"
+#include "cli/timeoutoption.h"
 #include "plan/databases.h"
 #include "plan/databaseservers.h"
 #include "services/databases/preparation.h"
@@ -62,12 +63,15 @@ void printSqlForAdministrators(const DeploymentInput &input, const CommandContex
 
 void createDatabases(DeploymentInput &input, CommandContext &context)
 {
+    const Result<std::chrono::milliseconds> timeout = parseTimeout(context);
+    if (!timeout)
+        return context.reportError(ExitUsage, timeout.error());
     if (!loadSecrets(input, passwordNamesToCreateDatabases(input.plan), context))
         return;
     const Result<PreparedDatabases> preparedDatabases =
         context.hasFlag(u"--tables"_s)
-            ? prepareDatabases(input)
-            : createMissingDatabases({input.plan, input.profile, input.secrets})
+            ? prepareDatabases(input, {}, {}, *timeout)
+            : createMissingDatabases({input.plan, input.profile, input.secrets}, *timeout)
                   .map([](const QStringList &createdDatabaseNames) {
                       return PreparedDatabases{createdDatabaseNames, {}};
                   });
@@ -104,7 +108,8 @@ Command databasesCommand()
              {u"--create"_s, OptionKind::Flag,
               Text::tr("Creates what is missing on the server. For Oracle and SQL Server, it "
                        "prints the SQL instead")},
-             {u"--tables"_s, OptionKind::Flag, Text::tr("With --create: also creates the tables")}},
+             {u"--tables"_s, OptionKind::Flag, Text::tr("With --create: also creates the tables")},
+             timeoutOption()},
             runDatabases};
 }
 

@@ -1,5 +1,6 @@
 #include "cli/commands.h"
 #include "cli/secretsource.h"
+#include "cli/timeoutoption.h"
 #include "plan/databases.h"
 #include "services/databases/databasefixes.h"
 #include "services/probecatalog.h"
@@ -14,9 +15,6 @@
 namespace das {
 
 namespace {
-
-/// The largest value of --timeout. The limit keeps the conversion to milliseconds from overflowing.
-constexpr double kMaxTimeoutSeconds = 3600;
 
 /// Returns the advice of `report`, followed by the command for the fix that it suggests.
 QString hintWithCommand(const ProbeReport &report)
@@ -82,17 +80,6 @@ Result<QStringList> parseProbeNames(const QString &commaSeparatedNames)
         names.append(name);
     }
     return names;
-}
-
-Result<std::chrono::milliseconds> parseTimeout(const QString &seconds)
-{
-    bool isNumber = false;
-    const double value = seconds.toDouble(&isNumber);
-    if (!isNumber || !(value > 0) || value > kMaxTimeoutSeconds)
-        return fail(
-            Text::tr("--timeout: %1 is not valid; enter more than 0 and at most 3600 seconds")
-                .arg(seconds));
-    return std::chrono::milliseconds(std::max<qint64>(1, qint64(value * 1000)));
 }
 
 /// Returns the names of the passwords that the selected connection tests need.
@@ -202,7 +189,7 @@ void runProbe(CommandContext &context)
     const Result<QStringList> probesToRun = parseProbeNames(context.text(u"--only"_s));
     if (!probesToRun)
         return context.reportError(ExitUsage, probesToRun.error());
-    const Result<std::chrono::milliseconds> timeout = parseTimeout(context.text(u"--timeout"_s));
+    const Result<std::chrono::milliseconds> timeout = parseTimeout(context);
     if (!timeout)
         return context.reportError(ExitUsage, timeout.error());
     std::optional<DeploymentInput> input = loadSupportedPlan(context.planFile(), context);
@@ -240,12 +227,7 @@ Command testCommand()
              {u"--only"_s, OptionKind::Text,
               Text::tr("Only these services: databases, zookeeper, hbase, hdfs, svn, hosts"),
               u"NAME,..."_s, Completion::multipleChoice(probeNames)},
-             {u"--timeout"_s,
-              OptionKind::Text,
-              Text::tr("Timeout for each target, in seconds"),
-              u"S"_s,
-              {},
-              u"5"_s}},
+             timeoutOption()},
             runProbe};
 }
 

@@ -117,7 +117,8 @@ Result<> checkTableScripts(const DeploymentInput &input)
 
 Result<PreparedDatabases>
 prepareDatabases(const DeploymentInput &input, const CancelCheck &isCancelled,
-                 const std::function<void(const QString &)> &onDatabaseStarted)
+                 const std::function<void(const QString &)> &onDatabaseStarted,
+                 std::chrono::milliseconds timeBudget)
 {
     // A script may be missing, as long as no database needs it.
     const Result<TableScriptsByPath> scripts = readTableScripts(input);
@@ -125,10 +126,10 @@ prepareDatabases(const DeploymentInput &input, const CancelCheck &isCancelled,
         return tl::unexpected(scripts.error());
     const ProbeInput probeInput{input.plan, input.profile, input.secrets};
     const Result<QStringList> createdDatabases =
-        createMissingDatabases(probeInput, kDefaultProbeTimeout, isCancelled);
+        createMissingDatabases(probeInput, timeBudget, isCancelled);
     if (!createdDatabases)
         return tl::unexpected(createdDatabases.error());
-    return createMissingTables(probeInput, *scripts, isCancelled, onDatabaseStarted)
+    return createMissingTables(probeInput, *scripts, isCancelled, onDatabaseStarted, timeBudget)
         .map([&createdDatabases](const QStringList &databasesWithNewTables) {
             return PreparedDatabases{*createdDatabases, databasesWithNewTables};
         });

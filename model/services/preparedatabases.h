@@ -26,10 +26,12 @@ Result<> checkTableScripts(const DeploymentInput &input);
 /// scripts come from the product pack, or else from an installation folder on this computer. Skips
 /// the servers that serverPlansNeedingAdministrator() returns. Fails if the product's zip file
 /// cannot be read, a database operation fails or the call is cancelled. `onDatabaseStarted`
-/// receives the name of each database before its tables are created.
+/// receives the name of each database before its tables are created. `timeBudget` is the time that
+/// each server has for creating its databases.
 Result<PreparedDatabases>
 prepareDatabases(const DeploymentInput &input, const CancelCheck &isCancelled = {},
-                 const std::function<void(const QString &)> &onDatabaseStarted = {});
+                 const std::function<void(const QString &)> &onDatabaseStarted = {},
+                 std::chrono::milliseconds timeBudget = kDefaultProbeTimeout);
 
 /// Calls prepareDatabases() for a deployment, and returns a summary for the
 /// user. Also fails if an administrator must create some of the databases.

@@ -7,6 +7,7 @@
 #include "services/databases/preparation.h"
 #include "services/probecatalog.h"
 #include "support/clirun.h"
+#include "support/faultserver.h"
 #include "support/fileio.h"
 #include "support/mariadbserver.h"
 #include "support/postgresprocess.h"
@@ -319,6 +320,22 @@ private slots:
                  qPrintable(row.description()));
         QCOMPARE(row.action(), ReadinessRow::Action::Test);
         QVERIFY(!advisesTables());
+    }
+
+    void timeout_option_limits_the_creation()
+    {
+        const test::FaultServer silentServer(test::Fault::Silent);
+        const QTemporaryDir folder;
+        ClusterPlan plan = samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s);
+        plan.connection().host = u"127.0.0.1"_s;
+        plan.connection().port = silentServer.port();
+        const QString planFile = folder.filePath(u"p.dasplan"_s);
+        QVERIFY_OK(writeFile(planFile, planToJson(plan), kPublicFileMode));
+        qputenv("DAS_SETUP_MYSQL_PASSWORD", "any");
+        const test::CliRun run = test::runCliCommand(
+            {u"databases"_s, planFile, u"--create"_s, u"--tables"_s, u"--timeout=0.2"_s});
+        qunsetenv("DAS_SETUP_MYSQL_PASSWORD");
+        QVERIFY2(run.err.simplified().contains("0.2 s"), run.err.constData());
     }
 
     void only_databases_that_no_server_fills_are_reported_as_empty()

@@ -6,6 +6,8 @@
 #include "services/testresults.h"
 #include "support/text.h"
 
+#include <algorithm>
+
 namespace das {
 
 namespace {
@@ -24,14 +26,15 @@ ProbeRun createSilentProbeRun(const ProbeInput &input, std::chrono::milliseconds
 
 /// Returns `server` with only the first of its failover hosts that accepts writes. Fails with the
 /// answer of each host if none does.
-Result<ProbeInput> findPrimaryHost(const ProbeInput &server, const CancelCheck &isCancelled)
+Result<ProbeInput> findPrimaryHost(const ProbeInput &server, std::chrono::milliseconds timeBudget,
+                                   const CancelCheck &isCancelled)
 {
     const QList<ProbeInput> hosts = splitInputByHost(server);
     if (hosts.size() == 1)
         return hosts.first();
     QStringList answers;
     for (const ProbeInput &host : hosts) {
-        ProbeRun run = createSilentProbeRun(host, kDefaultProbeTimeout, isCancelled);
+        ProbeRun run = createSilentProbeRun(host, timeBudget, isCancelled);
         const ProbeResult<bool> isPrimary =
             databaseClientFor(*host.plan.connection().type).isPrimary(run, host);
         if (isPrimary.value_or(false))
@@ -54,8 +57,8 @@ Result<> createDatabasesOnServer(const ProbeInput &input, std::chrono::milliseco
     return databaseClientFor(*server.type).createDatabases(run, input, createdDatabases);
 }
 
-/// The timeout for creating the tables of one database. It allows for about sixty SQL statements
-/// on a busy server.
+/// The least timeout for creating the tables of one database. It allows for about sixty SQL
+/// statements on a busy server.
 constexpr std::chrono::milliseconds kTableCreationTimeout = std::chrono::minutes(2);
 
 /// Returns the SQL statements from the selected table creation scripts, such as
@@ -84,7 +87,7 @@ Result<QStringList> tableCreationStatements(const ProbeInput &input,
 }
 
 Result<> createTablesOnServer(const ProbeInput &input, const TableScriptsByPath &scripts,
-                              const CancelCheck &isCancelled,
+                              std::chrono::milliseconds timeBudget, const CancelCheck &isCancelled,
                               const std::function<void(const QString &)> &onDatabaseStarted,
                               QStringList &databasesWithNewTables)
 {
@@ -108,7 +111,8 @@ Result<> createTablesOnServer(const ProbeInput &input, const TableScriptsByPath 
     for (const PlannedDatasource &datasource : std::as_const(datasources)) {
         if (onDatabaseStarted)
             onDatabaseStarted(datasource.database);
-        ProbeRun run = createSilentProbeRun(input, kTableCreationTimeout, isCancelled);
+        ProbeRun run =
+            createSilentProbeRun(input, std::max(timeBudget, kTableCreationTimeout), isCancelled);
         const Result<bool> didCreateTables =
             client.createTables(run, input, datasource, [&](bool useStrictModeScript) {
                 return tableCreationStatements(input, scripts,
@@ -143,7 +147,7 @@ Result<QStringList> createMissingDatabases(const ProbeInput &input,
         if (!canCreateDatabases(*server.plan.connection().type))
             continue;
         const Result<> result =
-            findPrimaryHost(server, isCancelled).and_then([&](const ProbeInput &host) {
+            findPrimaryHost(server, timeBudget, isCancelled).and_then([&](const ProbeInput &host) {
                 return createDatabasesOnServer(host, timeBudget, isCancelled, createdDatabases);
             });
         if (!result) {
@@ -161,7 +165,8 @@ Result<QStringList> createMissingDatabases(const ProbeInput &input,
 Result<QStringList>
 createMissingTables(const ProbeInput &input, const TableScriptsByPath &scripts,
                     const CancelCheck &isCancelled,
-                    const std::function<void(const QString &)> &onDatabaseStarted)
+                    const std::function<void(const QString &)> &onDatabaseStarted,
+                    std::chrono::milliseconds timeBudget)
 {
     forgetTestResult(kDatabaseProbeName, input);
     QStringList databasesWithNewTables;
@@ -169,9 +174,9 @@ createMissingTables(const ProbeInput &input, const TableScriptsByPath &scripts,
         if (databaseClientFor(*server.plan.connection().type).createTables == nullptr)
             continue;
         const Result<> result =
-            findPrimaryHost(server, isCancelled).and_then([&](const ProbeInput &host) {
-                return createTablesOnServer(host, scripts, isCancelled, onDatabaseStarted,
-                                            databasesWithNewTables);
+            findPrimaryHost(server, timeBudget, isCancelled).and_then([&](const ProbeInput &host) {
+                return createTablesOnServer(host, scripts, timeBudget, isCancelled,
+                                            onDatabaseStarted, databasesWithNewTables);
             });
         if (!result)
             return tl::unexpected(result.error());

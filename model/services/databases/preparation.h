@@ -32,10 +32,12 @@ createMissingDatabases(const ProbeInput &input,
 ///
 /// Skips server types whose tables an administrator must create. Fails if a database or script is
 /// missing, a statement fails or the call is cancelled. The tables of a failed script are removed.
-/// `onDatabaseStarted` receives the name of each database before its tables are created.
+/// `onDatabaseStarted` receives the name of each database before its tables are created. Each
+/// script has `timeBudget`, but at least two minutes.
 Result<QStringList>
 createMissingTables(const ProbeInput &input, const TableScriptsByPath &scripts,
                     const CancelCheck &isCancelled = {},
-                    const std::function<void(const QString &)> &onDatabaseStarted = {});
+                    const std::function<void(const QString &)> &onDatabaseStarted = {},
+                    std::chrono::milliseconds timeBudget = kDefaultProbeTimeout);
 
 } // namespace das
