@@ -4614,10 +4614,6 @@
         <translation>لا يستطيع %1 القراءة والكتابة في %2 من أصل %3 من جداول %4</translation>
     </message>
     <message>
-        <source>%1 cannot store all letters of user names</source>
-        <translation>لا تستطيع %1 تخزين كل أحرف أسماء المستخدمين</translation>
-    </message>
-    <message>
         <source>Create the databases again with ENCODING &apos;UTF8&apos; TEMPLATE template0</source>
         <translation>أنشئ قواعد البيانات من جديد مع ENCODING &apos;UTF8&apos; TEMPLATE template0</translation>
     </message>
@@ -5914,10 +5910,6 @@
     <message>
         <source>Pack not found</source>
         <translation>لم يُعثر على الحزمة</translation>
-    </message>
-    <message>
-        <source>The product pack does not contain %1, which creates the tables. Choose the original pack, as downloaded</source>
-        <translation>لا تحتوي حزمة المنتج على %1 الذي ينشئ الجداول. اختر الحزمة الأصلية، كما نُزّلت</translation>
     </message>
     <message>
         <source>%1, at character %2</source>
@@ -7883,10 +7875,6 @@
     <message>
         <source>&amp;Use InnoDB instead of MyISAM</source>
         <translation>استخدام InnoDB بدلًا من MyISAM(&amp;U)</translation>
-    </message>
-    <message>
-        <source>Sets the category of the stores in analytics-config.xml. Group replication and many managed MySQL services refuse MyISAM. Existing tables stay unchanged.</source>
-        <translation>يعيّن فئة المخازن في analytics-config.xml. يرفض النسخ المتماثل الجماعي وكثير من خدمات MySQL المُدارة محرك MyISAM. لا تتغير الجداول الموجودة.</translation>
     </message>
     <message>
         <source>&amp;Failover time</source>
@@ -11078,10 +11066,6 @@
         <translation>تابع مع START-HERE.txt في كل مجلد تغيّر. دليل التشغيل هو %1</translation>
     </message>
     <message>
-        <source>Create them with `das-setup databases --create`</source>
-        <translation>أنشئها باستخدام `das-setup databases --create`</translation>
-    </message>
-    <message>
         <source>Run `das-setup databases --create --tables`</source>
         <translation>شغّل `das-setup databases --create --tables`</translation>
     </message>
@@ -12619,6 +12603,118 @@
         <source>The symbolic link is not used, because analyzers share a host</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>Create them with `das-setup databases --create --tables`</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Sets the category of the stores in analytics-config.xml. On MyISAM, purging and Spark scripts can hang, and many MySQL services refuse it. Existing tables stay unchanged.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The nodes could not use the database.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>User names become case-sensitive in the database of the statistics</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The statistics need the character set binary. In user tables that are created with it, a search that ignores case misses names with capitals.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The dashboards will show no countries</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>In a cluster, Spark cannot read the geolocation file of the product pack. It needs a shared database, which you fill as the troubleshooting guide describes.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add a geolocation database</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Purging can hang on the MyISAM tables of this version</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>New records then wait too. InnoDB applies to new tables, and the connection test lists those that you must convert.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A JDBC URL must begin with &quot;jdbc:&quot;, the type of database and a colon</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The JDBC URL does not name a server and a database in the form of %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The port in the JDBC URL is not a number from 1 to 65535</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter a URL such as %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>These databases have no tables: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has no tables of places, so no country will be found</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Fill the geolocation database as the troubleshooting guide describes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has tables, but lacks some of those of %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Run the script by hand, because DAS Setup fills only empty databases</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1, which creates the tables, is neither in the product pack nor in an installation folder on this computer. Choose the original pack, as downloaded</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>In %1, names that differ only in case overwrite each other&apos;s counts</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 cannot store all letters in the names of places</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Run this, and load the places again: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add characterEncoding=UTF-8 to the JDBC URL</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Stop the servers, and run this for each of these tables: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Purging and Spark scripts can hang on these MyISAM tables, and new events then wait: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 cannot store all letters in the names of users, APIs or places</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Choose the product pack first. It contains the scripts that create the tables</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>das::AccessPanel</name>
@@ -13583,14 +13679,6 @@ before: %2</source>
         <translation>لكل عقدة قاعدة بيانات خاصة لسجل مواردها، مثل %1. غيّر الأسماء في صفحة العقد.</translation>
     </message>
     <message>
-        <source>%1. Empty databases get the tables from the product pack, if it has them. Nothing else changes on the server.</source>
-        <translation>%1. تأخذ قواعد البيانات الفارغة الجداول من حزمة المنتج، إن وُجدت فيها. لا يتغير أي شيء آخر على الخادم.</translation>
-    </message>
-    <message>
-        <source>Choose the product pack first. It contains the scripts that create the tables.</source>
-        <translation>اختر حزمة المنتج أولًا. فهي تحتوي على البرامج النصية التي تنشئ الجداول.</translation>
-    </message>
-    <message>
         <source>Create the tables?</source>
         <translation>هل تريد إنشاء الجداول؟</translation>
     </message>
@@ -13630,10 +13718,6 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>إنشاء قواعد البيانات(&amp;C)...</translation>
     </message>
     <message>
-        <source>The tables were not created</source>
-        <translation>لم تُنشأ الجداول</translation>
-    </message>
-    <message>
         <source>The databases are not complete</source>
         <translation>قواعد البيانات غير مكتملة</translation>
     </message>
@@ -13646,12 +13730,16 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>إنشاء الجداول(&amp;C)...</translation>
     </message>
     <message>
-        <source>Missing databases are created, and empty databases get the tables from the product pack. Nothing else changes on the server.</source>
-        <translation>تُنشأ قواعد البيانات المفقودة، وتأخذ قواعد البيانات الفارغة الجداول من حزمة المنتج. لا يتغير أي شيء آخر على الخادم.</translation>
-    </message>
-    <message>
         <source>Create the tables with %1 from the bundles.</source>
         <translation>أنشئ الجداول باستخدام %1 من الرزم.</translation>
+    </message>
+    <message>
+        <source>%1. Empty databases get the tables from the product pack or an installation folder, if it has them. Nothing else changes on the server.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Missing databases are created, and empty databases get the tables from the product pack or an installation folder. Nothing else changes on the server.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>

@@ -4606,10 +4606,6 @@
         <translation>%1 kann %2 der %3 Tabellen in %4 nicht lesen und schreiben</translation>
     </message>
     <message>
-        <source>%1 cannot store all letters of user names</source>
-        <translation>%1 kann nicht alle Buchstaben von Benutzernamen speichern</translation>
-    </message>
-    <message>
         <source>Create the databases again with ENCODING &apos;UTF8&apos; TEMPLATE template0</source>
         <translation>Erstellen Sie die Datenbanken mit ENCODING &apos;UTF8&apos; TEMPLATE template0 neu</translation>
     </message>
@@ -5882,10 +5878,6 @@
     <message>
         <source>Pack not found</source>
         <translation>Paket nicht gefunden</translation>
-    </message>
-    <message>
-        <source>The product pack does not contain %1, which creates the tables. Choose the original pack, as downloaded</source>
-        <translation>Dem Produktpaket fehlt das Skript %1, das die Tabellen erstellt. Wählen Sie das Originalpaket, wie es heruntergeladen wurde</translation>
     </message>
     <message>
         <source>%1, at character %2</source>
@@ -7818,11 +7810,7 @@
     </message>
     <message>
         <source>&amp;Use InnoDB instead of MyISAM</source>
-        <translation>InnoDB statt MyISAM &amp;verwenden</translation>
-    </message>
-    <message>
-        <source>Sets the category of the stores in analytics-config.xml. Group replication and many managed MySQL services refuse MyISAM. Existing tables stay unchanged.</source>
-        <translation>Setzt die Kategorie der Speicher in analytics-config.xml. Group Replication und viele verwaltete MySQL-Dienste lehnen MyISAM ab. Vorhandene Tabellen bleiben unverändert.</translation>
+        <translation>InnoDB statt &amp;MyISAM verwenden</translation>
     </message>
     <message>
         <source>&amp;Failover time</source>
@@ -10942,10 +10930,6 @@
         <translation>Fahren Sie mit START-HERE.txt in jedem geänderten Ordner fort. Das Runbook ist %1</translation>
     </message>
     <message>
-        <source>Create them with `das-setup databases --create`</source>
-        <translation>Erstellen Sie sie mit `das-setup databases --create`</translation>
-    </message>
-    <message>
         <source>Run `das-setup databases --create --tables`</source>
         <translation>Führen Sie `das-setup databases --create --tables` aus</translation>
     </message>
@@ -12459,6 +12443,118 @@
         <source>The symbolic link is not used, because analyzers share a host</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>Create them with `das-setup databases --create --tables`</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Sets the category of the stores in analytics-config.xml. On MyISAM, purging and Spark scripts can hang, and many MySQL services refuse it. Existing tables stay unchanged.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The nodes could not use the database.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>User names become case-sensitive in the database of the statistics</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The statistics need the character set binary. In user tables that are created with it, a search that ignores case misses names with capitals.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The dashboards will show no countries</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>In a cluster, Spark cannot read the geolocation file of the product pack. It needs a shared database, which you fill as the troubleshooting guide describes.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add a geolocation database</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Purging can hang on the MyISAM tables of this version</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>New records then wait too. InnoDB applies to new tables, and the connection test lists those that you must convert.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A JDBC URL must begin with &quot;jdbc:&quot;, the type of database and a colon</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The JDBC URL does not name a server and a database in the form of %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The port in the JDBC URL is not a number from 1 to 65535</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter a URL such as %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>These databases have no tables: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has no tables of places, so no country will be found</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Fill the geolocation database as the troubleshooting guide describes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has tables, but lacks some of those of %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Run the script by hand, because DAS Setup fills only empty databases</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1, which creates the tables, is neither in the product pack nor in an installation folder on this computer. Choose the original pack, as downloaded</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>In %1, names that differ only in case overwrite each other&apos;s counts</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 cannot store all letters in the names of places</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Run this, and load the places again: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add characterEncoding=UTF-8 to the JDBC URL</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Stop the servers, and run this for each of these tables: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Purging and Spark scripts can hang on these MyISAM tables, and new events then wait: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 cannot store all letters in the names of users, APIs or places</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Choose the product pack first. It contains the scripts that create the tables</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>das::AccessPanel</name>
@@ -13363,14 +13459,6 @@ vorher: %2</translation>
         <translation>Jeder Knoten hat eine eigene Registry-Datenbank, etwa %1. Die Namen ändern Sie auf der Seite „Knoten“.</translation>
     </message>
     <message>
-        <source>%1. Empty databases get the tables from the product pack, if it has them. Nothing else changes on the server.</source>
-        <translation>%1. Leere Datenbanken erhalten die Tabellen aus dem Produktpaket, sofern es sie enthält. Sonst ändert sich auf dem Server nichts.</translation>
-    </message>
-    <message>
-        <source>Choose the product pack first. It contains the scripts that create the tables.</source>
-        <translation>Wählen Sie zuerst das Produktpaket. Es enthält die Skripte, die die Tabellen erstellen.</translation>
-    </message>
-    <message>
         <source>Create the tables?</source>
         <translation>Tabellen erstellen?</translation>
     </message>
@@ -13406,10 +13494,6 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
         <translation>Datenbanken &amp;erstellen...</translation>
     </message>
     <message>
-        <source>The tables were not created</source>
-        <translation>Die Tabellen wurden nicht erstellt</translation>
-    </message>
-    <message>
         <source>The databases are not complete</source>
         <translation>Die Datenbanken sind unvollständig</translation>
     </message>
@@ -13422,12 +13506,16 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
         <translation>Tabellen &amp;erstellen...</translation>
     </message>
     <message>
-        <source>Missing databases are created, and empty databases get the tables from the product pack. Nothing else changes on the server.</source>
-        <translation>Fehlende Datenbanken werden erstellt, und leere Datenbanken erhalten die Tabellen aus dem Produktpaket. Sonst ändert sich auf dem Server nichts.</translation>
-    </message>
-    <message>
         <source>Create the tables with %1 from the bundles.</source>
         <translation>Erstellen Sie die Tabellen mit %1 aus den Bundles.</translation>
+    </message>
+    <message>
+        <source>%1. Empty databases get the tables from the product pack or an installation folder, if it has them. Nothing else changes on the server.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Missing databases are created, and empty databases get the tables from the product pack or an installation folder. Nothing else changes on the server.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>

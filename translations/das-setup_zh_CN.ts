@@ -4604,10 +4604,6 @@
         <translation>%4 的 %3 个表中，有 %2 个是 %1 无法读写的</translation>
     </message>
     <message>
-        <source>%1 cannot store all letters of user names</source>
-        <translation>%1 无法存储用户名中可能出现的所有字符</translation>
-    </message>
-    <message>
         <source>Create the databases again with ENCODING &apos;UTF8&apos; TEMPLATE template0</source>
         <translation>请用 ENCODING &apos;UTF8&apos; TEMPLATE template0 重新创建数据库</translation>
     </message>
@@ -5874,10 +5870,6 @@
     <message>
         <source>Pack not found</source>
         <translation>未找到产品包</translation>
-    </message>
-    <message>
-        <source>The product pack does not contain %1, which creates the tables. Choose the original pack, as downloaded</source>
-        <translation>产品包中没有用于创建表的 %1。请选择下载后未经修改的原始产品包</translation>
     </message>
     <message>
         <source>%1, at character %2</source>
@@ -7803,10 +7795,6 @@
     <message>
         <source>&amp;Use InnoDB instead of MyISAM</source>
         <translation>使用 InnoDB 而非 MyISAM(&amp;U)</translation>
-    </message>
-    <message>
-        <source>Sets the category of the stores in analytics-config.xml. Group replication and many managed MySQL services refuse MyISAM. Existing tables stay unchanged.</source>
-        <translation>设置 analytics-config.xml 中各存储的类别。组复制和许多托管 MySQL 服务不接受 MyISAM。现有的表保持不变。</translation>
     </message>
     <message>
         <source>&amp;Failover time</source>
@@ -10908,10 +10896,6 @@
         <translation>请按每个已更改文件夹中的 START-HERE.txt 继续。操作手册为 %1</translation>
     </message>
     <message>
-        <source>Create them with `das-setup databases --create`</source>
-        <translation>请用 `das-setup databases --create` 创建它们</translation>
-    </message>
-    <message>
         <source>Run `das-setup databases --create --tables`</source>
         <translation>请运行 `das-setup databases --create --tables`</translation>
     </message>
@@ -12419,6 +12403,118 @@
         <source>The symbolic link is not used, because analyzers share a host</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>Create them with `das-setup databases --create --tables`</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Sets the category of the stores in analytics-config.xml. On MyISAM, purging and Spark scripts can hang, and many MySQL services refuse it. Existing tables stay unchanged.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The nodes could not use the database.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>User names become case-sensitive in the database of the statistics</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The statistics need the character set binary. In user tables that are created with it, a search that ignores case misses names with capitals.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The dashboards will show no countries</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>In a cluster, Spark cannot read the geolocation file of the product pack. It needs a shared database, which you fill as the troubleshooting guide describes.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add a geolocation database</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Purging can hang on the MyISAM tables of this version</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>New records then wait too. InnoDB applies to new tables, and the connection test lists those that you must convert.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A JDBC URL must begin with &quot;jdbc:&quot;, the type of database and a colon</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The JDBC URL does not name a server and a database in the form of %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The port in the JDBC URL is not a number from 1 to 65535</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter a URL such as %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>These databases have no tables: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has no tables of places, so no country will be found</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Fill the geolocation database as the troubleshooting guide describes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has tables, but lacks some of those of %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Run the script by hand, because DAS Setup fills only empty databases</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1, which creates the tables, is neither in the product pack nor in an installation folder on this computer. Choose the original pack, as downloaded</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>In %1, names that differ only in case overwrite each other&apos;s counts</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 cannot store all letters in the names of places</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Run this, and load the places again: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add characterEncoding=UTF-8 to the JDBC URL</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Stop the servers, and run this for each of these tables: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Purging and Spark scripts can hang on these MyISAM tables, and new events then wait: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 cannot store all letters in the names of users, APIs or places</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Choose the product pack first. It contains the scripts that create the tables</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>das::AccessPanel</name>
@@ -13308,14 +13404,6 @@ before: %2</source>
         <translation>每个节点都有自己的注册表数据库，例如 %1。可在“节点”页面更改名称。</translation>
     </message>
     <message>
-        <source>%1. Empty databases get the tables from the product pack, if it has them. Nothing else changes on the server.</source>
-        <translation>%1。如果产品包中有表定义，将在空数据库中创建这些表。服务器上的其他内容不会更改。</translation>
-    </message>
-    <message>
-        <source>Choose the product pack first. It contains the scripts that create the tables.</source>
-        <translation>请先选择产品包，其中包含用于创建表的脚本。</translation>
-    </message>
-    <message>
         <source>Create the tables?</source>
         <translation>是否创建表？</translation>
     </message>
@@ -13350,10 +13438,6 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>创建数据库(&amp;C)...</translation>
     </message>
     <message>
-        <source>The tables were not created</source>
-        <translation>未创建表</translation>
-    </message>
-    <message>
         <source>The databases are not complete</source>
         <translation>数据库不完整</translation>
     </message>
@@ -13366,12 +13450,16 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>创建表(&amp;C)...</translation>
     </message>
     <message>
-        <source>Missing databases are created, and empty databases get the tables from the product pack. Nothing else changes on the server.</source>
-        <translation>将创建缺少的数据库，并在空数据库中创建产品包定义的表。服务器上的其他内容不会更改。</translation>
-    </message>
-    <message>
         <source>Create the tables with %1 from the bundles.</source>
         <translation>请使用节点包中的 %1 创建表。</translation>
+    </message>
+    <message>
+        <source>%1. Empty databases get the tables from the product pack or an installation folder, if it has them. Nothing else changes on the server.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Missing databases are created, and empty databases get the tables from the product pack or an installation folder. Nothing else changes on the server.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
