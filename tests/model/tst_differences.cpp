@@ -98,6 +98,13 @@ QMap<QString, RowCheck> checksBySetting()
         {u"registry.xml: `cacheId`"_s,
          {u"%1</cacheId>"_s, u"registry.xml"_s, {u"/wso2registry/remoteInstance/cacheId"_s}}},
         {u"Databases: character set"_s, {u"latin1|character set"_s, u"SQL script"_s}},
+        {u"analytics-config.xml: `category`"_s,
+         {u"_optimized|InnoDB|MyISAM"_s,
+          u"analytics/analytics-config.xml"_s,
+          {stores +
+           u"analytics-record-store[@name='PROCESSED_DATA_STORE']/properties/property[@name='category']"_s},
+          {},
+          true}},
         {u"metrics-datasources.xml: `maxActive`, `defaultAutoCommit`"_s,
          {u"WSO2_METRICS_DB.{0,500}<(maxActive|defaultAutoCommit)>%1<"_s,
           u"datasources/metrics-datasources.xml"_s,
