@@ -283,6 +283,7 @@ das_add_model_library(cluster
     restclient.cpp
     serverconnection.cpp
     servicechecks.cpp
+    sparkmaster.cpp
     tablemeasurement.cpp
     testevent.cpp
     testeventrecorder.cpp

@@ -100,11 +100,11 @@ constexpr Explanation kExplanations[] = {
     {"cluster.off cluster.configuration cluster.not-wka cluster.domain cluster.host cluster.loopback server.memory"_L1,
      "cluster.split"_L1, isOnAnyNode},
     {"cluster.split"_L1,
-     "cluster.groups member.rejoined index.outdated spark.two-leaders ha.two-active ha.disconnected ha.connection ha.sync-failed index.dropped index.shards index.unreachable index.not-indexed cluster.member-* spark.no-master spark.stopped spark.unusable spark.heartbeat spark.peer-lost events.not-processed *.errors"_L1,
+     "cluster.groups member.rejoined index.outdated spark.two-leaders ha.two-active ha.disconnected ha.connection ha.sync-failed index.dropped index.shards index.unreachable index.not-indexed cluster.member-* spark.no-application spark.no-master spark.stopped spark.unusable spark.heartbeat spark.peer-lost events.not-processed *.errors"_L1,
      isOnAnyNode},
     // The remedies of these consequences are restarts, which hang while the groups are damaged.
     {"cluster.groups"_L1,
-     "cluster.groups cluster.member-* member.rejoined index.* spark.two-leaders spark.no-master spark.stopped spark.unusable spark.script spark.query ha.disconnected ha.two-active ha.none-stores events.not-processed start.unfinished start.stuck *.errors"_L1,
+     "cluster.groups cluster.member-* member.rejoined index.* spark.two-leaders spark.no-application spark.no-master spark.stopped spark.unusable spark.script spark.query ha.disconnected ha.two-active ha.none-stores events.not-processed start.unfinished start.stuck *.errors"_L1,
      isOnAnyNode},
     {"member.rejoined"_L1,
      "index.dropped index.outdated index.not-indexed spark.* ha.disconnected events.not-processed"_L1,
@@ -114,9 +114,9 @@ constexpr Explanation kExplanations[] = {
     {kAbsentServerIssues, "index.shards index.not-indexed"_L1, isOnNodeWithRole<Role::Indexer>},
     {kAbsentServerIssues, "spark.no-master spark.unusable"_L1, isOnNodeWithRole<Role::Analyzer>},
     {kAbsentServerIssues, "ha.none-stores"_L1, isOnNodeWithRole<Role::Receiver>},
-    {"spark.stopped"_L1, "spark.executors"_L1, isOnAnyNode},
+    {"spark.stopped spark.no-application"_L1, "spark.executors"_L1, isOnAnyNode},
     {"spark.executor"_L1, "spark.unusable spark.errors"_L1, isOnAnyNode},
-    {"spark.no-master spark.stopped spark.unusable spark.executors spark.truststore"_L1,
+    {"spark.no-application spark.no-master spark.stopped spark.unusable spark.executors spark.truststore"_L1,
      "spark.stopped spark.unusable spark.script spark.context spark.errors"_L1, isOnAnyNode},
 };
 

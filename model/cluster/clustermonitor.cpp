@@ -133,6 +133,7 @@ void ClusterMonitor::observeNodes()
     for (const NodePlan &node : std::as_const(m_input.plan.nodes))
         nodes.append(node.id);
     m_state.nodes = m_nodeClient.observe(nodes);
+    m_nodeClient.observeSpark(m_state);
     m_nextNodeObservation.setRemainingTime(kInterval);
 }
 

@@ -183,6 +183,19 @@ QSet<QString> nodesInClusterWith(const QString &memberId, const ClusterPlan &pla
     return members;
 }
 
+SparkMasterState stateOfSparkMasters(const ClusterPlan &plan, const ClusterState &state)
+{
+    QList<SparkMasterState> masters;
+    for (const NodePlan &analyzer : plan.nodesWith(Role::Analyzer)) {
+        const NodeState *node = state.find(analyzer.id);
+        if (node == nullptr || !node->wasInspected())
+            masters.append(SparkMasterState::Unknown);
+        else if (node->sparkMaster)
+            masters.append(*node->sparkMaster);
+    }
+    return masters.isEmpty() ? SparkMasterState::Unknown : std::ranges::max(masters);
+}
+
 NodeAgreement findAgreement(const ClusterPlan &plan, const ClusterState &state, NodePlace place)
 {
     QMap<QString, NodeHistory> histories;

@@ -5,6 +5,7 @@
 /// and the deployment schedule are computed from this data alone, without contacting a host again.
 
 #include "cluster/logs/logfacts.h"
+#include "cluster/sparkmaster.h"
 #include "cluster/tablemeasurement.h"
 #include "node/nodeagreement.h"
 #include "pack/keystore.h"
@@ -131,6 +132,8 @@ struct NodeState {
     std::optional<ServerCertificate> certificate = {};
     QString adminName = {}; ///< The administrator's user name. Empty if it is unknown.
     QList<ExitedSparkExecutor> exitedSparkExecutors = {};
+    /// The result of NodeClient::observeSpark(). It is std::nullopt if the node runs no master.
+    std::optional<SparkMasterState> sparkMaster = {};
     QString logPath = {};  ///< The path of the server's current log on its host.
     QString heapDump = {}; ///< The path of a heap dump from the server's last run, if there is one.
     bool isLogDeleted = false; ///< True if the log exists only as an open file of the server.
@@ -164,6 +167,10 @@ NodeState readNodeState(const QString &node, const QList<KeyValueLine> &lines,
 /// according to the server logs. The result includes `memberId`.
 QSet<QString> nodesInClusterWith(const QString &memberId, const ClusterPlan &plan,
                                  const ClusterState &state);
+
+/// Returns the state of Spark's active master. SparkMasterState::Standby means that all analyzers
+/// were observed, and that none of their masters is active.
+SparkMasterState stateOfSparkMasters(const ClusterPlan &plan, const ClusterState &state);
 
 /// Compares the records of the nodes of `plan` that `state` has and that could be inspected.
 NodeAgreement findAgreement(const ClusterPlan &plan, const ClusterState &state,

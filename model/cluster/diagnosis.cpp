@@ -208,6 +208,26 @@ std::optional<ProcessObservation> processObservationOf(const NodeState &node,
         .newestEventTime = cluster.tables.newestEventTime()};
 }
 
+/// Adds an error to Spark's leader if no active master has its application.
+void checkSparkApplication(QList<NodeDiagnosis> &nodes, SparkMasterState masters)
+{
+    const auto leader =
+        std::ranges::find(nodes, FailoverState::Active, &NodeDiagnosis::sparkFailoverState);
+    if (leader == nodes.end())
+        return;
+    if (masters == SparkMasterState::WithoutApplication)
+        addHostIssues({{.id = kLostApplicationIssueId,
+                        .message = Text::tr("Spark's master has no application, so scripts hang"),
+                        .fix = {Text::tr("Restart this server. If the error returns, stop all "
+                                         "analyzers, and then start them")}}},
+                      *leader);
+    else if (masters == SparkMasterState::Standby)
+        addHostIssues({{.id = u"spark.no-master"_s,
+                        .message = Text::tr("No Spark master is active"),
+                        .fix = {Text::tr("Restart the analyzers")}}},
+                      *leader);
+}
+
 /// Returns the most harmful failure as a sentence, or an empty string if no job fails.
 QString worstFailureSentence(const QList<FunctionVerdict> &verdicts)
 {
@@ -372,6 +392,7 @@ ClusterDiagnosis diagnose(const ProductProfile &profile, const ClusterPlan &plan
                                .tables = state.tables};
     for (qsizetype i = 0; i < states.size(); ++i)
         diagnosis.nodes.append(diagnoseNode(profile, plan, states[i], logs[i], logAssessments[i]));
+    checkSparkApplication(diagnosis.nodes, stateOfSparkMasters(plan, state));
     diagnosis.issues = findServiceIssues(diagnosis.services);
     if (canReindex(profile))
         addIndexGaps(diagnosis, plan, state);

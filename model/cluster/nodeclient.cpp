@@ -192,6 +192,20 @@ QList<ServiceState> NodeClient::observeServices(const ClusterState &state)
     return m_serviceObserver.observe(nodes);
 }
 
+void NodeClient::observeSpark(ClusterState &state)
+{
+    for (NodeState &server : state.nodes) {
+        if (!server.isRunning() || (server.log && server.log->run.isKnown() &&
+                                    !server.log->sparkMasterStartedLine.isKnown()))
+            continue;
+        const QStringList bash = m_transport->bashCommandLine(node(server.node).ip);
+        const bool canAsk = server.log && server.log->sparkMasterPagePort != 0 &&
+                            (m_access.isLocal || !bash.isEmpty());
+        server.sparkMaster = canAsk ? askSparkMaster(*server.log, bash, m_access.isCancelled)
+                                    : SparkMasterState::Unknown;
+    }
+}
+
 QList<NodeState> NodeClient::inspect(const QStringList &nodes)
 {
     return queryNodeStates(nodes, {u"--members"_s});

@@ -86,6 +86,8 @@ public:
     bool areServersUnchanged(const ClusterState &state);
     /// Asks the services of the plan, from the hosts of the nodes that were reached in `state`.
     QList<ServiceState> observeServices(const ClusterState &state);
+    /// Asks the Spark master of each running server in `state`, and sets NodeState::sparkMaster.
+    void observeSpark(ClusterState &state);
     /// Returns the state of each of `nodes` for planning a deployment. If a server is being
     /// restarted, the function first waits for the restart to finish. Unless only files are in
     /// scope, a node has a failure if it is found in another folder than the plan names.

@@ -40,7 +40,7 @@ constexpr FunctionRule kFunctionRules[] = {
     {ClusterFunction::Summaries, QT_TRANSLATE_NOOP("das", "Summaries"),
      QT_TRANSLATE_NOOP("das", "Summaries are not being updated."),
      QT_TRANSLATE_NOOP("das", "Spark has a leader"), Role::Analyzer,
-     "spark.script spark.stopped spark.no-master spark.unusable spark.executors spark.truststore spark.configuration-folder statistics.*"_L1,
+     "spark.script spark.stopped spark.no-application spark.no-master spark.unusable spark.executors spark.truststore spark.configuration-folder statistics.*"_L1,
      "store.* spark.* processor.* registry.* cluster.member-gone"_L1},
     {ClusterFunction::Dashboards, QT_TRANSLATE_NOOP("das", "Dashboards"),
      QT_TRANSLATE_NOOP("das", "Dashboards are not working."),
@@ -98,8 +98,20 @@ bool lacksPortal(const ClusterState &state)
            std::ranges::none_of(state.nodes, &NodeState::hasPortal);
 }
 
+/// Judges the summaries of a cluster whose analyzers run the Spark masters, and show no error.
+FunctionVerdict judgeSparkMasters(SparkMasterState masters)
+{
+    constexpr ClusterFunction kJob = ClusterFunction::Summaries;
+    if (masters == SparkMasterState::WithApplication)
+        return {kJob, Verdict::Ok, Text::tr("Spark's master has the application")};
+    return {kJob, Verdict::Unknown,
+            masters == SparkMasterState::Recovering
+                ? Text::tr("A Spark master is taking over")
+                : Text::tr("Spark's master could not be asked for its application")};
+}
+
 FunctionVerdict judgeFunction(ClusterFunction function, const ClusterDiagnosis &diagnosis,
-                              const ClusterState &state)
+                              const ClusterPlan &plan, const ClusterState &state)
 {
     if (function == ClusterFunction::Dashboards && lacksPortal(state))
         return {function, Verdict::Unknown, Text::tr("This product pack has no portal")};
@@ -131,6 +143,9 @@ FunctionVerdict judgeFunction(ClusterFunction function, const ClusterDiagnosis &
             return {function, Verdict::Unknown,
                     Text::tr("It is unknown whether %1 works").arg(service.displayName())};
     }
+    if (function == ClusterFunction::Summaries && !isStandalone(plan) &&
+        plan.spark.master.isEmpty())
+        return judgeSparkMasters(stateOfSparkMasters(plan, state));
     return {function, Verdict::Ok, Text::tr(ruleFor(function).evidence)};
 }
 
@@ -168,7 +183,7 @@ QList<FunctionVerdict> judgeFunctions(const ClusterDiagnosis &diagnosis, const C
     for (const FunctionRule &rule : kFunctionRules) {
         if (!plan.nodesWith(rule.role).isEmpty())
             verdicts.append(
-                withRecordAge(judgeFunction(rule.function, diagnosis, state), state.tables));
+                withRecordAge(judgeFunction(rule.function, diagnosis, plan, state), state.tables));
     }
     return verdicts;
 }

@@ -99,6 +99,7 @@ Result<> diagnoseCluster(DeploymentRun &run)
     const auto inspectAndDiagnose = [&run] {
         if (!run.schedule.batches.isEmpty())
             run.inspect(run.nodeIds());
+        observeSettledSpark(run);
         if (!run.request.skipsHostChecks)
             run.state.services = run.nodeClient.observeServices(run.state);
         run.result.diagnosis = diagnose(*run.input.profile, run.input.plan, run.state);
@@ -174,8 +175,10 @@ Result<> diagnoseRestoredServers(DeploymentRun &run)
     nodes.removeIf([&run](const QString &node) { return !shouldRunAfterUndo(run, node); });
     for (const NodeState &state : run.nodeClient.inspect(nodes))
         run.state.update(state);
+    observeSettledSpark(run);
     const auto mayDependOnPlan = [](const Issue &issue) {
         return !issue.id.startsWith("start."_L1) && !issue.id.startsWith("node."_L1) &&
+               issue.id != kLostApplicationIssueId &&
                std::ranges::find(knownErrors(), issue.id, &KnownError::id) == knownErrors().end();
     };
     const ClusterDiagnosis diagnosis = diagnose(*run.input.profile, run.input.plan, run.state);

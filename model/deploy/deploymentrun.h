@@ -44,6 +44,7 @@ struct DeploymentRun {
     bool hasReleasedLocks = false;
     /// True if the nodes have recorded that the search index may lack the events from now on.
     bool hasOpenIndexGap = false;
+    bool hasLostSparkApplication = false; ///< True if repairSpark() has not cured that loss.
     /// The receivers whose hosts can close the event ports. Empty without the consent of the user.
     QStringList guardedReceivers;
     int batchCount = 0; ///< The number of batches so far, which makes job IDs unique.
@@ -128,6 +129,9 @@ void recordInHistory(DeploymentRun &run, const QString &lines);
 /// Records on the nodes that the search index may lack the events from now on, if a receiver was
 /// running. This function must be called before a server starts or stops.
 void recordBeginningOfIndexGap(DeploymentRun &run);
+
+/// Asks Spark's masters for their state. If one is taking over, the function waits for the result.
+void observeSettledSpark(DeploymentRun &run);
 
 /// Adds to `review` the steps with which the run repairs Spark and the search index at its end.
 void addRepairsToReview(Review &review, const DeploymentRun &run);

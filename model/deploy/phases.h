@@ -86,9 +86,8 @@ Result<> judgeDiagnosis(DeploymentRun &run);
 
 // The phases of repairphases.cpp.
 
-/// Restarts Spark's leader if its application has ended, because a stopping analyzer has used up
-/// the retries of its executors (facts: spark, stopping worker). The review must have announced
-/// that.
+/// Restarts Spark's leader if an analyzer's stop has left it without an application (facts: spark,
+/// lost application), and checks the result. The review must have announced that.
 Result<> repairSpark(DeploymentRun &run);
 /// Has the events indexed again that arrived while servers started or stopped. If that is not
 /// possible, the nodes keep the record of that period, and the run does not fail.

@@ -10,6 +10,9 @@
 #include "support/frontend.h"
 #include "support/text.h"
 
+#include <QDeadlineTimer>
+#include <QThread>
+
 #include <algorithm>
 
 namespace das {
@@ -174,9 +177,12 @@ QString findLeaderWithoutApplication(const ClusterDiagnosis &diagnosis)
             return node.hasIssue("spark.executors"_L1);
         });
     const auto leader = std::ranges::find_if(diagnosis.nodes, [&](const NodeDiagnosis &node) {
+        const bool leadsWithoutExecutors =
+            node.sparkFailoverState == FailoverState::Active &&
+            (areExecutorsFailing || node.hasIssue(kLostApplicationIssueId) ||
+             node.hasIssue("spark.no-master"_L1));
         return node.state == ServerState::Running &&
-               (node.hasIssue("spark.stopped"_L1) ||
-                (areExecutorsFailing && node.sparkFailoverState == FailoverState::Active));
+               (node.hasIssue("spark.stopped"_L1) || leadsWithoutExecutors);
     });
     return leader == diagnosis.nodes.end() ? QString() : leader->node;
 }
@@ -187,7 +193,8 @@ void addRepairsToReview(Review &review, const DeploymentRun &run)
 {
     if (mayRestartSparkLeader(run))
         review.laterSteps.append(Text::tr(
-            "If a stopping analyzer ends Spark's application, the leader restarts once more."));
+            "If Spark loses its application when an analyzer stops, the leader restarts again, "
+            "at most twice."));
     if (reindexesAtEnd(run))
         review.laterSteps.append(
             run.input.secrets.contains(kAdminPasswordName)
@@ -207,20 +214,39 @@ void recordBeginningOfIndexGap(DeploymentRun &run)
                                                           QDateTime::currentDateTimeUtc()}));
 }
 
+void observeSettledSpark(DeploymentRun &run)
+{
+    // A master ends its recovery after a minute (facts: spark, lost application).
+    const QDeadlineTimer deadline(std::chrono::seconds(90));
+    constexpr unsigned long kPauseSeconds = 1;
+    run.nodeClient.observeSpark(run.state);
+    while (stateOfSparkMasters(run.input.plan, run.state) == SparkMasterState::Recovering &&
+           !deadline.hasExpired() && run.stopRequest() == StopRequest::None) {
+        QThread::sleep(kPauseSeconds);
+        run.nodeClient.observeSpark(run.state);
+    }
+}
+
 Result<> repairSpark(DeploymentRun &run)
 {
+    constexpr int kMaxLeaderRestarts = 2;
     if (!mayRestartSparkLeader(run))
         return {};
-    refreshState(run);
-    const QString leader =
-        findLeaderWithoutApplication(diagnose(*run.input.profile, run.input.plan, run.state));
-    if (leader.isEmpty())
-        return {};
-    ScheduleBuilder builder(run.input.plan, run.state);
-    builder.restart(leader, {}, {.keepsFiles = true});
-    runBatch(run, builder.takeSchedule().batches.last());
-    if (NodeProgress &progress = run.progressForNode(leader); !progress.hasFailed)
-        progress.message = Text::tr("restarted, because Spark's application had ended");
+    for (int restartCount = 0; run.canContinue(); ++restartCount) {
+        refreshState(run);
+        observeSettledSpark(run);
+        const QString leader =
+            findLeaderWithoutApplication(diagnose(*run.input.profile, run.input.plan, run.state));
+        run.hasLostSparkApplication = !leader.isEmpty();
+        if (leader.isEmpty() || restartCount == kMaxLeaderRestarts ||
+            run.stopRequest() != StopRequest::None)
+            break;
+        ScheduleBuilder builder(run.input.plan, run.state);
+        builder.restart(leader, {}, {.keepsFiles = true});
+        runBatch(run, builder.takeSchedule().batches.last());
+        if (NodeProgress &progress = run.progressForNode(leader); !progress.hasFailed)
+            progress.message = Text::tr("restarted, because Spark had lost its application");
+    }
     return {};
 }
 

@@ -101,7 +101,8 @@ Result<> judgeServers(DeploymentRun &run)
         run.result.status = DeploymentResult::Status::Failed;
         return {};
     }
-    if (run.request.kind == DeploymentKind::Stop || !run.request.selectedNode.isEmpty())
+    if (run.request.kind == DeploymentKind::Stop ||
+        (!run.request.selectedNode.isEmpty() && !run.hasLostSparkApplication))
         return {};
     return diagnoseCluster(run).and_then([&run] { return judgeDiagnosis(run); });
 }

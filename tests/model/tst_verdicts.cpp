@@ -122,6 +122,8 @@ struct ObservedCluster {
                                   .log = parsed[cluster.nodes.size()],
                                   .serverUptimeSeconds = 86400,
                                   .openPorts = ports});
+            if (node.roles.testFlag(Role::Analyzer) && !stoppedNodes.contains(node.id))
+                cluster.nodes.last().sparkMaster = SparkMasterState::WithApplication;
         }
         return cluster;
     }
@@ -534,7 +536,7 @@ private slots:
         const ClusterDiagnosis diagnosis = cluster.diagnose(state);
         QCOMPARE(diagnosis.verdicts[1].reason, u"The newest event is less than a minute old"_s);
         QCOMPARE(diagnosis.verdicts[3].reason,
-                 u"Spark has a leader. No summary is less than 24 hours old"_s);
+                 u"Spark's master has the application. No summary is less than 24 hours old"_s);
         QVERIFY(diagnosis.isWorking());
 
         const ClusterDiagnosis tested = withTestEvent(

@@ -49,6 +49,20 @@ class TestClusterLifecycle : public QObject {
             m_cluster.optionsFor(command) + extraArguments);
     }
 
+    /// Restarts indexer2 with a plan in which that node is an analyzer too.
+    test::CliRun restartSecondAnalyzer()
+    {
+        ClusterPlan plan = m_plan;
+        std::ranges::find(plan.nodes, u"indexer2"_s, &NodePlan::id)->roles |= Role::Analyzer;
+        // A restart connects to the partners of its node.
+        for (const NodePlan &node : std::as_const(plan.nodes))
+            test::NetworkSandbox::addLoopbackAddress(node.ip.toLatin1());
+        m_cluster.createFile(u"cluster.dasplan"_s, planToJson(plan));
+        return test::runCliCommand(QStringList{u"restart"_s, m_cluster.path(u"cluster.dasplan"_s),
+                                               u"--yes"_s, u"--node"_s, u"indexer2"_s} +
+                                   m_cluster.optionsFor(u"restart"_s));
+    }
+
     static void setPassword(const QByteArray &password)
     {
         qputenv(kDatabasePasswordVariable, password);
@@ -218,24 +232,37 @@ private:
 
     void leader_restarts_once_if_a_stopping_analyzer_has_ended_its_application()
     {
-        ClusterPlan plan = m_plan;
-        std::ranges::find(plan.nodes, u"indexer2"_s, &NodePlan::id)->roles |= Role::Analyzer;
-        for (const NodePlan &node :
-             std::as_const(plan.nodes)) // A restart connects to its partners.
-            test::NetworkSandbox::addLoopbackAddress(node.ip.toLatin1());
-        m_cluster.createFile(u"cluster.dasplan"_s, planToJson(plan));
         m_cluster.java.injectServerFailure(u"spark-application"_s,
                                            m_plan.node(u"analyzer1"_s)->home);
-        const test::CliRun run =
-            test::runCliCommand(QStringList{u"restart"_s, m_cluster.path(u"cluster.dasplan"_s),
-                                            u"--yes"_s, u"--node"_s, u"indexer2"_s} +
-                                m_cluster.optionsFor(u"restart"_s));
+        const test::CliRun run = restartSecondAnalyzer();
         m_cluster.java.injectServerFailure(u"spark-application"_s, {});
         QVERIFY2(
-            run.err.contains("the leader restarts once more") &&
-                run.out.contains("analyzer1  restarted, because Spark's application had ended"),
+            run.err.contains("the leader restarts again") &&
+                run.out.contains("analyzer1  restarted, because Spark had lost its application"),
             (run.out + run.err).constData());
         QCOMPARE(takeServerStartsAndStops(), u"-indexer2 +indexer2 -analyzer1 +analyzer1"_s);
+    }
+
+    void leader_restarts_if_the_master_has_no_application()
+    {
+        m_cluster.java.loseSparkApplication(2);
+        const test::CliRun run = restartSecondAnalyzer();
+        QVERIFY2(run.exitCode == ExitDone && run.out.contains("Spark had lost its application"),
+                 (run.out + run.err).constData());
+        QCOMPARE(takeServerStartsAndStops(), u"-indexer2 +indexer2 -analyzer1 +analyzer1"_s);
+    }
+
+    void run_fails_if_two_restarts_do_not_bring_the_application_back()
+    {
+        m_cluster.java.loseSparkApplication(4);
+        const test::CliRun run = restartSecondAnalyzer();
+        m_cluster.java.loseSparkApplication(0);
+        const QByteArray output = run.out + run.err;
+        QVERIFY2(run.exitCode != ExitDone && output.contains("Summaries are not being updated") &&
+                     output.contains("stop all analyzers"),
+                 output.constData());
+        QCOMPARE(takeServerStartsAndStops(),
+                 u"-indexer2 +indexer2 -analyzer1 +analyzer1 -analyzer1 +analyzer1"_s);
     }
 
     void new_password_restarts_one_node_after_another()

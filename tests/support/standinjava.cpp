@@ -66,4 +66,9 @@ void StandInJava::injectServerFailure(const QString &faultName, const QString &h
         qFatal("cannot set the fault");
 }
 
+void StandInJava::loseSparkApplication(int stopCount) const
+{
+    injectServerFailure(u"lost-application"_s, QString::number(stopCount));
+}
+
 } // namespace das::test

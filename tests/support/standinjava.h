@@ -43,6 +43,8 @@ public:
     /// - "dropouts": The server logs that its index shard is assigned to no cluster member.
     /// - "leaderless-starts": The server hangs while it looks for the leader of its cluster group.
     void injectServerFailure(const QString &faultName, const QString &home) const;
+    /// Lets all Spark masters report no application, until `stopCount` servers have stopped.
+    void loseSparkApplication(int stopCount) const;
 
 private:
     QTemporaryDir m_folder;

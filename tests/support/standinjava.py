@@ -5,9 +5,11 @@ All servers of one fake JDK form a cluster. Each server reads its address from a
 servers log "Member joined" when another server starts (facts: logs, members).
 """
 
+import contextlib
 import fcntl
 import glob
 import html
+import json
 import os
 import pathlib
 import re
@@ -19,7 +21,8 @@ import sys
 import threading
 import time
 
-MEMBERS = os.path.join(os.path.dirname(os.path.dirname(os.path.abspath(__file__))), 'members')
+JDK = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
+MEMBERS = os.path.join(JDK, 'members')
 PORTS = (9443, 7611, 7711, 9611, 9711)
 IP_FREEBIND = 15
 HA_MANAGER = 'org.wso2.carbon.event.processor.manager.core.internal.HAManager'
@@ -69,20 +72,46 @@ def address(properties):
                     for name in ('localMemberHost', 'localMemberPort'))
 
 
-def listen(properties, own_address):
-    """Returns listening sockets for the cluster port, the HTTPS port and the event ports (facts: ports, port list).
+def port_offset(properties):
+    return int(properties.get('portOffset') or re.search(r'<Offset>(\d+)<', read_configuration(properties, 'carbon.xml')).group(1))
 
-    The simulated hosts share one network, so the sockets are bound to the node's address, even if no interface has it."""
-    offset = int(properties.get('portOffset') or re.search(r'<Offset>(\d+)<', read_configuration(properties, 'carbon.xml')).group(1))
+
+def open_port(host, port):
+    """Returns a listening socket. The simulated hosts share one network, so it is bound to `host`, even if no interface has it."""
+    listener = socket.socket()
+    listener.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+    listener.setsockopt(socket.IPPROTO_IP, IP_FREEBIND, 1)
+    listener.bind((host, port))
+    listener.listen(1000)
+    return listener
+
+
+def listen(properties, own_address):
+    """Returns listening sockets for the HTTPS port, the event ports and the cluster port (facts: ports, port list)."""
     host, _, cluster_port = (own_address or '127.0.0.1:').partition(':')
-    ports = [port + offset for port in PORTS] + ([int(cluster_port)] if cluster_port else [])
-    listeners = [socket.socket() for _ in ports]
-    for listener, port in zip(listeners, ports):
-        listener.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
-        listener.setsockopt(socket.IPPROTO_IP, IP_FREEBIND, 1)
-        listener.bind((host, port))
-        listener.listen(1000)
-    return listeners
+    ports = [port + port_offset(properties) for port in PORTS] + ([int(cluster_port)] if cluster_port else [])
+    return [open_port(host, port) for port in ports]
+
+
+def serve_master_page(listener, url):
+    """Responds as an active Spark master does (facts: spark, lost application)."""
+    signal.pthread_sigmask(signal.SIG_BLOCK, signal.valid_signals()) # Signals must wake the main thread.
+    counter = pathlib.Path(JDK, 'lost-application')
+    while True:
+        with listener.accept()[0] as connection, contextlib.suppress(OSError):
+            connection.recv(4096)
+            applications = [] if counter.exists() and int(counter.read_text()) else [{'name': 'CarbonAnalytics', 'state': 'RUNNING'}]
+            page = json.dumps({'url': url, 'activeapps': applications, 'status': 'ALIVE'})
+            connection.sendall(b'HTTP/1.1 200 OK\r\nContent-Type: text/json\r\n\r\n' + page.encode())
+
+
+def start_spark(home, properties):
+    logger = 'org.wso2.carbon.analytics.spark.core.internal.SparkAnalyticsExecutor'
+    host = (address(properties) or '127.0.0.1:').partition(':')[0]
+    url, page_port = 'spark://%s:%d' % (host, 7077 + port_offset(properties)), 8081 + port_offset(properties)
+    threading.Thread(target=serve_master_page, args=(open_port(host, page_port), url), daemon=True).start()
+    log(home, logger, 'Started SPARK MASTER in %s with webUI port : %d' % (url, page_port))
+    log(home, logger, 'Started Spark CLIENT in the cluster pointing to MASTERS ' + url)
 
 
 def running_receivers():
@@ -181,9 +210,7 @@ def log_roles(home, properties):
             'Deployed webapp: StandardEngine[Catalina].StandardHost[localhost].StandardContext[/portal]')
     join_receivers(home, properties)
     if 'disableAnalyticsExecution' not in properties:
-        spark = 'org.wso2.carbon.analytics.spark.core.internal.SparkAnalyticsExecutor'
-        log(home, spark, 'Started SPARK MASTER in spark://localhost:7077 with webUI port : 8081')
-        log(home, spark, 'Started Spark CLIENT in the cluster pointing to MASTERS spark://localhost:7077')
+        start_spark(home, properties)
 
 
 def synchronize_artifacts(home, properties):
@@ -268,6 +295,7 @@ def serve(properties):
         log_on_other_members('Member left [%d]: /%s' % (os.getpid(), own_address))
         end_partner(home)
         end_spark_application()
+        count_down(JDK, 'lost-application')
         sys.exit(0)
 
     def restart(_signal, _frame):

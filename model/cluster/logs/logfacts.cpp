@@ -200,6 +200,12 @@ void clearKnownErrors(LogFacts &facts, const QStringList &ids)
         [&ids](const LoggedError &error) { return ids.contains(error.known->id); });
 }
 
+void recordSparkMaster(LogFacts &facts, const LogEvent &event, const Match &match)
+{
+    facts.sparkMasterStartedLine = factFromEvent(event, match.captured(1));
+    facts.sparkMasterPagePort = match.captured(2).toInt();
+}
+
 /// Removes the errors that an analyzer logs while Spark's leader is away, because a new Spark
 /// client has started (facts: spark, failover).
 void clearSparkOutageErrors(LogFacts &facts, const LogEvent &, const Match &)
@@ -291,7 +297,8 @@ const LogLinePattern kLogLinePatterns[] = {
      forgetLeaderIfItLeft},
 
     {kSparkLogger, "Starting SPARK in the LOCAL mode", &LogFacts::sparkLocalModeLine},
-    {kSparkLogger, "Started SPARK MASTER in (\\S+)", &LogFacts::sparkMasterStartedLine},
+    {kSparkLogger, R"(Started SPARK MASTER in (\S+)(?: with webUI port : (\d+))?)", nullptr,
+     recordSparkMaster},
     {kSparkLogger, "Elected as the Spark Leader", &LogFacts::sparkMasterElectedLine},
     {kSparkLogger, "Started SPARK WORKER in (\\S+)", &LogFacts::sparkWorkerStartedLine},
     {kSparkLogger, "Started Spark CLIENT in the cluster", &LogFacts::sparkClientStartedLine},

@@ -73,6 +73,7 @@ struct LogFacts {
     LogFact sparkLocalModeLine;
     /// The log line "Started SPARK MASTER". Its value is the URL "spark://host:port".
     LogFact sparkMasterStartedLine;
+    int sparkMasterPagePort = 0; ///< The port of the master's web page, from the same line.
     /// The log line "Elected as the Spark Leader". That master stays elected until its server
     /// stops.
     LogFact sparkMasterElectedLine;
