@@ -252,6 +252,12 @@ ServerState serverStateOf(const NodeState &state)
     return determineServerState(state, parsedLogOfRunningServer(state));
 }
 
+bool isShuttingDown(const NodeState &state)
+{
+    const Result<LogFacts> log = parsedLogOfRunningServer(state);
+    return state.isRunning() && log && log->shutdownLogLine.isKnown();
+}
+
 bool NodeDiagnosis::hasError() const
 {
     return std::ranges::find(issues, Severity::Error, &Issue::severity) != issues.end();

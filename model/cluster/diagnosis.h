@@ -25,6 +25,8 @@ QString serverStateName(ServerState state);
 
 /// Returns the state of the server of an observed node.
 ServerState serverStateOf(const NodeState &state);
+/// Returns true if the server's process runs, but has logged that it shuts down or has done so.
+bool isShuttingDown(const NodeState &state);
 
 /// Says whether a redundant server is active or on standby, according to the log of its running
 /// process.

@@ -254,7 +254,7 @@ void reviveFailoverNodes(DeploymentRun &run, const NodeStep &step, const NodeOut
         !valuesForKey(parseKeyValueOutput(output.output), "awaits_partner"_L1).isEmpty();
     QStringList endedNodes;
     for (const NodeState &partner : run.nodeClient.observe(partners)) {
-        if (!partner.wasInspected() || partner.isRunning())
+        if (!partner.wasInspected() || (partner.isRunning() && !isShuttingDown(partner)))
             continue;
         if (wasShutDownBySpark(partner))
             endedNodes.append(partner.node);

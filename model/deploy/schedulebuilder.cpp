@@ -120,12 +120,20 @@ void ScheduleBuilder::stop(const QStringList &nodes)
 
 void ScheduleBuilder::stopFailedServers(QStringList nodes)
 {
-    nodes.removeIf([this](const QString &node) {
-        return !isRunning(node) || serverStateOf(nodeStateByName(node)) != ServerState::Failed;
-    });
+    nodes.removeIf([this](const QString &node) { return !isRunning(node); });
+    QStringList failed;
+    QStringList shuttingDown;
+    for (const QString &node : std::as_const(nodes)) {
+        if (serverStateOf(nodeStateByName(node)) == ServerState::Failed)
+            failed.append(node);
+        else if (isShuttingDown(nodeStateByName(node)))
+            shuttingDown.append(node);
+    }
+    nodes = failed + shuttingDown;
     if (nodes.isEmpty())
         return;
-    describeNextStep(nodes, Text::tr("restarts, because its start has failed"));
+    describeNextStep(failed, Text::tr("restarts, because its start has failed"));
+    describeNextStep(shuttingDown, Text::tr("restarts, because it is shutting down"));
     stop(nodes);
     m_failedNodes = nodes;
 }

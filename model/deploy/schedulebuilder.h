@@ -40,8 +40,8 @@ public:
 
     void stop(const QStringList &nodes);
 
-    /// Stops the servers among `nodes` whose start has failed, so that they count as stopped and
-    /// are started again. Call it before any other step is added.
+    /// Stops the servers among `nodes` whose start has failed or whose shutdown has begun, so
+    /// that they count as stopped and are started again. Call it before any other step is added.
     void stopFailedServers(QStringList nodes);
 
     void restart(const QString &node, const QString &reason, RestartServer action = {});

@@ -14,6 +14,27 @@ kill_server_of_other_user() { # PROCESS
     [ ! -d "/proc/$1" ] || [ "$(cd -- "$server_home" && pwd -P)" != "$server_home" ] || kill "$1"
 }
 
+# Succeeds if the last server process has logged the end of its shutdown. A new process first writes its process ID.
+has_halted() {
+    as_owner test "$log_file" -nt "$server_home/wso2carbon.pid" &&
+        as_owner tail -c 1048576 "$log_file" 2>/dev/null | grep -a -o -E 'Starting WSO2 Carbon|Halting JVM' | tail -n 1 | grep -q Halting
+}
+
+# Waits for the end of a server that has shut down. Spark can keep its process alive for many minutes, so that is killed after half
+# a minute (facts: launcher, remaining process).
+end_halted_server() {
+    kill_time=$(($(date +%s) + (timeout < 60 ? timeout / 2 : 30)))
+    while has_halted && halted_server=$(server_process) && [ -n "$halted_server" ]; do
+        if [ "$(date +%s)" -gt "$kill_time" ]; then
+            # shellcheck disable=SC2016 # The other shell expands the text. Not every host has a program named kill.
+            as_owner sh -c 'kill -KILL "$0"' "$halted_server" 2>/dev/null &&
+                print_result warning "the server had shut down, but its process did not end, so it was killed" && sleep 1
+            return 0
+        fi
+        pause
+    done
+}
+
 # Stops the server's units, and every server that runs outside them. Waits until all have ended.
 stop_server() {
     servers=$(print_servers)
@@ -29,6 +50,7 @@ stop_server() {
             print_error "the server was told to stop, but has not ended within $timeout s. It may still end later: check it, then try again"
             return 1
         fi
+        end_halted_server
         pause
     done
 }
@@ -58,6 +80,7 @@ launch() { # COMMAND
 start_server() {
     ask_owner current_start_command
     current_command=${temporary_command:-$owner_output}
+    end_halted_server
     if [ -n "$(server_process)" ]; then
         # shellcheck disable=SC2016 # The text is for awk.
         log_offset=$(as_owner awk '/Starting WSO2 Carbon/ { at = sum + 0 } { sum += length($0) + 1 } END { print at }' "$log_file" 2>/dev/null)

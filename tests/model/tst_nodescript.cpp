@@ -170,6 +170,39 @@ private slots:
         VERIFY_EXIT(2, u"start"_s);
     }
 
+    void process_that_stays_after_the_shutdown_is_killed_data()
+    {
+        QTest::addColumn<QString>("command");
+        QTest::newRow("stop") << "stop";
+        QTest::newRow("start") << "start";
+    }
+
+    void process_that_stays_after_the_shutdown_is_killed()
+    {
+        QFETCH(const QString, command);
+        m_fixture->plan.ssh.timeoutSeconds = 4;
+        m_fixture->regenerateBundle();
+        m_fixture->addFakeStartScript();
+        const QString launcher = m_fixture->home + u"/bin/wso2server.sh"_s;
+        BundleScriptFixture::createFile(
+            launcher, readFile(launcher)->replace("sh -c '", "sh -c 'trap \"\" TERM; "));
+        m_fixture->chownInstallationFolder(kDaemonUid);
+        VERIFY_EXIT(0, u"start"_s);
+        const QString processFile = m_fixture->home + u"/wso2carbon.pid"_s;
+        const QString arguments =
+            u"/proc/%1/cmdline"_s.arg(readFile(processFile)->trimmed().toInt());
+        VERIFY_EXIT(3, u"stop"_s); // A server that is still shutting down is never killed.
+        QVERIFY(!readFile(arguments)->isEmpty());
+
+        QFile log(m_fixture->home + u"/repository/logs/wso2carbon.log"_s);
+        QVERIFY(log.open(QIODevice::Append) && log.write("Halting JVM\n") > 0 && log.flush());
+        VERIFY_EXIT(0, command);
+        QVERIFY2(m_lastRun.output.contains("warning=the server had shut down"_L1),
+                 qPrintable(m_lastRun.output));
+        QCOMPARE(readFile(arguments).value_or(QByteArray()), QByteArray());
+        QCOMPARE(m_lastRun.output.contains("started_in=1"_L1), command == "start"_L1);
+    }
+
     void killed_deletion_of_a_folder_is_finished_by_the_next_undo()
     {
         // Only root may kill all processes of the script.

@@ -501,12 +501,23 @@ private slots:
         QCOMPARE(causeNames(cluster.diagnose(state)), u"error server.memory +member.down"_s);
     }
 
-    void start_and_deployment_restart_a_server_whose_start_has_failed()
+    void start_and_deployment_restart_a_process_that_does_no_work_data()
     {
+        QTest::addColumn<bool>("hasStartFailed");
+        QTest::newRow("failed start") << true;
+        QTest::newRow("finished shutdown") << false;
+    }
+
+    void start_and_deployment_restart_a_process_that_does_no_work()
+    {
+        QFETCH(const bool, hasStartFailed);
         ObservedCluster cluster;
-        cluster.failStartOfDashboard();
+        if (hasStartFailed)
+            cluster.failStartOfDashboard();
+        else
+            cluster.log("dashboard", "CarbonServerManager", "Halting JVM", "INFO");
         const ClusterState state = cluster.state();
-        QCOMPARE(serverStateOf(state.nodes.last()), ServerState::Failed);
+        QCOMPARE(serverStateOf(state.nodes.last()) == ServerState::Failed, hasStartFailed);
         for (const Schedule &steps :
              {scheduleStart(cluster.plan, state, {u"receiver1"_s, u"dashboard"_s}),
               schedule(cluster.plan, state, {})}) {

@@ -53,7 +53,7 @@ void checkServerNotStopped(const LogCheckInput &input)
     const bool isProcessKnownToRun = process && process->isRunning;
     if (facts.shutdownLogLine.isKnown() && isProcessKnownToRun)
         input.addIssue(facts.shutdownLogLine.place, Text::tr("The server is shutting down"),
-                       Text::tr("Wait until it has stopped, then start it"));
+                       Text::tr("Start it, which first ends a process that stays"));
     else if (facts.shutdownLogLine.isKnown() ||
              (process && !isProcessKnownToRun && !input.hasLogEntries()))
         input.addIssue(facts.shutdownLogLine.place, Text::tr("The server is stopped"),
