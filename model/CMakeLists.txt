@@ -95,6 +95,7 @@ target_link_libraries(das_profile PUBLIC das_support das_plan das_document PRIVA
 
 das_add_model_library(pack
     applications.cpp
+    drivers.cpp
     home.cpp
     homeinmemory.cpp
     jardownloads.cpp
@@ -102,7 +103,6 @@ das_add_model_library(pack
     keystore.cpp
     keystoreinspection.cpp
     keytool.cpp
-    missingdrivers.cpp
     packarchive.cpp
     packfiles.cpp
     packinspection.cpp
@@ -132,9 +132,11 @@ das_add_model_library(change
     changecalculator.cpp
     clusterkey.cpp
     computechanges.cpp
+    driverchanges.cpp
     fileeditor.cpp
     fileedits.cpp
     keypair.cpp
+    knownfiles.cpp
     leftbehind.cpp
     linediff.cpp
     ownfiles.cpp

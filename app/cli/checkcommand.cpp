@@ -1,6 +1,7 @@
 #include "cli/commands.h"
 
 #include "change/changecalculator.h"
+#include "change/knownfiles.h"
 #include "cli/secretsource.h"
 #include "pack/jardownloads.h"
 #include "support/folderpaths.h"
@@ -67,10 +68,8 @@ void runCheck(CommandContext &context)
         jarSearchPaths.installationFolders.append(node.currentConfigurationPath());
     for (const QString &jar : jarPathsInPlan(input->plan))
         jarSearchPaths.localPathByPlanPath.insert(jar, jar);
-    PackInspectionResults packs{
-        inspectPackAtPath(packPath, input->plan.product),
-        inspectInstallationFolders(jarSearchPaths.installationFolders, input->plan.product),
-        scanForJars(jarSearchPaths)};
+    PackInspectionResults packs = inspectKnownFiles(*input);
+    packs.jars = scanForJars(jarSearchPaths);
     for (const QString &folder : std::as_const(jarSearchPaths.installationFolders))
         packs.realPathByFolder.insert(folder, realFolderPath(folder));
     if (hasKeystore)

@@ -1,5 +1,6 @@
 #include "cli/commandcontext.h"
 
+#include "change/knownfiles.h"
 #include "change/planpaths.h"
 #include "cli/commands.h"
 #include "pack/jardownloads.h"
@@ -361,6 +362,7 @@ std::optional<PackInspectionResults> inspectBaselines(const QList<Baseline> &bas
             packs.homes.insert(
                 inspectInstallationFolders({node.folderOnThisComputer()}, input.plan.product));
     }
+    packs.peers = findCopiedPeers(input, baselines, packs.homes);
     return packs;
 }
 

@@ -1,8 +1,10 @@
+#include "change/knownfiles.h"
 #include "cli/commands.h"
 #include "cli/secretsource.h"
 #include "cli/timeoutoption.h"
 #include "plan/databases.h"
 #include "services/databases/databasefixes.h"
+#include "services/databases/nodedrivers.h"
 #include "services/probecatalog.h"
 #include "services/proberunner.h"
 #include "services/testresults.h"
@@ -196,7 +198,8 @@ void runProbe(CommandContext &context)
     if (!input || !loadSecrets(*input, requiredPasswordNames(input->plan, *probesToRun), context,
                                {kAdminPasswordName}))
         return;
-    const ProbeInput probeInput{input->plan, input->profile, input->secrets};
+    const ProbeInput probeInput =
+        withNodeDrivers({input->plan, input->profile, input->secrets}, inspectKnownFiles(*input));
     const QList<ProbeTask> tasks = probeTasks(probeInput, *probesToRun);
     for (const QString &name : *probesToRun) {
         if (std::ranges::count(tasks, name, &ProbeTask::probe) == 0)

@@ -138,7 +138,7 @@ Result<QStringList> writeBundles(const DeploymentInput &input, const QString &fo
         if (pack)
             return copyZipWithFiles(pack->zip,
                                     bundles.filesForNode(nodes[index], changes, pack->topFolder),
-                                    path, isCancelled);
+                                    path, isCancelled, changes.deletedPaths());
         return createZipInMemory(bundles.filesForNode(nodes[index], changes))
             .and_then(
                 [&](const QByteArray &zip) { return writeFile(path, zip, kPrivateFileMode); });

@@ -72,6 +72,8 @@ QVariantList reasonsForChanges(const FileChange &file)
         QString reason = change.edit.reason;
         if (change.isWithdrawal)
             reason = u"The plan no longer has this setting"_s;
+        else if (file.isBinary && file.isDeleted())
+            reason = u"The plan has another JDBC driver"_s;
         else if (reason.isEmpty() && file.path.endsWith(".jks"_L1))
             reason = u"The cluster's own key pair, or its certificate"_s;
         else if (reason.isEmpty())
@@ -96,7 +98,7 @@ QList<BundleFile> backupFiles(QMap<QString, QByteArray> records, const ChangeSet
     const QString folder = isWholePack ? u"das-setup-backup/bundle/"_s : u"das-setup/backup/"_s;
     QList<BundleFile> files;
     for (const FileChange &file : changes.files) {
-        if (isWholePack)
+        if (isWholePack && !file.isDeleted())
             files.append({folder + u"written/"_s + file.path, file.after, file.mode});
         if (file.isNew)
             continue;

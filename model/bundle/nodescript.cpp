@@ -3,8 +3,8 @@
 #include "bundle/nodebundles.h"
 #include "change/clusterkey.h"
 #include "document/xmlpath.h"
+#include "pack/drivers.h"
 #include "pack/jars.h"
-#include "pack/missingdrivers.h"
 #include "pack/packarchive.h"
 #include "plan/databases.h"
 #include "plan/planjson.h"
@@ -347,7 +347,7 @@ QString missingJarsShellFunction(const ProductProfile &profile, const ClusterPla
     const QStringList drivers = missingDriverNames(plan, names);
     for (const DatabaseType &type : databaseTypes()) {
         if (drivers.contains(type.driverDisplayName))
-            addRow(driverJarPattern(type), type.driverDisplayName, profile.driverFolder);
+            addRow(u'^' + driverJarPattern(type), type.driverDisplayName, profile.driverFolder);
     }
     const auto addSvnRow = [&](const QString &word, const QString &name, const QString &folder) {
         if (plan.deploymentSync.kind == DeploymentSyncKind::Svn && names.filter(word).isEmpty())
@@ -356,6 +356,21 @@ QString missingJarsShellFunction(const ProductProfile &profile, const ClusterPla
     addSvnRow(u"svnkit"_s, kSvnKitBundleJar.name, profile.osgiBundleFolder);
     addSvnRow(u"trilead"_s, kTrileadSshJar.name, profile.driverFolder);
     return generateShellForEachFunction("each_missing_jar"_L1, "PATTERN NAME FOLDER"_L1, rows);
+}
+
+/// Generates the shell function with which a bundle finds the drivers that its sender could not
+/// see.
+QString driverListShellFunction(const ClusterPlan &plan, const ChangeSet &changes)
+{
+    QStringList rows;
+    for (const DatabaseType &type : databaseTypes()) {
+        if (const QString path = changes.drivers.pathByType.value(type.name); !path.isEmpty())
+            rows.append(
+                u"%1 %2 %3 %4"_s.arg(chosenDriver(plan, type).isEmpty() ? u"spare"_s : u"chosen"_s,
+                                     shellQuoted(driverJarPattern(type)), shellQuoted(path),
+                                     shellQuoted(generatedBundleName(path))));
+    }
+    return generateShellForEachFunction("each_driver"_L1, "KIND PATTERN PATH BUNDLE"_L1, rows);
 }
 
 } // namespace
@@ -550,7 +565,8 @@ QString NodeScripts::changeSettings(const QString &part, const NodePlan &node,
                           shellAssignment("unchanged_files"_L1,
                                           unchangedFilesTableText(changes.unchangedFiles))
                     : QString()) +
-               jarFolderVariable(m_profile) + missingJarsShellFunction(m_profile, m_plan, changes);
+               jarFolderVariable(m_profile) + missingJarsShellFunction(m_profile, m_plan, changes) +
+               driverListShellFunction(m_plan, changes);
     if (part == "keep"_L1)
         return shellAssignment("kept_values"_L1, keptValuesTable(m_profile, changes));
     if (part == "inspect"_L1)

@@ -83,11 +83,13 @@ QVariantList portsByPeers(const QList<EffectivePort> &ports, const ClusterPlan &
 
 /// Returns the jars that the administrator must add, each with its folder and where to get it.
 QVariantList missingJarValues(const ProductProfile &profile, const ClusterPlan &plan,
-                              const Readiness &readiness)
+                              const ChangeSet &changes, const Readiness &readiness)
 {
     QList<JarDownloadInfo> knownJars{kSvnKitBundleJar, kTrileadSshJar};
-    for (const DatabaseType &type : databaseTypes())
-        knownJars.append(type.recommendedDriver);
+    for (const DatabaseType &type : databaseTypes()) {
+        if (!changes.drivers.pathByType.contains(type.name)) // Only other nodes may lack it.
+            knownJars.append(type.recommendedDriver);
+    }
     QVariantList rows;
     for (const ReadinessRow &row : readiness.rows) {
         for (const JarDownloadInfo &jar : std::as_const(knownJars)) {
@@ -132,7 +134,7 @@ QVariantMap openRowValues(const Readiness &readiness)
 
 /// Returns the values that describe what the host of `node` needs before the first start.
 QVariantMap requirementValues(const NodeScripts &scripts, const NodePlan &node,
-                              const Readiness &readiness)
+                              const ChangeSet &changes, const Readiness &readiness)
 {
     const ProductProfile &profile = scripts.profile();
     const ClusterPlan &plan = scripts.plan();
@@ -140,7 +142,7 @@ QVariantMap requirementValues(const NodeScripts &scripts, const NodePlan &node,
     const QString pack = plan.source.endsWith(".zip"_L1) ? QFileInfo(plan.source).fileName()
                                                          : profile.id + u".zip"_s;
     const QString jdk = node.javaHome.isEmpty() ? plan.cluster.javaHome : node.javaHome;
-    const QVariantList missingJars = missingJarValues(profile, plan, readiness);
+    const QVariantList missingJars = missingJarValues(profile, plan, changes, readiness);
     QStringList services;
     for (const NetworkEndpoint &service : externalServiceEndpoints(profile, plan)) {
         if (service.mustBeOpen && !service.host.isEmpty())
@@ -156,6 +158,8 @@ QVariantMap requirementValues(const NodeScripts &scripts, const NodePlan &node,
             {u"owner"_s, plan.ssh.owner.isEmpty() ? u"wso2"_s : shellQuoted(plan.ssh.owner)},
             {u"hasMissingJars"_s, !missingJars.isEmpty()},
             {u"missingJars"_s, missingJars},
+            {u"drivers"_s, changes.drivers.pathByType.values().join(u", "_s)},
+            {u"osgiBundleFolder"_s, profile.osgiBundleFolder},
             {u"services"_s, services.join(u", "_s)},
             {u"ports"_s, portsByPeers(portsToOpen(profile, plan, node), plan, node)},
             {u"needsSingleInterface"_s, isAnalyzer && !profile.traits.readsSparkLocalIp},
@@ -214,7 +218,7 @@ QByteArray startHere(const NodeScripts &scripts, const NodePlan &node, const Cha
 {
     const EnglishTextScope english;
     QVariantMap values = nodeValues(scripts.profile(), scripts.plan(), node, changes);
-    values.insert(requirementValues(scripts, node, readiness));
+    values.insert(requirementValues(scripts, node, changes, readiness));
     values.insert(startOrderValues(scripts.plan(), node));
 
     const bool isFolder = delivery == Delivery::Folder;

@@ -117,9 +117,9 @@ zip_int64_t CopyingZipSource::recordErrorIfNegative(qint64 result, int code)
     return result;
 }
 
-/// Writes the zip `original` to `copy`, with `files` replaced or added.
+/// Writes the zip `original` to `copy`, with `files` replaced or added, and without `omittedPaths`.
 Result<> writeModifiedZipCopy(QFile &original, QFile &copy, const QList<BundleFile> &files,
-                              CancelCheck isCancelled)
+                              const QStringList &omittedPaths, CancelCheck isCancelled)
 {
     CopyingZipSource source(original, copy);
     Result<ZipArchive> opened = source.open();
@@ -136,6 +136,10 @@ Result<> writeModifiedZipCopy(QFile &original, QFile &copy, const QList<BundleFi
                                         : replaceInZip(archive, *found, file);
         if (!writeEntryResult)
             return writeEntryResult;
+    }
+    for (const QString &path : omittedPaths) {
+        if (index->entries.contains(path) && zip_delete(archive, index->entries[path]) != 0)
+            return zipFailure(zip_get_error(archive), path);
     }
     zip_register_cancel_callback_with_state(archive, zipCancelCallback, nullptr, &isCancelled);
     if (zip_close(archive) == 0) {            // libzip writes the copy only now.
@@ -194,7 +198,7 @@ Result<> verifyZipChecksums(const QString &zip, const CancelCheck &isCancelled)
 }
 
 Result<> copyZipWithFiles(const QString &zip, const QList<BundleFile> &files, const QString &path,
-                          const CancelCheck &isCancelled)
+                          const CancelCheck &isCancelled, const QStringList &omittedPaths)
 {
     QFile original(zip);
     if (!original.open(QIODevice::ReadOnly))
@@ -203,7 +207,7 @@ Result<> copyZipWithFiles(const QString &zip, const QList<BundleFile> &files, co
     if (!copy.open(QIODevice::WriteOnly | QIODevice::NewOnly | QIODevice::Unbuffered,
                    kPrivateFileMode))
         return fail(Text::tr("cannot be written: %1").arg(copy.errorString()), path);
-    Result<> written = writeModifiedZipCopy(original, copy, files, isCancelled);
+    Result<> written = writeModifiedZipCopy(original, copy, files, omittedPaths, isCancelled);
     if (!written)
         copy.remove();
     return written;

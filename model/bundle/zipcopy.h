@@ -14,9 +14,9 @@ Result<QString> findZipTopFolder(const QString &zip);
 Result<> verifyZipChecksums(const QString &zip, const CancelCheck &isCancelled);
 
 /// Copies the pack's zip to `path`, a new file that only its owner may read. Each of `files`
-/// replaces the entry with the same path, or is added. All other entries are copied without
-/// recompressing them. If writing fails or is cancelled, the new file is removed.
+/// replaces the entry with the same path, or is added. All other entries but `omittedPaths` are
+/// copied without recompressing them. If writing fails or is cancelled, the new file is removed.
 Result<> copyZipWithFiles(const QString &zip, const QList<BundleFile> &files, const QString &path,
-                          const CancelCheck &isCancelled);
+                          const CancelCheck &isCancelled, const QStringList &omittedPaths = {});
 
 } // namespace das

@@ -35,6 +35,8 @@ struct Baseline {
     /// The paths of the deployed files that differ from the node's own record, and of the jars and
     /// keystores that no other deployed node has in this form.
     QStringList unconfirmedPaths = {};
+    /// The jars that a node has listed over SSH. They count instead of those of the product pack.
+    std::optional<QStringList> listedJars = {};
 };
 
 /// Returns a translated sentence that says with which files a plan was compared.

@@ -1,10 +1,11 @@
 #include "change/changecalculator.h"
 
+#include "change/driverchanges.h"
 #include "change/ownfiles.h"
 #include "change/peerfiles.h"
 #include "change/withdrawal.h"
 #include "node/nodeagreement.h"
-#include "pack/packinspection.h"
+#include "pack/drivers.h"
 #include "pack/vaultinspection.h"
 #include "plan/storedplan.h"
 #include "support/frontend.h"
@@ -119,6 +120,21 @@ Result<ChangeSet> ChangeCalculator::changesFor(const Baseline &baseline)
     return changes;
 }
 
+QHash<QString, CopiedPeer> ChangeCalculator::copiedPeers(const QList<Baseline> &baselines)
+{
+    QHash<QString, CopiedPeer> peers;
+    for (const Baseline &baseline : baselines) {
+        const Member *peer = findPeer(baseline.node);
+        if (peer == nullptr ||
+            chooseStartAndCompute(baseline).value_or(ChangeSet()).peerId.isEmpty())
+            continue;
+        PackInspectionResult files = inspectPackFiles(peer->files.current(), m_profile);
+        files.path = peer->baseline.path;
+        peers.insert(baseline.node.id, {peer->baseline.node.id, files});
+    }
+    return peers;
+}
+
 bool ChangeCalculator::hasClusterOwnAdminPassword()
 {
     return std::ranges::any_of(members(), [this](const Member &member) {
@@ -205,18 +221,29 @@ Result<NodeFiles> ChangeCalculator::openPack()
 
 Result<ChangeSet> ChangeCalculator::chooseStartAndCompute(const Baseline &baseline)
 {
-    const bool isPack = baseline.kind == BaselineKind::Pack;
-    return (isPack ? openPack() : openBaseline(baseline, m_profile))
-        .and_then([&](const NodeFiles &files) {
-            if (isPack ||
-                (files.backups().isEmpty() && hasOriginalSettings(files.current(), m_profile)))
-                return changesOfNewNode(baseline, files);
-            return checkPlannedVaultExists(m_input, files, baseline.node.id).and_then([&] {
-                return changesFromOwnFiles(
-                    m_input, baseline.node, files,
-                    {.isNew = baseline.belongsToOtherCluster, .isManaged = isManaged(files)});
-            });
-        });
+    const Result<NodeFiles> files =
+        baseline.kind == BaselineKind::Pack ? openPack() : openBaseline(baseline, m_profile);
+    if (!files)
+        return tl::unexpected(files.error());
+    Result<ChangeSet> changes = changesFromFiles(baseline, *files);
+    if (changes)
+        keepOneDriver(m_profile, m_input.plan,
+                      baseline.listedJars.value_or(jarPathsIn(files->current(), m_profile)),
+                      files->current(), *changes);
+    return changes;
+}
+
+Result<ChangeSet> ChangeCalculator::changesFromFiles(const Baseline &baseline,
+                                                     const NodeFiles &files)
+{
+    if (baseline.kind == BaselineKind::Pack ||
+        (files.backups().isEmpty() && hasOriginalSettings(files.current(), m_profile)))
+        return changesOfNewNode(baseline, files);
+    return checkPlannedVaultExists(m_input, files, baseline.node.id).and_then([&] {
+        return changesFromOwnFiles(
+            m_input, baseline.node, files,
+            {.isNew = baseline.belongsToOtherCluster, .isManaged = isManaged(files)});
+    });
 }
 
 /// Returns the changes of a node whose `files` are those of the product pack.

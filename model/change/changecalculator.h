@@ -11,6 +11,7 @@
 #include "change/baseline.h"
 #include "change/computechanges.h"
 #include "change/secretchoice.h"
+#include "pack/packinspection.h"
 #include "support/progresscallbacks.h"
 
 namespace das {
@@ -33,6 +34,10 @@ public:
     /// if a password is missing or the changes have a refusal reason.
     Result<ChangeSet> changesFor(const Baseline &baseline);
 
+    /// Returns the peers that the new nodes among `baselines` copy, by the ID of the new node. A
+    /// node whose changes cannot be computed has none.
+    QHash<QString, CopiedPeer> copiedPeers(const QList<Baseline> &baselines);
+
     /// Returns true if a node is known to have another administrator's password than the default.
     bool hasClusterOwnAdminPassword();
 
@@ -52,6 +57,7 @@ private:
     const Member *findPeer(const NodePlan &node);
     Result<NodeFiles> openPack();
     Result<ChangeSet> chooseStartAndCompute(const Baseline &baseline);
+    Result<ChangeSet> changesFromFiles(const Baseline &baseline, const NodeFiles &files);
     Result<ChangeSet> changesOfNewNode(const Baseline &baseline, const NodeFiles &files);
     Result<ChangeSet> changesWithoutCopies(const Baseline &baseline, const NodeFiles &files,
                                            const Member *peer);

@@ -44,6 +44,8 @@ struct FileChange {
     bool isNew = false; ///< True if the file does not exist yet, in which case `before` is empty.
     bool isBinary = false;
     QList<Change> changes;
+
+    bool isDeleted() const { return !isNew && after.isEmpty(); }
 };
 
 /// Describes the consequences of a node's changes for its server, such as a new password.
@@ -73,6 +75,15 @@ struct SecretChoice {
 
     /// Adds the choice for another node.
     void unite(const SecretChoice &other);
+};
+
+/// Describes the JDBC drivers of a node after its changes.
+struct DriverEffects {
+    /// The relative path of the node's driver for each DatabaseType::name for which it has one.
+    QMap<QString, QString> pathByType = {};
+    bool mayDowngrade = false; ///< True if a replaced driver may be newer than its replacement.
+    /// True if a replaced driver is in a folder from which the product's other servers load it too.
+    bool replacesSharedJar = false;
 };
 
 /// All file changes that configure one node. The preview and the deployment use the same bytes.
@@ -117,9 +128,19 @@ struct ChangeSet {
     QStringList overwrittenPaths = {};
     SettingEffects effects = {};
     SecretChoice passwords = {};
+    DriverEffects drivers = {};
 
     /// Returns true if a bundle of these changes is installed into an unpacked product pack.
     bool fitsProductPack() const { return isNew || !startsFromCopy; }
+    QStringList deletedPaths() const
+    {
+        QStringList paths;
+        for (const FileChange &file : files) {
+            if (file.isDeleted())
+                paths.append(file.path);
+        }
+        return paths;
+    }
     const FileChange *findFile(const QString &path) const
     {
         const auto file = std::ranges::find(files, path, &FileChange::path);

@@ -3,8 +3,8 @@
 #include "change/adminpassword.h"
 #include "change/leftbehind.h"
 #include "document/secretvalues.h"
+#include "pack/drivers.h"
 #include "pack/home.h"
-#include "pack/jars.h"
 #include "pack/packfiles.h"
 #include "plan/databases.h"
 #include "profile/startline.h"
@@ -44,19 +44,13 @@ QString missingFileNote(const FileEdits &file, bool startCommandReplacesFile)
 }
 
 /// Returns true if `jarPath` is a JDBC driver that DAS Setup has downloaded, and the node already
-/// has some version of that driver. With two versions, it would be undefined which one the server
-/// loads.
+/// has some version of that driver. The jar then need not be on this computer.
 bool isRedundantDownloadedDriver(const QString &jarPath, const ProductProfile &profile,
                                  const PackSource &pack)
 {
     const DatabaseType *type = databaseTypeOfJar(jarPath.section(u'/', -1));
-    if (type == nullptr || jarPath.section(u'/', 0, -2) != jarDownloadFolder())
-        return false;
-    // Look for the driver with both hyphens and underscores in its name, because the WSO2 server
-    // replaces hyphens with underscores when it copies a jar into its dropins folder.
-    return std::ranges::any_of(
-        pack.fileNames(profile.driverFolder) + pack.fileNames(profile.osgiBundleFolder),
-        [type](QString name) { return databaseTypeOfJar(name.replace(u'_', u'-')) == type; });
+    return type != nullptr && isInDownloadFolder(jarPath) &&
+           !driversAmong(jarPathsIn(pack, profile), *type).isEmpty();
 }
 
 /// Returns true if the node already has the jar `bytes` at `path`. `jarOnNode` is the file there.

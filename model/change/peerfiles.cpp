@@ -2,6 +2,7 @@
 
 #include "document/secretvalues.h"
 #include "pack/applications.h"
+#include "pack/drivers.h"
 #include "pack/homeinmemory.h"
 #include "pack/packfiles.h"
 #include "support/fileio.h"
@@ -85,9 +86,9 @@ QStringList generatedBundlePaths(const ProductProfile &profile, const PackSource
         if (jar.endsWith(".config_1.0.0.jar"_L1))
             names.append(jar.section(u'_', 0, -2));
     }
-    for (const QString &jar : files.fileNames(profile.driverFolder))
-        names.append(jar.section(u'.', 0, -2).replace(u'-', u'_'));
     QStringList paths;
+    for (const QString &jar : files.fileNames(profile.driverFolder))
+        paths.append(profile.osgiBundleFolder + u'/' + generatedBundleName(jar));
     for (const QString &name : std::as_const(names))
         paths.append(u"%1/%2_1.0.0.jar"_s.arg(profile.osgiBundleFolder, name));
     return paths;

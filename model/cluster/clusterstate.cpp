@@ -147,7 +147,7 @@ NodeState readNodeState(const QString &node, const QList<KeyValueLine> &lines,
         state.newestBackup = value("newest_backup"_L1);
     state.history = readNodeHistory(lines, identity);
     readFileHashes(lines, state);
-    state.jarNames = valuesForKey(lines, "jar"_L1);
+    state.jarPaths = valuesForKey(lines, "jar"_L1);
     state.indexId = value("index_id"_L1);
     if (state.isRunning())
         state.members = valuesForKey(lines, "member"_L1);

@@ -106,7 +106,7 @@ struct NodeState {
     /// The SHA-256 hashes of the files that a plan can change, by path. A missing file has an empty
     /// hash.
     QHash<QString, QString> fileHashes = {};
-    QStringList jarNames = {}; ///< The jars in the folders for drivers and OSGi bundles.
+    QStringList jarPaths = {}; ///< The jars in the folders for drivers and OSGi bundles.
     QString indexId = {};      ///< The index node ID. Empty if the server has never run.
     /// The other cluster members, as "address:port", according to this server's log. A server logs
     /// only the members that join after it, so older members can be missing (facts: logs, members).

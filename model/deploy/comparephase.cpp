@@ -1,5 +1,6 @@
 #include "deploy/phases.h"
 
+#include "change/knownfiles.h"
 #include "deploy/secretdifferences.h"
 #include "pack/packinspection.h"
 #include "plan/databases.h"
@@ -70,6 +71,8 @@ Result<> readBaselinesFromNodes(DeploymentRun &run)
             nodesToRead.append(id);
         run.baselines.append(
             {.node = node, .path = run.input.source, .differsFromPack = differsFromPack});
+        if (state.isInstalled)
+            run.baselines.last().listedJars = state.jarPaths;
     }
     readFilesOfNodes(run, nodesToRead);
     return {};
@@ -254,6 +257,15 @@ Result<> compareFiles(DeploymentRun &run)
                                                              : addMissingPasswords(run);
         })
         .and_then([&run] { return finishComparison(run); });
+}
+
+QHash<QString, CopiedPeer> findPeersOfRun(DeploymentRun &run)
+{
+    if (run.request.isLocal)
+        return findCopiedPeers(run.input, folderBaselines(run.input));
+    if (!readBaselinesFromNodes(run))
+        return {};
+    return ChangeCalculator(run.input, run.baselines).copiedPeers(run.baselines);
 }
 
 Result<> scheduleChanges(DeploymentRun &run)

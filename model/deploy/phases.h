@@ -38,7 +38,7 @@ Result<> reviewChanges(DeploymentRun &run);
 
 // The phase of signinphase.cpp.
 
-/// Signs in to each database server from the checked hosts, with the plan's driver and the node's
+/// Signs in to each database server from the checked hosts, with the node's driver and its
 /// Java, so that the node's address and time zone count (facts: databases, time zone). A server
 /// whose password or driver is not at hand is left out.
 Result<> signInToDatabases(DeploymentRun &run);
@@ -48,6 +48,9 @@ Result<> signInToDatabases(DeploymentRun &run);
 /// Compares the nodes with the plan, over SSH or in folders. A deployment also asks for the
 /// passwords that the changes need, and fails if a node cannot take its changes.
 Result<> compareFiles(DeploymentRun &run);
+/// Returns the peers that new nodes would copy, for a run that does not compare the files. Over
+/// SSH, the function reads the files of the nodes.
+QHash<QString, CopiedPeer> findPeersOfRun(DeploymentRun &run);
 /// Schedules a deployment over SSH, and decides whether it creates databases.
 Result<> scheduleChanges(DeploymentRun &run);
 /// Compares the nodes whose files were changed with the plan again. A difference is a failure.

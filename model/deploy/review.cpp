@@ -267,6 +267,10 @@ void addNotesAndRisks(Review &review, const ChangeSet &changes, const NodeState 
     if (state.isInstalled && replacesOwnKey(changes, profile) &&
         !review.risks.contains(Risk::KeyChange))
         review.risks.append(Risk::KeyChange);
+    if (changes.drivers.mayDowngrade && !review.risks.contains(Risk::OlderDriver))
+        review.risks.append(Risk::OlderDriver);
+    if (changes.drivers.replacesSharedJar && !review.risks.contains(Risk::SharedDriver))
+        review.risks.append(Risk::SharedDriver);
 }
 
 /// Returns a sentence if `node` has had another installation folder on its host. `deployed` is the

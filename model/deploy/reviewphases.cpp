@@ -1,7 +1,7 @@
 #include "deploy/phases.h"
 
 #include "deploy/formernodes.h"
-#include "pack/missingdrivers.h"
+#include "pack/drivers.h"
 #include "support/frontend.h"
 #include "support/text.h"
 
@@ -51,22 +51,47 @@ void addFormerMembersToAgreement(DeploymentRun &run)
     run.agreement.missedDeployments = agreement.missedDeployments;
 }
 
+/// The jars that nodes get from other places than the plan and their own folders.
+struct JarsForNewNodes {
+    QStringList ofProductPack;
+    /// The peers in a run that only checks. They are looked for when a driver seems to be missing.
+    std::optional<QHash<QString, CopiedPeer>> peers = {};
+};
+
+/// Returns the names of the JDBC drivers that `node` would lack after a deployment.
+QStringList driversMissingOnNode(DeploymentRun &run, const NodePlan &node, JarsForNewNodes &known)
+{
+    const NodeState &state = *run.state.find(node.id);
+    QStringList jars = state.isInstalled ? state.jarPaths : known.ofProductPack;
+    const ChangeSet changes = run.comparison.pending.value(node.id).changes;
+    for (const FileChange &file : changes.files)
+        jars.append(file.path);
+    if (run.isCheckOnly() && !missingDriverNames(run.input.plan, jars).isEmpty()) {
+        if (!known.peers)
+            known.peers = findPeersOfRun(run);
+        const QString peerId =
+            known.peers->contains(node.id) ? known.peers->value(node.id).id : node.templateNodeId;
+        const NodeState *peer = run.state.find(peerId);
+        if (peer != nullptr && peer->isInstalled)
+            jars += peer->jarPaths;
+        else if (!peerId.isEmpty())
+            return {}; // The jars of that peer are unknown.
+    }
+    return missingDriverNames(run.input.plan, jars);
+}
+
 /// Marks `node` as failed if its server could not start after the deployment, because the product
 /// pack or the JDBC driver is missing.
-void checkPrerequisites(DeploymentRun &run, const NodePlan &node,
-                        const QStringList &productPackJarNames)
+void checkPrerequisites(DeploymentRun &run, const NodePlan &node, JarsForNewNodes &known)
 {
     const NodeState &state = *run.state.find(node.id);
     if (!state.isInstalled && !run.pack)
         return run.fail(node.id, {Text::tr("%1 does not contain the product").arg(node.home),
                                   Text::tr("Unpack the product pack there, or choose its zip")});
     if (state.isRunning() || !run.comparison.pending.value(node.id).changes.peerId.isEmpty() ||
-        (run.isCheckOnly() && !node.templateNodeId.isEmpty()) || run.request.allowsMissingDriver)
+        run.request.allowsMissingDriver)
         return;
-    QStringList jarNames = state.isInstalled ? state.jarNames : productPackJarNames;
-    for (const FileChange &file : run.comparison.pending.value(node.id).changes.files)
-        jarNames.append(file.path.section(u'/', -1));
-    const QStringList missingDrivers = missingDriverNames(run.input.plan, jarNames);
+    const QStringList missingDrivers = driversMissingOnNode(run, node, known);
     if (missingDrivers.isEmpty())
         return;
     // A download is offered only for the jars that this computer knows to be missing.
@@ -80,12 +105,10 @@ void checkPrerequisites(DeploymentRun &run, const NodePlan &node,
                        remedy});
 }
 
-QStringList jarNamesInPack(const DeploymentInput &input)
+QStringList jarsInPack(const DeploymentInput &input)
 {
     const Result<std::unique_ptr<PackSource>> pack = openPack(input.source);
-    return pack ? (*pack)->fileNames(input.profile->driverFolder) +
-                      (*pack)->fileNames(input.profile->osgiBundleFolder)
-                : QStringList();
+    return pack ? jarPathsIn(**pack, *input.profile) : QStringList();
 }
 
 NodeCommandLine hostCheckCommand(const DeploymentRun &run, const QString &node)
@@ -325,7 +348,7 @@ Result<> checkHosts(DeploymentRun &run)
     const QList<NodeCommandLine> checks = hostCheckCommands(run);
     if (checks.isEmpty())
         return {};
-    const QStringList productPackJarNames = jarNamesInPack(run.input);
+    JarsForNewNodes jarsForNewNodes{jarsInPack(run.input)};
     const QList<NodeOutput> outputs = runHostChecksWithTimestamp(run, checks);
     for (qsizetype i = 0; i < checks.size(); ++i) {
         const QString &node = checks[i].node;
@@ -347,7 +370,7 @@ Result<> checkHosts(DeploymentRun &run)
         if (failure && (!isUndoCheck || outputs[i].exitCode != kExitCodeHasChanges))
             run.fail(node, *failure);
         else if (!isUndoCheck)
-            checkPrerequisites(run, run.nodeClient.node(node), productPackJarNames);
+            checkPrerequisites(run, run.nodeClient.node(node), jarsForNewNodes);
     }
     return {};
 }

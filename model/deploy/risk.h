@@ -18,18 +18,21 @@ enum class Risk : quint8 {
     OtherNode,      ///< An installation folder was deployed as another node.
     KeyChange,      ///< Nodes that have their own key get another one.
     DataLeftBehind, ///< A server that has run gets other databases.
+    OlderDriver,    ///< A JDBC driver is replaced by one that may be older.
+    SharedDriver,   ///< A JDBC driver is replaced that the product's other servers load too.
     RemoveCluster,  ///< An undo removes nodes, and leaves no deployment in effect.
 };
 
-inline constexpr std::array kAllRisks{Risk::RegistryLoss, Risk::RootServer, Risk::OtherCluster,
-                                      Risk::OtherNode,    Risk::KeyChange,  Risk::DataLeftBehind,
-                                      Risk::RemoveCluster};
+inline constexpr std::array kAllRisks{Risk::RegistryLoss, Risk::RootServer,   Risk::OtherCluster,
+                                      Risk::OtherNode,    Risk::KeyChange,    Risk::DataLeftBehind,
+                                      Risk::OlderDriver,  Risk::SharedDriver, Risk::RemoveCluster};
 /// The subsets that a deployment, an undo, and the export of bundles can have.
-inline constexpr std::array kDeploymentRisks{Risk::RegistryLoss, Risk::RootServer,
-                                             Risk::OtherCluster, Risk::OtherNode,
-                                             Risk::KeyChange,    Risk::DataLeftBehind};
+inline constexpr std::array kDeploymentRisks{
+    Risk::RegistryLoss, Risk::RootServer,     Risk::OtherCluster, Risk::OtherNode,
+    Risk::KeyChange,    Risk::DataLeftBehind, Risk::OlderDriver,  Risk::SharedDriver};
 inline constexpr std::array kUndoRisks{Risk::KeyChange, Risk::RemoveCluster};
-inline constexpr std::array kExportRisks{Risk::RegistryLoss, Risk::KeyChange};
+inline constexpr std::array kExportRisks{Risk::RegistryLoss, Risk::KeyChange, Risk::OlderDriver,
+                                         Risk::SharedDriver};
 
 /// The texts with which the command line and the window ask the user to accept a risk.
 struct RiskTexts {

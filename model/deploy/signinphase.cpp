@@ -1,5 +1,6 @@
 #include "deploy/phases.h"
 
+#include "pack/drivers.h"
 #include "services/databases/databasehosts.h"
 #include "services/jdbc/jdbcclient.h"
 #include "support/text.h"
@@ -22,26 +23,43 @@ QStringList nodesToSignInFrom(DeploymentRun &run)
     return nodes;
 }
 
-/// Signs in to `server` from each of `nodes`, and removes those that succeed from `unproved`.
-/// Returns false if one of them is refused.
-bool signInFromNodes(DeploymentRun &run, const ProbeInput &server, const QByteArray &input,
-                     const QStringList &nodes, QSet<QString> &unproved)
+/// Returns the command that signs in to `server` with the driver that its node will load, for each
+/// of `nodes` for which that is possible.
+QList<NodeCommandLine> signInCommands(const DeploymentRun &run, const ProbeInput &server,
+                                      const QStringList &nodes)
 {
     QList<NodeCommandLine> commands;
-    for (const QString &node : nodes)
-        commands.append({.node = node, .arguments = {u"signin"_s}, .input = input});
+    QHash<QString, QByteArray> inputByDriver;
+    for (const QString &node : nodes) {
+        const QStringList &jars = run.state.find(node)->jarPaths;
+        const QString driver =
+            loadedDrivers(run.input.plan, *server.plan.connection().type, jars).value(0);
+        // Java cannot load the classes of a generated bundle without OSGi.
+        if (!inputByDriver.contains(driver) && !isGeneratedBundle(driver))
+            inputByDriver.insert(driver, nodeSignInInput(server, driver, jars.contains(driver)));
+        if (const QByteArray input = inputByDriver.value(driver); !input.isEmpty())
+            commands.append({.node = node, .arguments = {u"signin"_s}, .input = input});
+    }
+    return commands;
+}
+
+/// Runs the sign-in `commands`, and removes the nodes that succeed from `unproved`. Returns false
+/// if one of them is refused.
+bool signInFromNodes(DeploymentRun &run, const ProbeInput &server,
+                     const QList<NodeCommandLine> &commands, QSet<QString> &unproved)
+{
     const QList<NodeOutput> outputs = run.nodeClient.run(commands);
     bool isAccepted = true;
-    for (qsizetype i = 0; i < nodes.size(); ++i) {
+    for (qsizetype i = 0; i < commands.size(); ++i) {
         const CheckResult result = nodeSignInResult(server, outputs[i].output);
-        NodeProgress &progress = run.progressForNode(nodes[i]);
+        NodeProgress &progress = run.progressForNode(commands[i].node);
         if (result.status == ProbeStatus::Passed)
-            unproved.remove(nodes[i]);
+            unproved.remove(commands[i].node);
         if (result.status == ProbeStatus::Warned) {
             progress.warnings.append(result.summary);
             progress.checkMessages.append({.text = result.summary});
         } else if (result.status == ProbeStatus::Failed) {
-            run.fail(nodes[i], {result.summary, result.hint});
+            run.fail(commands[i].node, {result.summary, result.hint});
             isAccepted = false;
         }
     }
@@ -52,10 +70,10 @@ bool signInFromNodes(DeploymentRun &run, const ProbeInput &server, const QByteAr
 QSet<QString> signInToServer(DeploymentRun &run, const ProbeInput &server, const QStringList &nodes)
 {
     QSet<QString> unproved(nodes.begin(), nodes.end());
-    const QByteArray input = nodeSignInInput(server);
+    const QList<NodeCommandLine> commands = signInCommands(run, server, nodes);
     // One node goes first, so that a wrong password does not get the database user locked.
-    if (!input.isEmpty() && signInFromNodes(run, server, input, nodes.mid(0, 1), unproved))
-        signInFromNodes(run, server, input, nodes.mid(1), unproved);
+    if (!commands.isEmpty() && signInFromNodes(run, server, commands.mid(0, 1), unproved))
+        signInFromNodes(run, server, commands.mid(1), unproved);
     return unproved;
 }
 

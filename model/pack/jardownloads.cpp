@@ -1,5 +1,6 @@
 #include "pack/jardownloads.h"
 
+#include "pack/drivers.h"
 #include "plan/databaseservers.h"
 #include "support/fileio.h"
 #include "support/process.h"
@@ -125,31 +126,6 @@ bool conflictsWithDriverClass(const ClusterPlan &plan, const JarDownloadInfo &ja
     });
 }
 
-/// Finds out which jars the product pack and the nodes' installation folders contain. The jars in
-/// `downloadedNames` are left out of the nodes' results. The caller then adds those jars to the
-/// plan, even if an earlier deployment has installed them.
-PackInspectionResults inspectPacksIgnoringJars(const ClusterPlan &plan, const QString &packPath,
-                                               const QStringList &downloadedNames)
-{
-    QStringList nodeConfigurationPaths;
-    for (const NodePlan &node : plan.nodes)
-        nodeConfigurationPaths.append(node.currentConfigurationPath());
-    PackInspectionResults packs{inspectPackAtPath(packPath, plan.product),
-                                inspectInstallationFolders(nodeConfigurationPaths, plan.product)};
-    packs.homes.removeIf(
-        [](QHash<QString, PackInspectionResult>::iterator home) { return !home->isUsable(); });
-    const auto isDownloaded = [&](const QString &name) { return downloadedNames.contains(name); };
-    for (PackInspectionResult &home : packs.homes) {
-        home.installedJarNames.removeIf(isDownloaded);
-        home.driverJarByDatabaseType.clear();
-        for (const QString &name : std::as_const(home.installedJarNames)) {
-            if (const DatabaseType *type = databaseTypeOfJar(name))
-                home.driverJarByDatabaseType.insert(type->name, name);
-        }
-    }
-    return packs;
-}
-
 } // namespace
 
 bool usesSamplePack(const ClusterPlan &plan)
@@ -164,47 +140,24 @@ bool hasOnlySampleNodes(const ClusterPlan &plan)
            });
 }
 
-bool takesJarsFromTemplateNode(const NodePlan &node, const PackInspectionResult &home)
-{
-    return !node.templateNodeId.isEmpty() && home.editedFiles.isEmpty();
-}
-
 QList<JarDownloadInfo> missingJars(const ClusterPlan &plan, const PackInspectionResults &packs)
 {
-    const auto hasUnknownJars = [&packs](const NodePlan &node) {
-        return node.wasImportedFromElsewhere() &&
-               !packs.homes.contains(node.currentConfigurationPath());
-    };
-    const auto copiesOtherNode = [](const NodePlan &node) {
-        return !node.templateNodeId.isEmpty();
-    };
-    const bool areAllJarsUnknown = std::ranges::any_of(plan.nodes, hasUnknownJars) &&
-                                   std::ranges::all_of(plan.nodes, [&](const NodePlan &node) {
-                                       return hasUnknownJars(node) || copiesOtherNode(node);
-                                   });
-    if (usesSamplePack(plan) || areAllJarsUnknown)
+    if (usesSamplePack(plan))
         return {};
-    QHash<QString, PackInspectionResult> homes = packs.homes;
-    for (const NodePlan &node : plan.nodes) {
-        const auto home = homes.constFind(node.currentConfigurationPath());
-        if (home != homes.cend() && takesJarsFromTemplateNode(node, *home))
-            homes.erase(home);
+    QList<const PackInspectionResult *> sources;
+    for (const NodePlan &node : plan.nodes.isEmpty() ? QList<NodePlan>(1) : plan.nodes) {
+        const PackInspectionResult *source = jarSourceOf(plan, node, packs);
+        if (source != nullptr && !sources.contains(source))
+            sources.append(source);
     }
-    QList<PackInspectionResult> packInspections = homes.values();
-    const auto startsFromExistingInstallation = [&](const NodePlan &node) {
-        return packs.homes.contains(node.currentConfigurationPath()) || hasUnknownJars(node) ||
-               copiesOtherNode(node);
-    };
-    if (packs.source && (packInspections.isEmpty() ||
-                         !std::ranges::all_of(plan.nodes, startsFromExistingInstallation)))
-        packInspections.append(*packs.source);
-    const auto isMissingFromAnyPack = [&packInspections](const auto &lacksJar) {
-        return packInspections.isEmpty() || std::ranges::any_of(packInspections, lacksJar);
+    const auto isMissingFromAnyPack = [&sources](const auto &lacksJar) {
+        return std::ranges::any_of(
+            sources, [&lacksJar](const PackInspectionResult *source) { return lacksJar(*source); });
     };
     QList<JarDownloadInfo> jars;
     for (const DatabaseConnection &connection : connectionsWithoutDriver(plan)) {
         if (isMissingFromAnyPack([&](const PackInspectionResult &pack) {
-                return !pack.driverJarByDatabaseType.contains(connection.type->name);
+                return loadedDrivers(plan, *connection.type, pack.driverPaths).isEmpty();
             }))
             jars.append(connection.type->recommendedDriver);
     }
@@ -252,20 +205,47 @@ QList<Result<QString>> downloadJars(const QList<JarDownloadInfo> &jars,
     return paths;
 }
 
-QStringList addDownloadedJars(ClusterPlan &plan, const QString &packPath)
+QStringList downloadedJarNames()
 {
-    QList<JarDownloadInfo> jars = missingJars(plan, {});
-    jars.removeIf([&plan](const JarDownloadInfo &jar) {
-        return conflictsWithDriverClass(plan, jar) || !isJarDownloaded(jar);
-    });
-    if (jars.isEmpty())
+    QList<JarDownloadInfo> jars = missingSvnJars({});
+    for (const DatabaseType &type : databaseTypes())
+        jars.append(type.recommendedDriver);
+    jars.removeIf([](const JarDownloadInfo &jar) { return !isJarDownloaded(jar); });
+    return jarFileNames(jars);
+}
+
+QStringList useDownloadedJars(ClusterPlan &plan, PackInspectionResults packs)
+{
+    const QStringList downloadedNames = packs.jars.downloadedNames;
+    if (downloadedNames.isEmpty())
         return {};
-    const QStringList missingJarNames = jarFileNames(
-        missingJars(plan, inspectPacksIgnoringJars(plan, packPath, jarFileNames(jars))));
-    jars.removeIf([&](const JarDownloadInfo &jar) { return !missingJarNames.contains(jar.name); });
+    // A jar is added even if an earlier deployment has installed it, because a bundle needs it.
+    const auto isDownloaded = [&downloadedNames](const QString &path) {
+        return std::ranges::any_of(downloadedNames, [&path](const QString &name) {
+            return path.section(u'/', -1) == name || path.endsWith(generatedBundleName(name));
+        });
+    };
+    packs.peers.clear();
+    for (PackInspectionResult &home : packs.homes) {
+        home.installedJarNames.removeIf(isDownloaded);
+        home.driverPaths.removeIf(isDownloaded);
+    }
+    QList<JarDownloadInfo> jars = missingJars(plan, packs);
+    jars.removeIf([&](const JarDownloadInfo &jar) {
+        return conflictsWithDriverClass(plan, jar) || !downloadedNames.contains(jar.name);
+    });
     for (const JarDownloadInfo &jar : std::as_const(jars))
         addJarToPlan(plan, downloadedJarPath(jar));
     return jarFileNames(jars);
+}
+
+QStringList addDownloadedJars(ClusterPlan &plan, const QString &packPath)
+{
+    if (std::ranges::none_of(missingJars(plan, {}), isJarDownloaded))
+        return {};
+    PackInspectionResults packs = inspectFilesOfPlan(plan, packPath);
+    packs.jars.downloadedNames = downloadedJarNames();
+    return useDownloadedJars(plan, packs);
 }
 
 void addJarToPlan(ClusterPlan &plan, const QString &path)

@@ -15,13 +15,9 @@ bool usesSamplePack(const ClusterPlan &plan);
 /// Returns true if the nodes are only folders of the sample pack, with loopback addresses.
 bool hasOnlySampleNodes(const ClusterPlan &plan);
 
-/// Returns true if `node` gets the jars of the node that it names in "like", so that those of its
-/// own installation folder `home` do not count.
-bool takesJarsFromTemplateNode(const NodePlan &node, const PackInspectionResult &home);
-
 /// Returns the JDBC drivers and SVN client libraries that the nodes need but that are neither in
-/// the plan nor in the product pack or installation folders. Nothing is known to be missing on a
-/// node that was imported from another host, unless `packs` describes it.
+/// the plan nor in the files that jarSourceOf() returns. Nothing is known to be missing on a node
+/// whose files are unknown.
 QList<JarDownloadInfo> missingJars(const ClusterPlan &plan, const PackInspectionResults &packs);
 
 /// Downloads the `jars` that are not in jarDownloadFolder() yet, and returns the path or the error
@@ -34,12 +30,17 @@ QList<Result<QString>> downloadJars(const QList<JarDownloadInfo> &jars,
 /// Returns true if `jar` is in jarDownloadFolder() and has the right SHA-256 hash.
 bool isJarDownloaded(const JarDownloadInfo &jar);
 
-/// Adds the jars from jarDownloadFolder() that the plan needs and lacks, and returns their file
-/// names. A jar is not added if the nodes get an equivalent one from the product pack at
-/// `packPath` or from their installation folders, or if their jars are unknown here. A JDBC
-/// driver is not added if the plan names the class of another driver.
-///
-/// The function never downloads anything, but it blocks on file access.
+/// Returns the file names of all jars for which isJarDownloaded() is true.
+QStringList downloadedJarNames();
+
+/// Adds the downloaded jars of `packs` that the plan needs and lacks, and returns their file names.
+/// A jar is not added if the nodes get an equivalent one from the product pack or from their
+/// installation folders, or if their jars are unknown here. A JDBC driver is not added if the plan
+/// names the class of another driver. The function accesses no file.
+QStringList useDownloadedJars(ClusterPlan &plan, PackInspectionResults packs);
+
+/// Calls useDownloadedJars() for the product pack at `packPath` and the nodes' folders. The
+/// function never downloads anything, but it blocks on file access.
 QStringList addDownloadedJars(ClusterPlan &plan, const QString &packPath);
 
 /// Returns the jar that the user should download in place of `jar` if Maven is not available.

@@ -1,5 +1,6 @@
 #include "pack/jars.h"
 
+#include "pack/jardownloads.h"
 #include "pack/zippack.h"
 #include "plan/clusterplan.h"
 
@@ -151,12 +152,12 @@ QString JarInfo::name() const
 JarInfo identifyJarByFileName(const QString &path)
 {
     JarInfo jar{path, JarKind::Other, {}};
-    const QString name = jar.name().toLower();
+    const QString name = jar.name().toLower().replace(u'_', u'-');
     for (const JarNamePattern &namePattern : kJarNamePatterns) {
         if (name.contains(namePattern.fileNameSubstring))
             jar.kind = namePattern.kind;
     }
-    static const QRegularExpression version(u"[-_](\\d{1,4}(?:\\.\\d{1,4})+)"_s);
+    static const QRegularExpression version(u"-(\\d{1,4}(?:\\.\\d{1,4})+)"_s);
     jar.version = QVersionNumber::fromString(version.match(name).captured(1));
     return jar;
 }
@@ -209,6 +210,7 @@ JarInventory scanForJars(const JarSearchPaths &searchPaths)
             return jarSortKey(left) == jarSortKey(right) ? right.version < left.version
                                                          : jarSortKey(left) < jarSortKey(right);
         });
+    inventory.downloadedNames = downloadedJarNames();
     return inventory;
 }
 

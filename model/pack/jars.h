@@ -103,6 +103,8 @@ struct JarInventory {
     /// The JDBC drivers and SVN client libraries found on this computer, grouped by kind with the
     /// preferred jar first: Connector/J 5.1 before later versions, and otherwise the newest.
     QList<JarInfo> discoveredJars;
+    /// The file names of the jars in jarDownloadFolder() that have the right checksum.
+    QStringList downloadedNames = {};
 
     bool operator==(const JarInventory &) const = default;
 };

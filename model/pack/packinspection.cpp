@@ -1,5 +1,6 @@
 #include "pack/packinspection.h"
 
+#include "pack/drivers.h"
 #include "pack/home.h"
 #include "pack/packfiles.h"
 #include "pack/packproduct.h"
@@ -225,10 +226,9 @@ PackInspectionResult inspectPackFiles(const PackSource &pack, const ProductProfi
         configRegistryInstanceId == files.value(u"registry.governance.instance"_s).text;
     inspectCredentials(pack, profile, files, inspection);
     inspection.hasSecureVault = hasSecureVault(profile, files);
-    for (const QString &name : pack.fileNames(profile.driverFolder)) {
-        if (const DatabaseType *type = databaseTypeOfJar(name))
-            inspection.driverJarByDatabaseType.insert(type->name, name);
-    }
+    const QStringList jars = jarPathsIn(pack, profile);
+    for (const DatabaseType &type : databaseTypes())
+        inspection.driverPaths += driversAmong(jars, type);
     // Collect the names of the installed jars, so that missing Subversion client libraries can be
     // reported (facts: subversion, client libraries).
     inspection.installedJarNames = pack.fileNames(profile.driverFolder);
@@ -293,6 +293,15 @@ QHash<QString, PackInspectionResult> inspectInstallationFolders(const QStringLis
             inspectionsByPath.insert(home, *inspection);
     }
     return inspectionsByPath;
+}
+
+PackInspectionResults inspectFilesOfPlan(const ClusterPlan &plan, const QString &packPath)
+{
+    QStringList folders;
+    for (const NodePlan &node : plan.nodes)
+        folders.append(node.currentConfigurationPath());
+    return {inspectPackAtPath(packPath, plan.product),
+            inspectInstallationFolders(folders, plan.product)};
 }
 
 } // namespace das

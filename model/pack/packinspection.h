@@ -102,14 +102,22 @@ struct PackInspectionResult {
     bool hasDefaultKeystorePassword = false;
     bool hasSecureVault = false;
     InstalledKeystore keystore;
-    /// The file names of the JDBC drivers in the driver folder, keyed by DatabaseType::name.
-    QMap<QString, QString> driverJarByDatabaseType;
+    /// The relative paths of the JDBC drivers, and of the OSGi bundles that were made from them.
+    QStringList driverPaths;
     /// The file names of the jars in the server's folder for JDBC drivers, plus WSO2's SVNKit OSGi
     /// bundle if it is installed. The list is used to detect missing SVN client libraries.
     QStringList installedJarNames;
 
     bool operator==(const PackInspectionResult &) const = default;
     bool isUsable() const { return problem.isEmpty(); }
+};
+
+/// The node from which a new node copies its settings, its key and its jars.
+struct CopiedPeer {
+    QString id;
+    PackInspectionResult files;
+
+    bool operator==(const CopiedPeer &) const = default;
 };
 
 /// The results of inspecting the files that a plan refers to: the product pack (the zip from WSO2),
@@ -124,6 +132,9 @@ struct PackInspectionResults {
     std::optional<KeystoreInspectionResult> keystore = {};
     /// The realFolderPath() of each NodePlan::currentConfigurationPath(), even of a missing folder.
     QHash<QString, QString> realPathByFolder = {};
+    /// The peers that a deployment chooses, by the ID of the new node. findCopiedPeers() in
+    /// change/knownfiles.h finds them.
+    QHash<QString, CopiedPeer> peers = {};
 
     bool operator==(const PackInspectionResults &) const = default;
 };
@@ -155,5 +166,8 @@ std::optional<PackInspectionResult> inspectPackAtPath(const QString &path, const
 /// saved copy of a node's configuration. Returns the results keyed by path.
 QHash<QString, PackInspectionResult> inspectInstallationFolders(const QStringList &homes,
                                                                 const QString &product);
+
+/// Inspects the product pack at `packPath`, and the folders and copies of the plan's nodes.
+PackInspectionResults inspectFilesOfPlan(const ClusterPlan &plan, const QString &packPath);
 
 } // namespace das

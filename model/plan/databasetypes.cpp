@@ -162,7 +162,8 @@ constexpr std::array kDatabaseTypes{
                  "mysql"_L1,
                  "max_connections"_L1,
                  "MySQL Connector/J"_L1,
-                 "mysql-connector"_L1,
+                 "(com[.])?mysql([.]jdbc|[.]cj|[-_]connector([-_]java|[-_]j)?([-_]commercial)?)?"
+                 "|mariadb([-_]java[-_]client)?"_L1,
                  {"mysql-connector-java-5.1.49.jar"_L1, "mysql:mysql-connector-java:5.1.49"_L1,
                   "5bba9ff50e5e637a0996a730619dee19ccae274883a4d28c890d945252bb0e12"_L1,
                   "https://downloads.mysql.com/archives/c-j/"_L1},
@@ -193,7 +194,7 @@ constexpr std::array kDatabaseTypes{
         "postgresql"_L1,
         "max_connections"_L1,
         "PostgreSQL JDBC"_L1,
-        "postgresql-"_L1,
+        "(org[.])?postgresql([-_.]jdbc[0-9]?)?"_L1,
         {"postgresql-42.2.29.jar"_L1, "org.postgresql:postgresql:42.2.29"_L1,
          "4c5d4528527354b2e594f458f0807e710f4d5683491179d2580f3d5ae5e7477c"_L1,
          "https://jdbc.postgresql.org/download/"_L1},
@@ -221,7 +222,7 @@ constexpr std::array kDatabaseTypes{
                  "oracle"_L1,
                  "processes"_L1,
                  "Oracle JDBC"_L1,
-                 "ojdbc"_L1,
+                 "ojdbc[0-9]*(dms)?([-_]g)?"_L1,
                  {"ojdbc8-19.3.0.0.jar"_L1, "com.oracle.ojdbc:ojdbc8:19.3.0.0"_L1,
                   "a66d27a14f3adee484427cc4de008af85a5c3e78e2e3285a4dba1277332978a5"_L1,
                   "https://www.oracle.com/database/technologies/appdev/jdbc-downloads.html"_L1},
@@ -246,7 +247,7 @@ constexpr std::array kDatabaseTypes{
                  "mssql"_L1,
                  "user connections"_L1,
                  "Microsoft JDBC"_L1,
-                 "mssql-jdbc"_L1,
+                 "mssql([-_]jdbc)?|sqljdbc[0-9]*"_L1,
                  {"mssql-jdbc-12.10.1.jre8.jar"_L1,
                   "com.microsoft.sqlserver:mssql-jdbc:12.10.1.jre8"_L1,
                   "30206239623abc8a1df7f3616391cf67371eb58dfc82c0dd40f48655085dc81a"_L1,
@@ -281,16 +282,27 @@ const DatabaseType &defaultDatabaseType()
     return databaseTypes().front();
 }
 
+QString driverJarPattern(const DatabaseType &type)
+{
+    // Only a version may follow, because a deployment deletes such jars. A library such as
+    // mysql-connector-mxj is no driver.
+    return u"(%1)([-_]bin)?([-_][0-9][^/]*)?[.]jar$"_s.arg(type.driverArtifactPattern);
+}
+
 const DatabaseType *databaseTypeOfJar(const QString &name)
 {
-    // Microsoft's driver jar was called sqljdbc before version 6.1.
-    const QString normalizedName = name.toLower().replace("sqljdbc"_L1, "mssql-jdbc"_L1);
-    const auto *found =
-        std::ranges::find_if(kDatabaseTypes, [&normalizedName](const DatabaseType &type) {
-            return normalizedName.startsWith(type.driverJarPrefix) &&
-                   normalizedName.endsWith(".jar"_L1);
-        });
-    return found == kDatabaseTypes.end() ? nullptr : found;
+    static const QList<QRegularExpression> patterns = [] {
+        QList<QRegularExpression> expressions;
+        for (const DatabaseType &type : kDatabaseTypes)
+            expressions.emplaceBack(u"^"_s + driverJarPattern(type),
+                                    QRegularExpression::CaseInsensitiveOption);
+        return expressions;
+    }();
+    for (std::size_t i = 0; i < kDatabaseTypes.size(); ++i) {
+        if (name.contains(patterns[qsizetype(i)]))
+            return &kDatabaseTypes[i];
+    }
+    return nullptr;
 }
 
 bool isMySql(const DatabaseType &type)

@@ -104,8 +104,8 @@ struct DatabaseType {
     QLatin1StringView connectionLimitSettingName;
     /// The vendor's name for the JDBC driver, such as "MySQL Connector/J".
     QLatin1StringView driverDisplayName;
-    /// The prefix of the file name of the driver jar, such as "mysql-connector".
-    QLatin1StringView driverJarPrefix;
+    /// A regular expression for the file names of the drivers, up to their version.
+    QLatin1StringView driverArtifactPattern;
     /// The download source of the recommended driver, which works with all supported products.
     JarDownloadInfo recommendedDriver;
     /// The Java class names of the JDBC driver. The first is the default. The second is the name in
@@ -162,6 +162,9 @@ bool isMySql(const DatabaseType &type);
 QString jdbcUrl(const DatabaseConnection &connection, const QString &database);
 /// Returns the server type that matches the scheme of a JDBC URL, or nullptr if none matches.
 const DatabaseType *databaseTypeOfUrl(const QString &url);
+/// Returns an extended regular expression for the file names of the drivers for `type`, and of the
+/// OSGi bundles that a server makes from them. The caller anchors its start, and ignores the case.
+QString driverJarPattern(const DatabaseType &type);
 /// Returns the server type whose driver jar has the file name `name`, or nullptr for other files.
 const DatabaseType *databaseTypeOfJar(const QString &name);
 /// Parses a JDBC URL. Returns std::nullopt if the server type is unknown or the URL uses syntax

@@ -1,3 +1,4 @@
+#include "pack/drivers.h"
 #include "plan/databases.h"
 #include "profile/templatevariables.h"
 #include "rules/rules.h"
@@ -54,6 +55,49 @@ void checkJarIsMySqlDriver(const RuleInput &input, Issues &issues)
     }
 }
 
+/// Reports a connection that names another jar than the one which is chosen for its type.
+void checkOneDriverForEachType(const RuleInput &input, Issues &issues)
+{
+    for (const DatabaseConnection &connection : input.plan.connections) {
+        const QString name = input.jar(connection.driverJar).name();
+        const DatabaseType *type = databaseTypeOfJar(name);
+        const QString chosen = type == nullptr ? QString() : chosenDriver(input.plan, *type);
+        if (!chosen.isEmpty() && !isInDownloadFolder(connection.driverJar) &&
+            input.jar(chosen).name() != name)
+            issues.add(connectionPlanKey(connection, "driverJar"_L1),
+                       Text::tr("The plan has two %1 drivers: %2 and %3")
+                           .arg(type->title, input.jar(chosen).name(), name),
+                       Text::tr("A server loads only one of them, for all its connections."),
+                       manualFix(Text::tr("Choose the same jar for both connections")));
+    }
+}
+
+/// Reports files with several drivers for one type of database, of which the plan chooses none.
+void checkSeveralInstalledDrivers(const RuleInput &input, Issues &issues)
+{
+    QList<const PackInspectionResult *> checkedFiles{nullptr};
+    for (qsizetype i = 0; i < input.plan.nodes.size(); ++i) {
+        const PackInspectionResult *files =
+            jarSourceOf(input.plan, input.plan.nodes[i], input.packs);
+        if (checkedFiles.contains(files))
+            continue;
+        checkedFiles.append(files);
+        const bool isPack = input.packs.source && files == &*input.packs.source;
+        for (const DatabaseType &type : databaseTypes()) {
+            const QStringList drivers = loadedDrivers(input.plan, type, files->driverPaths);
+            if (drivers.size() > 1)
+                issues.add(
+                    isPack ? u"source"_s : nodePlanKey(i, "home"_L1),
+                    Text::tr("%1 has several %2 drivers: %3")
+                        .arg(isPack ? Text::tr("The product pack") : nodeLabel(input.plan, i),
+                             type.title, drivers.join(u", "_s)),
+                    Text::tr("The server may load the oldest one."),
+                    manualFix(
+                        Text::tr("Choose one jar in the plan. The deployment removes the others")));
+        }
+    }
+}
+
 /// Reports an SVNKit jar that is not an OSGi bundle. The WSO2 server ignores such a jar, so it
 /// cannot synchronize artifacts through Subversion.
 void checkSvnKitIsOsgiBundle(const RuleInput &input, Issues &issues)
@@ -93,6 +137,9 @@ void checkUnreadableJars(const RuleInput &input, Issues &issues)
 
 constexpr Rule kJarRules[] = {
     {"jar.unreadable", Severity::Warning, checkUnreadableJars, "databases, drivers"},
+    {"jar.several-drivers", Severity::Error, checkOneDriverForEachType, "databases, one driver"},
+    {"pack.several-drivers", Severity::Warning, checkSeveralInstalledDrivers,
+     "databases, one driver"},
     {"mysql.driver-jar.not-a-driver", Severity::Error, checkJarIsMySqlDriver, "databases, drivers"},
     {"sync.client-jars.no-bundle", Severity::Error, checkSvnKitIsOsgiBundle,
      "subversion, client libraries"},

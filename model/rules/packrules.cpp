@@ -1,4 +1,4 @@
-#include "pack/jardownloads.h"
+#include "pack/drivers.h"
 #include "pack/vaultinspection.h"
 #include "plan/databases.h"
 #include "plan/databaseservers.h"
@@ -442,11 +442,13 @@ void checkPreconfiguredProductPack(const RuleInput &input, Issues &issues)
 /// example, a new node that is a copy of an existing node gets the existing node's jars.
 bool suppliesJarsToNode(const RuleInput &input, const InspectedProductFiles &pack)
 {
+    const auto isSourceOf = [&](const NodePlan &node) {
+        return jarSourceOf(input.plan, node, input.packs) == &pack.contents;
+    };
     if (pack.isInstallationFolder())
-        return !takesJarsFromTemplateNode(input.plan.nodes[pack.nodeIndex], pack.contents);
-    return std::ranges::any_of(input.plan.nodes, [&input](const NodePlan &node) {
-        return !input.packs.homes.contains(node.currentConfigurationPath()) &&
-               node.templateNodeId.isEmpty() && !node.wasImported();
+        return isSourceOf(input.plan.nodes[pack.nodeIndex]);
+    return std::ranges::any_of(input.plan.nodes, [&](const NodePlan &node) {
+        return !node.wasImported() && isSourceOf(node);
     });
 }
 
@@ -509,7 +511,7 @@ void checkDriversMissingFromPacks(const RuleInput &input, Issues &issues)
         const std::vector<InspectedProductFiles> packs = allInspectedProductFiles(input);
         const auto describeMissingDriver = [&](const InspectedProductFiles &pack) {
             const bool hasDriver =
-                pack.contents.driverJarByDatabaseType.contains(connection.type->name);
+                !loadedDrivers(input.plan, *connection.type, pack.contents.driverPaths).isEmpty();
             return hasDriver ? QString() : QString(connection.type->title);
         };
         for (const PacksLackingSameJars &group :
@@ -521,7 +523,7 @@ void checkDriversMissingFromPacks(const RuleInput &input, Issues &issues)
                     .arg(group.describePacks(input.plan), group.missingJarsText),
                 Text::tr(
                     "This version loads the %1 driver from %2. Without it, no datasource connects.")
-                    .arg(connection.type->driverJarPrefix, input.profile->driverFolder),
+                    .arg(connection.type->title, input.profile->driverFolder),
                 missingDriverFix(input, connection));
         }
     }

@@ -124,7 +124,16 @@ bool RuleInput::areInstalledJarsKnown() const
 QList<Issue> validate(const ClusterPlan &plan, const ProductProfile *profile,
                       const PackInspectionResults &packs)
 {
-    const RuleInput input{plan, profile, effectivePortsPerNode(plan, profile), packs,
+    // A node that copies a peer unasked is judged like one that names the peer.
+    ClusterPlan planWithPeers = plan;
+    for (qsizetype i = 0; i < plan.nodes.size(); ++i) {
+        const NodePlan &node = plan.nodes[i];
+        const auto peer = packs.peers.constFind(node.id);
+        if (peer != packs.peers.cend() && peer->id != node.id && node.templateNodeId.isEmpty() &&
+            plan.node(peer->id) != nullptr)
+            planWithPeers.nodes[i].templateNodeId = peer->id;
+    }
+    const RuleInput input{planWithPeers, profile, effectivePortsPerNode(plan, profile), packs,
                           allPlanValues(plan)};
     Issues issues;
     for (const std::span<const Rule> table : allRuleTables()) {

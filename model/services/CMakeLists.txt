@@ -21,6 +21,7 @@ add_library(das_services STATIC
     databases/databasehosts.cpp
     databases/databaseprobe.cpp
     databases/databasetls.cpp
+    databases/nodedrivers.cpp
     databases/preparation.cpp
     hadoop/hadooprpc.cpp
     hadoop/hbaseprobe.cpp

@@ -1,9 +1,11 @@
 #include "services/assessreadiness.h"
 
 #include "bundle/databasesql.h"
+#include "pack/drivers.h"
 #include "pack/jardownloads.h"
 #include "plan/databaseservers.h"
 #include "services/databases/databasecheck.h"
+#include "services/databases/nodedrivers.h"
 #include "services/hostaddress.h"
 #include "services/probecatalog.h"
 #include "services/probestate.h"
@@ -67,7 +69,20 @@ ReadinessRow databaseServerRow(const ClusterPlan &plan, const QList<ProbeReport>
     return row;
 }
 
-QList<ReadinessRow> databaseRows(const ClusterPlan &plan, const TestResult &result)
+/// Returns true if `report` has judged other drivers than those that the nodes will load.
+bool judgesOtherDrivers(const ProbeReport &report, const QList<NodeDriver> &drivers)
+{
+    QJsonArray names;
+    for (const NodeDriver &driver : drivers) {
+        if (!driver.path.isEmpty())
+            names.append(driver.name());
+    }
+    return !names.isEmpty() && report.facts.contains(kJudgedDriversJsonKey) &&
+           report.facts[kJudgedDriversJsonKey].toArray() != names;
+}
+
+QList<ReadinessRow> databaseRows(const ClusterPlan &plan, const PackInspectionResults &packs,
+                                 const TestResult &result)
 {
     QList<ReadinessRow> rows;
     for (const DatabaseServer &server : databaseServers(plan)) {
@@ -80,7 +95,12 @@ QList<ReadinessRow> databaseRows(const ClusterPlan &plan, const TestResult &resu
         QList<ProbeReport> reports = result.reports;
         reports.removeIf(
             [&](const ProbeReport &report) { return !addresses.contains(report.target); });
+        const QList<NodeDriver> drivers = driversOfNodes(plan, *connection.type, packs);
+        const qsizetype outdatedCount = reports.removeIf(
+            [&drivers](const ProbeReport &report) { return judgesOtherDrivers(report, drivers); });
         ReadinessRow row = databaseServerRow(server.plan, reports);
+        if (outdatedCount > 0 && row.state() == ReadinessRow::State::Ok)
+            row.observation = Observation::NotChecked;
         row.address = addresses.join(u", "_s);
         row.passwordNames = perDatabasePasswordNames(server.plan) << passwordName(plan, connection);
         if (row.observation != Observation::NotChecked)
@@ -120,7 +140,7 @@ Readiness assessReadiness(const ProbeInput &input, const PackInspectionResults &
                           const TestResults &results)
 {
     const ClusterPlan &plan = input.plan;
-    Readiness readiness{databaseRows(plan, results[kDatabaseProbeName])};
+    Readiness readiness{databaseRows(plan, packs, results[kDatabaseProbeName])};
     if (plan.eventStore.kind == EventStoreKind::HBase) {
         readiness.rows += {serviceRow(Subject::ZooKeeper, results[zooKeeperProbe().name]),
                            serviceRow(Subject::HBase, results[hbaseProbe().name])};

@@ -121,6 +121,9 @@ struct ProbeInput {
     QString hostList = {};
     /// True if the driver would use another host of that list now, and that host accepts writes.
     bool isSpareHost = false;
+    /// The paths of the JDBC drivers that the nodes will load, by DatabaseType::name. An empty path
+    /// stands for a node without a known driver. See withNodeDrivers().
+    QMap<QString, QStringList> driversByType = {};
 };
 
 /// One kind of connection test, such as the HBase test. To add a new kind, declare a factory

@@ -104,13 +104,68 @@ confirm_data_left_behind() { # PLACE
         refuse "nothing was changed: to leave the data in $1, use --accept data-left-behind"
 }
 
-# The following functions run as the owner of the installation folder, while find_pending compares the files.
+# Lets the administrator confirm the replacement of drivers that the sender could not see.
+confirm_replaced_drivers() {
+    [ -z "$is_missing" ] && ask_owner each_driver print_risks_of_driver || return 0
+    driver_risks=$owner_output
+    for risk in older-driver shared-driver; do
+        reason=$(say "$driver_risks" | sed -n "s/^$risk //p" | head -n 1)
+        [ -n "$reason" ] || continue
+        note "$reason"
+        is_accepted "$risk" || [ -n "$is_check_only" ] || confirm "Replace it?" no ||
+            refuse "nothing was changed: to replace that driver, use --accept $risk"
+    done
+}
+
+# The following functions run as the owner of the installation folder, most of them while find_pending compares the files.
+
+# Prints the paths of the node's other drivers for the same type of database. KIND is "chosen" for a driver that replaces them, and
+# "spare" for one that the node gets only if it has none (facts: databases, one driver).
+print_other_drivers() ( # KIND PATTERN PATH BUNDLE
+    case $changed_files$newline in *" $3$newline"*) ;; *) [ -f "$home/$3" ] || exit 0 ;; esac # Nothing would take their place.
+    cd -- "$home" && say "$jar_folders" | while IFS= read -r folder; do printf '%s\n' "$folder"/*.jar; done |
+        grep -i -E -e "/$2" | grep -v -x -F -e "$3" -e "${jar_folders#*"$newline"}/$4"
+)
+
+# Prints the numbers in the file name of a driver, as numbersInDriverName() in model/pack/drivers.cpp finds them.
+print_driver_version() { # PATH
+    say "${1##*/}" | sed 's/_1\.0\.0\.jar$//; s/^sqljdbc/0-/; s/[^0-9]\{1,\}/./g; s/^\.//; s/\.$//'
+}
+
+print_risks_of_driver() { # KIND PATTERN PATH BUNDLE
+    [ "$1" != chosen ] || print_other_drivers "$@" | while IFS= read -r path; do
+        case $changed_files$newline in *" - $path$newline"*) continue ;; esac # The sender has seen this one.
+        [ -z "$analytics_folder" ] || say "shared-driver ${3##*/} replaces $path, which the other servers in $home load too."
+        case ${path##*/}:${3##*/} in mariadb*:mysql*) version='' ;; *) version=$(print_driver_version "$path") ;; esac
+        { [ -n "$version" ] && printf '%s\n' "$version" "$(print_driver_version "$3")" | sort -c -V 2>/dev/null; } ||
+            say "older-driver ${3##*/} replaces $path, which may be newer."
+    done
+}
+
+add_replaced_drivers() { # KIND PATTERN PATH BUNDLE
+    [ "$1" != chosen ] || while IFS= read -r path; do
+        [ -z "$path" ] || ! each_file is_other_path || file_table="${file_table}original - - $path$newline"
+    done <<PATHS
+$(print_other_drivers "$@")
+PATHS
+}
+
+is_spare_driver() { # PATH
+    case $spare_drivers in *"$newline$1$newline"*) ;; *) return 1 ;; esac
+}
+
+add_spare_driver() { # KIND PATTERN PATH BUNDLE
+    [ "$1" != spare ] || [ -z "$(print_other_drivers "$@")" ] || spare_drivers=$spare_drivers$3$newline
+}
 
 add_decisions_of_bundle() {
     # The new name is recorded, so that a later new address is not taken for another node.
     read_record "$backup" node
     [ "${record_value:-$node}" = "$node" ] || add_pending "the name of the node, from $record_value to $node"
     find_if_cloned
+    spare_drivers=$newline
+    each_driver add_spare_driver
+    each_driver add_replaced_drivers
     if is_from_copy; then verify_unchanged_files; else revert_other_files; fi
 }
 
@@ -138,14 +193,14 @@ find_if_cloned() {
     copied_index_id=${copied_index_id:--}
 }
 
-# Adds the files to the change that only an earlier deployment has changed, so that they get their original content back. Added jars
-# are not removed, because something else may use them by now.
+# Adds the files to the change that only an earlier deployment has changed, so that they get their original content back. Jars stay as
+# they are, because something else may use an added one by now, and a replaced driver must not return beside its successor.
 revert_other_files() {
     while IFS= read -r path; do
         { [ -n "$path" ] && each_file is_other_path && if_included verify_kept_file "$path" </dev/null; } || continue
         find_original "$path"
-        case $was_edited:$original_hash$path in
-        *:-*.jar) ;;
+        case $was_edited:$path in
+        *.jar) ;;
         1:*) reject_edited_file "$path" ;; # Each of its versions has the values of an earlier plan.
         *) file_table="${file_table}original $original_hash $original_hash $path$newline" ;;
         esac

@@ -5,6 +5,7 @@ print_file_hashes() (
     paths=$newline$status_files$newline
     for name in $applied_backups; do
         while read -r _ _ path; do
+            case $path in *_1.0.0.jar) continue ;; esac # A server rewrites its generated OSGi bundles at each start.
             case $paths in *"$newline$path$newline"*) ;; *) paths=$paths$path$newline ;; esac
         done <"$backups/$name/list"
     done
@@ -73,7 +74,7 @@ print_folder_state() {
     print_file_hashes
     while IFS= read -r path; do
         for jar in "$home/$path"/*.jar; do
-            [ ! -f "$jar" ] || report jar "${jar##*/}"
+            [ ! -f "$jar" ] || report jar "$path/${jar##*/}"
         done
     done <<FOLDERS
 $jar_folders

@@ -54,6 +54,8 @@ verify_path() { # PATH
 list_file() { # MODE BEFORE AFTER PATH
     verify_path "$4" && ! has_hash "$home/$4" "$3" || return 0
     current_hash=$hash folder=$home/$4
+    case $3:$4 in -:*.jar) set -- "$1" "$current_hash" "$3" "$4" ;; esac # A replaced driver is known only by its name.
+    ! is_included is_spare_driver || ! is_spare_driver "$4" || return 0
     backup_files="$backup_files$current_hash $3 $4$newline"
     add_pending "$4"
     until [ -d "$folder" ]; do
@@ -181,10 +183,10 @@ write_file() { # MODE BEFORE AFTER PATH
     *) skip_content "$1"; return ;; # The file is up to date.
     esac
     [ -f "$written" ] || list_missing_folders "$4" || return 1
-    if [ "$1" = original ]; then
+    if [ "$3" = - ]; then
+        skip_content "$1" && rm -f -- "$written"
+    elif [ "$1" = original ]; then
         if_included copy_original "$4" "$written"
-    elif [ "$3" = - ]; then
-        skip_content && rm -f -- "$written"
     elif [ ! -f "$written" ]; then
         cp -p -- "$home/bin/version.txt" "$written" && chmod "$1" "$written" && overwrite "$written"
     else
@@ -309,6 +311,7 @@ prepare_installation() {
     if_included require_planned_repository
     if_included confirm_other_home
     if_included confirm_replaced_databases
+    if_included confirm_replaced_drivers
 }
 
 run_install() {

@@ -26,6 +26,8 @@ Options:
                    With install: confirms that a server which has run gets other databases or another folder. --yes does not include this.
   --accept other-node
                    With install: confirms that a folder which was deployed as another node becomes this one.
+  --accept older-driver, --accept shared-driver
+                   With install: confirms that the bundle's JDBC driver replaces one that may be newer, or that other servers load too.
   --no-host-check  With check or install: checks only Java and the installation folder.
   --java-home FOLDER
                    The JDK that runs the server, in place of the plan's and of JAVA_HOME. install remembers it for later commands.

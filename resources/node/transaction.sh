@@ -144,11 +144,19 @@ find_if_pending() { # CURRENT NEXT PATH
     esac
 }
 
+# Deletes the OSGi bundle that the server has made from a jar which $backup has added, because the server would go on loading it
+# (facts: databases, one driver). A bundle that the backup lists is restored instead.
+delete_generated_bundle() { # BEFORE AFTER PATH
+    case $1:/$3 in -:*/lib/*.jar) ;; *) return 0 ;; esac
+    generated=${3%lib/*}dropins/$(say "${3##*/}" | sed 's/-/_/g; s/\.jar$/_1.0.0.jar/')
+    case $backup_files$newline in *" $generated$newline"*) ;; *) rm -f -- "$home/$generated" ;; esac
+}
+
 # Restores $backup completely, even if its installation was interrupted.
 restore_backup() {
     earlier_backups=${applied_backups% *}
-    echo back >"$backup/open" && switch_files files && show_documents "$backups/${earlier_backups##* }" &&
-        mv -- "$backup" "$backup.restored" && flush_to_disk
+    echo back >"$backup/open" && each_backup_file delete_generated_bundle && switch_files files &&
+        show_documents "$backups/${earlier_backups##* }" && mv -- "$backup" "$backup.restored" && flush_to_disk
 }
 
 report_full_disk() {

@@ -28,6 +28,7 @@ has_backup_to_restore() {
 }
 
 verify_unedited() { # BEFORE AFTER PATH
+    case $3 in *dropins/*_1.0.0.jar) return 0 ;; esac # A server rewrites its generated OSGi bundles at each start.
     find_hash "$home/$3"
     case $hash in
     "$1" | "$2") ;;

@@ -183,6 +183,37 @@ private slots:
         QVERIFY(!hasDatabaseUser(0, "first"));
     }
 
+    void chosen_driver_replaces_that_of_the_node_until_it_is_undone()
+    {
+        const QString components = m_plan.nodes[0].home + u"/repository/components/"_s;
+        const auto addJar = [&components](const QString &path) {
+            QVERIFY(QDir().mkpath(components + path.section(u'/', 0, 0)));
+            QVERIFY_OK(writeFile(components + path, "jar", kPublicFileMode));
+        };
+        const auto jars = [&components] {
+            return QDir(components + u"lib"_s).entryList({u"mysql*"_s}) +
+                   QDir(components + u"dropins"_s).entryList({u"mysql*"_s});
+        };
+        addJar(u"lib/mysql-connector-java-5.1.38.jar"_s);
+        QCOMPARE(run(u"deploy"_s).exitCode, int(ExitDone));
+        QCOMPARE(jars(), QStringList(u"mysql-connector-java-5.1.49.jar"_s));
+
+        const QString bundle = u"dropins/mysql_connector_java_5.1.49_1.0.0.jar"_s;
+        addJar(bundle);
+        const QStringList before = jars();
+        createFile(u"mysql-connector-j-8.0.33.jar"_s, "newer driver");
+        m_plan.connection().driverJar = m_folder->filePath(u"mysql-connector-j-8.0.33.jar"_s);
+        const test::CliRun update = run(u"deploy"_s);
+        QVERIFY2(update.exitCode == ExitDone && (update.out + update.err).contains(bundle.toUtf8()),
+                 (update.out + update.err).constData());
+        QCOMPARE(jars(), QStringList(u"mysql-connector-j-8.0.33.jar"_s));
+
+        addJar(u"dropins/mysql_connector_j_8.0.33_1.0.0.jar"_s);
+        const test::CliRun undo = run(u"undo"_s);
+        QVERIFY2(undo.exitCode == ExitDone, (undo.out + undo.err).constData());
+        QCOMPARE(jars(), before);
+    }
+
     void first_use_of_database_and_subversion_changes_no_password()
     {
         // A folder with an edit of its own is changed in place, not replaced from the product pack.

@@ -260,7 +260,8 @@ void TestHelp::unknown_risk_is_refused()
     QCOMPARE(run.exitCode, int(ExitUsage));
     QCOMPARE(run.out + run.err,
              "--accept: unknown risk keychange; use registry-loss, root, "
-             "other-cluster, other-node, key-change, data-left-behind, remove-cluster\n");
+             "other-cluster, other-node, key-change, data-left-behind, older-driver, "
+             "shared-driver, remove-cluster\n");
 }
 
 void TestHelp::man_page_lists_every_command()

@@ -133,7 +133,7 @@ private slots:
         newNode.roles = Role::Indexer;
         newNode.home = pair.unpack(newNode.id);
         pair.plan.nodes.append(newNode);
-        QVERIFY(pair.run(u"check"_s).out.contains("warning      nodes/2/like: "));
+        QVERIFY(!pair.run(u"check"_s).out.contains("nodes/2/like: ")); // Its peer is at hand.
         for (const CliRun &run :
              {pair.run(u"bundle"_s, {u"--out"_s, pair.path(u"out"_s)}), pair.deploy()})
             QVERIFY2(

@@ -279,7 +279,9 @@ private slots:
         createAndUnzipBundle(u"indexer1"_s);
         QVERIFY(readFile(path(u"indexer1"_s) + axis2Path).value().contains(">aws<"));
         QVERIFY(QDir(home(u"indexer1"_s)).removeRecursively());
-        QVERIFY(runCliCommand({u"diff"_s, planFile()}).err.contains("pack.membership"));
+        const CliRun diff = runCliCommand({u"diff"_s, planFile()}); // The folder copies a peer.
+        QVERIFY2(diff.out.contains(">aws<") && !diff.err.contains("pack.membership"),
+                 (diff.err + diff.out.left(2000)).constData());
         // The cluster uses the membership scheme "aws", but the product pack's axis2.xml does not,
         // so creating bundles must fail. An unrelated edit of the pack's carbon.xml must not make
         // the pack count as already configured.

@@ -234,16 +234,15 @@ void TestPackInspection::jars_are_looked_for_in_the_folders_of_each_version()
                       {profile.osgiBundleFolder + svnKitJar, "j"},
                       {profile.driverFolder + trileadSshJar, "j"}})
                 .inspect(profile.id);
-        QCOMPARE(u'/' + inspectionWithJarsInPlace.driverJarByDatabaseType.value(u"mysql"_s),
-                 driver);
+        QCOMPARE(inspectionWithJarsInPlace.driverPaths, QStringList(profile.driverFolder + driver));
         QVERIFY(missingSvnJars(inspectionWithJarsInPlace.installedJarNames).isEmpty());
         const PackInspectionResult inspectionWithMisplacedJars =
-            FakePack({{profile.osgiBundleFolder + driver, "j"},
+            FakePack({{profile.configuration + driver, "j"},
                       {profile.osgiBundleFolder + u"/svnkit_1.8.9_1.0.0.jar"_s, "j"},
                       {profile.osgiBundleFolder + trileadSshJar, "j"},
                       {profile.driverFolder + driver + u".txt"_s, "j"}})
                 .inspect(profile.id);
-        QCOMPARE(inspectionWithMisplacedJars.driverJarByDatabaseType.value(u"mysql"_s) +
+        QCOMPARE(inspectionWithMisplacedJars.driverPaths.join(u' ') +
                      inspectionWithMisplacedJars.installedJarNames.join(u' '),
                  QString());
     }

@@ -28,7 +28,7 @@ PackInspectionResult inspectionWithoutIssues()
 {
     PackInspectionResult inspection;
     inspection.productId = kProductId;
-    inspection.driverJarByDatabaseType = {{u"mysql"_s, u"mysql-connector-java-5.1.49-bin.jar"_s}};
+    inspection.driverPaths = QStringList{u"lib/mysql-connector-java-5.1.49-bin.jar"_s};
     inspection.installedJarNames = QStringList{kSvnKitBundleJar.name, kTrileadSshJar.name};
     inspection.keystore.inspection.certificate =
         ServerCertificate{QDateTime::currentDateTimeUtc().addYears(1)};
@@ -316,11 +316,14 @@ QList<Trace> tracesOfEarlierUse()
                packs.source->containsNodeBundle = true;
            });
     addRow("no driver", {u"warning pack.driver connections/main/driverJar"_s}, u"no MySQL driver"_s,
+           [](ClusterPlan &, PackInspectionResults &packs) { packs.source->driverPaths.clear(); });
+    addRow("bundle of a deleted driver", {u"warning pack.several-drivers source"_s},
+           u"mysql_connector_java_5.1.38_1.0.0.jar"_s,
            [](ClusterPlan &, PackInspectionResults &packs) {
-               packs.source->driverJarByDatabaseType.clear();
+               packs.source->driverPaths.append(u"dropins/mysql_connector_java_5.1.38_1.0.0.jar"_s);
            });
     addRow("driver in the plan", {}, {}, [](ClusterPlan &plan, PackInspectionResults &packs) {
-        packs.source->driverJarByDatabaseType.clear();
+        packs.source->driverPaths.clear();
         plan.connection().driverJar = u"/srv/mysql-connector-java-5.1.49-bin.jar"_s;
     });
     addRow("the driver of another server", {u"warning pack.driver connections/second/driverJar"_s},
@@ -332,18 +335,18 @@ QList<Trace> tracesOfEarlierUse()
            });
     addRow("no driver in a home", {u"warning pack.driver nodes/3/home"_s}, u"evaluation2"_s,
            [addInspectionForNode](ClusterPlan &plan, PackInspectionResults &packs) {
-               addInspectionForNode(plan, packs, 3).driverJarByDatabaseType.clear();
+               addInspectionForNode(plan, packs, 3).driverPaths.clear();
            });
     addRow("driver missing on several nodes is reported once",
            {u"warning pack.driver connections/main/driverJar"_s},
            u"The installation folders of intake1, evaluation2 have no MySQL driver"_s,
            [addInspectionForNode](ClusterPlan &plan, PackInspectionResults &packs) {
-               addInspectionForNode(plan, packs, 0).driverJarByDatabaseType.clear();
-               addInspectionForNode(plan, packs, 3).driverJarByDatabaseType.clear();
+               addInspectionForNode(plan, packs, 0).driverPaths.clear();
+               addInspectionForNode(plan, packs, 3).driverPaths.clear();
            });
     addRow("all homes have the driver that the pack lacks", {}, {},
            [addInspectionForNode](ClusterPlan &plan, PackInspectionResults &packs) {
-               packs.source->driverJarByDatabaseType.clear();
+               packs.source->driverPaths.clear();
                for (qsizetype i = 0; i < plan.nodes.size(); ++i)
                    addInspectionForNode(plan, packs, i);
            });

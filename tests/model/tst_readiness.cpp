@@ -2,6 +2,7 @@
 #include "plan/sampleplan.h"
 #include "profile/profilecatalog.h"
 #include "services/assessreadiness.h"
+#include "services/databases/nodedrivers.h"
 #include "support/fileio.h"
 #include "support/testmain.h"
 
@@ -119,13 +120,29 @@ private slots:
         input.plan.deploymentSync = {};
         PackInspectionResults packs{PackInspectionResult(), {}};
         for (const NodePlan &node : std::as_const(input.plan.nodes))
-            packs.homes[node.home].driverJarByDatabaseType = {
-                {input.plan.connection().type->name, u"driver.jar"_s}};
+            packs.homes[node.home].driverPaths.append(u"lib/mysql-connector-j-8.0.33.jar"_s);
         const auto hasJars = [&input](const PackInspectionResults &known) {
             return assessReadiness(input, known, {}).isReady(ReadinessRow::Subject::Jars);
         };
         QVERIFY(hasJars(packs));
         QVERIFY(!hasJars(packsBehindBundles(input.plan, packs)));
+    }
+
+    void test_of_another_driver_does_not_count()
+    {
+        PackInspectionResults packs{PackInspectionResult(), {}};
+        packs.source->driverPaths.append(u"lib/mysql-connector-java-5.1.34.jar"_s);
+        const auto observationAfterTestOf = [&](const QString &jar) {
+            const ProbeReport driver = databaseReport(u"driver"_s, ProbeStatus::Passed,
+                                                      {{kJudgedDriversJsonKey, QJsonArray{jar}}});
+            const TestResult result{m_passedReports + QList{driver}, {}};
+            return assessReadiness(m_input, packs, {{kDatabaseProbeName, result}})
+                .rows.constFirst()
+                .observation;
+        };
+        QCOMPARE(observationAfterTestOf(u"mysql-connector-java-5.1.34.jar"_s), Observation::Ready);
+        QCOMPARE(observationAfterTestOf(u"mysql-connector-java-5.1.49.jar"_s),
+                 Observation::NotChecked);
     }
 
     void jars_that_a_node_copies_are_not_missing()
@@ -136,8 +153,7 @@ private slots:
         for (NodePlan &node : input.plan.nodes) {
             node.importedSettings = {u"hostName=das.example.com"_s};
             packs.homes[node.home].editedFiles = {u"repository/conf/carbon.xml"_s};
-            packs.homes[node.home].driverJarByDatabaseType = {
-                {input.plan.connection().type->name, u"driver.jar"_s}};
+            packs.homes[node.home].driverPaths.append(u"lib/mysql-connector-j-8.0.33.jar"_s);
         }
         const auto hasJars = [&input](const PackInspectionResults &known) {
             return assessReadiness(input, known, {}).isReady(ReadinessRow::Subject::Jars);

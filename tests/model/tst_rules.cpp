@@ -553,6 +553,11 @@ QList<Mistake> mistakes()
     });
     addRow("hint mysql.driver-jar.missing connections/main/driverJar",
            [](ClusterPlan &plan) { plan.connection().driverJar.clear(); });
+    addRow("error jar.several-drivers connections/second/driverJar", [](ClusterPlan &plan) {
+        plan.connections.append(plan.connection());
+        plan.connections.last().name = plan.databases.metrics.connection = u"second"_s;
+        plan.connections.last().driverJar = u"/srv/mysql-connector-java-5.1.46.jar"_s;
+    });
     addRow("error mysql.driver-jar.not-a-jar connections/main/driverJar",
            [](ClusterPlan &plan) { plan.connection().driverJar = u"/srv/connector.zip"_s; });
     addRow("error database.name.missing databases/metrics/name",

@@ -117,6 +117,9 @@ private slots:
     {
         const auto emptyDatabasesAgain = qScopeGuard([this] { QVERIFY(dropDatabases()); });
         QVERIFY_OK(createMissingTables(probeInput(), test::standInTableScripts()));
+        m_plan.connection().driverJar.clear();
+        QCOMPARE(reportForCheck(runProbe(), u"driver"_s).status, ProbeStatus::Skipped);
+        m_plan.connection().driverJar = u"mysql-connector-java-5.1.49.jar"_s;
         const QList<ProbeReport> reports = runProbe();
         QCOMPARE(checksWithStatus(reports, ProbeStatus::Passed).join(u' '),
                  u"server sign-in databases rights encoding settings connections driver"_s);
@@ -533,9 +536,11 @@ private slots:
         QVERIFY2(passingTestRun.exitCode == 0, passingTestRun.out.constData());
         const QJsonArray reports = QJsonDocument::fromJson(passingTestRun.out).array();
         QCOMPARE(reports.size(), 9);
+        const QStringList skippedChecks{u"tls"_s, u"driver"_s}; // The plan has no jar.
         for (const QJsonValue &report : reports)
             QCOMPARE(report[u"status"_s].toString(),
-                     report[u"check"_s] == u"tls"_s ? u"skipped"_s : u"passed"_s);
+                     skippedChecks.contains(report[u"check"_s].toString()) ? u"skipped"_s
+                                                                           : u"passed"_s);
         qputenv("DAS_SETUP_MYSQL_PASSWORD", "wrong");
         QCOMPARE(test::runCliCommand(arguments).exitCode, 1);
         const test::CliRun refusedRun = runCreateCommand();

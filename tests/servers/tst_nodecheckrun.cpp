@@ -158,6 +158,17 @@ private:
         QVERIFY2(output.contains("password authentication failed") && !output.contains("wrong-one"),
                  output.constData());
         QCOMPARE(m_cluster.changesSinceSnapshot(), QString());
+
+        // Without a jar in the plan, a node signs in with its own.
+        qputenv(kDatabasePasswordVariable, "right, one");
+        plan.connection().driverJar.clear();
+        m_cluster.createFile(u"cluster.dasplan"_s, planToJson(plan));
+        const QString components = plan.nodes.first().home + u"/repository/components"_s;
+        QVERIFY(!QFile::exists(components) && QDir().mkpath(components + u"/lib"_s));
+        const auto removeDriver = qScopeGuard([&] { QDir(components).removeRecursively(); });
+        QVERIFY(QFile::copy(jar, components + u"/lib/postgresql.jar"_s));
+        output = checkInZone("UTC");
+        QVERIFY2(output.contains("signs in to the database"), output.constData());
     }
 
     void changed_key_is_never_trusted()

@@ -32,7 +32,7 @@ case $1 in
 inspect)
     [ ! -e "$state.installed" ] || cat "$state.deployed"
     cat "$state.status" "$state.server" "$here"/*.member 2>/dev/null
-    printf 'jar=mysql-connector-java-5.1.49.jar\nprepared=yes\ninstalled=yes\n'
+    printf 'jar=repository/components/lib/mysql-connector-java-5.1.49.jar\nprepared=yes\ninstalled=yes\n'
     ;;
 check)
     cat "$state.check" 2>/dev/null

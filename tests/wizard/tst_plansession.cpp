@@ -2,6 +2,7 @@
 
 #include "plan/planjson.h"
 #include "plan/sampleplan.h"
+#include "session/sessioninput.h"
 #include "session/startplan.h"
 #include "steps/stepstatus.h"
 #include "support/fileio.h"
@@ -249,6 +250,20 @@ private slots:
         session.update(u"x"_s, [](ClusterPlan &plan) { plan.connection().driverJar.clear(); });
         // A jar that the user has removed is not added again.
         QVERIFY(session.plan().connection().driverJar.isEmpty());
+    }
+
+    void opened_plan_deploys_the_driver_that_was_downloaded_earlier()
+    {
+        PlanSession session;
+        const ClusterPlan plan = createStartPlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
+        session.start(plan, true);
+        const QSignalSpy changes(&session, &PlanSession::planChanged);
+        const QString name = plan.connection().type->recommendedDriver.name;
+        session.setFolderAndJarScanResults({}, {{}, {}, {name}});
+        QCOMPARE(deploymentInputFromSession(session).plan.connection().driverJar,
+                 jarDownloadFolder() + u'/' + name);
+        QCOMPARE(changes.size(), 1);
+        QVERIFY(session.plan() == plan);
     }
 
     void unreadable_jar_is_an_issue_although_a_missing_one_is_not()

@@ -3,9 +3,11 @@
 #include "connections/connectionrows.h"
 #include "services/assessreadiness.h"
 #include "services/databases/databasefixes.h"
+#include "services/databases/nodedrivers.h"
 #include "services/probecatalog.h"
 #include "services/probestate.h"
 #include "session/plansession.h"
+#include "session/sessioninput.h"
 
 #include <algorithm>
 
@@ -81,7 +83,9 @@ ConnectionTests &ConnectionTests::of(PlanSession &session)
 ConnectionTests::ConnectionTests(PlanSession &session)
     : QObject(&session),
       m_session(session),
-      m_taskFactory([](const ProbeInput &input) { return probeTasks(input); })
+      m_taskFactory([&session](const ProbeInput &input) {
+          return probeTasks(withNodeDrivers(input, session.packs()));
+      })
 {
     // Connect reportIssuesToSession() before any other slot, so that the session's list of issues
     // is already up to date when the other receivers of changed() run.
@@ -287,7 +291,8 @@ void ConnectionTests::discardAllRuns()
 
 ProbeInput ConnectionTests::input() const
 {
-    return {m_session.plan(), m_session.profile(), m_session.secrets()};
+    const DeploymentInput deployment = deploymentInputFromSession(m_session);
+    return {deployment.plan, deployment.profile, deployment.secrets};
 }
 
 const QMap<QString, QList<ConnectionTest>> &ConnectionTests::cachedTestsByKind() const

@@ -3,6 +3,7 @@
 #include "databases/databaseedits.h"
 #include "databases/databasespage.h"
 #include "nodes/rangeexpansion.h"
+#include "pack/drivers.h"
 #include "pack/jars.h"
 #include "session/plansession.h"
 #include "widgets/controls.h"
@@ -276,9 +277,12 @@ QString ServerRows::driverText(const DatabaseConnection &connection) const
     if (!connection.driverJar.isEmpty()) {
         return tr("Driver: %1").arg(QFileInfo(connection.driverJar).fileName());
     }
-    const std::optional<PackInspectionResult> &pack = m_session.packs().source;
-    if (pack && pack->driverJarByDatabaseType.contains(connection.type->name))
-        return tr("JDBC driver included in the pack");
+    QStringList names;
+    for (const NodeDriver &driver :
+         driversOfNodes(m_session.planWithDownloadedJars(), *connection.type, m_session.packs()))
+        names.append(driver.name());
+    if (!names.isEmpty() && !names.contains(QString()))
+        return tr("Driver: %1").arg(names.join(u", "_s));
     return tr("The deployment can download the JDBC driver");
 }
 

@@ -106,7 +106,19 @@ QList<CheckRow> BundlesTarget::checkRows()
 
 PackInspectionResults BundlesTarget::packs() const
 {
-    return packsBehindBundles(plan(), session().packs());
+    PackInspectionResults packs = packsBehindBundles(plan(), session().packs());
+    packs.peers = changes().peersOfBundles();
+    return packs;
+}
+
+Review BundlesTarget::review() const
+{
+    Review review = DeployTarget::review();
+    for (const Risk risk : {Risk::OlderDriver, Risk::SharedDriver}) {
+        if (changes().risksOfBundles().contains(risk))
+            review.risks.append(risk);
+    }
+    return review;
 }
 
 /// Only the bundle of an imported node starts from its folder, and has that folder's passwords.

@@ -26,6 +26,7 @@ public:
     QString question() const override;
     QList<CheckRow> checkRows() override;
     PackInspectionResults packs() const override;
+    Review review() const override;
     bool keepsPasswords(const Review &comparison) const override;
     QString nextButtonText() const override;
     void confirm(const std::function<void(bool)> &answer) override;

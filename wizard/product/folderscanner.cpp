@@ -1,7 +1,9 @@
 #include "product/folderscanner.h"
 
+#include "change/knownfiles.h"
 #include "change/planpaths.h"
 #include "session/plansession.h"
+#include "session/sessioninput.h"
 #include "support/folderpaths.h"
 
 #include <QFileInfo>
@@ -21,9 +23,9 @@ FolderScanner::FolderScanner(PlanSession &session, QObject *parent)
     connect(&m_scanDelayTimer, &QTimer::timeout, this, &FolderScanner::startFolderAndJarScan);
     connect(&m_scanWatcher, &QFutureWatcherBase::finished, this, [this] {
         if (!m_scanWatcher.isCanceled())
-            m_session.setFolderAndJarScanResults(m_scanWatcher.result().homes,
-                                                 m_scanWatcher.result().jars,
-                                                 m_scanWatcher.result().realPathByFolder);
+            m_session.setFolderAndJarScanResults(
+                m_scanWatcher.result().homes, m_scanWatcher.result().jars,
+                m_scanWatcher.result().realPathByFolder, m_scanWatcher.result().peers);
     });
     connect(&session, &PlanSession::planReplaced, this, [this] { m_lastScannedPaths.reset(); });
     connect(&session, &PlanSession::planChanged, this, &FolderScanner::scheduleFolderScanIfNeeded);
@@ -63,16 +65,16 @@ void FolderScanner::startFolderAndJarScan()
     m_lastScannedPaths = pathsToScan();
     m_lastScannedProductId = m_session.plan().product;
     m_scanWatcher.setFuture({}); // Discard the result of an earlier scan that is still running.
-    m_scanWatcher.setFuture(
-        QtConcurrent::run([searchPaths = *m_lastScannedPaths, product = m_lastScannedProductId,
-                           planFile = m_session.filePath()] {
-            PackInspectionResults results{
-                .source = {},
-                .homes = inspectInstallationFolders(searchPaths.installationFolders, product),
-                .jars = scanForJars(searchPaths)};
+    m_scanWatcher.setFuture(QtConcurrent::run(
+        [searchPaths = *m_lastScannedPaths, input = deploymentInputFromSession(m_session)] {
+            PackInspectionResults results{.source = {},
+                                          .homes = inspectInstallationFolders(
+                                              searchPaths.installationFolders, input.plan.product),
+                                          .jars = scanForJars(searchPaths)};
             for (const QString &folder : searchPaths.installationFolders)
-                results.realPathByFolder.insert(folder,
-                                                realFolderPath(resolvePlanPath(folder, planFile)));
+                results.realPathByFolder.insert(
+                    folder, realFolderPath(resolvePlanPath(folder, input.planFile)));
+            results.peers = findCopiedPeers(input, results.homes);
             return results;
         }));
 }

@@ -59,7 +59,7 @@ MissingJars::~MissingJars()
 
 QList<JarDownloadInfo> MissingJars::jarsMissingFrom(const PackInspectionResults &packs) const
 {
-    QList<JarDownloadInfo> jars = missingJars(m_session.plan(), packs);
+    QList<JarDownloadInfo> jars = missingJars(m_session.planWithDownloadedJars(), packs);
     jars.removeIf([this](const JarDownloadInfo &jar) {
         return m_kind ==
                (databaseTypeOfJar(jar.name) != nullptr ? Kind::SvnLibraries : Kind::Drivers);

@@ -217,6 +217,8 @@ void ChangesView::showSelectedFileDiff()
     const FilePreview &file = node.files[m_selectedFileIndex];
     m_fileLabel->setText(file.change.path);
     m_nodeLabel->setText(tr("on %1").arg(node.nodeId));
+    if (file.change.isBinary && file.change.isDeleted() && !file.change.changes.isEmpty())
+        return m_diffView->showNote(tr("This file is moved into the backup."));
     if (file.change.isBinary)
         return m_diffView->showNote(
             file.change.isNew ? tr("This file is added. It is not text: %1.")

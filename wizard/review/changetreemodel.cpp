@@ -14,6 +14,8 @@ QString changedLineCountText(const FilePreview &file)
 {
     if (file.change.isNew)
         return ChangeTreeModel::tr("new");
+    if (file.change.isBinary && file.change.isDeleted() && !file.change.changes.isEmpty())
+        return ChangeTreeModel::tr("removed");
     QStringList parts;
     if (file.maskedDiff.addedLineCount > 0)
         parts.append(u"+%1"_s.arg(file.maskedDiff.addedLineCount));

@@ -1,5 +1,6 @@
 #include "review/plannedchanges.h"
 
+#include "change/knownfiles.h"
 #include "deploy/offlinereview.h"
 #include "session/clusterkeys.h"
 #include "session/plansession.h"
@@ -102,7 +103,8 @@ Result<PlannedChanges::OfflineResult> PlannedChanges::compute(const DeploymentIn
                 ? reviewOffline(input, bundleBaselines(input), progress).value_or(known)
                 : known;
         return OfflineResult{known.review, diffsOfReview(known.review),
-                             bundles.missingPasswords.requiredNames};
+                             bundles.missingPasswords.requiredNames, bundles.review.risks,
+                             findCopiedPeers(input, bundleBaselines(input))};
     });
 }
 

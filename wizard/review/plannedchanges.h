@@ -1,6 +1,7 @@
 #pragma once
 
 #include "deploy/review.h"
+#include "pack/packinspection.h"
 #include "review/reviewdiffs.h"
 #include "support/progresscallbacks.h"
 
@@ -41,6 +42,9 @@ public:
     {
         return m_result.passwordsMissingForBundles;
     }
+    /// Returns the risks of the bundles, and the peers that they copy.
+    const QList<Risk> &risksOfBundles() const { return m_result.risksOfBundles; }
+    const QHash<QString, CopiedPeer> &peersOfBundles() const { return m_result.peersOfBundles; }
     /// Returns why the changes cannot be computed, or why review() lacks an imported node. Its
     /// message is empty if there is no such problem.
     const Error &error() const { return m_error; }
@@ -56,6 +60,8 @@ private:
         Review review;
         ReviewDiffs diffs;
         QStringList passwordsMissingForBundles;
+        QList<Risk> risksOfBundles;
+        QHash<QString, CopiedPeer> peersOfBundles;
     };
 
     static Result<OfflineResult> compute(const DeploymentInput &input,

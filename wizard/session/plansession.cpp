@@ -4,6 +4,7 @@
 #include "change/planpaths.h"
 #include "defaults/derivedvalues.h"
 #include "defaults/initialplan.h"
+#include "pack/jardownloads.h"
 #include "pack/keystoreinspection.h"
 #include "plan/databases.h"
 #include "plan/planjson.h"
@@ -136,6 +137,13 @@ PlanSession::PlanSession(QObject *parent) : QObject(parent)
     connect(&m_undoStack, &QUndoStack::cleanChanged, this, &PlanSession::fileStateChanged);
 }
 
+ClusterPlan PlanSession::planWithDownloadedJars() const
+{
+    ClusterPlan plan = m_plan;
+    useDownloadedJars(plan, m_packInspectionResults);
+    return plan;
+}
+
 void PlanSession::update(const QString &undoText, const PlanEdit &change, const QString &mergeKey)
 {
     ClusterPlan changed = m_plan;
@@ -160,7 +168,7 @@ void PlanSession::endUndoMerging()
 const QList<Issue> &PlanSession::issues() const
 {
     if (!m_isIssueCacheValid && !m_isValidationDeferred) {
-        m_issues = validate(m_plan, profile(), m_packInspectionResults);
+        m_issues = validate(planWithDownloadedJars(), profile(), m_packInspectionResults);
         m_issues.removeIf(isResolvedByDeployment);
         m_issues.removeIf(isExplainedBesideItsField);
         for (Issue &issue : m_issues)
@@ -265,24 +273,24 @@ const ProductProfile *PlanSession::profile() const
 
 void PlanSession::setProductPackInspection(const std::optional<PackInspectionResult> &inspection)
 {
-    setPackInspectionResults({inspection, m_packInspectionResults.homes,
-                              m_packInspectionResults.jars, m_packInspectionResults.keystore,
-                              m_packInspectionResults.realPathByFolder});
+    PackInspectionResults packs = m_packInspectionResults;
+    packs.source = inspection;
+    setPackInspectionResults(packs);
 }
 
 void PlanSession::setFolderAndJarScanResults(
     const QHash<QString, PackInspectionResult> &inspectionsByHomePath, const JarInventory &jars,
-    const QHash<QString, QString> &realPathByFolder)
+    const QHash<QString, QString> &realPathByFolder, const QHash<QString, CopiedPeer> &peers)
 {
     setPackInspectionResults({m_packInspectionResults.source, inspectionsByHomePath, jars,
-                              m_packInspectionResults.keystore, realPathByFolder});
+                              m_packInspectionResults.keystore, realPathByFolder, peers});
 }
 
 void PlanSession::setKeystoreInspection(const std::optional<KeystoreInspectionResult> &inspection)
 {
-    setPackInspectionResults({m_packInspectionResults.source, m_packInspectionResults.homes,
-                              m_packInspectionResults.jars, inspection,
-                              m_packInspectionResults.realPathByFolder});
+    PackInspectionResults packs = m_packInspectionResults;
+    packs.keystore = inspection;
+    setPackInspectionResults(packs);
 }
 
 void PlanSession::setSecrets(const Secrets &secrets)
@@ -510,11 +518,11 @@ void PlanSession::setPackInspectionResults(const PackInspectionResults &packs)
 {
     if (packs == m_packInspectionResults)
         return;
+    const ClusterPlan before = planWithDownloadedJars();
     m_packInspectionResults = packs;
     m_isIssueCacheValid = false;
-    const ClusterPlan before = m_plan;
     fillInDiscoveredJars();
-    if (m_plan == before)
+    if (planWithDownloadedJars() == before)
         emit issuesChanged();
     else
         emit planChanged();

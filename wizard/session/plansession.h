@@ -28,6 +28,9 @@ public:
     explicit PlanSession(QObject *parent = nullptr);
 
     const ClusterPlan &plan() const { return m_plan; }
+    /// Returns the plan with the jars that were downloaded earlier, which the command line uses
+    /// too.
+    ClusterPlan planWithDownloadedJars() const;
     /// Applies `change` to the plan as one undo step named `undoText`, such as "add 4 nodes". Does
     /// nothing if the plan stays the same. Consecutive updates with the same non-empty `mergeKey`,
     /// such as keystrokes in one field, merge into one undo step.
@@ -40,11 +43,12 @@ public:
     const PackInspectionResults &packs() const { return m_packInspectionResults; }
     void setProductPackInspection(const std::optional<PackInspectionResult> &inspection);
     /// Stores the results of inspecting the installation folders (keyed by path) and the jars,
-    /// and the folders' paths without symbolic links.
+    /// the folders' paths without symbolic links, and the peers that new nodes copy.
     void
     setFolderAndJarScanResults(const QHash<QString, PackInspectionResult> &inspectionsByHomePath,
                                const JarInventory &jars,
-                               const QHash<QString, QString> &realPathByFolder = {});
+                               const QHash<QString, QString> &realPathByFolder = {},
+                               const QHash<QString, CopiedPeer> &peers = {});
     /// Stores the result of inspecting the plan's keystore.
     void setKeystoreInspection(const std::optional<KeystoreInspectionResult> &inspection);
 

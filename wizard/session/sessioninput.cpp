@@ -7,7 +7,7 @@ namespace das {
 
 DeploymentInput deploymentInputFromSession(const PlanSession &session)
 {
-    DeploymentInput deploymentInput{session.plan(), session.secrets(),
+    DeploymentInput deploymentInput{session.planWithDownloadedJars(), session.secrets(),
                                     session.resolvePath(session.plan().source), session.profile(),
                                     session.filePath()};
     deploymentInput.unsavedPlanId = session.currentPlanId();

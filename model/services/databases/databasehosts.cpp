@@ -1,5 +1,6 @@
 #include "services/databases/databasehosts.h"
 
+#include "pack/drivers.h"
 #include "plan/databaseservers.h"
 #include "rules/ruletools.h"
 
@@ -9,8 +10,16 @@ QList<ProbeInput> splitInputByServer(const ProbeInput &input)
 {
     QList<ProbeInput> servers;
     for (const auto &[plan, secrets] : databaseServers(input.plan, input.secrets)) {
-        if (unsupportedJdbcScheme(plan, plan.connection()).isEmpty())
-            servers.append({plan, input.profile, secrets});
+        if (!unsupportedJdbcScheme(plan, plan.connection()).isEmpty())
+            continue;
+        servers.append({plan, input.profile, secrets});
+        DatabaseConnection &connection = servers.last().plan.connection();
+        const QStringList drivers = input.driversByType.value(connection.type->name);
+        if (drivers.isEmpty() ||
+            (!connection.driverJar.isEmpty() && !isInDownloadFolder(connection.driverJar)))
+            continue;
+        servers.last().driversByType = input.driversByType;
+        connection.driverJar = drivers.filter(u".jar"_s).value(0);
     }
     return servers;
 }

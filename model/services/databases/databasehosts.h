@@ -6,7 +6,8 @@
 namespace das {
 
 /// Returns one copy of `input` for each database server, which describes only that server. A list
-/// of failover hosts counts as one server. Servers of unsupported types are left out.
+/// of failover hosts counts as one server. Servers of unsupported types are left out. The jar of
+/// each connection is the oldest driver that the nodes will load.
 QList<ProbeInput> splitInputByServer(const ProbeInput &input);
 
 /// Returns one copy of `server`, a result of splitInputByServer(), for each of its failover hosts.

@@ -4,6 +4,7 @@
 #include "rules/urlproblems.h"
 #include "services/blocking.h"
 #include "services/databases/databasehosts.h"
+#include "services/databases/nodedrivers.h"
 #include "services/jdbc/jdbcclient.h"
 #include "services/probecatalog.h"
 #include "support/text.h"
@@ -37,14 +38,15 @@ void testThroughJdbcOnly(ProbeRun &run, const ProbeInput &input)
     run.report(u"databases"_s, ProbeStatus::Skipped,
                Text::tr("DAS Setup does not check the tables and privileges on %1")
                    .arg(server.type->title));
-    if (const auto driverResult = testWithJdbcDriver(run, input))
-        return reportResult(run, kDriverCheckId, *driverResult);
-    run.report(
-        kDriverCheckId, ProbeStatus::Warned, Text::tr("User and databases were not tested"),
+    const CheckResult untested{
+        ProbeStatus::Warned, Text::tr("User and databases were not tested"),
         hasJdbcHelper()
             ? Text::tr("Install Java on this computer, and choose the JDBC driver in the plan")
             : Text::tr("Install a JDK, and build DAS Setup again. This build lacks the program "
-                       "that runs JDBC drivers"));
+                       "that runs JDBC drivers")};
+    reportResult(run, kDriverCheckId, judgeNodeDrivers(input, [&](const ProbeInput &withDriver) {
+                     return testWithJdbcDriver(run, withDriver).value_or(untested);
+                 }));
 }
 
 /// Tests the host at `index` of a failover list. That it is down or read-only is no failure while

@@ -111,19 +111,19 @@ bool hasJdbcHelper()
     return QFileInfo(jdbcHelperPath()).isFile();
 }
 
-QByteArray nodeSignInInput(const ProbeInput &server)
+QByteArray nodeSignInInput(const ProbeInput &server, const QString &driver, bool isOnNode)
 {
     const DatabaseConnection &connection = server.plan.connection();
     const QList<PlannedDatasource> datasources = datasourcesForNodeSignIn(server);
-    if (datasources.isEmpty() || connection.driverJar.isEmpty() ||
+    if (datasources.isEmpty() || driver.isEmpty() ||
         !server.secrets.contains(kDatabasePasswordName))
         return {};
     const Result<QByteArray> helper = readRegularFile(jdbcHelperPath());
-    const Result<QByteArray> jar = readRegularFile(connection.driverJar);
+    const Result<QByteArray> jar = isOnNode ? Result<QByteArray>() : readRegularFile(driver);
     if (!helper || !jar)
         return {};
     return encodeJdbcHelperInput(connection, datasources).replace('\n', ',') + '\n' +
-           helper->toBase64() + '\n' + *jar;
+           helper->toBase64() + '\n' + (isOnNode ? driver.toUtf8() : QByteArray()) + '\n' + *jar;
 }
 
 CheckResult nodeSignInResult(const ProbeInput &server, const QByteArray &output)

@@ -1,7 +1,7 @@
 #pragma once
 
 /// \file
-/// Tests database connections with the plan's own JDBC driver, by running DasSetupJdbc.java. The
+/// Tests database connections with the nodes' JDBC driver, by running DasSetupJdbc.java. The
 /// connection tests for PostgreSQL, SQL Server and Oracle run it on this computer, and the host
 /// check runs it on the nodes.
 
@@ -25,9 +25,10 @@ std::optional<CheckResult> testWithJdbcDriver(const ProbeRun &run, const ProbeIn
                                               int relayPort = 0);
 
 /// Returns the standard input with which `node.sh signin` signs in to one database server. That
-/// server is a result of splitInputByServer(). The returned text contains the password. Returns an
-/// empty array if the password, the driver jar or DasSetupJdbc.class is not at hand.
-QByteArray nodeSignInInput(const ProbeInput &server);
+/// server is a result of splitInputByServer(). `driver` is the path of a jar on this computer, or
+/// with `isOnNode` in the node's installation folder. The returned text contains the password.
+/// Returns an empty array if the password, the jar or DasSetupJdbc.class is not at hand.
+QByteArray nodeSignInInput(const ProbeInput &server, const QString &driver, bool isOnNode);
 
 /// Returns the result of `node.sh signin` with this `output`. Its status is Skipped if the node
 /// could not run the driver, and Warned if a failure may have a cause that a deployment removes.

@@ -1,6 +1,7 @@
 #include "services/databases/administrator.h"
 #include "services/databases/databaseclient.h"
 #include "services/databases/databasetls.h"
+#include "services/databases/nodedrivers.h"
 #include "services/mysql/mysqlcreation.h"
 #include "services/mysql/mysqlreader.h"
 #include "services/mysql/mysqlserver.h"
@@ -132,7 +133,9 @@ void runServerChecks(ProbeRun &run, const ProbeInput &input, const MySqlServer &
     reportResult(run, u"encoding"_s, checkCharacterSets(input, server));
     reportResult(run, u"settings"_s, checkServerSettings(input, server));
     reportResult(run, u"connections"_s, checkConnectionLimits(input, server));
-    reportResult(run, u"driver"_s, checkJdbcDriver(input, server));
+    reportResult(run, u"driver"_s, judgeNodeDrivers(input, [&server](const ProbeInput &withDriver) {
+                     return checkJdbcDriver(withDriver, server);
+                 }));
 }
 
 void testMySql(ProbeRun &run, const ProbeInput &input)

@@ -1,6 +1,7 @@
 #include "services/databases/administrator.h"
 #include "services/databases/databaseclient.h"
 #include "services/databases/databasetls.h"
+#include "services/databases/nodedrivers.h"
 #include "services/jdbc/jdbcclient.h"
 #include "services/postgresql/postgrescreation.h"
 #include "services/postgresql/postgresreader.h"
@@ -255,9 +256,10 @@ void testPostgres(ProbeRun &run, const ProbeInput &input)
         reportResult(run, u"connections"_s, checkConnectionLimits(input, server));
     }
     if (signInAttempts.failures.isEmpty())
-        reportResult(
-            run, u"driver"_s,
-            testJdbcDriver(run, input, handshake, signInAttempts.needsScram, missingDatabaseNames));
+        reportResult(run, u"driver"_s, judgeNodeDrivers(input, [&](const ProbeInput &withDriver) {
+                         return testJdbcDriver(run, withDriver, handshake,
+                                               signInAttempts.needsScram, missingDatabaseNames);
+                     }));
     run.skipRemainingChecks(Text::tr("Requires the sign-in"));
 }
 
