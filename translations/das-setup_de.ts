@@ -7138,10 +7138,6 @@
         <translation>Der Server wird heruntergefahren</translation>
     </message>
     <message>
-        <source>Wait until it has stopped, then start it</source>
-        <translation>Warten Sie, bis er gestoppt ist, und starten Sie ihn dann</translation>
-    </message>
-    <message>
         <source>The server has ended without shutting down. Its log ends at %1</source>
         <translation>Der Server wurde beendet, ohne herunterzufahren. Sein Log endet um %1</translation>
     </message>
@@ -11740,20 +11736,12 @@
         <translation>Um sie später zu indizieren, klicken Sie auf der Seite Cluster auf Neu indizieren.</translation>
     </message>
     <message>
-        <source>If a stopping analyzer ends Spark&apos;s application, the leader restarts once more.</source>
-        <translation>Wenn ein anhaltender Analyzer die Anwendung von Spark beendet, startet der Leader noch einmal neu.</translation>
-    </message>
-    <message>
         <source>At the end, the events that searches could miss are indexed again.</source>
         <translation>Am Ende werden die Ereignisse neu indiziert, die Suchen übersehen könnten.</translation>
     </message>
     <message>
         <source>Without the administrator&apos;s password, the events of a restart cannot be indexed again. The nodes record that period.</source>
         <translation>Ohne das Passwort des Administrators können die Ereignisse eines Neustarts nicht neu indiziert werden. Die Knoten vermerken diesen Zeitraum.</translation>
-    </message>
-    <message>
-        <source>restarted, because Spark&apos;s application had ended</source>
-        <translation>neu gestartet, weil die Anwendung von Spark beendet war</translation>
     </message>
     <message>
         <source>%1 cannot index stored events again</source>
@@ -12555,6 +12543,102 @@
         <source>Choose the product pack first. It contains the scripts that create the tables</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>Replaced by %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 replaces these files, which go into the backup: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Spark&apos;s master has no application, so scripts hang</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Restart this server. If the error returns, stop all analyzers, and then start them</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Start it, which first ends a process that stays</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Spark&apos;s master has the application</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A Spark master is taking over</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Spark&apos;s master could not be asked for its application</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>If Spark loses its application when an analyzer stops, the leader restarts again, at most twice.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>restarted, because Spark had lost its application</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The plan&apos;s JDBC driver replaces one that is newer, or whose version cannot be compared with it. An older driver may be unable to connect. To keep the driver of the nodes, remove the jar from the plan.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Replace the driver with one that may be older?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Replace the driver with one that may be older</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The plan&apos;s JDBC driver replaces one that all servers of Enterprise Integrator in that folder share. Restart the others too, if they use it. To keep the driver, remove the jar from the plan.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Replace the driver for the other servers too?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Replace the driver for the other servers too</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>restarts, because it is shutting down</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The plan has two %1 drivers: %2 and %3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A server loads only one of them, for all its connections.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Choose the same jar for both connections</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has several %2 drivers: %3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The server may load the oldest one.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Choose one jar in the plan. The deployment removes the others</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A node has no driver yet, or its jars are not on this computer</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>das::AccessPanel</name>
@@ -12825,6 +12909,10 @@ vorher: %2</translation>
         <source>JDBC URL</source>
         <translation>JDBC-URL</translation>
     </message>
+    <message>
+        <source>removed</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>das::ChangesView</name>
@@ -12902,6 +12990,10 @@ vorher: %2</translation>
     <message>
         <source>Change %1 of %2</source>
         <translation>Änderung %1 von %2</translation>
+    </message>
+    <message>
+        <source>This file is moved into the backup.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -15931,10 +16023,6 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
     <message>
         <source>change to host and port</source>
         <translation>Wechsel zu Host und Port</translation>
-    </message>
-    <message>
-        <source>JDBC driver included in the pack</source>
-        <translation>JDBC-Treiber im Paket enthalten</translation>
     </message>
     <message>
         <source>Choose the JDBC driver</source>

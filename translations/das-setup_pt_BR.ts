@@ -7138,10 +7138,6 @@
         <translation>O servidor está sendo encerrado</translation>
     </message>
     <message>
-        <source>Wait until it has stopped, then start it</source>
-        <translation>Aguarde até que ele pare e depois inicie-o</translation>
-    </message>
-    <message>
         <source>The server has ended without shutting down. Its log ends at %1</source>
         <translation>O servidor terminou sem um encerramento normal. O log dele termina em %1</translation>
     </message>
@@ -11740,20 +11736,12 @@
         <translation>Para indexá-los mais tarde, clique em Indexar novamente na página Cluster.</translation>
     </message>
     <message>
-        <source>If a stopping analyzer ends Spark&apos;s application, the leader restarts once more.</source>
-        <translation>Se um analisador que está parando encerrar a aplicação do Spark, o líder reinicia mais uma vez.</translation>
-    </message>
-    <message>
         <source>At the end, the events that searches could miss are indexed again.</source>
         <translation>No final, os eventos que as pesquisas poderiam omitir são indexados novamente.</translation>
     </message>
     <message>
         <source>Without the administrator&apos;s password, the events of a restart cannot be indexed again. The nodes record that period.</source>
         <translation>Sem a senha do administrador, os eventos de uma reinicialização não podem ser indexados novamente. Os nós registram esse período.</translation>
-    </message>
-    <message>
-        <source>restarted, because Spark&apos;s application had ended</source>
-        <translation>reiniciado, porque a aplicação do Spark havia terminado</translation>
     </message>
     <message>
         <source>%1 cannot index stored events again</source>
@@ -12555,6 +12543,102 @@
         <source>Choose the product pack first. It contains the scripts that create the tables</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>Replaced by %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 replaces these files, which go into the backup: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Spark&apos;s master has no application, so scripts hang</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Restart this server. If the error returns, stop all analyzers, and then start them</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Start it, which first ends a process that stays</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Spark&apos;s master has the application</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A Spark master is taking over</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Spark&apos;s master could not be asked for its application</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>If Spark loses its application when an analyzer stops, the leader restarts again, at most twice.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>restarted, because Spark had lost its application</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The plan&apos;s JDBC driver replaces one that is newer, or whose version cannot be compared with it. An older driver may be unable to connect. To keep the driver of the nodes, remove the jar from the plan.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Replace the driver with one that may be older?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Replace the driver with one that may be older</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The plan&apos;s JDBC driver replaces one that all servers of Enterprise Integrator in that folder share. Restart the others too, if they use it. To keep the driver, remove the jar from the plan.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Replace the driver for the other servers too?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Replace the driver for the other servers too</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>restarts, because it is shutting down</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The plan has two %1 drivers: %2 and %3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A server loads only one of them, for all its connections.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Choose the same jar for both connections</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has several %2 drivers: %3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The server may load the oldest one.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Choose one jar in the plan. The deployment removes the others</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A node has no driver yet, or its jars are not on this computer</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>das::AccessPanel</name>
@@ -12825,6 +12909,10 @@ antes: %2</translation>
         <source>JDBC URL</source>
         <translation>URL JDBC</translation>
     </message>
+    <message>
+        <source>removed</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>das::ChangesView</name>
@@ -12902,6 +12990,10 @@ antes: %2</translation>
     <message>
         <source>Change %1 of %2</source>
         <translation>Alteração %1 de %2</translation>
+    </message>
+    <message>
+        <source>This file is moved into the backup.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -15931,10 +16023,6 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
     <message>
         <source>change to host and port</source>
         <translation>mudança para host e porta</translation>
-    </message>
-    <message>
-        <source>JDBC driver included in the pack</source>
-        <translation>Driver JDBC incluído no pacote</translation>
     </message>
     <message>
         <source>Choose the JDBC driver</source>

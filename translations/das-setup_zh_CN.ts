@@ -7124,10 +7124,6 @@
         <translation>服务器正在关闭</translation>
     </message>
     <message>
-        <source>Wait until it has stopped, then start it</source>
-        <translation>请等待其停止，然后再启动</translation>
-    </message>
-    <message>
         <source>The server has ended without shutting down. Its log ends at %1</source>
         <translation>服务器未经正常关闭就退出了。其日志止于 %1</translation>
     </message>
@@ -11700,20 +11696,12 @@
         <translation>若要稍后索引，请在“集群”页面点击“重新索引”。</translation>
     </message>
     <message>
-        <source>If a stopping analyzer ends Spark&apos;s application, the leader restarts once more.</source>
-        <translation>如果正在停止的分析器导致 Spark 应用结束，主节点会再重启一次。</translation>
-    </message>
-    <message>
         <source>At the end, the events that searches could miss are indexed again.</source>
         <translation>最后会重新索引搜索可能遗漏的事件。</translation>
     </message>
     <message>
         <source>Without the administrator&apos;s password, the events of a restart cannot be indexed again. The nodes record that period.</source>
         <translation>没有管理员密码，就无法重新索引重启期间的事件。节点会记录该时段。</translation>
-    </message>
-    <message>
-        <source>restarted, because Spark&apos;s application had ended</source>
-        <translation>已重启，因为 Spark 应用已结束</translation>
     </message>
     <message>
         <source>%1 cannot index stored events again</source>
@@ -12515,6 +12503,102 @@
         <source>Choose the product pack first. It contains the scripts that create the tables</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>Replaced by %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 replaces these files, which go into the backup: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Spark&apos;s master has no application, so scripts hang</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Restart this server. If the error returns, stop all analyzers, and then start them</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Start it, which first ends a process that stays</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Spark&apos;s master has the application</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A Spark master is taking over</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Spark&apos;s master could not be asked for its application</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>If Spark loses its application when an analyzer stops, the leader restarts again, at most twice.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>restarted, because Spark had lost its application</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The plan&apos;s JDBC driver replaces one that is newer, or whose version cannot be compared with it. An older driver may be unable to connect. To keep the driver of the nodes, remove the jar from the plan.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Replace the driver with one that may be older?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Replace the driver with one that may be older</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The plan&apos;s JDBC driver replaces one that all servers of Enterprise Integrator in that folder share. Restart the others too, if they use it. To keep the driver, remove the jar from the plan.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Replace the driver for the other servers too?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Replace the driver for the other servers too</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>restarts, because it is shutting down</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The plan has two %1 drivers: %2 and %3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A server loads only one of them, for all its connections.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Choose the same jar for both connections</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has several %2 drivers: %3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The server may load the oldest one.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Choose one jar in the plan. The deployment removes the others</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A node has no driver yet, or its jars are not on this computer</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>das::AccessPanel</name>
@@ -12778,6 +12862,10 @@ before: %2</source>
         <source>JDBC URL</source>
         <translation>JDBC URL</translation>
     </message>
+    <message>
+        <source>removed</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>das::ChangesView</name>
@@ -12854,6 +12942,10 @@ before: %2</source>
     <message>
         <source>Change %1 of %2</source>
         <translation>第 %1 处更改，共 %2 处</translation>
+    </message>
+    <message>
+        <source>This file is moved into the backup.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -15838,10 +15930,6 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>change to host and port</source>
         <translation>改用主机和端口</translation>
-    </message>
-    <message>
-        <source>JDBC driver included in the pack</source>
-        <translation>产品包已含 JDBC 驱动</translation>
     </message>
     <message>
         <source>Choose the JDBC driver</source>
