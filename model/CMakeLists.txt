@@ -52,6 +52,7 @@ das_add_model_library(plan
     sparklinks.cpp
     sshvalues.cpp
     storedplan.cpp
+    timezones.cpp
 )
 target_link_libraries(das_plan PUBLIC das_support)
 
@@ -144,6 +145,7 @@ das_add_model_library(change
     planpaths.cpp
     secretchoice.cpp
     settingeffects.cpp
+    timezonesettings.cpp
     vaultnotes.cpp
     withdrawal.cpp
 )
@@ -291,6 +293,7 @@ das_add_model_library(cluster
     testeventrecorder.cpp
     testeventstep.cpp
     teststream.cpp
+    timezonechecks.cpp
     verdicts.cpp
     logs/clusterlinks.cpp
     logs/clusterverdict.cpp
@@ -342,6 +345,7 @@ das_add_model_library(deploy
     signinphase.cpp
     startcommand.cpp
     stepcommands.cpp
+    timezonechange.cpp
     undoschedule.cpp
 )
 target_link_libraries(das_deploy

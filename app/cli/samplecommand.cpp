@@ -6,6 +6,7 @@
 #include "plan/planjson.h"
 #include "plan/sampleplan.h"
 #include "plan/secretsfile.h"
+#include "plan/timezones.h"
 #include "profile/profilecatalog.h"
 #include "support/text.h"
 
@@ -69,6 +70,7 @@ void runSample(CommandContext &context)
     ClusterPlan plan =
         folder.isEmpty() ? createExamplePlan(*pattern, productId) : samplePlan(*pattern, productId);
     plan.eventStore.innoDb = true;
+    plan.cluster.timeZone = kRecommendedTimeZone;
     plan.security.hasCustomAdminPassword = true;
     if (const QString clusterName = context.text(u"--name"_s); !clusterName.isEmpty())
         nameNewCluster(plan, clusterName);

@@ -82,7 +82,8 @@ QList<HandoverStep> stepsForNodes(const ClusterPlan &plan, const RemainingWork &
     if (!work.existingNodes.isEmpty())
         steps.append({.section = u"existing"_s,
                       .recipient = Text::tr("Administrators of the existing nodes"),
-                      .task = Text::tr("Change and restart one node at a time."),
+                      .task = Text::tr("Change and restart one node at a time. For another time "
+                                       "zone or cluster domain, stop all nodes first."),
                       .nodes = work.existingNodes});
     for (const QStringList &group : work.startGroups) {
         const QString recipient =

@@ -207,6 +207,7 @@ QVariantMap settingValues(const ProductProfile &profile, const ClusterPlan &plan
         {u"logFile"_s, logFile(profile)},
         {u"consoleUrl"_s, consoleUrl(profile, plan)},
         {u"dashboardUrl"_s, dashboardUrl(profile, plan)},
+        {u"timeZone"_s, plan.cluster.timeZone},
         {u"retentionDays"_s, retentionDays > 0 ? QString::number(retentionDays) : QString()},
         {u"purgedTables"_s, purgedTables == kPurgeAllTablesPatterns ? QStringList() : purgedTables},
         {u"purgesAllTables"_s, purgedTables == kPurgeAllTablesPatterns},

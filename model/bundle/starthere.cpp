@@ -195,6 +195,7 @@ QVariantMap nodeValues(const ProductProfile &profile, const ClusterPlan &plan, c
         {u"rootFolder"_s, u"~root/"_s + serviceName(node)},
         {u"backupName"_s, u"$(date -u +%Y%m%dT%H%M%SZ)-101"_s},
         {u"waitsForPeers"_s, profile.traits.startupWaitsForPeers},
+        {u"needsEqualTimeZones"_s, plan.cluster.timeZone.isEmpty() && plan.nodes.size() > 1},
         {u"launcher"_s, profile.launcher},
         {u"startCommand"_s, startCommandLine(profile, node, changes.areRolesSetInStartScript)},
         {u"consoleUrl"_s, consoleUrl(profile, plan, node)},

@@ -2,6 +2,7 @@
 
 #include "change/adminpassword.h"
 #include "change/leftbehind.h"
+#include "change/timezonesettings.h"
 #include "document/secretvalues.h"
 #include "pack/drivers.h"
 #include "pack/home.h"
@@ -347,6 +348,8 @@ Result<ChangeSet> NodeChangeCalculator::applyEdits(const NodePlan &node)
         return tl::unexpected(addResult.error());
     if (!refusedAliases.isEmpty())
         changes.refusalReason = describeVaultedPasswords(node.id, refusedAliases);
+    if (changes.refusalReason.isEmpty())
+        changes.refusalReason = describeOverriddenTimeZone(m_profile, m_plan, node, m_pack);
     if (!m_origin.isNew && !changes.files.isEmpty())
         changes.effects = compareSettings(m_profile, m_pack, withChanges(m_pack, changes.files));
     changes.notes +=

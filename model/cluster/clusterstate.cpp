@@ -138,6 +138,10 @@ NodeState readNodeState(const QString &node, const QList<KeyValueLine> &lines,
                                         oneLine(fields.value(2)), fields.value(3).toLongLong()});
     }
     state.otherNode = oneLine(value("other_node"_L1));
+    state.hasRun = value("has_run"_L1) == "yes"_L1;
+    state.hostTimeZone = oneLine(value("host_time_zone"_L1));
+    state.serverTimeZone = oneLine(value("server_time_zone"_L1));
+    state.executorTimeZone = oneLine(value("executor_time_zone"_L1));
     state.isHostPrepared = value("prepared"_L1) == "yes"_L1;
     state.hasSynchronizedArtifacts = value("artifacts"_L1) == "synchronized"_L1;
     state.awaitsFirstCommit = value("artifacts"_L1) == "local"_L1;

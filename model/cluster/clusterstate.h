@@ -84,6 +84,13 @@ struct NodeState {
     bool hasPortal = false; ///< True if the installation has the web application for dashboards.
     /// True if the hosts file, the symbolic links and the service are as the plan needs them.
     bool isHostPrepared = false;
+    bool hasRun = false; ///< True if a server has ever started in the installation folder.
+    /// The time zone of a Java on the host that is given none. The three zones are empty if they
+    /// are unknown, as they are for a folder on this computer.
+    QString hostTimeZone = {};
+    /// The time zone of the running server, or else the one with which it would start.
+    QString serverTimeZone = {};
+    QString executorTimeZone = {}; ///< The same for Spark's executors on the host.
     QList<ReplacedDatabase> replacedDatabases = {};
     /// The node that the installation folder was last deployed as, such as "node2 (192.0.2.12)", if
     /// that is another node than the planned one. Otherwise empty.

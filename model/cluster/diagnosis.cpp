@@ -6,6 +6,7 @@
 #include "cluster/indexgap.h"
 #include "cluster/logs/clusterverdict.h"
 #include "cluster/servicechecks.h"
+#include "cluster/timezonechecks.h"
 #include "cluster/verdicts.h"
 #include "rules/ruletools.h"
 #include "support/text.h"
@@ -399,7 +400,7 @@ ClusterDiagnosis diagnose(const ProductProfile &profile, const ClusterPlan &plan
     for (qsizetype i = 0; i < states.size(); ++i)
         diagnosis.nodes.append(diagnoseNode(profile, plan, states[i], logs[i], logAssessments[i]));
     checkSparkApplication(diagnosis.nodes, stateOfSparkMasters(plan, state));
-    diagnosis.issues = findServiceIssues(diagnosis.services);
+    diagnosis.issues = findServiceIssues(diagnosis.services) + findTimeZoneIssues(plan, state);
     if (canReindex(profile))
         addIndexGaps(diagnosis, plan, state);
     assessHarm(diagnosis.nodes, plan);

@@ -4,6 +4,7 @@
 #include "plan/clustername.h"
 #include "plan/databases.h"
 #include "plan/sampleplan.h"
+#include "plan/timezones.h"
 
 #include <QRegularExpression>
 
@@ -24,6 +25,7 @@ ClusterPlan planWithDefaultsOf(const ClusterPlan &sample)
     plan.databases.local = {.isEmbedded = true};
     plan.registry = sample.registry;
     plan.cluster.domain = clusteringDomainForName({});
+    plan.cluster.timeZone = kRecommendedTimeZone;
     plan.security.hasCustomAdminPassword = true;
     plan.cluster.failoverSeconds = sample.cluster.failoverSeconds;
     plan.eventStore.kind = sample.eventStore.kind;

@@ -27,11 +27,11 @@ constexpr const char *kRecording = QT_TRANSLATE_NOOP("das", "Recording the deplo
 
 QList<Phase> dryRunPhases()
 {
-    return {{kInspecting, inspectNodes},         {kInspecting, inspectFormerNodes},
-            {kComparing, compareFiles},          {kComparing, scheduleChanges},
-            {kCheckingHosts, preparePack},       {kCheckingHosts, checkHosts},
-            {kCheckingHosts, signInToDatabases}, {kCheckingHosts, checkFirewalls},
-            {kReviewing, reviewChanges}};
+    return {{kInspecting, inspectNodes},      {kInspecting, inspectFormerNodes},
+            {kComparing, compareFiles},       {kComparing, scheduleChanges},
+            {kCheckingHosts, preparePack},    {kCheckingHosts, checkHosts},
+            {kCheckingHosts, checkTimeZones}, {kCheckingHosts, signInToDatabases},
+            {kCheckingHosts, checkFirewalls}, {kReviewing, reviewChanges}};
 }
 
 QList<Phase> deploymentPhases()
@@ -108,9 +108,10 @@ Result<> checkReachableHosts(DeploymentRun &run)
         }
         if (run.stopRequest() != StopRequest::None)
             return {};
-        return preparePack(run).and_then([&run] { return checkHosts(run); }).and_then([&run] {
-            return signInToDatabases(run);
-        });
+        return preparePack(run)
+            .and_then([&run] { return checkHosts(run); })
+            .and_then([&run] { return checkTimeZones(run); })
+            .and_then([&run] { return signInToDatabases(run); });
     });
 }
 

@@ -130,6 +130,7 @@ Result<> scheduleFolderChanges(DeploymentRun &run)
 {
     QStringList changingNodes;
     QList<PlannedActionMessage> messages;
+    RestartNeed restartNeed = RestartNeed::ThisServer;
     for (const QString &node : run.nodeIds()) {
         const NodeState &state = *run.state.find(node);
         PendingChanges &pending = run.comparison.pending[node];
@@ -144,12 +145,14 @@ Result<> scheduleFolderChanges(DeploymentRun &run)
         if (description.isEmpty())
             continue;
         changingNodes.append(node);
+        if (pending.timeZoneChange)
+            restartNeed = RestartNeed::AllServersTogether;
         if (pending.changesNode())
             warnIfServerRuns(run, node);
         for (const FileChange &file : pending.changes.files)
             progress.details.append(folderOfNode(run, node) + u'/' + file.path);
     }
-    run.schedule = scheduleFileInstallation(run.state, changingNodes);
+    run.schedule = scheduleFileInstallation(run.state, changingNodes, restartNeed);
     run.schedule.plannedActionMessages = messages;
     return {};
 }

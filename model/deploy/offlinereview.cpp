@@ -1,6 +1,7 @@
 #include "deploy/offlinereview.h"
 
 #include "node/previoushome.h"
+#include "pack/packinspection.h"
 #include "support/text.h"
 
 #include <algorithm>
@@ -17,8 +18,10 @@ NodeState stateFromFiles(const Baseline &baseline, const DeploymentInput &input)
     NodeState state{.node = node.id, .isInstalled = baseline.kind != BaselineKind::Pack};
     const Result<NodeFiles> files =
         state.isInstalled ? openBaseline(baseline, *input.profile) : fail({});
-    if (files)
+    if (files) {
         state.history = files->history({input.plan.cluster.domain, node.ip, node.home});
+        state.hasRun = inspectPackFiles(files->current(), *input.profile).hasRun;
+    }
     return state;
 }
 

@@ -90,8 +90,13 @@ Outcome outcomeInFolders(const DeploymentResult &result)
     QStringList groups;
     for (const QStringList &group : handover.startOrder)
         groups.append(u"(%1) %2"_s.arg(groups.size() + 1).arg(joinNamesUpTo(group, 4)));
+    const bool changesTimeZone = result.review && !result.review->timeZoneWarning.isEmpty();
+    if (changesTimeZone)
+        outcome.details.append(
+            Text::tr("The time zone has changed, so first stop the servers of all nodes: %1")
+                .arg(u"sh das-setup/node.sh stop"_s));
     outcome.details.append(
-        groups.isEmpty()
+        groups.isEmpty() && !changesTimeZone
             ? Text::tr("To restart a running node, run this in its folder: %1")
                   .arg(u"sh das-setup/node.sh restart"_s)
             : Text::tr("To start a node with its roles, run this in its folder on its host: %1")

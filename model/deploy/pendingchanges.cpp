@@ -25,14 +25,17 @@ PendingFileChange describeFileChange(const FileChange &file, const SettingEffect
     return pending;
 }
 
-PendingChanges pendingChangesOf(const ProductProfile &profile, const Baseline &baseline,
+PendingChanges pendingChangesOf(const DeploymentInput &input, const Baseline &baseline,
                                 const ChangeSet &changes, const NodeState &state)
 {
+    const ProductProfile &profile = *input.profile;
     PendingChanges pending{.changes = changes, .baseline = baseline.kind};
     for (const FileChange &file : changes.files)
         pending.files.append(describeFileChange(file, changes.effects));
     pending.startCommand = findStartCommandChange(profile, baseline.node, changes,
                                                   state.history.startCommand(), !changes.isNew);
+    if (!changes.isNew || state.hasRun)
+        pending.timeZoneChange = findTimeZoneChange(profile, changes.files, state, input.plan);
     return pending;
 }
 
@@ -124,9 +127,8 @@ Result<Comparison> compareWithPlan(DeploymentInput input, const QList<Baseline> 
     const auto addNode = [&](int index, const ChangeSet &changes,
                              const CancelCheck & /*isCancelled*/) {
         comparison.passwords.unite(changes.passwords);
-        comparison.pending.insert(changes.nodeId,
-                                  pendingChangesOf(*input.profile, baselines[index], changes,
-                                                   *state.find(changes.nodeId)));
+        comparison.pending.insert(changes.nodeId, pendingChangesOf(input, baselines[index], changes,
+                                                                   *state.find(changes.nodeId)));
         return Result<>();
     };
     return forEachNode(calculator, baselines, addNode, progress).map([&] {

@@ -8,6 +8,7 @@
 #include "cluster/clusterstate.h"
 #include "deploy/clones.h"
 #include "deploy/startcommand.h"
+#include "deploy/timezonechange.h"
 
 namespace das {
 
@@ -31,6 +32,8 @@ struct PendingChanges {
     /// Set if the node has missed a deployment. It then records this one even without a change.
     std::optional<MissedDeployment> missed = {};
     std::optional<CloneOrigin> cloneOrigin = {}; ///< Set if the node gets IDs of its own.
+    /// Set if the node may have run, and gets another time zone.
+    std::optional<TimeZoneChange> timeZoneChange = {};
 
     bool hasEffect(EditEffect effect) const;
     bool changesStartCommand() const { return startCommand && startCommand->isCertain(); }

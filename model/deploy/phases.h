@@ -30,6 +30,9 @@ Result<> readHistory(DeploymentRun &run);
 Result<> preparePack(DeploymentRun &run);
 /// Checks that each host can carry out its scheduled actions, and changes nothing.
 Result<> checkHosts(DeploymentRun &run);
+/// Reports the nodes that would run in different time zones. It marks one as failed if the run
+/// would start it that way, or would change its zone without those of the skipped nodes.
+Result<> checkTimeZones(DeploymentRun &run);
 /// Finds the receivers whose hosts can close the event ports, if the user consents to that. The
 /// others get a warning.
 Result<> checkFirewalls(DeploymentRun &run);

@@ -396,6 +396,9 @@ void addRestoredNode(Review &review, const DeploymentRun &run, const NodeStep &s
                      state.history.backups.value(state.history.backups.size() - 1).deployment);
     if (current && previous)
         addSettings(review, *current, *previous);
+    if (const auto change = findTimeZoneChange(*run.input.profile, node.files, state, previous);
+        change && (previous || state.hasRun))
+        review.timeZoneWarning = describeTimeZoneChange(*change, review.isFilesOnly);
 }
 
 void addComparisonOfRun(Review &review, const DeploymentRun &run)
@@ -442,6 +445,8 @@ void addComparison(Review &review, const DeploymentInput &input, const ClusterSt
         }
         if (!node.isNew || history.isEmpty())
             addEffects(review, pending->changes.effects);
+        if (const std::optional<TimeZoneChange> &change = pending->timeZoneChange)
+            review.timeZoneWarning = describeTimeZoneChange(*change, review.isFilesOnly);
         // A folder stores the plan only together with a change, so its plan can be an older one.
         std::optional<ClusterPlan> stored = nodeState.history.storedPlan();
         if (review.isFilesOnly && stored)

@@ -81,6 +81,8 @@ struct Review {
     QString eventLossWarning = {};
     /// A warning about the data of the nodes that get another installation folder, if any do.
     QString changedHomeWarning = {};
+    /// A warning about Spark's sums if a server that may have run gets another time zone.
+    QString timeZoneWarning = {};
     /// The nodes whose files change under a running server that the run does not restart.
     QStringList unmanagedServers = {};
     QList<Risk> risks = {}; ///< The dangers that each need their own confirmation.

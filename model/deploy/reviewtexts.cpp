@@ -217,14 +217,16 @@ QStringList Review::summary() const
     for (const QString &name : changedPasswordNames)
         lines.append(describePasswordChange(name));
     if (newRetentionDays > 0)
-        lines.append(Text::tr("Events older than %n days will be deleted every night.", nullptr,
+        lines.append(Text::tr("Events older than %n days will be deleted every day.", nullptr,
                               newRetentionDays));
     lines += notes + describePasswordsAtHand(passwords) + describeNodeNotes(*this) +
              describeActions(*this) + laterSteps;
     if (!eventLossWarning.isEmpty())
         lines.append(eventLossWarning);
-    if (!changedHomeWarning.isEmpty())
-        lines.append(Text::tr("What may be lost: %1").arg(changedHomeWarning));
+    for (const QString &loss : {changedHomeWarning, timeZoneWarning}) {
+        if (!loss.isEmpty())
+            lines.append(Text::tr("What may be lost: %1").arg(loss));
+    }
     return lines + describeEditedFiles(*this) + describeOverwrittenEdits();
 }
 
@@ -236,6 +238,8 @@ QString Review::question() const
             Text::tr("Only one node confirms what is copied from it. Copy it anyway?"));
     if (!changedHomeWarning.isEmpty())
         questions.append(Text::tr("Deploy to the new installation folders?"));
+    if (!timeZoneWarning.isEmpty() && (isFilesOnly || kind != DeploymentKind::Undo))
+        questions.append(Text::tr("Change the time zone?"));
     if (!describeOverwrittenEdits().isEmpty())
         questions.append(Text::tr("Overwrite the edited values?"));
     if (!questions.isEmpty() && stopsServers)

@@ -81,7 +81,7 @@ struct NodesByAction {
     QStringList nodesToUpdateWithoutRestart =
         {}; ///< These nodes get files or host settings, and keep running.
     bool replacesPassword = false;
-    bool splitsCluster = false; ///< True if a restarted server could not join the running ones.
+    bool splitsCluster = false; ///< True if a restarted server must not meet the running ones.
 };
 
 NodesByAction groupNodesByAction(ScheduleBuilder &builder,
@@ -95,7 +95,7 @@ NodesByAction groupNodesByAction(ScheduleBuilder &builder,
         const PendingChanges &pending = nodes.pending[node];
         if (!builder.isRunning(node)) {
             nodes.nodesToStart.append(node);
-        } else if (pending.hasEffect(EditEffect::SplitsCluster) ||
+        } else if (pending.hasEffect(EditEffect::SplitsCluster) || pending.timeZoneChange ||
                    runsWithReplacedMembership(state)) {
             nodes.nodesToRestart.append(node);
             nodes.splitsCluster = true;
@@ -132,11 +132,13 @@ void scheduleFullRestart(ScheduleBuilder &builder, const NodesByAction &nodes,
     QStringList running = builder.nodesInStartOrder();
     running.removeIf([&nodes](const QString &node) { return nodes.nodesToStart.contains(node); });
     builder.describeNextStep(
-        running, nodes.splitsCluster
-                     ? Text::tr("restarts together with all others, because the cluster domain or "
-                                "the membership settings change")
-                     : Text::tr("restarts together with all others, because the database "
-                                "password changes"));
+        running,
+        nodes.splitsCluster
+            ? Text::tr(
+                  "restarts together with all others, because the time zone, the cluster domain or "
+                  "the membership settings change")
+            : Text::tr("restarts together with all others, because the database "
+                       "password changes"));
     scheduleInstallation(builder, builder.nodesInStartOrder(), nodes);
     // Do not start the removed nodes again to hand over their part of the search index. They still
     // have the old settings, so they could not connect.
@@ -377,7 +379,8 @@ Schedule schedule(const ClusterPlan &plan, const ClusterState &state, const Sche
     return result;
 }
 
-Schedule scheduleFileInstallation(const ClusterState &state, const QStringList &nodes)
+Schedule scheduleFileInstallation(const ClusterState &state, const QStringList &nodes,
+                                  RestartNeed restartNeed)
 {
     Schedule result;
     assignDeploymentId(result, state);
@@ -385,7 +388,7 @@ Schedule scheduleFileInstallation(const ClusterState &state, const QStringList &
     StepBatch installations;
     for (const NodeState &node : state.nodes) {
         if (nodes.contains(node.node))
-            installations.append({node.node, InstallFiles{}});
+            installations.append({node.node, InstallFiles{restartNeed}});
         else if (node.lock || result.resumesDeployment ||
                  (node.history.isDeployed() && node.installationId.isEmpty()))
             locks.append({node.node, LockNode{}});

@@ -146,7 +146,9 @@ Schedule scheduleUndo(const ClusterPlan &plan, const ClusterState &state, bool m
 
 /// Returns the steps that install the files of `nodes`, and start or stop no server. They also
 /// finish an interrupted deployment in the other folders.
-Schedule scheduleFileInstallation(const ClusterState &state, const QStringList &nodes);
+/// The backups record `restartNeed` for a later run over SSH.
+Schedule scheduleFileInstallation(const ClusterState &state, const QStringList &nodes,
+                                  RestartNeed restartNeed);
 
 /// Returns the steps that restore the files from before the last deployment, or that finish the
 /// undo of `interrupted`. They start or stop no server.

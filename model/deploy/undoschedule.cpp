@@ -93,7 +93,7 @@ struct NodesByUndoAction {
     QStringList nodesToRestoreWithoutRestart =
         {}; ///< These nodes get their previous files, and keep running.
     bool restoresDatabasePassword = false;
-    bool splitsCluster = false; ///< True if a restarted server could not join the running ones.
+    bool splitsCluster = false; ///< True if a restarted server must not meet the running ones.
 };
 
 /// Adds what is left to do for a node whose files an interrupted undo has restored. The removal of
@@ -200,7 +200,8 @@ Schedule scheduleUndo(const ClusterPlan &plan, const ClusterState &state, bool m
         builder.describeNextStep(
             nodes.nodesToRestart,
             nodes.splitsCluster
-                ? Text::tr("restarts together with all others, because the cluster domain or the "
+                ? Text::tr("restarts together with all others, because the time zone, the cluster "
+                           "domain or the "
                            "membership settings change")
                 : Text::tr("restarts together with all others; the database must accept the "
                            "previous password"));

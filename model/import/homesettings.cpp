@@ -1,7 +1,9 @@
 #include "import/importedhome.h"
 
+#include "change/timezonesettings.h"
 #include "change/vaultnotes.h"
 #include "plan/planvalues.h"
+#include "plan/timezones.h"
 #include "support/text.h"
 
 #include <QRegularExpression>
@@ -141,6 +143,32 @@ bool allNodesStoreEventsInInnoDb(const ImportState &state)
     return hasEffect;
 }
 
+/// Imports the time zone if all servers and all of Spark's executors have the same one. Otherwise
+/// the plan gets none, so that it changes no node.
+void importTimeZone(ImportState &state)
+{
+    NodeValues values = state.collectNodeValues(kServerTimeZoneEditId);
+    values.removeIf([&state](const NodeValue &value) {
+        return bytesOrEmpty(*value.home->pack, state.profile.launcher).isEmpty();
+    });
+    values += state.collectNodeValues(kExecutorTimeZoneEditId);
+    const auto named = std::ranges::find_if(
+        values, [](const NodeValue &value) { return !value.value.text.isEmpty(); });
+    if (named == values.end())
+        return;
+    if (haveAllNodesSameValue(values) && javaTimeZoneNames().contains(named->value.text))
+        return importMajorityValue(state, u"cluster/timeZone"_s, {*named}, {},
+                                   Text::tr("the time zone"));
+    state.addIssue(
+        *named->home, named->value.place,
+        {u"import.time-zone"_s,
+         Text::tr("%1 sets the time zone %2, which the plan does not take over")
+             .arg(named->home->id, named->value.text),
+         Text::tr("A plan has a time zone only if the files give the same valid name to all "
+                  "servers and to Spark's executors. Different zones destroy the daily sums."),
+         Text::tr("Enter the time zone in the plan, unless all hosts have it"), Severity::Warning});
+}
+
 /// Detects whether the nodes use Secure Vault, and adds non-default connection pool sizes to the
 /// import summary. Warns of backups that have the vault's passwords in plain text.
 void importDatasourceSettings(ImportState &state)
@@ -193,12 +221,14 @@ void importSettings(ImportState &state)
 {
     const TemplateVariables productFeatureFlags = conditionFlagsFor(state.profile, {}, {});
     for (const EditRule &editRule : state.profile.settingRules) {
-        if (productFeatureFlags.satisfies(
+        if (editRule.op.id != kServerTimeZoneEditId && editRule.op.id != kExecutorTimeZoneEditId &&
+            productFeatureFlags.satisfies(
                 editRule.condition.split(u' ').filter(u"product."_s).join(u' ')))
             importSettingOfEditRule(state, editRule);
     }
     inferImplicitPlanSettings(state);
     importNameNodes(state);
+    importTimeZone(state);
     state.plan.eventStore.innoDb = allNodesStoreEventsInInnoDb(state);
     importDatasourceSettings(state);
     importSvnCommitterNode(state);

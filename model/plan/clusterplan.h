@@ -237,6 +237,9 @@ struct ClusterSettings {
     /// The time in seconds after which the cluster removes a member that no longer responds. With
     /// 0, a deployment does not change this timeout.
     int failoverSeconds = 0;
+    /// The time zone of all servers and of Spark's executors, such as "UTC". If it is empty, a
+    /// deployment sets none, and each node uses that of its host (facts: time zones, daily sums).
+    QString timeZone;
     /// True if the user allows a firewall rule to keep publishers away from each starting receiver
     /// (facts: event processing, closed event ports).
     bool closesEventPorts = false;

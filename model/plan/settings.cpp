@@ -263,7 +263,8 @@ constexpr Setting kEventStoreSettings[]{
      .presence = OmittedIfDefault,
      .label = QT_TRANSLATE_NOOP("das", "Days to &keep events"),
      .help = QT_TRANSLATE_NOOP(
-         "das", "Turns on purging in analytics-config.xml, which deletes older events every night. "
+         "das", "Turns on purging in analytics-config.xml, which deletes older events at midnight "
+                "in the servers' time zone. "
                 "If it is not set, the nodes keep the purging settings that they have."),
      .maximum = 36500},
     {.key = "innoDb"_L1,
@@ -333,6 +334,14 @@ constexpr Setting kClusterSettings[]{
                 "the longest pause of Java. With 0, DAS Setup sets no time."),
      .minimum = 0,
      .maximum = 3600},
+    {.key = "timeZone"_L1,
+     .accessor = kStructMemberAccessor<&ClusterSettings::timeZone>,
+     .presence = OmittedIfDefault,
+     .label = QT_TRANSLATE_NOOP("das", "Time &zone"),
+     .help = QT_TRANSLATE_NOOP(
+         "das", "Sets the time zone in wso2server.sh and spark-defaults.conf, such as UTC or "
+                "Europe/Berlin. With summer time, one hour a year is missing from the sums. If "
+                "you leave it empty, all hosts must have the same time zone.")},
     {.key = "closeEventPorts"_L1,
      .accessor = kStructMemberAccessor<&ClusterSettings::closesEventPorts>,
      .presence = OmittedIfDefault,

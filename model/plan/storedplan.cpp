@@ -15,7 +15,8 @@ namespace {
 /// belongs to a node.
 const QStringList kOptionalSettingKeys =
     u"registry/configPath eventStore/keepDays eventStore/innoDb cluster/failoverSeconds "
-    "cluster/publicName spark/symbolicLink heapSize hostName managementHostName"_s.split(u' ');
+    "cluster/timeZone cluster/publicName spark/symbolicLink heapSize hostName managementHostName"_s
+        .split(u' ');
 
 QString planKeyOfOptionalSetting(const QString &key, qsizetype nodeIndex)
 {

@@ -1,4 +1,5 @@
 #include "plan/sampleplan.h"
+#include "plan/timezones.h"
 #include "profile/hostneeds.h"
 #include "profile/templatevariables.h"
 #include "rules/rules.h"
@@ -332,6 +333,25 @@ void checkLoadBalancerNamePointsToNode(const RuleInput &input, Issues &issues)
                    manualFix(Text::tr("Use the name and address of the load balancer")));
 }
 
+void checkUnknownTimeZone(const RuleInput &input, Issues &issues)
+{
+    const QString &name = input.plan.cluster.timeZone;
+    if (name.isEmpty() || javaTimeZoneNames().contains(name))
+        return;
+    Fix fix = manualFix(Text::tr("Enter a time zone such as UTC or Europe/Berlin"));
+    const QString spelling = name.trimmed().replace(u' ', u'_');
+    for (const QString &known : javaTimeZoneNames()) {
+        if (known.compare(spelling, Qt::CaseInsensitive) == 0)
+            fix = {Text::tr("Use %1").arg(known),
+                   [known](ClusterPlan &plan) { plan.cluster.timeZone = known; }};
+    }
+    issues.add(u"cluster/timeZone"_s,
+               Text::tr("\"%1\" is not in the time zone database of Java 7 and 8").arg(name),
+               Text::tr("Java silently uses GMT for a name that it lacks. For a name from after "
+                        "2015, such as Europe/Kyiv, use the older one, such as Europe/Kiev."),
+               fix);
+}
+
 constexpr int kWso2DefaultFailoverSeconds = 600;
 
 Fix makeFailoverTimeFix()
@@ -421,6 +441,7 @@ constexpr Rule kClusterRules[] = {
      "clients, public name"},
     {"cluster.public-name.node", Severity::Warning, checkLoadBalancerNamePointsToNode,
      "clients, public name"},
+    {"cluster.time-zone.unknown", Severity::Error, checkUnknownTimeZone, "time zones, names"},
     {"cluster.failover.invalid", Severity::Error, checkNegativeFailoverTime,
      "clustering, heartbeat"},
     {"cluster.failover.slow", Severity::Warning, checkTooLongFailoverTime, "clustering, heartbeat"},

@@ -2,6 +2,7 @@
 
 #include "pack/jardownloads.h"
 #include "plan/sampleplan.h"
+#include "plan/timezones.h"
 #include "services/hosts/localports.h"
 
 #include <QFileInfo>
@@ -83,6 +84,7 @@ ClusterPlan sandboxPlan(const ProductProfile &profile, const QString &pack, cons
     plan.eventStore.innoDb = true;
     plan.name = u"Sandbox"_s;
     plan.cluster.domain = u"sandbox.domain"_s;
+    plan.cluster.timeZone = kRecommendedTimeZone;
     plan.security.hasCustomAdminPassword = true;
     plan.connection().host = kSandboxDatabaseAndSvnAddress;
     plan.connection().port = 0;

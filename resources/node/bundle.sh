@@ -99,6 +99,24 @@ confirm_other_home() {
     confirm_data_left_behind "$other_home"
 }
 
+# Warns of a new time zone. The backup then records that all servers must restart together, for a later run over SSH.
+announce_time_zone() {
+    [ -z "$is_missing" ] || return 0
+    if [ -f "$bundle/$launcher" ]; then
+        new_zone=$(print_time_zone_option "$bundle/$launcher")
+    else
+        ! is_from_copy || return 0
+        new_zone=$(call_as_owner print_original_time_zone)
+    fi
+    ! call_as_owner warn_of_time_zone "$new_zone" || needs_restart=all
+}
+
+print_original_time_zone() {
+    find_backups
+    find_original "$launcher"
+    print_time_zone_option "$original"
+}
+
 confirm_data_left_behind() { # PLACE
     is_accepted data-left-behind || [ -n "$is_check_only" ] || confirm "Leave the data in $1?" no ||
         refuse "nothing was changed: to leave the data in $1, use --accept data-left-behind"

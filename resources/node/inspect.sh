@@ -80,6 +80,7 @@ print_folder_state() {
 $jar_folders
 FOLDERS
     report index_id "$(print_index_id)"
+    ! has_run "$home" || report has_run yes
     [ -z "$shows_members$awaited_members" ] || if_included wait_for_members
     if_included report_artifact_state
     [ -z "$log_cursor" ] || if_included print_observations
@@ -106,5 +107,6 @@ run_inspect() {
     elif [ -d "$home" ]; then
         call_as_owner print_incomplete_folder_state
     fi
+    if_included report_time_zones
     report_if_installed
 }

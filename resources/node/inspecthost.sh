@@ -1,5 +1,5 @@
-# The part of "inspect" that a folder without a host does not need: the members of the cluster, the unit, the links and the hosts
-# file. It also has the command "log".
+# The part of "inspect" that a folder without a host does not need: the members of the cluster, the unit, the links, the hosts
+# file and the time zones. It also has the command "log".
 
 # Prints the log files of the server's last run, oldest first. The log is renamed at midnight, so a run can span several files.
 # Fails if no file contains the start of the run (facts: logs, file).
@@ -80,6 +80,41 @@ report_host_state() {
     find_units
     report_unit_state
     ! is_host_prepared || report prepared yes
+}
+
+# Prints the time zone that Java finds in the system's files (facts: time zones, server).
+print_system_time_zone() {
+    zone=$(head -n 1 /etc/timezone)
+    [ -n "$zone" ] || zone=$(readlink /etc/localtime)
+    [ -n "$zone" ] || zone=$(find /usr/share/zoneinfo -type f -name '[A-Z]*' -size "$(wc -c </etc/localtime)c" -exec cmp -s /etc/localtime {} \; -print)
+    say "${zone:-$(date +GMT%z)}" | sed 's|.*zoneinfo/||; s|^posix/||; q'
+} 2>/dev/null
+
+# Prints the time zone of the Java PROCESS. Without one, prints that of a Java which gets this environment and the settings in FILE.
+print_java_time_zone() { # PROCESS FILE [OPTIONS]
+    {
+        if [ -n "$1" ]; then tr '\0' '\n' <"/proc/$1/environ"; else env; fi | grep -a -E '^(TZ|JAVA_TOOL_OPTIONS|_JAVA_OPTIONS)='
+        if [ -n "$1" ]; then tr '\0' '\n' <"/proc/$1/cmdline"; elif say "${3:-}" && [ -f "$2" ]; then as_owner head -c 65536 -- "$2"; fi
+    } 2>/dev/null | awk -v zone="$system_zone" '
+        function value(previous,    text) {
+            text = substr($0, RLENGTH + 1); sub(/^["\047:= \t]+/, "", text); sub("[^A-Za-z0-9_/:+-].*", "", text)
+            return text ~ /^[A-Za-z]/ ? text : previous
+        }
+        /^[ \t]*#/ { next }
+        match($0, /^[ \t]*(export +|spark\.executorEnv\.)?TZ[= \t]/) { zone = value(zone) }
+        match($0, /.*-Duser\.timezone=/) { if (/^_JAVA_OPTIONS=/) forced = value(forced); else option = value(option) }
+        END { print (forced != "" ? forced : option != "" ? option : zone) }'
+}
+
+report_time_zones() {
+    system_zone=$(print_system_time_zone) server=''
+    [ -n "$is_missing" ] || server=$(server_process)
+    report host_time_zone "$(print_java_time_zone '' '' "${JAVA_OPTS:-}")"
+    report server_time_zone "$(print_java_time_zone "$server" "$home/$launcher" "${JAVA_OPTS:-}")"
+    [ -n "$server" ] || { report executor_time_zone "$(print_java_time_zone '' "$home/$configuration/analytics/spark/spark-defaults.conf")" && return; }
+    grep -l -s 'CoarseGrained[E]xecutorBackend' /proc/[0-9]*/cmdline | cut -d / -f 3 | while read -r process; do
+        ! read_process_state "$process" || [ "$parent_process" != "$server" ] || report executor_time_zone "$(print_java_time_zone "$process" '')"
+    done
 }
 
 print_last_run() {

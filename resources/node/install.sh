@@ -309,6 +309,7 @@ prepare_installation() {
     if_included refuse_other_node
     open_change
     if_included require_planned_repository
+    if_included announce_time_zone
     if_included confirm_other_home
     if_included confirm_replaced_databases
     if_included confirm_replaced_drivers

@@ -57,7 +57,7 @@ report_waiting() { # PROCESS
     while pause && grep -q -s '^State:.[^Z]' "/proc/$1/status"; do
         [ $(($(date +%s) - wait_begin)) -ge $((reported_seconds + 45)) ] || continue
         reported_seconds=$((reported_seconds + 45))
-        say "Still waiting for the server ($reported_seconds s).$(as_owner date -r "$log_file" '+ Its log was last written at %T.' 2>/dev/null)"
+        say "Still waiting for the server ($reported_seconds s).$(as_owner date -r "$log_file" '+ Its log was last written at %T %Z.' 2>/dev/null)"
     done
 }
 

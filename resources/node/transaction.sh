@@ -19,6 +19,17 @@ new_backup_name() {
     say "$name"
 }
 
+print_time_zone_option() { # LAUNCHER
+    [ ! -f "$1" ] || sed -n '/^[[:space:]]*#/d; s/.*-Duser\.timezone=\([^[:space:]]*\).*/\1/p' "$1" | tail -n 1
+}
+
+# Warns the administrator if a server that has run gets ZONE, which may be empty, in place of another one. Fails otherwise.
+warn_of_time_zone() { # ZONE
+    old_zone=$(print_time_zone_option "$home/$launcher")
+    [ "$1" != "$old_zone" ] && has_run "$home" || return 1
+    [ -n "$porcelain" ] || say "What may be lost: the time zone changes from ${old_zone:-that of the host} to ${1:-that of the host}. Spark can then overwrite the latest daily and monthly sums with wrong ones. Stop the servers of all nodes before you start any of them."
+}
+
 # Prints the names of the files that the copy of node.sh in the installation folder uses.
 print_copied_parts() {
     [ ! -f "$home/das-setup/node.sh" ] || sed -n "/^parts='/,/'\$/p" "$home/das-setup/node.sh" | grep -o '[a-z]*\.sh'

@@ -54,11 +54,16 @@ verify_saved_copy() { # BEFORE AFTER PATH
     has_hash "$backup/files/$3" "$1" || refuse "$backup/files/$3 is damaged: nothing was changed in $home"
 }
 
+announce_previous_time_zone() {
+    [ ! -f "$backup/files/$launcher" ] || warn_of_time_zone "$(print_time_zone_option "$backup/files/$launcher")" || :
+}
+
 # Reports whether a backup can be restored. Exits with 1 if so, and otherwise with 0.
 list_restorable() {
     has_backup_to_restore || { note "$node: no backup to restore in $home" && exit 0; }
     refuse_edited_files
     [ -z "$is_check_only" ] || { hash_backup_files "$backup/files" && each_backup_file verify_saved_copy; }
+    announce_previous_time_zone
     note "$node: $home can be restored from $backup"
     exit 1
 }
@@ -88,6 +93,7 @@ restore_last_backup() {
     lock_files
     has_backup_to_restore || return 0
     refuse_edited_files
+    announce_previous_time_zone
     [ -e "$backup/open" ] && was_interrupted=1 || was_interrupted=0
     if ! true >"$backup/list.tmp" || ! each_backup_file keep_current_file || ! flush_to_disk || ! mv -f -- "$backup/list.tmp" "$backup/list"; then
         report_full_disk

@@ -247,6 +247,7 @@ void TestPlanJson::unknown_keys_are_kept_at_every_level()
     plan.cluster.wellKnownMembers = Role::Receiver;
     plan.cluster.usesSecureVault = true;
     plan.cluster.loadBalancerHostName = u"das.example.com"_s;
+    plan.cluster.timeZone = u"Europe/Berlin"_s;
     const QByteArray json = planToJson(plan);
     const Result<ClusterPlan> parsed = planFromJson(json, u"x.dasplan"_s);
     QVERIFY_OK(parsed);

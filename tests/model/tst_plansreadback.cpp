@@ -50,6 +50,7 @@ const QList<PlanVariant> &planVariants()
     static const QList<PlanVariant> variants{
         {"seven nodes", [](ClusterPlan &) {}, Pattern::FullyDistributed},
         {"another failover time", [](ClusterPlan &plan) { plan.cluster.failoverSeconds = 45; }},
+        {"a time zone", [](ClusterPlan &plan) { plan.cluster.timeZone = u"Asia/Colombo"_s; }},
         {"no failover time", [](ClusterPlan &plan) { plan.cluster.failoverSeconds = 0; }},
         {"PostgreSQL",
          [](ClusterPlan &plan) { setDatabaseType(plan.connection(), "postgresql"_L1); }},

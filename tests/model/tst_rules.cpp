@@ -304,6 +304,10 @@ QList<Mistake> mistakes()
            [](ClusterPlan &plan) { plan.cluster.domain.clear(); });
     addRow("warning cluster.domain.blanks cluster/domain",
            [](ClusterPlan &plan) { plan.cluster.domain = u"wso2 qa"_s; });
+    for (const QString &zone : {u"europe/berlin"_s, u"America/New York"_s, u"Europe/Berln"_s,
+                                u"UTC+02:00"_s, u"Europe/Kyiv"_s, u"UTC; reboot"_s})
+        addRow("error cluster.time-zone.unknown cluster/timeZone",
+               [zone](ClusterPlan &plan) { plan.cluster.timeZone = zone; });
     addRow("error cluster.failover.invalid cluster/failoverSeconds",
            [](ClusterPlan &plan) { plan.cluster.failoverSeconds = -1; });
     addRow("warning database.failover.parameters connections/main/urlOptions",

@@ -26,6 +26,7 @@ QList<OptionalSetting> optionalSettings(const QString &folder)
     return {{u"eventStore/keepDays"_s, {0, 30, 7}},
             {u"nodes/0/heapSize"_s, {QString(), u"3g"_s, u"4g"_s}},
             {u"cluster/failoverSeconds"_s, {0, 45, 90}},
+            {u"cluster/timeZone"_s, {QString(), u"UTC"_s, u"Asia/Colombo"_s}},
             {u"nodes/1/hostName"_s, {QString(), u"two.example.com"_s, u"second.example.com"_s}},
             {u"nodes/0/managementHostName"_s, {QString(), u"mgt.example.com"_s}},
             {u"cluster/publicName"_s, {QString(), u"das.example.com"_s, u"www.example.com"_s}},

@@ -262,7 +262,7 @@ private:
         const test::CliRun unconfirmedRun = run(m_bob, u"deploy"_s);
         VERIFY_EXIT(unconfirmedRun, ExitUsage);
         VERIFY_PRINTS(unconfirmedRun, "Days to keep events: none → 30\n"
-                                      "Events older than 30 days will be deleted every night.\n"
+                                      "Events older than 30 days will be deleted every day.\n"
                                       "That includes the results of your Spark scripts");
         VERIFY_PRINTS(unconfirmedRun, "1. receiver2  restarts: analytics-config.xml");
         VERIFY_PRINTS(unconfirmedRun, "+++ b/receiver1/" + kAnalyticsConfiguration.toUtf8());
@@ -310,7 +310,7 @@ private:
         const test::CliRun undoRun = run(m_bob, u"undo"_s, {kYes});
         VERIFY_EXIT(undoRun, ExitDone);
         VERIFY_PRINTS(undoRun, "This undoes the deployment of 2");
-        VERIFY_PRINTS(undoRun, "Events older than 30 days will be deleted every night.");
+        VERIFY_PRINTS(undoRun, "Events older than 30 days will be deleted every day.");
         VERIFY_PRINTS(undoRun, "<data-retention-days>30<");
         QVERIFY(fileOf(firstNode(), kAnalyticsConfiguration).contains(">30<"));
         m_alice.plan = m_bob.plan;

@@ -1,11 +1,14 @@
+#include "defaults/initialplan.h"
 #include "plan/sampleplan.h"
 #include "support/wizarddriver.h"
 
 #include "page/planpage.h"
 #include "support/testmain.h"
 
+#include <QAbstractItemView>
 #include <QApplication>
 #include <QCheckBox>
+#include <QCompleter>
 #include <QLabel>
 #include <QLineEdit>
 #include <QSpinBox>
@@ -69,6 +72,25 @@ private slots:
         driver.saveScreenshot(u"nodes-public-name"_s);
         QVERIFY(driver.wizard().goToStep(u"review"_s));
         driver.saveScreenshot(u"review-public-name"_s);
+    }
+
+    void time_zone_is_completed_from_a_city_and_can_be_cleared()
+    {
+        test::WizardDriver driver(createInitialPlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
+        driver.wizard().goToField(u"cluster/timeZone"_s);
+        auto *edit = driver.find<QLineEdit>(u"timeZoneEdit"_s);
+        QCOMPARE(edit->text(), u"UTC"_s);
+        driver.saveScreenshot(u"nodes-time-zone"_s);
+        edit->selectAll();
+        QTest::keyClicks(edit, u"berl"_s);
+        QAbstractItemView *names = edit->completer()->popup();
+        QTRY_VERIFY(names->isVisible());
+        QTest::keyClick(names, Qt::Key_Down);
+        QTest::keyClick(names, Qt::Key_Return);
+        QCOMPARE(driver.session().plan().cluster.timeZone, u"Europe/Berlin"_s);
+        QVERIFY(edit->isVisible());
+        driver.fill(u"timeZoneEdit"_s, {});
+        QCOMPARE(driver.session().plan().cluster.timeZone, QString());
     }
 
     void event_retention_field_changes_the_plan()

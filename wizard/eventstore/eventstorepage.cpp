@@ -48,7 +48,7 @@ EventStorePage::EventStorePage(PlanSession &session)
     retentionDaysRow->addSpinBox(u"eventStore/keepDays"_s, u"keepDaysEdit"_s)
         ->setSpecialValueText(tr("Not set"));
     retentionDaysRow->setExplanation(
-        tr("If set, older events and Spark results are permanently deleted every night."));
+        tr("If set, older events and Spark results are permanently deleted every day."));
     addAdvancedRows();
     m_connectionTestPanel = addConnectionPanel({u"zookeeper"_s, u"hbase"_s, u"hdfs"_s});
     body()->addSpacing(Grid(this).lines(1.0 / 2));

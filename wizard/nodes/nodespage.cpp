@@ -5,14 +5,17 @@
 #include "nodes/nodeactions.h"
 #include "nodes/nodetable.h"
 #include "nodes/nodetablemodel.h"
+#include "plan/timezones.h"
 #include "review/nodecheck.h"
 #include "widgets/controls.h"
 #include "widgets/emptystate.h"
 #include "widgets/form.h"
 #include "widgets/secondarylabel.h"
 
+#include <QCompleter>
 #include <QHBoxLayout>
 #include <QLabel>
+#include <QLineEdit>
 #include <QMenu>
 #include <QPushButton>
 #include <QSpinBox>
@@ -206,6 +209,16 @@ void NodesPage::addAdvancedFields()
     FormRow *row = m_form->addAdvancedRow();
     row->addLineEdit({u"cluster/domain"_s, u"clusterDomainEdit"_s});
     row->setExplanation(tr("Nodes with the same domain form one cluster."));
+
+    row = m_form->addAdvancedRow();
+    QLineEdit *timeZoneEdit = row->addLineEdit({.fieldKey = u"cluster/timeZone"_s,
+                                                .objectName = u"timeZoneEdit"_s,
+                                                .placeholder = tr("Same as each host")});
+    auto *timeZones = new QCompleter(javaTimeZoneNames(), timeZoneEdit);
+    timeZones->setCaseSensitivity(Qt::CaseInsensitive);
+    timeZones->setFilterMode(Qt::MatchContains);
+    timeZoneEdit->setCompleter(timeZones);
+    row->setExplanation(tr("Daily sums and logs use this zone. Type a city to see its name."));
 
     row = m_form->addAdvancedRow();
     row->addLineEdit({.fieldKey = u"cluster/publicName"_s,

@@ -157,13 +157,11 @@ void ChangeSummary::showLosses(const Review &review)
 {
     QStringList losses;
     if (review.newRetentionDays > 0)
-        losses.append(tr("Events older than %n days will be deleted every night. An undo does not "
+        losses.append(tr("Events older than %n days will be deleted every day. An undo does not "
                          "bring them back.",
                          nullptr, review.newRetentionDays));
-    if (!review.eventLossWarning.isEmpty())
-        losses.append(review.eventLossWarning);
-    if (!review.changedHomeWarning.isEmpty())
-        losses.append(review.changedHomeWarning);
+    losses += {review.eventLossWarning, review.changedHomeWarning, review.timeZoneWarning};
+    losses.removeAll(QString());
     m_lossLabel->setText(losses.join(u'\n'));
     m_closeEventPortsCheckBox->setChecked(m_session.plan().cluster.closesEventPorts);
     m_closeEventPortsCheckBox->setVisible(review.startsReceiver);

@@ -104,6 +104,7 @@ QStringList describeRemarks(Review review)
     review.newRetentionDays = 0;
     review.eventLossWarning.clear();
     review.changedHomeWarning.clear();
+    review.timeZoneWarning.clear();
     // Nodes with the same action share a line. The page draws their order.
     QStringList actions;
     QHash<QString, QStringList> nodesByAction;

@@ -86,7 +86,8 @@ void ReviewView::showComparison(const Review *comparison, bool isExpected)
     const Review shown = comparison != nullptr
                              ? *comparison
                              : Review{.settings = DeploymentState::of(m_session).pendingSettings()};
-    const bool hasExistingNodes = hasDeployedNodes(shown) || !shown.changedHomeWarning.isEmpty();
+    const bool hasExistingNodes = hasDeployedNodes(shown) || !shown.changedHomeWarning.isEmpty() ||
+                                  !shown.timeZoneWarning.isEmpty();
     m_describesChange =
         (comparison == nullptr || hasExistingNodes) && (shown.hasChanges() || shown.stopsServers);
     m_summary->showReview(m_describesChange ? shown : Review());

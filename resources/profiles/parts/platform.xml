@@ -13,6 +13,7 @@
     <use part="event-processor"/>
     <use part="spark"/>
     <use part="heap-size"/>
+    <use part="time-zone"/>
     <use part="jars"/>
     <use part="keystore"/>
     <use part="read-only"/>
