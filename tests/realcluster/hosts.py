@@ -103,6 +103,12 @@ class Host:
         run('sed', '-i', 's|JAVA_HOME=/opt/java ||', self.root / 'etc/ssh/sshd_config')
         self.reboot()
 
+    def set_time_zone(self, name):
+        """Sets the system's time zone, as timedatectl does. It applies to the processes that start afterwards."""
+        (self.root / 'etc/localtime').unlink(missing_ok=True)
+        (self.root / 'etc/localtime').symlink_to(f'/usr/share/zoneinfo/{name}')
+        (self.root / 'etc/timezone').write_text(f'{name}\n')
+
     def _create_files(self, public_key):
         for name in (*PRIVATE_FOLDERS, 'opt/java', 'run/sshd', 'etc/ssh', SPARK_REQUEST_FOLDER):
             (self.root / name).mkdir(parents=True)
@@ -145,6 +151,15 @@ class Host:
     def server_process(self):
         """Returns the process ID of the host's WSO2 server, or None if it is not running."""
         return next(iter(self.find_processes('org.wso2.carbon.bootstrap.Bootstrap')), None)
+
+    def java_time_zone(self, process):
+        """Asks a running Java for its time zone. `process` is its ID as seen from this computer.
+
+        Java 8 sets the property user.timezone itself when it first uses the zone, wherever it has found it.
+        """
+        process_on_host = re.search(r'(?m)^NSpid:.*\s(\d+)$', Path(f'/proc/{process}/status').read_text()).group(1)
+        properties = self.run(f'cd / && su -s /bin/sh {SERVER_USER} -c "/opt/java/bin/jcmd {process_on_host} VM.system_properties"')
+        return ''.join(re.findall(r'(?m)^user\.timezone=(.*)$', properties))
 
     def start_server_by_hand(self):
         self.run(f'cd {self.installation_folder} && setsid su -s /bin/sh {SERVER_USER} -c "sh bin/wso2server.sh start" >/dev/null 2>&1 </dev/null')

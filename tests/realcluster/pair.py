@@ -20,6 +20,7 @@ from spark import EXECUTOR_CLASS, LEADER_MESSAGE, run_queries
 ALL_ROLES = ['receiver', 'indexer', 'analyzer', 'dashboard']
 ROLES = {'node1': ALL_ROLES, 'node2': ALL_ROLES, 'node3': ['indexer', 'dashboard']}
 PAIR = ('node1', 'node2')
+HOST_TIME_ZONES = {'node1': 'America/New_York', 'node2': 'Asia/Tokyo', 'node3': 'Europe/Berlin'}
 # A file and a secret that an administrator has added, and that are not part of any plan.
 CUSTOM_FILE = 'repository/resources/security/partner.jks'
 CUSTOM_SECRET = b'secret of a partner'
@@ -109,9 +110,22 @@ class SmallCluster(Cluster):
 class DeployedPair(SmallCluster):
     """DAS Setup deploys a pair, changes it under adverse conditions, and undoes everything."""
 
-    STEPS = ('deploy_to_empty_hosts', 'create_write_optimized_table', 'synchronize_artifact', 'deploy_without_changes', 'control_servers',
-             'change_database_user', 'lose_connection', 'add_node', 'deploy_wrong_password', 'remove_node', 'recover_from_power_cut',
-             'lose_task_server_count', 'turn_on_purging', 'move_repository', 'undo_all_deployments')
+    STEPS = ('compare_time_zones', 'deploy_to_empty_hosts', 'use_one_time_zone', 'create_write_optimized_table', 'synchronize_artifact',
+             'deploy_without_changes', 'control_servers', 'change_database_user', 'lose_connection', 'add_node', 'deploy_wrong_password',
+             'remove_node', 'recover_from_power_cut', 'lose_task_server_count', 'turn_on_purging', 'move_repository', 'undo_all_deployments')
+
+    def __init__(self, program, store, pack, folder):
+        super().__init__(program, store, pack, folder)
+        for node, zone in HOST_TIME_ZONES.items():
+            self.hosts[node].set_time_zone(zone)
+
+    def compare_time_zones(self):
+        self.set_nodes(*PAIR)
+        zone = self.plan['cluster'].pop('timeZone')
+        output = ' '.join(self.deploy('--check', exit_code=1).split())
+        self.plan['cluster']['timeZone'] = zone
+        expect('without a time zone in the plan, the host check names those of the hosts',
+               'Asia/Tokyo on node2, but America/New_York on node1' in output, output)
 
     def deploy_to_empty_hosts(self):
         self.set_nodes(*PAIR)
@@ -119,6 +133,17 @@ class DeployedPair(SmallCluster):
         self.subversion.delay_large_commits(COMMIT_DELAY_SECONDS)
         self.deploy()
         self.expect_running(*PAIR)
+
+    def use_one_time_zone(self):
+        for host in self.pair:
+            # An executor that has just started has not looked up its zone yet.
+            zones = wait_for(f'an executor on {host.name} has a time zone',
+                             lambda host=host: [host.java_time_zone(process) for process in host.find_processes(EXECUTOR_CLASS)],
+                             lambda zones: zones and all(zones), interval=2)
+            zones.append(host.java_time_zone(host.server_process()))
+            expect(f'the executors and the server of {host.name} use UTC, not {HOST_TIME_ZONES[host.name]}', set(zones) == {'UTC'}, zones)
+        status = self.status()
+        expect('the status finds no other zone', all(issue['rule'] != 'cluster.time-zone' for _, issue in status.issues), status)
 
     def create_write_optimized_table(self):
         """Lets Spark create a table in EVENT_STORE_WO, which is the store that uses MyISAM in the pack."""
