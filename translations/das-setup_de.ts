@@ -7801,10 +7801,6 @@
         <translation>&amp;Aufbewahrung in Tagen</translation>
     </message>
     <message>
-        <source>Turns on purging in analytics-config.xml, which deletes older events every night. If it is not set, the nodes keep the purging settings that they have.</source>
-        <translation>Aktiviert in analytics-config.xml die Bereinigung, die jede Nacht ältere Ereignisse löscht. Ohne Angabe behalten die Knoten ihre bisherigen Bereinigungseinstellungen.</translation>
-    </message>
-    <message>
         <source>&amp;Use InnoDB instead of MyISAM</source>
         <translation>InnoDB statt &amp;MyISAM verwenden</translation>
     </message>
@@ -8684,10 +8680,6 @@
         <translation>ist aktuell</translation>
     </message>
     <message>
-        <source>restarts together with all others, because the cluster domain or the membership settings change</source>
-        <translation>startet zusammen mit allen anderen neu, da sich die Cluster-Domäne oder die Mitgliedschaftseinstellungen ändern</translation>
-    </message>
-    <message>
         <source>Deploy the plan first</source>
         <translation>Stellen Sie zuerst den Plan bereit</translation>
     </message>
@@ -9009,13 +9001,6 @@
     <message>
         <source>Deploy these changes?</source>
         <translation>Diese Änderungen bereitstellen?</translation>
-    </message>
-    <message numerus="yes">
-        <source>Events older than %n days will be deleted every night.</source>
-        <translation>
-            <numerusform>Ereignisse, die älter als %n Tag sind, werden jede Nacht gelöscht.</numerusform>
-            <numerusform>Ereignisse, die älter als %n Tage sind, werden jede Nacht gelöscht.</numerusform>
-        </translation>
     </message>
     <message>
         <source>Undo this deployment?</source>
@@ -11006,10 +10991,6 @@
         <translation>Administratoren der vorhandenen Knoten</translation>
     </message>
     <message>
-        <source>Change and restart one node at a time.</source>
-        <translation>Ändern die Knoten einzeln nacheinander und starten sie neu.</translation>
-    </message>
-    <message>
         <source>Administrator of %1</source>
         <translation>Administrator von %1</translation>
     </message>
@@ -12639,6 +12620,129 @@
         <source>A node has no driver yet, or its jars are not on this computer</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>Change and restart one node at a time. For another time zone or cluster domain, stop all nodes first.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Remove %1 from %2 in %3. That option would keep Spark&apos;s executors from using the time zone %4</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Deploy the plan. If the nodes have it already, remove any other -Duser.timezone from the servers&apos; environment and start command. Then stop all servers, and start them again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Set cluster/timeZone in the plan, or give all hosts one time zone</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter a time zone on the Nodes page, or give all hosts one time zone</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The time zone is %1 on %2, but %3 on %4</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The time zone is %1 for Spark&apos;s executors on %2, but %3 for the server</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>If receivers or analyzers differ in their time zones, Spark overwrites daily sums with a part of the day.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The time zone is %1 on the servers, but %2 in the plan</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The time zone has changed, so first stop the servers of all nodes: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>Events older than %n days will be deleted every day.</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Change the time zone?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>restarts together with all others, because the time zone, the cluster domain or the membership settings change</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The time zone changes from %1 to that of each host.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The time zone changes from that of each host to %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The time zone changes from %1 to %2.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The days then begin at another hour, so Spark can overwrite the latest daily and monthly sums with wrong ones. An undo does not repair them.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Stop the servers of all nodes before you start any of them.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Its time zone cannot change while other nodes are skipped</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Deploy to all nodes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the time zone</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 sets the time zone %2, which the plan does not take over</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A plan has a time zone only if the files give the same valid name to all servers and to Spark&apos;s executors. Different zones destroy the daily sums.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter the time zone in the plan, unless all hosts have it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Turns on purging in analytics-config.xml, which deletes older events at midnight in the servers&apos; time zone. If it is not set, the nodes keep the purging settings that they have.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Time &amp;zone</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Sets the time zone in wso2server.sh and spark-defaults.conf, such as UTC or Europe/Berlin. With summer time, one hour a year is missing from the sums. If you leave it empty, all hosts must have the same time zone.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter a time zone such as UTC or Europe/Berlin</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not in the time zone database of Java 7 and 8</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Java silently uses GMT for a name that it lacks. For a name from after 2015, such as Europe/Kyiv, use the older one, such as Europe/Kiev.</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>das::AccessPanel</name>
@@ -12861,10 +12965,10 @@
         <translation>Was verloren gehen kann</translation>
     </message>
     <message numerus="yes">
-        <source>Events older than %n days will be deleted every night. An undo does not bring them back.</source>
-        <translation>
-            <numerusform>Ereignisse, die älter als %n Tag sind, werden jede Nacht gelöscht. Rückgängigmachen bringt sie nicht zurück.</numerusform>
-            <numerusform>Ereignisse, die älter als %n Tage sind, werden jede Nacht gelöscht. Rückgängigmachen bringt sie nicht zurück.</numerusform>
+        <source>Events older than %n days will be deleted every day. An undo does not bring them back.</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
         </translation>
     </message>
 </context>
@@ -14024,12 +14128,12 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
         <translation>optional: Host:Port, Host:Port</translation>
     </message>
     <message>
-        <source>If set, older events and Spark results are permanently deleted every night.</source>
-        <translation>Falls gesetzt, werden ältere Ereignisse und Spark-Ergebnisse jede Nacht endgültig gelöscht.</translation>
-    </message>
-    <message>
         <source>ZooKeeper port, HBase master</source>
         <translation>ZooKeeper-Port, HBase-Master</translation>
+    </message>
+    <message>
+        <source>If set, older events and Spark results are permanently deleted every day.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -15023,6 +15127,14 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
     <message>
         <source>Add a node for each server of the cluster.</source>
         <translation>Fügen Sie für jeden Server des Clusters einen Knoten hinzu.</translation>
+    </message>
+    <message>
+        <source>Same as each host</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Daily sums and logs use this zone. Type a city to see its name.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -17364,6 +17476,14 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
     </message>
     <message>
         <source>A port for state requests that is free on this host</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>All nodes must have one time zone</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Spark&apos;s executors must have the time zone of the servers</source>
         <translation type="unfinished"></translation>
     </message>
 </context>

@@ -193,13 +193,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>Events older than %n days will be deleted every night.</source>
-        <translation>
-            <numerusform>Events older than %n day will be deleted every night.</numerusform>
-            <numerusform>Events older than %n days will be deleted every night.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>At least %n events from %1 to %2: &quot;%3&quot;</source>
         <translation>
             <numerusform>At least %n event from %1 to %2: &quot;%3&quot;</numerusform>
@@ -283,6 +276,13 @@
             <numerusform>There was no time for %n further tables</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>Events older than %n days will be deleted every day.</source>
+        <translation>
+            <numerusform>Events older than %n day will be deleted every day.</numerusform>
+            <numerusform>Events older than %n days will be deleted every day.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>das::BundlesTarget</name>
@@ -318,10 +318,10 @@
 <context>
     <name>das::ChangeSummary</name>
     <message numerus="yes">
-        <source>Events older than %n days will be deleted every night. An undo does not bring them back.</source>
+        <source>Events older than %n days will be deleted every day. An undo does not bring them back.</source>
         <translation>
-            <numerusform>Events older than %n day will be deleted every night. An undo does not bring them back.</numerusform>
-            <numerusform>Events older than %n days will be deleted every night. An undo does not bring them back.</numerusform>
+            <numerusform>Events older than %n day will be deleted every day. An undo does not bring them back.</numerusform>
+            <numerusform>Events older than %n days will be deleted every day. An undo does not bring them back.</numerusform>
         </translation>
     </message>
 </context>

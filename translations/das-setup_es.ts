@@ -7801,10 +7801,6 @@
         <translation>&amp;Días de retención</translation>
     </message>
     <message>
-        <source>Turns on purging in analytics-config.xml, which deletes older events every night. If it is not set, the nodes keep the purging settings that they have.</source>
-        <translation>Activa la purga en analytics-config.xml, que elimina cada noche los eventos más antiguos. Si no se define, los nodos conservan la configuración de purga que tengan.</translation>
-    </message>
-    <message>
         <source>&amp;Use InnoDB instead of MyISAM</source>
         <translation>Usar InnoDB en &amp;lugar de MyISAM</translation>
     </message>
@@ -8684,10 +8680,6 @@
         <translation>está actualizado</translation>
     </message>
     <message>
-        <source>restarts together with all others, because the cluster domain or the membership settings change</source>
-        <translation>se reinicia junto con todos los demás porque cambia el dominio del clúster o la configuración de membresía</translation>
-    </message>
-    <message>
         <source>Deploy the plan first</source>
         <translation>Despliegue primero el plan</translation>
     </message>
@@ -9009,13 +9001,6 @@
     <message>
         <source>Deploy these changes?</source>
         <translation>¿Desplegar estos cambios?</translation>
-    </message>
-    <message numerus="yes">
-        <source>Events older than %n days will be deleted every night.</source>
-        <translation>
-            <numerusform>Los eventos de más de %n día se eliminarán cada noche.</numerusform>
-            <numerusform>Los eventos de más de %n días se eliminarán cada noche.</numerusform>
-        </translation>
     </message>
     <message>
         <source>Undo this deployment?</source>
@@ -11006,10 +10991,6 @@
         <translation>Administradores de los nodos existentes</translation>
     </message>
     <message>
-        <source>Change and restart one node at a time.</source>
-        <translation>Cambian y reinician los nodos de uno en uno.</translation>
-    </message>
-    <message>
         <source>Administrator of %1</source>
         <translation>Administrador de %1</translation>
     </message>
@@ -12639,6 +12620,129 @@
         <source>A node has no driver yet, or its jars are not on this computer</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>Change and restart one node at a time. For another time zone or cluster domain, stop all nodes first.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Remove %1 from %2 in %3. That option would keep Spark&apos;s executors from using the time zone %4</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Deploy the plan. If the nodes have it already, remove any other -Duser.timezone from the servers&apos; environment and start command. Then stop all servers, and start them again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Set cluster/timeZone in the plan, or give all hosts one time zone</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter a time zone on the Nodes page, or give all hosts one time zone</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The time zone is %1 on %2, but %3 on %4</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The time zone is %1 for Spark&apos;s executors on %2, but %3 for the server</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>If receivers or analyzers differ in their time zones, Spark overwrites daily sums with a part of the day.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The time zone is %1 on the servers, but %2 in the plan</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The time zone has changed, so first stop the servers of all nodes: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>Events older than %n days will be deleted every day.</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Change the time zone?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>restarts together with all others, because the time zone, the cluster domain or the membership settings change</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The time zone changes from %1 to that of each host.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The time zone changes from that of each host to %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The time zone changes from %1 to %2.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The days then begin at another hour, so Spark can overwrite the latest daily and monthly sums with wrong ones. An undo does not repair them.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Stop the servers of all nodes before you start any of them.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Its time zone cannot change while other nodes are skipped</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Deploy to all nodes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the time zone</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 sets the time zone %2, which the plan does not take over</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A plan has a time zone only if the files give the same valid name to all servers and to Spark&apos;s executors. Different zones destroy the daily sums.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter the time zone in the plan, unless all hosts have it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Turns on purging in analytics-config.xml, which deletes older events at midnight in the servers&apos; time zone. If it is not set, the nodes keep the purging settings that they have.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Time &amp;zone</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Sets the time zone in wso2server.sh and spark-defaults.conf, such as UTC or Europe/Berlin. With summer time, one hour a year is missing from the sums. If you leave it empty, all hosts must have the same time zone.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter a time zone such as UTC or Europe/Berlin</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not in the time zone database of Java 7 and 8</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Java silently uses GMT for a name that it lacks. For a name from after 2015, such as Europe/Kyiv, use the older one, such as Europe/Kiev.</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>das::AccessPanel</name>
@@ -12861,10 +12965,10 @@
         <translation>Qué se puede perder</translation>
     </message>
     <message numerus="yes">
-        <source>Events older than %n days will be deleted every night. An undo does not bring them back.</source>
-        <translation>
-            <numerusform>Los eventos de más de %n día se eliminarán cada noche. Deshacer no los recupera.</numerusform>
-            <numerusform>Los eventos de más de %n días se eliminarán cada noche. Deshacer no los recupera.</numerusform>
+        <source>Events older than %n days will be deleted every day. An undo does not bring them back.</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
         </translation>
     </message>
 </context>
@@ -14024,12 +14128,12 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
         <translation>opcional: host:puerto, host:puerto</translation>
     </message>
     <message>
-        <source>If set, older events and Spark results are permanently deleted every night.</source>
-        <translation>Si se indica, los eventos y resultados de Spark más antiguos se eliminan definitivamente cada noche.</translation>
-    </message>
-    <message>
         <source>ZooKeeper port, HBase master</source>
         <translation>Puerto de ZooKeeper, maestro de HBase</translation>
+    </message>
+    <message>
+        <source>If set, older events and Spark results are permanently deleted every day.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -15023,6 +15127,14 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
     <message>
         <source>Add a node for each server of the cluster.</source>
         <translation>Agregue un nodo por cada servidor del clúster.</translation>
+    </message>
+    <message>
+        <source>Same as each host</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Daily sums and logs use this zone. Type a city to see its name.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -17364,6 +17476,14 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
     </message>
     <message>
         <source>A port for state requests that is free on this host</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>All nodes must have one time zone</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Spark&apos;s executors must have the time zone of the servers</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
