@@ -130,6 +130,9 @@ struct ProductTraits {
     /// True if the product requires Java 8. Otherwise it also runs on Java 7
     /// (facts: versions, java).
     bool needsJava8 = false;
+    /// True if the product's own script looks up the country of each sign-in (facts: clients,
+    /// places).
+    bool locatesSignIns = false;
     /// True if the event processor can save its state to disk in high-availability mode
     /// (facts: event processing, state).
     bool supportsHaPersistence = false;

@@ -133,7 +133,8 @@ void checkMissingGeolocationDatabase(const RuleInput &input, Issues &issues)
 {
     const SharedDatabase &places =
         *std::ranges::find(sharedDatabases(), &Databases::geolocation, &SharedDatabase::member);
-    if (!input.plan.product.startsWith("wso2is-analytics-"_L1) || places.isNeededBy(input.plan))
+    if (input.profile == nullptr || !input.profile->traits.locatesSignIns ||
+        places.isNeededBy(input.plan))
         return;
     issues.add(
         u"databases/geolocation"_s, Text::tr("The dashboards will show no countries"),

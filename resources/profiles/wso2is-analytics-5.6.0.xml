@@ -10,6 +10,7 @@
             spark-master="carbon" ha-persistence="true" single-mode="Single"
             node-id-files="repository/data/my-node-id.dat repository/conf/analytics/my-node-id.dat"
             needs-java8="true"
+            locates-sign-ins="true"
             user-data-source="WSO2UM_DB" registry-data-source="WSO2REG_DB"/>
     <use part="platform"/>
     <use part="spark-dispatcher"/>
