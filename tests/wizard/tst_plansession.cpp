@@ -252,6 +252,28 @@ private slots:
         QVERIFY(session.plan().connection().driverJar.isEmpty());
     }
 
+    void driver_that_was_only_found_never_replaces_that_of_a_folder()
+    {
+        PlanSession session;
+        session.start(createStartPlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s));
+        const JarInfo found{.path = u"/home/me/Downloads/mysql-connector-java-5.1.49.jar"_s,
+                            .kind = JarKind::ConnectorJ,
+                            .version = QVersionNumber(5, 1, 49),
+                            .wasManifestRead = true};
+        const JarInventory jars{{{found.path, found}}, {found}};
+        session.setFolderAndJarScanResults({}, jars);
+        QCOMPARE(session.plan().connection().driverJar, found.path);
+
+        PackInspectionResult folder;
+        folder.driverPaths = {u"repository/components/lib/mysql-connector-java-5.1.40.jar"_s};
+        session.setFolderAndJarScanResults({{u"/opt/das"_s, folder}}, jars);
+        QCOMPARE(session.plan().connection().driverJar, QString());
+
+        session.update(u"x"_s,
+                       [&found](ClusterPlan &plan) { plan.connection().driverJar = found.path; });
+        QCOMPARE(session.plan().connection().driverJar, found.path);
+    }
+
     void opened_plan_deploys_the_driver_that_was_downloaded_earlier()
     {
         PlanSession session;

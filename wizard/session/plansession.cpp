@@ -4,6 +4,7 @@
 #include "change/planpaths.h"
 #include "defaults/derivedvalues.h"
 #include "defaults/initialplan.h"
+#include "pack/drivers.h"
 #include "pack/jardownloads.h"
 #include "pack/keystoreinspection.h"
 #include "plan/databases.h"
@@ -28,6 +29,16 @@
 namespace das {
 
 namespace {
+
+/// Returns true if the product pack or a node's folder has a JDBC driver for `type`.
+bool hasInstalledDriver(const PackInspectionResults &packs, const DatabaseType &type)
+{
+    const auto hasDriver = [&type](const PackInspectionResult &files) {
+        return !driversAmong(files.driverPaths, type).isEmpty();
+    };
+    return (packs.source && hasDriver(*packs.source)) ||
+           std::ranges::any_of(packs.homes, hasDriver);
+}
 
 /// Returns whether `settingPath` equals `prefix` or is below it, as "cluster/domain" is below
 /// "cluster". The function avoids allocations, because it runs for every issue after each
@@ -156,6 +167,11 @@ void PlanSession::update(const QString &undoText, const PlanEdit &change, const 
     for (const QString &key : emptyJarSettingKeys(changed)) {
         if (!previouslyEmptyJarKeys.contains(key))
             m_jarSettingsClearedByUser.insert(key);
+    }
+    for (const DatabaseConnection &connection : std::as_const(changed.connections)) {
+        if (std::ranges::count(m_plan.connections, connection.driverJar,
+                               &DatabaseConnection::driverJar) == 0)
+            m_filledInDriverPaths.remove(connection.driverJar); // The user has chosen it.
     }
     m_undoStack.push(new PlanCommand(*this, undoText, changed, mergeKey, m_undoMergeGroupId));
 }
@@ -376,6 +392,7 @@ void PlanSession::start(const ClusterPlan &plan, bool hasUnsavedChanges, const Q
     m_visitedStepIds.clear();
     m_settingsEverFilledIn.clear();
     m_jarSettingsClearedByUser.clear();
+    m_filledInDriverPaths.clear();
     m_connectionTestIssues.clear();
     m_importIssues.clear();
     m_shouldReportEmptyRequiredFields = false;
@@ -492,19 +509,31 @@ void PlanSession::setPlan(const ClusterPlan &plan)
     emit planChanged();
 }
 
-/// Fills in the empty jar settings of a new plan with matching jars found on this computer.
+/// Fills in the empty jar settings of a new plan with matching jars found on this computer. The
+/// user has not chosen such a driver, so it stays only while it would replace none on a node.
 void PlanSession::fillInDiscoveredJars()
 {
     if (!isNew() || m_packInspectionResults.jars.discoveredJars.isEmpty())
         return;
-    const QStringList previouslyEmptyJarKeys = emptyJarSettingKeys(m_plan);
+    const QStringList emptyKeys = emptyJarSettingKeys(m_plan);
     const QList<Issue> currentIssues = issues() + missingValueIssues();
     for (const Issue &issue : currentIssues) {
-        if (!issue.fix.apply || !previouslyEmptyJarKeys.contains(issue.where) ||
+        if (!issue.fix.apply || !emptyKeys.contains(issue.where) ||
             m_jarSettingsClearedByUser.contains(issue.where))
             continue;
         issue.fix.apply(m_plan);
         m_isIssueCacheValid = false;
+    }
+    for (DatabaseConnection &connection : m_plan.connections) {
+        if (!connection.driverJar.isEmpty() &&
+            emptyKeys.contains(connectionPlanKey(connection, "driverJar"_L1)))
+            m_filledInDriverPaths.insert(connection.driverJar);
+        if (m_filledInDriverPaths.contains(connection.driverJar) &&
+            hasInstalledDriver(m_packInspectionResults, *connection.type)) {
+            connection.driverJar.clear();
+            connection.driverClass = connection.type->driverClassNames[0];
+            m_isIssueCacheValid = false;
+        }
     }
 }
 

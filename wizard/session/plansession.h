@@ -202,6 +202,7 @@ private:
     /// The jar path settings that the user has cleared, such as "connections/main/driverJar". They
     /// are remembered so that the automatic search for jars does not fill them in again.
     QSet<QString> m_jarSettingsClearedByUser;
+    QSet<QString> m_filledInDriverPaths; ///< The drivers that this search has entered in the plan.
     bool m_shouldReportEmptyRequiredFields = false;
     QList<Issue> m_connectionTestIssues;
     QList<Issue> m_importIssues;
