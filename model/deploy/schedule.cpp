@@ -36,15 +36,6 @@ bool isRestartOverdue(const NodeState &state)
     });
 }
 
-/// Returns true if the node's server still runs with settings that an unfinished deployment has
-/// replaced, and cannot form a cluster with servers that use the new ones.
-bool runsWithReplacedMembership(const NodeState &state)
-{
-    return std::ranges::any_of(state.history.backups, [&state](const Backup &backup) {
-        return backup.splitsCluster() && backup.previousServerProcessId == state.server;
-    });
-}
-
 /// Lists, for display, the names of the changed files that have the given `effect` on the server.
 /// Files with a new password are grouped, as in "password (master-datasources.xml), carbon.xml".
 QString describeFilesWithEffect(const PendingChanges &pending, EditEffect effect)

@@ -164,8 +164,8 @@ Schedule scheduleStop(const ClusterPlan &plan, const ClusterState &state, const 
 
 /// Returns the steps that start those of `nodes` that are stopped, and then restart the others one
 /// at a time. Fails if the plan has other nodes for a role of a restarting node, but none of them
-/// runs. If `interrupted` is a restart of the same nodes, the servers that it has restarted are
-/// left alone, unless that is all of them.
+/// runs, or if the servers must restart together. If `interrupted` is a restart of the same nodes,
+/// the servers that it has restarted are left alone, unless that is all of them.
 Result<Schedule> scheduleRestart(const ClusterPlan &plan, const ClusterState &state,
                                  const QStringList &nodes, const OperationRecords &interrupted);
 

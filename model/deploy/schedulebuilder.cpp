@@ -220,6 +220,13 @@ bool ScheduleBuilder::waitForFirstCommit(const QStringList &nodes)
     return true;
 }
 
+bool runsWithReplacedMembership(const NodeState &state)
+{
+    return std::ranges::any_of(state.history.backups, [&state](const Backup &backup) {
+        return backup.splitsCluster() && backup.previousServerProcessId == state.server;
+    });
+}
+
 QString lastAppliedDeployment(const ClusterState &state)
 {
     QString last;

@@ -105,6 +105,14 @@ Result<Schedule> scheduleRestart(const ClusterPlan &plan, const ClusterState &st
     const bool isResumed =
         isRestartOf(interrupted, nodes) && !std::ranges::all_of(nodes, hasRestarted);
     const QStringList running = nodesInState(builder, nodes, true);
+    for (const QString &node : running) {
+        if (runsWithReplacedMembership(builder.nodeStateByName(node)) &&
+            std::ranges::count_if(state.nodes, &NodeState::isRunning) > 1)
+            return fail(Text::tr("No server was restarted, because the files of %1 have a new time "
+                                 "zone, cluster domain or membership settings, which must not be "
+                                 "mixed with the old ones. Stop all servers, and then start them")
+                            .arg(node));
+    }
     startStoppedServers(builder, nodes);
     for (const QString &node : builder.restartOrder(running)) {
         if (isResumed && hasRestarted(node)) {

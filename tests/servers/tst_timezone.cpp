@@ -246,6 +246,16 @@ private slots:
                  undo.err.constData());
         QVERIFY(haveServersRestartedTogether());
         QVERIFY(status().contains("The time zone is UTC on the servers, but Europe/Berlin in"));
+
+        const QString planFile = m_pair->path(u"pair.dasplan"_s);
+        test::CliRun result =
+            test::runCliCommand({u"deploy"_s, planFile, u"--local"_s, u"--yes"_s});
+        QVERIFY2(result.exitCode == ExitDone, (result.out + result.err).constData());
+        const QStringList history = m_java->startStopHistory();
+        result = test::runCliCommand({u"restart"_s, planFile, u"--yes"_s});
+        QVERIFY2(result.err.simplified().contains("Stop all servers, and then start them"),
+                 (result.out + result.err).constData());
+        QCOMPARE(m_java->startStopHistory(), history);
     }
 };
 
