@@ -19,10 +19,12 @@ namespace {
 bool hasFormOfType(const QString &url, const DatabaseType &type)
 {
     static const QHash<QString, QRegularExpression> patternByType{
-        {u"mysql"_s, QRegularExpression(uR"(\A(\w+:)?//[^/?]*/([^/?]|\?(.*&)?dbname=))"_s)},
-        {u"postgresql"_s, QRegularExpression(uR"(\A(//|/?(\?|\z)|[^/:?]+(\?|\z)))"_s)},
+        {u"mysql"_s,
+         QRegularExpression(uR"(\A(\w+:)?//[^/?]*/([^?;&=]+(\?|\z)|\?(.*&)?dbname=))"_s)},
+        {u"postgresql"_s,
+         QRegularExpression(uR"(\A(//[^/?]*/[^?;&=]*|/{0,2}|[^/:?;&=]+)(\?|\z))"_s)},
         {u"oracle"_s, QRegularExpression(uR"(\A\w+:[^@]*@.)"_s)},
-        {u"sqlserver"_s, QRegularExpression(uR"(\A//)"_s)}};
+        {u"sqlserver"_s, QRegularExpression(uR"(\A//[^/;]*(;|\z))"_s)}};
     return url.sliced(type.scheme.size()).contains(patternByType.value(type.name));
 }
 
@@ -38,14 +40,20 @@ QString exampleUrl(const DatabaseType &type)
 }
 
 /// Returns a sentence that says what is wrong with the form of `url`, or an empty string.
-QString describeMalformedUrl(const QString &url)
+QString describeMalformedUrl(const QString &url, const DatabaseConnection &connection)
 {
     static const QRegularExpression schemePattern(uR"(\Ajdbc:[\w+.-]+:.)"_s);
     if (!url.contains(schemePattern))
         return Text::tr("A JDBC URL must begin with \"jdbc:\", the type of database and a colon");
     const DatabaseType *type = databaseTypeOfUrl(url);
-    if (type == nullptr)
-        return {};
+    if (type == nullptr) {
+        const QString driverClass = driverClassForUrl(connection, url).trimmed();
+        const bool isVariant = url.startsWith("jdbc:mysql+srv:"_L1); // Connector/J 8 has it.
+        return isVariant || std::ranges::count(connection.type->driverClassNames, driverClass) == 0
+                   ? QString()
+                   : Text::tr("The driver class %1 does not accept a URL that begins with %2")
+                         .arg(driverClass, url.section(u':', 0, 1));
+    }
     if (!hasFormOfType(url, *type))
         return Text::tr("The JDBC URL does not name a server and a database in the form of %1")
             .arg(type->title);
@@ -140,7 +148,7 @@ QList<MalformedUrl> findMalformedUrls(const ClusterPlan &plan)
         if (text.isEmpty() || url.contains("${"_L1))
             return;
         const DatabaseType *type = databaseTypeOfUrl(url);
-        if (const QString message = describeMalformedUrl(url); !message.isEmpty())
+        if (const QString message = describeMalformedUrl(url, connection); !message.isEmpty())
             malformedUrls.append(
                 {planKey, message,
                  Text::tr("Enter a URL such as %1")

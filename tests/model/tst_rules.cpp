@@ -129,27 +129,45 @@ private slots:
 
     void only_malformed_jdbc_urls_are_refused()
     {
-        const auto isRefused = [](const char *url) {
+        const auto isRefused = [](const char *url, const QString &driverClass = {}) {
             ClusterPlan plan = planWithoutIssues();
+            plan.connection().driverClass = driverClass;
             plan.databases.users.url = QString::fromLatin1(url);
             return std::ranges::count(validatePlan(plan), u"database.url.format"_s, &Issue::id) > 0;
         };
-        for (const char *url :
-             {"jdbc:mysql:", "jdbc:mysql:/db/a", "jdbc:mysql:db:3306/a", "jdbc:mysql://db:3306",
-              "jdbc:mysql://db/?useSSL=false", "jdbc:mysql://db:33o6/a", "jdbc:postgresql:/db/a",
-              "jdbc:postgresql:db:5432/a", "jdbc:postgresql://db:99999/a",
-              "sqlserver://db;database=a", "jdbc:sqlserver:db;database=a",
-              "jdbc:oracle:thin:db:1521/a", "jdbc:oracle://db/a"})
+        for (const char *url : {"jdbc:mysql:",
+                                "jdbc:mysql:/db/a",
+                                "jdbc:mysql:db:3306/a",
+                                "jdbc:mysql://db:3306",
+                                "jdbc:mysql://db/?useSSL=false",
+                                "jdbc:mysql://db:33o6/a",
+                                "jdbc:postgresql:/db/a",
+                                "jdbc:postgresql:db:5432/a",
+                                "jdbc:postgresql://db:99999/a",
+                                "sqlserver://db;database=a",
+                                "jdbc:sqlserver:db;database=a",
+                                "jdbc:oracle:thin:db:1521/a",
+                                "jdbc:oracle://db/a",
+                                "jdbc:mysql://db/a;useSSL=false",
+                                "jdbc:mysql://db/a&useSSL=false",
+                                "jdbc:msql://db/a",
+                                "jdbc:jdbc:mysql://db/a",
+                                "jdbc:mariadb://db/a",
+                                "jdbc:postgres://db/a",
+                                "jdbc:postgresql://db:5432",
+                                "jdbc:postgresql://db:5432:a",
+                                "jdbc:sqlserver://db:1433/a"})
             QVERIFY2(isRefused(url), url);
         for (const char *url :
              {"jdbc:mysql://[::1]:3306/a", "jdbc:mysql:loadbalance://a:1,b:2/a",
               "jdbc:mysql+srv://db/a", "jdbc:mysql://address=(host=a)(port=1)/a",
-              "jdbc:mariadb://db/a", "jdbc:postgresql:a", "jdbc:postgresql://db/",
-              "jdbc:sqlserver://;serverName=db", "jdbc:sqlserver://db\\i;database=a",
-              "jdbc:jtds:sqlserver://db/a", "jdbc:oracle:thin:@PROD",
+              "jdbc:postgresql:a", "jdbc:postgresql://db/", "jdbc:sqlserver://;serverName=db",
+              "jdbc:sqlserver://db\\i;database=a", "jdbc:oracle:thin:@PROD",
               "jdbc:oracle:thin:@//db:1521/a",
-              "jdbc:oracle:oci:@(DESCRIPTION=(ADDRESS=(HOST=a)(PORT=1)))", "jdbc:db2://db:50000/a"})
+              "jdbc:oracle:oci:@(DESCRIPTION=(ADDRESS=(HOST=a)(PORT=1)))"})
             QVERIFY2(!isRefused(url), url);
+        QVERIFY(!isRefused("jdbc:mariadb://db/a", u"org.mariadb.jdbc.Driver"_s));
+        QVERIFY(!isRefused("jdbc:db2://db:50000/a", u"com.ibm.db2.jcc.DB2Driver"_s));
     }
 
     void valid_plan_has_no_issues();

@@ -43,6 +43,12 @@ void replaceInAllUrls(InMemoryHomes &homes, const QString &conf, const QString &
         homes.replaceOnAllNodes(conf + file, pattern, replacement);
 }
 
+void replaceDriverClass(InMemoryHomes &homes, const QString &conf, const QString &driverClass)
+{
+    for (const QString &file : {kMasterDatasources, kMetricsDatasources, kAnalyticsDatasources})
+        homes.replaceOnAllNodes(conf + file, u"com\\.mysql\\.jdbc\\.Driver"_s, driverClass);
+}
+
 /// Adds a copy of the registry's datasource with another `name` and `database` to every node.
 void addDatasource(InMemoryHomes &homes, const QString &conf, const QString &database,
                    const QString &name)
@@ -131,19 +137,18 @@ const QList<HandEditedConfiguration> &handEditedConfigurations()
         {"DB2",
          [](InMemoryHomes &homes, const QString &conf) {
              replaceInAllUrls(homes, conf, u"jdbc:mysql:"_s, u"jdbc:db2:"_s);
-             for (const QString &file :
-                  {kMasterDatasources, kMetricsDatasources, kAnalyticsDatasources})
-                 homes.replaceOnAllNodes(conf + file, u"com\\.mysql\\.jdbc\\.Driver"_s,
-                                         u"com.ibm.db2.jcc.DB2Driver"_s);
+             replaceDriverClass(homes, conf, u"com.ibm.db2.jcc.DB2Driver"_s);
          }},
         {"H2 in server mode",
          [](InMemoryHomes &homes, const QString &conf) {
              replaceInAllUrls(homes, conf, u"jdbc:mysql:"_s, u"jdbc:h2:tcp:"_s);
+             replaceDriverClass(homes, conf, u"org.h2.Driver"_s);
          }},
         {"H2 shared by AUTO_SERVER",
          [](InMemoryHomes &homes, const QString &conf) {
              replaceInAllUrls(homes, conf, u"jdbc:mysql://[^<]*/(\\w+)"_s,
                               u"jdbc:h2:/shared/\\1;AUTO_SERVER=TRUE"_s);
+             replaceDriverClass(homes, conf, u"org.h2.Driver"_s);
          }},
         {"an encrypted vault with own aliases, and not for all", addVaultWithCustomAlias},
         {"Oracle, an account for each purpose",
