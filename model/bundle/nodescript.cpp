@@ -525,7 +525,8 @@ QString NodeScripts::hostSettings(const QString &part, const NodePlan &node) con
                                m_profile.traits.needsJava8 ? u"1.8"_s : u"1.7 1.8"_s);
     if (part == "hosts"_L1)
         return shellAssignment("hosts_lines"_L1, m_hostsLines) +
-               shellFlagAssignment("has_second_address"_L1, mayListenOnOtherAddress(node));
+               shellFlagAssignment("has_second_address"_L1, mayListenOnOtherAddress(node)) +
+               shellAssignment("second_address"_L1, secondAddress(node));
     if (part == "service"_L1)
         return shellAssignment("service"_L1, serviceName(node)) +
                shellAssignment("product"_L1, m_profile.title);

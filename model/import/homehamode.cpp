@@ -10,15 +10,19 @@ namespace das {
 
 namespace {
 
-/// Returns true if a node on another host has `address` too, or announces it.
+/// Returns true if a node on another host has `address` too, as an address or as a name.
 bool isAddressOfOtherHost(const ImportState &state, const ImportedInstallation &home,
                           const QString &address)
 {
-    const QString &ownAddress = state.plan.nodes[home.nodeIndex].ip;
+    const NodePlan &own = state.plan.nodes[home.nodeIndex];
+    const auto hasName = [&address](const NodePlan &node) {
+        return QStringList{node.ip, node.hostName, node.managementHostName}.contains(
+            address, Qt::CaseInsensitive);
+    };
     return std::ranges::any_of(state.homes, [&](const ImportedInstallation &other) {
-        const QString &otherAddress = state.plan.nodes[other.nodeIndex].ip;
-        return otherAddress != ownAddress &&
-               (otherAddress == address || other.names.haAddresses.values().contains(address));
+        const NodePlan &node = state.plan.nodes[other.nodeIndex];
+        return node.ip != own.ip && ((hasName(node) && !hasName(own)) ||
+                                     other.names.haAddresses.values().contains(address));
     });
 }
 
@@ -73,8 +77,11 @@ void importHaSettings(ImportState &state)
     // Only receivers show a second address, but the other hosts are in the same network.
     for (const ImportedInstallation &home : std::as_const(state.homes)) {
         QStringList settings = ownHaPorts(state, home);
-        if (haveHostsSecondAddresses && !hasWrongAddress(state, home))
+        if (haveHostsSecondAddresses && !hasWrongAddress(state, home)) {
             settings.append(kAnnouncedAddressKey + u'=' + state.plan.nodes[home.nodeIndex].ip);
+            if (const QMap<QString, QString> own = secondAddresses(state, home); !own.isEmpty())
+                settings.append(kSecondAddressKey + u'=' + own.first());
+        }
         state.plan.nodes[home.nodeIndex].importedSettings = settings;
     }
 }

@@ -194,6 +194,11 @@ bool mayListenOnOtherAddress(const NodePlan &node)
     return !node.ip.isEmpty() && importedValue(node, kAnnouncedAddressKey) == node.ip;
 }
 
+QString secondAddress(const NodePlan &node)
+{
+    return mayListenOnOtherAddress(node) ? importedValue(node, kSecondAddressKey) : QString();
+}
+
 QStringList withoutSettingsOfNode(QStringList settings)
 {
     settings.removeIf(

@@ -29,10 +29,15 @@ QString importedValue(const NodePlan &node, const QString &key);
 /// The key in NodePlan::importedSettings that says that the cluster's hosts have second addresses.
 /// Its value is the address that the node announced when it was imported.
 inline const QString kAnnouncedAddressKey = u"ha.announcedAddress"_s;
+/// The key of the other address on which the HA mode listened when the node was imported.
+inline const QString kSecondAddressKey = u"ha.secondAddress"_s;
 
 /// Returns true if the node still has the address of its import, and may listen on another one. Its
 /// host then need not have `node.ip` at all (facts: event processing, addresses).
 bool mayListenOnOtherAddress(const NodePlan &node);
+/// Returns the address on which the HA mode of such a node listens, or an empty string if it has
+/// no other one than `node.ip`.
+QString secondAddress(const NodePlan &node);
 
 /// Returns those of these `settings` that belong to the whole cluster.
 QStringList withoutSettingsOfNode(QStringList settings);

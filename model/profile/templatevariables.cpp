@@ -222,9 +222,9 @@ void addHaAddressVariables(TemplateVariables &variables, const NodePlan &node,
         (installedSettings.address == node.ip || installedSettings.isLocalMemberHostPlaceholder);
     const QMap<QString, QString> kept =
         keepsAddresses ? installedSettings.haAddresses : QMap<QString, QString>();
+    const QString second = secondAddress(node);
     for (const QString &id : kHaAddressEditIds)
-        variables.texts[id + u"Address"_s] =
-            kept.value(id, kept.isEmpty() ? node.ip : kept.first());
+        variables.texts[id + u"Address"_s] = kept.value(id, second.isEmpty() ? node.ip : second);
 }
 
 /// Adds the template variables for the two ports of the HA mode, as event-processor.xml needs them.

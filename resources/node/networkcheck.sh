@@ -22,6 +22,8 @@ check_address() {
         failed "%1 is the address of this node in the plan, but does not resolve on this host: add it to DNS or /etc/hosts" "$address"
     elif is_address_of_this_host "$own_address"; then
         passed "this host has the address $address"
+    elif [ -n "$second_address" ] && ! is_address_of_this_host "$(lookup "$second_address")"; then
+        failed "this host does not have the address %1: is this the bundle of another node?" "$second_address"
     elif [ "$has_second_address" = 1 ]; then
         own_address=$(address_for_own_name "$own_address")
         note "the imported node announces $address, which is not an address of this host: the network must translate it"

@@ -176,13 +176,19 @@ private slots:
         QVERIFY(
             !readFile(pair.path(u"node1/das-setup/node.sh"_s)).value().contains("SPARK_LOCAL_IP="));
         const test::CliRun hostCheck = pair.run(u"deploy"_s, {u"--local"_s, u"--check"_s});
-        QVERIFY(!QByteArray(hostCheck.out + hostCheck.err).contains("does not have the address"));
+        QVERIFY(
+            !QByteArray(hostCheck.out + hostCheck.err).contains("does not have the address 203."));
         QVERIFY(!readFile(pair.path(u"node1/das-setup/node.sh"_s))
                      .value()
                      .contains("203.0.113.218 11224"));
 
         QCOMPARE(pair.import().exitCode, int(ExitDone)); // The nodes now have a stored plan.
         QCOMPARE(pair.run(u"diff"_s).exitCode, int(ExitDone));
+        QVERIFY(QDir(pair.path(u"node2"_s)).removeRecursively());
+        pair.plan.source = pair.path(u"pack"_s);
+        QCOMPARE(pair.deploy().exitCode, int(ExitDone));
+        QCOMPARE(haValue(pair.file(kEventProcessorXml, u"node2"_s), u"eventSync/hostName"_s),
+                 u"192.0.2.218"_s);
         pair.plan.nodes[0].ip = u"203.0.113.9"_s;
         QCOMPARE(pair.deploy().exitCode, int(ExitDone));
         QCOMPARE(haValue(pair.file(kEventProcessorXml), u"eventSync/hostName"_s), u"203.0.113.9"_s);
