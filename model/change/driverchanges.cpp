@@ -49,8 +49,7 @@ void replaceDrivers(const ProductProfile &profile, const QString &path, QStringL
         if (former != path)
             changes.files.append(
                 {former, bytesOrEmpty(files, former), {}, 0644, false, true, {removal}});
-        changes.drivers.mayDowngrade |=
-            former != path && former != ownBundle && !isNoDowngrade(former, path);
+        changes.drivers.mayDowngrade |= former != ownBundle && !isNoDowngrade(former, path);
     }
     changes.drivers.replacesSharedJar |= !profile.analyticsFolder().isEmpty();
     changes.notes.append(Text::tr("%1 replaces these files, which go into the backup: %2")

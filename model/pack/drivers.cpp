@@ -150,8 +150,11 @@ QString chosenDriver(const ClusterPlan &plan, const DatabaseType &type)
 
 bool isNoDowngrade(const QString &formerPath, const QString &path)
 {
-    return isMariaDbDriverJar(formerPath) == isMariaDbDriverJar(path) &&
-           !numbersInDriverName(formerPath).isEmpty() && !isOlderDriver(path, formerPath);
+    const QList<int> former = numbersInDriverName(formerPath);
+    // Many releases have a name such as ojdbc8.jar, whose only number is the version of Java.
+    const bool isComparable = !former.isEmpty() && former != numbersInDriverName(path).mid(0, 1);
+    return isComparable && isMariaDbDriverJar(formerPath) == isMariaDbDriverJar(path) &&
+           !isOlderDriver(path, formerPath);
 }
 
 QStringList loadedDrivers(const ClusterPlan &plan, const DatabaseType &type,

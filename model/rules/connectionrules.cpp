@@ -1,3 +1,4 @@
+#include "pack/drivers.h"
 #include "plan/databases.h"
 #include "plan/databaseservers.h"
 #include "plan/serverlists.h"
@@ -476,15 +477,19 @@ void checkDeprecatedDriverClass(const ConnectionRuleContext &context)
 
 void checkDriverClassIsInJar(const ConnectionRuleContext &context)
 {
-    const JarInfo jar = context.driver();
-    const QString name = driverClassForUrl(context.connection, context.connection.url).trimmed();
-    const bool isMariaDb = jar.kind == JarKind::MariaDbDriver;
-    if ((jar.isConnectorJBefore8() && name == kMySql8DriverClass) ||
-        (isMariaDb && name.startsWith("com.mysql."_L1)))
-        context.addIssue(
-            "driverClass"_L1, Text::tr("%1 does not contain the class %2").arg(jar.name(), name),
-            Text::tr("No datasource could connect."),
-            makeDriverClassFix(context, isMariaDb ? kMariaDbDriverClass : kMySql5DriverClass));
+    const auto &[input, connection, issues] = context;
+    const QString name = driverClassForUrl(connection, connection.url).trimmed();
+    for (const NodeDriver &driver : driversOfNodes(input.plan, *connection.type, input.packs)) {
+        const JarInfo jar = input.jar(driver.path);
+        const bool isMariaDb = jar.kind == JarKind::MariaDbDriver;
+        if ((jar.isConnectorJBefore8() && name == kMySql8DriverClass) ||
+            (isMariaDb && name.startsWith("com.mysql."_L1)))
+            return context.addIssue(
+                "driverClass"_L1,
+                Text::tr("%1 does not contain the class %2").arg(jar.name(), name),
+                Text::tr("No datasource could connect."),
+                makeDriverClassFix(context, isMariaDb ? kMariaDbDriverClass : kMySql5DriverClass));
+    }
 }
 
 void checkMissingDriverJar(const ConnectionRuleContext &context)

@@ -510,9 +510,8 @@ void checkDriversMissingFromPacks(const RuleInput &input, Issues &issues)
     for (const DatabaseConnection &connection : connectionsWithoutDriver(input.plan)) {
         const std::vector<InspectedProductFiles> packs = allInspectedProductFiles(input);
         const auto describeMissingDriver = [&](const InspectedProductFiles &pack) {
-            const bool hasDriver =
-                !loadedDrivers(input.plan, *connection.type, pack.contents.driverPaths).isEmpty();
-            return hasDriver ? QString() : QString(connection.type->title);
+            const auto own = loadedDrivers(input.plan, *connection.type, pack.contents.driverPaths);
+            return own.isEmpty() ? QString(connection.type->title) : QString();
         };
         for (const PacksLackingSameJars &group :
              groupByMissingJars(input, packs, describeMissingDriver)) {

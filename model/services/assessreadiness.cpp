@@ -57,6 +57,8 @@ ReadinessRow databaseServerRow(const ClusterPlan &plan, const QList<ProbeReport>
                 std::max(row.advisedMaxConnections, report.facts[u"advised"_s].toInt());
     }
     const ProbeReport *driver = reportOfCheck(reports, u"driver"_s);
+    if (driver != nullptr && driver->status == ProbeStatus::Failed)
+        row.names.clear(); // Creating the databases would not help.
     if (!row.names.isEmpty())
         row.observation = Observation::DatabasesMissing;
     else if (row.observation == Observation::Ready && !wereDatabasesChecked &&

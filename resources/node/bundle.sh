@@ -155,7 +155,8 @@ print_risks_of_driver() { # KIND PATTERN PATH BUNDLE
         case $changed_files$newline in *" - $path$newline"*) continue ;; esac # The sender has seen this one.
         [ -z "$analytics_folder" ] || say "shared-driver ${3##*/} replaces $path, which the other servers in $home load too."
         case ${path##*/}:${3##*/} in mariadb*:mysql*) version='' ;; *) version=$(print_driver_version "$path") ;; esac
-        { [ -n "$version" ] && printf '%s\n' "$version" "$(print_driver_version "$3")" | sort -c -V 2>/dev/null; } ||
+        new_version=$(print_driver_version "$3")
+        { [ -n "$version" ] && [ "$version" != "${new_version%%.*}" ] && printf '%s\n' "$version" "$new_version" | sort -c -V 2>/dev/null; } ||
             say "older-driver ${3##*/} replaces $path, which may be newer."
     done
 }

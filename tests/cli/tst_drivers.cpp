@@ -185,6 +185,24 @@ private slots:
         }
     }
 
+    void driver_without_a_version_in_its_name_may_be_newer_data() { addWays(); }
+    void driver_without_a_version_in_its_name_may_be_newer()
+    {
+        QFETCH(const bool, usesZip);
+        createPair();
+        addJar(u"node1"_s, u"ojdbc8.jar"_s);
+        choose(u"ojdbc8-12.2.0.1.jar"_s);
+        verify(deploy(usesZip), ExitUsage, u"--accept older-driver"_s);
+    }
+
+    void driver_class_must_be_in_the_jar_of_the_folders()
+    {
+        createPair();
+        m_plan.connection().driverClass = u"com.mysql.cj.jdbc.Driver"_s;
+        addJar(u"node1"_s, kNewDriver);
+        verify(run(u"check"_s), ExitIssuesFound, kNewDriver + u" does not contain the class"_s);
+    }
+
     void rewritten_bundle_is_no_edit()
     {
         createPair();

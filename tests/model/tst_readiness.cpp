@@ -96,6 +96,9 @@ private slots:
         QCOMPARE(row.description(), u"These databases are missing, or have no tables: userdb, "
                                     "regdb. Time of the test: 1970-01-01 00:00 UTC."_s);
         QCOMPARE(row.state(), ReadinessRow::State::Failing);
+        QCOMPARE(observationOf({signIn, databaseReport(u"databases"_s, Warned, facts),
+                                databaseReport(u"driver"_s, Failed)}),
+                 Observation::TestFailed);
     }
 
     void database_row_names_a_low_connection_limit()
