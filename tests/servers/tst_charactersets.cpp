@@ -66,6 +66,13 @@ class TestCharacterSets : public QObject {
                                     u"encoding"_s);
     }
 
+    bool arePlacesMissing() const
+    {
+        return test::reportForCheck(test::runProbeTask(databaseProbe().tasks(m_input).first(), 60s),
+                                    u"databases"_s)
+            .summary.contains("no tables of places"_L1);
+    }
+
     QString characterSetOfSharedDatabase()
     {
         return m_mariaDb
@@ -146,7 +153,10 @@ private slots:
         share({u"geolocation"_s});
         QVERIFY_OK(createMissingDatabases(m_input));
         const QStringList statements = typicalStatements(u"geolocation"_s);
+        QVERIFY(m_mariaDb.execute({u"CREATE TABLE shared.OTHER (ID INT)"_s}));
+        QVERIFY(arePlacesMissing());
         QVERIFY(m_mariaDb.execute({statements.first() + u" CHARACTER SET latin1"_s}));
+        QVERIFY(!arePlacesMissing());
         const ProbeReport report = encodingReport();
         QCOMPARE(report.status, ProbeStatus::Warned);
         QVERIFY(m_mariaDb.execute({report.hint.section(u": "_s, 1), statements.last()}));
@@ -206,6 +216,9 @@ private slots:
             QCOMPARE(report.status, ProbeStatus::Warned);
             QVERIFY2(report.summary.startsWith(u"shared (LATIN1)"_s), qPrintable(report.summary));
         }
+        QVERIFY(arePlacesMissing());
+        server.run({u"CREATE TABLE ip_location (ip TEXT)"_s}, u"shared"_s);
+        QVERIFY(!arePlacesMissing());
     }
 };
 

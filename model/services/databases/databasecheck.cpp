@@ -37,8 +37,10 @@ QString allDatabasesExistMessage(qsizetype databaseCount, const QJsonObject &tab
 }
 
 /// Returns a warning for the empty databases that the servers do not fill themselves.
-QList<CheckResult> findEmptyDatabaseIssues(const ClusterPlan &plan, const QJsonObject &tableCounts)
+QList<CheckResult> findEmptyDatabaseIssues(const ClusterPlan &plan,
+                                           const DatabasesFoundOnServer &found)
 {
+    const QJsonObject &tableCounts = found.tableCounts;
     QList<CheckResult> issues;
     if (const QStringList names = databasesLackingScriptTables(plan, tableCounts); !names.isEmpty())
         issues.append({ProbeStatus::Warned,
@@ -46,7 +48,8 @@ QList<CheckResult> findEmptyDatabaseIssues(const ClusterPlan &plan, const QJsonO
                        {},
                        {{kSuggestedFixJsonKey, kCreateTablesFixId}}});
     for (const PlannedDatabase &database : plannedDatabases(plan)) {
-        if (database.has(TableCreationMethod::Manual) && tableCounts[database.name].toInt(-1) == 0)
+        if (database.has(TableCreationMethod::Manual) && tableCounts.contains(database.name) &&
+            !found.hasTablesOfPlaces)
             issues.append(
                 {ProbeStatus::Warned,
                  Text::tr("%1 has no tables of places, so no country will be found")
@@ -181,7 +184,7 @@ CheckResult checkDatabasesExist(const ProbeInput &input,
         localizedNumber(existingDatabases.size() + missingDatabaseNames.size());
     if (missingDatabaseNames.isEmpty())
         return combineIssues(
-            findEmptyDatabaseIssues(input.plan, serverDatabases.tableCounts),
+            findEmptyDatabaseIssues(input.plan, serverDatabases),
             allDatabasesExistMessage(existingDatabases.size(), serverDatabases.tableCounts), {},
             facts);
     facts.insert(kSuggestedFixJsonKey,

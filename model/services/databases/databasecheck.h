@@ -103,6 +103,8 @@ struct DatabasesFoundOnServer {
     QString fixHint = {};
     /// True if the server hides the databases on which the user has no privileges.
     bool hidesInaccessibleDatabases = false;
+    /// True if the geolocation database has the table LOCATION or IP_LOCATION.
+    bool hasTablesOfPlaces = false;
 };
 /// Returns the databases of `plan` that need the tables of a script before the first start, and
 /// have none according to `tableCounts`. The servers fill the record stores and the statistics

@@ -171,6 +171,7 @@ CheckResult checkDatabasesExist(const ProbeInput &input, const MySqlServer &serv
         return userMayCreateDatabase(server, name);
     };
     serverDatabases.hidesInaccessibleDatabases = true;
+    serverDatabases.hasTablesOfPlaces = !server.placeColumns.isEmpty();
     for (const PlannedDatabase &database : databasesInPlan) {
         if (const QString schema = server.findSchemaName(database.name); !schema.isEmpty()) {
             serverDatabases.names.append(database.name);

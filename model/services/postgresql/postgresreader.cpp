@@ -133,6 +133,7 @@ QString schemaInfoQuery(const PlannedDatasource &datasource)
            "AND c.relkind = 'r' AND c.relname ~ '^(reg|um)_[a-z_]+$' ORDER BY EXISTS (SELECT 1 "
            "FROM "
            "pg_index i WHERE i.indrelid = c.oid AND i.indisprimary), 1 LIMIT 6), ' ')"_s +
+           u", "_s + tableCountQuery.arg(u" AND c.relname ~* '^(ip_)?location$'"_s) +
            u" FROM (SELECT "_s +
            (datasource.schema.isEmpty()
                 ? u"current_schema()"_s
@@ -150,7 +151,8 @@ std::optional<PostgresSchema> parseSchemaInfo(const SqlSessionResult &sessionRes
                           isSqlTrue(row.value(2)),
                           row.value(3).toInt(),
                           row.value(4).toInt(),
-                          row.value(5).split(u' ', Qt::SkipEmptyParts)};
+                          row.value(5).split(u' ', Qt::SkipEmptyParts),
+                          row.value(6).toInt() > 0};
 }
 
 } // namespace das

@@ -108,6 +108,8 @@ CheckResult checkDatabasesExist(const ProbeInput &input, const PostgresServer &s
             tableCountsBySchema[datasource.database][schema->name] = schema->tableCount;
             if (schema->tableCount == 0 && tableCreationNote(datasource.tables).isEmpty())
                 databasesWithEmptySchema.insert(datasource.database);
+            if (datasource.tables == TableCreationMethod::Manual)
+                serverDatabases.hasTablesOfPlaces = schema->hasTablesOfPlaces;
         }
     }
     // A database counts as empty as long as one of its schemas still needs a script.

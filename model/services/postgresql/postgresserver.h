@@ -25,6 +25,7 @@ struct PostgresSchema {
     /// The names of a few WSO2 tables in the schema, which are used to test write access. Tables
     /// without a primary key are listed first.
     QStringList tablesForWriteTest = {};
+    bool hasTablesOfPlaces = false; ///< True if the table LOCATION or IP_LOCATION exists.
 };
 
 /// A datasource of the plan, together with what the test found in its PostgreSQL database.
