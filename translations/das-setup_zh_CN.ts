@@ -12703,6 +12703,14 @@
         <source>Java silently uses GMT for a name that it lacks. For a name from after 2015, such as Europe/Kyiv, use the older one, such as Europe/Kiev.</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>No server was restarted, because the files of %1 have a new time zone, cluster domain or membership settings, which must not be mixed with the old ones. Stop all servers, and then start them</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The driver class %1 does not accept a URL that begins with %2</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>das::AccessPanel</name>
