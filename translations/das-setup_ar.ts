@@ -12478,438 +12478,438 @@
     </message>
     <message>
         <source>A file of %1 cannot be edited</source>
-        <translation type="unfinished"></translation>
+        <translation>يتعذر تحرير أحد ملفات %1</translation>
     </message>
     <message>
         <source>Correct the file, or copy it from the original pack</source>
-        <translation type="unfinished"></translation>
+        <translation>صحّح الملف، أو انسخه من الحزمة الأصلية</translation>
     </message>
     <message>
         <source>Prints each issue with its plan key and its ID, and its reason and remedy below it. Exit code 1: an error was found.</source>
-        <translation type="unfinished"></translation>
+        <translation>يطبع كل مشكلة مع مفتاحها في الخطة ومعرّفها، وتحتها سببها وحلّها. رمز الخروج 1: عُثر على خطأ.</translation>
     </message>
     <message>
         <source>It has the same defaults as a new cluster in the window, except for the key pair, which `das-setup keys` creates. Replace its addresses and hosts with your own.</source>
-        <translation type="unfinished"></translation>
+        <translation>لها القيم الافتراضية نفسها التي لعنقود جديد في النافذة، باستثناء زوج المفاتيح الذي ينشئه `das-setup keys`. ضع عناوينك ومضيفاتك مكان عناوينها ومضيفاتها.</translation>
     </message>
     <message>
         <source>%1 and %2 have the same installation folder, or one is inside the other; choose another one</source>
-        <translation type="unfinished"></translation>
+        <translation>لدى %1 و%2 مجلد التثبيت نفسه، أو أحد المجلدين داخل الآخر؛ اختر مجلدًا آخر</translation>
     </message>
     <message>
         <source>%1 announces %2, but its HA mode listens on %3</source>
-        <translation type="unfinished"></translation>
+        <translation>تعلن %1 العنوان %2، لكن وضع HA فيها يستمع على %3</translation>
     </message>
     <message>
         <source>Both addresses stay, unless you change the node&apos;s address in the plan.</source>
-        <translation type="unfinished"></translation>
+        <translation>يبقى العنوانان، ما لم تغيّر عنوان العقدة في الخطة.</translation>
     </message>
     <message>
         <source>Check that the host has the address of the HA mode</source>
-        <translation type="unfinished"></translation>
+        <translation>تحقق من أن لدى المضيف عنوان وضع HA</translation>
     </message>
     <message>
         <source>The plan that the nodes have stored has an error: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>في الخطة المخزّنة على العقد خطأ: %1</translation>
     </message>
     <message>
         <source>%1 and %2 share a folder on this computer</source>
-        <translation type="unfinished"></translation>
+        <translation>تتشارك %1 و%2 مجلدًا على هذا الحاسوب</translation>
     </message>
     <message>
         <source>Both folders are %1.</source>
-        <translation type="unfinished"></translation>
+        <translation>كلا المجلدين هو %1.</translation>
     </message>
     <message>
         <source>%1 is inside %2.</source>
-        <translation type="unfinished"></translation>
+        <translation>يقع %1 داخل %2.</translation>
     </message>
     <message>
         <source>Choose a separate folder for each node</source>
-        <translation type="unfinished"></translation>
+        <translation>اختر مجلدًا منفصلًا لكل عقدة</translation>
     </message>
     <message>
         <source>%1 has a file that cannot be read</source>
-        <translation type="unfinished"></translation>
+        <translation>في %1 ملف تتعذر قراءته</translation>
     </message>
     <message>
         <source>port %1</source>
-        <translation type="unfinished"></translation>
+        <translation>المنفذ %1</translation>
     </message>
     <message>
         <source>port offset %1</source>
-        <translation type="unfinished"></translation>
+        <translation>إزاحة المنافذ %1</translation>
     </message>
     <message>
         <source>folder %1</source>
-        <translation type="unfinished"></translation>
+        <translation>المجلد %1</translation>
     </message>
     <message>
         <source>Nodes on %1 have the same ports or folders: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>لدى عقد على %1 المنافذ أو المجلدات نفسها: %2</translation>
     </message>
     <message>
         <source>The host has too few free ports.</source>
-        <translation type="unfinished"></translation>
+        <translation>المنافذ المتاحة على المضيف غير كافية.</translation>
     </message>
     <message>
         <source>If an address is mistyped, correct it. To share the host, the nodes need these values: %1.</source>
-        <translation type="unfinished"></translation>
+        <translation>إذا كان في أحد العناوين خطأ كتابي، فصحّحه. لتتشارك العقد المضيف، تحتاج إلى هذه القيم: %1.</translation>
     </message>
     <message>
         <source>Use separate ports and folders</source>
-        <translation type="unfinished"></translation>
+        <translation>استخدم منافذ ومجلدات منفصلة</translation>
     </message>
     <message>
         <source>Enter a path that begins with a slash. Windows hosts are not supported</source>
-        <translation type="unfinished"></translation>
+        <translation>أدخل مسارًا يبدأ بشرطة مائلة. مضيفات Windows غير مدعومة</translation>
     </message>
     <message>
         <source>The symbolic link is not used, because analyzers share a host</source>
-        <translation type="unfinished"></translation>
+        <translation>لا يُستخدم الرابط الرمزي، لأن محللات تتشارك مضيفًا واحدًا</translation>
     </message>
     <message>
         <source>Create them with `das-setup databases --create --tables`</source>
-        <translation type="unfinished"></translation>
+        <translation>أنشئها بالأمر `das-setup databases --create --tables`</translation>
     </message>
     <message>
         <source>Sets the category of the stores in analytics-config.xml. On MyISAM, purging and Spark scripts can hang, and many MySQL services refuse it. Existing tables stay unchanged.</source>
-        <translation type="unfinished"></translation>
+        <translation>يعيّن فئة المخازن في analytics-config.xml. مع MyISAM قد يتعلّق التطهير وبرامج Spark النصية، كما ترفضه خدمات MySQL كثيرة. تبقى الجداول الموجودة دون تغيير.</translation>
     </message>
     <message>
         <source>The nodes could not use the database.</source>
-        <translation type="unfinished"></translation>
+        <translation>لن تتمكن العقد من استخدام قاعدة البيانات.</translation>
     </message>
     <message>
         <source>User names become case-sensitive in the database of the statistics</source>
-        <translation type="unfinished"></translation>
+        <translation>تصبح أسماء المستخدمين حساسة لحالة الأحرف في قاعدة بيانات الإحصاءات</translation>
     </message>
     <message>
         <source>The statistics need the character set binary. In user tables that are created with it, a search that ignores case misses names with capitals.</source>
-        <translation type="unfinished"></translation>
+        <translation>تحتاج الإحصاءات إلى مجموعة الأحرف binary. في جداول المستخدمين المنشأة بها، لا يجد البحث الذي يتجاهل حالة الأحرف الأسماء ذات الأحرف الكبيرة.</translation>
     </message>
     <message>
         <source>The dashboards will show no countries</source>
-        <translation type="unfinished"></translation>
+        <translation>لن تعرض لوحات المعلومات أي بلدان</translation>
     </message>
     <message>
         <source>In a cluster, Spark cannot read the geolocation file of the product pack. It needs a shared database, which you fill as the troubleshooting guide describes.</source>
-        <translation type="unfinished"></translation>
+        <translation>في العنقود، لا يستطيع Spark قراءة ملف المواقع الجغرافية في حزمة المنتج. فهو يحتاج إلى قاعدة بيانات مشتركة تملؤها كما يشرح دليل استكشاف الأخطاء.</translation>
     </message>
     <message>
         <source>Add a geolocation database</source>
-        <translation type="unfinished"></translation>
+        <translation>أضف قاعدة بيانات للمواقع الجغرافية</translation>
     </message>
     <message>
         <source>Purging can hang on the MyISAM tables of this version</source>
-        <translation type="unfinished"></translation>
+        <translation>قد يتعلّق التطهير على جداول MyISAM في هذا الإصدار</translation>
     </message>
     <message>
         <source>New records then wait too. InnoDB applies to new tables, and the connection test lists those that you must convert.</source>
-        <translation type="unfinished"></translation>
+        <translation>عندئذ تنتظر السجلات الجديدة أيضًا. يسري InnoDB على الجداول الجديدة، ويسرد اختبار الاتصال الجداول التي يجب تحويلها.</translation>
     </message>
     <message>
         <source>A JDBC URL must begin with &quot;jdbc:&quot;, the type of database and a colon</source>
-        <translation type="unfinished"></translation>
+        <translation>يجب أن يبدأ عنوان JDBC بـ &quot;jdbc:&quot; ثم نوع قاعدة البيانات ثم نقطتين رأسيتين</translation>
     </message>
     <message>
         <source>The JDBC URL does not name a server and a database in the form of %1</source>
-        <translation type="unfinished"></translation>
+        <translation>لا يذكر عنوان JDBC خادمًا وقاعدة بيانات بصيغة %1</translation>
     </message>
     <message>
         <source>The port in the JDBC URL is not a number from 1 to 65535</source>
-        <translation type="unfinished"></translation>
+        <translation>المنفذ في عنوان JDBC ليس رقمًا من 1 إلى 65535</translation>
     </message>
     <message>
         <source>Enter a URL such as %1</source>
-        <translation type="unfinished"></translation>
+        <translation>أدخل عنوان URL مثل %1</translation>
     </message>
     <message>
         <source>These databases have no tables: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>ليس في قواعد البيانات هذه جداول: %1</translation>
     </message>
     <message>
         <source>%1 has no tables of places, so no country will be found</source>
-        <translation type="unfinished"></translation>
+        <translation>ليس في %1 جداول للأماكن، لذا لن يُعثر على أي بلد</translation>
     </message>
     <message>
         <source>Fill the geolocation database as the troubleshooting guide describes</source>
-        <translation type="unfinished"></translation>
+        <translation>املأ قاعدة بيانات المواقع الجغرافية كما يشرح دليل استكشاف الأخطاء</translation>
     </message>
     <message>
         <source>%1 has tables, but lacks some of those of %2</source>
-        <translation type="unfinished"></translation>
+        <translation>في %1 جداول، لكن تنقصها بعض جداول %2</translation>
     </message>
     <message>
         <source>Run the script by hand, because DAS Setup fills only empty databases</source>
-        <translation type="unfinished"></translation>
+        <translation>شغّل البرنامج النصي يدويًا، لأن DAS Setup لا يملأ إلا قواعد البيانات الفارغة</translation>
     </message>
     <message>
         <source>%1, which creates the tables, is neither in the product pack nor in an installation folder on this computer. Choose the original pack, as downloaded</source>
-        <translation type="unfinished"></translation>
+        <translation>الملف %1، الذي ينشئ الجداول، غير موجود في حزمة المنتج ولا في مجلد تثبيت على هذا الحاسوب. اختر الحزمة الأصلية، كما نُزّلت</translation>
     </message>
     <message>
         <source>In %1, names that differ only in case overwrite each other&apos;s counts</source>
-        <translation type="unfinished"></translation>
+        <translation>في %1، الأسماء التي لا تختلف إلا في حالة الأحرف يكتب بعضها فوق أعداد بعض</translation>
     </message>
     <message>
         <source>%1 cannot store all letters in the names of places</source>
-        <translation type="unfinished"></translation>
+        <translation>لا تستطيع %1 تخزين كل الأحرف في أسماء الأماكن</translation>
     </message>
     <message>
         <source>Run this, and load the places again: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>شغّل ما يلي، ثم حمّل الأماكن من جديد: %1</translation>
     </message>
     <message>
         <source>Add characterEncoding=UTF-8 to the JDBC URL</source>
-        <translation type="unfinished"></translation>
+        <translation>أضف characterEncoding=UTF-8 إلى عنوان JDBC</translation>
     </message>
     <message>
         <source>Stop the servers, and run this for each of these tables: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>أوقف الخوادم، وشغّل ما يلي لكل جدول من هذه الجداول: %1</translation>
     </message>
     <message>
         <source>Purging and Spark scripts can hang on these MyISAM tables, and new events then wait: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>قد يتعلّق التطهير وبرامج Spark النصية على جداول MyISAM هذه، فتنتظر الأحداث الجديدة: %1</translation>
     </message>
     <message>
         <source>%1 cannot store all letters in the names of users, APIs or places</source>
-        <translation type="unfinished"></translation>
+        <translation>لا تستطيع %1 تخزين كل الأحرف في أسماء المستخدمين أو واجهات API أو الأماكن</translation>
     </message>
     <message>
         <source>Choose the product pack first. It contains the scripts that create the tables</source>
-        <translation type="unfinished"></translation>
+        <translation>اختر حزمة المنتج أولًا. فهي تحتوي على البرامج النصية التي تنشئ الجداول</translation>
     </message>
     <message>
         <source>Replaced by %1</source>
-        <translation type="unfinished"></translation>
+        <translation>حلّ محله %1</translation>
     </message>
     <message>
         <source>%1 replaces these files, which go into the backup: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>يحل %1 محل هذه الملفات، التي تُنقل إلى النسخة الاحتياطية: %2</translation>
     </message>
     <message>
         <source>Spark&apos;s master has no application, so scripts hang</source>
-        <translation type="unfinished"></translation>
+        <translation>ليس لدى خادم Spark الرئيسي تطبيق، لذا تتعلّق البرامج النصية</translation>
     </message>
     <message>
         <source>Restart this server. If the error returns, stop all analyzers, and then start them</source>
-        <translation type="unfinished"></translation>
+        <translation>أعد تشغيل هذا الخادم. إذا تكرر الخطأ، فأوقف كل المحللات ثم شغّلها</translation>
     </message>
     <message>
         <source>Start it, which first ends a process that stays</source>
-        <translation type="unfinished"></translation>
+        <translation>شغّله، وسيُنهي ذلك أولًا أي عملية متبقية</translation>
     </message>
     <message>
         <source>Spark&apos;s master has the application</source>
-        <translation type="unfinished"></translation>
+        <translation>لدى خادم Spark الرئيسي التطبيق</translation>
     </message>
     <message>
         <source>A Spark master is taking over</source>
-        <translation type="unfinished"></translation>
+        <translation>يتولى أحد خوادم Spark الرئيسية المهمة الآن</translation>
     </message>
     <message>
         <source>Spark&apos;s master could not be asked for its application</source>
-        <translation type="unfinished"></translation>
+        <translation>تعذر سؤال خادم Spark الرئيسي عن تطبيقه</translation>
     </message>
     <message>
         <source>If Spark loses its application when an analyzer stops, the leader restarts again, at most twice.</source>
-        <translation type="unfinished"></translation>
+        <translation>إذا فقد Spark تطبيقه عند توقف أحد المحللات، يعاد تشغيل القائد من جديد، مرتين على الأكثر.</translation>
     </message>
     <message>
         <source>restarted, because Spark had lost its application</source>
-        <translation type="unfinished"></translation>
+        <translation>أعيد تشغيلها لأن Spark فقد تطبيقه</translation>
     </message>
     <message>
         <source>The plan&apos;s JDBC driver replaces one that is newer, or whose version cannot be compared with it. An older driver may be unable to connect. To keep the driver of the nodes, remove the jar from the plan.</source>
-        <translation type="unfinished"></translation>
+        <translation>يحل برنامج تشغيل JDBC في الخطة محل برنامج أحدث منه، أو تتعذر مقارنة إصداره به. قد يعجز برنامج التشغيل الأقدم عن الاتصال. للإبقاء على برنامج تشغيل العقد، أزل ملف jar من الخطة.</translation>
     </message>
     <message>
         <source>Replace the driver with one that may be older?</source>
-        <translation type="unfinished"></translation>
+        <translation>هل تريد استبدال برنامج التشغيل بآخر قد يكون أقدم؟</translation>
     </message>
     <message>
         <source>Replace the driver with one that may be older</source>
-        <translation type="unfinished"></translation>
+        <translation>استبدال برنامج التشغيل بآخر قد يكون أقدم</translation>
     </message>
     <message>
         <source>The plan&apos;s JDBC driver replaces one that all servers of Enterprise Integrator in that folder share. Restart the others too, if they use it. To keep the driver, remove the jar from the plan.</source>
-        <translation type="unfinished"></translation>
+        <translation>يحل برنامج تشغيل JDBC في الخطة محل برنامج تتشاركه كل خوادم Enterprise Integrator في ذلك المجلد. أعد تشغيل الخوادم الأخرى أيضًا إن كانت تستخدمه. للإبقاء على برنامج التشغيل، أزل ملف jar من الخطة.</translation>
     </message>
     <message>
         <source>Replace the driver for the other servers too?</source>
-        <translation type="unfinished"></translation>
+        <translation>هل تريد استبدال برنامج التشغيل للخوادم الأخرى أيضًا؟</translation>
     </message>
     <message>
         <source>Replace the driver for the other servers too</source>
-        <translation type="unfinished"></translation>
+        <translation>استبدال برنامج التشغيل للخوادم الأخرى أيضًا</translation>
     </message>
     <message>
         <source>restarts, because it is shutting down</source>
-        <translation type="unfinished"></translation>
+        <translation>يعاد تشغيلها لأنها قيد إيقاف التشغيل</translation>
     </message>
     <message>
         <source>The plan has two %1 drivers: %2 and %3</source>
-        <translation type="unfinished"></translation>
+        <translation>في الخطة برنامجا تشغيل لـ %1: %2 و%3</translation>
     </message>
     <message>
         <source>A server loads only one of them, for all its connections.</source>
-        <translation type="unfinished"></translation>
+        <translation>يحمّل الخادم واحدًا منهما فقط، لكل اتصالاته.</translation>
     </message>
     <message>
         <source>Choose the same jar for both connections</source>
-        <translation type="unfinished"></translation>
+        <translation>اختر ملف jar نفسه لكلا الاتصالين</translation>
     </message>
     <message>
         <source>%1 has several %2 drivers: %3</source>
-        <translation type="unfinished"></translation>
+        <translation>لدى %1 عدة برامج تشغيل لـ %2: %3</translation>
     </message>
     <message>
         <source>The server may load the oldest one.</source>
-        <translation type="unfinished"></translation>
+        <translation>قد يحمّل الخادم أقدمها.</translation>
     </message>
     <message>
         <source>Choose one jar in the plan. The deployment removes the others</source>
-        <translation type="unfinished"></translation>
+        <translation>اختر ملف jar واحدًا في الخطة. يزيل النشر الملفات الأخرى</translation>
     </message>
     <message>
         <source>A node has no driver yet, or its jars are not on this computer</source>
-        <translation type="unfinished"></translation>
+        <translation>ليس لدى إحدى العقد برنامج تشغيل بعد، أو أن ملفات jar الخاصة بها ليست على هذا الحاسوب</translation>
     </message>
     <message>
         <source>Change and restart one node at a time. For another time zone or cluster domain, stop all nodes first.</source>
-        <translation type="unfinished"></translation>
+        <translation>غيّر العقد وأعد تشغيلها واحدة تلو الأخرى. لتغيير المنطقة الزمنية أو نطاق العنقود، أوقف كل العقد أولًا.</translation>
     </message>
     <message>
         <source>Remove %1 from %2 in %3. That option would keep Spark&apos;s executors from using the time zone %4</source>
-        <translation type="unfinished"></translation>
+        <translation>أزل %1 من %2 في %3. سيمنع هذا الخيار منفِّذات Spark من استخدام المنطقة الزمنية %4</translation>
     </message>
     <message>
         <source>Deploy the plan. If the nodes have it already, remove any other -Duser.timezone from the servers&apos; environment and start command. Then stop all servers, and start them again</source>
-        <translation type="unfinished"></translation>
+        <translation>انشر الخطة. إذا كانت لدى العقد بالفعل، فأزل أي خيار -Duser.timezone آخر من بيئة الخوادم وأمر تشغيلها. ثم أوقف كل الخوادم وشغّلها من جديد</translation>
     </message>
     <message>
         <source>Set cluster/timeZone in the plan, or give all hosts one time zone</source>
-        <translation type="unfinished"></translation>
+        <translation>عيّن cluster/timeZone في الخطة، أو اجعل لكل المضيفات منطقة زمنية واحدة</translation>
     </message>
     <message>
         <source>Enter a time zone on the Nodes page, or give all hosts one time zone</source>
-        <translation type="unfinished"></translation>
+        <translation>أدخل منطقة زمنية في صفحة العقد، أو اجعل لكل المضيفات منطقة زمنية واحدة</translation>
     </message>
     <message>
         <source>The time zone is %1 on %2, but %3 on %4</source>
-        <translation type="unfinished"></translation>
+        <translation>المنطقة الزمنية هي %1 على %2، لكنها %3 على %4</translation>
     </message>
     <message>
         <source>The time zone is %1 for Spark&apos;s executors on %2, but %3 for the server</source>
-        <translation type="unfinished"></translation>
+        <translation>المنطقة الزمنية هي %1 لمنفِّذات Spark على %2، لكنها %3 للخادم</translation>
     </message>
     <message>
         <source>If receivers or analyzers differ in their time zones, Spark overwrites daily sums with a part of the day.</source>
-        <translation type="unfinished"></translation>
+        <translation>إذا اختلفت المناطق الزمنية للمستقبِلات أو المحللات، يكتب Spark فوق المجاميع اليومية مجموع جزء من اليوم.</translation>
     </message>
     <message>
         <source>The time zone is %1 on the servers, but %2 in the plan</source>
-        <translation type="unfinished"></translation>
+        <translation>المنطقة الزمنية هي %1 على الخوادم، لكنها %2 في الخطة</translation>
     </message>
     <message>
         <source>The time zone has changed, so first stop the servers of all nodes: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>تغيّرت المنطقة الزمنية، لذا أوقف أولًا خوادم كل العقد: %1</translation>
     </message>
     <message numerus="yes">
         <source>Events older than %n days will be deleted every day.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>ستُحذف كل يوم الأحداث الأقدم من %n يوم.</numerusform>
+            <numerusform>ستُحذف كل يوم الأحداث الأقدم من يوم واحد.</numerusform>
+            <numerusform>ستُحذف كل يوم الأحداث الأقدم من يومين.</numerusform>
+            <numerusform>ستُحذف كل يوم الأحداث الأقدم من %n أيام.</numerusform>
+            <numerusform>ستُحذف كل يوم الأحداث الأقدم من %n يومًا.</numerusform>
+            <numerusform>ستُحذف كل يوم الأحداث الأقدم من %n يوم.</numerusform>
         </translation>
     </message>
     <message>
         <source>Change the time zone?</source>
-        <translation type="unfinished"></translation>
+        <translation>هل تريد تغيير المنطقة الزمنية؟</translation>
     </message>
     <message>
         <source>restarts together with all others, because the time zone, the cluster domain or the membership settings change</source>
-        <translation type="unfinished"></translation>
+        <translation>يعاد تشغيلها مع كل العقد الأخرى، بسبب تغيّر المنطقة الزمنية أو نطاق العنقود أو إعدادات العضوية</translation>
     </message>
     <message>
         <source>The time zone changes from %1 to that of each host.</source>
-        <translation type="unfinished"></translation>
+        <translation>تتغير المنطقة الزمنية من %1 إلى منطقة كل مضيف.</translation>
     </message>
     <message>
         <source>The time zone changes from that of each host to %1.</source>
-        <translation type="unfinished"></translation>
+        <translation>تتغير المنطقة الزمنية من منطقة كل مضيف إلى %1.</translation>
     </message>
     <message>
         <source>The time zone changes from %1 to %2.</source>
-        <translation type="unfinished"></translation>
+        <translation>تتغير المنطقة الزمنية من %1 إلى %2.</translation>
     </message>
     <message>
         <source>The days then begin at another hour, so Spark can overwrite the latest daily and monthly sums with wrong ones. An undo does not repair them.</source>
-        <translation type="unfinished"></translation>
+        <translation>عندئذ تبدأ الأيام في ساعة أخرى، لذا قد يكتب Spark مجاميع خاطئة فوق أحدث المجاميع اليومية والشهرية. التراجع لا يصلحها.</translation>
     </message>
     <message>
         <source>Stop the servers of all nodes before you start any of them.</source>
-        <translation type="unfinished"></translation>
+        <translation>أوقف خوادم كل العقد قبل تشغيل أي منها.</translation>
     </message>
     <message>
         <source>Its time zone cannot change while other nodes are skipped</source>
-        <translation type="unfinished"></translation>
+        <translation>لا يمكن تغيير منطقتها الزمنية مع تخطي عقد أخرى</translation>
     </message>
     <message>
         <source>Deploy to all nodes</source>
-        <translation type="unfinished"></translation>
+        <translation>انشر على كل العقد</translation>
     </message>
     <message>
         <source>the time zone</source>
-        <translation type="unfinished"></translation>
+        <translation>المنطقة الزمنية</translation>
     </message>
     <message>
         <source>%1 sets the time zone %2, which the plan does not take over</source>
-        <translation type="unfinished"></translation>
+        <translation>تعيّن %1 المنطقة الزمنية %2، التي لا تعتمدها الخطة</translation>
     </message>
     <message>
         <source>A plan has a time zone only if the files give the same valid name to all servers and to Spark&apos;s executors. Different zones destroy the daily sums.</source>
-        <translation type="unfinished"></translation>
+        <translation>لا تكون للخطة منطقة زمنية إلا إذا حددت الملفات الاسم الصالح نفسه لكل الخوادم ولمنفِّذات Spark. اختلاف المناطق يتلف المجاميع اليومية.</translation>
     </message>
     <message>
         <source>Enter the time zone in the plan, unless all hosts have it</source>
-        <translation type="unfinished"></translation>
+        <translation>أدخل المنطقة الزمنية في الخطة، ما لم تكن معيّنة على كل المضيفات</translation>
     </message>
     <message>
         <source>Turns on purging in analytics-config.xml, which deletes older events at midnight in the servers&apos; time zone. If it is not set, the nodes keep the purging settings that they have.</source>
-        <translation type="unfinished"></translation>
+        <translation>يفعّل التطهير في analytics-config.xml، فيحذف الأحداث الأقدم عند منتصف الليل بحسب المنطقة الزمنية للخوادم. إذا لم يُعيَّن، تحتفظ العقد بإعدادات التطهير التي لديها.</translation>
     </message>
     <message>
         <source>Time &amp;zone</source>
-        <translation type="unfinished"></translation>
+        <translation>المنطقة الزمنية(&amp;Z)</translation>
     </message>
     <message>
         <source>Sets the time zone in wso2server.sh and spark-defaults.conf, such as UTC or Europe/Berlin. With summer time, one hour a year is missing from the sums. If you leave it empty, all hosts must have the same time zone.</source>
-        <translation type="unfinished"></translation>
+        <translation>يعيّن المنطقة الزمنية في wso2server.sh وspark-defaults.conf، مثل UTC أو Europe/Berlin. مع التوقيت الصيفي، تنقص المجاميع ساعة واحدة في السنة. إذا تركتها فارغة، فيجب أن تكون لكل المضيفات المنطقة الزمنية نفسها.</translation>
     </message>
     <message>
         <source>Enter a time zone such as UTC or Europe/Berlin</source>
-        <translation type="unfinished"></translation>
+        <translation>أدخل منطقة زمنية مثل UTC أو Europe/Berlin</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is not in the time zone database of Java 7 and 8</source>
-        <translation type="unfinished"></translation>
+        <translation>الاسم &quot;%1&quot; غير موجود في قاعدة بيانات المناطق الزمنية في Java 7 و8</translation>
     </message>
     <message>
         <source>Java silently uses GMT for a name that it lacks. For a name from after 2015, such as Europe/Kyiv, use the older one, such as Europe/Kiev.</source>
-        <translation type="unfinished"></translation>
+        <translation>تستخدم Java توقيت GMT دون تنبيه لأي اسم لا تعرفه. بدلًا من اسم ظهر بعد 2015، مثل Europe/Kyiv، استخدم الاسم الأقدم، مثل Europe/Kiev.</translation>
     </message>
     <message>
         <source>No server was restarted, because the files of %1 have a new time zone, cluster domain or membership settings, which must not be mixed with the old ones. Stop all servers, and then start them</source>
-        <translation type="unfinished"></translation>
+        <translation>لم يُعَد تشغيل أي خادم، لأن في ملفات %1 قيمًا جديدة للمنطقة الزمنية أو نطاق العنقود أو إعدادات العضوية، ولا يجوز خلطها بالقديمة. أوقف كل الخوادم ثم شغّلها</translation>
     </message>
     <message>
         <source>The driver class %1 does not accept a URL that begins with %2</source>
-        <translation type="unfinished"></translation>
+        <translation>لا تقبل فئة برنامج التشغيل %1 عنوان URL يبدأ بـ %2</translation>
     </message>
 </context>
 <context>
@@ -13150,13 +13150,13 @@
     </message>
     <message numerus="yes">
         <source>Events older than %n days will be deleted every day. An undo does not bring them back.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>ستُحذف كل يوم الأحداث الأقدم من %n يوم. التراجع لا يعيدها.</numerusform>
+            <numerusform>ستُحذف كل يوم الأحداث الأقدم من يوم واحد. التراجع لا يعيدها.</numerusform>
+            <numerusform>ستُحذف كل يوم الأحداث الأقدم من يومين. التراجع لا يعيدها.</numerusform>
+            <numerusform>ستُحذف كل يوم الأحداث الأقدم من %n أيام. التراجع لا يعيدها.</numerusform>
+            <numerusform>ستُحذف كل يوم الأحداث الأقدم من %n يومًا. التراجع لا يعيدها.</numerusform>
+            <numerusform>ستُحذف كل يوم الأحداث الأقدم من %n يوم. التراجع لا يعيدها.</numerusform>
         </translation>
     </message>
 </context>
@@ -13211,7 +13211,7 @@ before: %2</source>
     </message>
     <message>
         <source>removed</source>
-        <translation type="unfinished"></translation>
+        <translation>مُزال</translation>
     </message>
 </context>
 <context>
@@ -13297,7 +13297,7 @@ before: %2</source>
     </message>
     <message>
         <source>This file is moved into the backup.</source>
-        <translation type="unfinished"></translation>
+        <translation>يُنقل هذا الملف إلى النسخة الاحتياطية.</translation>
     </message>
 </context>
 <context>
@@ -13939,11 +13939,11 @@ If the databases are on several servers, add connections under &quot;More option
     </message>
     <message>
         <source>%1. Empty databases get the tables from the product pack or an installation folder, if it has them. Nothing else changes on the server.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1. تتلقى قواعد البيانات الفارغة الجداول من حزمة المنتج أو من مجلد تثبيت، إن وُجدت هناك. لا يتغير شيء آخر على الخادم.</translation>
     </message>
     <message>
         <source>Missing databases are created, and empty databases get the tables from the product pack or an installation folder. Nothing else changes on the server.</source>
-        <translation type="unfinished"></translation>
+        <translation>تُنشأ قواعد البيانات المفقودة، وتتلقى الفارغة منها الجداول من حزمة المنتج أو من مجلد تثبيت. لا يتغير شيء آخر على الخادم.</translation>
     </message>
 </context>
 <context>
@@ -14377,7 +14377,7 @@ If the databases are on several servers, add connections under &quot;More option
     </message>
     <message>
         <source>If set, older events and Spark results are permanently deleted every day.</source>
-        <translation type="unfinished"></translation>
+        <translation>عند تعيينه، تُحذف الأحداث ونتائج Spark الأقدم نهائيًا كل يوم.</translation>
     </message>
 </context>
 <context>
@@ -15466,11 +15466,11 @@ If the databases are on several servers, add connections under &quot;More option
     </message>
     <message>
         <source>Same as each host</source>
-        <translation type="unfinished"></translation>
+        <translation>حسب كل مضيف</translation>
     </message>
     <message>
         <source>Daily sums and logs use this zone. Type a city to see its name.</source>
-        <translation type="unfinished"></translation>
+        <translation>تستخدم المجاميع اليومية والسجلات هذه المنطقة. اكتب مدينة لترى اسم منطقتها.</translation>
     </message>
 </context>
 <context>
@@ -17872,19 +17872,19 @@ If the databases are on several servers, add connections under &quot;More option
     </message>
     <message>
         <source>A port for event sync that is free on this host</source>
-        <translation type="unfinished"></translation>
+        <translation>منفذ لمزامنة الأحداث متاح على هذا المضيف</translation>
     </message>
     <message>
         <source>A port for state requests that is free on this host</source>
-        <translation type="unfinished"></translation>
+        <translation>منفذ لطلبات الحالة متاح على هذا المضيف</translation>
     </message>
     <message>
         <source>All nodes must have one time zone</source>
-        <translation type="unfinished"></translation>
+        <translation>يجب أن تكون لكل العقد منطقة زمنية واحدة</translation>
     </message>
     <message>
         <source>Spark&apos;s executors must have the time zone of the servers</source>
-        <translation type="unfinished"></translation>
+        <translation>يجب أن تكون لمنفِّذات Spark المنطقة الزمنية للخوادم</translation>
     </message>
 </context>
 </TS>

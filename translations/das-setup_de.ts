@@ -7802,7 +7802,7 @@
     </message>
     <message>
         <source>&amp;Use InnoDB instead of MyISAM</source>
-        <translation>InnoDB statt &amp;MyISAM verwenden</translation>
+        <translation>InnoDB statt M&amp;yISAM verwenden</translation>
     </message>
     <message>
         <source>&amp;Failover time</source>
@@ -12322,434 +12322,434 @@
     </message>
     <message>
         <source>A file of %1 cannot be edited</source>
-        <translation type="unfinished"></translation>
+        <translation>Eine Datei von %1 kann nicht bearbeitet werden</translation>
     </message>
     <message>
         <source>Correct the file, or copy it from the original pack</source>
-        <translation type="unfinished"></translation>
+        <translation>Korrigieren Sie die Datei oder kopieren Sie sie aus dem Originalpaket</translation>
     </message>
     <message>
         <source>Prints each issue with its plan key and its ID, and its reason and remedy below it. Exit code 1: an error was found.</source>
-        <translation type="unfinished"></translation>
+        <translation>Gibt jedes Problem mit seinem Planschlüssel und seiner ID aus, darunter den Grund und die Abhilfe. Exit-Code 1: Ein Fehler wurde gefunden.</translation>
     </message>
     <message>
         <source>It has the same defaults as a new cluster in the window, except for the key pair, which `das-setup keys` creates. Replace its addresses and hosts with your own.</source>
-        <translation type="unfinished"></translation>
+        <translation>Er hat dieselben Standardwerte wie ein neuer Cluster im Fenster, bis auf das Schlüsselpaar, das `das-setup keys` erstellt. Ersetzen Sie seine Adressen und Hosts durch Ihre eigenen.</translation>
     </message>
     <message>
         <source>%1 and %2 have the same installation folder, or one is inside the other; choose another one</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 und %2 haben denselben Installationsordner, oder einer liegt im anderen; wählen Sie einen anderen</translation>
     </message>
     <message>
         <source>%1 announces %2, but its HA mode listens on %3</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 gibt %2 bekannt, aber sein HA-Modus lauscht auf %3</translation>
     </message>
     <message>
         <source>Both addresses stay, unless you change the node&apos;s address in the plan.</source>
-        <translation type="unfinished"></translation>
+        <translation>Beide Adressen bleiben erhalten, sofern Sie die Adresse des Knotens im Plan nicht ändern.</translation>
     </message>
     <message>
         <source>Check that the host has the address of the HA mode</source>
-        <translation type="unfinished"></translation>
+        <translation>Prüfen Sie, ob der Host die Adresse des HA-Modus hat</translation>
     </message>
     <message>
         <source>The plan that the nodes have stored has an error: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Der auf den Knoten gespeicherte Plan enthält einen Fehler: %1</translation>
     </message>
     <message>
         <source>%1 and %2 share a folder on this computer</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 und %2 teilen sich einen Ordner auf diesem Computer</translation>
     </message>
     <message>
         <source>Both folders are %1.</source>
-        <translation type="unfinished"></translation>
+        <translation>Beide Ordner sind %1.</translation>
     </message>
     <message>
         <source>%1 is inside %2.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 liegt in %2.</translation>
     </message>
     <message>
         <source>Choose a separate folder for each node</source>
-        <translation type="unfinished"></translation>
+        <translation>Wählen Sie für jeden Knoten einen eigenen Ordner</translation>
     </message>
     <message>
         <source>%1 has a file that cannot be read</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 hat eine Datei, die nicht gelesen werden kann</translation>
     </message>
     <message>
         <source>port %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Port %1</translation>
     </message>
     <message>
         <source>port offset %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Port-Offset %1</translation>
     </message>
     <message>
         <source>folder %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Ordner %1</translation>
     </message>
     <message>
         <source>Nodes on %1 have the same ports or folders: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>Knoten auf %1 haben dieselben Ports oder Ordner: %2</translation>
     </message>
     <message>
         <source>The host has too few free ports.</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Host hat zu wenige freie Ports.</translation>
     </message>
     <message>
         <source>If an address is mistyped, correct it. To share the host, the nodes need these values: %1.</source>
-        <translation type="unfinished"></translation>
+        <translation>Falls eine Adresse einen Tippfehler enthält, korrigieren Sie sie. Um sich den Host zu teilen, brauchen die Knoten diese Werte: %1.</translation>
     </message>
     <message>
         <source>Use separate ports and folders</source>
-        <translation type="unfinished"></translation>
+        <translation>Eigene Ports und Ordner verwenden</translation>
     </message>
     <message>
         <source>Enter a path that begins with a slash. Windows hosts are not supported</source>
-        <translation type="unfinished"></translation>
+        <translation>Geben Sie einen Pfad ein, der mit einem Schrägstrich beginnt. Windows-Hosts werden nicht unterstützt</translation>
     </message>
     <message>
         <source>The symbolic link is not used, because analyzers share a host</source>
-        <translation type="unfinished"></translation>
+        <translation>Der symbolische Link wird nicht verwendet, da sich Analyzer einen Host teilen</translation>
     </message>
     <message>
         <source>Create them with `das-setup databases --create --tables`</source>
-        <translation type="unfinished"></translation>
+        <translation>Erstellen Sie sie mit `das-setup databases --create --tables`</translation>
     </message>
     <message>
         <source>Sets the category of the stores in analytics-config.xml. On MyISAM, purging and Spark scripts can hang, and many MySQL services refuse it. Existing tables stay unchanged.</source>
-        <translation type="unfinished"></translation>
+        <translation>Legt die Kategorie der Speicher in analytics-config.xml fest. Mit MyISAM können die Bereinigung und Spark-Skripte hängen bleiben, und viele MySQL-Dienste lehnen es ab. Vorhandene Tabellen bleiben unverändert.</translation>
     </message>
     <message>
         <source>The nodes could not use the database.</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Knoten könnten die Datenbank nicht verwenden.</translation>
     </message>
     <message>
         <source>User names become case-sensitive in the database of the statistics</source>
-        <translation type="unfinished"></translation>
+        <translation>In der Datenbank der Statistiken wird bei Benutzernamen künftig Groß- und Kleinschreibung unterschieden</translation>
     </message>
     <message>
         <source>The statistics need the character set binary. In user tables that are created with it, a search that ignores case misses names with capitals.</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Statistiken brauchen den Zeichensatz binary. In damit erstellten Benutzertabellen übersieht eine Suche, die Groß- und Kleinschreibung ignoriert, Namen mit Großbuchstaben.</translation>
     </message>
     <message>
         <source>The dashboards will show no countries</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Dashboards werden keine Länder anzeigen</translation>
     </message>
     <message>
         <source>In a cluster, Spark cannot read the geolocation file of the product pack. It needs a shared database, which you fill as the troubleshooting guide describes.</source>
-        <translation type="unfinished"></translation>
+        <translation>In einem Cluster kann Spark die Geolokalisierungsdatei des Produktpakets nicht lesen. Es braucht eine gemeinsame Datenbank, die Sie füllen, wie in der Anleitung zur Fehlerbehebung beschrieben.</translation>
     </message>
     <message>
         <source>Add a geolocation database</source>
-        <translation type="unfinished"></translation>
+        <translation>Geolokalisierungsdatenbank hinzufügen</translation>
     </message>
     <message>
         <source>Purging can hang on the MyISAM tables of this version</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Bereinigung kann bei den MyISAM-Tabellen dieser Version hängen bleiben</translation>
     </message>
     <message>
         <source>New records then wait too. InnoDB applies to new tables, and the connection test lists those that you must convert.</source>
-        <translation type="unfinished"></translation>
+        <translation>Neue Datensätze warten dann ebenfalls. InnoDB gilt für neue Tabellen, und der Verbindungstest führt die auf, die Sie umwandeln müssen.</translation>
     </message>
     <message>
         <source>A JDBC URL must begin with &quot;jdbc:&quot;, the type of database and a colon</source>
-        <translation type="unfinished"></translation>
+        <translation>Eine JDBC-URL muss mit „jdbc:“, dem Datenbanktyp und einem Doppelpunkt beginnen</translation>
     </message>
     <message>
         <source>The JDBC URL does not name a server and a database in the form of %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Die JDBC-URL nennt Server und Datenbank nicht im Format von %1</translation>
     </message>
     <message>
         <source>The port in the JDBC URL is not a number from 1 to 65535</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Port in der JDBC-URL ist keine Zahl von 1 bis 65535</translation>
     </message>
     <message>
         <source>Enter a URL such as %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Geben Sie eine URL wie %1 ein</translation>
     </message>
     <message>
         <source>These databases have no tables: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Diese Datenbanken haben keine Tabellen: %1</translation>
     </message>
     <message>
         <source>%1 has no tables of places, so no country will be found</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 hat keine Ortstabellen, daher wird kein Land gefunden</translation>
     </message>
     <message>
         <source>Fill the geolocation database as the troubleshooting guide describes</source>
-        <translation type="unfinished"></translation>
+        <translation>Füllen Sie die Geolokalisierungsdatenbank, wie in der Anleitung zur Fehlerbehebung beschrieben</translation>
     </message>
     <message>
         <source>%1 has tables, but lacks some of those of %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 hat Tabellen, aber einige aus %2 fehlen</translation>
     </message>
     <message>
         <source>Run the script by hand, because DAS Setup fills only empty databases</source>
-        <translation type="unfinished"></translation>
+        <translation>Führen Sie das Skript von Hand aus, da DAS Setup nur leere Datenbanken füllt</translation>
     </message>
     <message>
         <source>%1, which creates the tables, is neither in the product pack nor in an installation folder on this computer. Choose the original pack, as downloaded</source>
-        <translation type="unfinished"></translation>
+        <translation>Das Skript %1, das die Tabellen erstellt, ist weder im Produktpaket noch in einem Installationsordner auf diesem Computer. Wählen Sie das Originalpaket, wie es heruntergeladen wurde</translation>
     </message>
     <message>
         <source>In %1, names that differ only in case overwrite each other&apos;s counts</source>
-        <translation type="unfinished"></translation>
+        <translation>In %1 überschreiben Namen, die sich nur in der Groß- und Kleinschreibung unterscheiden, gegenseitig ihre Zählwerte</translation>
     </message>
     <message>
         <source>%1 cannot store all letters in the names of places</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 kann nicht alle Buchstaben in Ortsnamen speichern</translation>
     </message>
     <message>
         <source>Run this, and load the places again: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Führen Sie dies aus und laden Sie die Orte erneut: %1</translation>
     </message>
     <message>
         <source>Add characterEncoding=UTF-8 to the JDBC URL</source>
-        <translation type="unfinished"></translation>
+        <translation>Fügen Sie der JDBC-URL characterEncoding=UTF-8 hinzu</translation>
     </message>
     <message>
         <source>Stop the servers, and run this for each of these tables: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Stoppen Sie die Server und führen Sie dies für jede dieser Tabellen aus: %1</translation>
     </message>
     <message>
         <source>Purging and Spark scripts can hang on these MyISAM tables, and new events then wait: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Bereinigung und Spark-Skripte können bei diesen MyISAM-Tabellen hängen bleiben, und neue Ereignisse warten dann: %1</translation>
     </message>
     <message>
         <source>%1 cannot store all letters in the names of users, APIs or places</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 kann nicht alle Buchstaben in den Namen von Benutzern, APIs oder Orten speichern</translation>
     </message>
     <message>
         <source>Choose the product pack first. It contains the scripts that create the tables</source>
-        <translation type="unfinished"></translation>
+        <translation>Wählen Sie zuerst das Produktpaket. Es enthält die Skripte, die die Tabellen erstellen</translation>
     </message>
     <message>
         <source>Replaced by %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Ersetzt durch %1</translation>
     </message>
     <message>
         <source>%1 replaces these files, which go into the backup: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 ersetzt diese Dateien, die in die Sicherung verschoben werden: %2</translation>
     </message>
     <message>
         <source>Spark&apos;s master has no application, so scripts hang</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Spark-Master hat keine Anwendung, daher bleiben Skripte hängen</translation>
     </message>
     <message>
         <source>Restart this server. If the error returns, stop all analyzers, and then start them</source>
-        <translation type="unfinished"></translation>
+        <translation>Starten Sie diesen Server neu. Tritt der Fehler erneut auf, stoppen Sie alle Analyzer und starten Sie sie dann</translation>
     </message>
     <message>
         <source>Start it, which first ends a process that stays</source>
-        <translation type="unfinished"></translation>
+        <translation>Starten Sie ihn; dabei wird zuerst ein verbliebener Prozess beendet</translation>
     </message>
     <message>
         <source>Spark&apos;s master has the application</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Spark-Master hat die Anwendung</translation>
     </message>
     <message>
         <source>A Spark master is taking over</source>
-        <translation type="unfinished"></translation>
+        <translation>Ein Spark-Master übernimmt gerade</translation>
     </message>
     <message>
         <source>Spark&apos;s master could not be asked for its application</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Spark-Master konnte nicht nach seiner Anwendung gefragt werden</translation>
     </message>
     <message>
         <source>If Spark loses its application when an analyzer stops, the leader restarts again, at most twice.</source>
-        <translation type="unfinished"></translation>
+        <translation>Verliert Spark beim Stoppen eines Analyzers seine Anwendung, startet der Leader erneut, höchstens zweimal.</translation>
     </message>
     <message>
         <source>restarted, because Spark had lost its application</source>
-        <translation type="unfinished"></translation>
+        <translation>neu gestartet, da Spark seine Anwendung verloren hatte</translation>
     </message>
     <message>
         <source>The plan&apos;s JDBC driver replaces one that is newer, or whose version cannot be compared with it. An older driver may be unable to connect. To keep the driver of the nodes, remove the jar from the plan.</source>
-        <translation type="unfinished"></translation>
+        <translation>Der JDBC-Treiber des Plans ersetzt einen, der neuer ist oder dessen Version sich nicht mit seiner vergleichen lässt. Ein älterer Treiber kann sich möglicherweise nicht verbinden. Um den Treiber der Knoten zu behalten, entfernen Sie die JAR-Datei aus dem Plan.</translation>
     </message>
     <message>
         <source>Replace the driver with one that may be older?</source>
-        <translation type="unfinished"></translation>
+        <translation>Treiber durch einen möglicherweise älteren ersetzen?</translation>
     </message>
     <message>
         <source>Replace the driver with one that may be older</source>
-        <translation type="unfinished"></translation>
+        <translation>Treiber durch einen möglicherweise älteren ersetzen</translation>
     </message>
     <message>
         <source>The plan&apos;s JDBC driver replaces one that all servers of Enterprise Integrator in that folder share. Restart the others too, if they use it. To keep the driver, remove the jar from the plan.</source>
-        <translation type="unfinished"></translation>
+        <translation>Der JDBC-Treiber des Plans ersetzt einen, den sich alle Server von Enterprise Integrator in diesem Ordner teilen. Starten Sie auch die anderen neu, falls sie ihn verwenden. Um den Treiber zu behalten, entfernen Sie die JAR-Datei aus dem Plan.</translation>
     </message>
     <message>
         <source>Replace the driver for the other servers too?</source>
-        <translation type="unfinished"></translation>
+        <translation>Treiber auch für die anderen Server ersetzen?</translation>
     </message>
     <message>
         <source>Replace the driver for the other servers too</source>
-        <translation type="unfinished"></translation>
+        <translation>Treiber auch für die anderen Server ersetzen</translation>
     </message>
     <message>
         <source>restarts, because it is shutting down</source>
-        <translation type="unfinished"></translation>
+        <translation>startet neu, da er gerade heruntergefahren wird</translation>
     </message>
     <message>
         <source>The plan has two %1 drivers: %2 and %3</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Plan hat zwei %1-Treiber: %2 und %3</translation>
     </message>
     <message>
         <source>A server loads only one of them, for all its connections.</source>
-        <translation type="unfinished"></translation>
+        <translation>Ein Server lädt nur einen davon, für alle seine Verbindungen.</translation>
     </message>
     <message>
         <source>Choose the same jar for both connections</source>
-        <translation type="unfinished"></translation>
+        <translation>Wählen Sie für beide Verbindungen dieselbe JAR-Datei</translation>
     </message>
     <message>
         <source>%1 has several %2 drivers: %3</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 hat mehrere %2-Treiber: %3</translation>
     </message>
     <message>
         <source>The server may load the oldest one.</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Server lädt möglicherweise den ältesten.</translation>
     </message>
     <message>
         <source>Choose one jar in the plan. The deployment removes the others</source>
-        <translation type="unfinished"></translation>
+        <translation>Wählen Sie im Plan eine JAR-Datei. Die Bereitstellung entfernt die anderen</translation>
     </message>
     <message>
         <source>A node has no driver yet, or its jars are not on this computer</source>
-        <translation type="unfinished"></translation>
+        <translation>Ein Knoten hat noch keinen Treiber, oder seine JAR-Dateien sind nicht auf diesem Computer</translation>
     </message>
     <message>
         <source>Change and restart one node at a time. For another time zone or cluster domain, stop all nodes first.</source>
-        <translation type="unfinished"></translation>
+        <translation>Ändern Sie die Knoten einzeln und starten Sie sie jeweils neu. Für eine andere Zeitzone oder Cluster-Domäne stoppen Sie zuerst alle Knoten.</translation>
     </message>
     <message>
         <source>Remove %1 from %2 in %3. That option would keep Spark&apos;s executors from using the time zone %4</source>
-        <translation type="unfinished"></translation>
+        <translation>Entfernen Sie %1 aus %2 in %3. Diese Option würde die Executors von Spark daran hindern, die Zeitzone %4 zu verwenden</translation>
     </message>
     <message>
         <source>Deploy the plan. If the nodes have it already, remove any other -Duser.timezone from the servers&apos; environment and start command. Then stop all servers, and start them again</source>
-        <translation type="unfinished"></translation>
+        <translation>Stellen Sie den Plan bereit. Haben die Knoten ihn schon, entfernen Sie jedes andere -Duser.timezone aus der Umgebung und dem Startbefehl der Server. Stoppen Sie dann alle Server und starten Sie sie wieder</translation>
     </message>
     <message>
         <source>Set cluster/timeZone in the plan, or give all hosts one time zone</source>
-        <translation type="unfinished"></translation>
+        <translation>Legen Sie cluster/timeZone im Plan fest oder geben Sie allen Hosts dieselbe Zeitzone</translation>
     </message>
     <message>
         <source>Enter a time zone on the Nodes page, or give all hosts one time zone</source>
-        <translation type="unfinished"></translation>
+        <translation>Geben Sie auf der Seite „Knoten“ eine Zeitzone ein oder geben Sie allen Hosts dieselbe Zeitzone</translation>
     </message>
     <message>
         <source>The time zone is %1 on %2, but %3 on %4</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Zeitzone ist %1 auf %2, aber %3 auf %4</translation>
     </message>
     <message>
         <source>The time zone is %1 for Spark&apos;s executors on %2, but %3 for the server</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Zeitzone ist %1 für die Executors von Spark auf %2, aber %3 für den Server</translation>
     </message>
     <message>
         <source>If receivers or analyzers differ in their time zones, Spark overwrites daily sums with a part of the day.</source>
-        <translation type="unfinished"></translation>
+        <translation>Haben Receiver oder Analyzer verschiedene Zeitzonen, überschreibt Spark Tagessummen mit einem Teil des Tages.</translation>
     </message>
     <message>
         <source>The time zone is %1 on the servers, but %2 in the plan</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Zeitzone ist %1 auf den Servern, aber %2 im Plan</translation>
     </message>
     <message>
         <source>The time zone has changed, so first stop the servers of all nodes: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Zeitzone hat sich geändert, stoppen Sie daher zuerst die Server aller Knoten: %1</translation>
     </message>
     <message numerus="yes">
         <source>Events older than %n days will be deleted every day.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>Ereignisse, die älter als %n Tag sind, werden täglich gelöscht.</numerusform>
+            <numerusform>Ereignisse, die älter als %n Tage sind, werden täglich gelöscht.</numerusform>
         </translation>
     </message>
     <message>
         <source>Change the time zone?</source>
-        <translation type="unfinished"></translation>
+        <translation>Zeitzone ändern?</translation>
     </message>
     <message>
         <source>restarts together with all others, because the time zone, the cluster domain or the membership settings change</source>
-        <translation type="unfinished"></translation>
+        <translation>startet zusammen mit allen anderen neu, da sich die Zeitzone, die Cluster-Domäne oder die Mitgliedschaftseinstellungen ändern</translation>
     </message>
     <message>
         <source>The time zone changes from %1 to that of each host.</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Zeitzone wechselt von %1 zu der des jeweiligen Hosts.</translation>
     </message>
     <message>
         <source>The time zone changes from that of each host to %1.</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Zeitzone wechselt von der des jeweiligen Hosts zu %1.</translation>
     </message>
     <message>
         <source>The time zone changes from %1 to %2.</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Zeitzone wechselt von %1 zu %2.</translation>
     </message>
     <message>
         <source>The days then begin at another hour, so Spark can overwrite the latest daily and monthly sums with wrong ones. An undo does not repair them.</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Tage beginnen dann zu einer anderen Stunde, sodass Spark die letzten Tages- und Monatssummen mit falschen überschreiben kann. Rückgängigmachen repariert sie nicht.</translation>
     </message>
     <message>
         <source>Stop the servers of all nodes before you start any of them.</source>
-        <translation type="unfinished"></translation>
+        <translation>Stoppen Sie die Server aller Knoten, bevor Sie einen davon starten.</translation>
     </message>
     <message>
         <source>Its time zone cannot change while other nodes are skipped</source>
-        <translation type="unfinished"></translation>
+        <translation>Seine Zeitzone kann nicht geändert werden, solange andere Knoten übersprungen werden</translation>
     </message>
     <message>
         <source>Deploy to all nodes</source>
-        <translation type="unfinished"></translation>
+        <translation>Stellen Sie auf allen Knoten bereit</translation>
     </message>
     <message>
         <source>the time zone</source>
-        <translation type="unfinished"></translation>
+        <translation>die Zeitzone</translation>
     </message>
     <message>
         <source>%1 sets the time zone %2, which the plan does not take over</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 legt die Zeitzone %2 fest, die der Plan nicht übernimmt</translation>
     </message>
     <message>
         <source>A plan has a time zone only if the files give the same valid name to all servers and to Spark&apos;s executors. Different zones destroy the daily sums.</source>
-        <translation type="unfinished"></translation>
+        <translation>Ein Plan hat nur dann eine Zeitzone, wenn die Dateien allen Servern und den Executors von Spark denselben gültigen Namen vorgeben. Verschiedene Zonen zerstören die Tagessummen.</translation>
     </message>
     <message>
         <source>Enter the time zone in the plan, unless all hosts have it</source>
-        <translation type="unfinished"></translation>
+        <translation>Geben Sie die Zeitzone im Plan ein, sofern nicht alle Hosts sie haben</translation>
     </message>
     <message>
         <source>Turns on purging in analytics-config.xml, which deletes older events at midnight in the servers&apos; time zone. If it is not set, the nodes keep the purging settings that they have.</source>
-        <translation type="unfinished"></translation>
+        <translation>Aktiviert in analytics-config.xml die Bereinigung, die ältere Ereignisse um Mitternacht in der Zeitzone der Server löscht. Ohne Angabe behalten die Knoten ihre Bereinigungseinstellungen.</translation>
     </message>
     <message>
         <source>Time &amp;zone</source>
-        <translation type="unfinished"></translation>
+        <translation>Ze&amp;itzone</translation>
     </message>
     <message>
         <source>Sets the time zone in wso2server.sh and spark-defaults.conf, such as UTC or Europe/Berlin. With summer time, one hour a year is missing from the sums. If you leave it empty, all hosts must have the same time zone.</source>
-        <translation type="unfinished"></translation>
+        <translation>Legt die Zeitzone in wso2server.sh und spark-defaults.conf fest, etwa UTC oder Europe/Berlin. Mit Sommerzeit fehlt in den Summen eine Stunde pro Jahr. Wenn Sie sie leer lassen, müssen alle Hosts dieselbe Zeitzone haben.</translation>
     </message>
     <message>
         <source>Enter a time zone such as UTC or Europe/Berlin</source>
-        <translation type="unfinished"></translation>
+        <translation>Geben Sie eine Zeitzone wie UTC oder Europe/Berlin ein</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is not in the time zone database of Java 7 and 8</source>
-        <translation type="unfinished"></translation>
+        <translation>„%1“ ist nicht in der Zeitzonendatenbank von Java 7 und 8</translation>
     </message>
     <message>
         <source>Java silently uses GMT for a name that it lacks. For a name from after 2015, such as Europe/Kyiv, use the older one, such as Europe/Kiev.</source>
-        <translation type="unfinished"></translation>
+        <translation>Für einen unbekannten Namen verwendet Java stillschweigend GMT. Verwenden Sie statt eines Namens aus der Zeit nach 2015, etwa Europe/Kyiv, den älteren, etwa Europe/Kiev.</translation>
     </message>
     <message>
         <source>No server was restarted, because the files of %1 have a new time zone, cluster domain or membership settings, which must not be mixed with the old ones. Stop all servers, and then start them</source>
-        <translation type="unfinished"></translation>
+        <translation>Kein Server wurde neu gestartet, da die Dateien von %1 eine neue Zeitzone, eine neue Cluster-Domäne oder neue Mitgliedschaftseinstellungen haben, die nicht mit den alten gemischt werden dürfen. Stoppen Sie alle Server und starten Sie sie dann</translation>
     </message>
     <message>
         <source>The driver class %1 does not accept a URL that begins with %2</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Treiberklasse %1 akzeptiert keine URL, die mit %2 beginnt</translation>
     </message>
 </context>
 <context>
@@ -12974,9 +12974,9 @@
     </message>
     <message numerus="yes">
         <source>Events older than %n days will be deleted every day. An undo does not bring them back.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>Ereignisse, die älter als %n Tag sind, werden täglich gelöscht. Rückgängigmachen bringt sie nicht zurück.</numerusform>
+            <numerusform>Ereignisse, die älter als %n Tage sind, werden täglich gelöscht. Rückgängigmachen bringt sie nicht zurück.</numerusform>
         </translation>
     </message>
 </context>
@@ -13023,7 +13023,7 @@ vorher: %2</translation>
     </message>
     <message>
         <source>removed</source>
-        <translation type="unfinished"></translation>
+        <translation>entfernt</translation>
     </message>
 </context>
 <context>
@@ -13105,7 +13105,7 @@ vorher: %2</translation>
     </message>
     <message>
         <source>This file is moved into the backup.</source>
-        <translation type="unfinished"></translation>
+        <translation>Diese Datei wird in die Sicherung verschoben.</translation>
     </message>
 </context>
 <context>
@@ -13715,11 +13715,11 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
     </message>
     <message>
         <source>%1. Empty databases get the tables from the product pack or an installation folder, if it has them. Nothing else changes on the server.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1. Leere Datenbanken erhalten die Tabellen aus dem Produktpaket oder einem Installationsordner, sofern dort vorhanden. Sonst ändert sich auf dem Server nichts.</translation>
     </message>
     <message>
         <source>Missing databases are created, and empty databases get the tables from the product pack or an installation folder. Nothing else changes on the server.</source>
-        <translation type="unfinished"></translation>
+        <translation>Fehlende Datenbanken werden erstellt, und leere Datenbanken erhalten die Tabellen aus dem Produktpaket oder einem Installationsordner. Sonst ändert sich auf dem Server nichts.</translation>
     </message>
 </context>
 <context>
@@ -14141,7 +14141,7 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
     </message>
     <message>
         <source>If set, older events and Spark results are permanently deleted every day.</source>
-        <translation type="unfinished"></translation>
+        <translation>Falls gesetzt, werden ältere Ereignisse und Spark-Ergebnisse täglich endgültig gelöscht.</translation>
     </message>
 </context>
 <context>
@@ -15138,11 +15138,11 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
     </message>
     <message>
         <source>Same as each host</source>
-        <translation type="unfinished"></translation>
+        <translation>Wie der jeweilige Host</translation>
     </message>
     <message>
         <source>Daily sums and logs use this zone. Type a city to see its name.</source>
-        <translation type="unfinished"></translation>
+        <translation>Gilt für Tagessummen und Logs. Tippen Sie eine Stadt, um den Namen der Zone zu sehen.</translation>
     </message>
 </context>
 <context>
@@ -17480,19 +17480,19 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
     </message>
     <message>
         <source>A port for event sync that is free on this host</source>
-        <translation type="unfinished"></translation>
+        <translation>Ein Port für die Ereignissynchronisierung, der auf diesem Host frei ist</translation>
     </message>
     <message>
         <source>A port for state requests that is free on this host</source>
-        <translation type="unfinished"></translation>
+        <translation>Ein Port für Zustandsabfragen, der auf diesem Host frei ist</translation>
     </message>
     <message>
         <source>All nodes must have one time zone</source>
-        <translation type="unfinished"></translation>
+        <translation>Alle Knoten müssen dieselbe Zeitzone haben</translation>
     </message>
     <message>
         <source>Spark&apos;s executors must have the time zone of the servers</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Executors von Spark müssen die Zeitzone der Server haben</translation>
     </message>
 </context>
 </TS>

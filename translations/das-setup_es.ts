@@ -12322,434 +12322,434 @@
     </message>
     <message>
         <source>A file of %1 cannot be edited</source>
-        <translation type="unfinished"></translation>
+        <translation>No se puede editar un archivo de %1</translation>
     </message>
     <message>
         <source>Correct the file, or copy it from the original pack</source>
-        <translation type="unfinished"></translation>
+        <translation>Corrija el archivo o cópielo de la distribución original</translation>
     </message>
     <message>
         <source>Prints each issue with its plan key and its ID, and its reason and remedy below it. Exit code 1: an error was found.</source>
-        <translation type="unfinished"></translation>
+        <translation>Muestra cada problema con su clave del plan y su ID, y debajo su motivo y su solución. Código de salida 1: se encontró un error.</translation>
     </message>
     <message>
         <source>It has the same defaults as a new cluster in the window, except for the key pair, which `das-setup keys` creates. Replace its addresses and hosts with your own.</source>
-        <translation type="unfinished"></translation>
+        <translation>Tiene los mismos valores predeterminados que un clúster nuevo en la ventana, salvo el par de claves, que se crea con `das-setup keys`. Reemplace sus direcciones y hosts por los suyos.</translation>
     </message>
     <message>
         <source>%1 and %2 have the same installation folder, or one is inside the other; choose another one</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 y %2 tienen la misma carpeta de instalación, o una está dentro de la otra; elija otra</translation>
     </message>
     <message>
         <source>%1 announces %2, but its HA mode listens on %3</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 anuncia %2, pero su modo HA escucha en %3</translation>
     </message>
     <message>
         <source>Both addresses stay, unless you change the node&apos;s address in the plan.</source>
-        <translation type="unfinished"></translation>
+        <translation>Ambas direcciones se conservan, salvo que cambie la dirección del nodo en el plan.</translation>
     </message>
     <message>
         <source>Check that the host has the address of the HA mode</source>
-        <translation type="unfinished"></translation>
+        <translation>Compruebe que el host tiene la dirección del modo HA</translation>
     </message>
     <message>
         <source>The plan that the nodes have stored has an error: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>El plan guardado en los nodos tiene un error: %1</translation>
     </message>
     <message>
         <source>%1 and %2 share a folder on this computer</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 y %2 comparten una carpeta en este equipo</translation>
     </message>
     <message>
         <source>Both folders are %1.</source>
-        <translation type="unfinished"></translation>
+        <translation>Ambas carpetas son %1.</translation>
     </message>
     <message>
         <source>%1 is inside %2.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 está dentro de %2.</translation>
     </message>
     <message>
         <source>Choose a separate folder for each node</source>
-        <translation type="unfinished"></translation>
+        <translation>Elija una carpeta distinta para cada nodo</translation>
     </message>
     <message>
         <source>%1 has a file that cannot be read</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 tiene un archivo que no se puede leer</translation>
     </message>
     <message>
         <source>port %1</source>
-        <translation type="unfinished"></translation>
+        <translation>puerto %1</translation>
     </message>
     <message>
         <source>port offset %1</source>
-        <translation type="unfinished"></translation>
+        <translation>offset de puertos %1</translation>
     </message>
     <message>
         <source>folder %1</source>
-        <translation type="unfinished"></translation>
+        <translation>carpeta %1</translation>
     </message>
     <message>
         <source>Nodes on %1 have the same ports or folders: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>Hay nodos en %1 con los mismos puertos o carpetas: %2</translation>
     </message>
     <message>
         <source>The host has too few free ports.</source>
-        <translation type="unfinished"></translation>
+        <translation>El host no tiene suficientes puertos libres.</translation>
     </message>
     <message>
         <source>If an address is mistyped, correct it. To share the host, the nodes need these values: %1.</source>
-        <translation type="unfinished"></translation>
+        <translation>Si una dirección está mal escrita, corríjala. Para compartir el host, los nodos necesitan estos valores: %1.</translation>
     </message>
     <message>
         <source>Use separate ports and folders</source>
-        <translation type="unfinished"></translation>
+        <translation>Usar puertos y carpetas distintos</translation>
     </message>
     <message>
         <source>Enter a path that begins with a slash. Windows hosts are not supported</source>
-        <translation type="unfinished"></translation>
+        <translation>Introduzca una ruta que empiece por una barra. No se admiten hosts Windows</translation>
     </message>
     <message>
         <source>The symbolic link is not used, because analyzers share a host</source>
-        <translation type="unfinished"></translation>
+        <translation>El enlace simbólico no se usa porque hay analizadores que comparten un host</translation>
     </message>
     <message>
         <source>Create them with `das-setup databases --create --tables`</source>
-        <translation type="unfinished"></translation>
+        <translation>Créelas con `das-setup databases --create --tables`</translation>
     </message>
     <message>
         <source>Sets the category of the stores in analytics-config.xml. On MyISAM, purging and Spark scripts can hang, and many MySQL services refuse it. Existing tables stay unchanged.</source>
-        <translation type="unfinished"></translation>
+        <translation>Establece la categoría de los almacenes en analytics-config.xml. Con MyISAM, la purga y los scripts de Spark pueden bloquearse, y muchos servicios de MySQL lo rechazan. Las tablas existentes no cambian.</translation>
     </message>
     <message>
         <source>The nodes could not use the database.</source>
-        <translation type="unfinished"></translation>
+        <translation>Los nodos no podrían usar la base de datos.</translation>
     </message>
     <message>
         <source>User names become case-sensitive in the database of the statistics</source>
-        <translation type="unfinished"></translation>
+        <translation>Los nombres de usuario pasan a distinguir mayúsculas y minúsculas en la base de datos de las estadísticas</translation>
     </message>
     <message>
         <source>The statistics need the character set binary. In user tables that are created with it, a search that ignores case misses names with capitals.</source>
-        <translation type="unfinished"></translation>
+        <translation>Las estadísticas necesitan el juego de caracteres binary. En las tablas de usuarios creadas con él, una búsqueda que no distingue mayúsculas y minúsculas no encuentra los nombres con mayúsculas.</translation>
     </message>
     <message>
         <source>The dashboards will show no countries</source>
-        <translation type="unfinished"></translation>
+        <translation>Los paneles no mostrarán países</translation>
     </message>
     <message>
         <source>In a cluster, Spark cannot read the geolocation file of the product pack. It needs a shared database, which you fill as the troubleshooting guide describes.</source>
-        <translation type="unfinished"></translation>
+        <translation>En un clúster, Spark no puede leer el archivo de geolocalización de la distribución del producto. Necesita una base de datos compartida, que debe llenar como describe la guía de solución de problemas.</translation>
     </message>
     <message>
         <source>Add a geolocation database</source>
-        <translation type="unfinished"></translation>
+        <translation>Agregar base de datos de geolocalización</translation>
     </message>
     <message>
         <source>Purging can hang on the MyISAM tables of this version</source>
-        <translation type="unfinished"></translation>
+        <translation>La purga puede bloquearse en las tablas MyISAM de esta versión</translation>
     </message>
     <message>
         <source>New records then wait too. InnoDB applies to new tables, and the connection test lists those that you must convert.</source>
-        <translation type="unfinished"></translation>
+        <translation>Los registros nuevos también esperan entonces. InnoDB se aplica a las tablas nuevas, y la prueba de conexión enumera las que debe convertir.</translation>
     </message>
     <message>
         <source>A JDBC URL must begin with &quot;jdbc:&quot;, the type of database and a colon</source>
-        <translation type="unfinished"></translation>
+        <translation>Una URL JDBC debe empezar por &quot;jdbc:&quot;, el tipo de base de datos y dos puntos</translation>
     </message>
     <message>
         <source>The JDBC URL does not name a server and a database in the form of %1</source>
-        <translation type="unfinished"></translation>
+        <translation>La URL JDBC no indica un servidor y una base de datos en el formato de %1</translation>
     </message>
     <message>
         <source>The port in the JDBC URL is not a number from 1 to 65535</source>
-        <translation type="unfinished"></translation>
+        <translation>El puerto de la URL JDBC no es un número de 1 a 65535</translation>
     </message>
     <message>
         <source>Enter a URL such as %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Introduzca una URL como %1</translation>
     </message>
     <message>
         <source>These databases have no tables: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Estas bases de datos no tienen tablas: %1</translation>
     </message>
     <message>
         <source>%1 has no tables of places, so no country will be found</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 no tiene tablas de lugares, por lo que no se encontrará ningún país</translation>
     </message>
     <message>
         <source>Fill the geolocation database as the troubleshooting guide describes</source>
-        <translation type="unfinished"></translation>
+        <translation>Llene la base de datos de geolocalización como describe la guía de solución de problemas</translation>
     </message>
     <message>
         <source>%1 has tables, but lacks some of those of %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 tiene tablas, pero le faltan algunas de las de %2</translation>
     </message>
     <message>
         <source>Run the script by hand, because DAS Setup fills only empty databases</source>
-        <translation type="unfinished"></translation>
+        <translation>Ejecute el script a mano, porque DAS Setup solo llena bases de datos vacías</translation>
     </message>
     <message>
         <source>%1, which creates the tables, is neither in the product pack nor in an installation folder on this computer. Choose the original pack, as downloaded</source>
-        <translation type="unfinished"></translation>
+        <translation>%1, que crea las tablas, no está en la distribución del producto ni en una carpeta de instalación de este equipo. Elija la distribución original, tal como se descargó</translation>
     </message>
     <message>
         <source>In %1, names that differ only in case overwrite each other&apos;s counts</source>
-        <translation type="unfinished"></translation>
+        <translation>En %1, los nombres que solo difieren en mayúsculas y minúsculas sobrescriben mutuamente sus recuentos</translation>
     </message>
     <message>
         <source>%1 cannot store all letters in the names of places</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 no puede almacenar todas las letras de los nombres de lugares</translation>
     </message>
     <message>
         <source>Run this, and load the places again: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Ejecute esto y vuelva a cargar los lugares: %1</translation>
     </message>
     <message>
         <source>Add characterEncoding=UTF-8 to the JDBC URL</source>
-        <translation type="unfinished"></translation>
+        <translation>Agregue characterEncoding=UTF-8 a la URL JDBC</translation>
     </message>
     <message>
         <source>Stop the servers, and run this for each of these tables: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Detenga los servidores y ejecute esto para cada una de estas tablas: %1</translation>
     </message>
     <message>
         <source>Purging and Spark scripts can hang on these MyISAM tables, and new events then wait: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>La purga y los scripts de Spark pueden bloquearse en estas tablas MyISAM, y entonces los eventos nuevos esperan: %1</translation>
     </message>
     <message>
         <source>%1 cannot store all letters in the names of users, APIs or places</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 no puede almacenar todas las letras de los nombres de usuarios, API o lugares</translation>
     </message>
     <message>
         <source>Choose the product pack first. It contains the scripts that create the tables</source>
-        <translation type="unfinished"></translation>
+        <translation>Elija primero la distribución del producto. Contiene los scripts que crean las tablas</translation>
     </message>
     <message>
         <source>Replaced by %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Reemplazado por %1</translation>
     </message>
     <message>
         <source>%1 replaces these files, which go into the backup: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 reemplaza estos archivos, que pasan a la copia de seguridad: %2</translation>
     </message>
     <message>
         <source>Spark&apos;s master has no application, so scripts hang</source>
-        <translation type="unfinished"></translation>
+        <translation>El maestro de Spark no tiene ninguna aplicación, por lo que los scripts se bloquean</translation>
     </message>
     <message>
         <source>Restart this server. If the error returns, stop all analyzers, and then start them</source>
-        <translation type="unfinished"></translation>
+        <translation>Reinicie este servidor. Si el error se repite, detenga todos los analizadores y después inícielos</translation>
     </message>
     <message>
         <source>Start it, which first ends a process that stays</source>
-        <translation type="unfinished"></translation>
+        <translation>Inícielo; así se termina primero el proceso que quede</translation>
     </message>
     <message>
         <source>Spark&apos;s master has the application</source>
-        <translation type="unfinished"></translation>
+        <translation>El maestro de Spark tiene la aplicación</translation>
     </message>
     <message>
         <source>A Spark master is taking over</source>
-        <translation type="unfinished"></translation>
+        <translation>Un maestro de Spark está tomando el relevo</translation>
     </message>
     <message>
         <source>Spark&apos;s master could not be asked for its application</source>
-        <translation type="unfinished"></translation>
+        <translation>No se pudo consultar al maestro de Spark por su aplicación</translation>
     </message>
     <message>
         <source>If Spark loses its application when an analyzer stops, the leader restarts again, at most twice.</source>
-        <translation type="unfinished"></translation>
+        <translation>Si Spark pierde su aplicación al detenerse un analizador, el líder se reinicia de nuevo, como máximo dos veces.</translation>
     </message>
     <message>
         <source>restarted, because Spark had lost its application</source>
-        <translation type="unfinished"></translation>
+        <translation>se reinició porque Spark había perdido su aplicación</translation>
     </message>
     <message>
         <source>The plan&apos;s JDBC driver replaces one that is newer, or whose version cannot be compared with it. An older driver may be unable to connect. To keep the driver of the nodes, remove the jar from the plan.</source>
-        <translation type="unfinished"></translation>
+        <translation>El controlador JDBC del plan reemplaza a uno más reciente, o cuya versión no se puede comparar con la suya. Es posible que un controlador más antiguo no pueda conectarse. Para conservar el controlador de los nodos, quite el jar del plan.</translation>
     </message>
     <message>
         <source>Replace the driver with one that may be older?</source>
-        <translation type="unfinished"></translation>
+        <translation>¿Reemplazar el controlador por uno que puede ser más antiguo?</translation>
     </message>
     <message>
         <source>Replace the driver with one that may be older</source>
-        <translation type="unfinished"></translation>
+        <translation>Reemplazar el controlador por uno que puede ser más antiguo</translation>
     </message>
     <message>
         <source>The plan&apos;s JDBC driver replaces one that all servers of Enterprise Integrator in that folder share. Restart the others too, if they use it. To keep the driver, remove the jar from the plan.</source>
-        <translation type="unfinished"></translation>
+        <translation>El controlador JDBC del plan reemplaza a uno que comparten todos los servidores de Enterprise Integrator de esa carpeta. Reinicie también los demás, si lo usan. Para conservar el controlador, quite el jar del plan.</translation>
     </message>
     <message>
         <source>Replace the driver for the other servers too?</source>
-        <translation type="unfinished"></translation>
+        <translation>¿Reemplazar el controlador también para los demás servidores?</translation>
     </message>
     <message>
         <source>Replace the driver for the other servers too</source>
-        <translation type="unfinished"></translation>
+        <translation>Reemplazar el controlador también para los demás servidores</translation>
     </message>
     <message>
         <source>restarts, because it is shutting down</source>
-        <translation type="unfinished"></translation>
+        <translation>se reinicia porque se está apagando</translation>
     </message>
     <message>
         <source>The plan has two %1 drivers: %2 and %3</source>
-        <translation type="unfinished"></translation>
+        <translation>El plan tiene dos controladores de %1: %2 y %3</translation>
     </message>
     <message>
         <source>A server loads only one of them, for all its connections.</source>
-        <translation type="unfinished"></translation>
+        <translation>Un servidor carga solo uno de ellos, para todas sus conexiones.</translation>
     </message>
     <message>
         <source>Choose the same jar for both connections</source>
-        <translation type="unfinished"></translation>
+        <translation>Elija el mismo jar para ambas conexiones</translation>
     </message>
     <message>
         <source>%1 has several %2 drivers: %3</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 tiene varios controladores de %2: %3</translation>
     </message>
     <message>
         <source>The server may load the oldest one.</source>
-        <translation type="unfinished"></translation>
+        <translation>Es posible que el servidor cargue el más antiguo.</translation>
     </message>
     <message>
         <source>Choose one jar in the plan. The deployment removes the others</source>
-        <translation type="unfinished"></translation>
+        <translation>Elija un jar en el plan. El despliegue quita los demás</translation>
     </message>
     <message>
         <source>A node has no driver yet, or its jars are not on this computer</source>
-        <translation type="unfinished"></translation>
+        <translation>Un nodo aún no tiene controlador, o sus jars no están en este equipo</translation>
     </message>
     <message>
         <source>Change and restart one node at a time. For another time zone or cluster domain, stop all nodes first.</source>
-        <translation type="unfinished"></translation>
+        <translation>Cambie y reinicie los nodos de uno en uno. Para otra zona horaria u otro dominio del clúster, detenga primero todos los nodos.</translation>
     </message>
     <message>
         <source>Remove %1 from %2 in %3. That option would keep Spark&apos;s executors from using the time zone %4</source>
-        <translation type="unfinished"></translation>
+        <translation>Quite %1 de %2 en %3. Esa opción impediría que los ejecutores de Spark usaran la zona horaria %4</translation>
     </message>
     <message>
         <source>Deploy the plan. If the nodes have it already, remove any other -Duser.timezone from the servers&apos; environment and start command. Then stop all servers, and start them again</source>
-        <translation type="unfinished"></translation>
+        <translation>Despliegue el plan. Si los nodos ya lo tienen, quite cualquier otro -Duser.timezone del entorno y del comando de inicio de los servidores. Después detenga todos los servidores y vuelva a iniciarlos</translation>
     </message>
     <message>
         <source>Set cluster/timeZone in the plan, or give all hosts one time zone</source>
-        <translation type="unfinished"></translation>
+        <translation>Establezca cluster/timeZone en el plan o asigne la misma zona horaria a todos los hosts</translation>
     </message>
     <message>
         <source>Enter a time zone on the Nodes page, or give all hosts one time zone</source>
-        <translation type="unfinished"></translation>
+        <translation>Introduzca una zona horaria en la página Nodos o asigne la misma zona horaria a todos los hosts</translation>
     </message>
     <message>
         <source>The time zone is %1 on %2, but %3 on %4</source>
-        <translation type="unfinished"></translation>
+        <translation>La zona horaria es %1 en %2, pero %3 en %4</translation>
     </message>
     <message>
         <source>The time zone is %1 for Spark&apos;s executors on %2, but %3 for the server</source>
-        <translation type="unfinished"></translation>
+        <translation>La zona horaria es %1 para los ejecutores de Spark en %2, pero %3 para el servidor</translation>
     </message>
     <message>
         <source>If receivers or analyzers differ in their time zones, Spark overwrites daily sums with a part of the day.</source>
-        <translation type="unfinished"></translation>
+        <translation>Si los receptores o los analizadores tienen zonas horarias distintas, Spark sobrescribe las sumas diarias con una parte del día.</translation>
     </message>
     <message>
         <source>The time zone is %1 on the servers, but %2 in the plan</source>
-        <translation type="unfinished"></translation>
+        <translation>La zona horaria es %1 en los servidores, pero %2 en el plan</translation>
     </message>
     <message>
         <source>The time zone has changed, so first stop the servers of all nodes: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>La zona horaria cambió, así que detenga primero los servidores de todos los nodos: %1</translation>
     </message>
     <message numerus="yes">
         <source>Events older than %n days will be deleted every day.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>Los eventos de más de %n día se eliminarán cada día.</numerusform>
+            <numerusform>Los eventos de más de %n días se eliminarán cada día.</numerusform>
         </translation>
     </message>
     <message>
         <source>Change the time zone?</source>
-        <translation type="unfinished"></translation>
+        <translation>¿Cambiar la zona horaria?</translation>
     </message>
     <message>
         <source>restarts together with all others, because the time zone, the cluster domain or the membership settings change</source>
-        <translation type="unfinished"></translation>
+        <translation>se reinicia junto con todos los demás porque cambian la zona horaria, el dominio del clúster o los ajustes de membresía</translation>
     </message>
     <message>
         <source>The time zone changes from %1 to that of each host.</source>
-        <translation type="unfinished"></translation>
+        <translation>La zona horaria cambia de %1 a la de cada host.</translation>
     </message>
     <message>
         <source>The time zone changes from that of each host to %1.</source>
-        <translation type="unfinished"></translation>
+        <translation>La zona horaria cambia de la de cada host a %1.</translation>
     </message>
     <message>
         <source>The time zone changes from %1 to %2.</source>
-        <translation type="unfinished"></translation>
+        <translation>La zona horaria cambia de %1 a %2.</translation>
     </message>
     <message>
         <source>The days then begin at another hour, so Spark can overwrite the latest daily and monthly sums with wrong ones. An undo does not repair them.</source>
-        <translation type="unfinished"></translation>
+        <translation>Los días empiezan entonces a otra hora, por lo que Spark puede sobrescribir las últimas sumas diarias y mensuales con otras erróneas. Deshacer no las repara.</translation>
     </message>
     <message>
         <source>Stop the servers of all nodes before you start any of them.</source>
-        <translation type="unfinished"></translation>
+        <translation>Detenga los servidores de todos los nodos antes de iniciar cualquiera de ellos.</translation>
     </message>
     <message>
         <source>Its time zone cannot change while other nodes are skipped</source>
-        <translation type="unfinished"></translation>
+        <translation>Su zona horaria no puede cambiar mientras se omitan otros nodos</translation>
     </message>
     <message>
         <source>Deploy to all nodes</source>
-        <translation type="unfinished"></translation>
+        <translation>Despliegue en todos los nodos</translation>
     </message>
     <message>
         <source>the time zone</source>
-        <translation type="unfinished"></translation>
+        <translation>la zona horaria</translation>
     </message>
     <message>
         <source>%1 sets the time zone %2, which the plan does not take over</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 establece la zona horaria %2, que el plan no incorpora</translation>
     </message>
     <message>
         <source>A plan has a time zone only if the files give the same valid name to all servers and to Spark&apos;s executors. Different zones destroy the daily sums.</source>
-        <translation type="unfinished"></translation>
+        <translation>Un plan solo tiene zona horaria si los archivos dan el mismo nombre válido a todos los servidores y a los ejecutores de Spark. Las zonas distintas destruyen las sumas diarias.</translation>
     </message>
     <message>
         <source>Enter the time zone in the plan, unless all hosts have it</source>
-        <translation type="unfinished"></translation>
+        <translation>Introduzca la zona horaria en el plan, salvo que todos los hosts la tengan</translation>
     </message>
     <message>
         <source>Turns on purging in analytics-config.xml, which deletes older events at midnight in the servers&apos; time zone. If it is not set, the nodes keep the purging settings that they have.</source>
-        <translation type="unfinished"></translation>
+        <translation>Activa la purga en analytics-config.xml, que elimina los eventos más antiguos a medianoche en la zona horaria de los servidores. Si no se establece, los nodos conservan sus ajustes de purga.</translation>
     </message>
     <message>
         <source>Time &amp;zone</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Zona horaria</translation>
     </message>
     <message>
         <source>Sets the time zone in wso2server.sh and spark-defaults.conf, such as UTC or Europe/Berlin. With summer time, one hour a year is missing from the sums. If you leave it empty, all hosts must have the same time zone.</source>
-        <translation type="unfinished"></translation>
+        <translation>Establece la zona horaria en wso2server.sh y spark-defaults.conf, como UTC o Europe/Berlin. Con horario de verano, falta una hora al año en las sumas. Si la deja vacía, todos los hosts deben tener la misma zona horaria.</translation>
     </message>
     <message>
         <source>Enter a time zone such as UTC or Europe/Berlin</source>
-        <translation type="unfinished"></translation>
+        <translation>Introduzca una zona horaria como UTC o Europe/Berlin</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is not in the time zone database of Java 7 and 8</source>
-        <translation type="unfinished"></translation>
+        <translation>&quot;%1&quot; no está en la base de datos de zonas horarias de Java 7 y 8</translation>
     </message>
     <message>
         <source>Java silently uses GMT for a name that it lacks. For a name from after 2015, such as Europe/Kyiv, use the older one, such as Europe/Kiev.</source>
-        <translation type="unfinished"></translation>
+        <translation>Java usa GMT sin avisar si no conoce un nombre. En lugar de un nombre posterior a 2015, como Europe/Kyiv, use el anterior, como Europe/Kiev.</translation>
     </message>
     <message>
         <source>No server was restarted, because the files of %1 have a new time zone, cluster domain or membership settings, which must not be mixed with the old ones. Stop all servers, and then start them</source>
-        <translation type="unfinished"></translation>
+        <translation>No se reinició ningún servidor porque los archivos de %1 tienen una zona horaria, un dominio del clúster o unos ajustes de membresía nuevos, que no deben mezclarse con los anteriores. Detenga todos los servidores y después inícielos</translation>
     </message>
     <message>
         <source>The driver class %1 does not accept a URL that begins with %2</source>
-        <translation type="unfinished"></translation>
+        <translation>La clase de controlador %1 no acepta una URL que empiece por %2</translation>
     </message>
 </context>
 <context>
@@ -12974,9 +12974,9 @@
     </message>
     <message numerus="yes">
         <source>Events older than %n days will be deleted every day. An undo does not bring them back.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>Los eventos de más de %n día se eliminarán cada día. Deshacer no los recupera.</numerusform>
+            <numerusform>Los eventos de más de %n días se eliminarán cada día. Deshacer no los recupera.</numerusform>
         </translation>
     </message>
 </context>
@@ -13023,7 +13023,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>removed</source>
-        <translation type="unfinished"></translation>
+        <translation>eliminado</translation>
     </message>
 </context>
 <context>
@@ -13105,7 +13105,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>This file is moved into the backup.</source>
-        <translation type="unfinished"></translation>
+        <translation>Este archivo se mueve a la copia de seguridad.</translation>
     </message>
 </context>
 <context>
@@ -13715,11 +13715,11 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
     </message>
     <message>
         <source>%1. Empty databases get the tables from the product pack or an installation folder, if it has them. Nothing else changes on the server.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1. Las bases de datos vacías reciben las tablas de la distribución del producto o de una carpeta de instalación, si las tiene. Nada más cambia en el servidor.</translation>
     </message>
     <message>
         <source>Missing databases are created, and empty databases get the tables from the product pack or an installation folder. Nothing else changes on the server.</source>
-        <translation type="unfinished"></translation>
+        <translation>Se crean las bases de datos que faltan, y las vacías reciben las tablas de la distribución del producto o de una carpeta de instalación. Nada más cambia en el servidor.</translation>
     </message>
 </context>
 <context>
@@ -14141,7 +14141,7 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
     </message>
     <message>
         <source>If set, older events and Spark results are permanently deleted every day.</source>
-        <translation type="unfinished"></translation>
+        <translation>Si se establece, cada día se eliminan para siempre los eventos y resultados de Spark más antiguos.</translation>
     </message>
 </context>
 <context>
@@ -15138,11 +15138,11 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
     </message>
     <message>
         <source>Same as each host</source>
-        <translation type="unfinished"></translation>
+        <translation>La de cada host</translation>
     </message>
     <message>
         <source>Daily sums and logs use this zone. Type a city to see its name.</source>
-        <translation type="unfinished"></translation>
+        <translation>Las sumas diarias y los logs usan esta zona. Escriba una ciudad para ver su nombre.</translation>
     </message>
 </context>
 <context>
@@ -17480,19 +17480,19 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
     </message>
     <message>
         <source>A port for event sync that is free on this host</source>
-        <translation type="unfinished"></translation>
+        <translation>Un puerto para la sincronización de eventos que esté libre en este host</translation>
     </message>
     <message>
         <source>A port for state requests that is free on this host</source>
-        <translation type="unfinished"></translation>
+        <translation>Un puerto para las solicitudes de estado que esté libre en este host</translation>
     </message>
     <message>
         <source>All nodes must have one time zone</source>
-        <translation type="unfinished"></translation>
+        <translation>Todos los nodos deben tener la misma zona horaria</translation>
     </message>
     <message>
         <source>Spark&apos;s executors must have the time zone of the servers</source>
-        <translation type="unfinished"></translation>
+        <translation>Los ejecutores de Spark deben tener la zona horaria de los servidores</translation>
     </message>
 </context>
 </TS>

@@ -12322,434 +12322,434 @@
     </message>
     <message>
         <source>A file of %1 cannot be edited</source>
-        <translation type="unfinished"></translation>
+        <translation>Não é possível editar um arquivo de %1</translation>
     </message>
     <message>
         <source>Correct the file, or copy it from the original pack</source>
-        <translation type="unfinished"></translation>
+        <translation>Corrija o arquivo ou copie-o do pacote original</translation>
     </message>
     <message>
         <source>Prints each issue with its plan key and its ID, and its reason and remedy below it. Exit code 1: an error was found.</source>
-        <translation type="unfinished"></translation>
+        <translation>Mostra cada problema com sua chave do plano e seu ID e, abaixo, o motivo e a solução. Código de saída 1: um erro foi encontrado.</translation>
     </message>
     <message>
         <source>It has the same defaults as a new cluster in the window, except for the key pair, which `das-setup keys` creates. Replace its addresses and hosts with your own.</source>
-        <translation type="unfinished"></translation>
+        <translation>Ele tem os mesmos valores padrão de um novo cluster na janela, exceto o par de chaves, que `das-setup keys` cria. Substitua os endereços e hosts pelos seus.</translation>
     </message>
     <message>
         <source>%1 and %2 have the same installation folder, or one is inside the other; choose another one</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 e %2 têm a mesma pasta de instalação, ou uma está dentro da outra; escolha outra</translation>
     </message>
     <message>
         <source>%1 announces %2, but its HA mode listens on %3</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 anuncia %2, mas seu modo HA escuta em %3</translation>
     </message>
     <message>
         <source>Both addresses stay, unless you change the node&apos;s address in the plan.</source>
-        <translation type="unfinished"></translation>
+        <translation>Os dois endereços são mantidos, a menos que você altere o endereço do nó no plano.</translation>
     </message>
     <message>
         <source>Check that the host has the address of the HA mode</source>
-        <translation type="unfinished"></translation>
+        <translation>Verifique se o host tem o endereço do modo HA</translation>
     </message>
     <message>
         <source>The plan that the nodes have stored has an error: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>O plano armazenado nos nós tem um erro: %1</translation>
     </message>
     <message>
         <source>%1 and %2 share a folder on this computer</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 e %2 compartilham uma pasta neste computador</translation>
     </message>
     <message>
         <source>Both folders are %1.</source>
-        <translation type="unfinished"></translation>
+        <translation>As duas pastas são %1.</translation>
     </message>
     <message>
         <source>%1 is inside %2.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 está dentro de %2.</translation>
     </message>
     <message>
         <source>Choose a separate folder for each node</source>
-        <translation type="unfinished"></translation>
+        <translation>Escolha uma pasta separada para cada nó</translation>
     </message>
     <message>
         <source>%1 has a file that cannot be read</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 tem um arquivo que não pode ser lido</translation>
     </message>
     <message>
         <source>port %1</source>
-        <translation type="unfinished"></translation>
+        <translation>porta %1</translation>
     </message>
     <message>
         <source>port offset %1</source>
-        <translation type="unfinished"></translation>
+        <translation>offset de porta %1</translation>
     </message>
     <message>
         <source>folder %1</source>
-        <translation type="unfinished"></translation>
+        <translation>pasta %1</translation>
     </message>
     <message>
         <source>Nodes on %1 have the same ports or folders: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>Há nós em %1 com as mesmas portas ou pastas: %2</translation>
     </message>
     <message>
         <source>The host has too few free ports.</source>
-        <translation type="unfinished"></translation>
+        <translation>O host não tem portas livres suficientes.</translation>
     </message>
     <message>
         <source>If an address is mistyped, correct it. To share the host, the nodes need these values: %1.</source>
-        <translation type="unfinished"></translation>
+        <translation>Se um endereço foi digitado errado, corrija-o. Para compartilhar o host, os nós precisam destes valores: %1.</translation>
     </message>
     <message>
         <source>Use separate ports and folders</source>
-        <translation type="unfinished"></translation>
+        <translation>Usar portas e pastas separadas</translation>
     </message>
     <message>
         <source>Enter a path that begins with a slash. Windows hosts are not supported</source>
-        <translation type="unfinished"></translation>
+        <translation>Informe um caminho que comece com uma barra. Não há suporte a hosts Windows</translation>
     </message>
     <message>
         <source>The symbolic link is not used, because analyzers share a host</source>
-        <translation type="unfinished"></translation>
+        <translation>O link simbólico não é usado, porque há analisadores que compartilham um host</translation>
     </message>
     <message>
         <source>Create them with `das-setup databases --create --tables`</source>
-        <translation type="unfinished"></translation>
+        <translation>Crie-os com `das-setup databases --create --tables`</translation>
     </message>
     <message>
         <source>Sets the category of the stores in analytics-config.xml. On MyISAM, purging and Spark scripts can hang, and many MySQL services refuse it. Existing tables stay unchanged.</source>
-        <translation type="unfinished"></translation>
+        <translation>Define a categoria dos armazenamentos em analytics-config.xml. Com MyISAM, o expurgo e os scripts Spark podem travar, e muitos serviços MySQL o recusam. As tabelas existentes não mudam.</translation>
     </message>
     <message>
         <source>The nodes could not use the database.</source>
-        <translation type="unfinished"></translation>
+        <translation>Os nós não conseguiriam usar o banco de dados.</translation>
     </message>
     <message>
         <source>User names become case-sensitive in the database of the statistics</source>
-        <translation type="unfinished"></translation>
+        <translation>Os nomes de usuário passam a diferenciar maiúsculas de minúsculas no banco de dados das estatísticas</translation>
     </message>
     <message>
         <source>The statistics need the character set binary. In user tables that are created with it, a search that ignores case misses names with capitals.</source>
-        <translation type="unfinished"></translation>
+        <translation>As estatísticas precisam do charset binary. Nas tabelas de usuários criadas com ele, uma busca que não diferencia maiúsculas de minúsculas não encontra nomes com maiúsculas.</translation>
     </message>
     <message>
         <source>The dashboards will show no countries</source>
-        <translation type="unfinished"></translation>
+        <translation>Os dashboards não mostrarão países</translation>
     </message>
     <message>
         <source>In a cluster, Spark cannot read the geolocation file of the product pack. It needs a shared database, which you fill as the troubleshooting guide describes.</source>
-        <translation type="unfinished"></translation>
+        <translation>Em um cluster, o Spark não consegue ler o arquivo de geolocalização do pacote do produto. Ele precisa de um banco de dados compartilhado, que você preenche como descreve o guia de solução de problemas.</translation>
     </message>
     <message>
         <source>Add a geolocation database</source>
-        <translation type="unfinished"></translation>
+        <translation>Adicionar banco de geolocalização</translation>
     </message>
     <message>
         <source>Purging can hang on the MyISAM tables of this version</source>
-        <translation type="unfinished"></translation>
+        <translation>O expurgo pode travar nas tabelas MyISAM desta versão</translation>
     </message>
     <message>
         <source>New records then wait too. InnoDB applies to new tables, and the connection test lists those that you must convert.</source>
-        <translation type="unfinished"></translation>
+        <translation>Nesse caso, os novos registros também esperam. O InnoDB vale para tabelas novas, e o teste de conexão lista as que você precisa converter.</translation>
     </message>
     <message>
         <source>A JDBC URL must begin with &quot;jdbc:&quot;, the type of database and a colon</source>
-        <translation type="unfinished"></translation>
+        <translation>Uma URL JDBC deve começar com &quot;jdbc:&quot;, o tipo de banco de dados e dois-pontos</translation>
     </message>
     <message>
         <source>The JDBC URL does not name a server and a database in the form of %1</source>
-        <translation type="unfinished"></translation>
+        <translation>A URL JDBC não indica um servidor e um banco de dados no formato do %1</translation>
     </message>
     <message>
         <source>The port in the JDBC URL is not a number from 1 to 65535</source>
-        <translation type="unfinished"></translation>
+        <translation>A porta na URL JDBC não é um número de 1 a 65535</translation>
     </message>
     <message>
         <source>Enter a URL such as %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Informe uma URL como %1</translation>
     </message>
     <message>
         <source>These databases have no tables: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Estes bancos de dados não têm tabelas: %1</translation>
     </message>
     <message>
         <source>%1 has no tables of places, so no country will be found</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 não tem tabelas de lugares, então nenhum país será encontrado</translation>
     </message>
     <message>
         <source>Fill the geolocation database as the troubleshooting guide describes</source>
-        <translation type="unfinished"></translation>
+        <translation>Preencha o banco de dados de geolocalização como descreve o guia de solução de problemas</translation>
     </message>
     <message>
         <source>%1 has tables, but lacks some of those of %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 tem tabelas, mas faltam algumas das de %2</translation>
     </message>
     <message>
         <source>Run the script by hand, because DAS Setup fills only empty databases</source>
-        <translation type="unfinished"></translation>
+        <translation>Execute o script manualmente, porque o DAS Setup só preenche bancos de dados vazios</translation>
     </message>
     <message>
         <source>%1, which creates the tables, is neither in the product pack nor in an installation folder on this computer. Choose the original pack, as downloaded</source>
-        <translation type="unfinished"></translation>
+        <translation>%1, que cria as tabelas, não está no pacote do produto nem em uma pasta de instalação neste computador. Escolha o pacote original, tal como foi baixado</translation>
     </message>
     <message>
         <source>In %1, names that differ only in case overwrite each other&apos;s counts</source>
-        <translation type="unfinished"></translation>
+        <translation>Em %1, nomes que diferem apenas em maiúsculas e minúsculas sobrescrevem as contagens uns dos outros</translation>
     </message>
     <message>
         <source>%1 cannot store all letters in the names of places</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 não consegue armazenar todas as letras dos nomes de lugares</translation>
     </message>
     <message>
         <source>Run this, and load the places again: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Execute isto e carregue os lugares de novo: %1</translation>
     </message>
     <message>
         <source>Add characterEncoding=UTF-8 to the JDBC URL</source>
-        <translation type="unfinished"></translation>
+        <translation>Adicione characterEncoding=UTF-8 à URL JDBC</translation>
     </message>
     <message>
         <source>Stop the servers, and run this for each of these tables: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Pare os servidores e execute isto para cada uma destas tabelas: %1</translation>
     </message>
     <message>
         <source>Purging and Spark scripts can hang on these MyISAM tables, and new events then wait: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>O expurgo e os scripts Spark podem travar nestas tabelas MyISAM, e então os novos eventos esperam: %1</translation>
     </message>
     <message>
         <source>%1 cannot store all letters in the names of users, APIs or places</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 não consegue armazenar todas as letras dos nomes de usuários, APIs ou lugares</translation>
     </message>
     <message>
         <source>Choose the product pack first. It contains the scripts that create the tables</source>
-        <translation type="unfinished"></translation>
+        <translation>Escolha primeiro o pacote do produto. Ele contém os scripts que criam as tabelas</translation>
     </message>
     <message>
         <source>Replaced by %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Substituído por %1</translation>
     </message>
     <message>
         <source>%1 replaces these files, which go into the backup: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 substitui estes arquivos, que vão para o backup: %2</translation>
     </message>
     <message>
         <source>Spark&apos;s master has no application, so scripts hang</source>
-        <translation type="unfinished"></translation>
+        <translation>O master do Spark não tem aplicação, então os scripts travam</translation>
     </message>
     <message>
         <source>Restart this server. If the error returns, stop all analyzers, and then start them</source>
-        <translation type="unfinished"></translation>
+        <translation>Reinicie este servidor. Se o erro voltar, pare todos os analisadores e depois inicie-os</translation>
     </message>
     <message>
         <source>Start it, which first ends a process that stays</source>
-        <translation type="unfinished"></translation>
+        <translation>Inicie-o; isso encerra primeiro um processo que tenha restado</translation>
     </message>
     <message>
         <source>Spark&apos;s master has the application</source>
-        <translation type="unfinished"></translation>
+        <translation>O master do Spark tem a aplicação</translation>
     </message>
     <message>
         <source>A Spark master is taking over</source>
-        <translation type="unfinished"></translation>
+        <translation>Um master do Spark está assumindo</translation>
     </message>
     <message>
         <source>Spark&apos;s master could not be asked for its application</source>
-        <translation type="unfinished"></translation>
+        <translation>Não foi possível consultar o master do Spark sobre sua aplicação</translation>
     </message>
     <message>
         <source>If Spark loses its application when an analyzer stops, the leader restarts again, at most twice.</source>
-        <translation type="unfinished"></translation>
+        <translation>Se o Spark perder sua aplicação quando um analisador parar, o líder reinicia de novo, no máximo duas vezes.</translation>
     </message>
     <message>
         <source>restarted, because Spark had lost its application</source>
-        <translation type="unfinished"></translation>
+        <translation>reiniciado, porque o Spark havia perdido sua aplicação</translation>
     </message>
     <message>
         <source>The plan&apos;s JDBC driver replaces one that is newer, or whose version cannot be compared with it. An older driver may be unable to connect. To keep the driver of the nodes, remove the jar from the plan.</source>
-        <translation type="unfinished"></translation>
+        <translation>O driver JDBC do plano substitui um mais recente, ou cuja versão não pode ser comparada com a dele. Um driver mais antigo pode não conseguir se conectar. Para manter o driver dos nós, remova o jar do plano.</translation>
     </message>
     <message>
         <source>Replace the driver with one that may be older?</source>
-        <translation type="unfinished"></translation>
+        <translation>Substituir o driver por um que pode ser mais antigo?</translation>
     </message>
     <message>
         <source>Replace the driver with one that may be older</source>
-        <translation type="unfinished"></translation>
+        <translation>Substituir o driver por um que pode ser mais antigo</translation>
     </message>
     <message>
         <source>The plan&apos;s JDBC driver replaces one that all servers of Enterprise Integrator in that folder share. Restart the others too, if they use it. To keep the driver, remove the jar from the plan.</source>
-        <translation type="unfinished"></translation>
+        <translation>O driver JDBC do plano substitui um que é compartilhado por todos os servidores do Enterprise Integrator nessa pasta. Reinicie também os outros, se eles o usarem. Para manter o driver, remova o jar do plano.</translation>
     </message>
     <message>
         <source>Replace the driver for the other servers too?</source>
-        <translation type="unfinished"></translation>
+        <translation>Substituir o driver também para os outros servidores?</translation>
     </message>
     <message>
         <source>Replace the driver for the other servers too</source>
-        <translation type="unfinished"></translation>
+        <translation>Substituir o driver também para os outros servidores</translation>
     </message>
     <message>
         <source>restarts, because it is shutting down</source>
-        <translation type="unfinished"></translation>
+        <translation>reinicia, porque está sendo encerrado</translation>
     </message>
     <message>
         <source>The plan has two %1 drivers: %2 and %3</source>
-        <translation type="unfinished"></translation>
+        <translation>O plano tem dois drivers do %1: %2 e %3</translation>
     </message>
     <message>
         <source>A server loads only one of them, for all its connections.</source>
-        <translation type="unfinished"></translation>
+        <translation>Um servidor carrega apenas um deles, para todas as suas conexões.</translation>
     </message>
     <message>
         <source>Choose the same jar for both connections</source>
-        <translation type="unfinished"></translation>
+        <translation>Escolha o mesmo jar para as duas conexões</translation>
     </message>
     <message>
         <source>%1 has several %2 drivers: %3</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 tem vários drivers do %2: %3</translation>
     </message>
     <message>
         <source>The server may load the oldest one.</source>
-        <translation type="unfinished"></translation>
+        <translation>O servidor pode carregar o mais antigo.</translation>
     </message>
     <message>
         <source>Choose one jar in the plan. The deployment removes the others</source>
-        <translation type="unfinished"></translation>
+        <translation>Escolha um jar no plano. A implantação remove os outros</translation>
     </message>
     <message>
         <source>A node has no driver yet, or its jars are not on this computer</source>
-        <translation type="unfinished"></translation>
+        <translation>Um nó ainda não tem driver, ou seus jars não estão neste computador</translation>
     </message>
     <message>
         <source>Change and restart one node at a time. For another time zone or cluster domain, stop all nodes first.</source>
-        <translation type="unfinished"></translation>
+        <translation>Altere e reinicie um nó de cada vez. Para outro fuso horário ou domínio do cluster, pare primeiro todos os nós.</translation>
     </message>
     <message>
         <source>Remove %1 from %2 in %3. That option would keep Spark&apos;s executors from using the time zone %4</source>
-        <translation type="unfinished"></translation>
+        <translation>Remova %1 de %2 em %3. Essa opção impediria os executores do Spark de usar o fuso horário %4</translation>
     </message>
     <message>
         <source>Deploy the plan. If the nodes have it already, remove any other -Duser.timezone from the servers&apos; environment and start command. Then stop all servers, and start them again</source>
-        <translation type="unfinished"></translation>
+        <translation>Implante o plano. Se os nós já o tiverem, remova qualquer outro -Duser.timezone do ambiente e do comando de inicialização dos servidores. Depois, pare todos os servidores e inicie-os de novo</translation>
     </message>
     <message>
         <source>Set cluster/timeZone in the plan, or give all hosts one time zone</source>
-        <translation type="unfinished"></translation>
+        <translation>Defina cluster/timeZone no plano ou use o mesmo fuso horário em todos os hosts</translation>
     </message>
     <message>
         <source>Enter a time zone on the Nodes page, or give all hosts one time zone</source>
-        <translation type="unfinished"></translation>
+        <translation>Informe um fuso horário na página Nós ou use o mesmo fuso horário em todos os hosts</translation>
     </message>
     <message>
         <source>The time zone is %1 on %2, but %3 on %4</source>
-        <translation type="unfinished"></translation>
+        <translation>O fuso horário é %1 em %2, mas %3 em %4</translation>
     </message>
     <message>
         <source>The time zone is %1 for Spark&apos;s executors on %2, but %3 for the server</source>
-        <translation type="unfinished"></translation>
+        <translation>O fuso horário é %1 para os executores do Spark em %2, mas %3 para o servidor</translation>
     </message>
     <message>
         <source>If receivers or analyzers differ in their time zones, Spark overwrites daily sums with a part of the day.</source>
-        <translation type="unfinished"></translation>
+        <translation>Se os receptores ou analisadores tiverem fusos horários diferentes, o Spark sobrescreve as somas diárias com uma parte do dia.</translation>
     </message>
     <message>
         <source>The time zone is %1 on the servers, but %2 in the plan</source>
-        <translation type="unfinished"></translation>
+        <translation>O fuso horário é %1 nos servidores, mas %2 no plano</translation>
     </message>
     <message>
         <source>The time zone has changed, so first stop the servers of all nodes: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>O fuso horário mudou, então pare primeiro os servidores de todos os nós: %1</translation>
     </message>
     <message numerus="yes">
         <source>Events older than %n days will be deleted every day.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>Os eventos com mais de %n dia serão excluídos todos os dias.</numerusform>
+            <numerusform>Os eventos com mais de %n dias serão excluídos todos os dias.</numerusform>
         </translation>
     </message>
     <message>
         <source>Change the time zone?</source>
-        <translation type="unfinished"></translation>
+        <translation>Alterar o fuso horário?</translation>
     </message>
     <message>
         <source>restarts together with all others, because the time zone, the cluster domain or the membership settings change</source>
-        <translation type="unfinished"></translation>
+        <translation>reinicia junto com todos os outros, porque o fuso horário, o domínio do cluster ou as configurações de associação mudam</translation>
     </message>
     <message>
         <source>The time zone changes from %1 to that of each host.</source>
-        <translation type="unfinished"></translation>
+        <translation>O fuso horário muda de %1 para o de cada host.</translation>
     </message>
     <message>
         <source>The time zone changes from that of each host to %1.</source>
-        <translation type="unfinished"></translation>
+        <translation>O fuso horário muda do de cada host para %1.</translation>
     </message>
     <message>
         <source>The time zone changes from %1 to %2.</source>
-        <translation type="unfinished"></translation>
+        <translation>O fuso horário muda de %1 para %2.</translation>
     </message>
     <message>
         <source>The days then begin at another hour, so Spark can overwrite the latest daily and monthly sums with wrong ones. An undo does not repair them.</source>
-        <translation type="unfinished"></translation>
+        <translation>Os dias passam a começar em outra hora, então o Spark pode sobrescrever as últimas somas diárias e mensais com valores errados. Desfazer não as corrige.</translation>
     </message>
     <message>
         <source>Stop the servers of all nodes before you start any of them.</source>
-        <translation type="unfinished"></translation>
+        <translation>Pare os servidores de todos os nós antes de iniciar qualquer um deles.</translation>
     </message>
     <message>
         <source>Its time zone cannot change while other nodes are skipped</source>
-        <translation type="unfinished"></translation>
+        <translation>Seu fuso horário não pode mudar enquanto outros nós forem ignorados</translation>
     </message>
     <message>
         <source>Deploy to all nodes</source>
-        <translation type="unfinished"></translation>
+        <translation>Implante em todos os nós</translation>
     </message>
     <message>
         <source>the time zone</source>
-        <translation type="unfinished"></translation>
+        <translation>o fuso horário</translation>
     </message>
     <message>
         <source>%1 sets the time zone %2, which the plan does not take over</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 define o fuso horário %2, que o plano não incorpora</translation>
     </message>
     <message>
         <source>A plan has a time zone only if the files give the same valid name to all servers and to Spark&apos;s executors. Different zones destroy the daily sums.</source>
-        <translation type="unfinished"></translation>
+        <translation>Um plano só tem fuso horário se os arquivos derem o mesmo nome válido a todos os servidores e aos executores do Spark. Fusos diferentes destroem as somas diárias.</translation>
     </message>
     <message>
         <source>Enter the time zone in the plan, unless all hosts have it</source>
-        <translation type="unfinished"></translation>
+        <translation>Informe o fuso horário no plano, a menos que todos os hosts o tenham</translation>
     </message>
     <message>
         <source>Turns on purging in analytics-config.xml, which deletes older events at midnight in the servers&apos; time zone. If it is not set, the nodes keep the purging settings that they have.</source>
-        <translation type="unfinished"></translation>
+        <translation>Ativa o expurgo em analytics-config.xml, que exclui os eventos mais antigos à meia-noite no fuso horário dos servidores. Se não for definido, os nós mantêm suas configurações de expurgo.</translation>
     </message>
     <message>
         <source>Time &amp;zone</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Fuso horário</translation>
     </message>
     <message>
         <source>Sets the time zone in wso2server.sh and spark-defaults.conf, such as UTC or Europe/Berlin. With summer time, one hour a year is missing from the sums. If you leave it empty, all hosts must have the same time zone.</source>
-        <translation type="unfinished"></translation>
+        <translation>Define o fuso horário em wso2server.sh e spark-defaults.conf, como UTC ou Europe/Berlin. Com horário de verão, falta uma hora por ano nas somas. Se ficar vazio, todos os hosts devem ter o mesmo fuso horário.</translation>
     </message>
     <message>
         <source>Enter a time zone such as UTC or Europe/Berlin</source>
-        <translation type="unfinished"></translation>
+        <translation>Informe um fuso horário como UTC ou Europe/Berlin</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is not in the time zone database of Java 7 and 8</source>
-        <translation type="unfinished"></translation>
+        <translation>&quot;%1&quot; não está no banco de dados de fusos horários do Java 7 e 8</translation>
     </message>
     <message>
         <source>Java silently uses GMT for a name that it lacks. For a name from after 2015, such as Europe/Kyiv, use the older one, such as Europe/Kiev.</source>
-        <translation type="unfinished"></translation>
+        <translation>O Java usa GMT sem avisar quando não conhece um nome. Em vez de um nome posterior a 2015, como Europe/Kyiv, use o mais antigo, como Europe/Kiev.</translation>
     </message>
     <message>
         <source>No server was restarted, because the files of %1 have a new time zone, cluster domain or membership settings, which must not be mixed with the old ones. Stop all servers, and then start them</source>
-        <translation type="unfinished"></translation>
+        <translation>Nenhum servidor foi reiniciado, porque os arquivos de %1 têm um novo fuso horário, um novo domínio do cluster ou novas configurações de associação, que não podem ser misturados com os antigos. Pare todos os servidores e depois inicie-os</translation>
     </message>
     <message>
         <source>The driver class %1 does not accept a URL that begins with %2</source>
-        <translation type="unfinished"></translation>
+        <translation>A classe de driver %1 não aceita uma URL que comece com %2</translation>
     </message>
 </context>
 <context>
@@ -12974,9 +12974,9 @@
     </message>
     <message numerus="yes">
         <source>Events older than %n days will be deleted every day. An undo does not bring them back.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>Os eventos com mais de %n dia serão excluídos todos os dias. Desfazer não os traz de volta.</numerusform>
+            <numerusform>Os eventos com mais de %n dias serão excluídos todos os dias. Desfazer não os traz de volta.</numerusform>
         </translation>
     </message>
 </context>
@@ -13023,7 +13023,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>removed</source>
-        <translation type="unfinished"></translation>
+        <translation>removido</translation>
     </message>
 </context>
 <context>
@@ -13105,7 +13105,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>This file is moved into the backup.</source>
-        <translation type="unfinished"></translation>
+        <translation>Este arquivo é movido para o backup.</translation>
     </message>
 </context>
 <context>
@@ -13715,11 +13715,11 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
     </message>
     <message>
         <source>%1. Empty databases get the tables from the product pack or an installation folder, if it has them. Nothing else changes on the server.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1. Os bancos de dados vazios recebem as tabelas do pacote do produto ou de uma pasta de instalação, se existirem lá. Nada mais muda no servidor.</translation>
     </message>
     <message>
         <source>Missing databases are created, and empty databases get the tables from the product pack or an installation folder. Nothing else changes on the server.</source>
-        <translation type="unfinished"></translation>
+        <translation>Os bancos de dados que faltam são criados, e os vazios recebem as tabelas do pacote do produto ou de uma pasta de instalação. Nada mais muda no servidor.</translation>
     </message>
 </context>
 <context>
@@ -14141,7 +14141,7 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
     </message>
     <message>
         <source>If set, older events and Spark results are permanently deleted every day.</source>
-        <translation type="unfinished"></translation>
+        <translation>Se definido, eventos e resultados do Spark mais antigos são excluídos de vez todos os dias.</translation>
     </message>
 </context>
 <context>
@@ -15138,11 +15138,11 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
     </message>
     <message>
         <source>Same as each host</source>
-        <translation type="unfinished"></translation>
+        <translation>O de cada host</translation>
     </message>
     <message>
         <source>Daily sums and logs use this zone. Type a city to see its name.</source>
-        <translation type="unfinished"></translation>
+        <translation>Somas diárias e logs usam este fuso. Digite uma cidade para ver o nome dele.</translation>
     </message>
 </context>
 <context>
@@ -17480,19 +17480,19 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
     </message>
     <message>
         <source>A port for event sync that is free on this host</source>
-        <translation type="unfinished"></translation>
+        <translation>Uma porta para a sincronização de eventos que esteja livre neste host</translation>
     </message>
     <message>
         <source>A port for state requests that is free on this host</source>
-        <translation type="unfinished"></translation>
+        <translation>Uma porta para as solicitações de estado que esteja livre neste host</translation>
     </message>
     <message>
         <source>All nodes must have one time zone</source>
-        <translation type="unfinished"></translation>
+        <translation>Todos os nós devem ter o mesmo fuso horário</translation>
     </message>
     <message>
         <source>Spark&apos;s executors must have the time zone of the servers</source>
-        <translation type="unfinished"></translation>
+        <translation>Os executores do Spark devem ter o fuso horário dos servidores</translation>
     </message>
 </context>
 </TS>

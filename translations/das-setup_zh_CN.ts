@@ -12283,433 +12283,433 @@
     </message>
     <message>
         <source>A file of %1 cannot be edited</source>
-        <translation type="unfinished"></translation>
+        <translation>无法编辑 %1 的某个文件</translation>
     </message>
     <message>
         <source>Correct the file, or copy it from the original pack</source>
-        <translation type="unfinished"></translation>
+        <translation>请更正该文件，或从原始产品包中复制</translation>
     </message>
     <message>
         <source>Prints each issue with its plan key and its ID, and its reason and remedy below it. Exit code 1: an error was found.</source>
-        <translation type="unfinished"></translation>
+        <translation>输出每个问题及其方案键和 ID，并在下方给出原因和解决办法。退出码 1：发现错误。</translation>
     </message>
     <message>
         <source>It has the same defaults as a new cluster in the window, except for the key pair, which `das-setup keys` creates. Replace its addresses and hosts with your own.</source>
-        <translation type="unfinished"></translation>
+        <translation>其默认值与窗口中新建的集群相同，但密钥对除外，密钥对由 `das-setup keys` 创建。请将其中的地址和主机替换为您自己的。</translation>
     </message>
     <message>
         <source>%1 and %2 have the same installation folder, or one is inside the other; choose another one</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 和 %2 的安装目录相同，或其中一个位于另一个之内；请选择其他目录</translation>
     </message>
     <message>
         <source>%1 announces %2, but its HA mode listens on %3</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 通告的是 %2，但其 HA 模式监听的是 %3</translation>
     </message>
     <message>
         <source>Both addresses stay, unless you change the node&apos;s address in the plan.</source>
-        <translation type="unfinished"></translation>
+        <translation>除非在方案中更改该节点的地址，否则两个地址都会保留。</translation>
     </message>
     <message>
         <source>Check that the host has the address of the HA mode</source>
-        <translation type="unfinished"></translation>
+        <translation>请检查主机是否具有 HA 模式的地址</translation>
     </message>
     <message>
         <source>The plan that the nodes have stored has an error: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>节点上保存的方案有错误：%1</translation>
     </message>
     <message>
         <source>%1 and %2 share a folder on this computer</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 和 %2 共用本机上的一个目录</translation>
     </message>
     <message>
         <source>Both folders are %1.</source>
-        <translation type="unfinished"></translation>
+        <translation>两个目录都是 %1。</translation>
     </message>
     <message>
         <source>%1 is inside %2.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 位于 %2 之内。</translation>
     </message>
     <message>
         <source>Choose a separate folder for each node</source>
-        <translation type="unfinished"></translation>
+        <translation>请为每个节点选择单独的目录</translation>
     </message>
     <message>
         <source>%1 has a file that cannot be read</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 有一个无法读取的文件</translation>
     </message>
     <message>
         <source>port %1</source>
-        <translation type="unfinished"></translation>
+        <translation>端口 %1</translation>
     </message>
     <message>
         <source>port offset %1</source>
-        <translation type="unfinished"></translation>
+        <translation>端口偏移量 %1</translation>
     </message>
     <message>
         <source>folder %1</source>
-        <translation type="unfinished"></translation>
+        <translation>目录 %1</translation>
     </message>
     <message>
         <source>Nodes on %1 have the same ports or folders: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 上的节点使用了相同的端口或目录：%2</translation>
     </message>
     <message>
         <source>The host has too few free ports.</source>
-        <translation type="unfinished"></translation>
+        <translation>主机的空闲端口不足。</translation>
     </message>
     <message>
         <source>If an address is mistyped, correct it. To share the host, the nodes need these values: %1.</source>
-        <translation type="unfinished"></translation>
+        <translation>如果地址输入有误，请更正。要共用该主机，节点需要使用这些值：%1。</translation>
     </message>
     <message>
         <source>Use separate ports and folders</source>
-        <translation type="unfinished"></translation>
+        <translation>使用单独的端口和目录</translation>
     </message>
     <message>
         <source>Enter a path that begins with a slash. Windows hosts are not supported</source>
-        <translation type="unfinished"></translation>
+        <translation>请输入以斜杠开头的路径。不支持 Windows 主机</translation>
     </message>
     <message>
         <source>The symbolic link is not used, because analyzers share a host</source>
-        <translation type="unfinished"></translation>
+        <translation>因有分析器共用主机，不使用符号链接</translation>
     </message>
     <message>
         <source>Create them with `das-setup databases --create --tables`</source>
-        <translation type="unfinished"></translation>
+        <translation>请使用 `das-setup databases --create --tables` 创建它们</translation>
     </message>
     <message>
         <source>Sets the category of the stores in analytics-config.xml. On MyISAM, purging and Spark scripts can hang, and many MySQL services refuse it. Existing tables stay unchanged.</source>
-        <translation type="unfinished"></translation>
+        <translation>在 analytics-config.xml 中设置存储的类别。使用 MyISAM 时，清除操作和 Spark 脚本可能挂起，而且许多 MySQL 服务拒绝使用它。现有表保持不变。</translation>
     </message>
     <message>
         <source>The nodes could not use the database.</source>
-        <translation type="unfinished"></translation>
+        <translation>节点将无法使用该数据库。</translation>
     </message>
     <message>
         <source>User names become case-sensitive in the database of the statistics</source>
-        <translation type="unfinished"></translation>
+        <translation>统计数据库中的用户名将区分大小写</translation>
     </message>
     <message>
         <source>The statistics need the character set binary. In user tables that are created with it, a search that ignores case misses names with capitals.</source>
-        <translation type="unfinished"></translation>
+        <translation>统计数据需要 binary 字符集。在用该字符集创建的用户表中，忽略大小写的搜索会漏掉含大写字母的名称。</translation>
     </message>
     <message>
         <source>The dashboards will show no countries</source>
-        <translation type="unfinished"></translation>
+        <translation>仪表板将不显示国家/地区</translation>
     </message>
     <message>
         <source>In a cluster, Spark cannot read the geolocation file of the product pack. It needs a shared database, which you fill as the troubleshooting guide describes.</source>
-        <translation type="unfinished"></translation>
+        <translation>在集群中，Spark 无法读取产品包的地理位置文件。它需要一个共享数据库，请按故障排除指南的说明填充数据。</translation>
     </message>
     <message>
         <source>Add a geolocation database</source>
-        <translation type="unfinished"></translation>
+        <translation>添加地理位置数据库</translation>
     </message>
     <message>
         <source>Purging can hang on the MyISAM tables of this version</source>
-        <translation type="unfinished"></translation>
+        <translation>清除操作可能在此版本的 MyISAM 表上挂起</translation>
     </message>
     <message>
         <source>New records then wait too. InnoDB applies to new tables, and the connection test lists those that you must convert.</source>
-        <translation type="unfinished"></translation>
+        <translation>届时新记录也会等待。InnoDB 适用于新表，连接测试会列出必须转换的表。</translation>
     </message>
     <message>
         <source>A JDBC URL must begin with &quot;jdbc:&quot;, the type of database and a colon</source>
-        <translation type="unfinished"></translation>
+        <translation>JDBC URL 必须以“jdbc:”、数据库类型和一个冒号开头</translation>
     </message>
     <message>
         <source>The JDBC URL does not name a server and a database in the form of %1</source>
-        <translation type="unfinished"></translation>
+        <translation>JDBC URL 未按 %1 的格式指定服务器和数据库</translation>
     </message>
     <message>
         <source>The port in the JDBC URL is not a number from 1 to 65535</source>
-        <translation type="unfinished"></translation>
+        <translation>JDBC URL 中的端口不是 1 到 65535 之间的数字</translation>
     </message>
     <message>
         <source>Enter a URL such as %1</source>
-        <translation type="unfinished"></translation>
+        <translation>请输入 URL，例如 %1</translation>
     </message>
     <message>
         <source>These databases have no tables: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>这些数据库没有表：%1</translation>
     </message>
     <message>
         <source>%1 has no tables of places, so no country will be found</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 没有地点表，因此将找不到任何国家/地区</translation>
     </message>
     <message>
         <source>Fill the geolocation database as the troubleshooting guide describes</source>
-        <translation type="unfinished"></translation>
+        <translation>请按故障排除指南的说明填充地理位置数据库</translation>
     </message>
     <message>
         <source>%1 has tables, but lacks some of those of %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 中有表，但缺少 %2 中的部分表</translation>
     </message>
     <message>
         <source>Run the script by hand, because DAS Setup fills only empty databases</source>
-        <translation type="unfinished"></translation>
+        <translation>请手动运行该脚本，因为 DAS Setup 只填充空数据库</translation>
     </message>
     <message>
         <source>%1, which creates the tables, is neither in the product pack nor in an installation folder on this computer. Choose the original pack, as downloaded</source>
-        <translation type="unfinished"></translation>
+        <translation>用于创建表的 %1 既不在产品包中，也不在本机的安装目录中。请选择下载后未经修改的原始产品包</translation>
     </message>
     <message>
         <source>In %1, names that differ only in case overwrite each other&apos;s counts</source>
-        <translation type="unfinished"></translation>
+        <translation>在 %1 中，仅大小写不同的名称会互相覆盖计数</translation>
     </message>
     <message>
         <source>%1 cannot store all letters in the names of places</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 无法存储地名中的部分字符</translation>
     </message>
     <message>
         <source>Run this, and load the places again: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>请运行以下语句，然后重新加载地点：%1</translation>
     </message>
     <message>
         <source>Add characterEncoding=UTF-8 to the JDBC URL</source>
-        <translation type="unfinished"></translation>
+        <translation>请在 JDBC URL 中添加 characterEncoding=UTF-8</translation>
     </message>
     <message>
         <source>Stop the servers, and run this for each of these tables: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>请停止服务器，并对其中每个表运行以下语句：%1</translation>
     </message>
     <message>
         <source>Purging and Spark scripts can hang on these MyISAM tables, and new events then wait: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>清除操作和 Spark 脚本可能在这些 MyISAM 表上挂起，届时新事件会等待：%1</translation>
     </message>
     <message>
         <source>%1 cannot store all letters in the names of users, APIs or places</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 无法存储用户名、API 名称或地名中的部分字符</translation>
     </message>
     <message>
         <source>Choose the product pack first. It contains the scripts that create the tables</source>
-        <translation type="unfinished"></translation>
+        <translation>请先选择产品包。其中包含用于创建表的脚本</translation>
     </message>
     <message>
         <source>Replaced by %1</source>
-        <translation type="unfinished"></translation>
+        <translation>已由 %1 替换</translation>
     </message>
     <message>
         <source>%1 replaces these files, which go into the backup: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 会替换这些文件，它们将移入备份：%2</translation>
     </message>
     <message>
         <source>Spark&apos;s master has no application, so scripts hang</source>
-        <translation type="unfinished"></translation>
+        <translation>Spark Master 没有应用，因此脚本会挂起</translation>
     </message>
     <message>
         <source>Restart this server. If the error returns, stop all analyzers, and then start them</source>
-        <translation type="unfinished"></translation>
+        <translation>请重启此服务器。如果错误再次出现，请停止所有分析器，然后再启动它们</translation>
     </message>
     <message>
         <source>Start it, which first ends a process that stays</source>
-        <translation type="unfinished"></translation>
+        <translation>请启动它，启动时会先结束残留的进程</translation>
     </message>
     <message>
         <source>Spark&apos;s master has the application</source>
-        <translation type="unfinished"></translation>
+        <translation>Spark Master 已有应用</translation>
     </message>
     <message>
         <source>A Spark master is taking over</source>
-        <translation type="unfinished"></translation>
+        <translation>一个 Spark Master 正在接管</translation>
     </message>
     <message>
         <source>Spark&apos;s master could not be asked for its application</source>
-        <translation type="unfinished"></translation>
+        <translation>无法向 Spark Master 查询其应用</translation>
     </message>
     <message>
         <source>If Spark loses its application when an analyzer stops, the leader restarts again, at most twice.</source>
-        <translation type="unfinished"></translation>
+        <translation>如果某个分析器停止时 Spark 丢失其应用，主节点会再次重启，最多两次。</translation>
     </message>
     <message>
         <source>restarted, because Spark had lost its application</source>
-        <translation type="unfinished"></translation>
+        <translation>因 Spark 丢失其应用而已重启</translation>
     </message>
     <message>
         <source>The plan&apos;s JDBC driver replaces one that is newer, or whose version cannot be compared with it. An older driver may be unable to connect. To keep the driver of the nodes, remove the jar from the plan.</source>
-        <translation type="unfinished"></translation>
+        <translation>方案的 JDBC 驱动会替换一个较新的或版本无法与之比较的驱动。较旧的驱动可能无法连接。要保留节点的驱动，请从方案中移除该 jar。</translation>
     </message>
     <message>
         <source>Replace the driver with one that may be older?</source>
-        <translation type="unfinished"></translation>
+        <translation>要将驱动替换为可能较旧的版本吗？</translation>
     </message>
     <message>
         <source>Replace the driver with one that may be older</source>
-        <translation type="unfinished"></translation>
+        <translation>将驱动替换为可能较旧的版本</translation>
     </message>
     <message>
         <source>The plan&apos;s JDBC driver replaces one that all servers of Enterprise Integrator in that folder share. Restart the others too, if they use it. To keep the driver, remove the jar from the plan.</source>
-        <translation type="unfinished"></translation>
+        <translation>方案的 JDBC 驱动会替换该目录中所有 Enterprise Integrator 服务器共用的驱动。如果其他服务器也使用它，请一并重启。要保留该驱动，请从方案中移除该 jar。</translation>
     </message>
     <message>
         <source>Replace the driver for the other servers too?</source>
-        <translation type="unfinished"></translation>
+        <translation>要同时替换其他服务器的驱动吗？</translation>
     </message>
     <message>
         <source>Replace the driver for the other servers too</source>
-        <translation type="unfinished"></translation>
+        <translation>同时替换其他服务器的驱动</translation>
     </message>
     <message>
         <source>restarts, because it is shutting down</source>
-        <translation type="unfinished"></translation>
+        <translation>因正在关闭而将重启</translation>
     </message>
     <message>
         <source>The plan has two %1 drivers: %2 and %3</source>
-        <translation type="unfinished"></translation>
+        <translation>方案中有两个 %1 驱动：%2 和 %3</translation>
     </message>
     <message>
         <source>A server loads only one of them, for all its connections.</source>
-        <translation type="unfinished"></translation>
+        <translation>服务器只会加载其中一个，用于其所有连接。</translation>
     </message>
     <message>
         <source>Choose the same jar for both connections</source>
-        <translation type="unfinished"></translation>
+        <translation>请为两个连接选择同一个 jar</translation>
     </message>
     <message>
         <source>%1 has several %2 drivers: %3</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 有多个 %2 驱动：%3</translation>
     </message>
     <message>
         <source>The server may load the oldest one.</source>
-        <translation type="unfinished"></translation>
+        <translation>服务器可能会加载最旧的那个。</translation>
     </message>
     <message>
         <source>Choose one jar in the plan. The deployment removes the others</source>
-        <translation type="unfinished"></translation>
+        <translation>请在方案中选择一个 jar。部署时会移除其余的</translation>
     </message>
     <message>
         <source>A node has no driver yet, or its jars are not on this computer</source>
-        <translation type="unfinished"></translation>
+        <translation>某个节点还没有驱动，或其 jar 不在本机上</translation>
     </message>
     <message>
         <source>Change and restart one node at a time. For another time zone or cluster domain, stop all nodes first.</source>
-        <translation type="unfinished"></translation>
+        <translation>请逐个更改并重启节点。如要更换时区或集群域，请先停止所有节点。</translation>
     </message>
     <message>
         <source>Remove %1 from %2 in %3. That option would keep Spark&apos;s executors from using the time zone %4</source>
-        <translation type="unfinished"></translation>
+        <translation>请从 %3 的 %2 中移除 %1。该选项会使 Spark 的 Executor 无法使用时区 %4</translation>
     </message>
     <message>
         <source>Deploy the plan. If the nodes have it already, remove any other -Duser.timezone from the servers&apos; environment and start command. Then stop all servers, and start them again</source>
-        <translation type="unfinished"></translation>
+        <translation>请部署方案。如果节点已有该方案，请从服务器的环境和启动命令中移除其他所有 -Duser.timezone。然后停止所有服务器，再重新启动</translation>
     </message>
     <message>
         <source>Set cluster/timeZone in the plan, or give all hosts one time zone</source>
-        <translation type="unfinished"></translation>
+        <translation>请在方案中设置 cluster/timeZone，或为所有主机设置同一时区</translation>
     </message>
     <message>
         <source>Enter a time zone on the Nodes page, or give all hosts one time zone</source>
-        <translation type="unfinished"></translation>
+        <translation>请在“节点”页面输入时区，或为所有主机设置同一时区</translation>
     </message>
     <message>
         <source>The time zone is %1 on %2, but %3 on %4</source>
-        <translation type="unfinished"></translation>
+        <translation>%2 上的时区是 %1，而 %4 上是 %3</translation>
     </message>
     <message>
         <source>The time zone is %1 for Spark&apos;s executors on %2, but %3 for the server</source>
-        <translation type="unfinished"></translation>
+        <translation>%2 上 Spark 的 Executor 的时区是 %1，而服务器的是 %3</translation>
     </message>
     <message>
         <source>If receivers or analyzers differ in their time zones, Spark overwrites daily sums with a part of the day.</source>
-        <translation type="unfinished"></translation>
+        <translation>如果接收器或分析器的时区不一致，Spark 会用一天中部分时段的数据覆盖每日汇总。</translation>
     </message>
     <message>
         <source>The time zone is %1 on the servers, but %2 in the plan</source>
-        <translation type="unfinished"></translation>
+        <translation>服务器上的时区是 %1，而方案中是 %2</translation>
     </message>
     <message>
         <source>The time zone has changed, so first stop the servers of all nodes: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>时区已更改，因此请先停止所有节点的服务器：%1</translation>
     </message>
     <message numerus="yes">
         <source>Events older than %n days will be deleted every day.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>每天将删除超过 %n 天的事件。</numerusform>
         </translation>
     </message>
     <message>
         <source>Change the time zone?</source>
-        <translation type="unfinished"></translation>
+        <translation>要更改时区吗？</translation>
     </message>
     <message>
         <source>restarts together with all others, because the time zone, the cluster domain or the membership settings change</source>
-        <translation type="unfinished"></translation>
+        <translation>因时区、集群域或成员发现设置更改而将与其他所有节点一起重启</translation>
     </message>
     <message>
         <source>The time zone changes from %1 to that of each host.</source>
-        <translation type="unfinished"></translation>
+        <translation>时区将从 %1 改为各主机自己的时区。</translation>
     </message>
     <message>
         <source>The time zone changes from that of each host to %1.</source>
-        <translation type="unfinished"></translation>
+        <translation>时区将从各主机自己的时区改为 %1。</translation>
     </message>
     <message>
         <source>The time zone changes from %1 to %2.</source>
-        <translation type="unfinished"></translation>
+        <translation>时区将从 %1 改为 %2。</translation>
     </message>
     <message>
         <source>The days then begin at another hour, so Spark can overwrite the latest daily and monthly sums with wrong ones. An undo does not repair them.</source>
-        <translation type="unfinished"></translation>
+        <translation>届时每天将从另一个时刻开始，因此 Spark 可能用错误的值覆盖最近的每日和每月汇总。撤销无法修复它们。</translation>
     </message>
     <message>
         <source>Stop the servers of all nodes before you start any of them.</source>
-        <translation type="unfinished"></translation>
+        <translation>请先停止所有节点的服务器，再启动其中任何一个。</translation>
     </message>
     <message>
         <source>Its time zone cannot change while other nodes are skipped</source>
-        <translation type="unfinished"></translation>
+        <translation>跳过其他节点时，无法更改其时区</translation>
     </message>
     <message>
         <source>Deploy to all nodes</source>
-        <translation type="unfinished"></translation>
+        <translation>请部署到所有节点</translation>
     </message>
     <message>
         <source>the time zone</source>
-        <translation type="unfinished"></translation>
+        <translation>时区</translation>
     </message>
     <message>
         <source>%1 sets the time zone %2, which the plan does not take over</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 设置了时区 %2，方案不会采用该时区</translation>
     </message>
     <message>
         <source>A plan has a time zone only if the files give the same valid name to all servers and to Spark&apos;s executors. Different zones destroy the daily sums.</source>
-        <translation type="unfinished"></translation>
+        <translation>只有当文件为所有服务器和 Spark 的 Executor 指定同一个有效名称时，方案才有时区。时区不一致会破坏每日汇总。</translation>
     </message>
     <message>
         <source>Enter the time zone in the plan, unless all hosts have it</source>
-        <translation type="unfinished"></translation>
+        <translation>除非所有主机都使用该时区，否则请在方案中输入它</translation>
     </message>
     <message>
         <source>Turns on purging in analytics-config.xml, which deletes older events at midnight in the servers&apos; time zone. If it is not set, the nodes keep the purging settings that they have.</source>
-        <translation type="unfinished"></translation>
+        <translation>在 analytics-config.xml 中启用清除，在服务器时区的午夜删除较早的事件。如果未设置，节点会保留其现有的清除设置。</translation>
     </message>
     <message>
         <source>Time &amp;zone</source>
-        <translation type="unfinished"></translation>
+        <translation>时区(&amp;Z)</translation>
     </message>
     <message>
         <source>Sets the time zone in wso2server.sh and spark-defaults.conf, such as UTC or Europe/Berlin. With summer time, one hour a year is missing from the sums. If you leave it empty, all hosts must have the same time zone.</source>
-        <translation type="unfinished"></translation>
+        <translation>在 wso2server.sh 和 spark-defaults.conf 中设置时区，例如 UTC 或 Europe/Berlin。如有夏令时，汇总中每年会缺少一小时。如果留空，所有主机的时区必须相同。</translation>
     </message>
     <message>
         <source>Enter a time zone such as UTC or Europe/Berlin</source>
-        <translation type="unfinished"></translation>
+        <translation>请输入时区，例如 UTC 或 Europe/Berlin</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is not in the time zone database of Java 7 and 8</source>
-        <translation type="unfinished"></translation>
+        <translation>“%1”不在 Java 7 和 8 的时区数据库中</translation>
     </message>
     <message>
         <source>Java silently uses GMT for a name that it lacks. For a name from after 2015, such as Europe/Kyiv, use the older one, such as Europe/Kiev.</source>
-        <translation type="unfinished"></translation>
+        <translation>对于不认识的名称，Java 会使用 GMT 且不作提示。对于 2015 年之后的名称（如 Europe/Kyiv），请使用旧名称（如 Europe/Kiev）。</translation>
     </message>
     <message>
         <source>No server was restarted, because the files of %1 have a new time zone, cluster domain or membership settings, which must not be mixed with the old ones. Stop all servers, and then start them</source>
-        <translation type="unfinished"></translation>
+        <translation>未重启任何服务器，因为 %1 的文件中有新的时区、集群域或成员发现设置，不能与旧设置混用。请停止所有服务器，然后再启动它们</translation>
     </message>
     <message>
         <source>The driver class %1 does not accept a URL that begins with %2</source>
-        <translation type="unfinished"></translation>
+        <translation>驱动类 %1 不接受以 %2 开头的 URL</translation>
     </message>
 </context>
 <context>
@@ -12930,8 +12930,8 @@
     </message>
     <message numerus="yes">
         <source>Events older than %n days will be deleted every day. An undo does not bring them back.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>每天将删除超过 %n 天的事件。撤销无法恢复它们。</numerusform>
         </translation>
     </message>
 </context>
@@ -12976,7 +12976,7 @@ before: %2</source>
     </message>
     <message>
         <source>removed</source>
-        <translation type="unfinished"></translation>
+        <translation>已移除</translation>
     </message>
 </context>
 <context>
@@ -13057,7 +13057,7 @@ before: %2</source>
     </message>
     <message>
         <source>This file is moved into the backup.</source>
-        <translation type="unfinished"></translation>
+        <translation>此文件将移入备份。</translation>
     </message>
 </context>
 <context>
@@ -13659,11 +13659,11 @@ If the databases are on several servers, add connections under &quot;More option
     </message>
     <message>
         <source>%1. Empty databases get the tables from the product pack or an installation folder, if it has them. Nothing else changes on the server.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1。空数据库将获得产品包或安装目录中的表（如果有）。服务器上的其他内容不会更改。</translation>
     </message>
     <message>
         <source>Missing databases are created, and empty databases get the tables from the product pack or an installation folder. Nothing else changes on the server.</source>
-        <translation type="unfinished"></translation>
+        <translation>将创建缺少的数据库，空数据库将获得产品包或安装目录中的表。服务器上的其他内容不会更改。</translation>
     </message>
 </context>
 <context>
@@ -14082,7 +14082,7 @@ If the databases are on several servers, add connections under &quot;More option
     </message>
     <message>
         <source>If set, older events and Spark results are permanently deleted every day.</source>
-        <translation type="unfinished"></translation>
+        <translation>设置后，每天会永久删除较早的事件和 Spark 结果。</translation>
     </message>
 </context>
 <context>
@@ -15056,11 +15056,11 @@ If the databases are on several servers, add connections under &quot;More option
     </message>
     <message>
         <source>Same as each host</source>
-        <translation type="unfinished"></translation>
+        <translation>与各主机相同</translation>
     </message>
     <message>
         <source>Daily sums and logs use this zone. Type a city to see its name.</source>
-        <translation type="unfinished"></translation>
+        <translation>每日汇总和日志使用此时区。输入城市可查看时区名称。</translation>
     </message>
 </context>
 <context>
@@ -17382,19 +17382,19 @@ If the databases are on several servers, add connections under &quot;More option
     </message>
     <message>
         <source>A port for event sync that is free on this host</source>
-        <translation type="unfinished"></translation>
+        <translation>此主机上用于事件同步的空闲端口</translation>
     </message>
     <message>
         <source>A port for state requests that is free on this host</source>
-        <translation type="unfinished"></translation>
+        <translation>此主机上用于状态请求的空闲端口</translation>
     </message>
     <message>
         <source>All nodes must have one time zone</source>
-        <translation type="unfinished"></translation>
+        <translation>所有节点的时区必须相同</translation>
     </message>
     <message>
         <source>Spark&apos;s executors must have the time zone of the servers</source>
-        <translation type="unfinished"></translation>
+        <translation>Spark 的 Executor 必须使用服务器的时区</translation>
     </message>
 </context>
 </TS>
