@@ -403,6 +403,7 @@ private slots:
         DAS_RUN_STEP(log_is_limited_to_its_last_lines());
         DAS_RUN_STEP(dead_region_server_turns_its_card_and_the_verdicts_red());
         DAS_RUN_STEP(all_servers_are_stopped_and_started());
+        DAS_RUN_STEP(closing_the_window_cancels_the_command());
         DAS_RUN_STEP(no_status_is_green_when_all_servers_are_down());
     }
 
@@ -566,10 +567,11 @@ private:
     {
         ClusterPageFixture page(m_plan);
         QVERIFY(page.waitUntilCommandHasEnded());
+        const QStringList history = m_java.startStopHistory();
         page.driver.find<QPushButton>(u"startAndStopButton"_s)->menu()->actions().last()->trigger();
         QVERIFY(!page.driver.wizard().close());
         QTRY_VERIFY_WITH_TIMEOUT(!page.driver.wizard().isVisible(), kCheckTimeoutMs);
-        QCOMPARE(m_java.runningServerCount(), m_plan.nodes.size());
+        QCOMPARE(m_java.startStopHistory(), history);
     }
 
     void no_status_is_green_when_all_servers_are_down()
