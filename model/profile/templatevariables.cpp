@@ -228,7 +228,7 @@ void addHaAddressVariables(TemplateVariables &variables, const NodePlan &node,
 }
 
 /// Adds the template variables for the two ports of the HA mode, as event-processor.xml needs them.
-/// They are written only if they may differ from those of the product pack, or could collide.
+/// The ports are written only if they may differ from those of the pack, or could collide.
 void addHaPortVariables(TemplateVariables &variables, const ProductProfile &profile,
                         const ClusterPlan &plan, const NodePlan &node, bool isCopyOfPeer)
 {
