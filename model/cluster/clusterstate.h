@@ -139,11 +139,11 @@ struct NodeState {
     std::optional<ServerCertificate> certificate = {};
     QString adminName = {}; ///< The administrator's user name. Empty if it is unknown.
     QList<ExitedSparkExecutor> exitedSparkExecutors = {};
-    /// The result of NodeClient::observeSpark(). It is std::nullopt if the node runs no master.
-    std::optional<SparkMasterState> sparkMaster = {};
     QString logPath = {};  ///< The path of the server's current log on its host.
     QString heapDump = {}; ///< The path of a heap dump from the server's last run, if there is one.
     bool isLogDeleted = false; ///< True if the log exists only as an open file of the server.
+    /// The result of NodeClient::observeSpark(). It is std::nullopt if the node runs no master.
+    std::optional<SparkMasterState> sparkMaster = {};
     std::optional<JavaCrash> lastCrash = {};
 
     bool isRunning() const { return !server.isEmpty(); }
