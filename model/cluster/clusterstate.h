@@ -90,7 +90,8 @@ struct NodeState {
     QString hostTimeZone = {};
     /// The time zone of the running server, or else the one with which it would start.
     QString serverTimeZone = {};
-    QString executorTimeZone = {}; ///< The same for Spark's executors on the host.
+    /// The time zone of Spark's executors on the host, or else the one with which they would start.
+    QString executorTimeZone = {};
     QList<ReplacedDatabase> replacedDatabases = {};
     /// The node that the installation folder was last deployed as, such as "node2 (192.0.2.12)", if
     /// that is another node than the planned one. Otherwise empty.

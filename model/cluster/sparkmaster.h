@@ -11,7 +11,8 @@ namespace das {
 
 inline constexpr QLatin1StringView kLostApplicationIssueId{"spark.no-application"};
 
-/// What a master has reported. Of several masters, the one with the last value speaks for all.
+/// The state that a Spark master has reported. The values are ordered: stateOfSparkMasters() takes
+/// the highest one among the masters as the state of the whole cluster.
 enum class SparkMasterState : quint8 {
     Standby,
     Unknown,            ///< The master was not asked, or has not responded.

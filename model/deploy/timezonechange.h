@@ -18,7 +18,7 @@ std::optional<TimeZoneChange> findTimeZoneChange(const ProductProfile &profile,
                                                  const std::optional<ClusterPlan> &nextPlan);
 
 /// Returns translated sentences about what may be lost through `change`. If `isFilesOnly` is true,
-/// they also say how the user must restart the servers.
+/// the sentences also say how the user must restart the servers.
 QString describeTimeZoneChange(const TimeZoneChange &change, bool isFilesOnly);
 
 } // namespace das

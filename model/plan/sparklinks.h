@@ -14,8 +14,8 @@ bool runsSparkWorker(const ClusterPlan &plan, const NodePlan &node);
 /// such a cluster relies on symlinkPathsForSpark() alone (facts: spark, symbolic link).
 bool doAnalyzersShareHost(const ClusterPlan &plan);
 
-/// Returns the path of the link that the analyzers get: that of the plan, or an empty string if
-/// they cannot use one.
+/// Returns the path of Spark's symbolic link. Returns an empty string if the plan has no link, or
+/// if two analyzers share a host.
 QString sparkLinkPath(const ClusterPlan &plan);
 
 /// Returns the paths at which `node` needs a symbolic link to its installation folder.

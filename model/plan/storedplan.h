@@ -27,7 +27,7 @@ QStringList optionalSettingsOfNode(const ClusterPlan &plan, qsizetype nodeIndex)
 QString importedValue(const NodePlan &node, const QString &key);
 
 /// The key in NodePlan::importedSettings that says that the cluster's hosts have second addresses.
-/// Its value is the address that the node announced when it was imported.
+/// The value of the key is the address that the node announced when it was imported.
 inline const QString kAnnouncedAddressKey = u"ha.announcedAddress"_s;
 /// The key of the other address on which the HA mode listened when the node was imported.
 inline const QString kSecondAddressKey = u"ha.secondAddress"_s;
