@@ -1,5 +1,7 @@
 #include "support/standinreceiver.h"
 
+#include "support/timeouts.h"
+
 #include <QDataStream>
 #include <QDateTime>
 #include <QDirIterator>
@@ -104,8 +106,12 @@ StandInReceiver::StandInReceiver(const NodePlan &node, const QSslConfiguration &
     installKeystore(m_installationFolder, tls.localCertificate());
     log("INFO", "core.internal.CarbonCoreActivator", "Starting WSO2 Carbon...");
     log("INFO", "core.internal.StartupFinalizerServiceComponent", "WSO2 Carbon started in 12 sec");
-    signInServer.setSslConfiguration(tls);
-    httpsServer.setSslConfiguration(tls);
+    for (QSslServer *server : {&signInServer, &httpsServer}) {
+        server->setSslConfiguration(tls);
+        // A real server runs by itself. This one shares the client's thread, and so cannot finish
+        // its side of the handshake while the client verifies the certificate.
+        server->setHandshakeTimeout(kBackgroundWorkTimeoutMs);
+    }
     serve(signInServer, node, 9711, &StandInReceiver::respondToBinaryProtocol);
     serve(eventServer, node, 9611, &StandInReceiver::respondToBinaryProtocol);
     serve(httpsServer, node, 9443, &StandInReceiver::respondToHttp);
