@@ -123,6 +123,7 @@ das_add_model_library(node
     nodeagreement.cpp
     nodefiles.cpp
     nodehistory.cpp
+    noderecord.cpp
     previoushome.cpp
 )
 target_link_libraries(das_node PUBLIC das_support das_plan das_profile das_pack)
@@ -136,6 +137,7 @@ das_add_model_library(change
     driverchanges.cpp
     fileeditor.cpp
     fileedits.cpp
+    guardedsettings.cpp
     keypair.cpp
     knownfiles.cpp
     leftbehind.cpp
@@ -143,6 +145,7 @@ das_add_model_library(change
     ownfiles.cpp
     peerfiles.cpp
     planpaths.cpp
+    recordedfiles.cpp
     secretchoice.cpp
     settingeffects.cpp
     timezonesettings.cpp
@@ -205,9 +208,12 @@ das_add_model_library(bundle
     documenttemplate.cpp
     handover.cpp
     nodebundles.cpp
-    nodescript.cpp
+    nodeneeds.cpp
+    operatescript.cpp
     readiness.cpp
     readscript.cpp
+    recordtext.cpp
+    replacedsecrets.cpp
     rootfiles.cpp
     runbook.cpp
     samplepackzip.cpp
@@ -219,8 +225,8 @@ das_add_model_library(bundle
     zipwriter.cpp
 )
 target_link_libraries(das_bundle
-    PUBLIC das_support das_plan das_profile das_pack das_change das_drawing
-    PRIVATE das_document das_rules das_resources)
+    PUBLIC das_support das_plan das_profile das_pack das_node das_change das_drawing
+    PRIVATE das_rules das_resources)
 
 das_add_model_library(network
     blockingsocket.cpp
@@ -320,7 +326,6 @@ das_add_model_library(deploy
     deployment.cpp
     deploymenthistory.cpp
     deploymentrun.cpp
-    folderdocuments.cpp
     folderphases.cpp
     formernodes.cpp
     indexowners.cpp
@@ -336,6 +341,7 @@ das_add_model_library(deploy
     reviewphases.cpp
     reviewtexts.cpp
     risk.cpp
+    runbundles.cpp
     runidentity.cpp
     schedule.cpp
     schedulebuilder.cpp

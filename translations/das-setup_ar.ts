@@ -31,17 +31,6 @@
         <source>--only: unknown test %1; use %2</source>
         <translation>--only: الاختبار %1 غير معروف؛ استخدم %2</translation>
     </message>
-    <message numerus="yes">
-        <source>%1  %2  %n files</source>
-        <translation>
-            <numerusform>%1  %2  لا ملفات</numerusform>
-            <numerusform>%1  %2  ملف واحد</numerusform>
-            <numerusform>%1  %2  ملفان</numerusform>
-            <numerusform>%1  %2  %n ملفات</numerusform>
-            <numerusform>%1  %2  %n ملفًا</numerusform>
-            <numerusform>%1  %2  %n ملف</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Nothing to restore</source>
         <translation>لا شيء لاستعادته</translation>
@@ -105,10 +94,6 @@
     <message>
         <source>stopped; nothing was changed</source>
         <translation>تم الإيقاف؛ لم يتغير شيء</translation>
-    </message>
-    <message>
-        <source>is not a file list of a das-setup backup</source>
-        <translation>ليس قائمة ملفات لنسخة احتياطية من das-setup</translation>
     </message>
     <message>
         <source>%1 is missing from the product pack; the start command replaces it</source>
@@ -3882,10 +3867,6 @@
         <translation>مفتاح غير معروف؛ استخدم %1 و%2</translation>
     </message>
     <message>
-        <source>is damaged: the list of saved files is empty</source>
-        <translation>تالف: قائمة الملفات المحفوظة فارغة</translation>
-    </message>
-    <message>
         <source>permission denied; run this as its owner or as root</source>
         <translation>رُفض الإذن؛ شغّل هذا الأمر بصفة مالكه أو بصفة root</translation>
     </message>
@@ -5035,10 +5016,6 @@
         <translation>منفذ وحدة تحكم الويب قيد الاستخدام</translation>
     </message>
     <message>
-        <source>Removes restored backups, which still contain passwords</source>
-        <translation>يزيل النسخ الاحتياطية المستعادة، التي لا تزال تحتوي على كلمات مرور</translation>
-    </message>
-    <message>
         <source>the schema</source>
         <translation>المخطط</translation>
     </message>
@@ -5165,10 +5142,6 @@
     <message>
         <source>Access denied by the database server: wrong user, password or host, or a missing Secure Vault entry</source>
         <translation>رفض خادم قاعدة البيانات الوصول: خطأ في المستخدم أو كلمة المرور أو المضيف، أو إدخال مفقود في Secure Vault</translation>
-    </message>
-    <message>
-        <source>Add the driver&apos;s jar, as described in the bundle&apos;s README, then restart the server</source>
-        <translation>أضف ملف jar لبرنامج التشغيل، كما يوضح README في الرزمة، ثم أعد تشغيل الخادم</translation>
     </message>
     <message>
         <source>Compare KeyAlias in carbon.xml with keytool -list</source>
@@ -6014,14 +5987,6 @@
     <message>
         <source>Try again</source>
         <translation>حاول مرة أخرى</translation>
-    </message>
-    <message>
-        <source>Its deployment history in das-setup-backup is damaged, so it is unknown what to undo</source>
-        <translation>محفوظات النشر الخاصة بها في das-setup-backup تالفة، لذا لا يُعرف ما يجب التراجع عنه</translation>
-    </message>
-    <message>
-        <source>Run &quot;node.sh undo&quot; on each node, or deploy the previous plan</source>
-        <translation>شغّل &quot;node.sh undo&quot; على كل عقدة، أو انشر الخطة السابقة</translation>
     </message>
     <message>
         <source>%1 does not contain the product</source>
@@ -7497,10 +7462,6 @@
         <translation>وُلّدت %1 وحُفظت في %2. حافظ على سرية هذا الملف، وانسخه احتياطيًا</translation>
     </message>
     <message>
-        <source>%1 is missing, and the cluster has one already. Restore %2, or use --secrets FILE or %3</source>
-        <translation>%1 مفقودة، وللعنقود واحدة بالفعل. استعد %2، أو استخدم --secrets FILE أو %3</translation>
-    </message>
-    <message>
         <source>%1 must have 5 to 30 characters and no spaces; the server refuses to sign in with any other password</source>
         <translation>يجب أن تتكون %1 من 5 إلى 30 حرفًا دون مسافات؛ يرفض الخادم تسجيل الدخول بأي كلمة مرور أخرى</translation>
     </message>
@@ -8760,10 +8721,6 @@
         <translation>أعد النشر، أو تراجع عن عملية النشر تلك</translation>
     </message>
     <message>
-        <source>Its files were restored after an interrupted deployment</source>
-        <translation>تمت استعادة ملفاتها بعد عملية نشر منقطعة</translation>
-    </message>
-    <message>
         <source>is up to date</source>
         <translation>محدَّثة</translation>
     </message>
@@ -8908,10 +8865,6 @@
         <translation>مع --list: يطبع مصفوفة JSON من كائنات بهذه المفاتيح: %1. أما للمجلدات، فالمفاتيح هي: %2</translation>
     </message>
     <message>
-        <source>%1 has a key of its own, which the plan&apos;s keystore would replace. To confirm that, use --accept key-change</source>
-        <translation>لدى %1 مفتاح خاص بها، وسيحل مخزن مفاتيح الخطة محله. لتأكيد ذلك، استخدم --accept key-change</translation>
-    </message>
-    <message>
         <source>Several servers run in the installation folder, as the processes %1</source>
         <translation>تعمل عدة خوادم في مجلد التثبيت، وعملياتها هي %1</translation>
     </message>
@@ -8966,10 +8919,6 @@
     <message>
         <source>%1 gets the settings, the passwords, the key and the jars of %2.</source>
         <translation>تحصل %1 على الإعدادات وكلمات المرور والمفتاح وملفات jar من %2.</translation>
-    </message>
-    <message>
-        <source>%1, from a bundle, by %2</source>
-        <translation>%1، من رزمة، بواسطة %2</translation>
     </message>
     <message>
         <source>%1, by %2</source>
@@ -10323,10 +10272,6 @@
         <translation>هناك عملية نشر أخرى لم تنتهِ (%1). إن لم تعد جارية، فاستخدم --take-over</translation>
     </message>
     <message>
-        <source>Only the interrupted deployment was undone</source>
-        <translation>تم التراجع عن عملية النشر التي انقطعت فقط</translation>
-    </message>
-    <message>
         <source>That is the number of nodes (%1) times their pools (%2) times the size of a pool (%3). </source>
         <translation>وهذا حاصل ضرب عدد العقد (%1) في عدد مجمّعات كل منها (%2) في حجم المجمّع (%3). </translation>
     </message>
@@ -10451,28 +10396,12 @@
         <translation>يعرض فروق هذه العقدة فقط</translation>
     </message>
     <message>
-        <source>A node that was deployed before keeps its key and its old certificate. To install a renewed certificate or another key, add --accept key-change.</source>
-        <translation>تحتفظ العقدة التي سبق النشر عليها بمفتاحها وشهادتها القديمة. لتثبيت شهادة مجدَّدة أو مفتاح آخر، أضف --accept key-change.</translation>
-    </message>
-    <message>
         <source>Confirms the review without a question: servers may restart, and nodes may be removed. With --local: deploys even if a server runs, or if edited values are overwritten</source>
         <translation>يؤكد المراجعة دون سؤال: قد يُعاد تشغيل خوادم، وقد تُزال عقد. مع --local: ينشر حتى لو كان أحد الخوادم يعمل أو استُبدلت قيم معدَّلة</translation>
     </message>
     <message>
-        <source>To install it, deploy the plan. With bundles, add --accept key-change to `das-setup bundle`.</source>
-        <translation>لتثبيتها، انشر الخطة. ومع الرزم، أضف --accept key-change إلى `das-setup bundle`.</translation>
-    </message>
-    <message>
-        <source>Creates a new certificate for the same key, with the names of all nodes. Bundles install it only if you accept the risk key-change when you create them</source>
-        <translation>ينشئ شهادة جديدة للمفتاح نفسه، بأسماء كل العقد. لا تثبّتها الرزم إلا إذا قبلت الخطر key-change عند إنشائها</translation>
-    </message>
-    <message>
         <source>It shows what will change. Over SSH, it asks first. Run it again to undo the deployment before. After an interruption, it only finishes the interrupted undo. If files were edited since, it changes nothing. The options --force and --remove-restored are for folders on this computer. Exit code 1: a node failed or is not working afterwards, or files were edited.</source>
         <translation>يعرض ما سيتغير. وعبر SSH يسأل أولًا. شغّله مرة أخرى للتراجع عن عملية النشر الأسبق. وبعد الانقطاع، يكمل التراجع المنقطع فقط. إذا عُدِّلت ملفات منذ ذلك الحين، فلا يغيّر شيئًا. الخياران --force و --remove-restored للمجلدات الموجودة على هذا الحاسوب. رمز الخروج 1: فشلت إحدى العقد أو لا تعمل بعد ذلك، أو عُدِّلت ملفات.</translation>
-    </message>
-    <message>
-        <source>Renew it with the same key: with the keystore in the plan, run `das-setup keys --renew` and deploy. Bundles need --accept key-change</source>
-        <translation>جدّدها بالمفتاح نفسه: مع وجود مخزن المفاتيح في الخطة، شغّل `das-setup keys --renew` ثم انشر. تحتاج الرزم إلى --accept key-change</translation>
     </message>
     <message>
         <source>It is still locked</source>
@@ -10529,18 +10458,6 @@
     <message>
         <source>Turn folders into other nodes</source>
         <translation>تحويل المجلدات إلى عقد أخرى</translation>
-    </message>
-    <message>
-        <source>This undoes the first deployment. The servers that it has added stop, and lose the passwords and the key that DAS Setup wrote. To save the key first, run `das-setup keys --from-nodes`.</source>
-        <translation>يتراجع هذا عن عملية النشر الأولى. تتوقف الخوادم التي أضافتها، وتفقد كلمات المرور والمفتاح التي كتبها DAS Setup. لحفظ المفتاح أولًا، شغّل `das-setup keys --from-nodes`.</translation>
-    </message>
-    <message>
-        <source>Remove the cluster?</source>
-        <translation>هل تريد إزالة العنقود؟</translation>
-    </message>
-    <message>
-        <source>Remove the cluster</source>
-        <translation>إزالة العنقود</translation>
     </message>
     <message>
         <source>has already been restarted</source>
@@ -10609,10 +10526,6 @@
     <message>
         <source>Find out what has changed them, and deploy again</source>
         <translation>اعرف ما الذي غيّرها، ثم انشر من جديد</translation>
-    </message>
-    <message>
-        <source>The previous deployment has not stored its plan. A database or a role that only that plan had can stay in the files.</source>
-        <translation>لم تخزّن عملية النشر السابقة خطتها. قد تبقى في الملفات قاعدة بيانات أو دور لم يكن إلا في تلك الخطة.</translation>
     </message>
     <message>
         <source>%1 in %2 is no longer set.</source>
@@ -10811,20 +10724,8 @@
         <translation>أزل عقد العنقود الآخر من الخطة. ولإعداد إحداها من جديد، أوقف خادمها وانقل مجلد تثبيتها إلى مكان آخر</translation>
     </message>
     <message>
-        <source>This deployment and the earlier ones were merged, and cannot be undone.</source>
-        <translation>دُمج هذا النشر مع ما سبقه، ولا يمكن التراجع عنها.</translation>
-    </message>
-    <message>
-        <source>Nothing was undone, because only the last five deployments can be undone, and %1 has merged the earlier ones. Deploy an earlier plan instead</source>
-        <translation>لم يُتراجع عن شيء، لأن التراجع ممكن عن آخر خمس عمليات نشر فقط، وقد دمجت %1 ما سبقها. انشر خطة أقدم بدلًا من ذلك</translation>
-    </message>
-    <message>
         <source>The bundles were created. Open this page in a browser to continue: %1</source>
         <translation>أُنشئت الرزم. افتح هذه الصفحة في متصفح للمتابعة: %1</translation>
-    </message>
-    <message>
-        <source>The zips contain passwords. Share them only over a secure channel. Continue with cluster/runbook.html. A node that was deployed before keeps its administrator&apos;s password unless --secrets or the environment has one, and its key and certificate unless --accept key-change is given.</source>
-        <translation>تحتوي ملفات zip على كلمات مرور. لا تشاركها إلا عبر قناة آمنة. تابع وفق cluster/runbook.html. تحتفظ العقدة التي سبق النشر عليها بكلمة مرور المسؤول ما لم ترد واحدة في --secrets أو في البيئة، وبمفتاحها وشهادتها ما لم يُحدَّد --accept key-change.</translation>
     </message>
     <message>
         <source>To test the connections, run: %1</source>
@@ -10967,10 +10868,6 @@
         <translation>لدى %1 كلمات المرور هذه في Secure Vault، حيث لا يستطيع DAS Setup تغييرها أو مقارنتها: %2. غيّرها على العقدة مع أي مستخدم جديد، وشغّل ciphertool.sh. ثم انشر من دون تمرير كلمات المرور هذه</translation>
     </message>
     <message>
-        <source>The folder %1 still has passwords of Secure Vault in plain text. Delete it, and any earlier bundles. The earlier deployments can then no longer be undone</source>
-        <translation>لا يزال المجلد %1 يحتوي على كلمات مرور Secure Vault نصًا عاديًا. احذفه واحذف أي رزم سابقة. لن يمكن بعد ذلك التراجع عن عمليات النشر السابقة</translation>
-    </message>
-    <message>
         <source>It keeps its Secure Vault, which the plan does not mention. Import the cluster again, or set cluster/secureVault</source>
         <translation>تحتفظ العقدة بميزة Secure Vault التي لا تذكرها الخطة. استورد العنقود من جديد، أو عيّن cluster/secureVault</translation>
     </message>
@@ -10989,10 +10886,6 @@
     <message>
         <source>the product pack was deleted from %1</source>
         <translation>حُذفت حزمة المنتج من %1</translation>
-    </message>
-    <message>
-        <source>To restart a running node, run this in its folder: %1</source>
-        <translation>لإعادة تشغيل عقدة عاملة، شغّل هذا في مجلدها: %1</translation>
     </message>
     <message>
         <source>To start a node with its roles, run this in its folder on its host: %1</source>
@@ -11107,10 +11000,6 @@
         <translation>يبدأ أولًا.</translation>
     </message>
     <message>
-        <source>Start together, %1 first.</source>
-        <translation>يبدؤون معًا، و%1 أولًا.</translation>
-    </message>
-    <message>
         <source>Starts when the nodes above are running.</source>
         <translation>يبدأ عندما تكون العقد أعلاه قيد التشغيل.</translation>
     </message>
@@ -11141,10 +11030,6 @@
     <message>
         <source>Trust the certificate, and enter the receiver URL.</source>
         <translation>يثقون بالشهادة، ويُدخلون عنوان URL للمستقبِل.</translation>
-    </message>
-    <message>
-        <source>%1 has a key of its own, which the plan&apos;s keystore would replace. To confirm that, select the check box that replaces the key</source>
-        <translation>لدى %1 مفتاح خاص بها، وسيحل مخزن مفاتيح الخطة محله. لتأكيد ذلك، حدد خانة اختيار استبدال المفتاح</translation>
     </message>
     <message>
         <source>Enter the keystore password on the Security page</source>
@@ -11185,10 +11070,6 @@
     <message>
         <source>The nodes would lose their key, and get another one. Publishers that trust only the current certificate could no longer connect.</source>
         <translation>ستفقد العقد مفتاحها وتحصل على مفتاح آخر. لن يتمكن الناشرون الذين يثقون بالشهادة الحالية وحدها من الاتصال بعد ذلك.</translation>
-    </message>
-    <message>
-        <source>This undoes the first deployment. The servers that it has added stop, and lose the passwords and the key that DAS Setup wrote.</source>
-        <translation>يتراجع هذا عن عملية النشر الأولى. تتوقف الخوادم التي أضافتها، وتفقد كلمات المرور والمفتاح التي كتبها DAS Setup.</translation>
     </message>
     <message>
         <source>%1 was not restarted, because %2 has to take over in the meantime and is not known to be running. Start that node first, or stop and start all servers</source>
@@ -12911,6 +12792,145 @@
         <source>The driver class %1 does not accept a URL that begins with %2</source>
         <translation>لا تقبل فئة برنامج التشغيل %1 عنوان URL يبدأ بـ %2</translation>
     </message>
+    <message>
+        <source>The zips contain passwords. Share them only over a secure channel. Continue with cluster/runbook.html. Bundles that start from the product pack need all passwords of the plan, and its keystore. A node refuses a bundle with another administrator&apos;s password or another key, unless its administrator accepts that.</source>
+        <translation>تحتوي ملفات zip على كلمات مرور. لا تشاركها إلا عبر قناة آمنة. تابع وفق cluster/runbook.html. تحتاج الرزم المبنية على حزمة المنتج إلى كل كلمات مرور الخطة وإلى مخزن مفاتيحها. ترفض العقدة أي رزمة فيها كلمة مرور أخرى للمسؤول أو مفتاح آخر، ما لم يقبل مسؤولها ذلك.</translation>
+    </message>
+    <message>
+        <source>To install it, deploy the plan, or create bundles.</source>
+        <translation>لتثبيتها، انشر الخطة، أو أنشئ رزمًا.</translation>
+    </message>
+    <message>
+        <source>Creates a new certificate for the same key, with the names of all nodes</source>
+        <translation>ينشئ شهادة جديدة للمفتاح نفسه، بأسماء كل العقد</translation>
+    </message>
+    <message>
+        <source>The plan now records that the administrator&apos;s password exists. Give your colleagues this version, so that they get no second password.</source>
+        <translation>تسجل الخطة الآن أن كلمة مرور المسؤول موجودة. أعطِ زملاءك هذه النسخة، كي لا يحصلوا على كلمة مرور ثانية.</translation>
+    </message>
+    <message>
+        <source>Set security/adminLoginExists in the plan, so that your colleagues get no second administrator&apos;s password. The plan could not be saved: %1</source>
+        <translation>عيّن security/adminLoginExists في الخطة، كي لا يحصل زملاؤك على كلمة مرور ثانية للمسؤول. تعذّر حفظ الخطة: %1</translation>
+    </message>
+    <message>
+        <source>%1 is missing, and the cluster has one already. Ask whoever has created it, and use --secrets FILE or %3, or restore %2. If the plan is a copy for a new cluster, remove security/adminLoginExists from it</source>
+        <translation>%1 مفقودة، وللعنقود واحدة بالفعل. اطلبها ممن أنشأها، واستخدم --secrets FILE أو %3، أو استعد %2. إذا كانت الخطة نسخة لعنقود جديد، فأزل منها security/adminLoginExists</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1  %n files</source>
+        <translation>
+            <numerusform>%1  لا ملفات</numerusform>
+            <numerusform>%1  ملف واحد</numerusform>
+            <numerusform>%1  ملفان</numerusform>
+            <numerusform>%1  %n ملفات</numerusform>
+            <numerusform>%1  %n ملفًا</numerusform>
+            <numerusform>%1  %n ملف</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Removes the files that undos have kept, which contain passwords</source>
+        <translation>يزيل الملفات التي احتفظت بها عمليات التراجع، والتي تحتوي على كلمات مرور</translation>
+    </message>
+    <message>
+        <source>%1 starts first, and the others when its port is open.</source>
+        <translation>تبدأ %1 أولًا، وتبدأ العقد الأخرى عندما يُفتح منفذها.</translation>
+    </message>
+    <message>
+        <source>These bundles have another administrator&apos;s password than the files or the earlier bundles of: %1. If you intend that, tell their administrators to install with --accept password-change. Otherwise, create the bundles again with the cluster&apos;s password.</source>
+        <translation>تختلف كلمة مرور المسؤول في هذه الرزم عن الموجودة في الملفات أو الرزم السابقة للعقد: %1. إذا كنت تقصد ذلك، فاطلب من مسؤوليها التثبيت باستخدام --accept password-change. وإلا فأنشئ الرزم مرة أخرى بكلمة مرور العنقود.</translation>
+    </message>
+    <message>
+        <source>These bundles have another key than the files or the earlier bundles of: %1. If you intend that, tell their administrators to install with --accept key-change. Otherwise, create the bundles again with the cluster&apos;s keystore.</source>
+        <translation>يختلف المفتاح في هذه الرزم عن الموجود في الملفات أو الرزم السابقة للعقد: %1. إذا كنت تقصد ذلك، فاطلب من مسؤوليها التثبيت باستخدام --accept key-change. وإلا فأنشئ الرزم مرة أخرى بمخزن مفاتيح العنقود.</translation>
+    </message>
+    <message>
+        <source>The cluster&apos;s keystore is needed, but is not on this computer. Ask whoever has created it for the file and its password, and copy it to %1. With access over SSH, `das-setup keys --from-nodes` fetches both</source>
+        <translation>مخزن مفاتيح العنقود مطلوب، لكنه ليس على هذا الحاسوب. اطلب الملف وكلمة مروره ممن أنشأه، وانسخه إلى %1. عند توفر الوصول عبر SSH، يجلب `das-setup keys --from-nodes` كليهما</translation>
+    </message>
+    <message>
+        <source>The cluster&apos;s keystore is needed, but is not on this computer. Ask whoever has created it for the file and its password, and copy it to %1</source>
+        <translation>مخزن مفاتيح العنقود مطلوب، لكنه ليس على هذا الحاسوب. اطلب الملف وكلمة مروره ممن أنشأه، وانسخه إلى %1</translation>
+    </message>
+    <message>
+        <source>Renew it with the same key: with the keystore in the plan, run `das-setup keys --renew` and deploy</source>
+        <translation>جدّدها بالمفتاح نفسه: مع وجود مخزن المفاتيح في الخطة، شغّل `das-setup keys --renew` ثم انشر</translation>
+    </message>
+    <message>
+        <source>The folders %1 and %2 can still have passwords of Secure Vault in plain text. Delete both, and any earlier bundles. The earlier deployments can then no longer be undone</source>
+        <translation>ربما لا يزال المجلدان %1 و%2 يحتويان على كلمات مرور Secure Vault نصًا عاديًا. احذفهما واحذف أي رزم سابقة. لن يمكن بعد ذلك التراجع عن عمليات النشر السابقة</translation>
+    </message>
+    <message>
+        <source>A restart is open: the server runs with earlier files</source>
+        <translation>إعادة التشغيل معلّقة: يعمل الخادم بملفات سابقة</translation>
+    </message>
+    <message>
+        <source>Stop all nodes before you start any, because servers with the old and the new files must not meet</source>
+        <translation>أوقف كل العقد قبل تشغيل أي منها، لأن الخوادم ذات الملفات القديمة والخوادم ذات الملفات الجديدة يجب ألا تلتقي</translation>
+    </message>
+    <message>
+        <source>Restart one node at a time</source>
+        <translation>أعد تشغيل العقد واحدة تلو الأخرى</translation>
+    </message>
+    <message>
+        <source>%1, from bundles</source>
+        <translation>%1، من الرزم</translation>
+    </message>
+    <message>
+        <source>This deployment has no backup. An undo can only restore the original files.</source>
+        <translation>ليس لعملية النشر هذه نسخة احتياطية. لا يمكن للتراجع إلا استعادة الملفات الأصلية.</translation>
+    </message>
+    <message>
+        <source>An interrupted change of its files was finished first</source>
+        <translation>أُكمل أولًا تغيير لملفاتها كان قد انقطع</translation>
+    </message>
+    <message>
+        <source>To restart a running node, follow the first steps of its START-HERE.txt.</source>
+        <translation>لإعادة تشغيل عقدة عاملة، اتبع الخطوات الأولى في ملف START-HERE.txt الخاص بها.</translation>
+    </message>
+    <message>
+        <source>Only the interrupted change was finished</source>
+        <translation>أُكمل التغيير الذي انقطع فقط</translation>
+    </message>
+    <message>
+        <source>One of its records is damaged, so it is unknown what to undo</source>
+        <translation>أحد سجلاتها تالف، لذا لا يُعرف ما يجب التراجع عنه</translation>
+    </message>
+    <message>
+        <source>Run &quot;node.sh undo ID&quot; on each node, or deploy the previous plan</source>
+        <translation>شغّل &quot;node.sh undo ID&quot; على كل عقدة، أو انشر الخطة السابقة</translation>
+    </message>
+    <message>
+        <source>Nothing was undone, because these nodes have no backup of the last deployment: %1. Deploy an earlier plan instead</source>
+        <translation>لم يُتراجع عن شيء، لأن هذه العقد ليس لديها نسخة احتياطية لآخر عملية نشر: %1. انشر خطة أقدم بدلًا من ذلك</translation>
+    </message>
+    <message>
+        <source>These nodes have no backup of the last deployment: %1. The undo therefore takes back all deployments, and restores the original files. To take back less, deploy an earlier plan instead.</source>
+        <translation>ليس لدى هذه العقد نسخة احتياطية لآخر عملية نشر: %1. لذا يشمل التراجع كل عمليات النشر، ويستعيد الملفات الأصلية. للتراجع عن قدر أقل، انشر خطة أقدم بدلًا من ذلك.</translation>
+    </message>
+    <message>
+        <source>This undoes the first deployment of at least one node. That node loses the settings, the passwords and the key that DAS Setup wrote. If it was set up from the product pack, it leaves the cluster. To save the key first, run `das-setup keys --from-nodes`.</source>
+        <translation>يتراجع هذا عن عملية النشر الأولى لعقدة واحدة على الأقل. تفقد تلك العقدة الإعدادات وكلمات المرور والمفتاح التي كتبها DAS Setup. وإذا كانت قد أُعدّت من حزمة المنتج، فإنها تغادر العنقود. لحفظ المفتاح أولًا، شغّل `das-setup keys --from-nodes`.</translation>
+    </message>
+    <message>
+        <source>This undoes the first deployment of at least one node. That node loses the settings, the passwords and the key that DAS Setup wrote. If it was set up from the product pack, it leaves the cluster.</source>
+        <translation>يتراجع هذا عن عملية النشر الأولى لعقدة واحدة على الأقل. تفقد تلك العقدة الإعدادات وكلمات المرور والمفتاح التي كتبها DAS Setup. وإذا كانت قد أُعدّت من حزمة المنتج، فإنها تغادر العنقود.</translation>
+    </message>
+    <message>
+        <source>Undo the first deployment of these nodes?</source>
+        <translation>هل تريد التراجع عن عملية النشر الأولى لهذه العقد؟</translation>
+    </message>
+    <message>
+        <source>Undo the first deployment of nodes</source>
+        <translation>التراجع عن عملية النشر الأولى للعقد</translation>
+    </message>
+    <message>
+        <source>is damaged. Install the node&apos;s last bundle again, or delete this file to treat the node as an imported one</source>
+        <translation>تالف. ثبّت آخر رزمة للعقدة مرة أخرى، أو احذف هذا الملف لمعاملة العقدة على أنها مستوردة</translation>
+    </message>
+    <message>
+        <source>Add the driver&apos;s jar, as START-HERE.txt describes, then restart the server</source>
+        <translation>أضف ملف jar لبرنامج التشغيل، كما يوضح START-HERE.txt، ثم أعد تشغيل الخادم</translation>
+    </message>
 </context>
 <context>
     <name>das::AccessPanel</name>
@@ -13041,24 +13061,8 @@
         <translation>لم يتغير المجلد.</translation>
     </message>
     <message>
-        <source>Replace the administrator password of deployed nodes</source>
-        <translation>استبدال كلمة مرور المسؤول في العقد المنشورة</translation>
-    </message>
-    <message>
-        <source>Without this, a node that was deployed before keeps its administrator password.</source>
-        <translation>دون هذا الخيار، تحتفظ العقدة التي سبق النشر عليها بكلمة مرور المسؤول.</translation>
-    </message>
-    <message>
         <source>Choose...</source>
         <translation>اختيار...</translation>
-    </message>
-    <message>
-        <source>Replace the key and the certificate of deployed nodes</source>
-        <translation>استبدال مفتاح العقد المنشورة وشهادتها</translation>
-    </message>
-    <message>
-        <source>A node that was deployed before keeps its key and its old certificate.</source>
-        <translation>تحتفظ العقدة التي سبق النشر عليها بمفتاحها وشهادتها القديمة.</translation>
     </message>
     <message>
         <source>One zip for each administrator.</source>
@@ -13116,6 +13120,10 @@
     <message>
         <source>Include the whole product (about %1 each)</source>
         <translation>تضمين المنتج كاملًا (نحو %1 لكل رزمة)</translation>
+    </message>
+    <message>
+        <source>Some nodes may refuse their bundle</source>
+        <translation>قد ترفض بعض العقد رزمها</translation>
     </message>
 </context>
 <context>
@@ -14574,6 +14582,14 @@ If the databases are on several servers, add connections under &quot;More option
         <source>Each node keeps the backups of its last five deployments. Reading the list connects over SSH and changes nothing.</source>
         <translation>تحتفظ كل عقدة بالنسخ الاحتياطية لآخر خمس عمليات نشر. تجري قراءة القائمة بالاتصال عبر SSH ولا تغيّر شيئًا.</translation>
     </message>
+    <message>
+        <source>The last deployment has no backup</source>
+        <translation>ليس لآخر عملية نشر نسخة احتياطية</translation>
+    </message>
+    <message>
+        <source>To return to earlier settings, deploy an earlier plan.</source>
+        <translation>للعودة إلى إعدادات سابقة، انشر خطة أقدم.</translation>
+    </message>
 </context>
 <context>
     <name>das::HostsModel</name>
@@ -14812,8 +14828,8 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>انسخ %1 إلى كل ناشر، واستورده هناك:</translation>
     </message>
     <message>
-        <source>Creates a new certificate for the same key, with the names of all nodes. The next deployment installs it. For bundles, select &quot;Replace the key and the certificate of deployed nodes&quot;.</source>
-        <translation>ينشئ شهادة جديدة للمفتاح نفسه، بأسماء كل العقد. تثبّتها عملية النشر التالية. للرزم، حدّد &quot;استبدال مفتاح العقد المنشورة وشهادتها&quot;.</translation>
+        <source>Creates a new certificate for the same key, with the names of all nodes. The next deployment or bundle installs it.</source>
+        <translation>ينشئ شهادة جديدة للمفتاح نفسه، بأسماء كل العقد. تثبّتها عملية النشر أو الرزمة التالية.</translation>
     </message>
 </context>
 <context>
@@ -16252,6 +16268,14 @@ If the databases are on several servers, add connections under &quot;More option
         <source>Not everything was tested</source>
         <translation>لم يُختبر كل شيء</translation>
     </message>
+    <message>
+        <source>The bundles get another administrator password than the folders have</source>
+        <translation>ستحصل الرزم على كلمة مرور للمسؤول تختلف عن الموجودة في المجلدات</translation>
+    </message>
+    <message>
+        <source>Enter the cluster&apos;s existing administrator password</source>
+        <translation>أدخل كلمة مرور المسؤول الحالية للعنقود</translation>
+    </message>
 </context>
 <context>
     <name>das::RememberPasswordCheckBox</name>
@@ -17168,10 +17192,6 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>يتعذر على هذا المضيف تحليل اسمه: أضف السطر &quot;%1&quot; إلى /etc/hosts</translation>
     </message>
     <message>
-        <source>this host does not have the address %1: is this the bundle of another node?</source>
-        <translation>ليس لهذا المضيف العنوان %1: هل هذه رزمة عقدة أخرى؟</translation>
-    </message>
-    <message>
         <source>this server has run before, and its dashboards will not appear in the shared registry: save those that you need, and add them again after the deployment</source>
         <translation>سبق تشغيل هذا الخادم، ولن تظهر لوحات معلوماته في سجل الموارد المشترك: احفظ ما تحتاج إليه منها، وأضفه مجددًا بعد النشر</translation>
     </message>
@@ -17218,6 +17238,10 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>the server may use %1 MB of this host&apos;s %2 MB: leave 1 GB for Java itself and the system</source>
         <translation>قد يستخدم الخادم %1 ميغابايت من أصل %2 ميغابايت لدى هذا المضيف: اترك 1 غيغابايت لـ Java نفسها وللنظام</translation>
+    </message>
+    <message>
+        <source>this host does not have the address %1: correct the address of this node in the plan</source>
+        <translation>ليس لهذا المضيف العنوان %1: صحّح عنوان هذه العقدة في الخطة</translation>
     </message>
 </context>
 <context>
@@ -17863,10 +17887,6 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>يستبدل المجمّع الاتصالات التي قطعها عطل في قاعدة البيانات</translation>
     </message>
     <message>
-        <source>A pool setting of the plan</source>
-        <translation>أحد إعدادات مجمع الاتصالات في الخطة</translation>
-    </message>
-    <message>
         <source>Machine learner (H2O), if enabled</source>
         <translation>متعلّم الآلة (H2O)، إن كان مفعّلًا</translation>
     </message>
@@ -17885,6 +17905,10 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>Spark&apos;s executors must have the time zone of the servers</source>
         <translation>يجب أن تكون لمنفِّذات Spark المنطقة الزمنية للخوادم</translation>
+    </message>
+    <message>
+        <source>A setting of the connection pool</source>
+        <translation>أحد إعدادات مجمع الاتصالات</translation>
     </message>
 </context>
 </TS>

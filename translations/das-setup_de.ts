@@ -31,13 +31,6 @@
         <source>--only: unknown test %1; use %2</source>
         <translation>--only: unbekannter Test %1; verwenden Sie %2</translation>
     </message>
-    <message numerus="yes">
-        <source>%1  %2  %n files</source>
-        <translation>
-            <numerusform>%1  %2  %n Datei</numerusform>
-            <numerusform>%1  %2  %n Dateien</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Nothing to restore</source>
         <translation>Nichts wiederherzustellen</translation>
@@ -101,10 +94,6 @@
     <message>
         <source>stopped; nothing was changed</source>
         <translation>angehalten; es wurde nichts geändert</translation>
-    </message>
-    <message>
-        <source>is not a file list of a das-setup backup</source>
-        <translation>ist keine Dateiliste einer Sicherung von das-setup</translation>
     </message>
     <message>
         <source>%1 is missing from the product pack; the start command replaces it</source>
@@ -3874,10 +3863,6 @@
         <translation>unbekannter Schlüssel; verwenden Sie %1 und %2</translation>
     </message>
     <message>
-        <source>is damaged: the list of saved files is empty</source>
-        <translation>ist beschädigt: Die Liste der gesicherten Dateien ist leer</translation>
-    </message>
-    <message>
         <source>permission denied; run this as its owner or as root</source>
         <translation>keine Berechtigung; führen Sie dies als Eigentümer oder als root aus</translation>
     </message>
@@ -5015,10 +5000,6 @@
         <translation>Der Port der Webkonsole ist belegt</translation>
     </message>
     <message>
-        <source>Removes restored backups, which still contain passwords</source>
-        <translation>Entfernt wiederhergestellte Sicherungen, die noch Passwörter enthalten</translation>
-    </message>
-    <message>
         <source>the schema</source>
         <translation>das Schema</translation>
     </message>
@@ -5145,10 +5126,6 @@
     <message>
         <source>Access denied by the database server: wrong user, password or host, or a missing Secure Vault entry</source>
         <translation>Zugriff vom Datenbankserver verweigert: Benutzer, Passwort oder Host ist falsch, oder ein Eintrag in Secure Vault fehlt</translation>
-    </message>
-    <message>
-        <source>Add the driver&apos;s jar, as described in the bundle&apos;s README, then restart the server</source>
-        <translation>Fügen Sie die JAR-Datei des Treibers hinzu, wie in der README des Bundles beschrieben, und starten Sie dann den Server neu</translation>
     </message>
     <message>
         <source>Compare KeyAlias in carbon.xml with keytool -list</source>
@@ -5982,14 +5959,6 @@
     <message>
         <source>Try again</source>
         <translation>Versuchen Sie es erneut</translation>
-    </message>
-    <message>
-        <source>Its deployment history in das-setup-backup is damaged, so it is unknown what to undo</source>
-        <translation>Sein Bereitstellungsverlauf in das-setup-backup ist beschädigt, daher ist unbekannt, was rückgängig zu machen ist</translation>
-    </message>
-    <message>
-        <source>Run &quot;node.sh undo&quot; on each node, or deploy the previous plan</source>
-        <translation>Führen Sie auf jedem Knoten &quot;node.sh undo&quot; aus oder stellen Sie den vorherigen Plan bereit</translation>
     </message>
     <message>
         <source>%1 does not contain the product</source>
@@ -7433,10 +7402,6 @@
         <translation>%1 wurde generiert und in %2 gespeichert. Halten Sie diese Datei geheim und sichern Sie sie</translation>
     </message>
     <message>
-        <source>%1 is missing, and the cluster has one already. Restore %2, or use --secrets FILE or %3</source>
-        <translation>%1 fehlt, und der Cluster hat bereits eines. Stellen Sie %2 wieder her oder verwenden Sie --secrets FILE oder %3</translation>
-    </message>
-    <message>
         <source>%1 must have 5 to 30 characters and no spaces; the server refuses to sign in with any other password</source>
         <translation>%1 muss 5 bis 30 Zeichen lang sein und darf keine Leerzeichen enthalten; mit anderen Passwörtern verweigert der Server die Anmeldung</translation>
     </message>
@@ -8672,10 +8637,6 @@
         <translation>Stellen Sie erneut bereit oder machen Sie diese Bereitstellung rückgängig</translation>
     </message>
     <message>
-        <source>Its files were restored after an interrupted deployment</source>
-        <translation>Seine Dateien wurden nach einer unterbrochenen Bereitstellung wiederhergestellt</translation>
-    </message>
-    <message>
         <source>is up to date</source>
         <translation>ist aktuell</translation>
     </message>
@@ -8820,10 +8781,6 @@
         <translation>Mit --list: gibt ein JSON-Array von Objekten mit diesen Schlüsseln aus: %1. Für Ordner lauten die Schlüssel: %2</translation>
     </message>
     <message>
-        <source>%1 has a key of its own, which the plan&apos;s keystore would replace. To confirm that, use --accept key-change</source>
-        <translation>%1 hat einen eigenen Schlüssel, den der Keystore des Plans ersetzen würde. Um das zu bestätigen, verwenden Sie --accept key-change</translation>
-    </message>
-    <message>
         <source>Several servers run in the installation folder, as the processes %1</source>
         <translation>Im Installationsordner laufen mehrere Server, als Prozesse %1</translation>
     </message>
@@ -8878,10 +8835,6 @@
     <message>
         <source>%1 gets the settings, the passwords, the key and the jars of %2.</source>
         <translation>%1 erhält die Einstellungen, die Passwörter, den Schlüssel und die JAR-Dateien von %2.</translation>
-    </message>
-    <message>
-        <source>%1, from a bundle, by %2</source>
-        <translation>%1, aus einem Bundle, durch %2</translation>
     </message>
     <message>
         <source>%1, by %2</source>
@@ -10191,10 +10144,6 @@
         <translation>eine andere Bereitstellung ist nicht abgeschlossen (%1). Falls sie nicht mehr läuft, verwenden Sie --take-over</translation>
     </message>
     <message>
-        <source>Only the interrupted deployment was undone</source>
-        <translation>Nur die unterbrochene Bereitstellung wurde rückgängig gemacht</translation>
-    </message>
-    <message>
         <source>That is the number of nodes (%1) times their pools (%2) times the size of a pool (%3). </source>
         <translation>Das ist die Zahl der Knoten (%1) mal ihre Pools (%2) mal die Größe eines Pools (%3). </translation>
     </message>
@@ -10319,28 +10268,12 @@
         <translation>Zeigt nur die Unterschiede dieses Knotens</translation>
     </message>
     <message>
-        <source>A node that was deployed before keeps its key and its old certificate. To install a renewed certificate or another key, add --accept key-change.</source>
-        <translation>Ein bereits bereitgestellter Knoten behält seinen Schlüssel und sein altes Zertifikat. Um ein erneuertes Zertifikat oder einen anderen Schlüssel zu installieren, fügen Sie --accept key-change hinzu.</translation>
-    </message>
-    <message>
         <source>Confirms the review without a question: servers may restart, and nodes may be removed. With --local: deploys even if a server runs, or if edited values are overwritten</source>
         <translation>Bestätigt die Überprüfung ohne Rückfrage: Server können neu gestartet und Knoten entfernt werden. Mit --local: stellt auch bereit, wenn ein Server läuft oder bearbeitete Werte überschrieben werden</translation>
     </message>
     <message>
-        <source>To install it, deploy the plan. With bundles, add --accept key-change to `das-setup bundle`.</source>
-        <translation>Um es zu installieren, stellen Sie den Plan bereit. Für Bundles ergänzen Sie `das-setup bundle` um --accept key-change.</translation>
-    </message>
-    <message>
-        <source>Creates a new certificate for the same key, with the names of all nodes. Bundles install it only if you accept the risk key-change when you create them</source>
-        <translation>Erstellt ein neues Zertifikat für denselben Schlüssel, mit den Namen aller Knoten. Bundles installieren es nur, wenn Sie beim Erstellen das Risiko key-change akzeptieren</translation>
-    </message>
-    <message>
         <source>It shows what will change. Over SSH, it asks first. Run it again to undo the deployment before. After an interruption, it only finishes the interrupted undo. If files were edited since, it changes nothing. The options --force and --remove-restored are for folders on this computer. Exit code 1: a node failed or is not working afterwards, or files were edited.</source>
         <translation>Der Befehl zeigt, was sich ändern wird. Über SSH fragt er zuerst nach. Führen Sie ihn erneut aus, um die Bereitstellung davor rückgängig zu machen. Nach einer Unterbrechung schließt er nur das unterbrochene Rückgängigmachen ab. Wurden seitdem Dateien bearbeitet, ändert er nichts. Die Optionen --force und --remove-restored gelten für Ordner auf diesem Computer. Exit-Code 1: Auf einem Knoten ist ein Fehler aufgetreten, ein Knoten funktioniert danach nicht, oder Dateien wurden bearbeitet.</translation>
-    </message>
-    <message>
-        <source>Renew it with the same key: with the keystore in the plan, run `das-setup keys --renew` and deploy. Bundles need --accept key-change</source>
-        <translation>Erneuern Sie es mit demselben Schlüssel: Führen Sie mit dem Keystore im Plan `das-setup keys --renew` aus und stellen Sie dann bereit. Bundles benötigen --accept key-change</translation>
     </message>
     <message>
         <source>It is still locked</source>
@@ -10397,18 +10330,6 @@
     <message>
         <source>Turn folders into other nodes</source>
         <translation>Ordner zu anderen Knoten machen</translation>
-    </message>
-    <message>
-        <source>This undoes the first deployment. The servers that it has added stop, and lose the passwords and the key that DAS Setup wrote. To save the key first, run `das-setup keys --from-nodes`.</source>
-        <translation>Dies macht die erste Bereitstellung rückgängig. Die Server, die sie hinzugefügt hat, werden gestoppt und verlieren die Passwörter und den Schlüssel, die DAS Setup geschrieben hat. Um den Schlüssel vorher zu sichern, führen Sie `das-setup keys --from-nodes` aus.</translation>
-    </message>
-    <message>
-        <source>Remove the cluster?</source>
-        <translation>Den Cluster entfernen?</translation>
-    </message>
-    <message>
-        <source>Remove the cluster</source>
-        <translation>Cluster entfernen</translation>
     </message>
     <message>
         <source>has already been restarted</source>
@@ -10477,10 +10398,6 @@
     <message>
         <source>Find out what has changed them, and deploy again</source>
         <translation>Finden Sie heraus, was sie geändert hat, und stellen Sie erneut bereit</translation>
-    </message>
-    <message>
-        <source>The previous deployment has not stored its plan. A database or a role that only that plan had can stay in the files.</source>
-        <translation>Die vorige Bereitstellung hat ihren Plan nicht gespeichert. Eine Datenbank oder Rolle, die nur jener Plan hatte, kann in den Dateien bleiben.</translation>
     </message>
     <message>
         <source>%1 in %2 is no longer set.</source>
@@ -10679,20 +10596,8 @@
         <translation>Entfernen Sie die Knoten des anderen Clusters aus dem Plan. Um einen stattdessen neu einzurichten, stoppen Sie seinen Server und verschieben Sie seinen Installationsordner</translation>
     </message>
     <message>
-        <source>This deployment and the earlier ones were merged, and cannot be undone.</source>
-        <translation>Diese Bereitstellung und die früheren wurden zusammengeführt und lassen sich nicht rückgängig machen.</translation>
-    </message>
-    <message>
-        <source>Nothing was undone, because only the last five deployments can be undone, and %1 has merged the earlier ones. Deploy an earlier plan instead</source>
-        <translation>Es wurde nichts rückgängig gemacht, weil das nur für die letzten fünf Bereitstellungen möglich ist und %1 die früheren zusammengeführt hat. Stellen Sie stattdessen einen früheren Plan bereit</translation>
-    </message>
-    <message>
         <source>The bundles were created. Open this page in a browser to continue: %1</source>
         <translation>Die Bundles wurden erstellt. Öffnen Sie diese Seite in einem Browser, um fortzufahren: %1</translation>
-    </message>
-    <message>
-        <source>The zips contain passwords. Share them only over a secure channel. Continue with cluster/runbook.html. A node that was deployed before keeps its administrator&apos;s password unless --secrets or the environment has one, and its key and certificate unless --accept key-change is given.</source>
-        <translation>Die ZIP-Dateien enthalten Passwörter. Geben Sie sie nur über einen sicheren Kanal weiter. Fahren Sie mit cluster/runbook.html fort. Ein bereits bereitgestellter Knoten behält sein Administratorpasswort, sofern --secrets oder die Umgebung keines enthält, und seinen Schlüssel und sein Zertifikat, sofern --accept key-change nicht angegeben ist.</translation>
     </message>
     <message>
         <source>To test the connections, run: %1</source>
@@ -10835,10 +10740,6 @@
         <translation>%1 hat diese Passwörter in Secure Vault, wo DAS Setup sie weder ändern noch vergleichen kann: %2. Ändern Sie sie und gegebenenfalls den Benutzer auf dem Knoten und führen Sie ciphertool.sh aus. Stellen Sie dann bereit, ohne diese Passwörter anzugeben</translation>
     </message>
     <message>
-        <source>The folder %1 still has passwords of Secure Vault in plain text. Delete it, and any earlier bundles. The earlier deployments can then no longer be undone</source>
-        <translation>Der Ordner %1 enthält noch Passwörter von Secure Vault im Klartext. Löschen Sie ihn und alle früheren Bundles. Die früheren Bereitstellungen lassen sich dann nicht mehr rückgängig machen</translation>
-    </message>
-    <message>
         <source>It keeps its Secure Vault, which the plan does not mention. Import the cluster again, or set cluster/secureVault</source>
         <translation>Der Knoten behält sein Secure Vault, das der Plan nicht nennt. Importieren Sie den Cluster erneut oder setzen Sie cluster/secureVault</translation>
     </message>
@@ -10857,10 +10758,6 @@
     <message>
         <source>the product pack was deleted from %1</source>
         <translation>das Produktpaket wurde aus %1 gelöscht</translation>
-    </message>
-    <message>
-        <source>To restart a running node, run this in its folder: %1</source>
-        <translation>Um einen laufenden Knoten neu zu starten, führen Sie in seinem Ordner aus: %1</translation>
     </message>
     <message>
         <source>To start a node with its roles, run this in its folder on its host: %1</source>
@@ -10975,10 +10872,6 @@
         <translation>Startet zuerst.</translation>
     </message>
     <message>
-        <source>Start together, %1 first.</source>
-        <translation>Starten gemeinsam, %1 zuerst.</translation>
-    </message>
-    <message>
         <source>Starts when the nodes above are running.</source>
         <translation>Startet, sobald die Knoten darüber laufen.</translation>
     </message>
@@ -11009,10 +10902,6 @@
     <message>
         <source>Trust the certificate, and enter the receiver URL.</source>
         <translation>Vertrauen dem Zertifikat und tragen die Receiver-URL ein.</translation>
-    </message>
-    <message>
-        <source>%1 has a key of its own, which the plan&apos;s keystore would replace. To confirm that, select the check box that replaces the key</source>
-        <translation>%1 hat einen eigenen Schlüssel, den der Keystore des Plans ersetzen würde. Um das zu bestätigen, aktivieren Sie das Kontrollkästchen zum Ersetzen des Schlüssels</translation>
     </message>
     <message>
         <source>Enter the keystore password on the Security page</source>
@@ -11053,10 +10942,6 @@
     <message>
         <source>The nodes would lose their key, and get another one. Publishers that trust only the current certificate could no longer connect.</source>
         <translation>Die Knoten würden ihren Schlüssel verlieren und einen anderen erhalten. Publisher, die nur dem aktuellen Zertifikat vertrauen, könnten sich nicht mehr verbinden.</translation>
-    </message>
-    <message>
-        <source>This undoes the first deployment. The servers that it has added stop, and lose the passwords and the key that DAS Setup wrote.</source>
-        <translation>Dies macht die erste Bereitstellung rückgängig. Die Server, die sie hinzugefügt hat, werden gestoppt und verlieren die Passwörter und den Schlüssel, die DAS Setup geschrieben hat.</translation>
     </message>
     <message>
         <source>%1 was not restarted, because %2 has to take over in the meantime and is not known to be running. Start that node first, or stop and start all servers</source>
@@ -12751,6 +12636,141 @@
         <source>The driver class %1 does not accept a URL that begins with %2</source>
         <translation>Die Treiberklasse %1 akzeptiert keine URL, die mit %2 beginnt</translation>
     </message>
+    <message>
+        <source>The zips contain passwords. Share them only over a secure channel. Continue with cluster/runbook.html. Bundles that start from the product pack need all passwords of the plan, and its keystore. A node refuses a bundle with another administrator&apos;s password or another key, unless its administrator accepts that.</source>
+        <translation>Die ZIP-Dateien enthalten Passwörter. Geben Sie sie nur über einen sicheren Kanal weiter. Fahren Sie mit cluster/runbook.html fort. Bundles, die vom Produktpaket ausgehen, benötigen alle Passwörter des Plans und seinen Keystore. Ein Knoten lehnt ein Bundle mit einem anderen Administratorpasswort oder einem anderen Schlüssel ab, sofern sein Administrator dies nicht akzeptiert.</translation>
+    </message>
+    <message>
+        <source>To install it, deploy the plan, or create bundles.</source>
+        <translation>Stellen Sie zum Installieren den Plan bereit oder erstellen Sie Bundles.</translation>
+    </message>
+    <message>
+        <source>Creates a new certificate for the same key, with the names of all nodes</source>
+        <translation>Erstellt ein neues Zertifikat für denselben Schlüssel, mit den Namen aller Knoten</translation>
+    </message>
+    <message>
+        <source>The plan now records that the administrator&apos;s password exists. Give your colleagues this version, so that they get no second password.</source>
+        <translation>Der Plan vermerkt jetzt, dass das Administratorpasswort existiert. Geben Sie Ihren Kollegen diese Version, damit sie kein zweites Passwort erhalten.</translation>
+    </message>
+    <message>
+        <source>Set security/adminLoginExists in the plan, so that your colleagues get no second administrator&apos;s password. The plan could not be saved: %1</source>
+        <translation>Setzen Sie security/adminLoginExists im Plan, damit Ihre Kollegen kein zweites Administratorpasswort erhalten. Der Plan konnte nicht gespeichert werden: %1</translation>
+    </message>
+    <message>
+        <source>%1 is missing, and the cluster has one already. Ask whoever has created it, and use --secrets FILE or %3, or restore %2. If the plan is a copy for a new cluster, remove security/adminLoginExists from it</source>
+        <translation>%1 fehlt, und der Cluster hat bereits eines. Fragen Sie die Person, die es erstellt hat, und verwenden Sie --secrets FILE oder %3, oder stellen Sie %2 wieder her. Wenn der Plan eine Kopie für einen neuen Cluster ist, entfernen Sie security/adminLoginExists daraus</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1  %n files</source>
+        <translation>
+            <numerusform>%1  %n Datei</numerusform>
+            <numerusform>%1  %n Dateien</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Removes the files that undos have kept, which contain passwords</source>
+        <translation>Entfernt die beim Rückgängigmachen aufbewahrten Dateien, die Passwörter enthalten</translation>
+    </message>
+    <message>
+        <source>%1 starts first, and the others when its port is open.</source>
+        <translation>%1 startet zuerst, die anderen, sobald sein Port offen ist.</translation>
+    </message>
+    <message>
+        <source>These bundles have another administrator&apos;s password than the files or the earlier bundles of: %1. If you intend that, tell their administrators to install with --accept password-change. Otherwise, create the bundles again with the cluster&apos;s password.</source>
+        <translation>Diese Bundles haben ein anderes Administratorpasswort als die Dateien oder die früheren Bundles von: %1. Wenn Sie das beabsichtigen, bitten Sie deren Administratoren, mit --accept password-change zu installieren. Erstellen Sie die Bundles andernfalls erneut mit dem Passwort des Clusters.</translation>
+    </message>
+    <message>
+        <source>These bundles have another key than the files or the earlier bundles of: %1. If you intend that, tell their administrators to install with --accept key-change. Otherwise, create the bundles again with the cluster&apos;s keystore.</source>
+        <translation>Diese Bundles haben einen anderen Schlüssel als die Dateien oder die früheren Bundles von: %1. Wenn Sie das beabsichtigen, bitten Sie deren Administratoren, mit --accept key-change zu installieren. Erstellen Sie die Bundles andernfalls erneut mit dem Keystore des Clusters.</translation>
+    </message>
+    <message>
+        <source>The cluster&apos;s keystore is needed, but is not on this computer. Ask whoever has created it for the file and its password, and copy it to %1. With access over SSH, `das-setup keys --from-nodes` fetches both</source>
+        <translation>Der Keystore des Clusters wird benötigt, ist aber nicht auf diesem Computer. Bitten Sie die Person, die ihn erstellt hat, um die Datei und ihr Passwort, und kopieren Sie die Datei nach %1. Mit Zugriff über SSH ruft `das-setup keys --from-nodes` beides ab</translation>
+    </message>
+    <message>
+        <source>The cluster&apos;s keystore is needed, but is not on this computer. Ask whoever has created it for the file and its password, and copy it to %1</source>
+        <translation>Der Keystore des Clusters wird benötigt, ist aber nicht auf diesem Computer. Bitten Sie die Person, die ihn erstellt hat, um die Datei und ihr Passwort, und kopieren Sie die Datei nach %1</translation>
+    </message>
+    <message>
+        <source>Renew it with the same key: with the keystore in the plan, run `das-setup keys --renew` and deploy</source>
+        <translation>Erneuern Sie es mit demselben Schlüssel: Führen Sie mit dem Keystore im Plan `das-setup keys --renew` aus und stellen Sie dann bereit</translation>
+    </message>
+    <message>
+        <source>The folders %1 and %2 can still have passwords of Secure Vault in plain text. Delete both, and any earlier bundles. The earlier deployments can then no longer be undone</source>
+        <translation>Die Ordner %1 und %2 können noch Passwörter von Secure Vault im Klartext enthalten. Löschen Sie beide und alle früheren Bundles. Die früheren Bereitstellungen lassen sich dann nicht mehr rückgängig machen</translation>
+    </message>
+    <message>
+        <source>A restart is open: the server runs with earlier files</source>
+        <translation>Ein Neustart steht aus: Der Server läuft mit früheren Dateien</translation>
+    </message>
+    <message>
+        <source>Stop all nodes before you start any, because servers with the old and the new files must not meet</source>
+        <translation>Stoppen Sie alle Knoten, bevor Sie einen starten, denn Server mit den alten und den neuen Dateien dürfen nicht aufeinandertreffen</translation>
+    </message>
+    <message>
+        <source>Restart one node at a time</source>
+        <translation>Starten Sie die Knoten einzeln neu</translation>
+    </message>
+    <message>
+        <source>%1, from bundles</source>
+        <translation>%1, aus Bundles</translation>
+    </message>
+    <message>
+        <source>This deployment has no backup. An undo can only restore the original files.</source>
+        <translation>Diese Bereitstellung hat keine Sicherung. Beim Rückgängigmachen lassen sich nur die Originaldateien wiederherstellen.</translation>
+    </message>
+    <message>
+        <source>An interrupted change of its files was finished first</source>
+        <translation>Eine unterbrochene Änderung seiner Dateien wurde zuerst abgeschlossen</translation>
+    </message>
+    <message>
+        <source>To restart a running node, follow the first steps of its START-HERE.txt.</source>
+        <translation>Um einen laufenden Knoten neu zu starten, folgen Sie den ersten Schritten seiner START-HERE.txt.</translation>
+    </message>
+    <message>
+        <source>Only the interrupted change was finished</source>
+        <translation>Nur die unterbrochene Änderung wurde abgeschlossen</translation>
+    </message>
+    <message>
+        <source>One of its records is damaged, so it is unknown what to undo</source>
+        <translation>Eine seiner Aufzeichnungen ist beschädigt, daher ist unbekannt, was rückgängig zu machen ist</translation>
+    </message>
+    <message>
+        <source>Run &quot;node.sh undo ID&quot; on each node, or deploy the previous plan</source>
+        <translation>Führen Sie auf jedem Knoten &quot;node.sh undo ID&quot; aus oder stellen Sie den vorherigen Plan bereit</translation>
+    </message>
+    <message>
+        <source>Nothing was undone, because these nodes have no backup of the last deployment: %1. Deploy an earlier plan instead</source>
+        <translation>Es wurde nichts rückgängig gemacht, weil diese Knoten keine Sicherung der letzten Bereitstellung haben: %1. Stellen Sie stattdessen einen früheren Plan bereit</translation>
+    </message>
+    <message>
+        <source>These nodes have no backup of the last deployment: %1. The undo therefore takes back all deployments, and restores the original files. To take back less, deploy an earlier plan instead.</source>
+        <translation>Diese Knoten haben keine Sicherung der letzten Bereitstellung: %1. Daher werden alle Bereitstellungen rückgängig gemacht und die Originaldateien wiederhergestellt. Um weniger zurückzunehmen, stellen Sie stattdessen einen früheren Plan bereit.</translation>
+    </message>
+    <message>
+        <source>This undoes the first deployment of at least one node. That node loses the settings, the passwords and the key that DAS Setup wrote. If it was set up from the product pack, it leaves the cluster. To save the key first, run `das-setup keys --from-nodes`.</source>
+        <translation>Dies macht die erste Bereitstellung mindestens eines Knotens rückgängig. Dieser Knoten verliert die Einstellungen, die Passwörter und den Schlüssel, die DAS Setup geschrieben hat. Wurde er aus dem Produktpaket eingerichtet, verlässt er den Cluster. Um den Schlüssel vorher zu sichern, führen Sie `das-setup keys --from-nodes` aus.</translation>
+    </message>
+    <message>
+        <source>This undoes the first deployment of at least one node. That node loses the settings, the passwords and the key that DAS Setup wrote. If it was set up from the product pack, it leaves the cluster.</source>
+        <translation>Dies macht die erste Bereitstellung mindestens eines Knotens rückgängig. Dieser Knoten verliert die Einstellungen, die Passwörter und den Schlüssel, die DAS Setup geschrieben hat. Wurde er aus dem Produktpaket eingerichtet, verlässt er den Cluster.</translation>
+    </message>
+    <message>
+        <source>Undo the first deployment of these nodes?</source>
+        <translation>Die erste Bereitstellung dieser Knoten rückgängig machen?</translation>
+    </message>
+    <message>
+        <source>Undo the first deployment of nodes</source>
+        <translation>Erste Bereitstellung von Knoten rückgängig machen</translation>
+    </message>
+    <message>
+        <source>is damaged. Install the node&apos;s last bundle again, or delete this file to treat the node as an imported one</source>
+        <translation>ist beschädigt. Installieren Sie das letzte Bundle des Knotens erneut oder löschen Sie diese Datei, um den Knoten als importiert zu behandeln</translation>
+    </message>
+    <message>
+        <source>Add the driver&apos;s jar, as START-HERE.txt describes, then restart the server</source>
+        <translation>Fügen Sie die JAR-Datei des Treibers hinzu, wie in START-HERE.txt beschrieben, und starten Sie dann den Server neu</translation>
+    </message>
 </context>
 <context>
     <name>das::AccessPanel</name>
@@ -12877,24 +12897,8 @@
         <translation>Der Ordner ist unverändert.</translation>
     </message>
     <message>
-        <source>Replace the administrator password of deployed nodes</source>
-        <translation>Administratorpasswort bereitgestellter Knoten ersetzen</translation>
-    </message>
-    <message>
-        <source>Without this, a node that was deployed before keeps its administrator password.</source>
-        <translation>Andernfalls behält ein bereits bereitgestellter Knoten sein Administratorpasswort.</translation>
-    </message>
-    <message>
         <source>Choose...</source>
         <translation>Wählen...</translation>
-    </message>
-    <message>
-        <source>Replace the key and the certificate of deployed nodes</source>
-        <translation>Schlüssel und Zertifikat bereitgestellter Knoten ersetzen</translation>
-    </message>
-    <message>
-        <source>A node that was deployed before keeps its key and its old certificate.</source>
-        <translation>Ein bereits bereitgestellter Knoten behält seinen Schlüssel und sein altes Zertifikat.</translation>
     </message>
     <message>
         <source>One zip for each administrator.</source>
@@ -12940,6 +12944,10 @@
     <message>
         <source>Include the whole product (about %1 each)</source>
         <translation>Gesamtes Produkt aufnehmen (je etwa %1)</translation>
+    </message>
+    <message>
+        <source>Some nodes may refuse their bundle</source>
+        <translation>Einige Knoten lehnen ihr Bundle möglicherweise ab</translation>
     </message>
 </context>
 <context>
@@ -14330,6 +14338,14 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
         <source>Each node keeps the backups of its last five deployments. Reading the list connects over SSH and changes nothing.</source>
         <translation>Jeder Knoten bewahrt die Sicherungen seiner letzten fünf Bereitstellungen auf. Das Lesen der Liste stellt eine SSH-Verbindung her und ändert nichts.</translation>
     </message>
+    <message>
+        <source>The last deployment has no backup</source>
+        <translation>Die letzte Bereitstellung hat keine Sicherung</translation>
+    </message>
+    <message>
+        <source>To return to earlier settings, deploy an earlier plan.</source>
+        <translation>Um zu früheren Einstellungen zurückzukehren, stellen Sie einen früheren Plan bereit.</translation>
+    </message>
 </context>
 <context>
     <name>das::HostsModel</name>
@@ -14556,8 +14572,8 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
         <translation>Kopieren Sie %1 auf jeden Publisher und importieren Sie die Datei dort:</translation>
     </message>
     <message>
-        <source>Creates a new certificate for the same key, with the names of all nodes. The next deployment installs it. For bundles, select &quot;Replace the key and the certificate of deployed nodes&quot;.</source>
-        <translation>Erstellt ein neues Zertifikat für denselben Schlüssel, mit den Namen aller Knoten. Die nächste Bereitstellung installiert es. Wählen Sie für Bundles „Schlüssel und Zertifikat bereitgestellter Knoten ersetzen“.</translation>
+        <source>Creates a new certificate for the same key, with the names of all nodes. The next deployment or bundle installs it.</source>
+        <translation>Erstellt ein neues Zertifikat für denselben Schlüssel, mit den Namen aller Knoten. Die nächste Bereitstellung oder das nächste Bundle installiert es.</translation>
     </message>
 </context>
 <context>
@@ -15888,6 +15904,14 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
         <source>Not everything was tested</source>
         <translation>Nicht alles wurde getestet</translation>
     </message>
+    <message>
+        <source>The bundles get another administrator password than the folders have</source>
+        <translation>Die Bundles erhalten ein anderes Administratorpasswort als die Ordner</translation>
+    </message>
+    <message>
+        <source>Enter the cluster&apos;s existing administrator password</source>
+        <translation>Geben Sie das bestehende Administratorpasswort des Clusters ein</translation>
+    </message>
 </context>
 <context>
     <name>das::RememberPasswordCheckBox</name>
@@ -16776,10 +16800,6 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
         <translation>Dieser Host kann seinen eigenen Namen nicht auflösen: Fügen Sie die Zeile „%1“ zu /etc/hosts hinzu</translation>
     </message>
     <message>
-        <source>this host does not have the address %1: is this the bundle of another node?</source>
-        <translation>Dieser Host hat nicht die Adresse %1: Ist dies das Bundle eines anderen Knotens?</translation>
-    </message>
-    <message>
         <source>this server has run before, and its dashboards will not appear in the shared registry: save those that you need, and add them again after the deployment</source>
         <translation>Dieser Server ist schon gelaufen, und seine Dashboards werden in der gemeinsamen Registry nicht erscheinen: Sichern Sie die benötigten, und fügen Sie sie nach der Bereitstellung wieder hinzu</translation>
     </message>
@@ -16826,6 +16846,10 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
     <message>
         <source>the server may use %1 MB of this host&apos;s %2 MB: leave 1 GB for Java itself and the system</source>
         <translation>der Server darf %1 MB der %2 MB dieses Hosts verwenden: Lassen Sie 1 GB für Java selbst und das System</translation>
+    </message>
+    <message>
+        <source>this host does not have the address %1: correct the address of this node in the plan</source>
+        <translation>Dieser Host hat nicht die Adresse %1: Korrigieren Sie die Adresse dieses Knotens im Plan</translation>
     </message>
 </context>
 <context>
@@ -17471,10 +17495,6 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
         <translation>Der Pool ersetzt Verbindungen, die ein Ausfall der Datenbank unterbrochen hat</translation>
     </message>
     <message>
-        <source>A pool setting of the plan</source>
-        <translation>Eine Pool-Einstellung des Plans</translation>
-    </message>
-    <message>
         <source>Machine learner (H2O), if enabled</source>
         <translation>Machine Learner (H2O), falls aktiviert</translation>
     </message>
@@ -17493,6 +17513,10 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
     <message>
         <source>Spark&apos;s executors must have the time zone of the servers</source>
         <translation>Die Executors von Spark müssen die Zeitzone der Server haben</translation>
+    </message>
+    <message>
+        <source>A setting of the connection pool</source>
+        <translation>Eine Einstellung des Verbindungspools</translation>
     </message>
 </context>
 </TS>

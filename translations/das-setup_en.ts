@@ -4,13 +4,6 @@
 <context>
     <name>das</name>
     <message numerus="yes">
-        <source>%1  %2  %n files</source>
-        <translation>
-            <numerusform>%1  %2  %n file</numerusform>
-            <numerusform>%1  %2  %n files</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source> (at least %n times)</source>
         <translation>
             <numerusform> (at least %n time)</numerusform>
@@ -281,6 +274,13 @@
         <translation>
             <numerusform>Events older than %n day will be deleted every day.</numerusform>
             <numerusform>Events older than %n days will be deleted every day.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1  %n files</source>
+        <translation>
+            <numerusform>%1  %n file</numerusform>
+            <numerusform>%1  %n files</numerusform>
         </translation>
     </message>
 </context>

@@ -31,13 +31,6 @@
         <source>--only: unknown test %1; use %2</source>
         <translation>--only: prueba desconocida %1; use %2</translation>
     </message>
-    <message numerus="yes">
-        <source>%1  %2  %n files</source>
-        <translation>
-            <numerusform>%1  %2  %n archivo</numerusform>
-            <numerusform>%1  %2  %n archivos</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Nothing to restore</source>
         <translation>No hay nada que restaurar</translation>
@@ -101,10 +94,6 @@
     <message>
         <source>stopped; nothing was changed</source>
         <translation>detenido; no se cambió nada</translation>
-    </message>
-    <message>
-        <source>is not a file list of a das-setup backup</source>
-        <translation>no es una lista de archivos de una copia de seguridad de das-setup</translation>
     </message>
     <message>
         <source>%1 is missing from the product pack; the start command replaces it</source>
@@ -3874,10 +3863,6 @@
         <translation>clave desconocida; use %1 y %2</translation>
     </message>
     <message>
-        <source>is damaged: the list of saved files is empty</source>
-        <translation>está dañado: la lista de archivos guardados está vacía</translation>
-    </message>
-    <message>
         <source>permission denied; run this as its owner or as root</source>
         <translation>permiso denegado; ejecute esto como su propietario o como root</translation>
     </message>
@@ -5015,10 +5000,6 @@
         <translation>El puerto de la consola web está en uso</translation>
     </message>
     <message>
-        <source>Removes restored backups, which still contain passwords</source>
-        <translation>Elimina las copias de seguridad restauradas, que aún contienen contraseñas</translation>
-    </message>
-    <message>
         <source>the schema</source>
         <translation>el esquema</translation>
     </message>
@@ -5145,10 +5126,6 @@
     <message>
         <source>Access denied by the database server: wrong user, password or host, or a missing Secure Vault entry</source>
         <translation>Acceso denegado por el servidor de base de datos: usuario, contraseña o host incorrectos, o falta una entrada de Secure Vault</translation>
-    </message>
-    <message>
-        <source>Add the driver&apos;s jar, as described in the bundle&apos;s README, then restart the server</source>
-        <translation>Agregue el jar del controlador, como se describe en el README del paquete, y reinicie el servidor</translation>
     </message>
     <message>
         <source>Compare KeyAlias in carbon.xml with keytool -list</source>
@@ -5982,14 +5959,6 @@
     <message>
         <source>Try again</source>
         <translation>Inténtelo de nuevo</translation>
-    </message>
-    <message>
-        <source>Its deployment history in das-setup-backup is damaged, so it is unknown what to undo</source>
-        <translation>Su historial de despliegues en das-setup-backup está dañado, por lo que se desconoce qué hay que deshacer</translation>
-    </message>
-    <message>
-        <source>Run &quot;node.sh undo&quot; on each node, or deploy the previous plan</source>
-        <translation>Ejecute &quot;node.sh undo&quot; en cada nodo o despliegue el plan anterior</translation>
     </message>
     <message>
         <source>%1 does not contain the product</source>
@@ -7433,10 +7402,6 @@
         <translation>%1 se generó y se guardó en %2. Mantenga este archivo en privado y haga una copia de seguridad</translation>
     </message>
     <message>
-        <source>%1 is missing, and the cluster has one already. Restore %2, or use --secrets FILE or %3</source>
-        <translation>Falta %1, y el clúster ya tiene una. Restaure %2, o use --secrets FILE o %3</translation>
-    </message>
-    <message>
         <source>%1 must have 5 to 30 characters and no spaces; the server refuses to sign in with any other password</source>
         <translation>%1 debe tener de 5 a 30 caracteres, sin espacios; el servidor rechaza el inicio de sesión con cualquier otra contraseña</translation>
     </message>
@@ -8672,10 +8637,6 @@
         <translation>Vuelva a desplegar o deshaga ese despliegue</translation>
     </message>
     <message>
-        <source>Its files were restored after an interrupted deployment</source>
-        <translation>Sus archivos se restauraron tras un despliegue interrumpido</translation>
-    </message>
-    <message>
         <source>is up to date</source>
         <translation>está actualizado</translation>
     </message>
@@ -8820,10 +8781,6 @@
         <translation>Con --list: muestra un array JSON de objetos con estas claves: %1. Para las carpetas, las claves son: %2</translation>
     </message>
     <message>
-        <source>%1 has a key of its own, which the plan&apos;s keystore would replace. To confirm that, use --accept key-change</source>
-        <translation>%1 tiene una clave propia, que el keystore del plan reemplazaría. Para confirmarlo, use --accept key-change</translation>
-    </message>
-    <message>
         <source>Several servers run in the installation folder, as the processes %1</source>
         <translation>Hay varios servidores en ejecución en la carpeta de instalación, como los procesos %1</translation>
     </message>
@@ -8878,10 +8835,6 @@
     <message>
         <source>%1 gets the settings, the passwords, the key and the jars of %2.</source>
         <translation>%1 recibe los ajustes, las contraseñas, la clave y los jars de %2.</translation>
-    </message>
-    <message>
-        <source>%1, from a bundle, by %2</source>
-        <translation>%1, desde un paquete, por %2</translation>
     </message>
     <message>
         <source>%1, by %2</source>
@@ -10191,10 +10144,6 @@
         <translation>hay otro despliegue sin terminar (%1). Si ya no está en ejecución, use --take-over</translation>
     </message>
     <message>
-        <source>Only the interrupted deployment was undone</source>
-        <translation>Solo se deshizo el despliegue interrumpido</translation>
-    </message>
-    <message>
         <source>That is the number of nodes (%1) times their pools (%2) times the size of a pool (%3). </source>
         <translation>Es el número de nodos (%1) por sus pools (%2) por el tamaño de un pool (%3). </translation>
     </message>
@@ -10319,28 +10268,12 @@
         <translation>Muestra solo las diferencias de este nodo</translation>
     </message>
     <message>
-        <source>A node that was deployed before keeps its key and its old certificate. To install a renewed certificate or another key, add --accept key-change.</source>
-        <translation>Un nodo ya desplegado conserva su clave y su certificado antiguo. Para instalar un certificado renovado u otra clave, añada --accept key-change.</translation>
-    </message>
-    <message>
         <source>Confirms the review without a question: servers may restart, and nodes may be removed. With --local: deploys even if a server runs, or if edited values are overwritten</source>
         <translation>Confirma la revisión sin preguntar: pueden reiniciarse servidores y quitarse nodos. Con --local: despliega aunque haya un servidor en ejecución o se sobrescriban valores editados</translation>
     </message>
     <message>
-        <source>To install it, deploy the plan. With bundles, add --accept key-change to `das-setup bundle`.</source>
-        <translation>Para instalarlo, despliegue el plan. Con paquetes, añada --accept key-change a `das-setup bundle`.</translation>
-    </message>
-    <message>
-        <source>Creates a new certificate for the same key, with the names of all nodes. Bundles install it only if you accept the risk key-change when you create them</source>
-        <translation>Crea un nuevo certificado para la misma clave, con los nombres de todos los nodos. Los paquetes solo lo instalan si acepta el riesgo key-change al crearlos</translation>
-    </message>
-    <message>
         <source>It shows what will change. Over SSH, it asks first. Run it again to undo the deployment before. After an interruption, it only finishes the interrupted undo. If files were edited since, it changes nothing. The options --force and --remove-restored are for folders on this computer. Exit code 1: a node failed or is not working afterwards, or files were edited.</source>
         <translation>Muestra lo que cambiará. Por SSH, pregunta primero. Ejecútelo de nuevo para deshacer el despliegue anterior. Tras una interrupción, solo termina la reversión interrumpida. Si se editaron archivos desde entonces, no cambia nada. Las opciones --force y --remove-restored son para carpetas de este equipo. Código de salida 1: un nodo falló o no funciona después, o se editaron archivos.</translation>
-    </message>
-    <message>
-        <source>Renew it with the same key: with the keystore in the plan, run `das-setup keys --renew` and deploy. Bundles need --accept key-change</source>
-        <translation>Renuévelo con la misma clave: con el keystore en el plan, ejecute `das-setup keys --renew` y despliegue. Los paquetes necesitan --accept key-change</translation>
     </message>
     <message>
         <source>It is still locked</source>
@@ -10397,18 +10330,6 @@
     <message>
         <source>Turn folders into other nodes</source>
         <translation>Convertir carpetas en otros nodos</translation>
-    </message>
-    <message>
-        <source>This undoes the first deployment. The servers that it has added stop, and lose the passwords and the key that DAS Setup wrote. To save the key first, run `das-setup keys --from-nodes`.</source>
-        <translation>Esto deshace el primer despliegue. Los servidores que añadió se detienen y pierden las contraseñas y la clave que escribió DAS Setup. Para guardar antes la clave, ejecute `das-setup keys --from-nodes`.</translation>
-    </message>
-    <message>
-        <source>Remove the cluster?</source>
-        <translation>¿Quitar el clúster?</translation>
-    </message>
-    <message>
-        <source>Remove the cluster</source>
-        <translation>Quitar el clúster</translation>
     </message>
     <message>
         <source>has already been restarted</source>
@@ -10477,10 +10398,6 @@
     <message>
         <source>Find out what has changed them, and deploy again</source>
         <translation>Averigüe qué los ha cambiado y vuelva a desplegar</translation>
-    </message>
-    <message>
-        <source>The previous deployment has not stored its plan. A database or a role that only that plan had can stay in the files.</source>
-        <translation>El despliegue anterior no guardó su plan. Una base de datos o un rol que solo tenía ese plan puede quedar en los archivos.</translation>
     </message>
     <message>
         <source>%1 in %2 is no longer set.</source>
@@ -10679,20 +10596,8 @@
         <translation>Quite del plan los nodos del otro clúster. Para configurar uno de nuevo, detenga su servidor y mueva su carpeta de instalación a otro lugar</translation>
     </message>
     <message>
-        <source>This deployment and the earlier ones were merged, and cannot be undone.</source>
-        <translation>Este despliegue y los anteriores se fusionaron y no se pueden deshacer.</translation>
-    </message>
-    <message>
-        <source>Nothing was undone, because only the last five deployments can be undone, and %1 has merged the earlier ones. Deploy an earlier plan instead</source>
-        <translation>No se deshizo nada, porque solo se pueden deshacer los últimos cinco despliegues y %1 ha fusionado los anteriores. En su lugar, despliegue un plan anterior</translation>
-    </message>
-    <message>
         <source>The bundles were created. Open this page in a browser to continue: %1</source>
         <translation>Se han creado los paquetes. Abra esta página en un navegador para continuar: %1</translation>
-    </message>
-    <message>
-        <source>The zips contain passwords. Share them only over a secure channel. Continue with cluster/runbook.html. A node that was deployed before keeps its administrator&apos;s password unless --secrets or the environment has one, and its key and certificate unless --accept key-change is given.</source>
-        <translation>Los zips contienen contraseñas. Compártalos solo por un canal seguro. Continúe con cluster/runbook.html. Un nodo ya desplegado conserva su contraseña del administrador, salvo que --secrets o el entorno contengan una, y su clave y su certificado, salvo que se indique --accept key-change.</translation>
     </message>
     <message>
         <source>To test the connections, run: %1</source>
@@ -10835,10 +10740,6 @@
         <translation>%1 tiene estas contraseñas en Secure Vault, donde DAS Setup no puede cambiarlas ni compararlas: %2. Cámbielas en el nodo, junto con el usuario si es nuevo, y ejecute ciphertool.sh. Después despliegue sin indicar estas contraseñas</translation>
     </message>
     <message>
-        <source>The folder %1 still has passwords of Secure Vault in plain text. Delete it, and any earlier bundles. The earlier deployments can then no longer be undone</source>
-        <translation>La carpeta %1 aún contiene contraseñas de Secure Vault en texto plano. Elimínela, junto con los paquetes anteriores. Después ya no se podrán deshacer los despliegues anteriores</translation>
-    </message>
-    <message>
         <source>It keeps its Secure Vault, which the plan does not mention. Import the cluster again, or set cluster/secureVault</source>
         <translation>Conserva su Secure Vault, que el plan no menciona. Vuelva a importar el clúster o establezca cluster/secureVault</translation>
     </message>
@@ -10857,10 +10758,6 @@
     <message>
         <source>the product pack was deleted from %1</source>
         <translation>se eliminó la distribución del producto de %1</translation>
-    </message>
-    <message>
-        <source>To restart a running node, run this in its folder: %1</source>
-        <translation>Para reiniciar un nodo en ejecución, ejecute esto en su carpeta: %1</translation>
     </message>
     <message>
         <source>To start a node with its roles, run this in its folder on its host: %1</source>
@@ -10975,10 +10872,6 @@
         <translation>Se inicia primero.</translation>
     </message>
     <message>
-        <source>Start together, %1 first.</source>
-        <translation>Se inician juntos, primero %1.</translation>
-    </message>
-    <message>
         <source>Starts when the nodes above are running.</source>
         <translation>Se inicia cuando los nodos de arriba están en ejecución.</translation>
     </message>
@@ -11009,10 +10902,6 @@
     <message>
         <source>Trust the certificate, and enter the receiver URL.</source>
         <translation>Confían en el certificado e introducen la URL del receptor.</translation>
-    </message>
-    <message>
-        <source>%1 has a key of its own, which the plan&apos;s keystore would replace. To confirm that, select the check box that replaces the key</source>
-        <translation>%1 tiene una clave propia, que el keystore del plan reemplazaría. Para confirmarlo, marque la casilla que reemplaza la clave</translation>
     </message>
     <message>
         <source>Enter the keystore password on the Security page</source>
@@ -11053,10 +10942,6 @@
     <message>
         <source>The nodes would lose their key, and get another one. Publishers that trust only the current certificate could no longer connect.</source>
         <translation>Los nodos perderían su clave y recibirían otra. Los publicadores que solo confían en el certificado actual ya no podrían conectarse.</translation>
-    </message>
-    <message>
-        <source>This undoes the first deployment. The servers that it has added stop, and lose the passwords and the key that DAS Setup wrote.</source>
-        <translation>Esto deshace el primer despliegue. Los servidores que añadió se detienen y pierden las contraseñas y la clave que escribió DAS Setup.</translation>
     </message>
     <message>
         <source>%1 was not restarted, because %2 has to take over in the meantime and is not known to be running. Start that node first, or stop and start all servers</source>
@@ -12751,6 +12636,141 @@
         <source>The driver class %1 does not accept a URL that begins with %2</source>
         <translation>La clase de controlador %1 no acepta una URL que empiece por %2</translation>
     </message>
+    <message>
+        <source>The zips contain passwords. Share them only over a secure channel. Continue with cluster/runbook.html. Bundles that start from the product pack need all passwords of the plan, and its keystore. A node refuses a bundle with another administrator&apos;s password or another key, unless its administrator accepts that.</source>
+        <translation>Los zips contienen contraseñas. Compártalos solo por un canal seguro. Continúe con cluster/runbook.html. Los paquetes que parten de la distribución del producto necesitan todas las contraseñas del plan y su keystore. Un nodo rechaza un paquete con otra contraseña del administrador u otra clave, salvo que su administrador lo acepte.</translation>
+    </message>
+    <message>
+        <source>To install it, deploy the plan, or create bundles.</source>
+        <translation>Para instalarlo, despliegue el plan o cree paquetes.</translation>
+    </message>
+    <message>
+        <source>Creates a new certificate for the same key, with the names of all nodes</source>
+        <translation>Crea un nuevo certificado para la misma clave, con los nombres de todos los nodos</translation>
+    </message>
+    <message>
+        <source>The plan now records that the administrator&apos;s password exists. Give your colleagues this version, so that they get no second password.</source>
+        <translation>El plan ahora registra que la contraseña del administrador existe. Entregue esta versión a sus colegas para que no reciban una segunda contraseña.</translation>
+    </message>
+    <message>
+        <source>Set security/adminLoginExists in the plan, so that your colleagues get no second administrator&apos;s password. The plan could not be saved: %1</source>
+        <translation>Establezca security/adminLoginExists en el plan para que sus colegas no reciban una segunda contraseña del administrador. No se pudo guardar el plan: %1</translation>
+    </message>
+    <message>
+        <source>%1 is missing, and the cluster has one already. Ask whoever has created it, and use --secrets FILE or %3, or restore %2. If the plan is a copy for a new cluster, remove security/adminLoginExists from it</source>
+        <translation>Falta %1, y el clúster ya tiene una. Pídala a quien la haya creado y use --secrets FILE o %3, o restaure %2. Si el plan es una copia para un clúster nuevo, quite de él security/adminLoginExists</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1  %n files</source>
+        <translation>
+            <numerusform>%1  %n archivo</numerusform>
+            <numerusform>%1  %n archivos</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Removes the files that undos have kept, which contain passwords</source>
+        <translation>Elimina los archivos conservados al deshacer, que contienen contraseñas</translation>
+    </message>
+    <message>
+        <source>%1 starts first, and the others when its port is open.</source>
+        <translation>%1 se inicia primero, y los demás cuando su puerto esté abierto.</translation>
+    </message>
+    <message>
+        <source>These bundles have another administrator&apos;s password than the files or the earlier bundles of: %1. If you intend that, tell their administrators to install with --accept password-change. Otherwise, create the bundles again with the cluster&apos;s password.</source>
+        <translation>Estos paquetes tienen una contraseña del administrador distinta de la de los archivos o los paquetes anteriores de: %1. Si es lo que desea, indique a sus administradores que instalen con --accept password-change. De lo contrario, vuelva a crear los paquetes con la contraseña del clúster.</translation>
+    </message>
+    <message>
+        <source>These bundles have another key than the files or the earlier bundles of: %1. If you intend that, tell their administrators to install with --accept key-change. Otherwise, create the bundles again with the cluster&apos;s keystore.</source>
+        <translation>Estos paquetes tienen una clave distinta de la de los archivos o los paquetes anteriores de: %1. Si es lo que desea, indique a sus administradores que instalen con --accept key-change. De lo contrario, vuelva a crear los paquetes con el keystore del clúster.</translation>
+    </message>
+    <message>
+        <source>The cluster&apos;s keystore is needed, but is not on this computer. Ask whoever has created it for the file and its password, and copy it to %1. With access over SSH, `das-setup keys --from-nodes` fetches both</source>
+        <translation>Se necesita el keystore del clúster, pero no está en este equipo. Pida el archivo y su contraseña a quien lo haya creado, y cópielo en %1. Con acceso por SSH, `das-setup keys --from-nodes` obtiene ambos</translation>
+    </message>
+    <message>
+        <source>The cluster&apos;s keystore is needed, but is not on this computer. Ask whoever has created it for the file and its password, and copy it to %1</source>
+        <translation>Se necesita el keystore del clúster, pero no está en este equipo. Pida el archivo y su contraseña a quien lo haya creado, y cópielo en %1</translation>
+    </message>
+    <message>
+        <source>Renew it with the same key: with the keystore in the plan, run `das-setup keys --renew` and deploy</source>
+        <translation>Renuévelo con la misma clave: con el keystore en el plan, ejecute `das-setup keys --renew` y despliegue</translation>
+    </message>
+    <message>
+        <source>The folders %1 and %2 can still have passwords of Secure Vault in plain text. Delete both, and any earlier bundles. The earlier deployments can then no longer be undone</source>
+        <translation>Las carpetas %1 y %2 aún pueden contener contraseñas de Secure Vault en texto plano. Elimine ambas, junto con los paquetes anteriores. Después ya no se podrán deshacer los despliegues anteriores</translation>
+    </message>
+    <message>
+        <source>A restart is open: the server runs with earlier files</source>
+        <translation>Hay un reinicio pendiente: el servidor se ejecuta con archivos anteriores</translation>
+    </message>
+    <message>
+        <source>Stop all nodes before you start any, because servers with the old and the new files must not meet</source>
+        <translation>Detenga todos los nodos antes de iniciar cualquiera, porque los servidores con los archivos antiguos y con los nuevos no deben coincidir</translation>
+    </message>
+    <message>
+        <source>Restart one node at a time</source>
+        <translation>Reinicie los nodos de uno en uno</translation>
+    </message>
+    <message>
+        <source>%1, from bundles</source>
+        <translation>%1, desde paquetes</translation>
+    </message>
+    <message>
+        <source>This deployment has no backup. An undo can only restore the original files.</source>
+        <translation>Este despliegue no tiene copia de seguridad. Al deshacerlo solo se pueden restaurar los archivos originales.</translation>
+    </message>
+    <message>
+        <source>An interrupted change of its files was finished first</source>
+        <translation>Primero se completó un cambio interrumpido de sus archivos</translation>
+    </message>
+    <message>
+        <source>To restart a running node, follow the first steps of its START-HERE.txt.</source>
+        <translation>Para reiniciar un nodo en ejecución, siga los primeros pasos de su START-HERE.txt.</translation>
+    </message>
+    <message>
+        <source>Only the interrupted change was finished</source>
+        <translation>Solo se completó el cambio interrumpido</translation>
+    </message>
+    <message>
+        <source>One of its records is damaged, so it is unknown what to undo</source>
+        <translation>Uno de sus registros está dañado, por lo que se desconoce qué hay que deshacer</translation>
+    </message>
+    <message>
+        <source>Run &quot;node.sh undo ID&quot; on each node, or deploy the previous plan</source>
+        <translation>Ejecute &quot;node.sh undo ID&quot; en cada nodo o despliegue el plan anterior</translation>
+    </message>
+    <message>
+        <source>Nothing was undone, because these nodes have no backup of the last deployment: %1. Deploy an earlier plan instead</source>
+        <translation>No se deshizo nada, porque estos nodos no tienen copia de seguridad del último despliegue: %1. En su lugar, despliegue un plan anterior</translation>
+    </message>
+    <message>
+        <source>These nodes have no backup of the last deployment: %1. The undo therefore takes back all deployments, and restores the original files. To take back less, deploy an earlier plan instead.</source>
+        <translation>Estos nodos no tienen copia de seguridad del último despliegue: %1. Por eso se deshacen todos los despliegues y se restauran los archivos originales. Para deshacer menos, despliegue en su lugar un plan anterior.</translation>
+    </message>
+    <message>
+        <source>This undoes the first deployment of at least one node. That node loses the settings, the passwords and the key that DAS Setup wrote. If it was set up from the product pack, it leaves the cluster. To save the key first, run `das-setup keys --from-nodes`.</source>
+        <translation>Esto deshace el primer despliegue de al menos un nodo. Ese nodo pierde los ajustes, las contraseñas y la clave que escribió DAS Setup. Si se configuró a partir de la distribución del producto, abandona el clúster. Para guardar antes la clave, ejecute `das-setup keys --from-nodes`.</translation>
+    </message>
+    <message>
+        <source>This undoes the first deployment of at least one node. That node loses the settings, the passwords and the key that DAS Setup wrote. If it was set up from the product pack, it leaves the cluster.</source>
+        <translation>Esto deshace el primer despliegue de al menos un nodo. Ese nodo pierde los ajustes, las contraseñas y la clave que escribió DAS Setup. Si se configuró a partir de la distribución del producto, abandona el clúster.</translation>
+    </message>
+    <message>
+        <source>Undo the first deployment of these nodes?</source>
+        <translation>¿Deshacer el primer despliegue de estos nodos?</translation>
+    </message>
+    <message>
+        <source>Undo the first deployment of nodes</source>
+        <translation>Deshacer el primer despliegue de nodos</translation>
+    </message>
+    <message>
+        <source>is damaged. Install the node&apos;s last bundle again, or delete this file to treat the node as an imported one</source>
+        <translation>está dañado. Vuelva a instalar el último paquete del nodo, o elimine este archivo para tratar el nodo como importado</translation>
+    </message>
+    <message>
+        <source>Add the driver&apos;s jar, as START-HERE.txt describes, then restart the server</source>
+        <translation>Agregue el jar del controlador, como se describe en START-HERE.txt, y reinicie el servidor</translation>
+    </message>
 </context>
 <context>
     <name>das::AccessPanel</name>
@@ -12877,24 +12897,8 @@
         <translation>La carpeta no cambió.</translation>
     </message>
     <message>
-        <source>Replace the administrator password of deployed nodes</source>
-        <translation>Reemplazar la contraseña de administrador</translation>
-    </message>
-    <message>
-        <source>Without this, a node that was deployed before keeps its administrator password.</source>
-        <translation>Sin esta opción, un nodo ya desplegado conserva su contraseña del administrador.</translation>
-    </message>
-    <message>
         <source>Choose...</source>
         <translation>Elegir...</translation>
-    </message>
-    <message>
-        <source>Replace the key and the certificate of deployed nodes</source>
-        <translation>Reemplazar la clave y el certificado de los nodos desplegados</translation>
-    </message>
-    <message>
-        <source>A node that was deployed before keeps its key and its old certificate.</source>
-        <translation>Un nodo ya desplegado conserva su clave y su certificado antiguo.</translation>
     </message>
     <message>
         <source>One zip for each administrator.</source>
@@ -12940,6 +12944,10 @@
     <message>
         <source>Include the whole product (about %1 each)</source>
         <translation>Incluir el producto completo (unos %1 cada uno)</translation>
+    </message>
+    <message>
+        <source>Some nodes may refuse their bundle</source>
+        <translation>Algunos nodos podrían rechazar su paquete</translation>
     </message>
 </context>
 <context>
@@ -14330,6 +14338,14 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
         <source>Each node keeps the backups of its last five deployments. Reading the list connects over SSH and changes nothing.</source>
         <translation>Cada nodo guarda las copias de seguridad de sus últimos cinco despliegues. La lista se lee por SSH, sin cambiar nada.</translation>
     </message>
+    <message>
+        <source>The last deployment has no backup</source>
+        <translation>El último despliegue no tiene copia de seguridad</translation>
+    </message>
+    <message>
+        <source>To return to earlier settings, deploy an earlier plan.</source>
+        <translation>Para volver a ajustes anteriores, despliegue un plan anterior.</translation>
+    </message>
 </context>
 <context>
     <name>das::HostsModel</name>
@@ -14556,8 +14572,8 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
         <translation>Copie %1 a cada publicador e impórtelo allí:</translation>
     </message>
     <message>
-        <source>Creates a new certificate for the same key, with the names of all nodes. The next deployment installs it. For bundles, select &quot;Replace the key and the certificate of deployed nodes&quot;.</source>
-        <translation>Crea un nuevo certificado para la misma clave, con los nombres de todos los nodos. El próximo despliegue lo instala. Para los paquetes, seleccione &quot;Reemplazar la clave y el certificado de los nodos desplegados&quot;.</translation>
+        <source>Creates a new certificate for the same key, with the names of all nodes. The next deployment or bundle installs it.</source>
+        <translation>Crea un nuevo certificado para la misma clave, con los nombres de todos los nodos. El próximo despliegue o paquete lo instala.</translation>
     </message>
 </context>
 <context>
@@ -15888,6 +15904,14 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
         <source>Not everything was tested</source>
         <translation>No se ha probado todo</translation>
     </message>
+    <message>
+        <source>The bundles get another administrator password than the folders have</source>
+        <translation>Los paquetes reciben una contraseña del administrador distinta de la de las carpetas</translation>
+    </message>
+    <message>
+        <source>Enter the cluster&apos;s existing administrator password</source>
+        <translation>Introduzca la contraseña del administrador que ya tiene el clúster</translation>
+    </message>
 </context>
 <context>
     <name>das::RememberPasswordCheckBox</name>
@@ -16776,10 +16800,6 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
         <translation>este host no puede resolver su propio nombre: agregue la línea «%1» a /etc/hosts</translation>
     </message>
     <message>
-        <source>this host does not have the address %1: is this the bundle of another node?</source>
-        <translation>este host no tiene la dirección %1: ¿es este el paquete de otro nodo?</translation>
-    </message>
-    <message>
         <source>this server has run before, and its dashboards will not appear in the shared registry: save those that you need, and add them again after the deployment</source>
         <translation>este servidor ya se ha ejecutado, y sus paneles no aparecerán en el registro compartido: guarde los que necesite y vuelva a agregarlos después del despliegue</translation>
     </message>
@@ -16826,6 +16846,10 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
     <message>
         <source>the server may use %1 MB of this host&apos;s %2 MB: leave 1 GB for Java itself and the system</source>
         <translation>el servidor puede usar %1 MB de los %2 MB de este host: deje 1 GB para el propio Java y el sistema</translation>
+    </message>
+    <message>
+        <source>this host does not have the address %1: correct the address of this node in the plan</source>
+        <translation>este host no tiene la dirección %1: corrija la dirección de este nodo en el plan</translation>
     </message>
 </context>
 <context>
@@ -17471,10 +17495,6 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
         <translation>El pool reemplaza las conexiones rotas por un fallo de la base de datos</translation>
     </message>
     <message>
-        <source>A pool setting of the plan</source>
-        <translation>Un ajuste del pool del plan</translation>
-    </message>
-    <message>
         <source>Machine learner (H2O), if enabled</source>
         <translation>Machine Learner (H2O), si está activado</translation>
     </message>
@@ -17493,6 +17513,10 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
     <message>
         <source>Spark&apos;s executors must have the time zone of the servers</source>
         <translation>Los ejecutores de Spark deben tener la zona horaria de los servidores</translation>
+    </message>
+    <message>
+        <source>A setting of the connection pool</source>
+        <translation>Un ajuste del pool de conexiones</translation>
     </message>
 </context>
 </TS>

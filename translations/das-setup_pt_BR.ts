@@ -31,13 +31,6 @@
         <source>--only: unknown test %1; use %2</source>
         <translation>--only: teste desconhecido %1; use %2</translation>
     </message>
-    <message numerus="yes">
-        <source>%1  %2  %n files</source>
-        <translation>
-            <numerusform>%1  %2  %n arquivo</numerusform>
-            <numerusform>%1  %2  %n arquivos</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Nothing to restore</source>
         <translation>Nada a restaurar</translation>
@@ -101,10 +94,6 @@
     <message>
         <source>stopped; nothing was changed</source>
         <translation>interrompido; nada foi alterado</translation>
-    </message>
-    <message>
-        <source>is not a file list of a das-setup backup</source>
-        <translation>não é uma lista de arquivos de um backup do das-setup</translation>
     </message>
     <message>
         <source>%1 is missing from the product pack; the start command replaces it</source>
@@ -3874,10 +3863,6 @@
         <translation>chave desconhecida; use %1 e %2</translation>
     </message>
     <message>
-        <source>is damaged: the list of saved files is empty</source>
-        <translation>está danificado: a lista de arquivos salvos está vazia</translation>
-    </message>
-    <message>
         <source>permission denied; run this as its owner or as root</source>
         <translation>permissão negada; execute como o proprietário ou como root</translation>
     </message>
@@ -5015,10 +5000,6 @@
         <translation>A porta do console web está em uso</translation>
     </message>
     <message>
-        <source>Removes restored backups, which still contain passwords</source>
-        <translation>Remove os backups restaurados, que ainda contêm senhas</translation>
-    </message>
-    <message>
         <source>the schema</source>
         <translation>o esquema</translation>
     </message>
@@ -5145,10 +5126,6 @@
     <message>
         <source>Access denied by the database server: wrong user, password or host, or a missing Secure Vault entry</source>
         <translation>Acesso negado pelo servidor de banco de dados: usuário, senha ou host incorretos, ou falta uma entrada no Secure Vault</translation>
-    </message>
-    <message>
-        <source>Add the driver&apos;s jar, as described in the bundle&apos;s README, then restart the server</source>
-        <translation>Adicione o jar do driver, conforme descrito no README do bundle, e reinicie o servidor</translation>
     </message>
     <message>
         <source>Compare KeyAlias in carbon.xml with keytool -list</source>
@@ -5982,14 +5959,6 @@
     <message>
         <source>Try again</source>
         <translation>Tente novamente</translation>
-    </message>
-    <message>
-        <source>Its deployment history in das-setup-backup is damaged, so it is unknown what to undo</source>
-        <translation>Seu histórico de implantações em das-setup-backup está danificado, por isso não se sabe o que desfazer</translation>
-    </message>
-    <message>
-        <source>Run &quot;node.sh undo&quot; on each node, or deploy the previous plan</source>
-        <translation>Execute &quot;node.sh undo&quot; em cada nó ou implante o plano anterior</translation>
     </message>
     <message>
         <source>%1 does not contain the product</source>
@@ -7433,10 +7402,6 @@
         <translation>%1 foi gerada e salva em %2. Mantenha este arquivo em sigilo e faça backup dele</translation>
     </message>
     <message>
-        <source>%1 is missing, and the cluster has one already. Restore %2, or use --secrets FILE or %3</source>
-        <translation>Falta %1, e o cluster já tem uma. Restaure %2 ou use --secrets FILE ou %3</translation>
-    </message>
-    <message>
         <source>%1 must have 5 to 30 characters and no spaces; the server refuses to sign in with any other password</source>
         <translation>%1 deve ter de 5 a 30 caracteres, sem espaços; o servidor recusa o login com qualquer outra senha</translation>
     </message>
@@ -8672,10 +8637,6 @@
         <translation>Implante novamente ou desfaça essa implantação</translation>
     </message>
     <message>
-        <source>Its files were restored after an interrupted deployment</source>
-        <translation>Seus arquivos foram restaurados após uma implantação interrompida</translation>
-    </message>
-    <message>
         <source>is up to date</source>
         <translation>está atualizado</translation>
     </message>
@@ -8820,10 +8781,6 @@
         <translation>Com --list: exibe um array JSON de objetos com estas chaves: %1. Para pastas, as chaves são: %2</translation>
     </message>
     <message>
-        <source>%1 has a key of its own, which the plan&apos;s keystore would replace. To confirm that, use --accept key-change</source>
-        <translation>%1 tem uma chave própria, que seria substituída pelo keystore do plano. Para confirmar isso, use --accept key-change</translation>
-    </message>
-    <message>
         <source>Several servers run in the installation folder, as the processes %1</source>
         <translation>Há vários servidores em execução na pasta de instalação, como os processos %1</translation>
     </message>
@@ -8878,10 +8835,6 @@
     <message>
         <source>%1 gets the settings, the passwords, the key and the jars of %2.</source>
         <translation>%1 recebe as configurações, as senhas, a chave e os jars de %2.</translation>
-    </message>
-    <message>
-        <source>%1, from a bundle, by %2</source>
-        <translation>%1, a partir de um bundle, por %2</translation>
     </message>
     <message>
         <source>%1, by %2</source>
@@ -10191,10 +10144,6 @@
         <translation>outra implantação não foi concluída (%1). Se ela não estiver mais em execução, use --take-over</translation>
     </message>
     <message>
-        <source>Only the interrupted deployment was undone</source>
-        <translation>Somente a implantação interrompida foi desfeita</translation>
-    </message>
-    <message>
         <source>That is the number of nodes (%1) times their pools (%2) times the size of a pool (%3). </source>
         <translation>É o número de nós (%1) vezes seus pools (%2) vezes o tamanho de um pool (%3). </translation>
     </message>
@@ -10319,28 +10268,12 @@
         <translation>Mostra somente as diferenças deste nó</translation>
     </message>
     <message>
-        <source>A node that was deployed before keeps its key and its old certificate. To install a renewed certificate or another key, add --accept key-change.</source>
-        <translation>Um nó já implantado mantém sua chave e seu certificado antigo. Para instalar um certificado renovado ou outra chave, adicione --accept key-change.</translation>
-    </message>
-    <message>
         <source>Confirms the review without a question: servers may restart, and nodes may be removed. With --local: deploys even if a server runs, or if edited values are overwritten</source>
         <translation>Confirma a revisão sem perguntar: servidores podem ser reiniciados e nós podem ser removidos. Com --local: implanta mesmo que um servidor esteja em execução ou que valores editados sejam sobrescritos</translation>
     </message>
     <message>
-        <source>To install it, deploy the plan. With bundles, add --accept key-change to `das-setup bundle`.</source>
-        <translation>Para instalá-lo, implante o plano. Com bundles, adicione --accept key-change a `das-setup bundle`.</translation>
-    </message>
-    <message>
-        <source>Creates a new certificate for the same key, with the names of all nodes. Bundles install it only if you accept the risk key-change when you create them</source>
-        <translation>Cria um novo certificado para a mesma chave, com os nomes de todos os nós. Os bundles só o instalam se você aceitar o risco key-change ao criá-los</translation>
-    </message>
-    <message>
         <source>It shows what will change. Over SSH, it asks first. Run it again to undo the deployment before. After an interruption, it only finishes the interrupted undo. If files were edited since, it changes nothing. The options --force and --remove-restored are for folders on this computer. Exit code 1: a node failed or is not working afterwards, or files were edited.</source>
         <translation>Mostra o que será alterado. Por SSH, pergunta antes. Execute-o de novo para desfazer a implantação anterior. Após uma interrupção, apenas conclui a reversão interrompida. Se arquivos foram editados desde então, não altera nada. As opções --force e --remove-restored são para pastas neste computador. Código de saída 1: um nó falhou ou não funciona depois, ou arquivos foram editados.</translation>
-    </message>
-    <message>
-        <source>Renew it with the same key: with the keystore in the plan, run `das-setup keys --renew` and deploy. Bundles need --accept key-change</source>
-        <translation>Renove-o com a mesma chave: com o keystore no plano, execute `das-setup keys --renew` e implante. Os bundles precisam de --accept key-change</translation>
     </message>
     <message>
         <source>It is still locked</source>
@@ -10397,18 +10330,6 @@
     <message>
         <source>Turn folders into other nodes</source>
         <translation>Transformar pastas em outros nós</translation>
-    </message>
-    <message>
-        <source>This undoes the first deployment. The servers that it has added stop, and lose the passwords and the key that DAS Setup wrote. To save the key first, run `das-setup keys --from-nodes`.</source>
-        <translation>Isto desfaz a primeira implantação. Os servidores que ela adicionou param e perdem as senhas e a chave que o DAS Setup gravou. Para salvar a chave antes, execute `das-setup keys --from-nodes`.</translation>
-    </message>
-    <message>
-        <source>Remove the cluster?</source>
-        <translation>Remover o cluster?</translation>
-    </message>
-    <message>
-        <source>Remove the cluster</source>
-        <translation>Remover o cluster</translation>
     </message>
     <message>
         <source>has already been restarted</source>
@@ -10477,10 +10398,6 @@
     <message>
         <source>Find out what has changed them, and deploy again</source>
         <translation>Descubra o que os alterou e implante de novo</translation>
-    </message>
-    <message>
-        <source>The previous deployment has not stored its plan. A database or a role that only that plan had can stay in the files.</source>
-        <translation>A implantação anterior não armazenou seu plano. Um banco de dados ou uma função que só aquele plano tinha pode permanecer nos arquivos.</translation>
     </message>
     <message>
         <source>%1 in %2 is no longer set.</source>
@@ -10679,20 +10596,8 @@
         <translation>Remova do plano os nós do outro cluster. Para configurar um deles de novo, pare seu servidor e mova sua pasta de instalação para outro lugar</translation>
     </message>
     <message>
-        <source>This deployment and the earlier ones were merged, and cannot be undone.</source>
-        <translation>Esta implantação e as anteriores foram mescladas e não podem ser desfeitas.</translation>
-    </message>
-    <message>
-        <source>Nothing was undone, because only the last five deployments can be undone, and %1 has merged the earlier ones. Deploy an earlier plan instead</source>
-        <translation>Nada foi desfeito, porque só as últimas cinco implantações podem ser desfeitas e %1 mesclou as anteriores. Em vez disso, implante um plano anterior</translation>
-    </message>
-    <message>
         <source>The bundles were created. Open this page in a browser to continue: %1</source>
         <translation>Os bundles foram criados. Abra esta página em um navegador para continuar: %1</translation>
-    </message>
-    <message>
-        <source>The zips contain passwords. Share them only over a secure channel. Continue with cluster/runbook.html. A node that was deployed before keeps its administrator&apos;s password unless --secrets or the environment has one, and its key and certificate unless --accept key-change is given.</source>
-        <translation>Os zips contêm senhas. Compartilhe-os somente por um canal seguro. Continue com cluster/runbook.html. Um nó já implantado mantém a senha do administrador, a menos que --secrets ou o ambiente tenha uma, e mantém a chave e o certificado, a menos que --accept key-change seja informado.</translation>
     </message>
     <message>
         <source>To test the connections, run: %1</source>
@@ -10835,10 +10740,6 @@
         <translation>%1 tem estas senhas no Secure Vault, onde o DAS Setup não pode alterá-las nem compará-las: %2. Altere-as no nó, junto com o usuário, se for novo, e execute o ciphertool.sh. Depois, implante sem informar essas senhas</translation>
     </message>
     <message>
-        <source>The folder %1 still has passwords of Secure Vault in plain text. Delete it, and any earlier bundles. The earlier deployments can then no longer be undone</source>
-        <translation>A pasta %1 ainda contém senhas do Secure Vault em texto simples. Exclua-a, assim como os bundles anteriores. Depois disso, as implantações anteriores não poderão mais ser desfeitas</translation>
-    </message>
-    <message>
         <source>It keeps its Secure Vault, which the plan does not mention. Import the cluster again, or set cluster/secureVault</source>
         <translation>Ele mantém seu Secure Vault, que o plano não menciona. Importe o cluster novamente ou defina cluster/secureVault</translation>
     </message>
@@ -10857,10 +10758,6 @@
     <message>
         <source>the product pack was deleted from %1</source>
         <translation>o pacote do produto foi excluído de %1</translation>
-    </message>
-    <message>
-        <source>To restart a running node, run this in its folder: %1</source>
-        <translation>Para reiniciar um nó em execução, execute isto na pasta dele: %1</translation>
     </message>
     <message>
         <source>To start a node with its roles, run this in its folder on its host: %1</source>
@@ -10975,10 +10872,6 @@
         <translation>Inicia primeiro.</translation>
     </message>
     <message>
-        <source>Start together, %1 first.</source>
-        <translation>Iniciam juntos, %1 primeiro.</translation>
-    </message>
-    <message>
         <source>Starts when the nodes above are running.</source>
         <translation>Inicia quando os nós acima estiverem em execução.</translation>
     </message>
@@ -11009,10 +10902,6 @@
     <message>
         <source>Trust the certificate, and enter the receiver URL.</source>
         <translation>Confiam no certificado e informam a URL do receptor.</translation>
-    </message>
-    <message>
-        <source>%1 has a key of its own, which the plan&apos;s keystore would replace. To confirm that, select the check box that replaces the key</source>
-        <translation>%1 tem uma chave própria, que seria substituída pelo keystore do plano. Para confirmar isso, marque a caixa de seleção que substitui a chave</translation>
     </message>
     <message>
         <source>Enter the keystore password on the Security page</source>
@@ -11053,10 +10942,6 @@
     <message>
         <source>The nodes would lose their key, and get another one. Publishers that trust only the current certificate could no longer connect.</source>
         <translation>Os nós perderiam sua chave e receberiam outra. Os publicadores que confiam apenas no certificado atual não poderiam mais se conectar.</translation>
-    </message>
-    <message>
-        <source>This undoes the first deployment. The servers that it has added stop, and lose the passwords and the key that DAS Setup wrote.</source>
-        <translation>Isto desfaz a primeira implantação. Os servidores que ela adicionou param e perdem as senhas e a chave que o DAS Setup gravou.</translation>
     </message>
     <message>
         <source>%1 was not restarted, because %2 has to take over in the meantime and is not known to be running. Start that node first, or stop and start all servers</source>
@@ -12751,6 +12636,141 @@
         <source>The driver class %1 does not accept a URL that begins with %2</source>
         <translation>A classe de driver %1 não aceita uma URL que comece com %2</translation>
     </message>
+    <message>
+        <source>The zips contain passwords. Share them only over a secure channel. Continue with cluster/runbook.html. Bundles that start from the product pack need all passwords of the plan, and its keystore. A node refuses a bundle with another administrator&apos;s password or another key, unless its administrator accepts that.</source>
+        <translation>Os zips contêm senhas. Compartilhe-os somente por um canal seguro. Continue com cluster/runbook.html. Os bundles que partem do pacote do produto precisam de todas as senhas do plano e do seu keystore. Um nó recusa um bundle com outra senha do administrador ou outra chave, a menos que seu administrador aceite isso.</translation>
+    </message>
+    <message>
+        <source>To install it, deploy the plan, or create bundles.</source>
+        <translation>Para instalá-lo, implante o plano ou crie bundles.</translation>
+    </message>
+    <message>
+        <source>Creates a new certificate for the same key, with the names of all nodes</source>
+        <translation>Cria um novo certificado para a mesma chave, com os nomes de todos os nós</translation>
+    </message>
+    <message>
+        <source>The plan now records that the administrator&apos;s password exists. Give your colleagues this version, so that they get no second password.</source>
+        <translation>O plano agora registra que a senha do administrador existe. Entregue esta versão aos seus colegas, para que não recebam uma segunda senha.</translation>
+    </message>
+    <message>
+        <source>Set security/adminLoginExists in the plan, so that your colleagues get no second administrator&apos;s password. The plan could not be saved: %1</source>
+        <translation>Defina security/adminLoginExists no plano, para que seus colegas não recebam uma segunda senha do administrador. Não foi possível salvar o plano: %1</translation>
+    </message>
+    <message>
+        <source>%1 is missing, and the cluster has one already. Ask whoever has created it, and use --secrets FILE or %3, or restore %2. If the plan is a copy for a new cluster, remove security/adminLoginExists from it</source>
+        <translation>Falta %1, e o cluster já tem uma. Peça-a a quem a criou e use --secrets FILE ou %3, ou restaure %2. Se o plano for uma cópia para um novo cluster, remova security/adminLoginExists dele</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1  %n files</source>
+        <translation>
+            <numerusform>%1  %n arquivo</numerusform>
+            <numerusform>%1  %n arquivos</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Removes the files that undos have kept, which contain passwords</source>
+        <translation>Remove os arquivos guardados ao desfazer, que contêm senhas</translation>
+    </message>
+    <message>
+        <source>%1 starts first, and the others when its port is open.</source>
+        <translation>%1 inicia primeiro, e os outros quando a porta dele estiver aberta.</translation>
+    </message>
+    <message>
+        <source>These bundles have another administrator&apos;s password than the files or the earlier bundles of: %1. If you intend that, tell their administrators to install with --accept password-change. Otherwise, create the bundles again with the cluster&apos;s password.</source>
+        <translation>Estes bundles têm uma senha do administrador diferente da dos arquivos ou dos bundles anteriores de: %1. Se for essa a intenção, peça aos administradores deles que instalem com --accept password-change. Caso contrário, crie os bundles de novo com a senha do cluster.</translation>
+    </message>
+    <message>
+        <source>These bundles have another key than the files or the earlier bundles of: %1. If you intend that, tell their administrators to install with --accept key-change. Otherwise, create the bundles again with the cluster&apos;s keystore.</source>
+        <translation>Estes bundles têm uma chave diferente da dos arquivos ou dos bundles anteriores de: %1. Se for essa a intenção, peça aos administradores deles que instalem com --accept key-change. Caso contrário, crie os bundles de novo com o keystore do cluster.</translation>
+    </message>
+    <message>
+        <source>The cluster&apos;s keystore is needed, but is not on this computer. Ask whoever has created it for the file and its password, and copy it to %1. With access over SSH, `das-setup keys --from-nodes` fetches both</source>
+        <translation>O keystore do cluster é necessário, mas não está neste computador. Peça o arquivo e sua senha a quem o criou e copie-o para %1. Com acesso por SSH, `das-setup keys --from-nodes` obtém ambos</translation>
+    </message>
+    <message>
+        <source>The cluster&apos;s keystore is needed, but is not on this computer. Ask whoever has created it for the file and its password, and copy it to %1</source>
+        <translation>O keystore do cluster é necessário, mas não está neste computador. Peça o arquivo e sua senha a quem o criou e copie-o para %1</translation>
+    </message>
+    <message>
+        <source>Renew it with the same key: with the keystore in the plan, run `das-setup keys --renew` and deploy</source>
+        <translation>Renove-o com a mesma chave: com o keystore no plano, execute `das-setup keys --renew` e implante</translation>
+    </message>
+    <message>
+        <source>The folders %1 and %2 can still have passwords of Secure Vault in plain text. Delete both, and any earlier bundles. The earlier deployments can then no longer be undone</source>
+        <translation>As pastas %1 e %2 ainda podem conter senhas do Secure Vault em texto simples. Exclua ambas, assim como os bundles anteriores. Depois disso, as implantações anteriores não poderão mais ser desfeitas</translation>
+    </message>
+    <message>
+        <source>A restart is open: the server runs with earlier files</source>
+        <translation>Há uma reinicialização pendente: o servidor está em execução com arquivos anteriores</translation>
+    </message>
+    <message>
+        <source>Stop all nodes before you start any, because servers with the old and the new files must not meet</source>
+        <translation>Pare todos os nós antes de iniciar qualquer um, porque servidores com os arquivos antigos e com os novos não devem se encontrar</translation>
+    </message>
+    <message>
+        <source>Restart one node at a time</source>
+        <translation>Reinicie um nó de cada vez</translation>
+    </message>
+    <message>
+        <source>%1, from bundles</source>
+        <translation>%1, a partir de bundles</translation>
+    </message>
+    <message>
+        <source>This deployment has no backup. An undo can only restore the original files.</source>
+        <translation>Esta implantação não tem backup. Ao desfazê-la, só é possível restaurar os arquivos originais.</translation>
+    </message>
+    <message>
+        <source>An interrupted change of its files was finished first</source>
+        <translation>Uma alteração interrompida de seus arquivos foi concluída primeiro</translation>
+    </message>
+    <message>
+        <source>To restart a running node, follow the first steps of its START-HERE.txt.</source>
+        <translation>Para reiniciar um nó em execução, siga os primeiros passos do START-HERE.txt dele.</translation>
+    </message>
+    <message>
+        <source>Only the interrupted change was finished</source>
+        <translation>Somente a alteração interrompida foi concluída</translation>
+    </message>
+    <message>
+        <source>One of its records is damaged, so it is unknown what to undo</source>
+        <translation>Um de seus registros está danificado, por isso não se sabe o que desfazer</translation>
+    </message>
+    <message>
+        <source>Run &quot;node.sh undo ID&quot; on each node, or deploy the previous plan</source>
+        <translation>Execute &quot;node.sh undo ID&quot; em cada nó ou implante o plano anterior</translation>
+    </message>
+    <message>
+        <source>Nothing was undone, because these nodes have no backup of the last deployment: %1. Deploy an earlier plan instead</source>
+        <translation>Nada foi desfeito, porque estes nós não têm backup da última implantação: %1. Em vez disso, implante um plano anterior</translation>
+    </message>
+    <message>
+        <source>These nodes have no backup of the last deployment: %1. The undo therefore takes back all deployments, and restores the original files. To take back less, deploy an earlier plan instead.</source>
+        <translation>Estes nós não têm backup da última implantação: %1. Por isso, todas as implantações são desfeitas e os arquivos originais são restaurados. Para desfazer menos, implante um plano anterior em vez disso.</translation>
+    </message>
+    <message>
+        <source>This undoes the first deployment of at least one node. That node loses the settings, the passwords and the key that DAS Setup wrote. If it was set up from the product pack, it leaves the cluster. To save the key first, run `das-setup keys --from-nodes`.</source>
+        <translation>Isto desfaz a primeira implantação de pelo menos um nó. Esse nó perde as configurações, as senhas e a chave que o DAS Setup gravou. Se foi configurado a partir do pacote do produto, ele sai do cluster. Para salvar a chave antes, execute `das-setup keys --from-nodes`.</translation>
+    </message>
+    <message>
+        <source>This undoes the first deployment of at least one node. That node loses the settings, the passwords and the key that DAS Setup wrote. If it was set up from the product pack, it leaves the cluster.</source>
+        <translation>Isto desfaz a primeira implantação de pelo menos um nó. Esse nó perde as configurações, as senhas e a chave que o DAS Setup gravou. Se foi configurado a partir do pacote do produto, ele sai do cluster.</translation>
+    </message>
+    <message>
+        <source>Undo the first deployment of these nodes?</source>
+        <translation>Desfazer a primeira implantação destes nós?</translation>
+    </message>
+    <message>
+        <source>Undo the first deployment of nodes</source>
+        <translation>Desfazer a primeira implantação de nós</translation>
+    </message>
+    <message>
+        <source>is damaged. Install the node&apos;s last bundle again, or delete this file to treat the node as an imported one</source>
+        <translation>está danificado. Instale de novo o último bundle do nó ou exclua este arquivo para tratar o nó como importado</translation>
+    </message>
+    <message>
+        <source>Add the driver&apos;s jar, as START-HERE.txt describes, then restart the server</source>
+        <translation>Adicione o jar do driver, conforme descrito em START-HERE.txt, e reinicie o servidor</translation>
+    </message>
 </context>
 <context>
     <name>das::AccessPanel</name>
@@ -12877,24 +12897,8 @@
         <translation>A pasta não foi alterada.</translation>
     </message>
     <message>
-        <source>Replace the administrator password of deployed nodes</source>
-        <translation>Substituir a senha do administrador nos nós</translation>
-    </message>
-    <message>
-        <source>Without this, a node that was deployed before keeps its administrator password.</source>
-        <translation>Sem esta opção, um nó já implantado mantém a senha do administrador.</translation>
-    </message>
-    <message>
         <source>Choose...</source>
         <translation>Escolher...</translation>
-    </message>
-    <message>
-        <source>Replace the key and the certificate of deployed nodes</source>
-        <translation>Substituir a chave e o certificado dos nós implantados</translation>
-    </message>
-    <message>
-        <source>A node that was deployed before keeps its key and its old certificate.</source>
-        <translation>Um nó já implantado mantém sua chave e seu certificado antigo.</translation>
     </message>
     <message>
         <source>One zip for each administrator.</source>
@@ -12940,6 +12944,10 @@
     <message>
         <source>Include the whole product (about %1 each)</source>
         <translation>Incluir o produto completo (cerca de %1 cada)</translation>
+    </message>
+    <message>
+        <source>Some nodes may refuse their bundle</source>
+        <translation>Alguns nós podem recusar seu bundle</translation>
     </message>
 </context>
 <context>
@@ -14330,6 +14338,14 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
         <source>Each node keeps the backups of its last five deployments. Reading the list connects over SSH and changes nothing.</source>
         <translation>Cada nó mantém os backups de suas últimas cinco implantações. A leitura da lista é feita por SSH e não altera nada.</translation>
     </message>
+    <message>
+        <source>The last deployment has no backup</source>
+        <translation>A última implantação não tem backup</translation>
+    </message>
+    <message>
+        <source>To return to earlier settings, deploy an earlier plan.</source>
+        <translation>Para voltar a configurações anteriores, implante um plano anterior.</translation>
+    </message>
 </context>
 <context>
     <name>das::HostsModel</name>
@@ -14556,8 +14572,8 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
         <translation>Copie %1 para cada publicador e importe-o lá:</translation>
     </message>
     <message>
-        <source>Creates a new certificate for the same key, with the names of all nodes. The next deployment installs it. For bundles, select &quot;Replace the key and the certificate of deployed nodes&quot;.</source>
-        <translation>Cria um novo certificado para a mesma chave, com os nomes de todos os nós. A próxima implantação o instala. Para bundles, selecione &quot;Substituir a chave e o certificado dos nós implantados&quot;.</translation>
+        <source>Creates a new certificate for the same key, with the names of all nodes. The next deployment or bundle installs it.</source>
+        <translation>Cria um novo certificado para a mesma chave, com os nomes de todos os nós. A próxima implantação ou o próximo bundle o instala.</translation>
     </message>
 </context>
 <context>
@@ -15888,6 +15904,14 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
         <source>Not everything was tested</source>
         <translation>Nem tudo foi testado</translation>
     </message>
+    <message>
+        <source>The bundles get another administrator password than the folders have</source>
+        <translation>Os bundles recebem uma senha do administrador diferente da que as pastas têm</translation>
+    </message>
+    <message>
+        <source>Enter the cluster&apos;s existing administrator password</source>
+        <translation>Informe a senha do administrador que o cluster já tem</translation>
+    </message>
 </context>
 <context>
     <name>das::RememberPasswordCheckBox</name>
@@ -16776,10 +16800,6 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
         <translation>este host não consegue resolver o próprio nome: adicione a linha &quot;%1&quot; a /etc/hosts</translation>
     </message>
     <message>
-        <source>this host does not have the address %1: is this the bundle of another node?</source>
-        <translation>este host não tem o endereço %1: este é o bundle de outro nó?</translation>
-    </message>
-    <message>
         <source>this server has run before, and its dashboards will not appear in the shared registry: save those that you need, and add them again after the deployment</source>
         <translation>este servidor já foi executado, e os dashboards dele não aparecerão no registro compartilhado: salve os necessários e adicione-os novamente após a implantação</translation>
     </message>
@@ -16826,6 +16846,10 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
     <message>
         <source>the server may use %1 MB of this host&apos;s %2 MB: leave 1 GB for Java itself and the system</source>
         <translation>o servidor pode usar %1 MB dos %2 MB deste host: deixe 1 GB para o próprio Java e o sistema</translation>
+    </message>
+    <message>
+        <source>this host does not have the address %1: correct the address of this node in the plan</source>
+        <translation>este host não tem o endereço %1: corrija o endereço deste nó no plano</translation>
     </message>
 </context>
 <context>
@@ -17471,10 +17495,6 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
         <translation>O pool substitui conexões interrompidas por uma falha do banco</translation>
     </message>
     <message>
-        <source>A pool setting of the plan</source>
-        <translation>Uma configuração de pool do plano</translation>
-    </message>
-    <message>
         <source>Machine learner (H2O), if enabled</source>
         <translation>Machine Learner (H2O), se ativado</translation>
     </message>
@@ -17493,6 +17513,10 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
     <message>
         <source>Spark&apos;s executors must have the time zone of the servers</source>
         <translation>Os executores do Spark devem ter o fuso horário dos servidores</translation>
+    </message>
+    <message>
+        <source>A setting of the connection pool</source>
+        <translation>Uma configuração do pool de conexões</translation>
     </message>
 </context>
 </TS>

@@ -31,12 +31,6 @@
         <source>--only: unknown test %1; use %2</source>
         <translation>--only：未知测试 %1；请使用 %2</translation>
     </message>
-    <message numerus="yes">
-        <source>%1  %2  %n files</source>
-        <translation>
-            <numerusform>%1  %2  %n 个文件</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Nothing to restore</source>
         <translation>没有需要还原的内容</translation>
@@ -100,10 +94,6 @@
     <message>
         <source>stopped; nothing was changed</source>
         <translation>已停止；未做任何更改</translation>
-    </message>
-    <message>
-        <source>is not a file list of a das-setup backup</source>
-        <translation>不是 das-setup 备份的文件列表</translation>
     </message>
     <message>
         <source>%1 is missing from the product pack; the start command replaces it</source>
@@ -3872,10 +3862,6 @@
         <translation>未知的键；请使用 %1 和 %2</translation>
     </message>
     <message>
-        <source>is damaged: the list of saved files is empty</source>
-        <translation>已损坏：已保存文件的列表为空</translation>
-    </message>
-    <message>
         <source>permission denied; run this as its owner or as root</source>
         <translation>权限不足；请以其所有者或 root 身份运行</translation>
     </message>
@@ -5010,10 +4996,6 @@
         <translation>Web 控制台的端口被占用</translation>
     </message>
     <message>
-        <source>Removes restored backups, which still contain passwords</source>
-        <translation>删除已还原的备份（其中仍含有密码）</translation>
-    </message>
-    <message>
         <source>the schema</source>
         <translation>schema</translation>
     </message>
@@ -5140,10 +5122,6 @@
     <message>
         <source>Access denied by the database server: wrong user, password or host, or a missing Secure Vault entry</source>
         <translation>数据库服务器拒绝访问：用户、密码或主机错误，或缺少 Secure Vault 条目</translation>
-    </message>
-    <message>
-        <source>Add the driver&apos;s jar, as described in the bundle&apos;s README, then restart the server</source>
-        <translation>请按节点包 README 的说明添加驱动的 jar，然后重启服务器</translation>
     </message>
     <message>
         <source>Compare KeyAlias in carbon.xml with keytool -list</source>
@@ -5974,14 +5952,6 @@
     <message>
         <source>Try again</source>
         <translation>请重试</translation>
-    </message>
-    <message>
-        <source>Its deployment history in das-setup-backup is damaged, so it is unknown what to undo</source>
-        <translation>其 das-setup-backup 中的部署历史已损坏，因此无法确定要撤销的内容</translation>
-    </message>
-    <message>
-        <source>Run &quot;node.sh undo&quot; on each node, or deploy the previous plan</source>
-        <translation>请在每个节点上运行 &quot;node.sh undo&quot;，或部署之前的方案</translation>
     </message>
     <message>
         <source>%1 does not contain the product</source>
@@ -7417,10 +7387,6 @@
         <translation>已生成 %1 并保存到 %2。请对此文件保密并做好备份</translation>
     </message>
     <message>
-        <source>%1 is missing, and the cluster has one already. Restore %2, or use --secrets FILE or %3</source>
-        <translation>缺少 %1，而集群已设有该密码。请还原 %2，或使用 --secrets FILE 或 %3</translation>
-    </message>
-    <message>
         <source>%1 must have 5 to 30 characters and no spaces; the server refuses to sign in with any other password</source>
         <translation>%1 必须为 5 到 30 个字符且不含空格；否则服务器会拒绝用该密码登录</translation>
     </message>
@@ -8650,10 +8616,6 @@
         <translation>请重新部署，或撤销该次部署</translation>
     </message>
     <message>
-        <source>Its files were restored after an interrupted deployment</source>
-        <translation>其文件已在部署中断后还原</translation>
-    </message>
-    <message>
         <source>is up to date</source>
         <translation>已是最新</translation>
     </message>
@@ -8798,10 +8760,6 @@
         <translation>与 --list 一起使用时：输出 JSON 对象数组，包含以下键：%1。对于目录，键为：%2</translation>
     </message>
     <message>
-        <source>%1 has a key of its own, which the plan&apos;s keystore would replace. To confirm that, use --accept key-change</source>
-        <translation>%1 有自己的密钥，方案的密钥库会将其替换。要确认此操作，请使用 --accept key-change</translation>
-    </message>
-    <message>
         <source>Several servers run in the installation folder, as the processes %1</source>
         <translation>安装目录中有多个服务器在运行，进程为 %1</translation>
     </message>
@@ -8856,10 +8814,6 @@
     <message>
         <source>%1 gets the settings, the passwords, the key and the jars of %2.</source>
         <translation>%1 将获得 %2 的设置、密码、密钥和 jar。</translation>
-    </message>
-    <message>
-        <source>%1, from a bundle, by %2</source>
-        <translation>%1，由 %2 通过节点包执行</translation>
     </message>
     <message>
         <source>%1, by %2</source>
@@ -10158,10 +10112,6 @@
         <translation>另一次部署尚未完成（%1）。如果该部署已不再运行，请使用 --take-over</translation>
     </message>
     <message>
-        <source>Only the interrupted deployment was undone</source>
-        <translation>仅撤销了被中断的部署</translation>
-    </message>
-    <message>
         <source>That is the number of nodes (%1) times their pools (%2) times the size of a pool (%3). </source>
         <translation>即节点数（%1）乘以每个节点的连接池数（%2）再乘以连接池大小（%3）。 </translation>
     </message>
@@ -10286,28 +10236,12 @@
         <translation>仅显示此节点的差异</translation>
     </message>
     <message>
-        <source>A node that was deployed before keeps its key and its old certificate. To install a renewed certificate or another key, add --accept key-change.</source>
-        <translation>之前部署过的节点会保留其密钥和旧证书。要安装续期后的证书或其他密钥，请添加 --accept key-change。</translation>
-    </message>
-    <message>
         <source>Confirms the review without a question: servers may restart, and nodes may be removed. With --local: deploys even if a server runs, or if edited values are overwritten</source>
         <translation>不经询问直接确认审阅：服务器可能重启，节点可能被移除。与 --local 一起使用时：即使有服务器在运行或会覆盖已编辑的值，也进行部署</translation>
     </message>
     <message>
-        <source>To install it, deploy the plan. With bundles, add --accept key-change to `das-setup bundle`.</source>
-        <translation>要安装该证书，请部署方案。使用节点包时，请为 `das-setup bundle` 添加 --accept key-change。</translation>
-    </message>
-    <message>
-        <source>Creates a new certificate for the same key, with the names of all nodes. Bundles install it only if you accept the risk key-change when you create them</source>
-        <translation>为同一密钥创建新证书，其中包含所有节点的名称。只有在创建节点包时接受风险 key-change，节点包才会安装该证书</translation>
-    </message>
-    <message>
         <source>It shows what will change. Over SSH, it asks first. Run it again to undo the deployment before. After an interruption, it only finishes the interrupted undo. If files were edited since, it changes nothing. The options --force and --remove-restored are for folders on this computer. Exit code 1: a node failed or is not working afterwards, or files were edited.</source>
         <translation>显示将要更改的内容。通过 SSH 时会先询问。再次运行可撤销更早的一次部署。中断之后，它只会完成被中断的撤销。如果此后有文件被编辑过，则不做任何更改。选项 --force 和 --remove-restored 用于本机上的目录。退出码 1：有节点失败或在此之后未正常工作，或有文件被编辑过。</translation>
-    </message>
-    <message>
-        <source>Renew it with the same key: with the keystore in the plan, run `das-setup keys --renew` and deploy. Bundles need --accept key-change</source>
-        <translation>请用同一密钥续期：将密钥库填入方案后，运行 `das-setup keys --renew` 并部署。节点包需要 --accept key-change</translation>
     </message>
     <message>
         <source>It is still locked</source>
@@ -10364,18 +10298,6 @@
     <message>
         <source>Turn folders into other nodes</source>
         <translation>将目录改为其他节点</translation>
-    </message>
-    <message>
-        <source>This undoes the first deployment. The servers that it has added stop, and lose the passwords and the key that DAS Setup wrote. To save the key first, run `das-setup keys --from-nodes`.</source>
-        <translation>此操作会撤销首次部署。该部署添加的服务器将停止，并失去 DAS Setup 写入的密码和密钥。要先保存密钥，请运行 `das-setup keys --from-nodes`。</translation>
-    </message>
-    <message>
-        <source>Remove the cluster?</source>
-        <translation>要移除集群吗？</translation>
-    </message>
-    <message>
-        <source>Remove the cluster</source>
-        <translation>移除集群</translation>
     </message>
     <message>
         <source>has already been restarted</source>
@@ -10444,10 +10366,6 @@
     <message>
         <source>Find out what has changed them, and deploy again</source>
         <translation>请查明是什么更改了它们，然后重新部署</translation>
-    </message>
-    <message>
-        <source>The previous deployment has not stored its plan. A database or a role that only that plan had can stay in the files.</source>
-        <translation>上一次部署没有保存其方案。仅存在于该方案中的数据库或角色可能会留在文件中。</translation>
     </message>
     <message>
         <source>%1 in %2 is no longer set.</source>
@@ -10646,20 +10564,8 @@
         <translation>请从方案中移除另一个集群的节点。如需重新设置某个节点，请停止其服务器并移走其安装文件夹</translation>
     </message>
     <message>
-        <source>This deployment and the earlier ones were merged, and cannot be undone.</source>
-        <translation>此次部署及更早的部署已合并，无法撤销。</translation>
-    </message>
-    <message>
-        <source>Nothing was undone, because only the last five deployments can be undone, and %1 has merged the earlier ones. Deploy an earlier plan instead</source>
-        <translation>未撤销任何内容，因为只能撤销最近五次部署，而 %1 已合并更早的部署。请改为部署较早的方案</translation>
-    </message>
-    <message>
         <source>The bundles were created. Open this page in a browser to continue: %1</source>
         <translation>节点包已创建。请在浏览器中打开此页面以继续：%1</translation>
-    </message>
-    <message>
-        <source>The zips contain passwords. Share them only over a secure channel. Continue with cluster/runbook.html. A node that was deployed before keeps its administrator&apos;s password unless --secrets or the environment has one, and its key and certificate unless --accept key-change is given.</source>
-        <translation>这些 zip 包含密码，请仅通过安全渠道传递。请按 cluster/runbook.html 继续操作。之前部署过的节点会保留其管理员密码，除非 --secrets 或环境变量提供了该密码；也会保留其密钥和证书，除非指定了 --accept key-change。</translation>
     </message>
     <message>
         <source>To test the connections, run: %1</source>
@@ -10802,10 +10708,6 @@
         <translation>%1 的以下密码保存在 Secure Vault 中，DAS Setup 无法更改或比较它们：%2。请在节点上更改这些密码（如有新用户也一并更改）并运行 ciphertool.sh，然后在不提供这些密码的情况下部署</translation>
     </message>
     <message>
-        <source>The folder %1 still has passwords of Secure Vault in plain text. Delete it, and any earlier bundles. The earlier deployments can then no longer be undone</source>
-        <translation>文件夹 %1 中仍有 Secure Vault 密码的明文。请删除该文件夹以及以前的所有节点包。此后将无法再撤销以前的部署</translation>
-    </message>
-    <message>
         <source>It keeps its Secure Vault, which the plan does not mention. Import the cluster again, or set cluster/secureVault</source>
         <translation>该节点保留其 Secure Vault，但方案中没有注明。请重新导入集群，或设置 cluster/secureVault</translation>
     </message>
@@ -10824,10 +10726,6 @@
     <message>
         <source>the product pack was deleted from %1</source>
         <translation>已从 %1 中删除产品包</translation>
-    </message>
-    <message>
-        <source>To restart a running node, run this in its folder: %1</source>
-        <translation>要重启正在运行的节点，请在其文件夹中运行：%1</translation>
     </message>
     <message>
         <source>To start a node with its roles, run this in its folder on its host: %1</source>
@@ -10942,10 +10840,6 @@
         <translation>最先启动。</translation>
     </message>
     <message>
-        <source>Start together, %1 first.</source>
-        <translation>一起启动，%1 最先。</translation>
-    </message>
-    <message>
         <source>Starts when the nodes above are running.</source>
         <translation>在上方的节点运行后启动。</translation>
     </message>
@@ -10976,10 +10870,6 @@
     <message>
         <source>Trust the certificate, and enter the receiver URL.</source>
         <translation>信任证书，并填写接收器 URL。</translation>
-    </message>
-    <message>
-        <source>%1 has a key of its own, which the plan&apos;s keystore would replace. To confirm that, select the check box that replaces the key</source>
-        <translation>%1 有自己的密钥，方案的密钥库会将其替换。要确认此操作，请勾选替换密钥的复选框</translation>
     </message>
     <message>
         <source>Enter the keystore password on the Security page</source>
@@ -11020,10 +10910,6 @@
     <message>
         <source>The nodes would lose their key, and get another one. Publishers that trust only the current certificate could no longer connect.</source>
         <translation>节点将失去现有密钥并获得另一个密钥。仅信任当前证书的发布端将无法再连接。</translation>
-    </message>
-    <message>
-        <source>This undoes the first deployment. The servers that it has added stop, and lose the passwords and the key that DAS Setup wrote.</source>
-        <translation>此操作会撤销首次部署。该部署添加的服务器将停止，并失去 DAS Setup 写入的密码和密钥。</translation>
     </message>
     <message>
         <source>%1 was not restarted, because %2 has to take over in the meantime and is not known to be running. Start that node first, or stop and start all servers</source>
@@ -12711,6 +12597,140 @@
         <source>The driver class %1 does not accept a URL that begins with %2</source>
         <translation>驱动类 %1 不接受以 %2 开头的 URL</translation>
     </message>
+    <message>
+        <source>The zips contain passwords. Share them only over a secure channel. Continue with cluster/runbook.html. Bundles that start from the product pack need all passwords of the plan, and its keystore. A node refuses a bundle with another administrator&apos;s password or another key, unless its administrator accepts that.</source>
+        <translation>这些 zip 包含密码，请仅通过安全渠道传递。请按 cluster/runbook.html 继续操作。基于产品包的节点包需要方案的所有密码及其密钥库。节点会拒绝管理员密码或密钥不同的节点包，除非其管理员接受此更改。</translation>
+    </message>
+    <message>
+        <source>To install it, deploy the plan, or create bundles.</source>
+        <translation>要安装它，请部署方案或创建节点包。</translation>
+    </message>
+    <message>
+        <source>Creates a new certificate for the same key, with the names of all nodes</source>
+        <translation>为同一密钥创建新证书，其中包含所有节点的名称</translation>
+    </message>
+    <message>
+        <source>The plan now records that the administrator&apos;s password exists. Give your colleagues this version, so that they get no second password.</source>
+        <translation>方案现已记录管理员密码已存在。请将此版本交给同事，以免他们得到第二个密码。</translation>
+    </message>
+    <message>
+        <source>Set security/adminLoginExists in the plan, so that your colleagues get no second administrator&apos;s password. The plan could not be saved: %1</source>
+        <translation>请在方案中设置 security/adminLoginExists，以免同事得到第二个管理员密码。无法保存方案：%1</translation>
+    </message>
+    <message>
+        <source>%1 is missing, and the cluster has one already. Ask whoever has created it, and use --secrets FILE or %3, or restore %2. If the plan is a copy for a new cluster, remove security/adminLoginExists from it</source>
+        <translation>缺少 %1，而集群已设有该密码。请向其创建者索取，并使用 --secrets FILE 或 %3，或者还原 %2。如果此方案是用于新集群的副本，请从中移除 security/adminLoginExists</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1  %n files</source>
+        <translation>
+            <numerusform>%1  %n 个文件</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Removes the files that undos have kept, which contain passwords</source>
+        <translation>删除撤销时保留的文件（其中含有密码）</translation>
+    </message>
+    <message>
+        <source>%1 starts first, and the others when its port is open.</source>
+        <translation>%1 首先启动，其他节点在其端口开放后启动。</translation>
+    </message>
+    <message>
+        <source>These bundles have another administrator&apos;s password than the files or the earlier bundles of: %1. If you intend that, tell their administrators to install with --accept password-change. Otherwise, create the bundles again with the cluster&apos;s password.</source>
+        <translation>这些节点包的管理员密码与以下节点的文件或以前的节点包不同：%1。如果是有意为之，请告知其管理员使用 --accept password-change 安装。否则，请用集群的密码重新创建节点包。</translation>
+    </message>
+    <message>
+        <source>These bundles have another key than the files or the earlier bundles of: %1. If you intend that, tell their administrators to install with --accept key-change. Otherwise, create the bundles again with the cluster&apos;s keystore.</source>
+        <translation>这些节点包的密钥与以下节点的文件或以前的节点包不同：%1。如果是有意为之，请告知其管理员使用 --accept key-change 安装。否则，请用集群的密钥库重新创建节点包。</translation>
+    </message>
+    <message>
+        <source>The cluster&apos;s keystore is needed, but is not on this computer. Ask whoever has created it for the file and its password, and copy it to %1. With access over SSH, `das-setup keys --from-nodes` fetches both</source>
+        <translation>需要集群的密钥库，但它不在此计算机上。请向其创建者索取该文件及其密码，并将文件复制到 %1。如果可以通过 SSH 访问，`das-setup keys --from-nodes` 可获取两者</translation>
+    </message>
+    <message>
+        <source>The cluster&apos;s keystore is needed, but is not on this computer. Ask whoever has created it for the file and its password, and copy it to %1</source>
+        <translation>需要集群的密钥库，但它不在此计算机上。请向其创建者索取该文件及其密码，并将文件复制到 %1</translation>
+    </message>
+    <message>
+        <source>Renew it with the same key: with the keystore in the plan, run `das-setup keys --renew` and deploy</source>
+        <translation>请用同一密钥续期：将密钥库填入方案后，运行 `das-setup keys --renew` 并部署</translation>
+    </message>
+    <message>
+        <source>The folders %1 and %2 can still have passwords of Secure Vault in plain text. Delete both, and any earlier bundles. The earlier deployments can then no longer be undone</source>
+        <translation>文件夹 %1 和 %2 中可能仍有 Secure Vault 密码的明文。请删除这两个文件夹以及以前的所有节点包。此后将无法再撤销以前的部署</translation>
+    </message>
+    <message>
+        <source>A restart is open: the server runs with earlier files</source>
+        <translation>尚待重启：服务器仍在使用以前的文件运行</translation>
+    </message>
+    <message>
+        <source>Stop all nodes before you start any, because servers with the old and the new files must not meet</source>
+        <translation>请先停止所有节点，再启动其中任何一个，因为使用旧文件和新文件的服务器不得同时运行</translation>
+    </message>
+    <message>
+        <source>Restart one node at a time</source>
+        <translation>请逐个重启节点</translation>
+    </message>
+    <message>
+        <source>%1, from bundles</source>
+        <translation>%1，来自节点包</translation>
+    </message>
+    <message>
+        <source>This deployment has no backup. An undo can only restore the original files.</source>
+        <translation>此次部署没有备份。撤销只能还原原始文件。</translation>
+    </message>
+    <message>
+        <source>An interrupted change of its files was finished first</source>
+        <translation>已先完成对其文件的一次被中断的更改</translation>
+    </message>
+    <message>
+        <source>To restart a running node, follow the first steps of its START-HERE.txt.</source>
+        <translation>要重启正在运行的节点，请按其 START-HERE.txt 的前几个步骤操作。</translation>
+    </message>
+    <message>
+        <source>Only the interrupted change was finished</source>
+        <translation>仅完成了被中断的更改</translation>
+    </message>
+    <message>
+        <source>One of its records is damaged, so it is unknown what to undo</source>
+        <translation>其中一条记录已损坏，因此无法确定要撤销的内容</translation>
+    </message>
+    <message>
+        <source>Run &quot;node.sh undo ID&quot; on each node, or deploy the previous plan</source>
+        <translation>请在每个节点上运行 &quot;node.sh undo ID&quot;，或部署之前的方案</translation>
+    </message>
+    <message>
+        <source>Nothing was undone, because these nodes have no backup of the last deployment: %1. Deploy an earlier plan instead</source>
+        <translation>未撤销任何内容，因为以下节点没有上次部署的备份：%1。请改为部署较早的方案</translation>
+    </message>
+    <message>
+        <source>These nodes have no backup of the last deployment: %1. The undo therefore takes back all deployments, and restores the original files. To take back less, deploy an earlier plan instead.</source>
+        <translation>以下节点没有上次部署的备份：%1。因此，此操作会撤销所有部署并还原原始文件。要缩小撤销范围，请改为部署较早的方案。</translation>
+    </message>
+    <message>
+        <source>This undoes the first deployment of at least one node. That node loses the settings, the passwords and the key that DAS Setup wrote. If it was set up from the product pack, it leaves the cluster. To save the key first, run `das-setup keys --from-nodes`.</source>
+        <translation>此操作会撤销至少一个节点的首次部署。该节点将失去 DAS Setup 写入的设置、密码和密钥。如果它是根据产品包搭建的，则会退出集群。要先保存密钥，请运行 `das-setup keys --from-nodes`。</translation>
+    </message>
+    <message>
+        <source>This undoes the first deployment of at least one node. That node loses the settings, the passwords and the key that DAS Setup wrote. If it was set up from the product pack, it leaves the cluster.</source>
+        <translation>此操作会撤销至少一个节点的首次部署。该节点将失去 DAS Setup 写入的设置、密码和密钥。如果它是根据产品包搭建的，则会退出集群。</translation>
+    </message>
+    <message>
+        <source>Undo the first deployment of these nodes?</source>
+        <translation>要撤销这些节点的首次部署吗？</translation>
+    </message>
+    <message>
+        <source>Undo the first deployment of nodes</source>
+        <translation>撤销节点的首次部署</translation>
+    </message>
+    <message>
+        <source>is damaged. Install the node&apos;s last bundle again, or delete this file to treat the node as an imported one</source>
+        <translation>已损坏。请重新安装该节点的上一个节点包，或删除此文件以将该节点视为导入的节点</translation>
+    </message>
+    <message>
+        <source>Add the driver&apos;s jar, as START-HERE.txt describes, then restart the server</source>
+        <translation>请按 START-HERE.txt 的说明添加驱动的 jar，然后重启服务器</translation>
+    </message>
 </context>
 <context>
     <name>das::AccessPanel</name>
@@ -12836,24 +12856,8 @@
         <translation>目录未更改。</translation>
     </message>
     <message>
-        <source>Replace the administrator password of deployed nodes</source>
-        <translation>替换已部署节点的管理员密码</translation>
-    </message>
-    <message>
-        <source>Without this, a node that was deployed before keeps its administrator password.</source>
-        <translation>如不选择此项，之前部署过的节点会保留其管理员密码。</translation>
-    </message>
-    <message>
         <source>Choose...</source>
         <translation>选择...</translation>
-    </message>
-    <message>
-        <source>Replace the key and the certificate of deployed nodes</source>
-        <translation>替换已部署节点的密钥和证书</translation>
-    </message>
-    <message>
-        <source>A node that was deployed before keeps its key and its old certificate.</source>
-        <translation>之前部署过的节点会保留其密钥和旧证书。</translation>
     </message>
     <message>
         <source>One zip for each administrator.</source>
@@ -12896,6 +12900,10 @@
     <message>
         <source>Include the whole product (about %1 each)</source>
         <translation>包含完整产品（每个约 %1）</translation>
+    </message>
+    <message>
+        <source>Some nodes may refuse their bundle</source>
+        <translation>部分节点可能会拒绝其节点包</translation>
     </message>
 </context>
 <context>
@@ -14269,6 +14277,14 @@ If the databases are on several servers, add connections under &quot;More option
         <source>Each node keeps the backups of its last five deployments. Reading the list connects over SSH and changes nothing.</source>
         <translation>每个节点都会保留最近五次部署的备份。读取列表时会通过 SSH 连接，不做任何更改。</translation>
     </message>
+    <message>
+        <source>The last deployment has no backup</source>
+        <translation>上次部署没有备份</translation>
+    </message>
+    <message>
+        <source>To return to earlier settings, deploy an earlier plan.</source>
+        <translation>要恢复以前的设置，请部署较早的方案。</translation>
+    </message>
 </context>
 <context>
     <name>das::HostsModel</name>
@@ -14492,8 +14508,8 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>请将 %1 复制到每个发布端并导入：</translation>
     </message>
     <message>
-        <source>Creates a new certificate for the same key, with the names of all nodes. The next deployment installs it. For bundles, select &quot;Replace the key and the certificate of deployed nodes&quot;.</source>
-        <translation>为同一密钥创建新证书，其中包含所有节点的名称。下次部署时安装。使用节点包时，请选中“替换已部署节点的密钥和证书”。</translation>
+        <source>Creates a new certificate for the same key, with the names of all nodes. The next deployment or bundle installs it.</source>
+        <translation>为同一密钥创建新证书，其中包含所有节点的名称。下次部署或下一个节点包会安装该证书。</translation>
     </message>
 </context>
 <context>
@@ -15797,6 +15813,14 @@ If the databases are on several servers, add connections under &quot;More option
         <source>Not everything was tested</source>
         <translation>并非所有内容都已测试</translation>
     </message>
+    <message>
+        <source>The bundles get another administrator password than the folders have</source>
+        <translation>节点包将使用与目录中不同的管理员密码</translation>
+    </message>
+    <message>
+        <source>Enter the cluster&apos;s existing administrator password</source>
+        <translation>请输入集群现有的管理员密码</translation>
+    </message>
 </context>
 <context>
     <name>das::RememberPasswordCheckBox</name>
@@ -16678,10 +16702,6 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>此主机无法解析自己的名称：请将“%1”这一行添加到 /etc/hosts</translation>
     </message>
     <message>
-        <source>this host does not have the address %1: is this the bundle of another node?</source>
-        <translation>此主机没有地址 %1：这是否是其他节点的节点包？</translation>
-    </message>
-    <message>
         <source>this server has run before, and its dashboards will not appear in the shared registry: save those that you need, and add them again after the deployment</source>
         <translation>此服务器曾经运行过，其仪表板不会出现在共享注册表中：请保存所需的仪表板，并在部署后重新添加</translation>
     </message>
@@ -16728,6 +16748,10 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>the server may use %1 MB of this host&apos;s %2 MB: leave 1 GB for Java itself and the system</source>
         <translation>服务器可能使用此主机 %2 MB 中的 %1 MB：请为 Java 本身和系统留出 1 GB</translation>
+    </message>
+    <message>
+        <source>this host does not have the address %1: correct the address of this node in the plan</source>
+        <translation>此主机没有地址 %1：请在方案中更正此节点的地址</translation>
     </message>
 </context>
 <context>
@@ -17373,10 +17397,6 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>连接池会替换因数据库故障而中断的连接</translation>
     </message>
     <message>
-        <source>A pool setting of the plan</source>
-        <translation>计划中的连接池设置</translation>
-    </message>
-    <message>
         <source>Machine learner (H2O), if enabled</source>
         <translation>机器学习器（H2O），如已启用</translation>
     </message>
@@ -17395,6 +17415,10 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>Spark&apos;s executors must have the time zone of the servers</source>
         <translation>Spark 的 Executor 必须使用服务器的时区</translation>
+    </message>
+    <message>
+        <source>A setting of the connection pool</source>
+        <translation>连接池的一项设置</translation>
     </message>
 </context>
 </TS>

@@ -39,17 +39,12 @@ bool rejectUnknownRiskNames(CommandContext &context)
     return false;
 }
 
-bool isRiskAccepted(Risk risk, const CommandContext &context)
-{
-    return context.optionValues(u"--accept"_s).contains(riskTexts(risk).name);
-}
-
 bool acceptRisks(const QList<Risk> &risks, CommandContext &context)
 {
     QStringList missingOptions;
     for (const Risk risk : risks) {
         const RiskTexts texts = riskTexts(risk);
-        if (isRiskAccepted(risk, context))
+        if (context.optionValues(u"--accept"_s).contains(texts.name))
             continue;
         context.printMessage(texts.explanation);
         if (!missingOptions.isEmpty() || !context.askYesNo(texts.question))
@@ -59,14 +54,6 @@ bool acceptRisks(const QList<Risk> &risks, CommandContext &context)
         context.reportError(ExitUsage,
                             {Text::tr("use %1 to confirm").arg(missingOptions.join(u' '))});
     return missingOptions.isEmpty();
-}
-
-void printKeptKeyNotice(const DeploymentInput &input, const CommandContext &context)
-{
-    if (doBundlesKeepKey(input))
-        context.printMessage(
-            Text::tr("A node that was deployed before keeps its key and its old certificate. To "
-                     "install a renewed certificate or another key, add --accept key-change."));
 }
 
 } // namespace das

@@ -18,10 +18,4 @@ bool rejectUnknownRiskNames(CommandContext &context);
 /// Otherwise, prints the option that is missing, and sets the exit code to ExitUsage.
 bool acceptRisks(const QList<Risk> &risks, CommandContext &context);
 
-/// Returns true if the option --accept names `risk`.
-bool isRiskAccepted(Risk risk, const CommandContext &context);
-
-/// Says so if the bundles of `input` do not install the plan's keystore on deployed nodes.
-void printKeptKeyNotice(const DeploymentInput &input, const CommandContext &context);
-
 } // namespace das

@@ -1,6 +1,7 @@
 #include "cli/commands.h"
 
 #include "bundle/bundle.h"
+#include "bundle/replacedsecrets.h"
 #include "bundle/wholepack.h"
 #include "change/computechanges.h"
 #include "cli/acceptrisks.h"
@@ -34,8 +35,6 @@ bool reviewBundles(DeploymentInput &input, CommandContext &context)
         context.exitCode = ExitUsage;
     if (context.exitCode != ExitDone || !acceptRisks(review.risks, context))
         return false;
-    input.replacesKey =
-        review.risks.contains(Risk::KeyChange) || isRiskAccepted(Risk::KeyChange, context);
 
     const Result<Secrets> passwords =
         requestPasswords(offline->missingPasswords, input.plan, true, context);
@@ -70,8 +69,10 @@ void runBundle(CommandContext &context)
         rememberedReadiness(*input, packsBehindBundles(input->plan, *packs));
     const Interruption interruption;
     const auto shouldContinue = [&](int /*doneCount*/) { return !interruption.isStopRequested(); };
+    const QString folder = context.text(u"--out"_s);
+    const SecretFingerprints earlierSecrets = readKnownSecretFingerprints(*input, folder);
     const Result<QStringList> paths =
-        writeBundles(*input, context.text(u"--out"_s), shouldContinue,
+        writeBundles(*input, folder, shouldContinue,
                      wantsFullBundles ? BundleKind::WholePack : BundleKind::ChangedFiles,
                      ForeignExportPolicy::Refuse, readiness);
     if (!paths && interruption.isStopRequested())
@@ -79,10 +80,12 @@ void runBundle(CommandContext &context)
     if (!paths)
         return context.reportError(paths.error());
     context.printWrittenPaths(*paths);
+    recordAdminPasswordInPlan(context);
+    for (const QString &warning : describeReplacedSecrets(earlierSecrets, folder))
+        context.printMessage(warning);
     context.printMessage(
         Text::tr("The bundles were created. Open this page in a browser to continue: %1")
-            .arg(QDir(context.text(u"--out"_s)).filePath(u"cluster/"_s + kRunbookFileName)));
-    printKeptKeyNotice(*input, context);
+            .arg(QDir(folder).filePath(u"cluster/"_s + kRunbookFileName)));
     printOpenRows(readiness, context);
 }
 
@@ -90,23 +93,24 @@ void runBundle(CommandContext &context)
 
 Command bundleCommand()
 {
-    return {u"bundle"_s,
-            Text::tr("Creates a zip for each node, and a folder for the whole cluster"),
-            Text::tr("The zips contain passwords. Share them only over a secure channel. Continue "
-                     "with cluster/runbook.html. A node that was deployed before keeps its "
-                     "administrator's password unless --secrets or the environment has one, and "
-                     "its key and certificate unless --accept key-change is given."),
-            {u"das-setup bundle orders.dasplan --out bundles"_s},
-            {planOption(),
-             {u"--out"_s, OptionKind::Required,
-              Text::tr("The output folder. It is created if it is missing"), u"DIR"_s,
-              Completion::folder()},
-             {u"--full"_s, OptionKind::Flag,
-              Text::tr("Includes the whole product pack, which must be a zip")},
-             fetchJarsOption(),
-             acceptOption(kExportRisks),
-             secretsOption()},
-            runBundle};
+    return {
+        u"bundle"_s,
+        Text::tr("Creates a zip for each node, and a folder for the whole cluster"),
+        Text::tr("The zips contain passwords. Share them only over a secure channel. Continue "
+                 "with cluster/runbook.html. Bundles that start from the product pack need all "
+                 "passwords of the plan, and its keystore. A node refuses a bundle with another "
+                 "administrator's password or another key, unless its administrator accepts that."),
+        {u"das-setup bundle orders.dasplan --out bundles"_s},
+        {planOption(),
+         {u"--out"_s, OptionKind::Required,
+          Text::tr("The output folder. It is created if it is missing"), u"DIR"_s,
+          Completion::folder()},
+         {u"--full"_s, OptionKind::Flag,
+          Text::tr("Includes the whole product pack, which must be a zip")},
+         fetchJarsOption(),
+         acceptOption(kExportRisks),
+         secretsOption()},
+        runBundle};
 }
 
 } // namespace das

@@ -99,8 +99,7 @@ void printRenewalResult(const std::optional<ServerCertificate> &previousCertific
             ? Text::tr(
                   "WSO2's publishers that trust the previous certificate also accept this one.")
             : Text::tr("Publishers must import the new certificate before you deploy it."));
-    context.printMessage(Text::tr("To install it, deploy the plan. With bundles, add --accept "
-                                  "key-change to `das-setup bundle`."));
+    context.printMessage(Text::tr("To install it, deploy the plan, or create bundles."));
 }
 
 void printKeyPair(const ClusterPlan &plan, const KeyPair &keyPair, const CommandContext &context)
@@ -241,9 +240,7 @@ Command keysCommand()
         QList<CommandOption>{
             planOption(),
             {u"--renew"_s, OptionKind::Flag,
-             Text::tr(
-                 "Creates a new certificate for the same key, with the names of all nodes. Bundles "
-                 "install it only if you accept the risk key-change when you create them")},
+             Text::tr("Creates a new certificate for the same key, with the names of all nodes")},
             {u"--from-nodes"_s, OptionKind::Flag,
              Text::tr("Fetches the keystore and its password from a node over SSH, and saves both "
                       "beside the plan")}} +

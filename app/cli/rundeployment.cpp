@@ -395,8 +395,11 @@ void runDeployment(const DeploymentInput &input, const RunRequest &request, Comm
     const auto isConfigured = [](const NodeProgress &node) {
         return node.step >= DeploymentStep::Configured;
     };
-    if (request.kind == DeploymentKind::Deploy && std::ranges::any_of(result->nodes, isConfigured))
+    if (request.kind == DeploymentKind::Deploy &&
+        std::ranges::any_of(result->nodes, isConfigured)) {
         saveSignInOptions(input, context);
+        recordAdminPasswordInPlan(context);
+    }
     printResult(*result, request, input, context);
 }
 

@@ -4,7 +4,9 @@
 #include "keyring/keyring.h"
 #include "keyring/keyringkeys.h"
 #include "plan/databases.h"
+#include "plan/planjson.h"
 #include "plan/secretsfile.h"
+#include "support/fileio.h"
 #include "support/text.h"
 
 #include <QEventLoop>
@@ -204,6 +206,27 @@ Result<QString> generateAndSavePassword(const QString &name, const CommandContex
     });
 }
 
+void recordAdminPasswordInPlan(const CommandContext &context)
+{
+    const QString file = context.planFile();
+    const SecurityPlan security =
+        readRegularFile(file)
+            .and_then([&file](const QByteArray &json) { return planFromJson(json, file); })
+            .value_or(ClusterPlan())
+            .security;
+    if (!security.hasCustomAdminPassword || security.adminPasswordExists)
+        return;
+    const Result<> saved =
+        updatePlanFile(file, [](ClusterPlan &plan) { plan.security.adminPasswordExists = true; });
+    context.printMessage(
+        saved ? Text::tr("The plan now records that the administrator's password exists. Give your "
+                         "colleagues this version, so that they get no second password.")
+              : Text::tr("Set security/adminLoginExists in the plan, so that your colleagues get "
+                         "no second "
+                         "administrator's password. The plan could not be saved: %1")
+                    .arg(saved.error().text()));
+}
+
 Result<QString> readSshPassword(const ClusterPlan &plan, const CommandContext &context)
 {
     return readSecrets(context.text(u"--secrets"_s), {}, plan, context, {kSshPasswordName})
@@ -230,13 +253,20 @@ namespace {
 Result<QString> obtainAdminPassword(bool mayGenerate, const CommandContext &context)
 {
     if (mayGenerate)
-        return generateAndSavePassword(kAdminPasswordName, context);
+        return generateAndSavePassword(kAdminPasswordName, context)
+            .map([&](const QString &password) {
+                recordAdminPasswordInPlan(context);
+                return password;
+            });
     if (const std::optional<QString> password = promptForPassword(kAdminPasswordName, context))
         return *password;
-    return fail(Text::tr("%1 is missing, and the cluster has one already. Restore %2, or use "
-                         "--secrets FILE or %3")
-                    .arg(kAdminPasswordName, secretsFilePathForPlan(context.planFile()),
-                         QLatin1StringView(kAdminPasswordVariable)));
+    return fail(
+        Text::tr(
+            "%1 is missing, and the cluster has one already. Ask whoever has created it, and use "
+            "--secrets FILE or %3, or restore %2. If the plan is a copy for a new cluster, "
+            "remove security/adminLoginExists from it")
+            .arg(kAdminPasswordName, secretsFilePathForPlan(context.planFile()),
+                 QLatin1StringView(kAdminPasswordVariable)));
 }
 
 /// Returns the names of the passwords that the user has passed to this command.

@@ -22,6 +22,10 @@ Result<Secrets> readSecrets(const QString &secretsFile, const QStringList &requi
 /// the path of that file. Fails if the file cannot be written.
 Result<QString> generateAndSavePassword(const QString &name, const CommandContext &context);
 
+/// Sets SecurityPlan::adminPasswordExists in the plan file if the plan has its own administrator's
+/// password. Call it once that password has been generated or used. A failure is only printed.
+void recordAdminPasswordInPlan(const CommandContext &context);
+
 /// Returns the SSH user's password from the file of --secrets or from the keyring, or an empty
 /// string if neither has it. Never prompts. Fails if the secrets file cannot be used.
 Result<QString> readSshPassword(const ClusterPlan &plan, const CommandContext &context);

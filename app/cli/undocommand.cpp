@@ -17,32 +17,20 @@ namespace das {
 
 namespace {
 
-QString backupStateName(const Backup &backup)
-{
-    if (backup.isRestored())
-        return u"restored"_s;
-    if (backup.isInterrupted)
-        return u"interrupted"_s;
-    return backup.isMerged() ? u"merged"_s : u"applied"_s;
-}
-
 void printBackupList(const QStringList &homes, CommandContext &context)
 {
     for (const QString &home : homes) {
-        const Result<QList<Backup>> backups = readBackups(*folderAsPack(home));
-        if (!backups)
-            return context.reportError(ExitFailure, backups.error());
-        for (const Backup &backup : *backups) {
-            const QString folder = home + u'/' + kBackupFolderName + u'/' + backup.name;
-            QJsonArray files;
-            for (const BackupFileRecord &file : backup.files)
-                files.append(file.path);
-            context.printListItem(Text::tr("%1  %2  %n files", nullptr, int(backup.files.size()))
-                                      .arg(backupStateName(backup), folder),
-                                  {{u"home"_s, home},
-                                   {u"backup"_s, folder},
-                                   {u"state"_s, backupStateName(backup)},
-                                   {u"files"_s, files}});
+        const NodeHistory history = readHistoryOfFiles(*folderAsPack(home), {});
+        for (const InstalledBundle &bundle : history.bundles) {
+            if (!bundle.hasBackup)
+                continue;
+            const QString folder = home + u'/' + kBackupFolderName + u'/' + bundle.name;
+            context.printListItem(
+                Text::tr("%1  %n files", nullptr, int(bundle.changedPaths.size())).arg(folder),
+                {{u"home"_s, home},
+                 {u"backup"_s, folder},
+                 {u"id"_s, bundle.deployment},
+                 {u"files"_s, QJsonArray::fromStringList(bundle.changedPaths)}});
         }
     }
     context.printJsonItems();
@@ -55,10 +43,15 @@ void printEditedFiles(const QStringList &homes, const CommandContext &context)
     bool hasEditedFiles = false;
     for (const QString &home : homes) {
         const Result<NodeFiles> files = NodeFiles::read(folderAsPack(home));
-        for (const QString &path : files ? files->editedPaths() : QStringList()) {
+        if (!files)
+            continue;
+        const InstalledBundle installed = readHistoryOfFiles(files->current(), {}).installed();
+        for (const QString &path : files->editedPaths()) {
+            if (installed.hasBackup && !installed.changedPaths.contains(path))
+                continue;
             const QByteArray current = bytesOrEmpty(files->current(), path);
             const QByteArray restored =
-                bytesOrEmpty(files->before(files->backups().size() - 1), path);
+                bytesOrEmpty(files->current(), installed.savedFilePath(path));
             hasEditedFiles = hasEditedFiles || current != restored;
             const bool isBinary = current.contains('\0') || restored.contains('\0');
             context.printMultilineText(
@@ -113,7 +106,7 @@ QJsonObject deploymentToJson(const PastDeployment &deployment)
     return {{u"time"_s, deployment.time.toString(Qt::ISODate)},
             {u"user"_s, deployment.author},
             {u"nodes"_s, QJsonArray::fromStringList(deployment.backups.keys())},
-            {u"merged"_s, deployment.isMerged},
+            {u"hasBackups"_s, deployment.hasBackups},
             {u"settings"_s, settings}};
 }
 
@@ -219,11 +212,11 @@ Command undoCommand()
         {u"--force"_s, OptionKind::Flag,
          Text::tr("Also replaces files that were edited since. A backup of them is kept")},
         {u"--remove-restored"_s, OptionKind::Flag,
-         Text::tr("Removes restored backups, which still contain passwords")},
+         Text::tr("Removes the files that undos have kept, which contain passwords")},
         {u"--json"_s, OptionKind::Flag,
          Text::tr("With --list: prints a JSON array of objects with these keys: %1. For folders, "
                   "the keys are: %2")
-             .arg(u"time, user, nodes, settings"_s, u"home, backup, state, files"_s)}};
+             .arg(u"time, user, nodes, settings"_s, u"home, backup, id, files"_s)}};
     return {u"undo"_s,
             Text::tr("Undoes the last deployment"),
             Text::tr("It shows what will change. Over SSH, it asks first. Run it again to undo the "

@@ -74,7 +74,7 @@ struct WrittenBundlesSummary {
                 originalFiles.insert(file.path, file.before);
         }
         node.files.clear();
-        node.unchangedFiles.clear();
+        node.bundledFiles.clear();
         changes.append(std::move(node));
     }
 };
@@ -130,16 +130,20 @@ Result<QStringList> writeBundles(const DeploymentInput &input, const QString &fo
                 *pack, [&isIntegrityCheckCancelled] { return isIntegrityCheckCancelled.load(); });
         });
     WrittenBundlesSummary bundlesSummary;
-    const NodeBundles bundles(*input.profile, input.plan, readiness);
+    const NodeBundles bundles(*input.profile, input.plan);
+    const BundleStamp stamp = newBundleStamp();
     const auto writeBundle = [&](int index, const ChangeSet &changes,
                                  const CancelCheck &isCancelled) {
         bundlesSummary.add(changes);
         const QString &path = paths->at(index);
         if (pack)
             return copyZipWithFiles(pack->zip,
-                                    bundles.filesForNode(nodes[index], changes, pack->topFolder),
+                                    bundles.filesForNode(nodes[index], changes, stamp,
+                                                         pack->topFolder.isEmpty()
+                                                             ? Delivery::WholePackWithoutTopFolder
+                                                             : Delivery::WholePack),
                                     path, isCancelled, changes.deletedPaths());
-        return createZipInMemory(bundles.filesForNode(nodes[index], changes))
+        return createZipInMemory(bundles.filesForNode(nodes[index], changes, stamp))
             .and_then(
                 [&](const QByteArray &zip) { return writeFile(path, zip, kPrivateFileMode); });
     };

@@ -5,7 +5,7 @@
 /// command `das-setup bundle` and the wizard call writeBundles().
 
 #include "bundle/connections.h"
-#include "bundle/nodescript.h"
+#include "bundle/recordtext.h"
 #include "bundle/runbook.h"
 #include "bundle/stagedfolder.h"
 #include "change/changeset.h"
@@ -31,31 +31,27 @@ struct BundleFile {
     int mode = 0644; ///< The Unix permission bits.
 };
 
-/// Generates the contents of the bundles of one plan: START-HERE.txt, the changed files and the
-/// folder das-setup/. Data that several nodes share is computed once.
+/// Generates the contents of the bundles of one plan: START-HERE.txt, the edited files and the
+/// folder das-setup/. Data that several nodes share is computed once. The object refers to the
+/// profile and the plan, which must outlive it.
 class NodeBundles {
 public:
-    NodeBundles(const ProductProfile &profile, const ClusterPlan &plan, Readiness readiness);
+    NodeBundles(const ProductProfile &profile, const ClusterPlan &plan);
 
-    /// Returns the files of the bundle for `node`.
-    ///
-    /// Pass `topFolder` only if the bundle includes the whole product pack. `topFolder` is the
-    /// top-level folder in the pack's zip, or an empty string if the zip has no such folder.
+    /// Returns the files of the bundle for `node`. `changes` must come from a ChangeCalculator.
+    /// `furtherFiles` are added, and are installed like the other documents.
     QList<BundleFile> filesForNode(const NodePlan &node, const ChangeSet &changes,
-                                   const std::optional<QString> &topFolder = {}) const;
+                                   const BundleStamp &stamp, Delivery delivery = Delivery::Bundle,
+                                   const QList<BundleFile> &furtherFiles = {}) const;
 
 private:
-    Readiness m_readiness;
-    NodeScripts m_scripts;
+    NodeNeeds m_needs;
+    QByteArray m_storedPlan; ///< The JSON of planToStore().
 };
 
-/// Returns the files of a bundle that node.sh installs, at their paths in the bundle.
-QList<BundleFile> bundleFilesToInstall(const ChangeSet &changes);
-
-/// Returns the files of one node's bundle. For several nodes, NodeBundles is faster.
-QList<BundleFile> nodeBundle(const ProductProfile &profile, const ClusterPlan &plan,
-                             const NodePlan &node, const ChangeSet &changes,
-                             const std::optional<QString> &topFolder = {});
+/// The paths of a bundle's script, and of the checksums of all its other files.
+inline const QString kNodeScriptPath = u"das-setup/node.sh"_s;
+inline const QString kChecksumsPath = u"das-setup/SHA256SUMS"_s;
 
 /// Returns the files of an export's folder cluster/, such as the runbook and the SQL scripts.
 QList<BundleFile> clusterWideFiles(const ProductProfile &profile, const ClusterPlan &plan,
@@ -75,7 +71,7 @@ enum class BundleKind : quint8 { ChangedFiles, WholePack };
 
 /// Writes a NODE.zip with mode 0600 for each node, and the folder cluster/, into `folder`. Creates
 /// `folder` if necessary. The files are staged in a hidden folder first, so a failed or cancelled
-/// export leaves nothing behind. The documents show `readiness`. Returns the paths of the written
+/// export leaves nothing behind. The runbook shows `readiness`. Returns the paths of the written
 /// files.
 ///
 /// Fails if a node's changes cannot be computed, if a node's name is not a unique and valid file

@@ -64,6 +64,22 @@ QString escapedMarkdown(const QString &line)
     return escapedText;
 }
 
+QString readDocumentFile(const QString &name)
+{
+    initDocumentResources();
+    return QString::fromUtf8(readFile(u":/das/documents/"_s + name).value_or(QByteArray()));
+}
+
+/// Replaces each {{>NAME}} with the file parts/NAME.txt, joined into one line.
+QString withParts(QString text)
+{
+    static const QRegularExpression partTag(uR"(\{\{>([a-z-]+)\}\})"_s);
+    for (auto tag = partTag.match(text); tag.hasMatch(); tag = partTag.match(text))
+        text.replace(tag.captured(),
+                     readDocumentFile(u"parts/%1.txt"_s.arg(tag.captured(1))).simplified());
+    return text;
+}
+
 /// Returns the template `name` in the form that the library gets. A line that has only a section
 /// tag or a comment must leave no trace, but the library leaves an empty line for some of them
 /// (findings/mustache-standalone-lines.sh). Such lines are therefore joined here, and the library
@@ -72,18 +88,17 @@ std::string readTemplate(const QString &name)
 {
     static const QRegularExpression standaloneTag(uR"(^ *(\{\{[#^/!][^}]*\}\})\n)"_s,
                                                   QRegularExpression::MultilineOption);
-    initDocumentResources();
-    QString text = QString::fromUtf8(readFile(u":/das/documents/"_s + name).value_or(QByteArray()));
-    return text.replace(standaloneTag, u"\\1"_s)
+    return withParts(readDocumentFile(name))
+        .replace(standaloneTag, u"\\1"_s)
         .toUtf8()
         .replace('\n', kHiddenLineBreak)
         .toStdString();
 }
 
-/// Returns the indentation that continues `line`, which may be an item of a list.
+/// Returns the indentation that continues `line`, which may be a numbered step.
 QString hangingIndent(const QString &line)
 {
-    static const QRegularExpression prefix(u"^ *(- )?"_s);
+    static const QRegularExpression prefix(u"^ *([#0-9]\\. )?"_s);
     return {prefix.match(line).capturedLength(), u' '};
 }
 
@@ -101,20 +116,23 @@ QString wrappedParagraph(QString paragraph)
     return text + paragraph + u'\n';
 }
 
-/// Numbers the headings of a text document, and wraps its paragraphs anew, because the inserted
-/// values have changed the length of their lines.
+/// Numbers the steps in each section of a text document, and wraps its paragraphs anew, because the
+/// inserted values have changed the length of their lines. A line in capitals is a heading.
 QString layOutText(const QString &document)
 {
     QString text;
-    int headingCount = 0;
+    int stepCount = 0;
     const QStringList lines = document.trimmed().split(u'\n');
     for (qsizetype i = 0; i < lines.size(); ++i) {
-        if (lines[i].startsWith("#. "_L1)) {
-            text += QString::number(++headingCount) + lines[i].sliced(1) + u'\n';
-        } else if (lines[i].isEmpty() || lines[i].startsWith(kCommandIndent)) {
+        if (lines[i].startsWith(kCommandIndent)) {
             text += lines[i] + u'\n';
+        } else if (lines[i].isUpper()) {
+            text += lines[i] + u'\n';
+            stepCount = 0;
         } else {
             QString paragraph = lines[i];
+            if (paragraph.startsWith("#. "_L1))
+                paragraph.replace(0, 1, QString::number(++stepCount));
             const QString indent = hangingIndent(paragraph);
             const auto continuesParagraph = [&indent](const QString &line) {
                 return !line.isEmpty() && line.startsWith(indent) && hangingIndent(line) == indent;

@@ -69,8 +69,10 @@ QString taskOfStartGroup(const ClusterPlan &plan, const QStringList &group, bool
     if (isFirst && group.first() == firstCommitterId(plan))
         return Text::tr("Starts alone, and waits for the first commit to Subversion.");
     if (isFirst)
-        return group.size() == 1 ? Text::tr("Starts first.")
-                                 : Text::tr("Start together, %1 first.").arg(group.first());
+        return group.size() == 1
+                   ? Text::tr("Starts first.")
+                   : Text::tr("%1 starts first, and the others when its port is open.")
+                         .arg(group.first());
     return group.size() == 1 ? Text::tr("Starts when the nodes above are running.")
                              : Text::tr("Start together when the nodes above are running.");
 }

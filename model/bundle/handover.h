@@ -4,6 +4,7 @@
 /// Works out who gets which files in which order, after bundles or folders have been written. The
 /// runbook and the window both show these steps.
 
+#include "bundle/readiness.h"
 #include "bundle/starthere.h"
 
 namespace das {

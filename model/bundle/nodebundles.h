@@ -3,16 +3,17 @@
 /// \file
 /// Provides the values and text helpers that the bundles and the runbook share.
 
-#include "bundle/readiness.h"
 #include "plan/clusterplan.h"
 #include "profile/ports.h"
 #include "profile/productprofile.h"
 
 #include <QByteArray>
 #include <QString>
-#include <QVariant>
 
 namespace das {
+
+/// Returns true if `text` has the form of an IP address, and so cannot be a host name.
+bool looksLikeIpAddress(const QString &text);
 
 /// Returns the lines that every node needs in its hosts file: first the plan's host entries, then
 /// the names of the nodes.
@@ -22,14 +23,11 @@ QByteArray hostsFileLines(const ClusterPlan &plan);
 /// none.
 QString shellQuotedInstallationFolder(const NodePlan &node);
 
-/// Returns the name of the systemd service that `node.sh service` creates for the node.
+/// Returns the name of the systemd service of the node.
 QString serviceName(const NodePlan &node);
 
 /// Returns the name by which documents call the cluster: that of the plan, or else its domain.
 QString clusterDisplayName(const ClusterPlan &plan);
-
-/// Returns `rows` as the values "state", "title" and "description" for renderDocument().
-QVariantList readinessValues(const QList<ReadinessRow> &rows);
 
 /// Returns the path of the server's log, relative to the installation folder (facts: logs, file).
 QString logFile(const ProductProfile &profile);

@@ -1,6 +1,7 @@
 #include "bundle/readscript.h"
 
 #include "change/peerfiles.h"
+#include "node/noderecord.h"
 #include "pack/vaultinspection.h"
 #include "support/shellquote.h"
 
@@ -18,7 +19,7 @@ QStringList patternsOfRequiredFiles(const ProductProfile &profile)
         profile.traits.indexNodeIdPaths;
     paths.append(profile.configuration + u"/datasources/*-datasources.xml"_s);
     paths.append(userStoreFolder(profile) + u"/*.xml"_s);
-    paths.append(vaultFilePath(profile));
+    paths += {vaultFilePath(profile), kRecordPath, kStoredPlanPath, kOriginalsFolder, kHistoryPath};
     for (const EditRule &place : profile.settingRules)
         paths.append(place.path);
     return paths;

@@ -1,15 +1,15 @@
 #pragma once
 
 /// \file
-/// Chooses the files that resources/node/read.sh sends from a node. readScript() in
-/// bundle/nodescript.h adds the code to these settings.
+/// Chooses the files that resources/node/operate/read.sh sends from a node. readScript() in
+/// bundle/operatescript.h adds the code to these settings.
 
 #include "profile/productprofile.h"
 
 namespace das {
 
-/// Selects the files that are read from a node. Its version, its records and its backups are always
-/// among them.
+/// Selects the files that are read from a node. Its version, its record and its originals are
+/// always among them.
 struct FileSelection {
     /// True to read all that a new node copies, including jars, patches and applications. Otherwise
     /// only the configuration and the keystores are read.

@@ -2,7 +2,6 @@
 
 #include "bundle/documenttemplate.h"
 #include "bundle/nodebundles.h"
-#include "plan/sparklinks.h"
 #include "profile/startline.h"
 #include "support/shellquote.h"
 
@@ -20,7 +19,7 @@ QString escapedUnitArgument(QString text)
 }
 
 QByteArray systemdUnit(const ProductProfile &profile, const NodePlan &node,
-                       const ChangeSet &changes, bool hasPortGuard)
+                       const ChangeSet &changes)
 {
     return renderDocument(
         u"node.service"_s,
@@ -28,14 +27,16 @@ QByteArray systemdUnit(const ProductProfile &profile, const NodePlan &node,
          {u"node"_s, QString(node.id).replace(u'%', u"%%"_s)},
          {u"product"_s, profile.title},
          {u"home"_s, node.home.isEmpty() ? u"@DAS_HOME@"_s : escapedUnitArgument(node.home)},
+         {u"homePath"_s,
+          node.home.isEmpty() ? u"@DAS_HOME@"_s : QString(node.home).replace(u'%', u"%%"_s)},
          {u"serverFolder"_s, profile.analyticsFolder()},
          {u"launcher"_s, profile.launcher},
          {u"options"_s, launcherOptions(profile, node, changes.areRolesSetInStartScript)},
-         {u"sparkAddress"_s, sparkBindAddress(profile, node)},
-         {u"hasPortGuard"_s, hasPortGuard}});
+         {u"sparkAddress"_s, sparkBindAddress(profile, node)}});
 }
 
-/// Returns `lines` between the markers by which resources/node/hosts.sh finds a node's lines.
+/// Returns `lines` between the markers by which resources/node/operate/hosts.sh finds a node's
+/// lines.
 QByteArray hostsFileBlock(const QString &lines, const NodePlan &node)
 {
     if (lines.isEmpty())
@@ -47,34 +48,30 @@ QByteArray hostsFileBlock(const QString &lines, const NodePlan &node)
 
 } // namespace
 
-QMap<QString, QByteArray> filesForRoot(const NodeScripts &scripts, const NodePlan &node,
+QMap<QString, QByteArray> filesForRoot(const NodeNeeds &needs, const NodePlan &node,
                                        const ChangeSet &changes)
 {
-    const QByteArray portGuard = scripts.portGuardScript(node);
-    QMap<QString, QByteArray> files{
-        {u"hosts"_s, hostsFileBlock(scripts.hostsLines(), node)},
-        {serviceName(node) + u".service"_s,
-         systemdUnit(scripts.profile(), node, changes, !portGuard.isEmpty())}};
-    if (!portGuard.isEmpty())
-        files.insert(serviceName(node) + u".ports.sh"_s, portGuard);
-    return files;
+    return {{u"hosts"_s, hostsFileBlock(needs.hostsLines(), node)},
+            {serviceName(node) + u".service"_s, systemdUnit(needs.profile(), node, changes)}};
 }
 
-QStringList sparkSymlinkCommands(const ProductProfile &profile, const ClusterPlan &plan,
-                                 const NodePlan &node)
+QStringList sparkSymlinkCommands(const NodeNeeds &needs, const NodePlan &node)
 {
+    const QString serverFolder = needs.profile().analyticsFolder();
+    QMap<QString, QStringList> pathsByTarget;
+    for (const SparkLink &link : needs.sparkLinks(node)) {
+        QString target = shellQuotedInstallationFolder(node);
+        if (link.leadsToServer && !serverFolder.isEmpty())
+            target += u'/' + serverFolder;
+        pathsByTarget[target].append(shellQuoted(link.path));
+    }
     // If the link's path is an existing folder, -T makes ln fail instead of creating the link
     // inside that folder.
     QStringList commands;
-    if (node.roles.testFlag(Role::Analyzer) && !sparkLinkPath(plan).isEmpty()) {
-        const QString folder = profile.analyticsFolder();
-        commands.append(u"ln -sT %1 %2"_s.arg(shellQuotedInstallationFolder(node) +
-                                                  (folder.isEmpty() ? QString() : u'/' + folder),
-                                              shellQuoted(plan.spark.symbolicLink)));
-    }
-    for (const QString &home : symlinkPathsForSpark(plan, node))
-        commands.append(u"link=%1; mkdir -p \"${link%/*}/\" && ln -sT %2 \"$link\""_s.arg(
-            shellQuoted(home), shellQuotedInstallationFolder(node)));
+    for (const auto &[target, paths] : pathsByTarget.asKeyValueRange())
+        commands.append(uR"(for link in %1; do [ "$link" -ef %2 ] || )"
+                        R"({ mkdir -p "${link%/*}/" && ln -sT %2 "$link"; }; done)"_s.arg(
+                            paths.join(u' '), target));
     return commands;
 }
 

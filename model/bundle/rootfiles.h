@@ -1,10 +1,10 @@
 #pragma once
 
 /// \file
-/// Generates what root needs to prepare the host of a node without running node.sh: the lines for
-/// the hosts file, the systemd unit with its port guard, and the commands for Spark's links.
+/// Generates what root needs to prepare the host of a node: the lines for
+/// the hosts file, the systemd unit, and the commands for Spark's links.
 
-#include "bundle/nodescript.h"
+#include "bundle/nodeneeds.h"
 
 #include <QMap>
 
@@ -12,16 +12,13 @@ namespace das {
 
 /// Returns the files that root installs for `node`, by their names in the folder das-setup/.
 ///
-/// The files have the same contents as the hosts lines, the systemd unit and the port guard that
-/// node.sh writes as root, so node.sh can update them later. The unit has the marks @USER@ and
+/// The files have the same contents as the hosts lines and the systemd unit that a deployment
+/// over SSH writes, so that it can update them later. The unit has the marks @USER@ and
 /// @JAVA_HOME@, and also @DAS_HOME@ if the plan has no installation folder.
-QMap<QString, QByteArray> filesForRoot(const NodeScripts &scripts, const NodePlan &node,
+QMap<QString, QByteArray> filesForRoot(const NodeNeeds &needs, const NodePlan &node,
                                        const ChangeSet &changes);
 
-/// Returns the `ln` commands for an analyzer node, or an empty list for other nodes. Spark expects
-/// the same paths on all analyzers, so symbolic links make the node's installation available at the
-/// common path (`plan.spark.symbolicLink`) and at the paths of the other analyzers.
-QStringList sparkSymlinkCommands(const ProductProfile &profile, const ClusterPlan &plan,
-                                 const NodePlan &node);
+/// Returns at most two commands, which create NodeNeeds::sparkLinks() and their folders.
+QStringList sparkSymlinkCommands(const NodeNeeds &needs, const NodePlan &node);
 
 } // namespace das

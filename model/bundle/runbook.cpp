@@ -29,6 +29,16 @@ namespace das {
 
 namespace {
 
+QVariantList readinessValues(const QList<ReadinessRow> &rows)
+{
+    QVariantList values;
+    for (const ReadinessRow &row : rows)
+        values.append(QVariantMap{{u"state"_s, row.stateKeyword()},
+                                  {u"title"_s, row.title()},
+                                  {u"description"_s, row.description()}});
+    return values;
+}
+
 QVariantList nodeTableValues(const ProductProfile &profile, const ClusterPlan &plan,
                              const QList<ChangeSet> &changes)
 {
@@ -206,6 +216,8 @@ QVariantMap settingValues(const ProductProfile &profile, const ClusterPlan &plan
         {u"indexIdFiles"_s, profile.traits.indexNodeIdPaths.join(u" or "_s)},
         {u"logFile"_s, logFile(profile)},
         {u"consoleUrl"_s, consoleUrl(profile, plan)},
+        {u"serverUrl"_s, QUrl(consoleUrl(profile, plan)).toString(QUrl::RemovePath)},
+        {u"canReindex"_s, !profile.traits.hasAnalyticsFileSystem},
         {u"dashboardUrl"_s, dashboardUrl(profile, plan)},
         {u"timeZone"_s, plan.cluster.timeZone},
         {u"retentionDays"_s, retentionDays > 0 ? QString::number(retentionDays) : QString()},

@@ -4,6 +4,7 @@
 /// Generates runbook.html, the page for the people who coordinate the work on a cluster. Every
 /// export and every written folder has it.
 
+#include "bundle/readiness.h"
 #include "bundle/starthere.h"
 
 namespace das {

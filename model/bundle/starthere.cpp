@@ -1,7 +1,6 @@
 #include "bundle/starthere.h"
 
 #include "bundle/clientsteps.h"
-#include "bundle/databasesql.h"
 #include "bundle/documenttemplate.h"
 #include "bundle/nodebundles.h"
 #include "bundle/rootfiles.h"
@@ -21,52 +20,40 @@ namespace das {
 
 namespace {
 
-constexpr qsizetype kMaxListedNodes = 8;
-
-QString databaseNamesOfNode(ClusterPlan plan, const NodePlan &node)
-{
-    plan.nodes = {node};
-    QStringList names;
-    for (const PlannedDatabase &database : plannedDatabases(plan))
-        names.append(database.name);
-    names.removeDuplicates();
-    return names.join(u", "_s);
-}
+constexpr qsizetype kMaxListedNames = 3;
 
 /// Returns the values that say when `node` starts for the first time.
-QVariantMap startOrderValues(const ClusterPlan &plan, const NodePlan &node)
+QVariantMap startOrderValues(const NodeNeeds &needs, const NodePlan &node)
 {
-    QStringList earlierNodes;
-    QStringList group;
-    for (const QStringList &nodes : firstStartOrder(plan)) {
-        earlierNodes += std::exchange(group, nodes);
-        if (group.contains(node.id))
-            break;
+    const ClusterPlan &plan = needs.plan();
+    const QList<NodePlan> earlierNodes = needs.earlierNodes(node);
+    QStringList probes;
+    for (const NodePlan &other : earlierNodes)
+        probes.append(u"timeout 5 bash -c "_s +
+                      shellQuoted(u"</dev/tcp/%1/%2"_s.arg(shellQuoted(other.ip),
+                                                           QString::number(other.port))));
+    QStringList partners;
+    for (const QStringList &group : firstStartOrder(plan)) {
+        if (needs.profile().traits.startupWaitsForPeers && group.contains(node.id))
+            partners = group;
     }
-    const bool makesFirstCommit = firstCommitterId(plan) == node.id && plan.nodes.size() > 1;
-    const QString leader = earlierNodes.isEmpty() && !makesFirstCommit ? group.value(0) : QString();
-    group.removeAll(node.id);
-    return {{u"makesFirstCommit"_s, makesFirstCommit},
-            {u"earlierNodes"_s, joinNamesUpTo(earlierNodes, kMaxListedNodes)},
-            {u"startsFirst"_s, leader == node.id},
-            {u"leader"_s, leader == node.id ? QString() : leader},
-            {u"partners"_s, joinNamesUpTo(group, kMaxListedNodes)}};
+    partners.removeAll(node.id);
+    const bool hasOtherNodes = plan.nodes.size() > 1;
+    const QString committer = firstCommitterId(plan);
+    return {{u"startsFirst"_s, hasOtherNodes && earlierNodes.isEmpty()},
+            {u"firstNode"_s, earlierNodes.value(0).id},
+            {u"probes"_s, probes.join(u" || "_s)},
+            {u"makesFirstCommit"_s, hasOtherNodes && committer == node.id},
+            {u"waitsForCommit"_s, !committer.isEmpty()},
+            {u"partner"_s, partners.value(0)}};
 }
 
 /// Returns the ports that a firewall must allow, grouped by who connects to them.
-QVariantList portsByPeers(const QList<EffectivePort> &ports, const ClusterPlan &plan,
-                          const NodePlan &node)
+QVariantList portsByPeers(const QList<EffectivePort> &ports, const ClusterPlan &plan)
 {
-    QStringList addresses;
-    for (const NodePlan &other : plan.nodes) {
-        if (other.ip != node.ip)
-            addresses.append(other.ip);
-    }
-    addresses.removeDuplicates();
-    const std::pair<QString, QString> groups[] = {
-        {u"cluster"_s, u"the other nodes (%1)"_s.arg(joinNamesUpTo(addresses, kMaxListedNodes))},
-        {u"clients"_s, u"the programs that send events"_s},
-        {u"people"_s, u"the browsers of administrators and dashboard users"_s}};
+    const std::pair<QString, QString> groups[] = {{u"cluster"_s, u"the other nodes"_s},
+                                                  {u"clients"_s, u"publishers"_s},
+                                                  {u"people"_s, u"browsers"_s}};
     QVariantList rows;
     for (const auto &[peerKind, peers] : groups) {
         QStringList numbers;
@@ -75,99 +62,89 @@ QVariantList portsByPeers(const QList<EffectivePort> &ports, const ClusterPlan &
                 numbers.append(QString::number(port.number));
         }
         numbers.removeDuplicates();
-        if (!numbers.isEmpty() && !(peerKind == "cluster"_L1 && addresses.isEmpty()))
-            rows.append(QVariantMap{{u"peers"_s, peers}, {u"numbers"_s, numbers.join(u", "_s)}});
+        if (!numbers.isEmpty() && (peerKind != "cluster"_L1 || plan.nodes.size() > 1))
+            rows.append(QVariantMap{{u"peers"_s, peers}, {u"numbers"_s, numbers.join(u' ')}});
     }
     return rows;
 }
 
-/// Returns the jars that the administrator must add, each with its folder and where to get it.
-QVariantList missingJarValues(const ProductProfile &profile, const ClusterPlan &plan,
-                              const ChangeSet &changes, const Readiness &readiness)
+/// Returns the jars that the server needs and the bundle lacks, each with its path and its source.
+QStringList missingJarTexts(const ProductProfile &profile, const ClusterPlan &plan,
+                            const ChangeSet &changes)
 {
-    QList<JarDownloadInfo> knownJars{kSvnKitBundleJar, kTrileadSshJar};
-    for (const DatabaseType &type : databaseTypes()) {
-        if (!changes.drivers.pathByType.contains(type.name)) // Only other nodes may lack it.
-            knownJars.append(type.recommendedDriver);
-    }
-    QVariantList rows;
-    for (const ReadinessRow &row : readiness.rows) {
-        for (const JarDownloadInfo &jar : std::as_const(knownJars)) {
-            if (row.subject != ReadinessRow::Subject::Jars || !row.names.contains(jar.name))
-                continue;
-            rows.append(QVariantMap{
-                {u"name"_s, QString(jar.name)},
-                {u"folder"_s, jar.name == kSvnKitBundleJar.name ? profile.osgiBundleFolder
-                                                                : profile.driverFolder},
-                {u"source"_s, jar.mavenCoordinates.isEmpty()
-                                  ? QString(jar.page)
-                                  : u"Maven Central: "_s + jar.mavenCoordinates}});
-        }
+    QStringList texts;
+    const auto add = [&texts](const QString &folder, const JarDownloadInfo &jar) {
+        const QString source =
+            jar.mavenCoordinates.isEmpty() ? QString(jar.page) : u"Maven Central"_s;
+        texts.append(u"%1/%2 (%3)"_s.arg(folder, jar.name, source));
+    };
+    for (const DatabaseConnection &connection : connectionsWithoutDriver(plan)) {
+        if (!changes.drivers.pathByType.contains(connection.type->name))
+            add(profile.driverFolder, connection.type->recommendedDriver);
     }
     // DAS Setup does not know the jar for a kind of server that it does not support.
     for (const DatabaseConnection &connection : plan.connections) {
         if (connection.driverJar.isEmpty() && !unsupportedJdbcScheme(plan, connection).isEmpty())
-            rows.append(QVariantMap{{u"name"_s, jdbcDriverDisplayName(plan, connection)},
-                                    {u"folder"_s, profile.driverFolder}});
+            texts.append(profile.driverFolder + u'/' + jdbcDriverDisplayName(plan, connection));
     }
-    return rows;
+    if (plan.deploymentSync.kind == DeploymentSyncKind::Svn) {
+        for (const JarDownloadInfo &jar : missingSvnJars(plan.deploymentSync.clientJars)) {
+            if (jar.name == kTrileadSshJar.name)
+                add(profile.driverFolder, jar);
+            else
+                add(profile.osgiBundleFolder, kSvnKitBundleJar);
+        }
+    }
+    texts.removeDuplicates();
+    return texts;
 }
 
-/// Returns the rows of `readiness` that are not ok. The steps deal with the hosts and the jars.
-QVariantMap openRowValues(const Readiness &readiness)
+/// Returns the values that describe what the host of `node` needs before a start.
+QVariantMap requirementValues(const NodeNeeds &needs, const NodePlan &node,
+                              const ChangeSet &changes)
 {
-    QStringList untested;
-    QList<ReadinessRow> issues;
-    for (const ReadinessRow &row : readiness.openRows()) {
-        if (row.subject == ReadinessRow::Subject::Hosts ||
-            row.subject == ReadinessRow::Subject::Jars)
-            continue;
-        if (row.observation == ReadinessRow::Observation::NotChecked)
-            untested.append(row.title());
-        else
-            issues.append(row);
-    }
-    return {{u"untested"_s, untested.join(u", "_s)},
-            {u"hasIssues"_s, !issues.isEmpty()},
-            {u"issues"_s, readinessValues(issues)}};
-}
-
-/// Returns the values that describe what the host of `node` needs before the first start.
-QVariantMap requirementValues(const NodeScripts &scripts, const NodePlan &node,
-                              const ChangeSet &changes, const Readiness &readiness)
-{
-    const ProductProfile &profile = scripts.profile();
-    const ClusterPlan &plan = scripts.plan();
+    const ProductProfile &profile = needs.profile();
+    const ClusterPlan &plan = needs.plan();
     const bool isAnalyzer = node.roles.testFlag(Role::Analyzer);
     const QString pack = plan.source.endsWith(".zip"_L1) ? QFileInfo(plan.source).fileName()
                                                          : profile.id + u".zip"_s;
-    const QString jdk = node.javaHome.isEmpty() ? plan.cluster.javaHome : node.javaHome;
-    const QVariantList missingJars = missingJarValues(profile, plan, changes, readiness);
+    const QString jdk = needs.javaHome(node);
     QStringList services;
-    for (const NetworkEndpoint &service : externalServiceEndpoints(profile, plan)) {
-        if (service.mustBeOpen && !service.host.isEmpty())
+    for (const NetworkEndpoint &service : needs.services()) {
+        if (service.mustBeOpen)
             services.append(service.host + u':' + service.port);
     }
     services.removeDuplicates();
-    const QStringList linkCommands = sparkSymlinkCommands(profile, plan, node);
+    // Spark's executors fail if the host cannot resolve its own name (facts: spark, own host name).
+    const QString ownAddress =
+        runsSparkWorker(plan, node) && looksLikeIpAddress(node.ip) ? node.ip : QString();
     return {{u"memory"_s, isAnalyzer ? 6 : 4},
             {u"disk"_s, (workingSpaceMegabytes(plan, node) + 1023) / 1024},
             {u"packName"_s, pack},
             {u"pack"_s, shellQuoted(pack)},
             {u"jdk"_s, jdk.isEmpty() ? u"/usr/lib/jvm/java-8-openjdk-amd64"_s : shellQuoted(jdk)},
             {u"owner"_s, plan.ssh.owner.isEmpty() ? u"wso2"_s : shellQuoted(plan.ssh.owner)},
-            {u"hasMissingJars"_s, !missingJars.isEmpty()},
-            {u"missingJars"_s, missingJars},
-            {u"drivers"_s, changes.drivers.pathByType.values().join(u", "_s)},
-            {u"osgiBundleFolder"_s, profile.osgiBundleFolder},
-            {u"services"_s, services.join(u", "_s)},
-            {u"ports"_s, portsByPeers(portsToOpen(profile, plan, node), plan, node)},
+            {u"missingJars"_s, missingJarTexts(profile, plan, changes).join(u", "_s)},
+            {u"services"_s, joinNamesUpTo(services, kMaxListedNames)},
+            {u"ports"_s, portsByPeers(portsToOpen(profile, plan, node), plan)},
             {u"needsSingleInterface"_s, isAnalyzer && !profile.traits.readsSparkLocalIp},
-            {u"hasHostNames"_s, !scripts.hostsLines().isEmpty()},
-            {u"hasLinks"_s, !linkCommands.isEmpty()},
-            {u"linkCommands"_s, linkCommands},
-            {u"databases"_s, databaseNamesOfNode(plan, node)},
-            {u"hasPortGuard"_s, !scripts.portGuardScript(node).isEmpty()}};
+            {u"needsEqualTimeZones"_s, plan.cluster.timeZone.isEmpty() && plan.nodes.size() > 1},
+            {u"hasHostNames"_s, !needs.hostsLines().isEmpty()},
+            {u"ownAddress"_s, ownAddress},
+            {u"hasHostsCommand"_s, !needs.hostsLines().isEmpty() || !ownAddress.isEmpty()},
+            {u"linkCommands"_s, sparkSymlinkCommands(needs, node)}};
+}
+
+/// Returns the values for the steps around a restart (facts: event processing, lost events; event
+/// store, interrupted indexing).
+QVariantMap restartValues(const NodeNeeds &needs, const NodePlan &node)
+{
+    const QStringList eventPorts =
+        node.roles.testFlag(Role::Receiver) ? needs.eventPorts(node) : QStringList();
+    return {{u"eventPorts"_s, eventPorts.join(u',')},
+            // Two nodes on one host must not share a table of the firewall.
+            {u"table"_s, u"das"_s + eventPorts.value(0)},
+            {u"canReindex"_s, !needs.profile().traits.hasAnalyticsFileSystem}};
 }
 
 /// Returns the values that name the node, its folders and its commands. Those that are used in
@@ -179,6 +156,9 @@ QVariantMap nodeValues(const ProductProfile &profile, const ClusterPlan &plan, c
     const QString homeText = node.home.isEmpty() ? u"$DAS_HOME"_s : node.home;
     const QString serverFolder = QDir::cleanPath(homeText + u'/' + profile.analyticsFolder());
     const QString committer = plan.deploymentSync.autoCommitNodeId;
+    QStringList deletedFiles;
+    for (const QString &path : changes.deletedPaths())
+        deletedFiles.append(home + u'/' + shellQuoted(path));
     return {
         {u"node"_s, node.id},
         {u"cluster"_s, clusterDisplayName(plan)},
@@ -190,13 +170,9 @@ QVariantMap nodeValues(const ProductProfile &profile, const ClusterPlan &plan, c
         {u"hasHome"_s, !node.home.isEmpty()},
         {u"home"_s, home},
         {u"homeText"_s, homeText},
-        {u"homeArgument"_s, node.home.isEmpty() ? u' ' + home : QString()},
         {u"service"_s, serviceName(node)},
         {u"rootFolder"_s, u"~root/"_s + serviceName(node)},
-        {u"backupName"_s, u"$(date -u +%Y%m%dT%H%M%SZ)-101"_s},
-        {u"waitsForPeers"_s, profile.traits.startupWaitsForPeers},
-        {u"needsEqualTimeZones"_s, plan.cluster.timeZone.isEmpty() && plan.nodes.size() > 1},
-        {u"launcher"_s, profile.launcher},
+        {u"deletedFiles"_s, deletedFiles.join(u' ')},
         {u"startCommand"_s, startCommandLine(profile, node, changes.areRolesSetInStartScript)},
         {u"consoleUrl"_s, consoleUrl(profile, plan, node)},
         {u"logFile"_s, logFile(profile)},
@@ -206,26 +182,27 @@ QVariantMap nodeValues(const ProductProfile &profile, const ClusterPlan &plan, c
         // flags).
         {u"hasMachineLearner"_s,
          javaPropertiesForRoles(profile, node.roles).contains(u"disableMl"_s)},
+        {u"launcher"_s, profile.launcher},
         // Without node.sh, nothing else guards the checkout (facts: subversion, first checkout).
-        {u"holdsApplications"_s,
-         plan.deploymentSync.kind == DeploymentSyncKind::Svn && committer != node.id},
-        {u"notes"_s, changes.notes}};
+        {u"holdsApplications"_s, plan.deploymentSync.kind == DeploymentSyncKind::Svn &&
+                                     committer != node.id && plan.node(committer) != nullptr}};
 }
 
 } // namespace
 
-QByteArray startHere(const NodeScripts &scripts, const NodePlan &node, const ChangeSet &changes,
-                     const Readiness &readiness, Delivery delivery)
+QByteArray startHere(const NodeNeeds &needs, const NodePlan &node, const ChangeSet &changes,
+                     const BundleStamp &stamp, Delivery delivery)
 {
     const EnglishTextScope english;
-    QVariantMap values = nodeValues(scripts.profile(), scripts.plan(), node, changes);
-    values.insert(requirementValues(scripts, node, changes, readiness));
-    values.insert(startOrderValues(scripts.plan(), node));
+    QVariantMap values = nodeValues(needs.profile(), needs.plan(), node, changes);
+    values.insert(requirementValues(needs, node, changes));
+    values.insert(startOrderValues(needs, node));
+    values.insert(restartValues(needs, node));
 
     const bool isFolder = delivery == Delivery::Folder;
-    const bool isNew = isFolder || changes.fitsProductPack();
-    values.insert(openRowValues(readiness));
-    values.insert({{u"isNew"_s, isNew},
+    values.insert({{u"bundle"_s, stamp.deployment},
+                   {u"hasNotes"_s, !changes.notes.isEmpty()},
+                   {u"isNew"_s, isFolder || changes.fitsProductPack()},
                    {u"isFolder"_s, isFolder},
                    {u"needsPack"_s, delivery == Delivery::Bundle},
                    {u"isWholePack"_s, delivery == Delivery::WholePack ||

@@ -1,7 +1,6 @@
 #pragma once
 
-#include "bundle/nodescript.h"
-#include "bundle/readiness.h"
+#include "bundle/recordtext.h"
 
 namespace das {
 
@@ -16,8 +15,9 @@ enum class Delivery : quint8 {
 };
 
 /// Returns START-HERE.txt for `node`. The text assumes nothing, because the node's administrator
-/// gets only the bundle or the folder. It is always English, so that bundles are reproducible.
-QByteArray startHere(const NodeScripts &scripts, const NodePlan &node, const ChangeSet &changes,
-                     const Readiness &readiness, Delivery delivery);
+/// gets only the bundle or the folder. It has no test results, so that it is right on every day,
+/// and is always English.
+QByteArray startHere(const NodeNeeds &needs, const NodePlan &node, const ChangeSet &changes,
+                     const BundleStamp &stamp, Delivery delivery);
 
 } // namespace das

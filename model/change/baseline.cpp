@@ -180,14 +180,14 @@ bool wasSetUpFromPack(const NodeFiles &files, const ProductProfile &profile)
 
 bool isMissingOrEmpty(const QString &folder)
 {
-    // These are the rules of is_home_empty in resources/node/home.sh.
-    static const QRegularExpression ignoredName(uR"(\A(das-setup-.*|lost\+found)\z)"_s);
-    const QString backups = folder + u'/' + kBackupFolderName;
+    // These are the rules of is_home_empty in resources/node/operate/home.sh.
+    static const QRegularExpression ignoredName(uR"(\A(\.?das-setup-.*|lost\+found)\z)"_s);
+    const QString state = folder + u'/' + kStateFolderName;
     const QFileInfo info(folder);
     const QStringList names =
         QDir(folder).entryList(QDir::AllEntries | QDir::Hidden | QDir::NoDotAndDotDot);
-    return !info.exists() || QFileInfo::exists(backups + u"/pack.ready"_s) ||
-           QFileInfo::exists(backups + u"/deleting"_s) ||
+    return !info.exists() || QFileInfo::exists(state + u"/pack.ready"_s) ||
+           QFileInfo::exists(state + u"/deleting"_s) ||
            (info.isDir() && names.filter(ignoredName).size() == names.size());
 }
 

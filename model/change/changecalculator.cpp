@@ -1,14 +1,15 @@
 #include "change/changecalculator.h"
 
 #include "change/driverchanges.h"
+#include "change/guardedsettings.h"
 #include "change/ownfiles.h"
 #include "change/peerfiles.h"
+#include "change/recordedfiles.h"
 #include "change/withdrawal.h"
 #include "node/nodeagreement.h"
 #include "pack/drivers.h"
 #include "pack/vaultinspection.h"
 #include "plan/storedplan.h"
-#include "support/frontend.h"
 #include "support/text.h"
 
 #include <QFileInfo>
@@ -56,26 +57,6 @@ Result<ChangeSet> changesWithPasswords(NodeChangeCalculator &calculator,
     });
 }
 
-/// Returns the value of ChangeSet::unchangedFiles for `changes`, which start from `copy`.
-QMap<QString, QByteArray> unchangedFilesOfCopy(const DeploymentInput &input, const NodePlan &node,
-                                               const PackSource &copy, const ChangeSet &changes)
-{
-    const TemplateVariables variables = templateVariablesFor(*input.profile, input.plan, node);
-    const auto isOptionalSetting = [](const EditRule &rule) {
-        return rule.op.unsetValue.has_value();
-    };
-    QMap<QString, QByteArray> files;
-    for (const FileEditRules &file : input.profile->files) {
-        const QByteArray bytes = bytesOrEmpty(copy, file.path);
-        if (changes.findFile(file.path) == nullptr &&
-            (!bytes.isEmpty() || file.isCreatedIfMissing) &&
-            (variables.satisfies(file.condition) ||
-             std::ranges::any_of(file.edits, isOptionalSetting)))
-            files.insert(file.path, bytes);
-    }
-    return files;
-}
-
 } // namespace
 
 ChangeCalculator::ChangeCalculator(const DeploymentInput &input, QList<Baseline> known)
@@ -90,20 +71,6 @@ Result<ChangeSet> ChangeCalculator::changesFor(const Baseline &baseline)
     Result<ChangeSet> changes = chooseStartAndCompute(baseline);
     if (!changes)
         return changes;
-    if (baseline.isForBundle && baseline.kind != BaselineKind::Pack && !changes->isNew) {
-        changes->startsFromCopy = true;
-        changes->unchangedFiles =
-            unchangedFilesOfCopy(m_input, baseline.node, *folderAsPack(baseline.path), *changes);
-    }
-    if (changes->startsFromCopy && !m_input.replacesKey && replacesOwnKey(*changes, m_profile))
-        changes->refusalReason =
-            remedyText(
-                Text::tr(
-                    "%1 has a key of its own, which the plan's keystore would replace. To confirm "
-                    "that, use --accept key-change"),
-                Text::tr("%1 has a key of its own, which the plan's keystore would replace. To "
-                         "confirm that, select the check box that replaces the key"))
-                .arg(baseline.node.id);
     if (!m_input.isPreview && !changes->passwords.missingNames.isEmpty())
         return fail(Text::tr("%1 is missing; use --secrets FILE")
                         .arg(changes->passwords.missingNames.first()));
@@ -113,10 +80,6 @@ Result<ChangeSet> ChangeCalculator::changesFor(const Baseline &baseline)
         changes->effects = {.usesNewDatabase = changes->effects.usesNewDatabase,
                             .enablesClustering = true,
                             .newRetentionDays = m_input.plan.eventStore.eventRetentionDays};
-    if (!changes->startsFromCopy) { // A copy shows what its node has.
-        changes->keepsAdminPassword = !m_input.newPasswordNames.contains(kAdminPasswordName);
-        changes->keepsKey = !m_input.replacesKey;
-    }
     return changes;
 }
 
@@ -158,7 +121,7 @@ const QList<ChangeCalculator::Member> &ChangeCalculator::members()
         if (!files)
             continue;
         PackFiles settings(files->current(), m_profile);
-        const bool isMember = !files->backups().isEmpty() || baseline.node.wasImported() ||
+        const bool isMember = files->hasRecord() || baseline.node.wasImported() ||
                               settings.value(u"clustering.enable"_s).text != "false"_L1;
         const bool isNamed =
             std::ranges::count(m_input.plan.nodes, baseline.node.id, &NodePlan::templateNodeId) > 0;
@@ -170,8 +133,8 @@ const QList<ChangeCalculator::Member> &ChangeCalculator::members()
     QMap<QString, NodeHistory> histories;
     for (const Member &member : std::as_const(*m_members)) {
         const NodePlan &node = member.baseline.node;
-        histories[node.id] =
-            member.files.history({m_input.plan.cluster.domain, node.ip, node.home});
+        histories[node.id] = readHistoryOfFiles(member.files.current(),
+                                                {m_input.plan.cluster.domain, node.ip, node.home});
     }
     const NodeAgreement agreement =
         compareNodeHistories(m_input.plan, histories, NodePlace::Folders);
@@ -183,9 +146,7 @@ const QList<ChangeCalculator::Member> &ChangeCalculator::members()
 /// Returns the value of InstalledSettings::isManaged for a member with `files`.
 bool ChangeCalculator::isManaged(const NodeFiles &files)
 {
-    return !files.backups().isEmpty() &&
-           std::ranges::none_of(m_input.plan.nodes, &NodePlan::wasImported) &&
-           (!m_input.source.isEmpty() || !files.backups().last().plan.isEmpty()) &&
+    return files.hasRecord() && std::ranges::none_of(m_input.plan.nodes, &NodePlan::wasImported) &&
            std::ranges::all_of(members(), &Member::wasSetUpFromPack);
 }
 
@@ -226,18 +187,39 @@ Result<ChangeSet> ChangeCalculator::chooseStartAndCompute(const Baseline &baseli
     if (!files)
         return tl::unexpected(files.error());
     Result<ChangeSet> changes = changesFromFiles(baseline, *files);
-    if (changes)
-        keepOneDriver(m_profile, m_input.plan,
-                      baseline.listedJars.value_or(jarPathsIn(files->current(), m_profile)),
-                      files->current(), *changes);
+    if (!changes)
+        return changes;
+    keepOneDriver(m_profile, m_input.plan,
+                  baseline.listedJars.value_or(jarPathsIn(files->current(), m_profile)),
+                  files->current(), *changes);
+    if (baseline.isForBundle && baseline.kind != BaselineKind::Pack && !changes->isNew)
+        changes->startsFromCopy = true;
+    addRecord(baseline, *files, *changes);
     return changes;
+}
+
+/// Adds to `changes`, which start from `files`, what the node's next record needs.
+void ChangeCalculator::addRecord(const Baseline &baseline, const NodeFiles &files,
+                                 ChangeSet &changes)
+{
+    const bool isPack = baseline.kind == BaselineKind::Pack;
+    if (isPack && m_guardedValuesOfPack.isEmpty())
+        m_guardedValuesOfPack = readGuardedValues(m_profile, m_input.plan, files.current());
+    changes.guardedSettings =
+        findGuardedSettings(m_profile, m_input.plan, baseline.node, files.current(),
+                            isPack ? m_guardedValuesOfPack
+                                   : readGuardedValues(m_profile, m_input.plan, files.current()),
+                            files.record(), changes);
+    changes.bundledFiles = findBundledFiles(m_input, baseline, files, changes);
+    if (!isPack)
+        changes.followedDeployment = files.hasRecord() ? files.record().deployment : u"-"_s;
 }
 
 Result<ChangeSet> ChangeCalculator::changesFromFiles(const Baseline &baseline,
                                                      const NodeFiles &files)
 {
     if (baseline.kind == BaselineKind::Pack ||
-        (files.backups().isEmpty() && hasOriginalSettings(files.current(), m_profile)))
+        (!files.hasRecord() && hasOriginalSettings(files.current(), m_profile)))
         return changesOfNewNode(baseline, files);
     return checkPlannedVaultExists(m_input, files, baseline.node.id).and_then([&] {
         return changesFromOwnFiles(
@@ -342,7 +324,7 @@ Result<ChangeSet> ChangeCalculator::changesFromPeer(const NodePlan &node, const 
                                              ? peerNode.importedSettings
                                              : withoutSettingsOfNode(peerNode.importedSettings);
     const Result<HomeInMemory> copies =
-        withdrawSettings(m_profile, m_input.plan, node, peer.files, peerNode.id, importedSettings)
+        withdrawSettings(m_profile, m_input.plan, node, peer.files, importedSettings)
             .and_then([&](const QList<FileChange> &withdrawn) {
                 return filesToCopyFromPeer(m_profile, m_input.plan, peerNode, peer.files, withdrawn,
                                            node);
@@ -387,7 +369,7 @@ Result<ChangeSet> ChangeCalculator::changesFromPeer(const NodePlan &node, const 
 
 /// Returns the paths of a new node's `files` that contain a line which the plan does not explain.
 /// A line is explained if the `original` file has it, or if the plan writes it for one of `nodes`.
-/// This check does not depend on the peer's backups, which the servers' user can forge.
+/// This check does not depend on the peer's record, which the servers' user can forge.
 QStringList ChangeCalculator::findUnplannedFiles(const QList<NodePlan> &nodes,
                                                  const NodeFiles &original, const PackSource &files,
                                                  bool keepsKey)
@@ -466,11 +448,6 @@ Result<> forEachNode(ChangeCalculator &calculator, const QList<Baseline> &baseli
             return fail(Text::tr("stopped; nothing was changed"));
     }
     return result;
-}
-
-bool doBundlesKeepKey(const DeploymentInput &input)
-{
-    return hasKeystoreFile(input.plan) && !input.replacesKey && needsProductPack(input.plan);
 }
 
 } // namespace das

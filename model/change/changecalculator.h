@@ -57,6 +57,7 @@ private:
     const Member *findPeer(const NodePlan &node);
     Result<NodeFiles> openPack();
     Result<ChangeSet> chooseStartAndCompute(const Baseline &baseline);
+    void addRecord(const Baseline &baseline, const NodeFiles &files, ChangeSet &changes);
     Result<ChangeSet> changesFromFiles(const Baseline &baseline, const NodeFiles &files);
     Result<ChangeSet> changesOfNewNode(const Baseline &baseline, const NodeFiles &files);
     Result<ChangeSet> changesWithoutCopies(const Baseline &baseline, const NodeFiles &files,
@@ -75,6 +76,7 @@ private:
     std::optional<QList<Member>> m_members;
     std::optional<NodeFiles> m_pack;
     std::optional<NodeChangeCalculator> m_packCalculator;
+    QMap<QString, QString> m_guardedValuesOfPack;
 };
 
 /// Returns the error for a new node that cannot be deployed without the product pack.
@@ -93,9 +95,5 @@ using NodeTask =
 /// polls for cancellation. It is not called again after it has returned false.
 Result<> forEachNode(ChangeCalculator &calculator, const QList<Baseline> &baselines,
                      const NodeTask &task, const ProgressCallback &progress = {});
-
-/// Returns true if the bundles of `input` leave deployed nodes their key and their certificate,
-/// although the plan has a keystore.
-bool doBundlesKeepKey(const DeploymentInput &input);
 
 } // namespace das

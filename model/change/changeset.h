@@ -1,6 +1,8 @@
 #pragma once
 
 #include "document/planedit.h"
+#include "node/noderecord.h"
+#include "pack/packsource.h"
 
 #include <QByteArray>
 #include <QList>
@@ -86,6 +88,21 @@ struct DriverEffects {
     bool replacesSharedJar = false;
 };
 
+/// A line of the record that a node gets, with the contents that are known on this computer. The
+/// node keeps its own version of the others.
+struct BundledFile {
+    RecordedFile record;
+    std::optional<PackFile> contents = {};
+    std::optional<PackFile> original = {};
+};
+
+/// A value whose change node.sh must notice. change/guardedsettings.h lists them.
+struct GuardedSetting {
+    QString name;
+    QString before; ///< The value in the files from which the changes start.
+    QString after;
+};
+
 /// All file changes that configure one node. The preview and the deployment use the same bytes.
 struct ChangeSet {
     QString nodeId;
@@ -99,9 +116,6 @@ struct ChangeSet {
     QString refusalReason = {};
     /// The certificate of the plan's keystore in the PEM format, or empty if the plan has none.
     QByteArray certificatePem = {};
-    /// True if a bundle leaves a node that was deployed before its administrator's password.
-    bool keepsAdminPassword = false;
-    bool keepsKey = false; ///< True if a bundle leaves such a node its key.
     /// The Secure Vault aliases of the datasources that keep their passwords while a new datasource
     /// gets its own.
     QStringList keptDatasourceAliases = {};
@@ -113,14 +127,8 @@ struct ChangeSet {
     /// The paths of the files that are copied from that node, although no deployment has written
     /// them in this form.
     QStringList unrecordedPaths = {};
-    /// True if a bundle starts from a copy of the node's own files, or of those of its peer. The
-    /// passwords in a copy may be out of date, so the bundle fits only the files that it starts
-    /// from.
+    /// True if a bundle starts from a copy of the node's own files, or of those of its peer.
     bool startsFromCopy = false;
-    /// The files of the node's own copy that need no change, by path. A missing one is empty. The
-    /// node refuses the bundle if one has changed, because it may then have a setting that the plan
-    /// lacks.
-    QMap<QString, QByteArray> unchangedFiles = {};
     QString keyNote = {}; ///< The result of reasonToKeepKey().
     /// The paths of the deployed files that somebody has edited on the node.
     QStringList editedPaths = {};
@@ -129,6 +137,13 @@ struct ChangeSet {
     SettingEffects effects = {};
     SecretChoice passwords = {};
     DriverEffects drivers = {};
+    /// Every file of the node's next record, including those that only earlier bundles have
+    /// changed.
+    QList<BundledFile> bundledFiles = {};
+    QList<GuardedSetting> guardedSettings = {};
+    /// If the changes start from the node's own files: the ID of the bundle that was installed in
+    /// them, or "-" for none. Otherwise an empty string.
+    QString followedDeployment = {};
 
     /// Returns true if a bundle of these changes is installed into an unpacked product pack.
     bool fitsProductPack() const { return isNew || !startsFromCopy; }

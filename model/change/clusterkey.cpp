@@ -113,6 +113,17 @@ Result<> checkVaultKeyIsUnchanged(const ProductProfile &profile, const PackSourc
 Result<ClusterKey> readClusterKey(const ClusterPlan &plan, const Secrets &secrets)
 {
     const QString &path = plan.security.keystore;
+    if (!QFileInfo::exists(path))
+        return failAtPlanSetting(
+            kKeystoreSettingPath,
+            {remedyText(
+                 Text::tr("The cluster's keystore is needed, but is not on this computer. Ask "
+                          "whoever has created it for the file and its password, and copy it to "
+                          "%1. With access over SSH, `das-setup keys --from-nodes` fetches both"),
+                 Text::tr(
+                     "The cluster's keystore is needed, but is not on this computer. Ask whoever "
+                     "has created it for the file and its password, and copy it to %1"))
+                 .arg(path)});
     const Result<QByteArray> bytes = readRegularFile(path);
     if (!bytes)
         return failAtPlanSetting(kKeystoreSettingPath, bytes.error());
@@ -169,7 +180,7 @@ bool isKeystoreInstalled(const ProductProfile &profile, const PackSource &pack,
 QString reasonToKeepKey(const ProductProfile &profile, const ClusterPlan &plan,
                         const NodeFiles &node)
 {
-    if (!hasDeployedKeystore(node.backups()))
+    if (!node.record().hasKeystore())
         return {};
     if (!hasKeystoreFile(plan))
         return Text::tr("The plan has no keystore, so the nodes keep their key.");

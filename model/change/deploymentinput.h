@@ -22,9 +22,6 @@ struct DeploymentInput {
     /// The names of those `secrets` that the user wants to give to nodes that have another password
     /// already. The other ones are only remembered, and may be out of date.
     QStringList newPasswordNames = {};
-    /// True if the user wants bundles to replace the key of a node that has its own. A deployment
-    /// asks the nodes instead, and reports Risk::KeyChange.
-    bool replacesKey = false;
 };
 
 } // namespace das

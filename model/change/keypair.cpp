@@ -183,9 +183,8 @@ QString certificateRenewalAdvice(const ServerCertificate &certificate)
     // Vault could no longer decrypt its passwords (facts: vault, new key).
     return certificate.isSelfSigned()
                ? remedyText(
-                     Text::tr(
-                         "Renew it with the same key: with the keystore in the plan, run "
-                         "`das-setup keys --renew` and deploy. Bundles need --accept key-change"),
+                     Text::tr("Renew it with the same key: with the keystore in the plan, run "
+                              "`das-setup keys --renew` and deploy"),
                      Text::tr("With the keystore in the plan, click Renew certificate on the "
                               "Security page"))
                : Text::tr("Request a new certificate with the same key, using keytool -certreq");

@@ -32,29 +32,25 @@ void addWithdrawnSettings(ChangeSet &changes, const QList<FileChange> &withdrawn
     changes.files.removeIf([](const FileChange &file) { return file.before == file.after; });
 }
 
-/// Returns true if `file` changes a value that somebody has edited on the node. If no deployment
-/// has written the file, an edit shows only as a difference from the product's default.
-bool overwritesEdit(const FileChange &file, const NodeFiles &files, const ProductProfile &profile,
-                    bool isManaged)
+/// Returns true if `file` changes a value that somebody has edited on the node. `deployed` has the
+/// edits of the stored plan. If no bundle has written the file, an edit shows only as a difference
+/// from the product's default.
+bool overwritesEdit(const FileChange &file, const NodeFiles &files,
+                    const QList<FileEdits> &deployed, const ProductProfile &profile, bool isManaged)
 {
-    const std::optional<QByteArray> deployed = files.deployedVersionIfEdited(file.path);
     const auto rules = std::ranges::find(profile.files, file.path, &FileEditRules::path);
     if (rules == profile.files.end())
-        return deployed.has_value();
-    const auto entryIn = [&rules](const QByteArray &bytes, const Change &change) {
-        const SourceText source = decodeDocument(rules->kind, bytes, {}).value_or(SourceText());
-        return entryText(rules->kind, source, change.edit);
-    };
-    const bool wasWritten = std::ranges::any_of(files.backups(), [&file](const Backup &backup) {
-        return backup.findFile(file.path) != nullptr;
-    });
-    return std::ranges::any_of(file.changes, [&](const Change &change) {
-        if (deployed)
-            return entryIn(*deployed, change) != entryIn(file.before, change);
-        const QString unset = change.edit.unsetValue.value_or(QString());
-        return isManaged && !wasWritten && !unset.isEmpty() && !change.before.isEmpty() &&
-               change.before != unset;
-    });
+        return files.isEdited(file.path);
+    if (files.isEdited(file.path))
+        return std::ranges::any_of(file.changes, [&](const Change &change) {
+            return hasEditedEntry(files, deployed, {file.path, rules->kind, false, {}},
+                                  change.edit);
+        });
+    return isManaged && files.record().findFile(file.path) == nullptr &&
+           std::ranges::any_of(file.changes, [](const Change &change) {
+               const QString unset = change.edit.unsetValue.value_or(QString());
+               return !unset.isEmpty() && !change.before.isEmpty() && change.before != unset;
+           });
 }
 
 /// Returns the reason why a datasource cannot return to its embedded database, if there is one.
@@ -95,7 +91,7 @@ public:
           m_node(node),
           m_files(files),
           m_origin(origin),
-          m_storedPlan(readStoredPlan(lastStoredPlan(files.backups())))
+          m_storedPlan(files.storedPlan())
     {
     }
 
@@ -118,7 +114,7 @@ Result<ChosenSecrets> OwnFilesComparison::choosePasswords() const
         NodeChangeCalculator(m_profile, plan, m_files.current(), m_origin)
             .neededPasswordNames(m_node);
     // The passwords of another cluster are neither kept nor used.
-    if (neededNames && m_origin.isNew && !m_files.backups().isEmpty())
+    if (neededNames && m_origin.isNew && m_files.hasRecord())
         *neededNames += missingRequiredPasswordNames(plan, {});
     return neededNames.map([this](const QStringList &names) {
         return chooseSecrets(m_input, m_node, names, m_origin.isNew ? nullptr : &m_files,
@@ -128,8 +124,8 @@ Result<ChosenSecrets> OwnFilesComparison::choosePasswords() const
 
 Result<ChangeSet> OwnFilesComparison::changesWith(const ChosenSecrets &secrets) const
 {
-    const Result<QList<FileChange>> withdrawn = withdrawSettings(
-        m_profile, m_input.plan, m_node, m_files, m_node.id, m_node.importedSettings);
+    const Result<QList<FileChange>> withdrawn =
+        withdrawSettings(m_profile, m_input.plan, m_node, m_files, m_node.importedSettings);
     if (!withdrawn)
         return tl::unexpected(withdrawn.error());
     const OverlayPack start = withChanges(m_files.current(), *withdrawn);
@@ -152,8 +148,10 @@ Result<ChangeSet> OwnFilesComparison::changesWith(const ChosenSecrets &secrets) 
         changes->refusalReason =
             describeVaultedPasswords(m_node.id, changes->keptDatasourceAliases);
     changes->notes += secureVaultNotes(m_profile, m_input.plan, m_files.current(), *changes);
+    const QList<FileEdits> deployed =
+        changes->editedPaths.isEmpty() ? QList<FileEdits>() : deployedEdits(m_profile, m_files);
     for (const FileChange &file : std::as_const(changes->files)) {
-        if (overwritesEdit(file, m_files, m_profile, m_origin.isManaged))
+        if (overwritesEdit(file, m_files, deployed, m_profile, m_origin.isManaged))
             changes->overwrittenPaths.append(file.path);
     }
     return changes;

@@ -376,12 +376,9 @@ QStringList findUnrecordedCopies(const HomeInMemory &copies, const NodeFiles &pe
     }
     const QStringList editedPaths = peerFiles.editedPaths() + unconfirmedPaths;
     paths.removeIf([&](const QString &path) {
-        const auto hasWritten = [&path](const Backup &backup) {
-            return backup.findFile(path) != nullptr;
-        };
         const bool isJarOfPlan = path.endsWith(".jar"_L1) && changes.findFile(path) != nullptr;
-        return isJarOfPlan || (std::ranges::any_of(peerFiles.backups(), hasWritten) &&
-                               !editedPaths.contains(path));
+        return isJarOfPlan ||
+               (peerFiles.record().findFile(path) != nullptr && !editedPaths.contains(path));
     });
     return paths;
 }

@@ -36,18 +36,18 @@ QStringList plainSecretLabels(const ProductProfile &profile, const PackSource &f
 
 bool doBackupsRevealVault(const ProductProfile &profile, const PackSource &files)
 {
-    for (const Backup &backup : readBackups(files).value_or(QList<Backup>())) {
-        // Versions 2.0 and 3.0 wrote the vault's file with plain passwords.
-        if (bytesOrEmpty(files, writtenFilePath(backup, vaultFilePath(profile))).contains("=["))
-            return true;
-        for (const FileEditRules &file : profile.files) {
-            const qsizetype aliasCount = bytesOrEmpty(files, file.path).count(":secretAlias");
-            for (const QString &path :
-                 {savedFilePath(backup, file.path), writtenFilePath(backup, file.path)}) {
-                const QByteArray copy = aliasCount == 0 ? QByteArray() : bytesOrEmpty(files, path);
-                if (copy.count(":secretAlias") < aliasCount && !secretNamesIn(copy).isEmpty())
-                    return true;
-            }
+    QStringList folders{kOriginalsFolder};
+    for (const QString &name : files.folderNames(kBackupFolderName).value_or(QStringList())) {
+        // Version 3.1 kept two versions of each file.
+        for (const QString &subfolder : {QString(), u"/files"_s, u"/written"_s})
+            folders.append(kBackupFolderName + u'/' + name + subfolder);
+    }
+    for (const FileEditRules &file : profile.files) {
+        const qsizetype aliasCount = bytesOrEmpty(files, file.path).count(":secretAlias");
+        for (const QString &folder : aliasCount == 0 ? QStringList() : folders) {
+            const QByteArray copy = bytesOrEmpty(files, folder + u'/' + file.path);
+            if (copy.count(":secretAlias") < aliasCount && !secretNamesIn(copy).isEmpty())
+                return true;
         }
     }
     return false;
@@ -55,9 +55,10 @@ bool doBackupsRevealVault(const ProductProfile &profile, const PackSource &files
 
 QString plainBackupsAdvice()
 {
-    return Text::tr("The folder %1 still has passwords of Secure Vault in plain text. Delete it, "
-                    "and any earlier bundles. The earlier deployments can then no longer be undone")
-        .arg(kBackupFolderName);
+    return Text::tr("The folders %1 and %2 can still have passwords of Secure Vault in plain text. "
+                    "Delete both, and any earlier bundles. The earlier deployments can then no "
+                    "longer be undone")
+        .arg(kBackupFolderName, kOriginalsFolder);
 }
 
 QStringList secureVaultNotes(const ProductProfile &profile, const ClusterPlan &plan,

@@ -7,6 +7,7 @@
 #include "pack/home.h"
 #include "plan/databases.h"
 #include "plan/storedplan.h"
+#include "support/sha256.h"
 #include "support/text.h"
 
 #include <algorithm>
@@ -14,13 +15,6 @@
 namespace das {
 
 namespace {
-
-/// The edits that one of a node's earlier plans has asked for.
-struct EarlierEdits {
-    /// The index of the plan's backup in NodeFiles::backups(), or -1 for the import.
-    qsizetype backupIndex = -1;
-    QList<FileEdits> files;
-};
 
 /// Returns true if `files` have an edit that takes the place of `op` in the file `path`. A
 /// recommended pool setting cannot take the place of a planned one, because it keeps any value that
@@ -36,6 +30,16 @@ bool hasEditAt(const QList<FileEdits> &files, const QString &path, const EditOp 
     });
 }
 
+/// Returns the edit that `files` have at the location of `op` in the file `path`, or nullptr.
+const EditOp *findEdit(const QList<FileEdits> &files, const QString &path, const EditOp &op)
+{
+    const auto file = std::ranges::find(files, path, &FileEdits::path);
+    if (file == files.end())
+        return nullptr;
+    const auto found = std::ranges::find(file->ops, op.location, &EditOp::location);
+    return found == file->ops.end() ? nullptr : &*found;
+}
+
 Result<SourceText> readDocumentToRestore(const PackSource &files, const FileEdits &file)
 {
     return files.read(file.path).and_then([&](const std::optional<PackFile> &found) {
@@ -44,6 +48,19 @@ Result<SourceText> readDocumentToRestore(const PackSource &files, const FileEdit
                                     files.describe(file.path))
                    : SourceText();
     });
+}
+
+Result<SourceText> withEdit(DocumentKind kind, const SourceText &source, const EditOp &op)
+{
+    return planEdit(kind, source, op).and_then([&source](const QList<TextEdit> &edits) {
+        return source.withEdits(edits);
+    });
+}
+
+bool hasChangedSinceBundle(const NodeFiles &files, const QString &path)
+{
+    return files.isEdited(path) && sha256HexDigest(bytesOrEmpty(files.current(), path)) !=
+                                       files.record().findFile(path)->installed;
 }
 
 bool isInEffect(const EditOp &op, const FileEdits &file, const PackSource &files)
@@ -55,7 +72,7 @@ bool isInEffect(const EditOp &op, const FileEdits &file, const PackSource &files
     return edits && edits->isEmpty();
 }
 
-/// Compares the edits of a node's earlier plans with those of the current plan.
+/// Compares the edits of a node's stored plan and of its import with those of the current plan.
 class Withdrawal {
 public:
     Withdrawal(const ProductProfile &profile, const NodeFiles &files);
@@ -63,32 +80,29 @@ public:
     /// Returns the edits that `plan` asks for. They are found for the original files and with all
     /// passwords, so that only the plan decides which edits there are.
     QList<FileEdits> editsOf(const ClusterPlan &plan, const NodePlan &node) const;
-    /// Returns the optional settings that a deployment has changed although it has stored no plan,
-    /// as version 2.0 did over SSH. Files that have changed since are left out.
-    QList<FileEdits> editsWithoutPlan(qsizetype backupIndex) const;
+    QList<FileEdits> editsOfStoredPlan() const;
 
-    Result<QList<FileChange>> changes(const QList<EarlierEdits> &history,
+    Result<QList<FileChange>> changes(const QList<FileEdits> &stored,
+                                      const QList<FileEdits> &imported,
                                       const QList<FileEdits> &planned);
 
 private:
-    bool isStillToWithdraw(const EditOp &op, const FileEdits &file, qsizetype backupIndex) const;
-    Result<> withdrawFile(const QList<EarlierEdits> &history, qsizetype step,
-                          const FileEdits &file);
-    Result<> restore(const EditOp &op, const FileEdits &file, qsizetype firstBackupIndex);
+    bool isImportStillInEffect(const EditOp &op, const FileEdits &file) const;
+    Result<> restore(const EditOp &op, const FileEdits &file, const EditOp *successor = nullptr);
 
     const ProductProfile &m_profile;
     const NodeFiles &m_files;
+    const OverlayPack m_original;
     InstalledSettings m_originalSettings;
-    QList<FileEdits> m_plannedEdits;
     QList<FileChange> m_changes;
 };
 
 Withdrawal::Withdrawal(const ProductProfile &profile, const NodeFiles &files)
     : m_profile(profile),
-      m_files(files)
+      m_files(files),
+      m_original(files.original())
 {
-    const OverlayPack original = files.original();
-    PackFiles originalFiles(original, profile);
+    PackFiles originalFiles(m_original, profile);
     m_originalSettings = readHome(originalFiles, profile).names;
     // With its host name, an imported node would get none of the load balancer's edits.
     m_originalSettings.hostName = u"-"_s;
@@ -105,95 +119,54 @@ QList<FileEdits> Withdrawal::editsOf(const ClusterPlan &plan, const NodePlan &no
         TemplateVariableBuilder(m_profile, storedPlan, secrets, m_originalSettings).forNode(node));
 }
 
-QList<FileEdits> Withdrawal::editsWithoutPlan(qsizetype backupIndex) const
+QList<FileEdits> Withdrawal::editsOfStoredPlan() const
 {
-    const QList<Backup> &backups = m_files.backups();
-    const OverlayPack before = m_files.before(backupIndex);
-    QList<FileEdits> files;
-    for (const FileEditRules &rules : m_profile.files) {
-        const auto hasFile = [&rules](const Backup &backup) {
-            return backup.findFile(rules.path) != nullptr;
-        };
-        if (!hasFile(backups[backupIndex]) ||
-            std::ranges::any_of(backups.sliced(backupIndex + 1), hasFile) ||
-            m_files.deployedVersionIfEdited(rules.path))
-            continue;
-        FileEdits file{rules.path, rules.kind, rules.optional, {}, rules.isCreatedIfMissing};
-        const SourceText current =
-            readDocumentToRestore(m_files.current(), file).value_or(SourceText());
-        for (const EditRule &rule : rules.edits) {
-            EditOp op = rule.op;
-            op.value = op.unsetValue ? currentValue(file.kind, current, op).value_or(QString())
-                                     : QString();
-            if (!op.value.isEmpty() && !isInEffect(op, file, before))
-                file.ops.append(op);
-        }
-        files.append(file);
-    }
-    return files;
+    const std::optional<ClusterPlan> stored = m_files.storedPlan();
+    const NodePlan *node = stored ? stored->node(m_files.record().nodeId) : nullptr;
+    return node == nullptr ? QList<FileEdits>() : editsOf(*stored, *node);
 }
 
-Result<QList<FileChange>> Withdrawal::changes(const QList<EarlierEdits> &history,
+Result<QList<FileChange>> Withdrawal::changes(const QList<FileEdits> &stored,
+                                              const QList<FileEdits> &imported,
                                               const QList<FileEdits> &planned)
 {
-    m_plannedEdits = planned;
-    for (qsizetype step = history.size() - 1; step >= 0; --step) {
-        for (const FileEdits &file : history[step].files) {
-            if (const Result<> withdrawn = withdrawFile(history, step, file); !withdrawn)
-                return tl::unexpected(withdrawn.error());
+    for (const FileEdits &file : stored) {
+        for (const EditOp &op : file.ops) {
+            if (hasEditAt(planned, file.path, op))
+                continue;
+            if (const Result<> restored = restore(op, file, findEdit(planned, file.path, op));
+                !restored)
+                return tl::unexpected(restored.error());
+        }
+    }
+    for (const FileEdits &file : imported) {
+        bool isWithdrawn = false;
+        for (const EditOp &op : file.ops) {
+            if (hasEditAt(planned, file.path, op) || hasEditAt(stored, file.path, op))
+                continue;
+            // A password cannot be compared, so it goes together with the user before it.
+            if (!op.secret || op.verb == EditVerb::Ensure)
+                isWithdrawn = isImportStillInEffect(op, file);
+            if (const Result<> restored = isWithdrawn ? restore(op, file) : Result<>(); !restored)
+                return tl::unexpected(restored.error());
         }
     }
     return m_changes;
 }
 
-/// Returns true if the node still has `op`, although the plans after the backup with this index
-/// lack it. Version 3.0 left such edits in the files. If a later deployment has replaced a file
-/// that had the edit, then somebody has entered the value again by hand, and it stays.
-bool Withdrawal::isStillToWithdraw(const EditOp &op, const FileEdits &file,
-                                   qsizetype backupIndex) const
+/// Returns true if the node still has the imported `op`, which its stored plan lacks. If a bundle
+/// has replaced a file that had the edit, then somebody has entered the value again by hand, and it
+/// stays.
+bool Withdrawal::isImportStillInEffect(const EditOp &op, const FileEdits &file) const
 {
-    if (!isInEffect(op, file, m_files.current()))
-        return false;
-    for (qsizetype i = backupIndex + 1; i < m_files.backups().size(); ++i) {
-        if (m_files.backups()[i].findFile(file.path) != nullptr &&
-            isInEffect(op, file, m_files.before(i)))
-            return false;
-    }
-    return true;
+    return isInEffect(op, file, m_files.current()) &&
+           !(m_files.isEdited(file.path) && m_files.savedOriginal(file.path) &&
+             isInEffect(op, file, m_original));
 }
 
-/// Takes back the edits of `file`, an entry of `history[step]`, that no later plan has.
-Result<> Withdrawal::withdrawFile(const QList<EarlierEdits> &history, qsizetype step,
-                                  const FileEdits &file)
-{
-    const qsizetype backupIndex = history[step].backupIndex;
-    const bool isLastPlan = step == history.size() - 1 && backupIndex >= 0;
-    bool isWithdrawn = false;
-    for (const EditOp &op : file.ops) {
-        const auto hasEdit = [&](const EarlierEdits &edits) {
-            return hasEditAt(edits.files, file.path, op);
-        };
-        if (hasEditAt(m_plannedEdits, file.path, op) ||
-            std::ranges::any_of(history.sliced(step + 1), hasEdit))
-            continue;
-        // A password cannot be compared, so it goes together with the user before it.
-        if (isLastPlan || !op.secret || op.verb == EditVerb::Ensure)
-            isWithdrawn = isLastPlan || isStillToWithdraw(op, file, backupIndex);
-        if (!isWithdrawn)
-            continue;
-        qsizetype first = step;
-        while (first > 0 && hasEdit(history[first - 1]))
-            --first;
-        if (Result<> restored =
-                restore(op, file, std::max<qsizetype>(history[first].backupIndex, 0));
-            !restored)
-            return restored;
-    }
-    return {};
-}
-
-/// Gives the entry of `op` the text that it had before the deployment with this backup.
-Result<> Withdrawal::restore(const EditOp &op, const FileEdits &file, qsizetype firstBackupIndex)
+/// Gives the entry of `op` the text that it has in the original file. If that lacks the entry, and
+/// a recommended `successor` would add it again, the entry gets that value and stays in its place.
+Result<> Withdrawal::restore(const EditOp &op, const FileEdits &file, const EditOp *successor)
 {
     auto change = std::ranges::find(m_changes, file.path, &FileChange::path);
     const Result<SourceText> source =
@@ -201,9 +174,11 @@ Result<> Withdrawal::restore(const EditOp &op, const FileEdits &file, qsizetype 
     if (!source || source->text().isEmpty())
         return source.map([](const SourceText & /*missingFile*/) {});
     const Result<SourceText> restored =
-        readDocumentToRestore(m_files.before(firstBackupIndex), file)
+        readDocumentToRestore(m_original, file)
             .and_then([&](const SourceText &original) {
-                return planRestore(file.kind, *source, original, op);
+                return successor != nullptr && entryText(file.kind, original, op).isNull()
+                           ? planEdit(file.kind, *source, *successor)
+                           : planRestore(file.kind, *source, original, op);
             })
             .and_then([&source](const QList<TextEdit> &edits) { return source->withEdits(edits); });
     if (!restored || restored->text() == source->text())
@@ -238,42 +213,87 @@ Result<> Withdrawal::restore(const EditOp &op, const FileEdits &file, qsizetype 
 
 } // namespace
 
-const NodePlan *deployedNodeOf(const Backup &backup, const ClusterPlan &storedPlan,
-                               const QString &nodeId)
-{
-    const auto sameFolder = std::ranges::find_if(storedPlan.nodes, [&backup](const NodePlan &node) {
-        return backup.identity && node.ip == backup.identity->address &&
-               node.home == backup.identity->home;
-    });
-    if (backup.nodeId.isEmpty() && sameFolder != storedPlan.nodes.end())
-        return &*sameFolder;
-    return storedPlan.node(backup.nodeId.isEmpty() ? nodeId : backup.nodeId);
-}
-
 Result<QList<FileChange>> withdrawSettings(const ProductProfile &profile, const ClusterPlan &plan,
                                            const NodePlan &node, const NodeFiles &files,
-                                           const QString &ownerId,
                                            const QStringList &importedSettings)
 {
-    if (files.backups().isEmpty() && importedSettings.isEmpty())
+    if (!files.hasRecord() && importedSettings.isEmpty())
         return {};
     Withdrawal withdrawal(profile, files);
-    QList<EarlierEdits> history;
+    QList<FileEdits> importedEdits;
     if (!importedSettings.isEmpty()) {
         const qsizetype index =
             std::ranges::find(plan.nodes, node.id, &NodePlan::id) - plan.nodes.begin();
         const ClusterPlan imported = withImportedSettings(plan, index, importedSettings);
-        history.append({-1, withdrawal.editsOf(imported, imported.nodes[index])});
+        importedEdits = withdrawal.editsOf(imported, imported.nodes[index]);
     }
-    for (qsizetype i = 0; i < files.backups().size(); ++i) {
-        const Backup &backup = files.backups()[i];
-        const std::optional<ClusterPlan> stored = readStoredPlan(backup.plan);
-        if (!stored)
-            history.append({i, withdrawal.editsWithoutPlan(i)});
-        else if (const NodePlan *deployed = deployedNodeOf(backup, *stored, ownerId))
-            history.append({i, withdrawal.editsOf(*stored, *deployed)});
+    QList<FileEdits> stored = withdrawal.editsOfStoredPlan();
+    // If somebody has changed an imported node since its last bundle, the import describes it, and
+    // the stored plan does not. A datasource that the plan lacks can then still be in use.
+    const auto hasChanged = [&files](const RecordedFile &file) {
+        return hasChangedSinceBundle(files, file.path);
+    };
+    if (node.wasImported() && std::ranges::any_of(files.record().files, hasChanged)) {
+        for (FileEdits &file : stored)
+            file.ops.removeIf([](const EditOp &op) { return !op.unsetValue; });
     }
-    return withdrawal.changes(history, withdrawal.editsOf(plan, node));
+    return withdrawal.changes(stored, importedEdits, withdrawal.editsOf(plan, node));
+}
+
+QList<FileEdits> deployedEdits(const ProductProfile &profile, const NodeFiles &files)
+{
+    return Withdrawal(profile, files).editsOfStoredPlan();
+}
+
+bool hasEditedEntry(const NodeFiles &files, const QList<FileEdits> &deployed, const FileEdits &file,
+                    const EditOp &op)
+{
+    const EditOp *deployedOp = findEdit(deployed, file.path, op);
+    if (deployedOp != nullptr && deployedOp->secret)
+        return hasChangedSinceBundle(files, file.path);
+    if (deployedOp != nullptr)
+        return !isInEffect(*deployedOp, file, files.current());
+    // A deployed edit of an element can have brought the entry along.
+    SourceText expected = readDocumentToRestore(files.original(), file).value_or(SourceText());
+    for (const FileEdits &edits : deployed) {
+        for (const EditOp &other : edits.path == file.path ? edits.ops : QList<EditOp>())
+            expected = withEdit(file.kind, expected, other).value_or(expected);
+    }
+    const SourceText current = readDocumentToRestore(files.current(), file).value_or(SourceText());
+    return entryText(file.kind, expected, op) != entryText(file.kind, current, op);
+}
+
+QMap<QString, QByteArray> originalsWithOverwrittenEdits(const ProductProfile &profile,
+                                                        const ClusterPlan &plan,
+                                                        const NodePlan &node,
+                                                        const NodeFiles &files)
+{
+    const QStringList editedPaths = files.editedPaths();
+    if (editedPaths.isEmpty())
+        return {};
+    const Withdrawal withdrawal(profile, files);
+    const QList<FileEdits> stored = withdrawal.editsOfStoredPlan();
+    QMap<QString, QByteArray> originals;
+    for (const FileEdits &file : withdrawal.editsOf(plan, node)) {
+        if (!editedPaths.contains(file.path))
+            continue;
+        const Result<SourceText> current = readDocumentToRestore(files.current(), file);
+        Result<SourceText> original = readDocumentToRestore(files.original(), file);
+        for (const EditOp &op : current &&original ? file.ops : QList<EditOp>()) {
+            if (op.secret || hasEditAt(stored, file.path, op) ||
+                !hasEditedEntry(files, stored, file, op) || isInEffect(op, file, files.current()))
+                continue;
+            // Taking the edit back from the original, to the current file, moves that one entry.
+            const Result<SourceText> updated =
+                withEdit(file.kind, *original, op).and_then([&](const SourceText &edited) {
+                    return planRestore(file.kind, edited, *current, op)
+                        .and_then([&](const auto &edits) { return edited.withEdits(edits); });
+                });
+            if (updated)
+                originals[file.path] = (original = updated)->bytes();
+        }
+    }
+    return originals;
 }
 
 } // namespace das

@@ -1,5 +1,6 @@
 #include "cluster/clusterstate.h"
 
+#include "pack/homeinmemory.h"
 #include "rules/validate.h"
 #include "support/oneline.h"
 #include "support/text.h"
@@ -53,6 +54,33 @@ void readFileHashes(const QList<KeyValueLine> &lines, NodeState &state)
         state.fileHashes.insert(path, {});
 }
 
+/// Returns the files of the node's memory that the command "inspect" has printed.
+HomeInMemory readMemory(const QList<KeyValueLine> &lines)
+{
+    HomeInMemory memory;
+    QString path;
+    for (const auto &[key, value] : lines) {
+        if (key == "memory"_L1)
+            memory.files.insert(path = value, {});
+        else if (key == "line"_L1)
+            memory.files[path].bytes += value.toUtf8() + '\n';
+    }
+    return memory;
+}
+
+/// The file has the server that must restart, the bundle with which it has started, and "all" if
+/// all servers must restart together.
+RestartNeed findOpenRestart(const HomeInMemory &memory, const QString &server)
+{
+    const QStringList fields =
+        QString::fromUtf8(bytesOrEmpty(memory, u"das-setup/open-restart"_s)).trimmed().split(u' ');
+    if (server.isEmpty() || fields.first() != server)
+        return RestartNeed::None;
+    return fields.last() == restartNeedWord(RestartNeed::AllServersTogether)
+               ? RestartNeed::AllServersTogether
+               : RestartNeed::ThisServer;
+}
+
 /// Copies the additional values that `node.sh inspect --observe` prints into `state`.
 void parseMonitoringValues(const QList<KeyValueLine> &lines, NodeState &state)
 {
@@ -94,6 +122,20 @@ qint64 NodeState::secondsSince(const LoggedError &error) const
     return logAgeSeconds + logTimeToSeconds(log->last.time) - logTimeToSeconds(error.last.time);
 }
 
+QStringList NodeState::editedPaths() const
+{
+    const InstalledBundle installed = history.installed();
+    QStringList paths;
+    for (const RecordedFile &file : installed.files) {
+        const QString hash = fileHashes.value(file.path, file.installed);
+        // A node that has a driver of its own does not take the spare one of a zip.
+        const bool isSpareJar = file.isJar() && hash.isEmpty() && installed.runId.isEmpty();
+        if (hash != file.installed && !isSpareJar && !isChangeInterrupted)
+            paths.append(file.path);
+    }
+    return paths;
+}
+
 const NodeState *ClusterState::find(const QString &node) const
 {
     const auto found = std::ranges::find(nodes, node, &NodeState::node);
@@ -123,7 +165,11 @@ NodeState readNodeState(const QString &node, const QList<KeyValueLine> &lines,
     }
     state.isInstalled = value("installed"_L1) == "yes"_L1;
     state.otherHome = oneLine(value("other_home"_L1));
-    if (const QUuid id(valuesForKey(lines, "installation_id"_L1).value(1)); !id.isNull())
+    const HomeInMemory memory = readMemory(lines);
+    if (const QUuid id(
+            QString::fromUtf8(bytesOrEmpty(memory, kStateFolderName + u"/installation-id"_s))
+                .trimmed());
+        !id.isNull())
         state.installationId = id.toString(QUuid::WithoutBraces);
     state.folderId = value("folder_id"_L1);
     state.isHalfUnpacked = value("half_unpacked"_L1) == "yes"_L1;
@@ -148,8 +194,11 @@ NodeState readNodeState(const QString &node, const QList<KeyValueLine> &lines,
     if (const QString lock = value("lock"_L1); !lock.isEmpty())
         state.lock = {lock.section(u' ', 0, 0), lock.section(u' ', 1)};
     if (state.isInstalled)
-        state.newestBackup = value("newest_backup"_L1);
-    state.history = readNodeHistory(lines, identity);
+        state.recordStamp = value("record_stamp"_L1);
+    state.isChangeInterrupted = value("interrupted"_L1) == "yes"_L1;
+    state.openRestart = findOpenRestart(memory, state.server);
+    state.history = readHistoryOfFiles(memory, identity);
+    state.history.lastDeploymentChangedPassword = value("backup_changes_password"_L1) == "yes"_L1;
     readFileHashes(lines, state);
     state.jarPaths = valuesForKey(lines, "jar"_L1);
     state.indexId = value("index_id"_L1);
@@ -240,13 +289,13 @@ void separateOtherClusters(ClusterState &state, const NodeAgreement &agreement)
     for (NodeState &node : state.nodes) {
         const bool isForeign = agreement.foreignNodes.contains(node.node);
         if (isForeign)
-            node.history = {.backups = node.history.backups};
-        // A backup without an ID belongs to the same cluster as the backup before it.
+            node.history = {.bundles = node.history.bundles};
+        // A bundle without an ID belongs to the same cluster as the bundle before it.
         bool isOfOtherCluster = isForeign;
-        for (Backup &backup : node.history.backups) {
-            if (!backup.clusterId.isEmpty())
-                isOfOtherCluster = backup.clusterId != agreement.clusterId;
-            backup.belongsToOtherCluster |= isOfOtherCluster;
+        for (InstalledBundle &bundle : node.history.bundles) {
+            if (!bundle.clusterId.isEmpty())
+                isOfOtherCluster = bundle.clusterId != agreement.clusterId;
+            bundle.belongsToOtherCluster |= isOfOtherCluster;
         }
     }
 }

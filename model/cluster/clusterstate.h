@@ -109,7 +109,12 @@ struct NodeState {
     /// True if the server process has been paused by a signal such as SIGSTOP.
     bool isServerSuspended = false;
     std::optional<DeploymentLock> lock = {};
-    QString newestBackup = u"-"_s; ///< The name of the last backup, even if it was restored.
+    /// A value that changes with every installation and every undo, or "-" without a record.
+    QString recordStamp = u"-"_s;
+    /// True if an installation or an undo was interrupted, so that old and new files are mixed.
+    bool isChangeInterrupted = false;
+    /// The restart without which the running server goes on using earlier files.
+    RestartNeed openRestart = RestartNeed::None;
     NodeHistory history = {};
     /// The SHA-256 hashes of the files that a plan can change, by path. A missing file has an empty
     /// hash.
@@ -147,6 +152,8 @@ struct NodeState {
     std::optional<SparkMasterState> sparkMaster = {};
     std::optional<JavaCrash> lastCrash = {};
 
+    /// Returns the paths of the files that no longer have the contents of the installed bundle.
+    QStringList editedPaths() const;
     bool isRunning() const { return !server.isEmpty(); }
     bool wasInspected() const { return observedAt.isValid() && !failure; }
     /// Returns the seconds since `error`, which is one of `log`, was last logged.
@@ -189,8 +196,8 @@ NodeAgreement findAgreement(const ClusterPlan &plan, const ClusterState &state,
 /// means, while the others have joined another one.
 Result<> checkPlanIsConfirmed(const ClusterPlan &plan, const ClusterState &state);
 
-/// Marks the backups in `state` that another cluster has made, and discards the rest of the history
-/// of the nodes that belong to another cluster now.
+/// Marks the bundles in `state` that belong to another cluster, and discards the rest of the
+/// history of the nodes that belong to another cluster now.
 void separateOtherClusters(ClusterState &state, const NodeAgreement &agreement);
 
 /// Returns the nodes that are in the deployment history but no longer in the plan. Nodes are

@@ -9,7 +9,7 @@
 namespace das {
 
 /// The name of the temporary event stream that carries test events, and of the table that stores
-/// them. It must match the name in resources/node/stream.sh.
+/// them. It must match the name in resources/node/operate/stream.sh.
 inline constexpr QLatin1StringView kTestStreamName{"DAS_SETUP_TEST"};
 
 /// Sends test events to one server. Each call blocks and opens new connections.

@@ -121,16 +121,7 @@ void checkCertificate(const ServerCertificate &certificate, const QDateTime &now
 
 void checkForManuallyEditedFiles(const NodeState &state, QList<Issue> &issues)
 {
-    QMap<QString, QString> deployedHashes;
-    for (const Backup &backup : state.history.backups) {
-        for (const BackupFileRecord &file : backup.files)
-            deployedHashes.insert(file.path, file.after);
-    }
-    QStringList edited;
-    for (const auto &[path, hash] : deployedHashes.asKeyValueRange()) {
-        if (state.fileHashes.value(path, hash) != hash)
-            edited.append(path);
-    }
+    const QStringList edited = state.editedPaths();
     if (!edited.isEmpty())
         issues.append({.id = u"files.edited"_s,
                        .severity = Severity::Warning,
@@ -138,6 +129,19 @@ void checkForManuallyEditedFiles(const NodeState &state, QList<Issue> &issues)
                                       .arg(edited.join(u", "_s)),
                        .fix = {Text::tr("If the changes are intended, make sure that the plan "
                                         "agrees with them")}});
+}
+
+void checkForOpenRestart(RestartNeed need, QList<Issue> &issues)
+{
+    if (need == RestartNeed::None)
+        return;
+    issues.append({.id = u"start.restart-open"_s,
+                   .severity = Severity::Warning,
+                   .message = Text::tr("A restart is open: the server runs with earlier files"),
+                   .fix = {need == RestartNeed::AllServersTogether
+                               ? Text::tr("Stop all nodes before you start any, because servers "
+                                          "with the old and the new files must not meet")
+                               : Text::tr("Restart one node at a time")}});
 }
 
 } // namespace
@@ -186,6 +190,7 @@ QList<Issue> findHostIssues(const ProductProfile &profile, const ClusterPlan &pl
                        .fix = {Text::tr("Restart the server, which then creates a new log")}});
     if (state.certificate)
         checkCertificate(*state.certificate, state.observedAt, issues);
+    checkForOpenRestart(state.openRestart, issues);
     checkForManuallyEditedFiles(state, issues);
     return issues;
 }

@@ -1,6 +1,7 @@
 #include "cluster/nodeclient.h"
 
 #include "change/computechanges.h"
+#include "profile/startline.h"
 #include "support/oneline.h"
 #include "support/shellquote.h"
 #include "support/text.h"
@@ -121,13 +122,13 @@ NodeClient::NodeClient(const DeploymentInput &input, NodeAccess access)
     : m_input(input),
       m_access(std::move(access)),
       m_transport(createTransport(m_access)),
-      m_scripts(*input.profile, input.plan),
+      m_needs(*input.profile, input.plan),
       m_serviceObserver(input.plan, m_access.isCancelled)
 {
     for (const NodePlan &node : input.plan.nodes)
         m_nodes.insert(node.id, node);
     for (const ChangeSet &changes : predictStartScriptChanges(*input.profile, input.plan))
-        m_predictedStartScriptChangesByNode.insert(changes.nodeId, changes);
+        m_areRolesSetInStartScriptByNode.insert(changes.nodeId, changes.areRolesSetInStartScript);
 }
 
 void NodeClient::addFormerNode(const KnownNode &node)
@@ -272,7 +273,7 @@ QString NodeClient::installationFolder(const QString &name) const
 /// folder.
 QStringList NodeClient::commonArguments(const QString &name) const
 {
-    QStringList arguments{u"--porcelain"_s, u"--for-deployment"_s};
+    QStringList arguments{u"--for-deployment"_s};
     if (!m_access.isLocal && !m_access.access.owner.isEmpty())
         arguments += {u"--owner"_s, m_access.access.owner};
     if (m_access.scope == HostScope::Files)
@@ -291,18 +292,13 @@ HostCommand NodeClient::nodeScriptCommand(const NodeCommandLine &command)
 {
     const QString &name = command.node;
     const QStringList arguments = command.arguments + commonArguments(name);
-    const ScriptTask task{.command = arguments.first(),
-                          .installsFiles = command.changes != nullptr,
-                          .isFilesOnly = m_access.scope == HostScope::Files,
-                          .folder = m_folderOutlookByNode.value(name)};
-    const ChangeSet changes =
-        task.installsFiles ? *command.changes : m_predictedStartScriptChangesByNode.value(name);
+    const QString startCommand = startCommandLine(*m_input.profile, node(name),
+                                                  m_areRolesSetInStartScriptByNode.value(name));
     HostCommand result =
-        hostCommand(name, m_scripts.taskScript(node(name), changes, task), arguments);
-    if (task.installsFiles && !arguments.contains("--check"_L1)) {
-        result.input.append(InputStream::fromBytes(
-            m_scripts.changeToSend(node(name), changes, m_documentsByNode.value(name))));
-        result.arguments += {u"--files"_s, QString::number(result.input.first().size)};
+        hostCommand(name, operateScript(m_needs, node(name), startCommand), arguments);
+    if (!command.bundle.isEmpty()) {
+        result.input.append(InputStream::fromBytes(command.bundle));
+        result.arguments += {u"--files"_s, QString::number(command.bundle.size())};
     }
     if (!command.input.isEmpty())
         result.input.append(InputStream::fromBytes(command.input));
@@ -352,9 +348,6 @@ NodeState NodeClient::parseStatusOutput(const QString &name, const NodeOutput &r
             Text::tr("Enter its current folder in the plan, or follow the page "
                      "\"Update the product pack\" of the guide")};
     if (!state.failure) {
-        m_folderOutlookByNode[name] = {.mayLackProduct = !state.isInstalled,
-                                       .mayHaveOldBackups = state.history.backups.size() >=
-                                                            kUndoableDeploymentCount};
         m_serverLogByNode[name].read(lines);
         state.log = m_serverLogByNode[name].facts();
     }

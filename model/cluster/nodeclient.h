@@ -1,6 +1,6 @@
 #pragma once
 
-#include "bundle/nodescript.h"
+#include "bundle/operatescript.h"
 #include "change/deploymentinput.h"
 #include "cluster/clusterstate.h"
 #include "cluster/remotelog.h"
@@ -19,20 +19,20 @@ bool areAllNodeAddressesLocal(const ClusterPlan &plan);
 /// Returns the SSH settings from the `ssh` section of the plan.
 SshAccess sshAccessFromPlan(const ClusterPlan &plan);
 
-/// The exit code and output of one invocation of the helper script node.sh on a node.
+/// The exit code and output of one invocation of the script of resources/node/operate/ on a node.
 struct NodeOutput {
-    /// Set if node.sh could not be run or has exited with an error.
+    /// Set if the script could not be run or has exited with an error.
     std::optional<NodeFailure> failure = {};
-    int exitCode = -1; ///< The exit code, or -1 if node.sh did not finish.
+    int exitCode = -1; ///< The exit code, or -1 if the script did not finish.
     QByteArray output = {};
     bool wasConnectionLost = false; ///< True if the connection ended after the command had begun.
 };
 
-/// Selects what node.sh may change.
+/// Selects what the script may change.
 enum class HostScope : quint8 {
-    Files,   ///< node.sh changes nothing outside the installation folder.
-    Servers, ///< node.sh may also start and stop the server, but does not set up the host.
-    Host,    ///< node.sh also maintains the hosts file and the service, if the plan allows that.
+    Files,   ///< The script changes nothing outside the installation folder.
+    Servers, ///< The script may also start and stop the server, but does not set up the host.
+    Host,    ///< The script also maintains the hosts file and the service, if the plan allows that.
 };
 
 /// Describes how the nodes are reached.
@@ -48,12 +48,12 @@ struct NodeAccess {
     bool closesEventPorts = false;
 };
 
-/// One invocation of the helper script node.sh: the node to run it on, and its arguments.
+/// One invocation of the script of resources/node/operate/: the node to run it on, and its
+/// arguments.
 struct NodeCommandLine {
     QString node;
-    QStringList arguments; ///< The name of the command, followed by its options.
-    /// The files that the command installs, or nullptr. They must outlive the command.
-    const ChangeSet *changes = nullptr;
+    QStringList arguments;  ///< The name of the command, followed by its options.
+    QByteArray bundle = {}; ///< The bundle that the command installs, as a tar archive, if any.
     std::optional<InputStream> pack = {}; ///< The product pack to unpack first, as a tar archive.
     QByteArray input = {}; ///< The standard input of a command that gets neither files nor a pack.
 };
@@ -61,19 +61,14 @@ struct NodeCommandLine {
 /// The files that a node has sent, or the reason why it has not.
 using SentFiles = tl::expected<HomeInMemory, NodeFailure>;
 
-/// Runs node.sh on the nodes, either over SSH or on this computer, and reads their state from its
-/// output. `input` must outlive the object.
+/// Runs that script on the nodes, either over SSH or on this computer, and reads their state from
+/// its output. `input` must outlive the object.
 class NodeClient {
 public:
     NodeClient(const DeploymentInput &input, NodeAccess access);
 
     /// Registers a node that is no longer in the plan, under the name KnownNode::displayName().
     void addFormerNode(const KnownNode &node);
-    /// Lets each later installation on `node` leave `documents` in its folder, by their paths.
-    void setDocuments(const QString &node, const QMap<QString, QByteArray> &documents)
-    {
-        m_documentsByNode[node] = documents;
-    }
     /// Returns the node with that ID or display name, which must exist.
     NodePlan node(const QString &name) const { return m_nodes.value(name); }
 
@@ -98,8 +93,8 @@ public:
     /// Reads the real files of each of `nodes` into memory, in parallel, and returns them in the
     /// same order.
     QList<SentFiles> readFiles(const QStringList &nodes, const FileSelection &selection = {});
-    /// Runs each command of the helper script node.sh on its node, in parallel, and returns the
-    /// results in the same order.
+    /// Runs each command of the script of resources/node/operate/ on its node, in parallel, and
+    /// returns the results in the same order.
     QList<NodeOutput> run(const QList<NodeCommandLine> &commands);
     /// Runs the commands like run(), but ignores a request to cancel.
     QList<NodeOutput> runUncancellable(const QList<NodeCommandLine> &commands);
@@ -118,11 +113,9 @@ private:
     NodeAccess m_access;
     std::unique_ptr<Transport> m_transport;
     std::map<QString, LastingShell> m_shellByHost;
-    NodeScripts m_scripts;
+    NodeNeeds m_needs;
     QHash<QString, NodePlan> m_nodes;
-    QHash<QString, QMap<QString, QByteArray>> m_documentsByNode;
-    QHash<QString, FolderOutlook> m_folderOutlookByNode;
-    QHash<QString, ChangeSet> m_predictedStartScriptChangesByNode;
+    QHash<QString, bool> m_areRolesSetInStartScriptByNode;
     QHash<QString, RemoteLog> m_serverLogByNode;
     ServiceObserver m_serviceObserver;
 };

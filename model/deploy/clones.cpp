@@ -6,17 +6,16 @@ namespace das {
 
 namespace {
 
-bool wasMadeFor(const Backup &backup, const NodePlan &node)
+bool wasMadeFor(const InstalledBundle &bundle, const NodePlan &node)
 {
-    return backup.identity && backup.identity->address == node.ip &&
-           backup.identity->home == node.home;
+    return bundle.identity.address == node.ip && bundle.identity.home == node.home;
 }
 
 /// Returns true if the installation `state` was once deployed with the ID or the place of `other`.
 bool wasOnce(const NodeState &state, const NodePlan &other)
 {
-    return std::ranges::any_of(state.history.backups, [&other](const Backup &backup) {
-        return backup.nodeId == other.id || wasMadeFor(backup, other);
+    return std::ranges::any_of(state.history.bundles, [&other](const InstalledBundle &bundle) {
+        return bundle.nodeId == other.id || wasMadeFor(bundle, other);
     });
 }
 
@@ -46,7 +45,7 @@ std::optional<CloneOrigin> findCloneOrigin(const NodePlan &node, const ClusterPl
         const NodeState *other = state.find(candidate.id);
         if (other == nullptr) { // The node is skipped, so only the last deployment shows a copy.
             if (!own.otherNode.isEmpty() && own.history.isDeployed() &&
-                wasMadeFor(own.history.backups.last(), candidate))
+                wasMadeFor(own.history.bundles.last(), candidate))
                 return CloneOrigin{candidate.id, own.indexId};
             continue;
         }

@@ -47,7 +47,7 @@ bool hasFilesOfPack(const NodeState &node, const PackSource &pack)
         if (hash != (file ? sha256HexDigest(file->bytes) : QString()))
             return false;
     }
-    return node.history.backups.isEmpty();
+    return node.history.bundles.isEmpty();
 }
 
 /// Sets the baselines of a run over SSH. A node that is known to have the files of the product pack
@@ -88,6 +88,18 @@ Result<> compareNodes(DeploymentRun &run, const QStringList &nodes, Comparison &
         .map([&comparison](const Comparison &result) { comparison = result; });
 }
 
+/// Returns true if `node` has the cluster's ID, and a stored plan with the settings of this one.
+/// The plan of an imported folder was read from its files, so any stored plan will do there.
+bool hasStoredPlan(const DeploymentRun &run, const QString &node)
+{
+    const NodeHistory &history = run.state.find(node)->history;
+    const std::optional<ClusterPlan> plan = history.storedPlan();
+    if (plan && run.isFilesOnly() && !run.input.plan.node(node)->importedFrom.isEmpty())
+        return true;
+    return plan && (run.isFilesOnly() || history.clusterId() == run.agreement.clusterId) &&
+           changedSettings(*plan, run.input.plan).isEmpty();
+}
+
 /// Adds to the comparison what follows from the records of the nodes. Except in a preview, it fails
 /// if a node cannot take its changes.
 Result<> finishComparison(DeploymentRun &run)
@@ -95,7 +107,7 @@ Result<> finishComparison(DeploymentRun &run)
     if (!run.canContinue())
         return {};
     markMissedDeployments(run.comparison, run.agreement);
-    noteDifferingPasswords(run);
+    const bool doPasswordsDiffer = noteDifferingPasswords(run);
     for (const QString &node : run.nodeIds()) {
         PendingChanges &pending = run.comparison.pending[node];
         pending.cloneOrigin =
@@ -105,6 +117,11 @@ Result<> finishComparison(DeploymentRun &run)
             reason = describeMissedKey(run, node);
         if (!reason.isEmpty() && !run.input.isPreview)
             return fail(reason);
+        // Separate runs for single nodes have different IDs, which alone is no difference.
+        if (run.request.kind == DeploymentKind::Compare && pending.missed &&
+            !pending.missed->isUndo && reason.isEmpty() && !doPasswordsDiffer &&
+            !pending.changesNode() && hasStoredPlan(run, node))
+            pending.missed.reset();
     }
     return {};
 }
@@ -152,7 +169,7 @@ Result<> requestPasswords(DeploymentRun &run, const PasswordRequest &request)
 Result<> requestAdminPasswordLast(DeploymentRun &run, PasswordRequest request)
 {
     const bool isMissing = request.requiredNames.removeOne(kAdminPasswordName);
-    const bool isFirstUse = request.mayGenerateAdminPassword &&
+    const bool isFirstUse = run.comparison.isFirstAdminPassword &&
                             run.input.plan.security.hasCustomAdminPassword &&
                             !run.input.newPasswordNames.contains(kAdminPasswordName);
     return requestPasswords(run, request).and_then([&]() -> Result<> {
@@ -160,7 +177,8 @@ Result<> requestAdminPasswordLast(DeploymentRun &run, PasswordRequest request)
             isFirstUse && !run.isFilesOnly() && hasOtherAdminPasswordInDatabase(run.input);
         if (isMissing)
             return requestPasswords(run, {.requiredNames = {kAdminPasswordName},
-                                          .mayGenerateAdminPassword = isFirstUse && !hasNoEffect});
+                                          .mayGenerateAdminPassword =
+                                              request.mayGenerateAdminPassword && !hasNoEffect});
         if (hasNoEffect)
             return fail(Text::tr("Enter the administrator's present password (admin.password), or "
                                  "use a new user database. The plan's user database already has "
@@ -231,15 +249,6 @@ bool hasPlannedFiles(const NodeState &node, const PendingChanges &pending)
            });
 }
 
-/// Returns true if `node` has the cluster's ID, and a stored plan with the settings of this one.
-bool hasStoredPlan(const DeploymentRun &run, const QString &node)
-{
-    const NodeHistory &history = run.state.find(node)->history;
-    const std::optional<ClusterPlan> plan = history.storedPlan();
-    return plan && history.clusterId() == run.agreement.clusterId &&
-           changedSettings(*plan, run.input.plan).isEmpty();
-}
-
 } // namespace
 
 Result<> compareFiles(DeploymentRun &run)
@@ -268,11 +277,24 @@ QHash<QString, CopiedPeer> findPeersOfRun(DeploymentRun &run)
     return ChangeCalculator(run.input, run.baselines).copiedPeers(run.baselines);
 }
 
+void decideOnBundles(DeploymentRun &run)
+{
+    bool isAnyNeeded = false;
+    for (const auto &[node, pending] : run.comparison.pending.asKeyValueRange()) {
+        pending.installsBundle = pending.changesNode() || pending.missed ||
+                                 !run.state.find(node)->isInstalled || !hasStoredPlan(run, node);
+        isAnyNeeded = isAnyNeeded || pending.installsBundle;
+    }
+    const QString resumed = unfinishedDeployment(run.state);
+    for (const auto &[node, pending] : run.comparison.pending.asKeyValueRange())
+        pending.installsBundle |=
+            resumed.isEmpty() ? isAnyNeeded
+                              : run.state.find(node)->history.installed().deployment != resumed;
+}
+
 Result<> scheduleChanges(DeploymentRun &run)
 {
-    for (const auto &[node, pending] : run.comparison.pending.asKeyValueRange())
-        pending.changesStoredPlan =
-            pending.missed || pending.cloneOrigin || !hasStoredPlan(run, node);
+    decideOnBundles(run);
     return (run.input.isPreview ? Result<>() : decideOnDatabases(run)).map([&run] {
         run.schedule = schedule(run.input.plan, run.state,
                                 {run.comparison.pending.values(), run.formerNodes,

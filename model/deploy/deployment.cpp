@@ -27,11 +27,12 @@ constexpr const char *kRecording = QT_TRANSLATE_NOOP("das", "Recording the deplo
 
 QList<Phase> dryRunPhases()
 {
-    return {{kInspecting, inspectNodes},      {kInspecting, inspectFormerNodes},
-            {kComparing, compareFiles},       {kComparing, scheduleChanges},
-            {kCheckingHosts, preparePack},    {kCheckingHosts, checkHosts},
-            {kCheckingHosts, checkTimeZones}, {kCheckingHosts, signInToDatabases},
-            {kCheckingHosts, checkFirewalls}, {kReviewing, reviewChanges}};
+    return {{kInspecting, inspectNodes},         {kInspecting, finishInterruptedChanges},
+            {kInspecting, inspectFormerNodes},   {kComparing, compareFiles},
+            {kComparing, scheduleChanges},       {kCheckingHosts, preparePack},
+            {kCheckingHosts, checkHosts},        {kCheckingHosts, checkTimeZones},
+            {kCheckingHosts, signInToDatabases}, {kCheckingHosts, checkFirewalls},
+            {kReviewing, reviewChanges}};
 }
 
 QList<Phase> deploymentPhases()
@@ -53,9 +54,10 @@ QList<Phase> deploymentPhases()
 QList<Phase> undoPhases()
 {
     return {{kInspecting, inspectNodes},
+            {kInspecting, finishInterruptedChanges},
             {kInspecting, requireIntactHistory},
             {kComparing, scheduleUndoOfLastDeployment},
-            {kComparing, requireUnmergedBackups},
+            {kComparing, requireBackups},
             {kCheckingHosts, checkHosts},
             {kComparing, readFilesToRestore},
             {kCheckingHosts, checkFirewalls},
@@ -69,7 +71,7 @@ QList<Phase> undoPhases()
 
 QList<Phase> folderDryRunPhases()
 {
-    return {{kInspecting, inspectFolders}, {kInspecting, recoverInterruptedFolders},
+    return {{kInspecting, inspectFolders}, {kInspecting, finishInterruptedChanges},
             {kComparing, compareFiles},    {kComparing, scheduleFolderChanges},
             {kComparing, preparePack},     {kComparing, checkFolders},
             {kReviewing, reviewChanges}};
@@ -82,11 +84,11 @@ QList<Phase> folderDeploymentPhases()
 
 QList<Phase> folderUndoPhases()
 {
-    return {{kInspecting, inspectFolders},    {kInspecting, requireIntactHistory},
-            {kComparing, scheduleFolderUndo}, {kComparing, requireUnmergedBackups},
-            {kComparing, checkHosts},         {kComparing, readFilesToRestore},
-            {kReviewing, reviewChanges},      {kConfiguring, changeNodes},
-            {kRecording, finishUndo}};
+    return {{kInspecting, inspectFolders},       {kInspecting, finishInterruptedChanges},
+            {kInspecting, requireIntactHistory}, {kComparing, scheduleFolderUndo},
+            {kComparing, requireBackups},        {kComparing, checkHosts},
+            {kComparing, readFilesToRestore},    {kReviewing, reviewChanges},
+            {kConfiguring, changeNodes},         {kRecording, finishUndo}};
 }
 
 QList<Phase> serverPhases()

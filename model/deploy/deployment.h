@@ -114,8 +114,7 @@ struct DeploymentResult {
     /// Translated sentences that say whether the events of a restart were indexed again.
     QString indexReport = {};
     bool hasIndexGap = false; ///< True if the run could not have those events indexed again.
-    /// True if the run has restored the files of an interrupted deployment before its review.
-    bool hasRecoveredFolders = false;
+    bool hasFinishedInterruptedChange = false; ///< True if that was done before the review.
     /// The risks that the host check has found. Those of risksOfPlan() are not included.
     QList<Risk> hostRisks = {};
     /// The diagnosis at the end of a deployment. It has no nodes if the run has ended earlier.

@@ -1,7 +1,7 @@
 #pragma once
 
 /// \file
-/// Derives the history of a cluster from the backups on its nodes. The review and `undo --list`
+/// Derives the history of a cluster from the records on its nodes. The review and `undo --list`
 /// show it.
 
 #include "cluster/clusterstate.h"
@@ -11,13 +11,13 @@ namespace das {
 
 /// A deployment that is still in effect on at least one node.
 struct PastDeployment {
-    QDateTime time;            ///< When it changed its last node, according to that node's clock.
-    QString author;            ///< The deploying user as "user@computer". Empty for version 2.0.
-    bool isFromBundle = false; ///< True if an administrator has installed bundles by hand.
-    /// The name of its newest backup on each node that it has changed, by node ID.
+    QDateTime time; ///< When it began, or when its zips were created.
+    QString author; ///< The deploying user as "user@computer". Empty for a set of zips.
+    /// The InstalledBundle::name of its newest bundle on each node that has it, by node ID.
     QMap<QString, QString> backups = {};
-    bool isMerged = false; ///< True if it also stands for all earlier ones, and cannot be undone.
-    std::optional<ClusterPlan> plan = {}; ///< The stored plan. Version 2.0 stored none.
+    /// False if a node lacks its backup. An undo can then only take back all deployments.
+    bool hasBackups = true;
+    std::optional<ClusterPlan> plan = {}; ///< The stored plan.
     /// The settings that it has changed. The list is empty unless it and the deployment before it
     /// have both stored their plan.
     QList<SettingChange> settings = {};

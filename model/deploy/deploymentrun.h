@@ -1,5 +1,6 @@
 #pragma once
 
+#include "bundle/bundle.h"
 #include "cluster/nodeclient.h"
 #include "deploy/deployment.h"
 #include "deploy/runidentity.h"
@@ -34,8 +35,9 @@ struct DeploymentRun {
     /// The files that an undo restores, for display, by node ID.
     QHash<QString, QList<FileChange>> restoredFiles;
     Schedule schedule;
-    QStringList notes;           ///< Translated sentences for the review.
-    bool restsOnOneNode = false; ///< True if a new node copies a password that others lack.
+    QList<BundleFile> clusterDocuments; ///< The runbook and the other files that each folder gets.
+    QStringList notes;                  ///< Translated sentences for the review.
+    bool restsOnOneNode = false;        ///< True if a new node copies a password that others lack.
     bool createsDatabases = false;
     std::optional<InputStream> pack; ///< The product pack, if a node needs it.
     QStringList lockedNodes;         ///< The nodes on which this run has tried to take the lock.
@@ -147,5 +149,15 @@ void runBatches(DeploymentRun &run);
 /// records that the deployment, the undo or the restart has ended. Returns the failure of each node
 /// that may still be locked, by node ID.
 QMap<QString, NodeFailure> unlockNodes(DeploymentRun &run, bool isFinished);
+
+enum class BundleContents : quint8 {
+    All,
+    ForCheck, ///< Only what "node.sh install --check" needs, which is no file with a password.
+};
+
+/// Returns the bundle with the pending changes of `node`, as a tar archive. It exists only in
+/// memory.
+QByteArray bundleArchive(const DeploymentRun &run, const QString &node, RestartNeed restartNeed,
+                         BundleContents contents = BundleContents::All);
 
 } // namespace das

@@ -38,20 +38,6 @@ Result<> checkFoldersDiffer(const DeploymentRun &run)
     return {};
 }
 
-/// Returns the steps that restore the files of each interrupted installation.
-StepBatch stepsAfterInterruption(const ClusterState &state)
-{
-    StepBatch steps;
-    for (const NodeState &node : state.nodes) {
-        const QList<Backup> &backups = node.history.backups;
-        if (!backups.isEmpty() && backups.last().isInterrupted)
-            steps.append(
-                {node.node,
-                 RestoreFiles{backups.size() > 1 ? backups[backups.size() - 2].name : u"-"_s}});
-    }
-    return steps;
-}
-
 QString describeFolderChanges(const PendingChanges &pending, const NodeState &state,
                               const QString &folder)
 {
@@ -65,7 +51,7 @@ QString describeFolderChanges(const PendingChanges &pending, const NodeState &st
         phrases.append(Text::tr("gets another start command"));
     if (pending.cloneOrigin)
         phrases.append(Text::tr("gets its own ID"));
-    if (phrases.isEmpty() && pending.missed)
+    if (phrases.isEmpty() && pending.installsBundle)
         phrases.append(Text::tr("needs no change, and records that it is up to date"));
     return phrases.join(u"; "_s);
 }
@@ -90,37 +76,36 @@ Result<> inspectFolders(DeploymentRun &run)
     });
 }
 
-Result<> recoverInterruptedFolders(DeploymentRun &run)
+Result<> finishInterruptedChanges(DeploymentRun &run)
 {
-    const StepBatch steps = stepsAfterInterruption(run.state);
-    // Nothing may change in another cluster's folder before the user has accepted that.
-    for (const NodeStep &step : steps) {
-        if (run.agreement.foreignNodes.contains(step.node))
-            run.fail(step.node, {Text::tr("An earlier deployment was interrupted"),
+    StepBatch steps;
+    for (const NodeState &node : std::as_const(run.state.nodes)) {
+        if (!node.isChangeInterrupted)
+            continue;
+        steps.append({node.node, LockNode{}}); // Whoever takes the lock finishes the change.
+        // Nothing may change in another cluster's folder before the user has accepted that.
+        if (run.agreement.foreignNodes.contains(node.node) && !run.isUndo())
+            run.fail(node.node, {Text::tr("An earlier deployment was interrupted"),
                                  Text::tr("Undo that deployment first")});
-    }
-    if (run.request.kind == DeploymentKind::DryRun) {
-        for (const NodeStep &step : steps)
-            run.fail(step.node, {Text::tr("An earlier deployment was interrupted"),
+        else if (run.request.kind == DeploymentKind::DryRun)
+            run.fail(node.node, {Text::tr("An earlier deployment was interrupted"),
                                  Text::tr("Deploy again, or undo that deployment")});
-        return {};
     }
     if (steps.isEmpty() || !run.canContinue() || !run.confirmTakeOver())
         return {};
     run.clusterStateWhenScheduled = run.state;
     run.schedule = {.batches = {steps}};
+    run.schedule.resumesOperation = true;
     runBatches(run);
     unlockNodes(run, false);
     if (!run.canContinue())
         return {};
+    run.schedule = {};
     run.lockedNodes.clear();
-    run.result.hasRecoveredFolders = true;
-    for (const NodeStep &step : steps) {
-        NodeProgress &progress = run.progressForNode(step.node);
-        progress.step = DeploymentStep::Reached;
-        progress.warnings.append(
-            Text::tr("Its files were restored after an interrupted deployment"));
-    }
+    run.result.hasFinishedInterruptedChange = true;
+    for (const NodeStep &step : steps)
+        run.progressForNode(step.node).warnings.append(
+            Text::tr("An interrupted change of its files was finished first"));
     run.inspect(run.nodeIds());
     run.identifyCluster();
     return {};
@@ -128,13 +113,13 @@ Result<> recoverInterruptedFolders(DeploymentRun &run)
 
 Result<> scheduleFolderChanges(DeploymentRun &run)
 {
+    decideOnBundles(run);
     QStringList changingNodes;
     QList<PlannedActionMessage> messages;
     RestartNeed restartNeed = RestartNeed::ThisServer;
     for (const QString &node : run.nodeIds()) {
         const NodeState &state = *run.state.find(node);
-        PendingChanges &pending = run.comparison.pending[node];
-        pending.changesStoredPlan = pending.missed || pending.cloneOrigin;
+        const PendingChanges &pending = run.comparison.pending[node];
         if (!state.isInstalled && !QFileInfo::exists(run.input.source))
             run.fail(node,
                      {Text::tr("%1 does not contain the product").arg(folderOfNode(run, node)),
@@ -163,7 +148,10 @@ Result<> checkFolders(DeploymentRun &run)
     QList<NodeCommandLine> checks;
     for (const PendingChanges &pending : std::as_const(run.comparison.pending)) {
         if (pending.changesNode() || !run.state.find(pending.changes.nodeId)->isInstalled)
-            checks.append({pending.changes.nodeId, {u"install"_s, u"--check"_s}, &pending.changes});
+            checks.append({pending.changes.nodeId,
+                           {u"install"_s, u"--check"_s},
+                           bundleArchive(run, pending.changes.nodeId, RestartNeed::ThisServer,
+                                         BundleContents::ForCheck)});
     }
     const QList<NodeOutput> outputs = run.nodeClient.run(checks);
     for (qsizetype i = 0; i < checks.size(); ++i) {
@@ -202,12 +190,9 @@ Result<> scheduleFolderUndo(DeploymentRun &run)
         if (restoreTo.isEmpty())
             continue;
         QStringList &paths = run.progressForNode(step.node).details;
-        for (const Backup &backup : run.state.find(step.node)->history.backups) {
-            for (const BackupFileRecord &file :
-                 backup.name > restoreTo ? backup.files : QList<BackupFileRecord>())
-                paths.append(folderOfNode(run, step.node) + u'/' + file.path);
-        }
-        paths.removeDuplicates();
+        for (const QString &path :
+             previousVersionsOfFiles(run.state.find(step.node)->history, restoreTo).keys())
+            paths.append(folderOfNode(run, step.node) + u'/' + path);
         warnIfServerRuns(run, step.node);
     }
     return {};

@@ -13,12 +13,29 @@ namespace {
 /// Returns true if the node still has the plan of every deployment, and none contains `known`.
 bool doStoredPlansLack(const NodeHistory &history, const KnownNode &known)
 {
-    const auto lacksNode = [&known](const Backup &backup) {
-        const std::optional<ClusterPlan> plan = readStoredPlan(backup.plan);
-        return plan && !backup.isMerged() &&
+    const auto lacksNode = [&known](const InstalledBundle &bundle) {
+        const std::optional<ClusterPlan> plan = readStoredPlan(bundle.plan);
+        return plan && bundle.hasBackup &&
                std::ranges::count(plan->nodes, known.address, &NodePlan::ip) == 0;
     };
-    return !history.backups.isEmpty() && std::ranges::all_of(history.backups, lacksNode);
+    return !history.bundles.isEmpty() && std::ranges::all_of(history.bundles, lacksNode);
+}
+
+/// Returns true if `peer` does not list `known`, although it has taken part in the deployments from
+/// which `reporter` claims to know that node. A peer that was added later cannot tell.
+bool contradicts(const NodeHistory &peer, const NodeHistory &reporter, const KnownNode &known)
+{
+    const auto hasPeerFinished = [&peer](const QString &id) {
+        return peer.finishedDeployments.contains(id);
+    };
+    const auto wasSharedWithNode = [&](const InstalledBundle &bundle) {
+        const ClusterPlan plan = readStoredPlan(bundle.plan).value_or(ClusterPlan());
+        return hasPeerFinished(bundle.deployment) &&
+               std::ranges::count(plan.nodes, known.address, &NodePlan::ip) > 0;
+    };
+    return !peer.nodes.contains(known) && !peer.finishedDeployments.isEmpty() &&
+           (std::ranges::all_of(reporter.finishedDeployments, hasPeerFinished) ||
+            std::ranges::any_of(reporter.bundles, wasSharedWithNode));
 }
 
 bool isMemberOfCluster(const NodeState &former, const ClusterPlan &plan, const ClusterState &state)
@@ -82,7 +99,12 @@ FormerNodeEvidence evidenceForFormerNode(const KnownNode &node, const ClusterPla
         if (reporter == nullptr || !reporter->history.nodes.contains(node))
             continue;
         reportingHosts.insert(planned.ip);
-        isContradicted = isContradicted && doStoredPlansLack(reporter->history, node);
+        const auto disagrees = [&](const NodeState &peer) {
+            return plan.node(peer.node) != nullptr &&
+                   contradicts(peer.history, reporter->history, node);
+        };
+        isContradicted = isContradicted && (doStoredPlansLack(reporter->history, node) ||
+                                            std::ranges::any_of(state.nodes, disagrees));
     }
     if (reportingHosts.size() > 1)
         return FormerNodeEvidence::Sufficient;

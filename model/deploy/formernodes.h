@@ -11,7 +11,7 @@ namespace das {
 
 /// Tells how well it is established that a node which the plan lacks was part of the cluster.
 enum class FormerNodeEvidence : quint8 {
-    Contradicted, ///< One host lists the node in its history, but in none of its stored plans.
+    Contradicted, ///< One host lists the node, against its own stored plans or against a peer.
     OneHost,      ///< Only the user can allow DAS Setup to sign in to the node's host.
     Sufficient,   ///< Several hosts list the node, or the plan has another node on its host.
 };

@@ -6,19 +6,22 @@
 #include "profile/startline.h"
 #include "support/text.h"
 
+#include <QRegularExpression>
+
 #include <algorithm>
 
 namespace das {
 
 namespace {
 
-/// Returns `text` with the messages of node.sh in it translated.
+/// Returns `text` with the messages of the script in it translated.
 QString translatedHostCheckText(const QString &text)
 {
     return parseKeyValueOutput("warning=" + text.toUtf8()).first().value;
 }
 
-/// Parses one message. resources/node/README.md describes its format, under "Translated messages".
+/// Parses one message. resources/node/operate/README.md describes its format, under "Translated
+/// messages".
 HostCheckMessage parseHostCheckMessage(bool isError, const QString &text)
 {
     constexpr QChar kStart(2);
@@ -38,7 +41,8 @@ HostCheckMessage parseHostCheckMessage(bool isError, const QString &text)
             fields.last().append(text[i]);
         }
     }
-    message.key = fields.value(0);
+    static const QRegularExpression idPattern(uR"( \[([a-z-]+)\]\z)"_s);
+    message.id = idPattern.match(text).captured(1);
     for (const QString &value : fields.mid(1))
         message.values.append(translatedHostCheckText(value));
     return message;

@@ -23,21 +23,21 @@ enum class DeploymentStep : quint8 {
     Stopped, ///< The server has stopped because the user asked for that.
 };
 
-/// A failure or a warning of `node.sh check`. A front end can show `text`, or word the message
-/// itself from `key` and `values`.
+/// A failure or a warning of the host check. A front end can show `text`, or word the message
+/// itself from `id` and `values`.
 struct HostCheckMessage {
     bool isError = false;
     QString text = {}; ///< The whole message, translated.
-    /// The untranslated text of the script, with placeholders such as %1. If the script has joined
-    /// a problem and its advice, this is the key of the advice.
-    QString key = {};
-    QStringList values = {}; ///< The values of the placeholders in `key`.
-    QString problem = {};    ///< The translated problem to which the script has joined the advice.
+    QString id = {};   ///< The ID that the script has given the result, such as "disk-space".
+    /// The values of the placeholders in the script's text. If the script has joined a problem and
+    /// its advice, they are those of the advice.
+    QStringList values = {};
+    QString problem = {}; ///< The translated problem to which the script has joined the advice.
 
     bool operator==(const HostCheckMessage &) const = default;
 };
 
-/// Returns the failures and warnings in the `output` of `node.sh check --message-keys`.
+/// Returns the failures and warnings in the `output` of `check --message-keys`.
 QList<HostCheckMessage> parseHostCheckMessages(const QByteArray &output);
 
 /// The progress of one node during a deployment. All texts are translated.

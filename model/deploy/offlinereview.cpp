@@ -10,7 +10,7 @@ namespace das {
 
 namespace {
 
-/// Returns what the backups in `baseline` tell about its node. If they cannot be read, the
+/// Returns what the files of `baseline` tell about its node. If they cannot be read, the
 /// comparison reports that.
 NodeState stateFromFiles(const Baseline &baseline, const DeploymentInput &input)
 {
@@ -19,7 +19,8 @@ NodeState stateFromFiles(const Baseline &baseline, const DeploymentInput &input)
     const Result<NodeFiles> files =
         state.isInstalled ? openBaseline(baseline, *input.profile) : fail({});
     if (files) {
-        state.history = files->history({input.plan.cluster.domain, node.ip, node.home});
+        state.history =
+            readHistoryOfFiles(files->current(), {input.plan.cluster.domain, node.ip, node.home});
         state.hasRun = inspectPackFiles(files->current(), *input.profile).hasRun;
     }
     return state;

@@ -97,8 +97,7 @@ Outcome outcomeInFolders(const DeploymentResult &result)
                 .arg(u"sh das-setup/node.sh stop"_s));
     outcome.details.append(
         groups.isEmpty() && !changesTimeZone
-            ? Text::tr("To restart a running node, run this in its folder: %1")
-                  .arg(u"sh das-setup/node.sh restart"_s)
+            ? Text::tr("To restart a running node, follow the first steps of its START-HERE.txt.")
             : Text::tr("To start a node with its roles, run this in its folder on its host: %1")
                   .arg(u"sh das-setup/node.sh start"_s));
     if (!groups.isEmpty())
@@ -158,8 +157,9 @@ Outcome outcomeWithoutWarning(const DeploymentResult &result, const RunRequest &
     switch (result.status) {
     case DeploymentResult::Status::Declined:
         return {Outcome::Severity::Incomplete,
-                result.hasRecoveredFolders ? Text::tr("Only the interrupted deployment was undone")
-                                           : Text::tr("Nothing was changed")};
+                result.hasFinishedInterruptedChange
+                    ? Text::tr("Only the interrupted change was finished")
+                    : Text::tr("Nothing was changed")};
     case DeploymentResult::Status::Stopped:
         return {.severity = Outcome::Severity::Incomplete,
                 .headline = Text::tr("Stopped before the end"),

@@ -44,10 +44,9 @@ PendingChanges pendingChangesOf(const DeploymentInput &input, const Baseline &ba
 QStringList findUnconfirmedPaths(const NodeState &node, const ClusterState &state)
 {
     QMap<QString, QString> deployedHashes;
-    for (const Backup &backup : node.history.backups) {
-        for (const BackupFileRecord &file : backup.files)
-            deployedHashes[file.path] = file.after;
-    }
+    const InstalledBundle installed = node.history.installed();
+    for (const RecordedFile &file : installed.files)
+        deployedHashes[file.path] = file.installed;
     const auto canConfirm = [&node](const NodeState &other) {
         return other.node != node.node && other.history.isDeployed();
     };
@@ -76,7 +75,8 @@ PasswordRequest passwordRequestFor(const DeploymentInput &input, const Compariso
 {
     const SecretChoice &passwords = comparison.passwords;
     PasswordRequest request{.requiredNames = passwords.missingNames,
-                            .mayGenerateAdminPassword = comparison.mayGenerateAdminPassword};
+                            .mayGenerateAdminPassword = comparison.isFirstAdminPassword &&
+                                                        !input.plan.security.adminPasswordExists};
     if (passwords.writtenNames.contains(kDatabasePasswordName))
         request.optionalNames = optionalSecretNames(input.plan);
     request.optionalNames.removeIf([&](const QString &name) {
@@ -100,7 +100,7 @@ void markBaselines(QList<Baseline> &baselines, const ClusterState &state)
     for (Baseline &baseline : baselines) {
         const NodeState *node = state.find(baseline.node.id);
         baseline.belongsToOtherCluster =
-            node != nullptr && !node->history.backups.isEmpty() && !node->history.isDeployed();
+            node != nullptr && !node->history.bundles.isEmpty() && !node->history.isDeployed();
         if (node != nullptr)
             baseline.unconfirmedPaths = findUnconfirmedPaths(*node, state);
     }
@@ -121,7 +121,6 @@ Result<Comparison> compareWithPlan(DeploymentInput input, const QList<Baseline> 
                                    const ProgressCallback &progress)
 {
     input.isPreview = true;
-    input.replacesKey = true; // The review asks for that confirmation.
     ChangeCalculator calculator(input, known);
     Comparison comparison;
     const auto addNode = [&](int index, const ChangeSet &changes,
@@ -133,7 +132,7 @@ Result<Comparison> compareWithPlan(DeploymentInput input, const QList<Baseline> 
     };
     return forEachNode(calculator, baselines, addNode, progress).map([&] {
         // The plan does not show the passwords of a node's other folder.
-        comparison.mayGenerateAdminPassword =
+        comparison.isFirstAdminPassword =
             std::ranges::all_of(state.nodes, &QString::isEmpty, &NodeState::otherHome) &&
             comparison.passwords.writtenNames.contains(kAdminPasswordName) &&
             !calculator.hasClusterOwnAdminPassword();

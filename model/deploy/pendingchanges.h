@@ -25,9 +25,8 @@ struct PendingChanges {
     ChangeSet changes;
     QList<PendingFileChange> files = {};
     std::optional<StartCommandChange> startCommand = {};
-    /// True if the node lacks the cluster's ID, or has stored a plan with other settings or none.
-    /// In folders, the plan is stored only together with another change.
-    bool changesStoredPlan = false;
+    /// True if the node gets a bundle. If any node needs one, every node of the run records it.
+    bool installsBundle = false;
     BaselineKind baseline = BaselineKind::Pack;
     /// Set if the node has missed a deployment. It then records this one even without a change.
     std::optional<MissedDeployment> missed = {};
@@ -47,14 +46,14 @@ struct Comparison {
     QHash<QString, PendingChanges> pending = {}; ///< The pending changes, by node ID.
     SecretChoice passwords = {};
     /// True if no node has an administrator's password of its own, so that a new one would work.
-    bool mayGenerateAdminPassword = false;
+    bool isFirstAdminPassword = false;
 };
 
 /// The passwords that a comparison has found to be missing.
 struct PasswordRequest {
     QStringList requiredNames = {};
     QStringList optionalNames = {}; ///< The passwords of further database users.
-    /// True if no node has an administrator's password of its own, so that a new one would work.
+    /// True if neither the plan nor a node shows that the cluster has an administrator's password.
     bool mayGenerateAdminPassword = false;
 };
 

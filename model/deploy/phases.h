@@ -19,8 +19,15 @@ Result<> inspectFormerNodes(DeploymentRun &run);
 /// Marks each node as failed whose history cannot be read.
 Result<> requireIntactHistory(DeploymentRun &run);
 Result<> scheduleUndoOfLastDeployment(DeploymentRun &run);
-/// Fails if the scheduled undo would restore a merged backup.
-Result<> requireUnmergedBackups(DeploymentRun &run);
+/// Sets PendingChanges::installsBundle.
+void decideOnBundles(DeploymentRun &run);
+/// Returns the files that an undo to `restoreTo` restores. Each has its path in the installation
+/// folder as the key, and the path of its previous version as the value.
+QMap<QString, QString> previousVersionsOfFiles(const NodeHistory &history,
+                                               const QString &restoreTo);
+/// Fails if a node lacks the backup that the scheduled undo needs. If all nodes lack it, the undo
+/// restores their original files instead, which the user must confirm.
+Result<> requireBackups(DeploymentRun &run);
 /// Reads the files that an undo changes, so that its review can show their diffs.
 Result<> readFilesToRestore(DeploymentRun &run);
 /// Reads the state of the nodes, and derives the cluster's history from it.
@@ -116,17 +123,16 @@ Result<> judgeServers(DeploymentRun &run);
 /// Reads the state of the folders, and finds those of other clusters. Fails if two nodes have the
 /// same one.
 Result<> inspectFolders(DeploymentRun &run);
-/// Restores the folders in which an installation was interrupted, so that half-written changes are
-/// not mistaken for the node's own files. A dry run only reports them.
-Result<> recoverInterruptedFolders(DeploymentRun &run);
+/// Finishes each installation or undo that was interrupted, so that half-written changes are not
+/// mistaken for the node's own files. A dry run only reports them.
+Result<> finishInterruptedChanges(DeploymentRun &run);
 /// Schedules the installation into the folders that have changes.
 Result<> scheduleFolderChanges(DeploymentRun &run);
 /// Checks that every folder can take its changes, before the first one is written.
 Result<> checkFolders(DeploymentRun &run);
 /// Carries out the schedule, compares the folders again, and records the deployment in the folders.
 Result<> installInFolders(DeploymentRun &run);
-/// Gives the node client START-HERE.txt and the cluster's documents, to leave in each changed
-/// folder.
+/// Sets DeploymentRun::clusterDocuments.
 Result<> prepareFolderDocuments(DeploymentRun &run);
 /// Records the runbook's path and the start order of `newNodes` in the result of a deployment.
 void describeFolderHandover(DeploymentRun &run, const QStringList &newNodes);

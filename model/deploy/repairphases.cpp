@@ -151,12 +151,11 @@ bool mayRestartSparkLeader(const DeploymentRun &run)
 {
     const auto stopsAnalyzer = [&run](const NodeStep &step) {
         const NodePlan *node = run.input.plan.node(step.node);
-        const QList<Backup> &backups =
-            run.clusterStateWhenScheduled.find(step.node)->history.backups;
+        const NodeHistory &history = run.clusterStateWhenScheduled.find(step.node)->history;
         // The roles of a former node may be unknown.
-        const Roles roles = node != nullptr
-                                ? node->roles
-                                : backups.value(backups.size() - 1).roles.value_or(Role::Analyzer);
+        const Roles roles = node != nullptr             ? node->roles
+                            : history.bundles.isEmpty() ? Roles(Role::Analyzer)
+                                                        : history.installed().roles;
         const bool stops = std::holds_alternative<RestartServer>(step.action) ||
                            std::holds_alternative<RemoveNode>(step.action);
         return stops && roles.testFlag(Role::Analyzer) &&

@@ -15,7 +15,7 @@ OperationRecords recordsOfOperation(const ClusterState &state, const QString &na
     for (const NodeState &node : state.nodes) {
         const NodeHistory &history = node.history;
         const OperationRecord record = history.operations.value(name);
-        const bool isOfOtherCluster = !history.backups.isEmpty() && !history.isDeployed();
+        const bool isOfOtherCluster = !history.bundles.isEmpty() && !history.isDeployed();
         if (record.id == id && history.lastBackupName() <= record.lastBackup && !isOfOtherCluster)
             records.insert(node.node, record);
         else if (history.isDeployed())

@@ -79,9 +79,11 @@ bool restoresKeystore(const DeploymentRun &run, const NodeStep &step)
     const QString restoreTo = backupNameToRestoreTo(step.action);
     if (restoreTo.isEmpty() || restoreTo == "-"_L1)
         return false;
-    QList<Backup> restored = run.state.find(step.node)->history.backups;
-    restored.removeIf([&restoreTo](const Backup &backup) { return backup.name <= restoreTo; });
-    return hasDeployedKeystore(restored);
+    return std::ranges::any_of(
+        run.state.find(step.node)->history.bundles, [&restoreTo](const InstalledBundle &bundle) {
+            return bundle.name > restoreTo &&
+                   !bundle.changedPaths.filter(u"/wso2carbon.jks"_s).isEmpty();
+        });
 }
 
 /// Returns a sentence for each database that servers have used and that the run replaces.
@@ -123,21 +125,12 @@ QStringList describeReplacedNodes(const DeploymentRun &run)
     return sentences;
 }
 
-/// Returns true if the run removes a node, and no node has a deployment afterwards.
-bool removesCluster(const DeploymentRun &run)
+/// Returns true if the run takes back the first installation of a node.
+bool removesNode(const DeploymentRun &run)
 {
-    QStringList deployedNodes;
-    for (const NodeState &node : run.state.nodes) {
-        if (node.history.isDeployed())
-            deployedNodes.append(node.node);
-    }
-    for (const StepBatch &batch : run.schedule.batches) {
-        for (const auto &[node, action] : batch) {
-            if (backupNameToRestoreTo(action) == "-"_L1)
-                deployedNodes.removeOne(node);
-        }
-    }
-    return deployedNodes.isEmpty() && !run.schedule.removedNodes.isEmpty();
+    return std::ranges::any_of(run.state.nodes, [&run](const NodeState &node) {
+        return node.history.isDeployed() && restoreTargetOf(run.schedule, node.node) == "-"_L1;
+    });
 }
 
 /// Returns the risks of the scheduled actions. `risksOfChanges` follow from the comparison.
@@ -160,28 +153,10 @@ QList<Risk> risksOfRun(const DeploymentRun &run, const QList<Risk> &risksOfChang
     };
     if (std::ranges::any_of(run.schedule.batches, restoresKey))
         risks.append(Risk::KeyChange);
-    if (run.isUndo() && removesCluster(run))
+    if (run.isUndo() && removesNode(run))
         risks.append(Risk::RemoveCluster);
     std::ranges::sort(risks);
     return risks;
-}
-
-/// Returns the paths of the files that no longer have the content that a deployment gave them.
-QStringList findEditedPaths(const NodeState &node)
-{
-    QMap<QString, QString> deployedHashes;
-    for (const Backup &backup : node.history.backups) {
-        for (const BackupFileRecord &file : backup.files)
-            deployedHashes[file.path] = file.after;
-        if (backup.isInterrupted)
-            return {};
-    }
-    QStringList paths;
-    for (const auto &[path, hash] : deployedHashes.asKeyValueRange()) {
-        if (node.fileHashes.value(path, hash) != hash)
-            paths.append(path);
-    }
-    return paths;
 }
 
 /// Adds what changes on a node whose plan is replaced. Nodes can have different plans, for example
@@ -227,7 +202,7 @@ NodeReview reviewOfNode(const PendingChanges &pending, const NodeState &state)
 {
     const ChangeSet &changes = pending.changes;
     NodeReview node{.files = changes.files,
-                    .editedPaths = findEditedPaths(state) + changes.editedPaths,
+                    .editedPaths = state.editedPaths() + changes.editedPaths,
                     .overwrittenPaths = changes.overwrittenPaths,
                     .startCommand = pending.startCommand,
                     .isNew = changes.isNew,
@@ -259,10 +234,6 @@ void addNotesAndRisks(Review &review, const ChangeSet &changes, const NodeState 
                                 .arg(changes.nodeId, changes.peerId));
     if (state.history.isDeployed())
         noteNewDatasourceSettings(review, changes.files);
-    if (state.history.isDeployed() && state.history.backups.last().plan.isEmpty())
-        review.notes.append(
-            Text::tr("The previous deployment has not stored its plan. A database or "
-                     "a role that only that plan had can stay in the files."));
     // An empty folder has no key to lose, even if the product pack contains a custom one.
     if (state.isInstalled && replacesOwnKey(changes, profile) &&
         !review.risks.contains(Risk::KeyChange))
@@ -347,28 +318,6 @@ QStringList keysThatRevertHistory(const QList<SettingChange> &settings,
     return keys;
 }
 
-/// Returns the plan that was in effect on `node` with its backup `backupName`, before the
-/// deployment `nextDeployment` if that is not empty. A folder stores no plan while it needs no
-/// change, so a newer one can be in the backup of another folder.
-std::optional<ClusterPlan> planInEffect(const ClusterState &state, const NodeState &node,
-                                        const QString &backupName, const QString &nextDeployment)
-{
-    const auto own = std::ranges::find(node.history.backups, backupName, &Backup::name);
-    std::optional<ClusterPlan> plan = node.history.storedPlan(backupName);
-    if (!plan || own == node.history.backups.end() || own->deployment.isEmpty())
-        return plan;
-    const Backup *newest = &*own;
-    for (const NodeState &other : state.nodes) {
-        for (const Backup &backup : other.history.backups) {
-            if (backup.deployment > newest->deployment && !backup.plan.isEmpty() &&
-                (nextDeployment.isEmpty() || backup.deployment < nextDeployment) &&
-                other.history.unchangedNodes.value(backup.deployment).contains(node.node))
-                newest = &backup;
-        }
-    }
-    return newest == &*own ? plan : readStoredPlan(newest->plan);
-}
-
 void addRestoredNode(Review &review, const DeploymentRun &run, const NodeStep &step,
                      const QList<PastDeployment> &history)
 {
@@ -378,22 +327,21 @@ void addRestoredNode(Review &review, const DeploymentRun &run, const NodeStep &s
         return;
     NodeReview &node = review.filesByNode[step.node];
     node.files = run.restoredFiles.value(step.node);
-    node.editedPaths = findEditedPaths(state);
+    node.editedPaths = state.editedPaths();
     addEffects(review, effectsOfRestoring(node.files, *run.input.profile));
     node.restoredBackup = state.history.lastBackupName();
     for (const PastDeployment &deployment : history) {
         if (deployment.backups.value(step.node) == node.restoredBackup)
             review.lastDeployment = deployment;
     }
-    const auto kept =
-        std::ranges::find(state.history.backups, backupNameToRestoreTo(step.action), &Backup::name);
-    if (kept != state.history.backups.end() && !kept->startCommand.isEmpty() &&
+    const auto kept = std::ranges::find(state.history.bundles, backupNameToRestoreTo(step.action),
+                                        &InstalledBundle::name);
+    if (kept != state.history.bundles.end() && !kept->startCommand.isEmpty() &&
         kept->startCommand != state.history.startCommand())
         node.startCommand = {oneLine(state.history.startCommand()), oneLine(kept->startCommand)};
     const std::optional<ClusterPlan> current = state.history.storedPlan();
     const std::optional<ClusterPlan> previous =
-        planInEffect(run.state, state, backupNameToRestoreTo(step.action),
-                     state.history.backups.value(state.history.backups.size() - 1).deployment);
+        state.history.storedPlan(backupNameToRestoreTo(step.action));
     if (current && previous)
         addSettings(review, *current, *previous);
     if (const auto change = findTimeZoneChange(*run.input.profile, node.files, state, previous);
@@ -447,12 +395,11 @@ void addComparison(Review &review, const DeploymentInput &input, const ClusterSt
             addEffects(review, pending->changes.effects);
         if (const std::optional<TimeZoneChange> &change = pending->timeZoneChange)
             review.timeZoneWarning = describeTimeZoneChange(*change, review.isFilesOnly);
-        // A folder stores the plan only together with a change, so its plan can be an older one.
-        std::optional<ClusterPlan> stored = nodeState.history.storedPlan();
-        if (review.isFilesOnly && stored)
-            stored = pending->changesNode()
-                         ? planInEffect(state, nodeState, nodeState.history.lastBackupName(), {})
-                         : std::nullopt;
+        // Without the nodes, a plan that would change nothing on them is no difference.
+        const bool isAffected =
+            !review.isFilesOnly || pending->changesNode() || pending->installsBundle;
+        const std::optional<ClusterPlan> stored =
+            isAffected ? nodeState.history.storedPlan() : std::nullopt;
         node.hasStoredPlan = stored.has_value();
         changedHomes.append(describeChangedHome(
             planned, nodeState,

@@ -194,20 +194,6 @@ QList<NodeOutput> runHostChecksWithTimestamp(DeploymentRun &run,
     return outputs;
 }
 
-/// Returns the files that an undo to `restoreTo` restores. Each has its path in the installation
-/// folder as the key, and the path of its previous version as the value.
-QMap<QString, QString> previousVersionsOfFiles(const NodeHistory &history, const QString &restoreTo)
-{
-    QMap<QString, QString> versions;
-    for (const Backup &backup : history.backups) {
-        for (const BackupFileRecord &file : backup.files) {
-            if (backup.name > restoreTo && !versions.contains(file.path))
-                versions.insert(file.path, savedFilePath(backup, file.path));
-        }
-    }
-    return versions;
-}
-
 bool isKeystoreOrJar(const QString &path)
 {
     return path.endsWith(".jks"_L1) || path.endsWith(".jar"_L1);
@@ -238,6 +224,23 @@ QList<FileChange> readRestoredFiles(DeploymentRun &run, const QString &node,
 }
 
 } // namespace
+
+QMap<QString, QString> previousVersionsOfFiles(const NodeHistory &history, const QString &restoreTo)
+{
+    QMap<QString, QString> versions;
+    const InstalledBundle installed = history.installed();
+    for (const RecordedFile &file : installed.files) {
+        if (restoreTo == "-"_L1 && file.installed != file.original)
+            versions.insert(file.path, kOriginalsFolder + u'/' + file.path);
+    }
+    for (const InstalledBundle &bundle : history.bundles) {
+        for (const QString &path : bundle.changedPaths) {
+            if (bundle.name > restoreTo && !versions.contains(path))
+                versions.insert(path, bundle.savedFilePath(path));
+        }
+    }
+    return versions;
+}
 
 Result<> inspectNodes(DeploymentRun &run)
 {
@@ -278,10 +281,10 @@ Result<> requireIntactHistory(DeploymentRun &run)
 {
     for (const NodeState &state : std::as_const(run.state.nodes)) {
         if (state.history.isDamaged)
-            run.fail(state.node,
-                     {Text::tr("Its deployment history in das-setup-backup is damaged, so it is "
-                               "unknown what to undo"),
-                      Text::tr("Run \"node.sh undo\" on each node, or deploy the previous plan")});
+            run.fail(
+                state.node,
+                {Text::tr("One of its records is damaged, so it is unknown what to undo"),
+                 Text::tr("Run \"node.sh undo ID\" on each node, or deploy the previous plan")});
     }
     return {};
 }
@@ -298,19 +301,29 @@ Result<> scheduleUndoOfLastDeployment(DeploymentRun &run)
     return {};
 }
 
-Result<> requireUnmergedBackups(DeploymentRun &run)
+Result<> requireBackups(DeploymentRun &run)
 {
-    for (const StepBatch &batch : std::as_const(run.schedule.batches)) {
-        for (const auto &[node, action] : batch) {
-            const QList<Backup> &backups = run.state.find(node)->history.backups;
-            if (backupNameToRestoreTo(action) == "-"_L1 &&
-                std::ranges::any_of(backups, &Backup::isMerged))
-                return fail(Text::tr("Nothing was undone, because only the last five deployments "
-                                     "can be undone, and %1 has merged the earlier ones. Deploy an "
-                                     "earlier plan instead")
-                                .arg(node));
-        }
+    QStringList nodesWithoutBackup;
+    bool hasOtherNodes = false;
+    for (const NodeState &node : std::as_const(run.state.nodes)) {
+        if (!node.history.isDeployed())
+            continue;
+        if (restoreTargetOf(run.schedule, node.node) != "-"_L1)
+            hasOtherNodes = true;
+        else if (!node.history.bundles.first().hasBackup)
+            nodesWithoutBackup.append(node.node);
     }
+    if (nodesWithoutBackup.isEmpty())
+        return {};
+    const QString nodes = nodesWithoutBackup.join(u", "_s);
+    if (hasOtherNodes)
+        return fail(Text::tr("Nothing was undone, because these nodes have no backup of the last "
+                             "deployment: %1. Deploy an earlier plan instead")
+                        .arg(nodes));
+    run.notes.append(Text::tr("These nodes have no backup of the last deployment: %1. The undo "
+                              "therefore takes back all deployments, and restores the original "
+                              "files. To take back less, deploy an earlier plan instead.")
+                         .arg(nodes));
     return {};
 }
 

@@ -68,15 +68,19 @@ RiskTexts riskTexts(Risk risk)
                 Text::tr("Replace the driver for the other servers too?"),
                 Text::tr("Replace the driver for the other servers too")};
     case Risk::RemoveCluster:
-        return {u"remove-cluster"_s,
-                remedyText(
-                    Text::tr(
-                        "This undoes the first deployment. The servers that it has added stop, and "
-                        "lose the passwords and the key that DAS Setup wrote. To save the key "
-                        "first, run `das-setup keys --from-nodes`."),
-                    Text::tr("This undoes the first deployment. The servers that it has added "
-                             "stop, and lose the passwords and the key that DAS Setup wrote.")),
-                Text::tr("Remove the cluster?"), Text::tr("Remove the cluster")};
+        return {
+            u"remove-cluster"_s,
+            remedyText(Text::tr("This undoes the first deployment of at least one node. That node "
+                                "loses the settings, "
+                                "the passwords and the key that DAS Setup wrote. If it was set up "
+                                "from the product pack, it leaves the cluster. To save the key "
+                                "first, run `das-setup keys --from-nodes`."),
+                       Text::tr("This undoes the first deployment of at least one node. That node "
+                                "loses the settings, "
+                                "the passwords and the key that DAS Setup wrote. If it was set up "
+                                "from the product pack, it leaves the cluster.")),
+            Text::tr("Undo the first deployment of these nodes?"),
+            Text::tr("Undo the first deployment of nodes")};
     case Risk::RootServer:
         break;
     }

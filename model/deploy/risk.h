@@ -20,7 +20,7 @@ enum class Risk : quint8 {
     DataLeftBehind, ///< A server that has run gets other databases.
     OlderDriver,    ///< A JDBC driver is replaced by one that may be older.
     SharedDriver,   ///< A JDBC driver is replaced that the product's other servers load too.
-    RemoveCluster,  ///< An undo removes nodes, and leaves no deployment in effect.
+    RemoveCluster,  ///< An undo takes back the first installation of a node.
 };
 
 inline constexpr std::array kAllRisks{Risk::RegistryLoss, Risk::RootServer,   Risk::OtherCluster,

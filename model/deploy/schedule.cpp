@@ -10,30 +10,30 @@ namespace das {
 
 namespace {
 
+QString lastFinishedDeployment(const ClusterState &state)
+{
+    QString last;
+    for (const NodeState &node : state.nodes)
+        last = std::max(last, node.history.lastFinishedDeploymentId);
+    return last;
+}
+
 /// Sets the deployment ID of `schedule`. A resumed deployment reuses its ID, so that a single undo
 /// reverts both attempts. A new ID is a timestamp that sorts after all earlier IDs, even if the
 /// clock was set back.
 void assignDeploymentId(Schedule &schedule, const ClusterState &state)
 {
-    QString lastFinishedDeploymentId;
-    for (const NodeState &node : state.nodes)
-        lastFinishedDeploymentId =
-            std::max(lastFinishedDeploymentId, node.history.lastFinishedDeploymentId);
-    const QString lastAppliedDeploymentId = lastAppliedDeployment(state);
-    const QString now = QDateTime::currentDateTimeUtc().toString(u"yyyyMMdd'T'HHmmsszzz'Z'"_s);
-    schedule.resumesDeployment = lastAppliedDeploymentId > lastFinishedDeploymentId;
-    schedule.deployment = schedule.resumesDeployment
-                              ? lastAppliedDeploymentId
-                              : std::max(now, lastFinishedDeploymentId + u'+');
+    schedule.deployment = unfinishedDeployment(state);
+    schedule.resumesDeployment = !schedule.deployment.isEmpty();
+    if (!schedule.resumesDeployment)
+        schedule.deployment = std::max<QString>(
+            deploymentIdAt(QDateTime::currentDateTimeUtc()),
+            std::max(lastFinishedDeployment(state), lastAppliedDeployment(state)) + u'+');
 }
 
-/// Returns true if an earlier deployment changed files that require a restart, but the server has
-/// not been restarted since.
 bool isRestartOverdue(const NodeState &state)
 {
-    return std::ranges::any_of(state.history.backups, [&state](const Backup &backup) {
-        return backup.needsRestart() && backup.previousServerProcessId == state.server;
-    });
+    return state.openRestart != RestartNeed::None;
 }
 
 /// Lists, for display, the names of the changed files that have the given `effect` on the server.
@@ -87,7 +87,7 @@ NodesByAction groupNodesByAction(ScheduleBuilder &builder,
         if (!builder.isRunning(node)) {
             nodes.nodesToStart.append(node);
         } else if (pending.hasEffect(EditEffect::SplitsCluster) || pending.timeZoneChange ||
-                   runsWithReplacedMembership(state)) {
+                   state.openRestart == RestartNeed::AllServersTogether) {
             nodes.nodesToRestart.append(node);
             nodes.splitsCluster = true;
         } else if (pending.hasEffect(EditEffect::NeedsRestart) || pending.changesStartCommand() ||
@@ -97,8 +97,7 @@ NodesByAction groupNodesByAction(ScheduleBuilder &builder,
                 nodes.replacesPassword ||
                 std::ranges::any_of(pending.files, &PendingFileChange::replacesPassword) ||
                 (isRestartOverdue(state) && state.history.lastDeploymentChangedPassword);
-        } else if (!pending.files.isEmpty() || pending.changesStoredPlan || !state.isHostPrepared ||
-                   std::ranges::any_of(state.history.backups, &Backup::isInterrupted)) {
+        } else if (!pending.files.isEmpty() || pending.installsBundle || !state.isHostPrepared) {
             nodes.nodesToUpdateWithoutRestart.append(node);
         }
     }
@@ -314,6 +313,31 @@ QString backupNameToRestoreTo(const NodeAction &action)
                 return QString();
         },
         action);
+}
+
+QString restoreTargetOf(const Schedule &schedule, const QString &node)
+{
+    for (const StepBatch &batch : schedule.batches) {
+        for (const NodeStep &step : batch) {
+            if (QString target = backupNameToRestoreTo(step.action);
+                step.node == node && !target.isEmpty())
+                return target;
+        }
+    }
+    return {};
+}
+
+QString unfinishedDeployment(const ClusterState &state)
+{
+    // Nothing records the end of a set of zips.
+    const QString id = lastAppliedDeployment(state);
+    const auto hasItFromRun = [&id](const NodeState &node) {
+        const InstalledBundle installed = node.history.installed();
+        return installed.deployment == id && !installed.runId.isEmpty();
+    };
+    return id > lastFinishedDeployment(state) && std::ranges::any_of(state.nodes, hasItFromRun)
+               ? id
+               : QString();
 }
 
 OperationRecord::ServerGoal serverGoalOf(const Schedule &schedule, const QString &node)

@@ -146,7 +146,7 @@ Schedule scheduleUndo(const ClusterPlan &plan, const ClusterState &state, bool m
 
 /// Returns the steps that install the files of `nodes`, and start or stop no server. They also
 /// finish an interrupted deployment in the other folders.
-/// The backups record `restartNeed` for a later run over SSH.
+/// The bundles record `restartNeed` for a later run over SSH.
 Schedule scheduleFileInstallation(const ClusterState &state, const QStringList &nodes,
                                   RestartNeed restartNeed);
 
@@ -171,5 +171,11 @@ Result<Schedule> scheduleRestart(const ClusterPlan &plan, const ClusterState &st
 
 /// Returns the state in which the steps of `schedule` leave the server of `node`.
 OperationRecord::ServerGoal serverGoalOf(const Schedule &schedule, const QString &node);
+
+/// Returns the result of backupNameToRestoreTo() for the first step of `node` that has one.
+QString restoreTargetOf(const Schedule &schedule, const QString &node);
+
+/// Returns the ID of the deployment that a run has begun and not finished, or an empty string.
+QString unfinishedDeployment(const ClusterState &state);
 
 } // namespace das

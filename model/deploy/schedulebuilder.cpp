@@ -220,21 +220,12 @@ bool ScheduleBuilder::waitForFirstCommit(const QStringList &nodes)
     return true;
 }
 
-bool runsWithReplacedMembership(const NodeState &state)
-{
-    return std::ranges::any_of(state.history.backups, [&state](const Backup &backup) {
-        return backup.splitsCluster() && backup.previousServerProcessId == state.server;
-    });
-}
-
 QString lastAppliedDeployment(const ClusterState &state)
 {
     QString last;
     for (const NodeState &node : state.nodes) {
-        for (const Backup &backup : node.history.backups) {
-            if (!backup.belongsToOtherCluster)
-                last = std::max(last, backup.deployment);
-        }
+        if (node.history.isDeployed())
+            last = std::max(last, node.history.bundles.last().deployment);
     }
     return last;
 }

@@ -79,10 +79,6 @@ private:
     int m_lastDeploymentPosition = 0;
 };
 
-/// Returns true if the node's server still runs with settings that its files no longer have, and
-/// must not be in one cluster with servers that use the new ones.
-bool runsWithReplacedMembership(const NodeState &state);
-
 /// Returns the ID of the last deployment whose files are still installed on any node.
 QString lastAppliedDeployment(const ClusterState &state);
 

@@ -31,7 +31,7 @@ Secrets passwordsAfterRun(const DeploymentRun &run, const Baseline &baseline)
 
 } // namespace
 
-void noteDifferingPasswords(DeploymentRun &run)
+bool noteDifferingPasswords(DeploymentRun &run)
 {
     QMap<QString, QHash<QString, QStringList>> nodesByNameAndValue;
     for (const Baseline &baseline : std::as_const(run.baselines)) {
@@ -52,12 +52,13 @@ void noteDifferingPasswords(DeploymentRun &run)
                              .arg(name, groups.join(u" | "_s)));
     }
     if (notes.isEmpty())
-        return;
+        return false;
     run.notes += notes << passwordRepairAdvice();
     run.restsOnOneNode =
         std::ranges::any_of(run.comparison.pending, [](const PendingChanges &pending) {
             return !pending.changes.peerId.isEmpty();
         });
+    return true;
 }
 
 QString describeMissedKey(const DeploymentRun &run, const QString &node)
@@ -68,8 +69,8 @@ QString describeMissedKey(const DeploymentRun &run, const QString &node)
     };
     const auto deployedKeystore = [&](const QString &id) {
         const NodeState &state = *run.state.find(id);
-        return hasDeployedKeystore(state.history.backups) ? state.fileHashes.value(keystore)
-                                                          : QString();
+        return state.history.installed().hasKeystore() ? state.fileHashes.value(keystore)
+                                                       : QString();
     };
     const auto keepsOtherKey = [&](const QString &id) {
         return !getsKeystore(id) && deployedKeystore(id) != deployedKeystore(node);

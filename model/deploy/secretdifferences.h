@@ -10,8 +10,8 @@
 namespace das {
 
 /// Adds a note to `run` for each password that will differ between the nodes after the changes in
-/// `run.comparison`, and a note that says how to correct that.
-void noteDifferingPasswords(DeploymentRun &run);
+/// `run.comparison`, and a note that says how to correct that. Returns true if any differs.
+bool noteDifferingPasswords(DeploymentRun &run);
 
 /// Returns the translated reason why `node` would keep another keystore than a reference node, or
 /// an empty string if it would not.

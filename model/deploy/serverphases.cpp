@@ -58,7 +58,7 @@ Result<> inspectServers(DeploymentRun &run)
         return {};
     // Such a node was deployed with another domain and another address.
     for (const NodeState &node : std::as_const(run.state.nodes)) {
-        if (!node.history.backups.isEmpty() && !node.history.isDeployed())
+        if (!node.history.bundles.isEmpty() && !node.history.isDeployed())
             run.agreement.foreignNodes.append(node.node);
     }
     run.skipForeignNodes();

@@ -106,7 +106,7 @@ Result<Schedule> scheduleRestart(const ClusterPlan &plan, const ClusterState &st
         isRestartOf(interrupted, nodes) && !std::ranges::all_of(nodes, hasRestarted);
     const QStringList running = nodesInState(builder, nodes, true);
     for (const QString &node : running) {
-        if (runsWithReplacedMembership(builder.nodeStateByName(node)) &&
+        if (builder.nodeStateByName(node).openRestart == RestartNeed::AllServersTogether &&
             std::ranges::count_if(state.nodes, &NodeState::isRunning) > 1)
             return fail(Text::tr("No server was restarted, because the files of %1 have a new time "
                                  "zone, cluster domain or membership settings, which must not be "

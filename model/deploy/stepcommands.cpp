@@ -14,11 +14,12 @@ struct NodeActionDetailsVisitor {
     }
     NodeActionDetails operator()(const InstallFiles &action) const
     {
-        QStringList arguments{u"install"_s};
-        if (action.restartNeed != RestartNeed::ThisServer)
-            arguments +=
-                {u"--restart"_s, action.restartNeed == RestartNeed::None ? u"no"_s : u"all"_s};
-        return {arguments, Text::tr("its files change"), DeploymentStep::Configured, true};
+        return {{u"install"_s},
+                Text::tr("its files change"),
+                DeploymentStep::Configured,
+                true,
+                false,
+                action.restartNeed};
     }
     NodeActionDetails operator()(const StartServer &action) const
     {
@@ -99,8 +100,8 @@ QStringList lockArguments(DeploymentRun &run, const QString &node)
     if (run.input.plan.node(node) == nullptr)
         return {};
     const NodeState &stateWhenScheduled = *run.clusterStateWhenScheduled.find(node);
-    QStringList arguments{u"--run"_s, run.identity.id(), u"--seen-backup"_s,
-                          stateWhenScheduled.newestBackup};
+    QStringList arguments{u"--run"_s, run.identity.id(), u"--seen-record"_s,
+                          stateWhenScheduled.recordStamp};
     // The first step on a node acquires the node's deployment lock. A node cannot be locked until
     // its installation folder exists, so later steps try again while that folder is missing.
     if (!run.lockedNodes.contains(node) || !run.state.find(node)->isInstalled) {
@@ -125,12 +126,7 @@ QStringList beginOperationArguments(const DeploymentRun &run, const QString &nod
     const NodeState &state = *run.clusterStateWhenScheduled.find(node);
     OperationRecord record{run.identity.id(), state.history.lastBackupName(), state.server};
     record.serverGoal = serverGoalOf(run.schedule, node);
-    for (const StepBatch &batch : run.schedule.batches) {
-        for (const NodeStep &step : batch) {
-            if (step.node == node && record.restoreTo.isEmpty())
-                record.restoreTo = backupNameToRestoreTo(step.action);
-        }
-    }
+    record.restoreTo = restoreTargetOf(run.schedule, node);
     return {u"--operation"_s, u"begun=%1\t%2"_s.arg(operation, record.toHistoryRecord())};
 }
 
@@ -142,15 +138,13 @@ NodeCommandLine commandForStep(DeploymentRun &run, const QString &node,
                           u"--deployment"_s, run.schedule.deployment,
                           u"--by"_s,         run.identity.holder()};
     if (details.installsFiles) {
-        command.arguments += {u"--cluster"_s, run.agreement.clusterId};
         const PendingChanges &pending = *run.comparison.pending.constFind(node);
-        if (pending.changesStoredPlan)
-            command.arguments.append(u"--store-plan"_s);
+        if (pending.installsBundle)
+            command.bundle = bundleArchive(run, node, details.restartNeed);
         if (pending.cloneOrigin)
             command.arguments +=
                 {u"--clone"_s,
                  pending.changesIndexId() ? pending.cloneOrigin->sharedIndexId : u"-"_s};
-        command.changes = &pending.changes;
         if (!run.clusterStateWhenScheduled.find(node)->isInstalled)
             command.pack = run.pack;
     }
@@ -195,16 +189,13 @@ QString findPartnerReceiver(const DeploymentRun &run, const QString &node)
 QStringList coverageRecords(const DeploymentRun &run)
 {
     QStringList records;
-    for (const QString &node : run.nodeIds()) {
-        if (!run.lockedNodes.contains(node))
-            records.append(u"unchanged="_s + node);
-    }
     for (const StepBatch &batch : run.isUndo() ? run.schedule.batches : QList<StepBatch>()) {
         for (const auto &[node, action] : batch) {
             const QString restoreTo = backupNameToRestoreTo(action);
-            for (const Backup &backup : run.clusterStateWhenScheduled.find(node)->history.backups) {
-                if (!restoreTo.isEmpty() && backup.name > restoreTo && !backup.deployment.isEmpty())
-                    records.append(u"undone="_s + backup.deployment);
+            for (const InstalledBundle &bundle :
+                 run.clusterStateWhenScheduled.find(node)->history.bundles) {
+                if (!restoreTo.isEmpty() && bundle.name > restoreTo)
+                    records.append(u"undone="_s + bundle.deployment);
             }
         }
     }
@@ -229,8 +220,11 @@ QStringList deploymentHistoryArguments(const DeploymentRun &run)
             FormerNodeEvidence::Sufficient)
             records.append(u"former="_s + node.toHistoryRecord());
     }
-    for (const KnownNode &node : run.schedule.removedNodes)
-        records.append(u"removed="_s + node.toHistoryRecord());
+    for (const KnownNode &node : run.schedule.removedNodes) {
+        const bool wasRemoved =
+            run.isUndo() || !restoreTargetOf(run.schedule, node.displayName()).isEmpty();
+        records.append((wasRemoved ? u"removed="_s : u"forgotten="_s) + node.toHistoryRecord());
+    }
     QStringList arguments{u"--finished"_s};
     for (const QString &record : std::as_const(records))
         arguments += {u"--record"_s, record};

@@ -16,6 +16,7 @@ struct NodeActionDetails {
     DeploymentStep progressAfterAction = DeploymentStep::Reached;
     bool installsFiles = false;
     bool startsServer = false;
+    RestartNeed restartNeed = RestartNeed::ThisServer; ///< What the installed bundle records.
 };
 
 /// Returns the arguments for node.sh and the progress texts for the action of `step`.

@@ -8,60 +8,44 @@ namespace das {
 
 namespace {
 
-/// Returns, for each node, the backups that a new undo restores, oldest first. These are
-/// normally the backups made by the last deployment. If an administrator has installed a bundle by
-/// hand since then, the result has only the newest backup of each such node.
-QHash<QString, QList<Backup>> newestBackups(const ClusterState &state)
+/// Returns, for each node, the bundles that a new undo takes back, oldest first. They all have the
+/// ID of the last deployment, so a node that has missed it has none.
+QHash<QString, QList<InstalledBundle>> newestBundles(const ClusterState &state)
 {
     const QString deployment = lastAppliedDeployment(state);
-    QHash<QString, QList<Backup>> deploymentBackups;
-    QHash<QString, QList<Backup>> manualBackupsByNode;
+    QHash<QString, QList<InstalledBundle>> bundlesByNode;
     for (const NodeState &node : state.nodes) {
-        const QList<Backup> &backups = node.history.backups;
-        if (backups.isEmpty() || backups.last().belongsToOtherCluster)
-            continue;
-        const auto first = std::ranges::find(backups, deployment, &Backup::deployment);
-        const bool hasBackupOfLastDeployment = !deployment.isEmpty() && first != backups.end();
-        if (backups.last().deployment.isEmpty() &&
-            (hasBackupOfLastDeployment || backups.last().name > deployment))
-            manualBackupsByNode.insert(node.node, {backups.last()});
-        else if (hasBackupOfLastDeployment)
-            deploymentBackups.insert(node.node, {first, backups.end()});
+        for (QList<InstalledBundle> bundles = node.history.bundles;
+             !bundles.isEmpty() && bundles.last().deployment == deployment &&
+             !bundles.last().belongsToOtherCluster;)
+            bundlesByNode[node.node].prepend(bundles.takeLast());
     }
-    // The backups that version 2.0 made in local folders have no record, but one name for each
-    // deployment.
-    QString newestName;
-    for (const QList<Backup> &backups : std::as_const(manualBackupsByNode))
-        newestName = std::max(newestName, backups.last().name);
-    manualBackupsByNode.removeIf([&newestName](decltype(manualBackupsByNode)::iterator entry) {
-        return entry->last().startCommand.isEmpty() && entry->last().name != newestName;
-    });
-    return manualBackupsByNode.isEmpty() ? deploymentBackups : manualBackupsByNode;
+    return bundlesByNode;
 }
 
-/// Returns, for each node, the backups that the undo of `interrupted` has yet to restore, or else
+/// Returns, for each node, the bundles that the undo of `interrupted` has yet to take back, or else
 /// those of a new undo.
-QHash<QString, QList<Backup>> backupsToRestore(const ClusterState &state,
-                                               const OperationRecords &interrupted)
+QHash<QString, QList<InstalledBundle>> bundlesToTakeBack(const ClusterState &state,
+                                                         const OperationRecords &interrupted)
 {
     if (interrupted.isEmpty())
-        return newestBackups(state);
-    QHash<QString, QList<Backup>> backupsByNode;
+        return newestBundles(state);
+    QHash<QString, QList<InstalledBundle>> bundlesByNode;
     for (const auto &[node, record] : interrupted.asKeyValueRange()) {
-        for (const Backup &backup : state.find(node)->history.backups) {
-            if (!record.restoreTo.isEmpty() && backup.name > record.restoreTo)
-                backupsByNode[node].append(backup);
+        for (const InstalledBundle &bundle : state.find(node)->history.bundles) {
+            if (!record.restoreTo.isEmpty() && bundle.name > record.restoreTo)
+                bundlesByNode[node].append(bundle);
         }
     }
-    return backupsByNode;
+    return bundlesByNode;
 }
 
-/// Returns the name of the backup before `backups`, which are the newest of the node, or "-".
-QString backupBefore(const QList<Backup> &backups, const NodeState &node)
+/// Returns the name of the bundle before `bundles`, which are the newest of the node, or "-".
+QString bundleBefore(const QList<InstalledBundle> &bundles, const NodeState &node)
 {
-    const QList<Backup> &allBackups = node.history.backups;
-    return allBackups.size() > backups.size()
-               ? allBackups[allBackups.size() - backups.size() - 1].name
+    const QList<InstalledBundle> &allBundles = node.history.bundles;
+    return allBundles.size() > bundles.size()
+               ? allBundles[allBundles.size() - bundles.size() - 1].name
                : u"-"_s;
 }
 
@@ -115,37 +99,42 @@ void addRemainingWork(ScheduleBuilder &builder, const NodeState &node,
 NodesByUndoAction groupNodesForUndo(ScheduleBuilder &builder, const ClusterState &state,
                                     const OperationRecords &interrupted)
 {
-    const QHash<QString, QList<Backup>> backupsToRestoreByNode =
-        backupsToRestore(state, interrupted);
+    const QHash<QString, QList<InstalledBundle>> bundlesByNode =
+        bundlesToTakeBack(state, interrupted);
     // An undo that was killed while it deleted a folder is finished first, even if its records were
     // in that folder. Nothing else is undone.
     const bool finishesDeletion =
         interrupted.isEmpty() && std::ranges::any_of(state.nodes, &NodeState::isHalfDeleted);
     NodesByUndoAction nodes;
     for (const QString &node : builder.nodesInStartOrder()) {
-        const QList<Backup> backups = backupsToRestoreByNode.value(node);
+        const QList<InstalledBundle> bundles = bundlesByNode.value(node);
         if (builder.nodeStateByName(node).isHalfDeleted) {
             nodes.restoreTo[node] = u"-"_s;
             nodes.nodesToStop.append(node);
             continue;
         }
-        if (backups.isEmpty() && !interrupted[node].restoreTo.isEmpty()) {
+        if (bundles.isEmpty() && !interrupted[node].restoreTo.isEmpty()) {
             addRemainingWork(builder, builder.nodeStateByName(node), interrupted[node], nodes);
             continue;
         }
-        if (backups.isEmpty() || finishesDeletion) {
+        if (bundles.isEmpty() || finishesDeletion) {
             builder.describeUntouchedServer(node, Text::tr("does not change"));
             continue;
         }
         const NodeState &nodeState = builder.nodeStateByName(node);
-        nodes.restoreTo[node] = backupBefore(backups, nodeState);
-        if (backups.first().previousServerProcessId.isEmpty()) {
+        nodes.restoreTo[node] = bundleBefore(bundles, nodeState);
+        // Only a deployment over SSH starts a server. Whoever has started it after a later zip, or
+        // after a change in its folder, wants it to go on running.
+        const InstalledBundle &first = bundles.first();
+        const bool hasStartedServer = nodes.restoreTo[node] == "-"_L1 || !first.clusterId.isEmpty();
+        if (!first.wasServerRunning && (hasStartedServer || !nodeState.isRunning())) {
             nodes.nodesToStop.append(node);
             if (nodes.restoreTo[node] == "-"_L1 && builder.indexOwners().mustReleaseShards(node))
                 nodes.indexersToStop.append(node);
-        } else if (!nodeState.isRunning() || std::ranges::any_of(backups, &Backup::needsRestart)) {
+        } else if (!nodeState.isRunning() ||
+                   std::ranges::any_of(bundles, &InstalledBundle::needsRestart)) {
             nodes.nodesToRestart.append(node);
-            nodes.splitsCluster |= std::ranges::any_of(backups, &Backup::splitsCluster);
+            nodes.splitsCluster |= std::ranges::any_of(bundles, &InstalledBundle::splitsCluster);
             nodes.restoresDatabasePassword =
                 nodes.restoresDatabasePassword || nodeState.history.lastDeploymentChangedPassword;
         } else {
@@ -249,17 +238,18 @@ Schedule scheduleUndo(const ClusterPlan &plan, const ClusterState &state, bool m
 
 Schedule scheduleFileUndo(const ClusterState &state, const OperationRecords &interrupted)
 {
-    const QHash<QString, QList<Backup>> backupsByNode = backupsToRestore(state, interrupted);
+    const QHash<QString, QList<InstalledBundle>> bundlesByNode =
+        bundlesToTakeBack(state, interrupted);
     Schedule result{.resumesOperation = !interrupted.isEmpty()};
     StepBatch locks;
     StepBatch steps;
     for (const NodeState &node : state.nodes) {
         if (node.history.isDeployed() || interrupted.contains(node.node))
             locks.append({node.node, LockNode{}});
-        const QList<Backup> backups = backupsByNode.value(node.node);
+        const QList<InstalledBundle> bundles = bundlesByNode.value(node.node);
         QString description = Text::tr("does not change");
-        if (!backups.isEmpty()) {
-            steps.append({node.node, RestoreFiles{backupBefore(backups, node)}});
+        if (!bundles.isEmpty()) {
+            steps.append({node.node, RestoreFiles{bundleBefore(bundles, node)}});
             description = Text::tr("its previous files are restored");
         } else if (node.isHalfUnpacked || node.isHalfDeleted) {
             steps.append({node.node, RestoreFiles{u"-"_s}});

@@ -1,6 +1,6 @@
 #include "import/remoteimport.h"
 
-#include "bundle/nodescript.h"
+#include "bundle/operatescript.h"
 #include "node/nodefiles.h"
 #include "pack/home.h"
 #include "pack/packproduct.h"
@@ -54,9 +54,7 @@ ClusterMembership readClusterMembership(const HomeInMemory &sentHome)
     QStringList members = home.isClustered ? home.names.members.keys() : QStringList();
     // The stored plan also has the nodes that are not well-known members.
     for (const NodePlan &node :
-         readStoredPlan(readBackups(sentHome).map(lastStoredPlan).value_or(QByteArray()))
-             .value_or(ClusterPlan())
-             .nodes)
+         readStoredPlan(bytesOrEmpty(sentHome, kStoredPlanPath)).value_or(ClusterPlan()).nodes)
         members.append(node.endpoint());
     members.sort();
     return {files.value(u"clustering.domain"_s).text.trimmed(),

@@ -181,6 +181,36 @@ void keepStoredPoolSettings(ImportState &state)
     }
 }
 
+/// Gives the imported plan the settings of the hosts, which no file of the product shows, as far as
+/// several nodes have stored them and all agree.
+void keepStoredHostSettings(ImportState &state)
+{
+    const std::optional<ClusterPlan> &first = state.homes.first().storedPlan;
+    const auto keep = [&](const auto &settingOf) {
+        const auto agrees = [&](const ImportedInstallation &home) {
+            return first && home.storedPlan && settingOf(*home.storedPlan) == settingOf(*first);
+        };
+        if (state.homes.size() > 1 && std::ranges::all_of(state.homes, agrees))
+            settingOf(state.plan) = settingOf(*first);
+    };
+    keep([](auto &plan) -> auto & { return plan.hosts; });
+    keep([](auto &plan) -> auto & { return plan.cluster.javaHome; });
+    keep([](auto &plan) -> auto & { return plan.cluster.closesEventPorts; });
+    keep([](auto &plan) -> auto & { return plan.ssh.installsService; });
+    keep([](auto &plan) -> auto & { return plan.ssh.managesHostsFile; });
+    keep([](auto &plan) -> auto & { return plan.ssh.timeoutSeconds; });
+    for (NodePlan &node : state.plan.nodes) {
+        const auto storedJavaHome = [&node](const ImportedInstallation &home) {
+            const NodePlan *stored = home.storedPlan ? home.storedPlan->node(node.id) : nullptr;
+            return stored == nullptr ? QString() : stored->javaHome;
+        };
+        const QString javaHome = storedJavaHome(state.homes.first());
+        if (state.homes.size() > 1 &&
+            std::ranges::count(state.homes, javaHome, storedJavaHome) == state.homes.size())
+            node.javaHome = javaHome;
+    }
+}
+
 Issue contradictedPlanIssue(const QString &message)
 {
     return {.id = u"import.stored-plan"_s,
@@ -199,10 +229,9 @@ void readStoredPlans(QList<ImportedInstallation> &homes)
     QHash<QByteArray, std::optional<ClusterPlan>> planByJson;
     for (ImportedInstallation &home : homes) {
         home.history = readHistoryOfFiles(*home.pack, {});
-        const QList<Backup> &backups = home.history.backups;
-        if (!backups.isEmpty())
-            home.declaredRoles = backups.last().roles;
-        const QByteArray json = lastStoredPlan(backups);
+        if (!home.history.bundles.isEmpty())
+            home.declaredRoles = home.history.installed().roles;
+        const QByteArray json = home.history.installed().plan;
         if (!planByJson.contains(json))
             planByJson.insert(json, readStoredPlan(json));
         const std::optional<ClusterPlan> &plan = planByJson[json];
@@ -247,6 +276,7 @@ bool adoptStoredPlan(ImportState &state)
     ClusterPlan plan = *(witnesses.isEmpty() ? *anyHome : *witnesses.first()).storedPlan;
     state.plan.name = plan.name;
     keepStoredPoolSettings(state);
+    keepStoredHostSettings(state);
     if (!witnesses.isEmpty())
         removeUntrustedSignIn(state, witnesses, plan.ssh);
     if (witnesses.isEmpty() || !agreement.foreignNodes.isEmpty() ||

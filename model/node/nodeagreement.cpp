@@ -34,7 +34,7 @@ public:
 
     Traits traitsOf(const NodeHistory &history)
     {
-        const QByteArray json = history.backups.last().plan;
+        const QByteArray json = history.bundles.last().plan;
         if (!m_traitsByJson.contains(json))
             m_traitsByJson[json] = traitsOfStoredPlan(json);
         const std::optional<Traits> traits = m_traitsByJson[json];
@@ -71,7 +71,7 @@ private:
             .setFlag(Trait::SameSettings, changedSettings(*stored, m_plan).isEmpty());
     }
 
-    /// Version 2.0 stored no plan, so the name of its cluster contradicts nothing.
+    /// Without a stored plan, the name of the cluster contradicts nothing.
     Traits traitsWithoutPlan(const NodeHistory &history) const
     {
         QSet<QString> hosts;
@@ -98,10 +98,9 @@ bool mayBeSameCluster(Traits traits)
 
 bool isForeignWithoutId(const NodeHistory &history, Traits traits, NodePlace place)
 {
-    const Backup &last = history.backups.last();
+    const InstalledBundle &last = history.bundles.last();
     if (place == NodePlace::Hosts)
         return history.isDeployed() && !last.plan.isEmpty() && !mayBeSameCluster(traits);
-    // Version 2.0 recorded only the node's own domain, address and folder.
     return last.plan.isEmpty()
                ? last.belongsToOtherCluster
                : !traits.testFlag(Trait::Domain) && !traits.testFlag(Trait::SameNodes);
@@ -128,7 +127,7 @@ NodeAgreement identifyCluster(const ClusterPlan &plan, const Histories &historie
     QMap<QString, QStringList> nodesByCluster;
     QMap<QString, Traits> traitsByCluster;
     for (const auto &[node, history] : histories.asKeyValueRange()) {
-        if (history.backups.isEmpty())
+        if (history.bundles.isEmpty())
             continue;
         const Traits traits = matcher.traitsOf(history);
         const QString id = history.clusterId();
@@ -156,14 +155,10 @@ NodeAgreement identifyCluster(const ClusterPlan &plan, const Histories &historie
     return agreement;
 }
 
-/// Returns the ID of the newest deployment that has changed the node, or the name of the backup if
-/// that was a bundle. Both begin with their time.
+/// Returns the ID of the deployment that is installed on the node, or an empty string.
 QString lastChangeOf(const NodeHistory &history)
 {
-    if (!history.isDeployed())
-        return {};
-    const Backup &last = history.backups.last();
-    return last.deployment.isEmpty() ? last.name : last.deployment;
+    return history.isDeployed() ? history.bundles.last().deployment : QString();
 }
 
 /// Returns the newest deployment that has finished and that is still in effect on a node.
@@ -171,10 +166,9 @@ MissedDeployment newestFinishedDeployment(const Histories &histories)
 {
     QSet<QString> inEffect;
     for (const NodeHistory &history : histories) {
-        for (const Backup &backup : history.backups) {
-            // In folders, versions before 3.1 did not record which nodes needed no change.
-            if (!backup.belongsToOtherCluster && !(backup.clusterId + backup.nodeId).isEmpty())
-                inEffect.insert(backup.deployment);
+        for (const InstalledBundle &bundle : history.bundles) {
+            if (!bundle.belongsToOtherCluster)
+                inEffect.insert(bundle.deployment);
         }
     }
     for (const NodeHistory &history : histories)
@@ -200,8 +194,6 @@ bool hasMissed(const QString &node, const Histories &histories, const MissedDepl
     bool wasMember = history.isDeployed();
     for (const QString &name : deployment.witnesses) {
         const NodeHistory &witness = *histories.constFind(name);
-        if (witness.unchangedNodes.value(deployment.id).contains(node))
-            return false;
         wasMember = wasMember || std::ranges::count(witness.nodes, node, &KnownNode::id) > 0;
     }
     return wasMember;
@@ -222,10 +214,8 @@ MissedDeployment findMissedUndo(const QString &node, const Histories &histories)
 
 QString MissedDeployment::text() const
 {
-    constexpr qsizetype kLengthUpToSeconds = 15;
     constexpr qsizetype kMaxNamedWitnesses = 3;
-    const QDateTime time =
-        QDateTime::fromString(id.left(kLengthUpToSeconds) + u'Z', u"yyyyMMdd'T'HHmmsst"_s);
+    const QDateTime time = timeOfDeploymentId(id);
     return (isUndo ? Text::tr("It has missed the undo of the deployment of %1, according to %2")
                    : Text::tr("It has missed the deployment of %1, according to %2"))
         .arg(time.isValid() ? time.toLocalTime().toString(u"yyyy-MM-dd HH:mm"_s) : oneLine(id),

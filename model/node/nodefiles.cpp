@@ -1,155 +1,66 @@
 #include "node/nodefiles.h"
 
 #include "plan/storedplan.h"
+#include "support/sha256.h"
 #include "support/text.h"
-
-#include <algorithm>
 
 namespace das {
 
-namespace {
-
-QString pathInBackup(const QString &backupName, const QString &path)
-{
-    return kBackupFolderName + u'/' + backupName + u'/' + path;
-}
-
-Result<Backup> readBackup(const PackSource &files, const QString &name)
-{
-    const QString listPath = pathInBackup(name, u"list"_s);
-    if (const auto list = files.read(listPath); !list)
-        return tl::unexpected(list.error());
-    const auto linesOf = [&](const QString &file) {
-        return QString::fromUtf8(bytesOrEmpty(files, pathInBackup(name, file))).split(u'\n');
-    };
-    Backup backup = parseBackup(name, linesOf(u"list"_s), linesOf(u"deployment"_s));
-    if (!std::ranges::all_of(backup.files, isSafeRelativePath, &BackupFileRecord::path))
-        return fail(Text::tr("is not a file list of a das-setup backup"), files.describe(listPath));
-    if (backup.files.isEmpty() &&
-        !files.folderNames(pathInBackup(name, u"files"_s)).value_or(QStringList()).isEmpty())
-        return fail(Text::tr("is damaged: the list of saved files is empty"),
-                    files.describe(listPath));
-    backup.isInterrupted = files.fileNames(kBackupFolderName + u'/' + name).contains("open"_L1);
-    backup.plan = bytesOrEmpty(files, pathInBackup(name, kStoredPlanFileName));
-    return backup;
-}
-
-NodeHistory historyWith(const QList<Backup> &backups, const PackSource &files,
-                        const NodeIdentity &identity)
-{
-    const QByteArray lines = bytesOrEmpty(files, kBackupFolderName + u"/history"_s);
-    NodeHistory history = parseHistoryFile(QString::fromUtf8(lines).split(u'\n'), identity);
-    for (const Backup &backup : backups) {
-        if (!backup.isRestored() && !backup.isInterrupted)
-            addBackup(backup, identity, history);
-    }
-    return history;
-}
-
-} // namespace
-
-Result<QList<Backup>> readBackups(const PackSource &files)
-{
-    const Result<QStringList> names = files.folderNames(kBackupFolderName);
-    if (!names)
-        return tl::unexpected(names.error());
-    QList<Backup> backups;
-    for (const QString &name : names->filter(u"Z-"_s)) {
-        const QString folder = kBackupFolderName + u'/' + name;
-        if (const Result<QStringList> readable = files.folderNames(folder); !readable)
-            return tl::unexpected(readable.error());
-        if (!files.fileNames(folder).contains("list"_L1))
-            continue; // The backup has been partly deleted.
-        const Result<Backup> backup = readBackup(files, name);
-        if (!backup)
-            return tl::unexpected(backup.error());
-        if (backup->isMerged()) // An interrupted merge can leave older backups behind.
-            backups.clear();
-        backups.append(*backup);
-    }
-    return backups;
-}
-
-NodeHistory readHistoryOfFiles(const PackSource &files, const NodeIdentity &identity)
-{
-    return historyWith(readBackups(files).value_or(QList<Backup>()), files, identity);
-}
-
-QByteArray lastStoredPlan(const QList<Backup> &backups)
-{
-    QByteArray json;
-    for (const Backup &backup : backups) {
-        if (!backup.isRestored() && !backup.isInterrupted && !backup.plan.isEmpty())
-            json = backup.plan;
-    }
-    return json;
-}
-
-QString savedFilePath(const Backup &backup, const QString &path)
-{
-    return pathInBackup(backup.name, u"files/"_s + path);
-}
-
-QString writtenFilePath(const Backup &backup, const QString &path)
-{
-    return pathInBackup(backup.name, u"written/"_s + path);
-}
-
 Result<NodeFiles> NodeFiles::read(std::shared_ptr<const PackSource> files)
 {
-    return readBackups(*files).map([&files](QList<Backup> backups) {
-        backups.removeIf(
-            [](const Backup &backup) { return backup.isRestored() || backup.isInterrupted; });
-        NodeFiles node;
-        node.m_files = files;
-        node.m_backups = backups;
-        return node;
-    });
+    const Result<std::optional<PackFile>> text = files->read(kRecordPath);
+    if (!text)
+        return tl::unexpected(text.error());
+    const std::optional<NodeRecord> record = *text ? parseNodeRecord((*text)->bytes) : NodeRecord();
+    if (!record)
+        return fail(Text::tr("is damaged. Install the node's last bundle again, or delete this "
+                             "file to treat the node as an imported one"),
+                    files->describe(kRecordPath));
+    NodeFiles node;
+    node.m_files = std::move(files);
+    node.m_record = *record;
+    return node;
 }
 
-NodeHistory NodeFiles::history(const NodeIdentity &identity) const
+std::optional<ClusterPlan> NodeFiles::storedPlan() const
 {
-    return historyWith(m_backups, *m_files, identity);
+    return hasRecord() ? readStoredPlan(bytesOrEmpty(*m_files, kStoredPlanPath)) : std::nullopt;
 }
 
-OverlayPack NodeFiles::before(qsizetype backupIndex) const
+std::optional<PackFile> NodeFiles::savedOriginal(const QString &path) const
+{
+    return m_files->read(kOriginalsFolder + u'/' + path).value_or(std::nullopt);
+}
+
+OverlayPack NodeFiles::original() const
 {
     OverlayPack files(*m_files);
-    for (qsizetype i = m_backups.size() - 1; i >= backupIndex; --i) {
-        for (const BackupFileRecord &record : m_backups[i].files) {
-            const std::optional<PackFile> saved =
-                m_files->read(savedFilePath(m_backups[i], record.path)).value_or(std::nullopt);
-            if (saved || record.before.isEmpty())
-                files.setFile(record.path, saved);
-        }
+    for (const RecordedFile &file : m_record.files) {
+        if (const std::optional<PackFile> saved = savedOriginal(file.path);
+            saved || file.original.isEmpty())
+            files.setFile(file.path, saved);
     }
     return files;
 }
 
-std::optional<QByteArray> NodeFiles::deployedVersionIfEdited(const QString &path) const
+bool NodeFiles::isEdited(const QString &path) const
 {
-    for (qsizetype i = m_backups.size() - 1; i >= 0; --i) {
-        if (m_backups[i].findFile(path) == nullptr)
-            continue;
-        // Over SSH, a node sends this version only if the current one differs.
-        const std::optional<PackFile> written =
-            m_files->read(writtenFilePath(m_backups[i], path)).value_or(std::nullopt);
-        if (written && written->bytes != bytesOrEmpty(*m_files, path))
-            return written->bytes;
-        break;
-    }
-    return std::nullopt;
+    const RecordedFile *file = m_record.findFile(path);
+    if (file == nullptr || file->isJar())
+        return false;
+    // A node sends only some of its files, so one that is absent is not known to be missing.
+    const std::optional<PackFile> current = m_files->read(path).value_or(std::nullopt);
+    return file->base != file->original ||
+           (current && sha256HexDigest(current->bytes) != file->installed);
 }
 
 QStringList NodeFiles::editedPaths() const
 {
     QStringList paths;
-    for (const Backup &backup : m_backups) {
-        for (const BackupFileRecord &file : backup.files)
+    for (const RecordedFile &file : m_record.files) {
+        if (isEdited(file.path))
             paths.append(file.path);
     }
-    paths.removeDuplicates();
-    paths.removeIf([this](const QString &path) { return !deployedVersionIfEdited(path); });
     paths.sort();
     return paths;
 }

@@ -36,8 +36,8 @@ QString withMatchesReplaced(const QString &text, const QRegularExpression &patte
     return result + text.sliced(end);
 }
 
-/// Words the messages that node.sh has printed as a key and its values, in the user's language.
-/// resources/node/README.md describes the format, under "Translated messages".
+/// Words the messages that the script has printed as a key and its values, in the user's language.
+/// resources/node/operate/README.md describes the format, under "Translated messages".
 QString withMessagesTranslated(const QString &text)
 {
     static const QRegularExpression messagePattern(uR"(\x02([^\x02\x03]*)\x03)"_s);
@@ -95,7 +95,6 @@ void addHistoryEntry(const Record &entry, NodeHistory &history)
     if (!finished.isEmpty()) {
         history.finishedDeployments.append(finished);
         history.undoneDeployments.removeAll(finished);
-        history.unchangedNodes[finished] += valuesForKey(entry, "unchanged"_L1);
     }
     for (const QString &undone : valuesForKey(entry, "undone"_L1)) {
         history.finishedDeployments.removeAll(undone);
@@ -114,6 +113,8 @@ void addHistoryEntry(const Record &entry, NodeHistory &history)
         } else if (key == "removed"_L1) {
             history.nodes.removeAll(node);
             history.removedNodes[finished].append(node);
+        } else if (key == "forgotten"_L1) {
+            history.nodes.removeAll(node);
         } else if (key == "installation"_L1) {
             // The node that has this name now was listed last.
             if (const auto known = std::ranges::find(history.nodes.rbegin(), history.nodes.rend(),
@@ -148,53 +149,91 @@ void addIndexLine(const KeyValueLine &line, NodeHistory &history)
         (isGap ? history.unindexedPeriods : history.reindexedPeriods).append(period);
 }
 
-/// The lines of a backup's files, as the output of `node.sh inspect` lists them.
-struct BackupFromStatusOutput {
-    QString name;
-    QStringList list = {};
-    QStringList record = {}; ///< Not empty if the file exists, even if that file is empty.
-    bool isInterrupted = false;
-};
-
-BackupFileRecord parseBackupFileRecord(const QString &line)
+NodeHistory parseHistoryFile(const QStringList &lines, const NodeIdentity &identity)
 {
-    const auto hashInField = [&line](int field) {
-        return line.section(u' ', field, field).remove(u'-');
+    NodeHistory history;
+    QList<Record> entries;
+    for (const QString &text : lines) {
+        const KeyValueLine line = splitKeyValue(text);
+        addOperationLine(line, history);
+        addIndexLine(line, history);
+        if (line.key == "own"_L1)
+            entries.append(Record{line});
+        else if (!entries.isEmpty())
+            entries.last().append(line);
+    }
+    for (const Record &entry : historyEntriesOfNode(entries, identity))
+        addHistoryEntry(entry, history);
+    return history;
+}
+
+/// Returns the names of the backups that node.sh can restore, oldest first.
+QStringList backupNames(const PackSource &files)
+{
+    static const QRegularExpression pattern(uR"(\A\d{4}-)"_s);
+    return files.folderNames(kBackupFolderName).value_or(QStringList()).filter(pattern);
+}
+
+/// Adds what the backup `name` tells to the `bundle` that it takes back. Returns the paths of the
+/// files that did not exist before.
+QStringList readBackup(const PackSource &files, const QString &name, InstalledBundle &bundle)
+{
+    bundle.name = name;
+    bundle.hasBackup = true;
+    const auto bytesOf = [&](const QString &path) {
+        return bytesOrEmpty(files, bundle.savedFilePath(path));
     };
-    return {hashInField(0), hashInField(1), line.section(u' ', 2)};
+    bundle.wasServerRunning = !bytesOf(u"server"_s).trimmed().isEmpty();
+    QStringList addedPaths;
+    for (const QString &line : QString::fromUtf8(bytesOf(u"changes.txt"_s)).split(u'\n')) {
+        const QString path = line.section(u' ', 5);
+        if (line.section(u' ', 3, 3) == "-"_L1)
+            addedPaths.append(path);
+        if (isSafeRelativePath(path) && path.contains(u'/') && !path.startsWith("das-setup/"_L1))
+            bundle.changedPaths.append(path);
+    }
+    return addedPaths;
 }
 
-QList<BackupFromStatusOutput> parseBackupsFromStatusOutput(const QList<KeyValueLine> &lines)
+/// Corrects the need for a restart, which the sender of a zip cannot know.
+void deriveRestartNeed(InstalledBundle &bundle, const NodeRecord &previous)
 {
-    QList<BackupFromStatusOutput> backups;
-    for (const auto &[key, value] : lines) {
-        if (key == "backup"_L1) {
-            backups.append({value});
-        } else if (backups.isEmpty()) {
-            continue;
-        } else if (key == "backup_file"_L1) {
-            backups.last().list.append(value);
-        } else if (key == "backup_record"_L1) {
-            backups.last().record.append(value);
-        } else if (key == "backup_is_interrupted"_L1) {
-            backups.last().isInterrupted = true;
-        }
-    }
-    return backups;
+    const auto differs = [&](const QString &name) {
+        return bundle.settings.value(name) != previous.settings.value(name);
+    };
+    if (bundle.changedPaths.isEmpty() && bundle.startCommand == previous.startCommand)
+        bundle.restartNeed = RestartNeed::None;
+    else if (bundle.runId.isEmpty() && (differs(u"time-zone"_s) || differs(u"domain"_s)))
+        bundle.restartNeed = RestartNeed::AllServersTogether;
 }
 
-/// Returns the JSON of each stored plan in the output of `node.sh inspect`, by backup name.
-QHash<QString, QByteArray> parseStoredPlans(const QList<KeyValueLine> &lines)
+/// Finds the bundles by going back from the installed one. A backup has only the files that its
+/// installation has replaced, so a record or a plan that it lacks was the same before.
+void readBundles(const PackSource &files, NodeHistory &history)
 {
-    QHash<QString, QByteArray> plans;
-    QString backupName;
-    for (const auto &[key, value] : lines) {
-        if (key == "plan_of"_L1)
-            backupName = value;
-        else if (key == "plan"_L1)
-            plans[backupName] += value.toUtf8() + '\n';
+    QByteArray record = bytesOrEmpty(files, kRecordPath);
+    QByteArray plan = bytesOrEmpty(files, kStoredPlanPath);
+    QStringList names = backupNames(files);
+    while (!record.isEmpty()) {
+        const std::optional<NodeRecord> parsed = parseNodeRecord(record);
+        history.isDamaged = !parsed;
+        if (!parsed)
+            return;
+        if (!history.bundles.isEmpty())
+            deriveRestartNeed(history.bundles.first(), *parsed);
+        history.bundles.prepend({*parsed, u"0-"_s + parsed->deployment});
+        InstalledBundle &bundle = history.bundles.first();
+        bundle.plan = plan;
+        if (names.isEmpty() || names.last().section(u'-', 1) != bundle.deployment ||
+            readBackup(files, names.takeLast(), bundle).contains(kRecordPath))
+            return;
+        const auto savedOr = [&](const QString &path, const QByteArray &later) {
+            const QByteArray saved = bytesOrEmpty(files, bundle.savedFilePath(path));
+            return saved.isEmpty() ? later : saved;
+        };
+        record = savedOr(kRecordPath, record);
+        plan = savedOr(kStoredPlanPath, plan);
     }
-    return plans;
 }
 
 } // namespace
@@ -215,62 +254,14 @@ QString OperationRecord::toHistoryRecord() const
         .join(u'\t');
 }
 
-const BackupFileRecord *Backup::findFile(const QString &path) const
+QString InstalledBundle::savedFilePath(const QString &path) const
 {
-    const auto file = std::ranges::find(files, path, &BackupFileRecord::path);
-    return file == files.end() ? nullptr : &*file;
-}
-
-Backup parseBackup(const QString &name, const QStringList &list, const QStringList &record)
-{
-    Backup backup{name};
-    for (const QString &line : list) {
-        if (!line.isEmpty())
-            backup.files.append(parseBackupFileRecord(line));
-    }
-    Record fields;
-    for (const QString &line : record)
-        fields.append(splitKeyValue(line));
-    backup.deployment = recordValue(fields, "id"_L1);
-    backup.startCommand = recordValue(fields, "start"_L1);
-    backup.previousServerProcessId = recordValue(fields, "server"_L1);
-    backup.author = recordValue(fields, "by"_L1);
-    backup.clusterId = recordValue(fields, "cluster"_L1);
-    backup.nodeId = recordValue(fields, "node"_L1);
-    if (const QString restart = recordValue(fields, "restart"_L1); restart == "no"_L1)
-        backup.restartNeed = RestartNeed::None;
-    else if (restart == "all"_L1)
-        backup.restartNeed = RestartNeed::AllServersTogether;
-    if (!recordValue(fields, "own"_L1).isEmpty())
-        backup.identity = parseNodeIdentity(fields);
-    for (const QString &names : valuesForKey(fields, "roles"_L1)) {
-        backup.roles = Roles();
-        for (const Role role : allRoles())
-            backup.roles->setFlag(role, names.split(u' ').contains(roleName(role)));
-    }
-    return backup;
-}
-
-void addBackup(Backup backup, const NodeIdentity &identity, NodeHistory &history)
-{
-    backup.belongsToOtherCluster = backup.identity && !backup.identity->isSameNodeAs(identity) &&
-                                   !history.previousNodeIdentities.contains(*backup.identity);
-    history.backups.append(backup);
-}
-
-bool hasDeployedKeystore(const QList<Backup> &backups)
-{
-    const auto isKeystore = [](const BackupFileRecord &file) {
-        return file.path.endsWith("/wso2carbon.jks"_L1);
-    };
-    return std::ranges::any_of(backups, [&isKeystore](const Backup &backup) {
-        return std::ranges::any_of(backup.files, isKeystore);
-    });
+    return (hasBackup ? kBackupFolderName + u'/' + name : kOriginalsFolder) + u'/' + path;
 }
 
 QString NodeHistory::lastBackupName() const
 {
-    return backups.isEmpty() ? u"-"_s : backups.last().name;
+    return bundles.isEmpty() ? u"-"_s : bundles.last().name;
 }
 
 bool NodeHistory::wasDeployedAt(const QString &address, const QString &home) const
@@ -279,18 +270,17 @@ bool NodeHistory::wasDeployedAt(const QString &address, const QString &home) con
         return identity.address == address && identity.home == home;
     };
     return std::ranges::any_of(previousNodeIdentities, isThatPlace) ||
-           std::ranges::any_of(backups, [&](const Backup &backup) {
-               return !backup.belongsToOtherCluster && backup.identity &&
-                      isThatPlace(*backup.identity);
+           std::ranges::any_of(bundles, [&](const InstalledBundle &bundle) {
+               return !bundle.belongsToOtherCluster && isThatPlace(bundle.identity);
            });
 }
 
 QString NodeHistory::clusterId() const
 {
     QString id;
-    for (const Backup &backup : backups) {
-        if (!backup.belongsToOtherCluster && !backup.clusterId.isEmpty())
-            id = backup.clusterId;
+    for (const InstalledBundle &bundle : bundles) {
+        if (!bundle.belongsToOtherCluster && !bundle.clusterId.isEmpty())
+            id = bundle.clusterId;
     }
     return id;
 }
@@ -299,28 +289,29 @@ QString NodeHistory::deployedDomain() const
 {
     if (!previousNodeIdentities.isEmpty())
         return previousNodeIdentities.last().domain;
-    return isDeployed() ? backups.last().identity.value_or(NodeIdentity()).domain : QString();
+    return isDeployed() ? bundles.last().identity.domain : QString();
 }
 
 std::optional<ClusterPlan> NodeHistory::storedPlan(const QString &lastBackup) const
 {
     QByteArray json;
-    for (const Backup &backup : backups) {
-        if (!backup.belongsToOtherCluster && !backup.plan.isEmpty() &&
-            (lastBackup.isEmpty() || backup.name <= lastBackup))
-            json = backup.plan;
+    for (const InstalledBundle &bundle : bundles) {
+        if (!bundle.belongsToOtherCluster && !bundle.plan.isEmpty() &&
+            (lastBackup.isEmpty() || bundle.name <= lastBackup))
+            json = bundle.plan;
     }
     return readStoredPlan(json);
 }
 
 QList<KeyValueLine> parseKeyValueOutput(const QByteArray &output)
 {
+    static const QRegularExpression checkIdPattern(uR"( \[[a-z-]+\]\z)"_s);
     QList<KeyValueLine> lines;
     for (QString line : QString::fromUtf8(output).split(u'\n')) {
         if (line.endsWith(u'\r')) // The command ran in a terminal, because sudo required one.
             line.chop(1);
         if (line.startsWith("failed="_L1) || line.startsWith("warning="_L1))
-            line = withMessagesTranslated(line);
+            line = withMessagesTranslated(line.remove(checkIdPattern));
         if (line.contains(u'='))
             lines.append(splitKeyValue(line));
     }
@@ -337,37 +328,14 @@ QStringList valuesForKey(const QList<KeyValueLine> &lines, QLatin1StringView key
     return values;
 }
 
-NodeHistory parseHistoryFile(const QStringList &lines, const NodeIdentity &identity)
+NodeHistory readHistoryOfFiles(const PackSource &files, const NodeIdentity &identity)
 {
-    NodeHistory history;
-    QList<Record> entries;
-    for (const QString &text : lines) {
-        const KeyValueLine line = splitKeyValue(text);
-        addOperationLine(line, history);
-        addIndexLine(line, history);
-        if (line.key == "own"_L1)
-            entries.append(Record{line});
-        else if (!entries.isEmpty())
-            entries.last().append(line);
-    }
-    for (const Record &entry : historyEntriesOfNode(entries, identity))
-        addHistoryEntry(entry, history);
-    return history;
-}
-
-NodeHistory readNodeHistory(const QList<KeyValueLine> &lines, const NodeIdentity &identity)
-{
-    NodeHistory history = parseHistoryFile(valuesForKey(lines, "history"_L1), identity);
-    const QHash<QString, QByteArray> plans = parseStoredPlans(lines);
-    for (const BackupFromStatusOutput &reported : parseBackupsFromStatusOutput(lines)) {
-        Backup backup = parseBackup(reported.name, reported.list, reported.record);
-        backup.isInterrupted = reported.isInterrupted;
-        backup.plan = plans.value(backup.name);
-        history.isDamaged = history.isDamaged || (!reported.record.isEmpty() && !backup.identity);
-        addBackup(backup, identity, history);
-    }
-    history.lastDeploymentChangedPassword =
-        !valuesForKey(lines, "backup_changes_password"_L1).isEmpty();
+    NodeHistory history = parseHistoryFile(
+        QString::fromUtf8(bytesOrEmpty(files, kHistoryPath)).split(u'\n'), identity);
+    readBundles(files, history);
+    for (InstalledBundle &bundle : history.bundles)
+        bundle.belongsToOtherCluster = !bundle.identity.isSameNodeAs(identity) &&
+                                       !history.previousNodeIdentities.contains(bundle.identity);
     return history;
 }
 

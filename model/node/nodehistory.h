@@ -1,6 +1,7 @@
 #pragma once
 
-#include "plan/clusterplan.h"
+#include "node/noderecord.h"
+#include "pack/packsource.h"
 #include "support/timespan.h"
 
 #include <QHash>
@@ -33,87 +34,29 @@ struct KnownNode {
     }
 };
 
-/// Identifies the node to which an entry of the deployment history belongs. This is needed because
-/// an installation folder that was copied for another cluster still contains the history of the
-/// original node.
-struct NodeIdentity {
-    QString domain;
-    QString address;
-    QString home;
-
-    /// Returns true if both identities describe the same node. This is the case if the cluster
-    /// domain matches, or if both the address and the installation folder match. A node is
-    /// therefore still recognized after its domain has changed or it has moved, but not after both
-    /// at once. Without a domain and an address, `other` stands for whichever node is in a folder.
-    bool isSameNodeAs(const NodeIdentity &other) const
-    {
-        return domain == other.domain || (address == other.address && home == other.home) ||
-               (other.domain.isEmpty() && other.address.isEmpty());
-    }
-    bool operator==(const NodeIdentity &) const = default;
-};
-
-/// Tells which running servers must restart so that a node's new files take effect.
-enum class RestartNeed : quint8 {
-    None,
-    ThisServer,
-    AllServersTogether, ///< Servers with the old and the new files cannot form one cluster.
-};
-
-/// The record of one changed file in a backup.
-struct BackupFileRecord {
-    QString before; ///< The SHA-256 hash before the deployment. Empty if the file was created.
-    QString after;  ///< The SHA-256 hash after the deployment. Empty if the file was removed.
-    QString path;   ///< Relative to the installation folder.
-
-    bool operator==(const BackupFileRecord &) const = default;
-};
-
-/// The number of deployments that can always be undone. resources/node/merge.sh merges the backups
-/// of the earlier ones.
-inline constexpr int kUndoableDeploymentCount = 5;
-
-/// Describes a deployment on one node, and the backup of the files that it has replaced.
-/// resources/node/backups.sh documents the layout of a backup.
-struct Backup {
-    QString name; ///< The folder name, such as "20261122T101500Z-101".
-    QList<BackupFileRecord> files = {};
-    /// The ID of the deployment, which sorts by time. Empty if the backup was made by hand.
-    QString deployment = {};
-    /// The command that starts the server with these files, or empty if it is unknown.
-    QString startCommand = {};
-    /// The ID of the server process that was running before the deployment changed the files. Empty
-    /// if the server was stopped at that time.
-    QString previousServerProcessId = {};
-    /// The restart that a server needs if it was running during the deployment.
-    RestartNeed restartNeed = RestartNeed::ThisServer;
-    bool isInterrupted = false;
-    /// True if a deployment of another cluster made this backup, and the installation folder was
-    /// later copied.
+/// A bundle that is installed on a node, or that an undo would bring back.
+struct InstalledBundle : NodeRecord {
+    /// The name of the backup that takes the bundle back, such as "1002-ID", or "0-ID" if there is
+    /// none. The names of a node's bundles sort in the order of their installation.
+    QString name = {};
+    /// False if the backup was deleted, or if the bundle was unzipped. An undo can then only
+    /// restore the original files.
+    bool hasBackup = false;
+    QStringList changedPaths = {}; ///< The files of the product that the backup restores.
+    bool wasServerRunning = false; ///< True if the server ran during the installation.
+    /// True if a deployment of another cluster has installed the bundle, and the installation
+    /// folder was later copied.
     bool belongsToOtherCluster = false;
-    QString author = {};    ///< The deploying user as "user@computer", or empty if unknown.
-    QString clusterId = {}; ///< Empty unless version 3.0 or later has deployed over SSH.
-    /// The JSON of the stored plan. It is empty if the backup has none. Of a node that was only
-    /// observed, only the last backup has it.
+    /// The JSON of the stored plan. Of a node that was only observed, it is right only for the last
+    /// bundle.
     QByteArray plan = {};
-    QString nodeId = {}; ///< The node's ID in that plan. Only version 3.1 and later record it.
-    /// The node that has written the backup. It is unknown for a folder of version 2.0.
-    std::optional<NodeIdentity> identity = {};
-    std::optional<Roles> roles = {}; ///< The roles that the node was deployed with, if recorded.
 
-    bool isRestored() const { return name.endsWith(".restored"_L1); }
-    /// Returns true if this backup stands for all earlier deployments too. It has the original
-    /// files and the record of the last of them, and is restored only when the node is removed.
-    bool isMerged() const { return name.contains(".merged"_L1); }
-    const BackupFileRecord *findFile(const QString &path) const;
-
+    /// Returns the path at which the backup keeps the previous version of the file `path`.
+    QString savedFilePath(const QString &path) const;
     bool needsRestart() const { return restartNeed != RestartNeed::None; }
     bool splitsCluster() const { return restartNeed == RestartNeed::AllServersTogether; }
-    bool operator==(const Backup &) const = default;
+    bool operator==(const InstalledBundle &) const = default;
 };
-
-/// Returns true if one of the deployments that made `backups` has installed a keystore.
-bool hasDeployedKeystore(const QList<Backup> &backups);
 
 /// The record that an undo or a restart writes on a node before changing it. The node's files do
 /// not show how far an interrupted operation has come, so the next run reads this record.
@@ -134,11 +77,11 @@ struct OperationRecord {
     bool operator==(const OperationRecord &) const = default;
 };
 
-/// The history of earlier deployments, as stored on one node. The file format is documented in
-/// resources/node/deployment.sh.
+/// The history of earlier deployments, as stored on one node. It comes from the record, from the
+/// backups, and from the file that resources/node/operate/deployment.sh describes.
 struct NodeHistory {
-    QList<Backup> backups = {};  ///< The backups that have not been restored, oldest first.
-    QList<KnownNode> nodes = {}; ///< The nodes that may be part of the cluster.
+    QList<InstalledBundle> bundles = {}; ///< Oldest first. The last one is installed.
+    QList<KnownNode> nodes = {};         ///< The nodes that may be part of the cluster.
     /// The nodes that each deployment has removed, by deployment ID.
     QHash<QString, QList<KnownNode>> removedNodes = {};
     /// Maps each node name to the ID under which the node owns search index shards. A replacement
@@ -149,16 +92,14 @@ struct NodeHistory {
     /// The IDs of the deployments that have finished on this node, and were not undone on it.
     QStringList finishedDeployments = {};
     QStringList undoneDeployments = {}; ///< The IDs of the deployments that were undone over SSH.
-    /// The IDs of the nodes that needed no change and so have recorded nothing, by deployment ID.
-    QHash<QString, QStringList> unchangedNodes = {};
     /// The identities (cluster domain, address and folder) that this node had in earlier
     /// deployments. There are several if, for example, its folder was renamed. The list is empty if
     /// this cluster was never deployed to the node.
     QList<NodeIdentity> previousNodeIdentities = {};
-    /// True if the deployment that made the newest backup changed a database password, but kept the
-    /// database user and URL.
+    /// True if the deployment that installed the last bundle changed a database password, but kept
+    /// the database user and URL.
     bool lastDeploymentChangedPassword = false;
-    /// True if part of the deployment history on the node cannot be parsed.
+    /// True if a record on the node cannot be parsed.
     bool isDamaged = false;
     /// The last "undo" and the last "restart", by these names. A finished deployment discards both.
     QHash<QString, OperationRecord> operations = {};
@@ -166,15 +107,14 @@ struct NodeHistory {
     QList<TimeSpan> unindexedPeriods = {};
     QList<TimeSpan> reindexedPeriods = {}; ///< The periods whose events were indexed again.
 
-    /// Returns the name of the last applied backup, or "-" if there is none.
+    /// Returns the installed bundle. Its members are empty if there is none.
+    InstalledBundle installed() const { return bundles.value(bundles.size() - 1); }
+    /// Returns the InstalledBundle::name of the installed bundle, or "-" if there is none.
     QString lastBackupName() const;
-    /// Returns the start command of the last applied backup, or an empty string.
-    QString startCommand() const
-    {
-        return backups.isEmpty() ? QString() : backups.last().startCommand;
-    }
+    /// Returns the start command of the installed bundle, or an empty string.
+    QString startCommand() const { return installed().startCommand; }
     /// Returns true if a deployment of this cluster is in effect on the node.
-    bool isDeployed() const { return !backups.isEmpty() && !backups.last().belongsToOtherCluster; }
+    bool isDeployed() const { return !bundles.isEmpty() && !bundles.last().belongsToOtherCluster; }
     /// Returns true if the node was once deployed for this cluster with that address and folder.
     bool wasDeployedAt(const QString &address, const QString &home) const;
     /// Returns the ID of the node's cluster, or an empty string if the node has none yet.
@@ -187,33 +127,22 @@ struct NodeHistory {
     bool operator==(const NodeHistory &) const = default;
 };
 
-/// One key=value line of the machine-readable output that the helper script node.sh prints with
-/// --porcelain.
+/// One key=value line of the output of the script in resources/node/operate/.
 struct KeyValueLine {
     QString key;
     QString value;
 };
 
-/// Returns the key=value lines in the machine-readable output of the helper script node.sh. Lines
+/// Returns the key=value lines in the output of that script. Lines
 /// of any other form are ignored. The results of the host check are translated.
 QList<KeyValueLine> parseKeyValueOutput(const QByteArray &output);
 
 /// Returns the values of all lines with `key`, in their order.
 QStringList valuesForKey(const QList<KeyValueLine> &lines, QLatin1StringView key);
 
-/// Parses the backup `name` from the lines of its files "list" and "deployment".
-Backup parseBackup(const QString &name, const QStringList &list, const QStringList &record);
-
-/// Appends `backup` to the `history` of the node `identity`, and marks it if another cluster has
-/// made it.
-void addBackup(Backup backup, const NodeIdentity &identity, NodeHistory &history);
-
-/// Returns the history that the lines of the file "history" describe, without the backups. Entries
-/// that belong to a node other than `identity` are ignored.
-NodeHistory parseHistoryFile(const QStringList &lines, const NodeIdentity &identity);
-
-/// Parses a node's deployment history from the output of `node.sh inspect`. Entries that belong to
-/// a node other than `identity` are ignored.
-NodeHistory readNodeHistory(const QList<KeyValueLine> &lines, const NodeIdentity &identity);
+/// Returns the history in the `files` of an installation folder. Entries that belong to a node
+/// other than `identity` are ignored. Without the backups, the history has only the installed
+/// bundle.
+NodeHistory readHistoryOfFiles(const PackSource &files, const NodeIdentity &identity);
 
 } // namespace das

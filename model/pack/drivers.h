@@ -28,7 +28,7 @@ bool isInDownloadFolder(const QString &path);
 QString chosenDriver(const ClusterPlan &plan, const DatabaseType &type);
 
 /// Returns true if the file names show that the driver `path` is no older than `formerPath`.
-/// print_risks_of_driver in resources/node/bundle.sh applies the same rule.
+/// object_to_replaced_driver in resources/node/node.sh applies the same rule.
 bool isNoDowngrade(const QString &formerPath, const QString &path);
 
 /// Returns the drivers for `type` that a node with `installedJars` will load after a deployment,

@@ -293,14 +293,14 @@ Result<> checkPackFolderCanBeCopied(const QString &source, const ProductProfile 
         return fail(Text::tr("Choose the zip from WSO2, or a newly unpacked folder. A server has "
                              "run in %1, so its copies would share its node ID and its data")
                         .arg(source));
-    if (contents.wasDeployed || contents.containsNodeBundle)
+    if (contents.wasDeployed)
         return fail(Text::tr("Choose the zip from WSO2, or a newly unpacked folder. %1 was "
                              "deployed as a node, so its copies would get that node's settings")
                         .arg(source));
     return {};
 }
 
-QByteArray tarArchiveOf(const QMap<QString, QByteArray> &files)
+QByteArray tarArchiveOf(const QMap<QString, PackFile> &files)
 {
     QByteArray bytes;
     const auto appendBlock = [](archive * /*tar*/, void *target, const void *block, size_t size) {
@@ -312,9 +312,10 @@ QByteArray tarArchiveOf(const QMap<QString, QByteArray> &files)
     const TarEntry entry(archive_entry_new(), archive_entry_free);
     archive_write_set_format_gnutar(tar.get());
     archive_write_open(tar.get(), &bytes, nullptr, appendBlock, nullptr);
-    for (const auto &[name, content] : files.asKeyValueRange()) {
+    for (const auto &[name, file] : files.asKeyValueRange()) {
+        const QByteArray &content = file.bytes;
         archive_entry_set_pathname(entry.get(), name.toUtf8().constData());
-        archive_entry_set_mode(entry.get(), AE_IFREG | S_IRUSR | S_IWUSR);
+        archive_entry_set_mode(entry.get(), AE_IFREG | mode_t(file.mode));
         archive_entry_set_size(entry.get(), content.size());
         archive_entry_set_mtime(entry.get(), kTarEntryTime, 0);
         archive_write_header(tar.get(), entry.get());

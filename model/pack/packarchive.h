@@ -1,5 +1,6 @@
 #pragma once
 
+#include "pack/packsource.h"
 #include "support/inputstream.h"
 
 #include <QMap>
@@ -24,8 +25,8 @@ Result<InputStream> packAsTarArchive(const QString &source);
 Result<> checkPackFolderCanBeCopied(const QString &source, const ProductProfile &profile,
                                     const QStringList &targets);
 
-/// Returns a tar archive of `files`, which maps each name to its contents. Only their owner may
-/// read the files. The same input always gives the same bytes.
-QByteArray tarArchiveOf(const QMap<QString, QByteArray> &files);
+/// Returns a tar archive of `files`, whose keys are their paths. The same input always gives the
+/// same bytes.
+QByteArray tarArchiveOf(const QMap<QString, PackFile> &files);
 
 } // namespace das

@@ -195,7 +195,6 @@ PackInspectionResult inspectPackFiles(const PackSource &pack, const ProductProfi
     inspection.unreadableFiles = findUnreadableFiles(pack, profile, files);
     inspection.editedFiles = files.editedFiles();
     inspection.customUserStores = customUserStores(pack, profile);
-    inspection.containsNodeBundle = containsFile(pack, u"das-setup/manifest.json"_s);
     inspection.nodeId = readNodeIdFile(pack, profile);
     inspection.processId = readPidFile(pack, profile);
     inspection.wasDeployed = pack.fileNames(u"das-setup"_s).contains(u"node.sh"_s);

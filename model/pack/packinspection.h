@@ -55,10 +55,7 @@ struct PackInspectionResult {
     QList<Error> unreadableFiles;
     /// The paths of the files in which a setting differs from its original value.
     QStringList editedFiles;
-    /// True if the configuration files that `das-setup bundle` generates for a node have been
-    /// unpacked into this folder. This is detected by the file das-setup/manifest.json.
-    bool containsNodeBundle = false;
-    bool wasDeployed = false; ///< True if DAS Setup has installed files in this folder.
+    bool wasDeployed = false; ///< True if a bundle was installed or unzipped in this folder.
     std::optional<NodeIdFile> nodeId;
     /// The process ID in wso2carbon.pid, if the file exists. It is 0 if the content is invalid.
     std::optional<qint64> processId;

@@ -281,6 +281,9 @@ struct SecurityPlan {
     /// True if the WSO2 server's administrator gets a password that the user supplies, instead of
     /// the publicly known default. The password itself is stored in Secrets, not in the plan.
     bool hasCustomAdminPassword = false;
+    /// True once that password has been generated or used. A computer that lacks it must then not
+    /// generate another one, unless the user asks for that.
+    bool adminPasswordExists = false;
     QJsonObject unknownKeys;
 
     bool operator==(const SecurityPlan &) const = default;

@@ -409,6 +409,9 @@ constexpr Setting kSecuritySettings[]{
      .label = QT_TRANSLATE_NOOP("das", "Set the administrator's pass&word"),
      .help = QT_TRANSLATE_NOOP(
          "das", "Otherwise new nodes have the password of the product pack, which is admin.")},
+    {.key = "adminLoginExists"_L1,
+     .accessor = kStructMemberAccessor<&SecurityPlan::adminPasswordExists>,
+     .presence = OmittedIfDefault},
     {.key = "keystore"_L1,
      .accessor = kStructMemberAccessor<&SecurityPlan::keystore>,
      .presence = OmittedIfDefault,

@@ -150,6 +150,8 @@ ClusterPlan planToStore(ClusterPlan plan)
     UnknownKeyRemover().visitObject({}, plan);
     plan.source.clear();
     plan.security.keystore.clear();
+    // A node that stores such a plan also has the password.
+    plan.security.adminPasswordExists = plan.security.hasCustomAdminPassword;
     plan.ssh.keyFile.clear();
     plan.deploymentSync.clientJars.clear();
     for (DatabaseConnection &connection : plan.connections)

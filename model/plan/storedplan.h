@@ -8,9 +8,6 @@
 
 namespace das {
 
-/// The name of the stored plan's file in the folder of a backup.
-inline const QString kStoredPlanFileName = u"plan.dasplan"_s;
-
 /// Returns `plan` without unknown keys, and without the settings that refer to files on this
 /// computer, such as the product pack, the jars and the keystore.
 ClusterPlan planToStore(ClusterPlan plan);

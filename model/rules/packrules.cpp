@@ -424,7 +424,7 @@ void checkPreconfiguredProductPack(const RuleInput &input, Issues &issues)
 {
     for (const InspectedProductFiles &pack : allInspectedProductFiles(input)) {
         if (pack.isInstallationFolder() ||
-            (pack.contents.editedFiles.isEmpty() && !pack.contents.containsNodeBundle))
+            (pack.contents.editedFiles.isEmpty() && !pack.contents.wasDeployed))
             continue;
         const QString packModificationsText = pack.contents.editedFiles.isEmpty()
                                                   ? Text::tr("it contains a das-setup folder")

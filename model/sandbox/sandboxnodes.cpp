@@ -1,6 +1,6 @@
 #include "sandbox/sandboxnodes.h"
 
-#include "bundle/nodescript.h"
+#include "bundle/operatescript.h"
 #include "node/nodehistory.h"
 #include "sandbox/localserver.h"
 #include "support/fileio.h"
@@ -15,21 +15,22 @@ namespace das {
 namespace {
 
 /// A shell script that stops the sandbox's nodes when its standard input closes. If a node is still
-/// starting, the script first kills the start job, which would block "node.sh stop".
+/// starting, the script first kills the start job, which would block the command "stop".
 const QString kWatchdogScript = uR"(
 read -r _
 while [ $# -gt 0 ]; do
-    job=$(cat "$2/das-setup-backup/job/process")
+    job=$(cat "$2/das-setup-state/job/process")
     ! grep -q run_detached_job "/proc/$job/cmdline" || kill -s TERM -- "-$job"
     sh "$1" stop "$2" &
     shift 2
 done
 wait)"_s;
 
-/// Runs node.sh with `arguments`. If it fails, the error contains the reasons that it has reported.
+/// Runs a node's script with `arguments`. If it fails, the error contains the reasons that it has
+/// reported.
 Result<> runSandboxNodeScript(const QStringList &arguments, const CancelCheck &isCancelled)
 {
-    return runLocalProgram(u"sh"_s, arguments + QStringList{u"--porcelain"_s}, isCancelled)
+    return runLocalProgram(u"sh"_s, arguments, isCancelled)
         .and_then([](const ProgramOutcome &outcome) -> Result<> {
             if (outcome.hasSucceeded)
                 return {};
@@ -52,17 +53,15 @@ SandboxNodes::~SandboxNodes()
 Result<> SandboxNodes::startWatchdog(const DeploymentInput &input, const QString &scriptFolder)
 {
     m_scriptFolder = scriptFolder;
-    const NodeScripts scripts(*input.profile, input.plan);
+    const NodeNeeds needs(*input.profile, input.plan);
+    QDir().mkpath(scriptFolder);
     QStringList arguments{u"-c"_s, kWatchdogScript, u"das-setup-sandbox"_s};
     for (const NodePlan &node : input.plan.nodes) {
-        const QDir folder = QFileInfo(nodeScriptPath(node)).dir();
-        folder.mkpath(u"."_s);
-        const QMap<QString, QByteArray> files = scripts.bundleFiles(node, {});
-        for (const auto &[name, bytes] : files.asKeyValueRange()) {
-            if (Result<> written = writeFile(folder.filePath(name), bytes, kPrivateFileMode);
-                !written)
-                return written;
-        }
+        // The record in the node's folder has the start command.
+        if (Result<> written =
+                writeFile(nodeScriptPath(node), operateScript(needs, node, {}), kPrivateFileMode);
+            !written)
+            return written;
         arguments += {nodeScriptPath(node), node.home};
     }
     m_watchdog.setProcessChannelMode(QProcess::MergedChannels);
@@ -86,7 +85,7 @@ Result<> SandboxNodes::start(const NodePlan &node, const CancelCheck &isCancelle
 
 QString SandboxNodes::nodeScriptPath(const NodePlan &node) const
 {
-    return u"%1/%2/node.sh"_s.arg(m_scriptFolder, node.id);
+    return u"%1/%2.sh"_s.arg(m_scriptFolder, node.id);
 }
 
 } // namespace das

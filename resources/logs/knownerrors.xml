@@ -172,7 +172,7 @@
            cure="Check address, port and firewall. das-setup deploy --check tests the connection from each node"/>
     <error id="database.driver" signs="Unable to load class: com.mysql|ClassNotFoundException: com.mysql|ClassNotFoundException: org.postgresql|ClassNotFoundException: oracle.jdbc|ClassNotFoundException: com.microsoft.sqlserver"
            means="The JDBC driver is missing"
-           cure="Add the driver's jar, as described in the bundle's README, then restart the server"/>
+           cure="Add the driver's jar, as START-HERE.txt describes, then restart the server"/>
     <error id="database.certificate" signs="could not establish a secure connection to SQL Server" also="PKIX path building failed"
            means="One side of a connection does not trust the other's certificate"
            cure="Import the server's certificate into the client's client-truststore.jks"/>

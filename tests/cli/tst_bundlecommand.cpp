@@ -1,9 +1,11 @@
 #include "cli/cli.h"
+#include "node/noderecord.h"
 #include "plan/planjson.h"
 #include "plan/sampleplan.h"
 #include "profile/profilecatalog.h"
 #include "support/clirun.h"
 #include "support/fileio.h"
+#include "support/fixedbundletime.h"
 #include "support/resultmacros.h"
 #include "support/stock.h"
 #include "support/testmain.h"
@@ -105,6 +107,7 @@ private slots:
         const QMap<QString, QByteArray> filesBefore = snapshotTree(path(u"out"_s));
         ClusterPlan otherPlan = *planFromJson(*readFile(firstPlanFile), firstPlanFile);
         otherPlan.cluster.domain = u"second"_s;
+        otherPlan.security.adminPasswordExists = false;
         const QString secondPlanFile = savePlan(otherPlan);
         QVERIFY(secondPlanFile != firstPlanFile);
         const CliRun run = runCliCommand({u"bundle"_s, secondPlanFile, u"--out"_s, path(u"out"_s)});
@@ -113,6 +116,9 @@ private slots:
                  run.err.constData());
         QCOMPARE(snapshotTree(path(u"out"_s)), filesBefore);
 
+        // The plan now records that its password exists, so a copy of it needs that password.
+        qputenv("DAS_SETUP_ADMIN_PASSWORD", "admin-secret");
+        const auto unsetPassword = qScopeGuard([] { qunsetenv("DAS_SETUP_ADMIN_PASSWORD"); });
         const QString copiedPlanFile = path(u"copy.dasplan"_s);
         QVERIFY(QFile::copy(firstPlanFile, copiedPlanFile));
         QCOMPARE(runCliCommand({u"bundle"_s, copiedPlanFile, u"--out"_s, path(u"out"_s)}).exitCode,
@@ -129,6 +135,7 @@ private slots:
 
     void repeated_bundle_command_writes_identical_files()
     {
+        const test::FixedBundleTime fixedTime;
         const QString plan = writeSample();
         QCOMPARE(runCliCommand({u"bundle"_s, plan, u"--out"_s, path(u"one"_s)}).exitCode,
                  int(ExitDone));
@@ -188,7 +195,7 @@ private slots:
         QVERIFY(!(diff.out + diff.err).contains("-secret"));
     }
 
-    void real_product_packs_give_bundles_with_a_manifest_data()
+    void real_product_packs_give_bundles_with_a_record_data()
     {
         QTest::addColumn<QString>("tree");
         for (const QString &tree : test::unpackedPackNames()) {
@@ -199,7 +206,7 @@ private slots:
             QTest::newRow("no product pack is available") << QString();
     }
 
-    void real_product_packs_give_bundles_with_a_manifest()
+    void real_product_packs_give_bundles_with_a_record()
     {
         DAS_NEEDS_PRODUCT_PACKS();
         QFETCH(QString, tree);
@@ -212,13 +219,11 @@ private slots:
         const CliRun run = runCliCommand({u"bundle"_s, file, u"--out"_s, path(u"out"_s)});
         QVERIFY2(run.exitCode == ExitDone, run.err.constData());
         for (const NodePlan &node : plan.nodes) {
-            const QJsonObject manifest =
-                QJsonDocument::fromJson(readZipEntry(path(u"out/"_s + node.id + u".zip"_s),
-                                                     u"das-setup/manifest.json"_s))
-                    .object();
-            QCOMPARE(manifest[u"product"_s].toString(), tree);
-            QCOMPARE(manifest[u"node"_s].toString(), node.id);
-            QVERIFY(!manifest[u"files"_s].toArray().isEmpty());
+            const std::optional<NodeRecord> record =
+                parseNodeRecord(readZipEntry(path(u"out/"_s + node.id + u".zip"_s), kRecordPath));
+            QVERIFY(record);
+            QCOMPARE(record->nodeId, node.id);
+            QVERIFY(!record->files.isEmpty());
         }
     }
 

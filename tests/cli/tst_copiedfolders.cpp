@@ -82,7 +82,7 @@ class TestCopiedFolders : public QObject {
 
     QByteArray installationId(const QString &node) const
     {
-        return readFile(m_pair->path(node + u"/das-setup-backup/installation-id"_s))
+        return readFile(m_pair->path(node + u"/das-setup-state/installation-id"_s))
             .value_or(QByteArray());
     }
 
@@ -108,25 +108,18 @@ private slots:
         m_deployedFolders->restore();
     }
 
-    void folder_of_an_earlier_version_gets_its_id_without_a_backup()
+    void folder_without_an_id_gets_one_without_a_backup()
     {
-        verify(runShell(u"rm node1/das-setup-backup/installation-id"_s));
+        verify(runShell(u"rm node1/das-setup-state/installation-id"_s));
         const QByteArray otherId = installationId(u"node2"_s);
         verify(m_pair->deploy());
         QVERIFY(!installationId(u"node1"_s).isEmpty());
         QCOMPARE(installationId(u"node2"_s), otherId);
-        QCOMPARE(QDir(m_pair->path(u"node1/das-setup-backup"_s)).entryList({u"*Z-*"_s}).size(), 1);
+        QCOMPARE(QDir(m_pair->path(u"node1/das-setup-backup"_s)).entryList({u"1*"_s}).size(), 1);
     }
 
-    void clone_gets_its_own_ids_data()
-    {
-        QTest::addColumn<bool>("isFromBundle");
-        QTest::newRow("folder") << false;
-        QTest::newRow("bundle") << true;
-    }
     void clone_gets_its_own_ids()
     {
-        QFETCH(const bool, isFromBundle);
         verify(runShell(u"cd node2/%1; echo abc >%2; echo 0,NORMAL >%3"_s.arg(
             m_pair->configuration, kIndexIdFile, kShardsFile)));
         verify(runShell(u"cp -a node2 node3"_s));
@@ -134,12 +127,7 @@ private slots:
         addThirdNode();
         const QString consent = u"--yes --accept other-node --accept data-left-behind"_s;
         const auto deployClone = [&] {
-            if (!isFromBundle)
-                return verify(m_pair->run(u"deploy"_s, consent.split(u' ') << u"--local"_s));
-            verify(m_pair->run(u"bundle"_s, {u"--out"_s, m_pair->path(u"zips"_s)}));
-            verify(runShell(
-                u"unzip -qo zips/node3.zip -d bundle; sh bundle/das-setup/node.sh install --no-host-check %1 \"$PWD/node3\""_s
-                    .arg(consent)));
+            verify(m_pair->run(u"deploy"_s, consent.split(u' ') << u"--local"_s));
         };
         QVERIFY(!m_pair->run(u"diff"_s).err.contains("axis2.xml still contains the old address"));
         DAS_RUN_STEP(deployClone());
@@ -320,7 +308,7 @@ private slots:
         QCOMPARE(m_pair->plan.ssh.user, u"admin"_s);
 
         verify(runShell(
-            u"rm imported.dasplan; sed -i 's/\"admin\"/\"other\"/' copies/node1/das-setup-backup/*/plan.dasplan"_s));
+            u"rm imported.dasplan; sed -i 's/\"admin\"/\"other\"/' copies/node1/das-setup/plan.dasplan"_s));
         verify(m_pair->import(copies), ExitDone, "deployed as the SSH user other");
         QCOMPARE(m_pair->plan.ssh.user, QString());
     }

@@ -48,7 +48,7 @@ exec "$command" "$input"
 
 } // namespace
 
-/// Deploys two receivers with the real node.sh, but without root and without a network.
+/// Deploys two receivers with the real scripts, but without root and without a network.
 class TestDeployCommand : public QObject {
     Q_OBJECT
 
@@ -427,7 +427,7 @@ private:
 
     void start_respects_the_lock_of_another_deployment()
     {
-        const QString lock = m_plan.nodes[0].home + u"/das-setup-backup/deployment-lock"_s;
+        const QString lock = m_plan.nodes[0].home + u"/das-setup-state/deployment-lock"_s;
         QVERIFY(QDir().mkpath(lock));
         QVERIFY_OK(writeFile(lock + u"/other"_s, "ann@laptop\n", kPublicFileMode));
         const test::CliRun refusedRun = control(u"start"_s);

@@ -106,10 +106,14 @@ class TestDrivers : public QObject {
             return run(u"deploy --local --yes --node node1 "_s + options);
         verify(run(u"bundle --out "_s + path(u"zips"_s)));
         return runShell(u"rm -rf bundle; unzip -q zips/node1.zip -d bundle\n"
-                        "sh bundle/das-setup/node.sh install --yes --no-host-check "_s +
+                        "sh bundle/das-setup/node.sh install "_s +
                         options);
     }
-    CliRun undo() const { return runShell(u"sh node1/das-setup/node.sh undo"_s); }
+    CliRun undo() const
+    {
+        return runShell(
+            u"cd node1/das-setup; sh node.sh undo $(sed -n 's/^bundle //p' node.txt) --accept removal"_s);
+    }
 
     static void addWays()
     {
@@ -142,12 +146,30 @@ private slots:
         verify(replacement, ExitDone, u"dropins/mysql_connector_java_5.1.38_bin_1.0.0.jar"_s);
         QCOMPARE(jarsOf(), (QStringList{kNewDriver, u"ojdbc8.jar"_s, u"ojdbc8_1.0.0.jar"_s}));
         startServer();
-        verify(deploy(usesZip), ExitDone, u"up to date"_s);
+        verify(usesZip ? runShell(u"sh bundle/das-setup/node.sh install"_s) : deploy(false));
+        QCOMPARE(QDir(path(u"node1/das-setup-backup"_s)).entryList({u"1*"_s}).size(), 2);
 
         verify(undo());
         QCOMPARE(jarsOf(), before);
         QCOMPARE(readFile(path(u"node1/repository/components/lib/"_s + kOldDriver)).value(),
                  kOldDriver.toUtf8());
+    }
+
+    void newer_driver_replaces_the_one_of_an_earlier_deployment_data() { addWays(); }
+    void newer_driver_replaces_the_one_of_an_earlier_deployment()
+    {
+        QFETCH(const bool, usesZip);
+        createPair();
+        for (const QString &name : {kOldDriver, kNewDriver}) {
+            choose(name);
+            verify(deploy(usesZip));
+            QCOMPARE(jarsOf(), QStringList(name));
+            startServer();
+        }
+        verify(undo());
+        QCOMPARE(jarsOf(), (QStringList{kOldDriver, generatedBundleName(kOldDriver)}));
+        verify(undo());
+        QCOMPARE(jarsOf(), QStringList());
     }
 
     void only_a_downgrade_needs_a_confirmation_data()

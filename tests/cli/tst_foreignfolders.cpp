@@ -32,8 +32,8 @@ class TestForeignFolders : public QObject {
         process.start(u"sh"_s, QStringList{u"-c"_s,
                                            u"unzip -qo \"$0.zip\" -d \"$0\" && "
                                            "sh \"$0/das-setup/node.sh\" install \"$@\""_s,
-                                           m_pair->plan.nodes[index].id, u"--no-host-check"_s,
-                                           u"--yes"_s, m_pair->path(u"node1"_s)} +
+                                           m_pair->plan.nodes[index].id, u"--home"_s,
+                                           m_pair->path(u"node1"_s)} +
                                    options);
         process.waitForFinished(-1);
         return {process.exitCode(), process.readAllStandardOutput(),
@@ -44,9 +44,7 @@ class TestForeignFolders : public QObject {
     void editRecords(const QString &pattern, const QString &replacement) const
     {
         for (const QString &node : {u"node1"_s, u"node2"_s}) {
-            const QDir backups(m_pair->path(node + u"/das-setup-backup"_s));
-            const QString file =
-                backups.filePath(backups.entryList({u"*Z-*"_s}).first() + u"/deployment"_s);
+            const QString file = m_pair->path(node + u"/das-setup/node.txt"_s);
             QString record = QString::fromUtf8(readFile(file).value());
             record.replace(QRegularExpression(pattern), replacement);
             QVERIFY_OK(writeFile(file, record.toUtf8(), kPrivateFileMode));
@@ -80,22 +78,19 @@ private slots:
 
     void bundle_of_another_node_needs_its_own_confirmation_data()
     {
-        QTest::addColumn<bool>("isFromVersion3");
         QTest::addColumn<PlanEdit>("edit");
         QTest::addColumn<qsizetype>("node");
         QTest::addColumn<bool>("isOtherNode");
         const auto addRow = [](const char *name, qsizetype node, bool isOtherNode,
-                               const PlanEdit &edit, bool isFromVersion3 = false) {
-            QTest::newRow(name) << isFromVersion3 << edit << node << isOtherNode;
+                               const PlanEdit &edit) {
+            QTest::newRow(name) << edit << node << isOtherNode;
         };
         const PlanEdit keep = [](ClusterPlan &) {};
         const PlanEdit renumber = [](ClusterPlan &plan) { plan.nodes[0].ip = u"192.0.2.99"_s; };
         const PlanEdit rename = [](ClusterPlan &plan) { plan.nodes[0].id = u"first"_s; };
         addRow("the partner", 1, true, keep);
-        addRow("the partner, after version 3.0", 1, true, keep, true);
-        addRow("renamed", 0, false, rename);
+        addRow("renamed", 0, true, rename);
         addRow("a new address", 0, false, renumber);
-        addRow("a new address, after version 3.0", 0, false, renumber, true);
         addRow("renamed, with a new address", 0, true, [=](ClusterPlan &plan) {
             rename(plan);
             renumber(plan);
@@ -107,42 +102,29 @@ private slots:
     }
     void bundle_of_another_node_needs_its_own_confirmation()
     {
-        QFETCH(const bool, isFromVersion3);
         QFETCH(const PlanEdit, edit);
         QFETCH(const qsizetype, node);
         QFETCH(const bool, isOtherNode);
-        if (isFromVersion3)
-            editRecords(u"\nnode=.*"_s, {});
         const QByteArray address = m_pair->plan.nodes[0].ip.toUtf8();
         edit(m_pair->plan);
         const test::FolderSnapshot before = configuration();
         CliRun run = installBundle(node);
         if (isOtherNode) {
-            QVERIFY2(run.exitCode == 2 && run.err.contains("deployed as node1 (" + address),
+            QVERIFY2(run.exitCode == 2 && run.err.contains("is node1 (" + address),
                      (run.out + run.err).constData());
             QCOMPARE(test::firstDifference(configuration(), before), QString());
-            run = installBundle(node, {u"--accept"_s, u"other-node"_s, u"--accept"_s, u"root"_s});
+            run = installBundle(node, {u"--accept"_s, u"other-node"_s});
         }
         QVERIFY2(run.exitCode == 0, (run.out + run.err).constData());
         QVERIFY(m_pair->file(u"axis2/axis2.xml"_s)
                     .contains("\"localMemberHost\">" + m_pair->plan.nodes[node].ip.toUtf8()));
     }
 
-    void roles_tell_a_node_of_version_3_whose_address_has_left_the_plan()
-    {
-        editRecords(u"\nnode=.*"_s, {});
-        editRecords(u"\nroles=.*"_s, u"\nroles=receiver"_s);
-        m_pair->plan.nodes[0].ip = u"192.0.2.99"_s;
-        const CliRun run = installBundle(1);
-        QVERIFY2(run.exitCode == 2 && run.err.contains("as a node with the roles \"receiver\""),
-                 (run.out + run.err).constData());
-    }
-
     void renamed_node_can_get_a_new_address_later()
     {
         QCOMPARE(installBundle(0).exitCode, 0);
         m_pair->plan.nodes[0].id = u"first"_s;
-        QCOMPARE(installBundle(0).exitCode, 0);
+        QCOMPARE(installBundle(0, {u"--accept"_s, u"other-node"_s}).exitCode, 0);
         m_pair->plan.nodes[0].ip = u"192.0.2.99"_s;
         const CliRun run = installBundle(0);
         QVERIFY2(run.exitCode == 0, (run.out + run.err).constData());
@@ -167,7 +149,7 @@ private slots:
         QFETCH(const bool, hasOtherDomain);
         QFETCH(const int, otherAddressCount);
         if (hasClusterId)
-            editRecords(u"cluster="_s, u"cluster=1234"_s);
+            editRecords(u"\nnode "_s, u"\ncluster-id 1234\nnode "_s);
         if (hasOtherDomain)
             m_pair->plan.cluster.domain = u"other.domain"_s;
         for (int i = 0; i < otherAddressCount; ++i)

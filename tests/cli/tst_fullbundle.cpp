@@ -90,8 +90,9 @@ private slots:
                                      product + u"/START-HERE.txt"_s});
             QVERIFY(unzip.waitForFinished());
             const QString unpackCommands = QString::fromUtf8(unzip.readAllStandardOutput())
-                                               .section(u"original files:\n"_s, 1)
-                                               .section(u'\n', 0, 1);
+                                               .split(u'\n')
+                                               .filter(u" -d pack "_s)
+                                               .join(u'\n');
             QVERIFY(QDir().mkpath(node.home)); // Root creates the folder in an earlier step.
             QVERIFY(runInFolder(path(u"out"_s), u"sh"_s, {u"-ec"_s, unpackCommands}));
         }

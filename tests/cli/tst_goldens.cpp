@@ -6,6 +6,7 @@
 #include "profile/profilecatalog.h"
 #include "support/clirun.h"
 #include "support/fileio.h"
+#include "support/fixedbundletime.h"
 #include "support/resultmacros.h"
 #include "support/standinpack.h"
 #include "support/stock.h"
@@ -116,7 +117,7 @@ Result<Outputs> generateOutputs(const QString &product, Pattern pattern, const Q
     if (!bundles)
         return bundles;
     outputs.insert(*bundles);
-    // The other files of node.sh are those of resources/node/, as tst_scriptparts shows.
+    // The other files of node.sh are those of resources/node/, as tst_scripttext shows.
     outputs.removeIf([](const Outputs::iterator &output) {
         return output.key().contains("/das-setup/"_L1) && output.key().endsWith(".sh"_L1) &&
                !output.key().endsWith("/node.sh"_L1);
@@ -211,6 +212,8 @@ QStringList differingOutputNames(const Outputs &outputs, const Outputs &goldenOu
 /// output changes by accident.
 class TestGoldens : public QObject {
     Q_OBJECT
+
+    const test::FixedBundleTime m_fixedTime;
 
 private slots:
     void initTestCase()

@@ -1,5 +1,5 @@
 #include "cli/cli.h"
-#include "node/nodefiles.h"
+#include "node/noderecord.h"
 #include "plan/databaseservers.h"
 #include "plan/secrets.h"
 #include "plan/storedplan.h"
@@ -96,10 +96,8 @@ private slots:
         pair.plan.eventStore.eventRetentionDays = 30;
         QCOMPARE(pair.deploy().exitCode, int(ExitDone));
         for (const NodePlan &node : stored.nodes)
-            QVERIFY(writeFile(node.home + u'/' + kBackupFolderName + u'/' +
-                                  readBackups(*folderAsPack(node.home))->last().name + u'/' +
-                                  kStoredPlanFileName,
-                              planToJson(planToStore(stored)), kPrivateFileMode));
+            QVERIFY(writeFile(node.home + u'/' + kStoredPlanPath, planToJson(planToStore(stored)),
+                              kPrivateFileMode));
         pair.import();
         QCOMPARE(pair.plan.eventStore.eventRetentionDays, 30);
         QCOMPARE(pair.plan.cluster.javaHome, stored.cluster.javaHome);

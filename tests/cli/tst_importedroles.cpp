@@ -40,10 +40,10 @@ private slots:
         const CliRun deployment = m_pair->deploy();
         QVERIFY2(deployment.exitCode == ExitDone, deployment.err.constData());
         for (const QString &folder : folders) {
-            const QString script =
-                QString::fromUtf8(readFile(m_pair->path(folder + u"/das-setup/node.sh"_s)).value());
-            const QString command = script.section(u"\nstart_command="_s, 1).section(u'\n', 0, 0);
-            QVERIFY2(command.endsWith(".sh start'"_L1), qPrintable(command));
+            const QString record = QString::fromUtf8(
+                readFile(m_pair->path(folder + u"/das-setup/node.txt"_s)).value());
+            const QString command = record.section(u"\nstart "_s, 1).section(u'\n', 0, 0);
+            QVERIFY2(command.endsWith(".sh start"_L1), qPrintable(command));
         }
     }
 

@@ -1,7 +1,9 @@
+#include "bundle/samplepackzip.h"
 #include "cli/cli.h"
 #include "pack/keystoreinspection.h"
 #include "pack/keytool.h"
 #include "plan/sampleplan.h"
+#include "plan/secretsfile.h"
 #include "profile/profilecatalog.h"
 #include "support/clirun.h"
 #include "support/configurationcopy.h"
@@ -24,8 +26,8 @@ namespace das::tst_keydeployment {
 using test::CliRun;
 using test::sampleKeystore;
 
-/// Tests how bundles and local deployments install the plan's keystore, and when a node keeps the
-/// key that it has.
+/// Tests how bundles and local deployments install the plan's keystore, and that a node never loses
+/// its key or its administrator's password unasked.
 class TestKeyDeployment : public QObject, private test::KeystoreFixture {
     Q_OBJECT
 
@@ -42,20 +44,45 @@ class TestKeyDeployment : public QObject, private test::KeystoreFixture {
         savePlan();
     }
 
-    CliRun installBundle(const QString &options = {}) const
+    CliRun createBundles(const QString &options = {}) const
     {
-        if (const CliRun bundle = run(u"bundle --out "_s + path(u"zips"_s) + options);
-            bundle.exitCode != 0)
-            return bundle;
-        return installCreatedBundle();
+        return run(u"bundle --out "_s + path(u"zips"_s) + options);
     }
 
-    CliRun installCreatedBundle() const
+    /// Creates the bundles, and installs that of the first node with `options`.
+    CliRun installBundle(const QString &options = {}) const
+    {
+        const CliRun bundle = createBundles();
+        return bundle.exitCode != 0 ? bundle : installCreatedBundle(options);
+    }
+
+    CliRun installCreatedBundle(const QString &options = {}) const
     {
         return runShell(path({}), {u"-ec"_s,
                                    u"rm -rf bundle; unzip -q zips/$0.zip -d bundle\n"
-                                   "sh bundle/das-setup/node.sh install --no-host-check"_s,
+                                   "sh bundle/das-setup/node.sh install"_s +
+                                       options,
                                    m_plan.nodes.first().id});
+    }
+
+    /// Runs `bundle` on a computer that does not have the installation folders.
+    CliRun createBundlesElsewhere() const
+    {
+        for (const NodePlan &node : m_plan.nodes)
+            QDir().rename(node.home, node.home + u"-hidden"_s);
+        const CliRun bundle = createBundles();
+        for (const NodePlan &node : m_plan.nodes)
+            QDir().rename(node.home + u"-hidden"_s, node.home);
+        return bundle;
+    }
+
+    void verifyInstallationIsRefused(const QByteArray &options) const
+    {
+        const test::FolderSnapshot files = test::snapshotTree(home());
+        const CliRun installation = installCreatedBundle();
+        QVERIFY2(installation.exitCode == 2 && installation.err.contains("with: " + options + " ["),
+                 installation.err.constData());
+        QCOMPARE(test::firstDifference(test::snapshotTree(home()), files), QString());
     }
 
 private slots:
@@ -83,7 +110,9 @@ private slots:
         QVERIFY(fileContent(path(u"zips/cluster/clients.md"_s)).contains("-file certificate.pem"));
         for (const test::TreeEntry &entry : test::snapshotTree(path(u"zips/cluster"_s)))
             QVERIFY(!entry.content.contains(kPassword));
-        QVERIFY_EXIT(runShell(home(), {u"das-setup/node.sh"_s, u"undo"_s}), 0);
+        QVERIFY_EXIT(runShell(home(), {u"das-setup/node.sh"_s, u"undo"_s, u"all"_s, u"--accept"_s,
+                                       u"removal"_s}),
+                     0);
         QCOMPARE(fileContent(home() + kKeystore), sampleKeystore(u"stock.jks"_s));
         QCOMPARE(fileContent(home() + kTruststore), sampleKeystore(u"trust.jks"_s));
     }
@@ -100,74 +129,45 @@ private slots:
         QCOMPARE(commands.size(), 2);
         // A repetition, as after an interruption, must keep the key too.
         for (int i = 0; i < 2; ++i)
-            QVERIFY(run(u"keys"_s + commands[0].section(u"PLAN"_s, 1))
-                        .err.contains("--accept key-change"));
-        const auto lastLine = [](const QByteArray &text) {
-            return text.trimmed().split('\n').last();
-        };
-        QVERIFY(run(u"bundle --out "_s + path(u"zips"_s)).err.contains("old certificate"));
-        const CliRun keepingRun = installBundle();
-        QVERIFY2(lastLine(keepingRun.out).contains("keeps its key and its old certificate"),
-                 keepingRun.out.constData());
-        QCOMPARE(fileContent(home() + kKeystore), oldKeystore);
-        const CliRun renewingRun = installBundle(commands[1].section(u"--out bundles"_s, 1));
-        QVERIFY2(renewingRun.exitCode == 0 && !renewingRun.out.contains("keeps its key"),
-                 renewingRun.out.constData());
+            QVERIFY_EXIT(run(u"keys"_s + commands[0].section(u"PLAN"_s, 1)), ExitDone);
+        const CliRun bundle = createBundles(commands[1].section(u"--out bundles"_s, 1));
+        QVERIFY2(bundle.exitCode == ExitDone && !bundle.err.contains("--accept"),
+                 bundle.err.constData());
+        QVERIFY_EXIT(installCreatedBundle(), 0);
         QVERIFY(fileContent(home() + kKeystore) != oldKeystore);
         verifyNodeUsesKeystore(u"cluster.jks"_s);
         QCOMPARE(serverCertificate(fileContent(home() + kKeystore), kDefaultKeyAlias)->publicKey,
                  serverCertificate(oldKeystore, kDefaultKeyAlias)->publicKey);
     }
 
-    void bundle_is_refused_if_the_node_cannot_keep_its_key()
+    void bundle_without_a_keystore_does_not_bring_back_the_default_key()
     {
-        m_plan.spark.symbolicLink = path(u"link"_s);
-        m_plan.cluster.loadBalancerHostName = u"das.example.com"_s;
         useKeystore(u"own.jks"_s);
         QVERIFY_EXIT(installBundle(), 0);
-        const test::FolderSnapshot deployedFiles = test::snapshotTree(home());
         m_plan.security.keystore.clear();
-        m_plan.cluster.loadBalancerHostName.clear();
         savePlan();
-        const CliRun installation = installBundle();
-        QVERIFY2(installation.exitCode == 2 &&
-                     installation.err.contains("has a setting that the plan lacks"),
-                 installation.err.constData());
-        QCOMPARE(test::firstDifference(test::snapshotTree(home()), deployedFiles), QString());
+        QVERIFY(createBundles().err.contains("--accept key-change"));
+        verifyInstallationIsRefused("--accept key-change");
     }
 
-    void bundle_keeps_the_key_and_the_admin_password_after_ten_deployments()
+    void key_and_admin_password_are_guarded_after_ten_deployments()
     {
-        m_plan.spark.symbolicLink = path(u"link"_s);
-        m_plan.security.hasCustomAdminPassword = true;
         useKeystore(u"own.jks"_s);
         QVERIFY_EXIT(installBundle(), 0);
         const QByteArray firstKeystore = fileContent(home() + kKeystore);
         useKeystore(u"usage.jks"_s);
         for (int count = 2; count <= 10; ++count) {
-            m_plan.cluster.domain += u'x';
+            m_plan.eventStore.eventRetentionDays = count;
             savePlan();
             QVERIFY_EXIT(installBundle(u" --accept key-change"_s), 0);
         }
-        const QString userManagement = home() + u"/repository/conf/user-mgt.xml"_s;
-        const QByteArray withPassword = fileContent(userManagement);
-
         qunsetenv(kAdminPasswordVariable);
-        qunsetenv(kKeystorePasswordVariable);
-        m_plan.cluster.domain = u"eleventh"_s;
         m_plan.security.keystore.clear();
         savePlan();
-        QVERIFY(QDir().rename(home(), home() + u"-hidden"_s));
-        QVERIFY_EXIT(run(u"bundle --out "_s + path(u"zips"_s)), ExitDone);
-        QVERIFY(QDir().rename(home() + u"-hidden"_s, home()));
-        QVERIFY_EXIT(installCreatedBundle(), 0);
-        QVERIFY(fileContent(home() + u"/repository/conf/axis2/axis2.xml"_s).contains(">eleventh<"));
-        QCOMPARE(fileContent(userManagement), withPassword);
-        verifyNodeUsesKeystore(u"usage.jks"_s);
-        const QString printReplaced =
-            u"for file in das-setup-backup/*.merged/keystores/*%1; do cat $file; done"_s;
-        QVERIFY(
-            runShell(home(), {u"-c"_s, printReplaced.arg(kKeystore)}).out.contains(firstKeystore));
+        QVERIFY_EXIT(createBundlesElsewhere(), ExitDone);
+        verifyInstallationIsRefused("--accept password-change --accept key-change");
+        QVERIFY(runShell(home(), {u"-c"_s, u"cat das-setup-backup/kept-*"_s + kKeystore})
+                    .out.contains(firstKeystore));
     }
 
     void plan_without_a_keystore_does_not_bring_back_the_default_key()
@@ -183,7 +183,7 @@ private slots:
             fileContent(home() + u"/repository/conf/axis2/axis2.xml"_s).contains("changed.domain"));
     }
 
-    void bundle_of_a_colleague_keeps_the_key_and_the_admin_password_data()
+    void colleague_without_the_secrets_is_told_so_and_gets_no_zip_data()
     {
         QTest::addColumn<QString>("product");
         QTest::newRow("sample files") << QString();
@@ -194,47 +194,66 @@ private slots:
         }
     }
 
-    /// The colleague has neither the keystore nor the administrator's password.
-    void bundle_of_a_colleague_keeps_the_key_and_the_admin_password()
+    void colleague_without_the_secrets_is_told_so_and_gets_no_zip()
     {
         QFETCH(QString, product);
         std::optional<test::LocalPair> pair;
         if (!product.isEmpty())
             m_plan = pair.emplace(product).plan;
-        m_plan.spark.symbolicLink = path(u"link"_s);
         m_plan.security.hasCustomAdminPassword = true;
         useKeystore(u"own.jks"_s);
         QVERIFY_EXIT(installBundle(), 0);
-        const auto filesExceptAxis2 = [this] {
-            test::FolderSnapshot files = test::snapshotTree(home());
-            files.removeIf([](const test::FolderSnapshot::iterator &entry) {
-                return entry.key().startsWith("das-setup"_L1) ||
-                       entry.key().endsWith("/axis2.xml"_L1);
-            });
-            return files;
-        };
-        const test::FolderSnapshot deployedFiles = filesExceptAxis2();
+        QVERIFY(!fileContent(planFile()).contains("administrator"));
+        QVERIFY(QDir(path(u"zips"_s)).removeRecursively());
+        QVERIFY(QFile::remove(path(u"own.jks"_s)));
         qunsetenv(kAdminPasswordVariable);
         qunsetenv(kKeystorePasswordVariable);
-        for (const bool createsKey : {false, true}) {
-            m_plan.cluster.domain += u'x';
-            m_plan.security.keystore.clear();
-            savePlan();
-            if (createsKey)
-                QVERIFY_EXIT(run(u"keys"_s), ExitDone);
-            // The colleague's computer does not have the installation folder either.
-            QVERIFY(QDir().rename(home(), home() + u"-hidden"_s));
-            QVERIFY_EXIT(run(u"bundle --out "_s + path(u"zips"_s)), ExitDone);
-            QVERIFY(QDir().rename(home() + u"-hidden"_s, home()));
-            const CliRun installation = installCreatedBundle();
-            QVERIFY_EXIT(installation, 0);
-            QCOMPARE(installation.out.count("keeps its key"), 1);
-            QCOMPARE(installation.out.count("keeps its administrator's password"), 1);
-            QCOMPARE(test::firstDifference(filesExceptAxis2(), deployedFiles), QString());
-            QVERIFY(fileContent(home() + u'/' + profileById(m_plan.product)->configuration +
-                                u"/axis2/axis2.xml"_s)
-                        .contains(m_plan.cluster.domain.toUtf8()));
-        }
+        reloadPlan();
+        for (NodePlan &node : m_plan.nodes)
+            node.localFolder = path(u"new-"_s + node.id);
+        if (product.isEmpty())
+            m_plan.source = writeSamplePack(path({})).value();
+        savePlan();
+        const auto verifyRefusals = [&](const char *reason) {
+            // Only a zip can be unpacked into new folders.
+            for (const CliRun &refused :
+                 {createBundles(), product.isEmpty() ? run(u"deploy --local"_s) : createBundles()})
+                QVERIFY2(refused.exitCode == ExitUsage && refused.err.contains(reason),
+                         refused.err.constData());
+            QCOMPARE(QDir(path({})).entryList({u"zips"_s, u"new-*"_s, u"*.secrets.json"_s}),
+                     QStringList());
+        };
+        verifyRefusals("keystore is needed, but is not on this computer. Ask");
+        useKeystore(u"own.jks"_s);
+        verifyRefusals("keystore.password is missing");
+        qputenv(kKeystorePasswordVariable, kPassword);
+        verifyRefusals("admin.password is missing, and the cluster has one already. Ask");
+        qputenv(kAdminPasswordVariable, "administrator");
+        QVERIFY_EXIT(createBundles(), ExitDone);
+    }
+
+    /// A plan that was copied before its first use cannot record that the password exists.
+    void node_without_backups_refuses_a_second_generated_password_data()
+    {
+        QTest::addColumn<QString>("installation");
+        QTest::newRow("unzipped") << u"unzip -qo zips/node1.zip -d \"$0\""_s;
+        QTest::newRow("backups deleted")
+            << u"unzip -q zips/node1.zip -d first; sh first/das-setup/node.sh install; rm -r \"$0\"/das-setup-backup"_s;
+    }
+
+    void node_without_backups_refuses_a_second_generated_password()
+    {
+        QFETCH(QString, installation);
+        qunsetenv(kAdminPasswordVariable);
+        m_plan.security.hasCustomAdminPassword = true;
+        savePlan();
+        QVERIFY(createBundles().err.contains("admin.password was generated"));
+        QVERIFY_EXIT(runShell(path({}), {u"-ec"_s, installation, home()}), 0);
+        QVERIFY(QFile::remove(secretsFilePathForPlan(planFile())));
+        QVERIFY_EXIT(createBundlesElsewhere(), ExitUsage);
+        savePlan();
+        QVERIFY(createBundlesElsewhere().err.contains("install with --accept password-change"));
+        verifyInstallationIsRefused("--accept password-change");
     }
 
     void bundle_replaces_the_key_and_the_admin_password_on_request()
@@ -243,9 +262,13 @@ private slots:
         QVERIFY_EXIT(installBundle(), 0);
         useKeystore(u"usage.jks"_s);
         qputenv(kAdminPasswordVariable, "another-one");
-        const CliRun installation = installBundle(u" --accept key-change"_s);
-        QVERIFY_EXIT(installation, 0);
-        QVERIFY2(!installation.out.contains("keeps"), installation.out.constData());
+        // The sender knows the earlier values from the zips, and then from the node's folder.
+        for (const CliRun &bundle : {createBundlesElsewhere(), createBundles()})
+            QVERIFY2(bundle.err.contains("install with --accept key-change") &&
+                         bundle.err.contains("install with --accept password-change"),
+                     bundle.err.constData());
+        verifyInstallationIsRefused("--accept password-change --accept key-change");
+        QVERIFY_EXIT(installCreatedBundle(u" --accept key-change --accept password-change"_s), 0);
         verifyNodeUsesKeystore(u"usage.jks"_s);
         QVERIFY(fileContent(home() + u"/repository/conf/user-mgt.xml"_s).contains("another-one"));
         useKeystore(u"own.jks"_s);
@@ -257,19 +280,20 @@ private slots:
     void imported_node_gets_the_key_once_and_keeps_its_trusted_certificates()
     {
         QVERIFY_EXIT(run(u"deploy --local"_s), ExitDone);
-        QVERIFY(QDir(home() + u"/das-setup-backup"_s).removeRecursively());
+        for (const QString &folder : {u"/das-setup"_s, u"/das-setup-backup"_s})
+            QVERIFY(QDir(home() + folder).removeRecursively());
         QCOMPARE(fileContent(home() + kKeystore), sampleKeystore(u"stock.jks"_s));
         useKeystore(u"usage.jks"_s);
         takeCopies();
         createFile(home() + kTruststore, sampleKeystore(u"own.jks"_s));
-        QVERIFY(installBundle().err.contains("client-truststore.jks has changed since"));
+        QVERIFY(installBundle().err.contains("client-truststore.jks was edited"));
         createFile(home() + kTruststore, sampleKeystore(u"trust.jks"_s));
         QVERIFY_EXIT(installBundle(), 0);
         verifyNodeUsesKeystore(u"usage.jks"_s);
         takeCopies();
-        QVERIFY_EXIT(installBundle(), 0);
-        QVERIFY(!QFile::exists(path(u"bundle"_s + kKeystore)));
-        QVERIFY(!QFile::exists(path(u"bundle"_s + kTruststore)));
+        const CliRun repetition = installBundle();
+        QVERIFY2(repetition.exitCode == 0 && !repetition.out.contains(".jks"),
+                 (repetition.out + repetition.err).constData());
     }
 
     void encrypted_secure_vault_allows_certificate_renewal_but_not_a_new_key()

@@ -26,6 +26,8 @@ namespace das::tst_localdeployment {
 using test::CliRun;
 using test::runCliCommand;
 
+const QString kAcceptRemoval = u"--accept=remove-cluster"_s;
+
 class TestLocalDeployment : public QObject {
     Q_OBJECT
 
@@ -78,7 +80,8 @@ private slots:
         QCOMPARE(runCliCommand({u"deploy"_s, planFile(), u"--local"_s}).exitCode, int(ExitDone));
         QVERIFY(test::snapshotTree(installationsFolder()) != m_filesAtTestStart);
         QCOMPARE(runCliCommand({u"diff"_s, planFile()}).exitCode, int(ExitDone));
-        QCOMPARE(runCliCommand({u"undo"_s, planFile(), u"--local"_s}).exitCode, int(ExitDone));
+        QCOMPARE(runCliCommand({u"undo"_s, planFile(), u"--local"_s, kAcceptRemoval}).exitCode,
+                 int(ExitDone));
         QCOMPARE(runCliCommand({u"diff"_s, planFile()}).exitCode, int(ExitIssuesFound));
     }
 
@@ -199,8 +202,8 @@ private slots:
         QCOMPARE(
             test::firstDifference(test::snapshotTree(installationsFolder()), m_filesAtTestStart),
             QString());
-        const QString editedFileBackupPath =
-            backupFolders(u"receiver1"_s).first() + u"/written/repository/conf/carbon.xml"_s;
+        const QString editedFileBackupPath = backupFolders(u"receiver1"_s, u"undone-*"_s).value(0) +
+                                             u"/repository/conf/carbon.xml"_s;
         QCOMPARE(readFile(editedFileBackupPath).value_or(QByteArray()), editedContent);
     }
 
@@ -315,8 +318,8 @@ private slots:
     {
         const QString folder = home(u"dashboard"_s);
         QVERIFY(QDir(folder + u"/bin"_s).removeRecursively());
-        QVERIFY(QDir().mkpath(folder + u"/das-setup-backup/pack.ready/bin"_s));
-        QVERIFY_OK(writeFile(folder + u"/das-setup-backup/unpacked"_s,
+        QVERIFY(QDir().mkpath(folder + u"/das-setup-state/pack.ready/bin"_s));
+        QVERIFY_OK(writeFile(folder + u"/das-setup-state/unpacked"_s,
                              "incomplete\n" + folder.toUtf8() + '\n', kPrivateFileMode));
         QVERIFY(QDir(home(u"receiver1"_s)).removeRecursively()); // A missing folder is no obstacle.
         const CliRun run = runCliCommand({u"undo"_s, planFile(), u"--local"_s});
@@ -342,7 +345,7 @@ private slots:
         m_deployedFolders->restore();
         const test::FolderSnapshot snapshotBefore = test::snapshotTree(installationsFolder());
         const QString backupCopy =
-            backupFolders(u"dashboard"_s).first() + u"/files/repository/conf/carbon.xml"_s;
+            backupFolders(u"dashboard"_s).first() + u"/repository/conf/carbon.xml"_s;
         QVERIFY_OK(writeFile(backupCopy, {}, kPublicFileMode));
         const CliRun run = runRestore({});
         QCOMPARE(run.exitCode, int(ExitIssuesFound));
@@ -351,10 +354,11 @@ private slots:
                      test::withoutModificationTimes(test::snapshotTree(installationsFolder())),
                      test::withoutModificationTimes(snapshotBefore)),
                  QString());
-        QCOMPARE(runCliCommand({u"undo"_s, home(u"receiver1"_s)}).exitCode, int(ExitDone));
+        QCOMPARE(runCliCommand({u"undo"_s, home(u"receiver1"_s), kAcceptRemoval}).exitCode,
+                 int(ExitDone));
     }
 
-    void restore_list_option_prints_each_backup_and_its_state()
+    void restore_list_option_prints_each_backup()
     {
         m_deployedFolders->restore();
         QCOMPARE(runRestore({}).exitCode, int(ExitDone));
@@ -363,10 +367,9 @@ private slots:
             runCliCommand({u"undo"_s, home(u"receiver1"_s), u"--list"_s, u"--json"_s});
         QCOMPARE(run.exitCode, int(ExitDone));
         const QJsonArray backups = QJsonDocument::fromJson(run.out).array();
-        QCOMPARE(backups.size(), 2);
-        QCOMPARE(backups[0][u"state"_s].toString(), u"restored"_s);
-        QCOMPARE(backups[1][u"state"_s].toString(), u"applied"_s);
-        QVERIFY(backups[1][u"files"_s].toArray().contains(u"repository/conf/carbon.xml"_s));
+        QCOMPARE(backups.size(), 1);
+        QCOMPARE(backups[0][u"backup"_s].toString(), backupFolders(u"receiver1"_s).first());
+        QVERIFY(backups[0][u"files"_s].toArray().contains(u"repository/conf/carbon.xml"_s));
     }
 
     void backups_keep_restrictive_file_permissions()
@@ -377,11 +380,12 @@ private slots:
         QCOMPARE(runDeploy().exitCode, int(ExitDone));
         struct stat status {};
         const std::string name =
-            QFile::encodeName(backupFolders(u"receiver1"_s).first()).toStdString();
+            QFile::encodeName(home(u"receiver1"_s) + u"/das-setup-backup"_s).toStdString();
         QCOMPARE(::stat(name.c_str(), &status), 0);
         QCOMPARE(status.st_mode & 0777U, 0700U);
-        for (const QString &subfolder : {u"/files"_s, u"/written"_s}) {
-            const QFileInfo backupCopy(backupFolders(u"receiver1"_s).first() + subfolder +
+        for (const QString &folder : {backupFolders(u"receiver1"_s).first(),
+                                      QString(home(u"receiver1"_s) + u"/das-setup/originals"_s)}) {
+            const QFileInfo backupCopy(folder +
                                        u"/repository/conf/datasources/master-datasources.xml"_s);
             QVERIFY(backupCopy.exists());
             QCOMPARE(backupCopy.permission(QFile::ReadGroup | QFile::ReadOther), false);
@@ -403,18 +407,17 @@ private slots:
         QCOMPARE(status.st_gid, 1235U);
     }
 
-    void restored_backups_are_removed_on_request()
+    void edits_that_an_undo_has_kept_are_removed_on_request()
     {
         m_deployedFolders->restore();
-        QCOMPARE(runRestore({}).exitCode, int(ExitDone));
+        const QString file = home(u"receiver1"_s) + u"/repository/conf/carbon.xml"_s;
+        QVERIFY_OK(writeFile(file, readFile(file).value() + "<!-- by hand -->", kPublicFileMode));
+        QCOMPARE(runRestore({u"--force"_s}).exitCode, int(ExitDone));
         QCOMPARE(runDeploy().exitCode, int(ExitDone));
-        QVERIFY(runRestore({u"--list"_s}).out.contains("restored"));
+        QCOMPARE(backupFolders(u"receiver1"_s, u"undone-*"_s).size(), 1);
         QCOMPARE(runRestore({u"--remove-restored"_s}).exitCode, int(ExitDone));
-        const QByteArray remainingBackups = runRestore({u"--list"_s}).out;
-        QVERIFY2(remainingBackups.contains("applied") && !remainingBackups.contains("restored"),
-                 remainingBackups.constData());
-        QCOMPARE(runRestore({}).exitCode,
-                 int(ExitDone)); // The backup of the last deployment remains.
+        QCOMPARE(backupFolders(u"receiver1"_s, u"undone-*"_s), QStringList());
+        QCOMPARE(backupFolders(u"receiver1"_s).size(), 1);
     }
 
     void password_files_get_mode_0600_and_restore_reverts_it()
@@ -440,21 +443,25 @@ private slots:
         QCOMPARE(fileMode(readOnlyFile), 0400U);
         QCOMPARE(fileMode(u"registry.xml"_s), 0600U);
         QCOMPARE(fileMode(u"axis2/axis2.xml"_s), 0644U);
-        QCOMPARE(runCliCommand({u"undo"_s, home(u"receiver1"_s)}).exitCode, int(ExitDone));
+        QCOMPARE(runCliCommand({u"undo"_s, home(u"receiver1"_s), kAcceptRemoval}).exitCode,
+                 int(ExitDone));
         QCOMPARE(fileMode(u"datasources/master-datasources.xml"_s), 0644U);
         QCOMPARE(fileMode(readOnlyFile), 0400U);
     }
 
     void installation_folder_locked_by_another_process_is_refused()
     {
-        const QString lock = home(u"dashboard"_s) + u"/das-setup-backup/lock"_s;
-        QVERIFY(QDir().mkpath(lock));
-        const QString entry =
-            u"%1/%2@%3"_s.arg(lock).arg(::getpid()).arg(QSysInfo::machineHostName());
-        QVERIFY_OK(writeFile(entry, {}, kPublicFileMode));
+        // The name of the lock has the number and the start time of its process.
+        const QByteArray state = readFile(u"/proc/self/stat"_s).value();
+        const QString lock =
+            u"%1/.das-setup-lock.%2:%3"_s.arg(home(u"dashboard"_s))
+                .arg(::getpid())
+                .arg(QString::fromLatin1(state).section(u") "_s, -1).section(u' ', 19, 19));
+        QVERIFY_OK(writeFile(lock, {}, kPublicFileMode));
+        m_filesAtTestStart = test::snapshotTree(installationsFolder());
         const CliRun run = runDeploy();
         QCOMPARE(run.exitCode, int(ExitIssuesFound));
-        QVERIFY2(run.out.contains("is deploying to"), run.out.constData());
+        QVERIFY2(run.out.contains("is working in"), run.out.constData());
         QCOMPARE(
             test::firstDifference(test::snapshotTree(installationsFolder()), m_filesAtTestStart),
             QString());
@@ -462,7 +469,7 @@ private slots:
 
     void lock_of_another_deployment_is_respected()
     {
-        const QString lock = home(u"dashboard"_s) + u"/das-setup-backup/deployment-lock"_s;
+        const QString lock = home(u"dashboard"_s) + u"/das-setup-state/deployment-lock"_s;
         QVERIFY(QDir().mkpath(lock));
         QVERIFY_OK(writeFile(lock + u"/other"_s, "ann@laptop\n", kPublicFileMode));
         QStringList arguments{u"deploy"_s, u"--local"_s, planFile(), u"--yes"_s};
@@ -485,7 +492,7 @@ private slots:
         QCOMPARE(
             test::firstDifference(test::snapshotTree(installationsFolder()), m_filesAtTestStart),
             QString());
-        QVERIFY(!QFileInfo::exists(home(u"receiver1"_s) + u"/das-setup-backup"_s));
+        QCOMPARE(QDir(home(u"receiver1"_s)).entryList({u"das-setup*"_s}), QStringList());
     }
 
     void options_for_hosts_are_refused()
@@ -507,35 +514,12 @@ private slots:
                  int(ExitDone));
         QVERIFY(!QFileInfo(path(u"link"_s)).isSymLink());
         QVERIFY(QDir().rename(home(u"receiver1"_s), path(u"on its host"_s)));
-        QCOMPARE(QProcess::execute(u"sh"_s, {path(u"on its host/das-setup/node.sh"_s), u"undo"_s}),
+        QCOMPARE(QProcess::execute(u"sh"_s, {path(u"on its host/das-setup/node.sh"_s), u"undo"_s,
+                                             u"all"_s, u"--accept"_s, u"removal"_s}),
                  0);
         QCOMPARE(test::firstDifference(test::snapshotTree(path(u"on its host"_s)),
                                        initialFilesOfNode(u"receiver1"_s)),
                  QString());
-    }
-
-    /// Version 2.0 wrote neither a record nor a history, and gave all backups of a deployment one
-    /// name.
-    void backups_of_version_2_0_are_undone_one_deployment_at_a_time()
-    {
-        const QStringList nodes{u"receiver1"_s, u"dashboard"_s};
-        for (const QString &node : nodes) {
-            QCOMPARE(
-                runCliCommand({u"deploy"_s, u"--local"_s, planFile(), u"--node"_s, node}).exitCode,
-                int(ExitDone));
-            QDir backups(home(node) + u"/das-setup-backup"_s);
-            QVERIFY(QFile::remove(backupFolders(node).first() + u"/deployment"_s) &&
-                    backups.remove(u"history"_s));
-            QVERIFY(
-                backups.rename(backupFolders(node).first(),
-                               u"20260101T100000Z-10"_s + QString::number(nodes.indexOf(node))));
-        }
-        QCOMPARE(runRestore({}).out.count("restored  "), 1);
-        QVERIFY(test::snapshotTree(home(u"receiver1"_s)) != initialFilesOfNode(u"receiver1"_s));
-        QCOMPARE(runRestore({}).exitCode, int(ExitDone));
-        QCOMPARE(
-            test::firstDifference(test::snapshotTree(installationsFolder()), m_filesAtTestStart),
-            QString());
     }
 
     void changing_a_running_server_requires_the_yes_option()
@@ -554,15 +538,18 @@ private slots:
         QCOMPARE(runDeploy().exitCode, int(ExitDone));
     }
 
-    void refused_deployment_admits_that_it_has_undone_an_interrupted_one()
+    void refused_deployment_admits_that_it_has_finished_an_interrupted_one()
     {
         m_deployedFolders->restore();
+        QVERIFY(QDir(home(u"receiver1"_s)).mkdir(u"das-setup-work"_s));
         QVERIFY_OK(
-            writeFile(backupFolders(u"receiver1"_s).first() + u"/open"_s, {}, kPublicFileMode));
+            writeFile(home(u"receiver1"_s) + u"/das-setup-work/ready"_s, "- -\n", kPublicFileMode));
+        m_plan.cluster.failoverSeconds = 45;
+        QVERIFY_OK(writeFile(planFile(), planToJson(m_plan), kPublicFileMode));
         const test::StandInServer server(home(u"receiver1"_s));
         const CliRun run = runDeploy({u"--accept=data-left-behind"_s});
         const QByteArray output = run.out + run.err;
-        QVERIFY2(output.contains("Only the interrupted deployment was undone") &&
+        QVERIFY2(output.contains("interrupted") &&
                      !output.toLower().contains("nothing was changed"),
                  output.constData());
     }
@@ -576,10 +563,11 @@ private slots:
                  int(ExitDone));
         QProcess shell;
         shell.setProcessChannelMode(QProcess::MergedChannels);
-        shell.start(u"sh"_s, {u"-c"_s,
-                              u"cd \"$1\" && unzip -q receiver1.zip -d bundle && "
-                              "sh bundle/das-setup/node.sh undo \"$2\""_s,
-                              u"sh"_s, path(u"out"_s), home(u"receiver1"_s)});
+        shell.start(u"sh"_s,
+                    {u"-c"_s,
+                     u"cd \"$1\" && unzip -q receiver1.zip -d bundle && "
+                     "sh bundle/das-setup/node.sh undo all --accept removal --home \"$2\""_s,
+                     u"sh"_s, path(u"out"_s), home(u"receiver1"_s)});
         QVERIFY(shell.waitForFinished());
         QVERIFY2(shell.exitCode() == 0, shell.readAll().constData());
         QCOMPARE(test::firstDifference(test::snapshotTree(home(u"receiver1"_s)),
@@ -602,14 +590,14 @@ private:
         QStringList arguments{u"undo"_s};
         for (const NodePlan &node : m_plan.nodes)
             arguments.append(node.home);
-        return runCliCommand(arguments + options);
+        return runCliCommand(arguments + options << kAcceptRemoval);
     }
 
-    QStringList backupFolders(const QString &node) const
+    QStringList backupFolders(const QString &node, const QString &pattern = u"1*"_s) const
     {
         const QDir folder(home(node) + u"/das-setup-backup"_s);
         QStringList paths;
-        for (const QString &name : folder.entryList({u"*Z-*"_s}, QDir::Dirs))
+        for (const QString &name : folder.entryList({pattern}, QDir::Dirs))
             paths.append(folder.filePath(name));
         return paths;
     }

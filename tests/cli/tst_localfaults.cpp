@@ -11,6 +11,7 @@
 #include <QDir>
 #include <QDirIterator>
 #include <QProcess>
+#include <QRegularExpression>
 #include <QStorageInfo>
 #include <QTemporaryDir>
 #include <QTest>
@@ -57,11 +58,14 @@ class TestLocalFaults : public QObject {
     std::unique_ptr<QTemporaryDir> m_folder;
     ClusterPlan m_plan;
     QByteArray m_mountPoint;
+    bool m_mayRemoveCluster = true;
 
     QString path(const QString &name) const { return m_folder->filePath(name); }
     QStringList arguments(const QString &command) const
     {
-        return {command, test::samplePlanPath(m_folder->path()), u"--local"_s};
+        QStringList words{command, test::samplePlanPath(m_folder->path()), u"--local"_s};
+        return command == "undo"_L1 && m_mayRemoveCluster ? words << u"--accept=remove-cluster"_s
+                                                          : words;
     }
     test::CliRun run(const QString &command) const
     {
@@ -125,12 +129,6 @@ class TestLocalFaults : public QObject {
                                                 path(u"bin"_s), QStringLiteral(DAS_SETUP_PROGRAM)} +
                                         arguments(command));
         process.waitForFinished(-1);
-        // The lock of the files names a process of the namespace, whose number can be in use here.
-        for (const NodePlan &node : m_plan.nodes) {
-            QDir lock(node.home + u"/das-setup-backup/lock"_s);
-            for (const QString &holder : lock.entryList(QDir::Files))
-                lock.rename(holder, u"4194304@"_s + holder.section(u'@', 1));
-        }
         return process.exitCode() != 0;
     }
 
@@ -150,6 +148,7 @@ private slots:
         m_folder = std::make_unique<QTemporaryDir>();
         m_plan = test::samplePlanWithHomes(m_folder->path(), {u"receiver1"_s, u"receiver2"_s});
         m_plan.spark = {};
+        m_mayRemoveCluster = true;
         QVERIFY_OK(
             writeFile(test::samplePlanPath(m_folder->path()), planToJson(m_plan), kPublicFileMode));
     }
@@ -169,11 +168,11 @@ private slots:
     {
         QFETCH(const QString, killed);
         QFETCH(const QString, next);
-        // The copy of node.sh is not a part of the configuration.
+        // The record, and the lock of a killed command, are not a part of the configuration.
         const auto configuration = [this] {
-            test::FolderSnapshot tree = files();
+            test::FolderSnapshot tree = test::withoutScriptCopies(files());
             tree.removeIf([](test::FolderSnapshot::iterator entry) {
-                return entry.key().contains("/das-setup"_L1);
+                return entry.key().contains("das-setup-"_L1);
             });
             return tree;
         };
@@ -198,20 +197,26 @@ private slots:
     void folder_that_is_copied_from_its_peer_gets_the_same_instructions()
     {
         const QString home = m_plan.nodes[1].home;
+        const auto instructionsWithoutId = [&] {
+            static const QRegularExpression idPattern(uR"(\d{8}T\d{9}Z)"_s);
+            return QString::fromUtf8(readFile(home + u"/START-HERE.txt"_s).value_or(QByteArray()))
+                .remove(idPattern);
+        };
         const auto redeployedInstructions = [&] {
-            test::runProgram(u"sh"_s, {home + u"/das-setup/node.sh"_s, u"undo"_s, u"--yes"_s});
-            return run(u"deploy"_s).exitCode == ExitDone
-                       ? readFile(home + u"/START-HERE.txt"_s).value_or(QByteArray())
-                       : QByteArray();
+            test::runProgram(u"sh"_s, {home + u"/das-setup/node.sh"_s, u"undo"_s, u"all"_s,
+                                       u"--accept"_s, u"removal"_s});
+            return run(u"deploy"_s).exitCode == ExitDone ? instructionsWithoutId() : QString();
         };
         QCOMPARE(run(u"deploy"_s).exitCode, int(ExitDone));
-        const QByteArray instructions = readFile(home + u"/START-HERE.txt"_s).value();
+        const QString instructions = instructionsWithoutId();
         QCOMPARE(redeployedInstructions(), instructions);
 
         QFile launcher(m_plan.nodes[0].home + u"/bin/wso2server.sh"_s);
         QVERIFY(launcher.open(QIODevice::Append) && launcher.write("ulimit -n 8192\n") > 0);
         launcher.close();
-        QVERIFY(redeployedInstructions().contains("bin/wso2server.sh is not copied"));
+        QVERIFY(!redeployedInstructions().isEmpty());
+        QVERIFY(readFile(home + u"/das-setup/changes.diff"_s)
+                    ->contains("bin/wso2server.sh is not copied"));
     }
 
     void created_folders_are_filled_or_removed_after_a_kill_data()
@@ -248,8 +253,8 @@ private slots:
     void undo_finishes_a_deletion_that_was_killed_data()
     {
         QTest::addColumn<QByteArray>("deletedFile");
-        QTest::newRow("the script that lists its parts") << "das-setup/node.sh"_ba;
-        QTest::newRow("the record of the unpacked product") << "das-setup-backup/unpacked"_ba;
+        QTest::newRow("the script") << "das-setup/node.sh"_ba;
+        QTest::newRow("the record of the unpacked product") << "das-setup-state/unpacked"_ba;
     }
     void undo_finishes_a_deletion_that_was_killed()
     {
@@ -261,24 +266,34 @@ private slots:
         QCOMPARE(remainingFiles(), QString());
     }
 
+    void repeated_undo_goes_back_only_one_deployment_data()
+    {
+        QTest::addColumn<QString>("program");
+        QTest::addColumn<int>("stride");
+        QTest::newRow("while files are replaced") << u"mv"_s << 3;
+        QTest::newRow("while the locks are released") << u"rmdir"_s << 1;
+    }
     void repeated_undo_goes_back_only_one_deployment()
     {
+        QFETCH(const QString, program);
+        QFETCH(const int, stride);
         const QString file = m_plan.nodes.last().home + u"/repository/conf/axis2/axis2.xml"_s;
         QCOMPARE(run(u"deploy"_s).exitCode, int(ExitDone));
         const QByteArray previous = readFile(file).value();
         m_plan.cluster.domain = u"changed"_s;
+        m_mayRemoveCluster = false;
         QVERIFY_OK(
             writeFile(test::samplePlanPath(m_folder->path()), planToJson(m_plan), kPublicFileMode));
         int killCount = 0;
-        for (int limit = 1;; ++limit, ++killCount) {
+        for (int limit = 1;; limit += stride, ++killCount) {
             QCOMPARE(run(u"deploy"_s).exitCode, int(ExitDone));
-            if (!runUntilKilled(u"undo"_s, limit, u"rmdir"_s))
+            if (!runUntilKilled(u"undo"_s, limit, program))
                 break;
             const test::CliRun nextRun = run(u"undo"_s);
             QVERIFY2(nextRun.exitCode == ExitDone, (nextRun.out + nextRun.err).constData());
             QCOMPARE(readFile(file).value(), previous);
         }
-        QVERIFY(killCount > 3);
+        QVERIFY(killCount >= m_plan.nodes.size());
     }
 
     void full_disk_leaves_every_folder_unchanged_data()
@@ -312,10 +327,10 @@ private slots:
         const test::CliRun refusedRun = run(u"deploy"_s);
         QVERIFY2(refusedRun.out.contains("read-only file system"),
                  (refusedRun.out + refusedRun.err).constData());
-        QVERIFY(!QFileInfo::exists(m_plan.nodes.first().home + u"/das-setup-backup"_s));
+        QVERIFY(!QFileInfo::exists(m_plan.nodes.first().home + u"/das-setup"_s));
     }
 
-    void instructions_are_written_where_hard_links_are_impossible()
+    void backups_may_be_on_another_file_system()
     {
         const QString home = m_plan.nodes.last().home;
         QVERIFY(QDir().mkpath(home + u"/das-setup-backup"_s));

@@ -35,7 +35,7 @@ class TestManualNodes : public QObject, private test::ManualClusterFixture {
     CliRun installBundle(const QString &node) const
     {
         return runShell(
-            {path(node + u"/das-setup/node.sh"_s), u"install"_s, u"--no-host-check"_s, home(node)});
+            {path(node + u"/das-setup/node.sh"_s), u"install"_s, u"--home"_s, home(node)});
     }
 
     void addNewNodeCopiedFrom(const QString &templateNodeId)
@@ -162,11 +162,20 @@ private slots:
             entry.content.replace("Old-Secret", "new &lt;&amp;");
         qputenv(kDatabasePasswordVariable, "new <&");
         createAndUnzipBundle(node);
-        for (const test::TreeEntry &entry : test::snapshotTree(path(node + u"/das-setup"_s)))
-            QVERIFY(!entry.content.contains("Own-Secret") && !entry.content.contains("Old-Secret"));
+        const test::FolderSnapshot documents = test::snapshotTree(path(node + u"/das-setup"_s));
+        for (const auto &[name, entry] : documents.asKeyValueRange()) {
+            if (!name.startsWith("originals/"_L1))
+                QVERIFY2(!entry.content.contains("Own-Secret") &&
+                             !entry.content.contains("Old-Secret"),
+                         qPrintable(name));
+        }
+        QVERIFY(!QFile::permissions(path(node + u"/das-setup/originals"_s) + kConfFolder +
+                                    u"datasources/master-datasources.xml"_s)
+                     .testFlag(QFile::ReadOther));
         const CliRun installRun = installBundle(node);
         QVERIFY2(installRun.exitCode == 0, installRun.err.constData());
-        // The installation leaves a copy of node.sh, and changes nothing else.
+        // The installation adds its record and its instructions, and changes nothing else.
+        QVERIFY(QFile::remove(home(node) + u"/START-HERE.txt"_s));
         QVERIFY(QDir(home(node) + u"/das-setup"_s).removeRecursively());
         QCOMPARE(test::firstDifference(
                      test::withoutModificationTimes(test::snapshotTree(home(node))), expected),
@@ -182,7 +191,9 @@ private slots:
         m_plan.cluster.domain = u"other.domain"_s;
         createAndUnzipBundle(node);
         QCOMPARE(installBundle(node).exitCode, 0);
-        QVERIFY(installBundle(node).out.contains("is up to date"));
+        const CliRun repetition = installBundle(node);
+        QVERIFY2(repetition.exitCode == 0 && !repetition.out.contains("written"),
+                 repetition.out.constData());
         const QByteArray changedContent = readFile(axis2Path).value();
         QVERIFY(changedContent.contains("other.domain") &&
                 changedContent.contains("Own-Secret-of-receiver2"));
@@ -211,7 +222,7 @@ private slots:
         const test::FolderSnapshot snapshotBefore = test::snapshotTree(home(node));
         const CliRun refusedRun = installBundle(node);
         QCOMPARE(refusedRun.exitCode, 2);
-        QVERIFY2(refusedRun.err.contains(file.toUtf8() + " has changed since"),
+        QVERIFY2(refusedRun.err.contains(file.toUtf8() + " was edited"),
                  refusedRun.err.constData());
         QCOMPARE(test::firstDifference(test::snapshotTree(home(node)), snapshotBefore), u""_s);
     }
@@ -294,7 +305,7 @@ private slots:
                  failedRun.err.constData());
     }
 
-    void new_password_is_installed_only_if_the_node_files_match_the_pack()
+    void bundle_from_other_files_replaces_no_file_unasked()
     {
         simulateManualSetup();
         const QString file = kConfFolder + u"datasources/master-datasources.xml"_s;
@@ -304,21 +315,13 @@ private slots:
         createAndUnzipBundle(node);
         // The bundle was made from receiver1's files. Installing it on receiver2 is refused,
         // because a comment in master-datasources.xml differs between the two nodes.
-        QVERIFY(installBundle(node).err.contains("master-datasources.xml is neither"));
-        for (const QString &name :
-             {u"axis2/axis2.xml"_s, u"user-mgt.xml"_s, u"datasources/master-datasources.xml"_s}) {
-            for (const QString &path :
-                 {m_plan.source + kConfFolder + name, home(node) + kConfFolder + name}) {
-                const QByteArray bytes = readFile(path).value();
-                createFile(path, bytes.first(bytes.lastIndexOf("<!-- <password>Own")));
-            }
-        }
-        const QByteArray expected =
-            readFile(home(node) + file).value().replace("Old-Secret", "New-Secret");
-        createAndUnzipBundle(node);
-        const CliRun run = installBundle(node);
+        QVERIFY(installBundle(node).err.contains("master-datasources.xml was edited"));
+        const CliRun run =
+            runShell({u"-c"_s, u"sh \"$0\" install --accept edited-file --accept password-change"_s,
+                      path(node + u"/das-setup/node.sh"_s)});
         QVERIFY2(run.exitCode == 0, run.err.constData());
-        QCOMPARE(readFile(home(node) + file).value(), expected);
+        const QByteArray expected = readFile(home(node) + file).value();
+        QVERIFY(expected.contains("New-Secret"));
         qputenv(kDatabasePasswordVariable, "Newer-Secret");
         createAndUnzipBundle(node);
         QCOMPARE(installBundle(node).exitCode, 0);
@@ -386,7 +389,9 @@ private slots:
         qunsetenv(kSvnPasswordVariable);
         m_plan.cluster.domain = u"other.domain"_s;
         createAndUnzipBundle(u"receiver1"_s);
-        QVERIFY(!QFile::exists(path(u"receiver1"_s) + kConfFolder + u"datasources"_s));
+        const QString datasources = kConfFolder + u"datasources/master-datasources.xml"_s;
+        QCOMPARE(readFile(path(u"receiver1"_s) + datasources),
+                 readFile(home(u"receiver1"_s) + datasources));
         for (NodePlan &node : m_plan.nodes) // The command now runs on the hosts.
             node.localFolder = node.home;
         savePlan();
@@ -483,6 +488,21 @@ private slots:
         QVERIFY(!readFile(home(node) + kConfFolder + u"datasources/master-datasources.xml"_s)
                      .value()
                      .contains("Old-Secret"));
+    }
+
+    void new_subversion_password_brings_back_no_database_password()
+    {
+        simulateManualSetup();
+        importCopies();
+        const QString node = u"receiver2"_s;
+        qputenv(kDatabasePasswordVariable, "New-Secret");
+        createAndUnzipBundle(node);
+        QCOMPARE(installBundle(node).exitCode, 0);
+        qunsetenv(kDatabasePasswordVariable);
+        qputenv(kSvnPasswordVariable, "New-Svn-Secret");
+        createAndUnzipBundle(node);
+        const CliRun run = installBundle(node);
+        QVERIFY2(run.exitCode == 2 && run.err.contains("[password-change]"), run.err.constData());
     }
 
     void key_file_of_a_peer_is_copied_but_not_shown()

@@ -39,7 +39,8 @@ class TestNewFolders : public QObject {
 
     test::CliRun undo(const QStringList &options = {}) const
     {
-        return m_pair->run(u"undo"_s, QStringList{u"--local"_s} + options);
+        return m_pair->run(u"undo"_s,
+                           QStringList{u"--local"_s, u"--accept=remove-cluster"_s} + options);
     }
 
     /// Returns the names of the files and folders in `folder` that match `pattern`.
@@ -115,14 +116,14 @@ private slots:
         createFile(u"node2/START-HERE.txt"_s, "My own notes");
         m_pair->plan.name = u"Orders"_s;
         m_pair->plan.eventStore.eventRetentionDays = 30;
-        VERIFY_RESULT(m_pair->deploy(), ExitDone, u"sh das-setup/node.sh restart\n"_s);
-        QVERIFY(readFile(instructions)->startsWith("Node node1 of the cluster Orders\n"));
+        VERIFY_RESULT(m_pair->deploy(), ExitDone, u"To restart a running node"_s);
+        QVERIFY(readFile(instructions)->startsWith("Node node1 of the cluster Orders:"));
         VERIFY_RESULT(undo(), ExitDone, u"2 nodes restored"_s);
         QCOMPARE(*readFile(instructions), firstText);
         QCOMPARE(*readFile(path(u"node2/START-HERE.txt"_s)), "My own notes");
     }
 
-    void edited_instructions_and_added_notes_stay()
+    void edited_instructions_and_added_notes_go_into_the_backup()
     {
         VERIFY_RESULT(m_pair->deploy(), ExitDone, u"2 nodes configured"_s);
         const QByteArray edited = *readFile(path(u"node1/START-HERE.txt"_s)) + "Ask Ana.\n";
@@ -130,8 +131,10 @@ private slots:
         createFile(u"node1/das-setup/cluster/notes.txt"_s);
         m_pair->plan.eventStore.eventRetentionDays = 30;
         VERIFY_RESULT(m_pair->deploy(), ExitDone, u"2 nodes configured"_s);
-        QCOMPARE(*readFile(path(u"node1/START-HERE.txt"_s)), edited);
-        QVERIFY(QFileInfo::exists(path(u"node1/das-setup/cluster/notes.txt"_s)));
+        const QString backup =
+            path(u"node1/das-setup-backup/"_s + entries(u"node1/das-setup-backup"_s).last());
+        QCOMPARE(readFile(backup + u"/START-HERE.txt"_s).value_or(QByteArray()), edited);
+        QVERIFY(QFileInfo::exists(backup + u"/das-setup/cluster/notes.txt"_s));
         QVERIFY(readFile(path(u"node1/das-setup/cluster/runbook.html"_s))->contains("30 days"));
     }
 
@@ -158,9 +161,9 @@ private slots:
 
     void backups_of_an_undone_deployment_are_not_copied()
     {
-        createFile(u"pack/das-setup-backup/installation-id"_s, "of-the-pack\n");
+        createFile(u"pack/das-setup-state/installation-id"_s, "of-the-pack\n");
         VERIFY_RESULT(m_pair->deploy(), ExitDone, u"2 nodes configured"_s);
-        QVERIFY(!readFile(path(u"node1/das-setup-backup/installation-id"_s))->contains("pack"));
+        QVERIFY(!readFile(path(u"node1/das-setup-state/installation-id"_s))->contains("pack"));
     }
 
     void used_pack_is_not_copied_data()
@@ -266,12 +269,12 @@ private slots:
         VERIFY_RESULT(m_pair->deploy(), ExitDone, u"2 nodes configured"_s);
         const QString file = m_pair->configuration + u"/carbon.xml"_s;
         createFile(u"node1/"_s + file, "edited");
-        VERIFY_RESULT(undo(), ExitIssuesFound, u"was edited since the deployment"_s);
+        VERIFY_RESULT(undo(), ExitIssuesFound, u"carbon.xml was edited"_s);
         QVERIFY(QFileInfo::exists(path(u"node2/"_s + file)));
         VERIFY_RESULT(undo({u"--force"_s}), ExitDone, u"its folder is now "_s + path(u"node1."_s));
         const QString backups = entries({}, u"node1.*"_s).value(0) + u"/das-setup-backup/"_s;
-        const QString backup = backups + entries(backups, u"*.restored"_s).value(0);
-        QCOMPARE(readFile(path(backup + u"/written/"_s + file)).value_or("missing"), "edited");
+        const QString backup = backups + entries(backups, u"undone-*"_s).value(0);
+        QCOMPARE(readFile(path(backup + u'/' + file)).value_or("missing"), "edited");
         QCOMPARE(entries(u"node2"_s), QStringList());
     }
 

@@ -173,12 +173,13 @@ private slots:
         for (const QString &part : {u"eventSync"_s, u"management"_s, u"presentation"_s})
             QCOMPARE(haValue(pair.file(kEventProcessorXml), part + u"/hostName"_s),
                      u"192.0.2.217"_s);
-        QVERIFY(
-            !readFile(pair.path(u"node1/das-setup/node.sh"_s)).value().contains("SPARK_LOCAL_IP="));
+        QVERIFY(!readFile(pair.path(u"node1/das-setup/node.txt"_s))
+                     .value()
+                     .contains("SPARK_LOCAL_IP="));
         const test::CliRun hostCheck = pair.run(u"deploy"_s, {u"--local"_s, u"--check"_s});
         QVERIFY(
             !QByteArray(hostCheck.out + hostCheck.err).contains("does not have the address 203."));
-        QVERIFY(!readFile(pair.path(u"node1/das-setup/node.sh"_s))
+        QVERIFY(!readFile(pair.path(u"node1/das-setup/node.txt"_s))
                      .value()
                      .contains("203.0.113.218 11224"));
 

@@ -1,4 +1,4 @@
-#include "bundle/nodescript.h"
+#include "bundle/operatescript.h"
 #include "import/importhomes.h"
 #include "profile/profilecatalog.h"
 #include "support/manualclusterfixture.h"

@@ -21,7 +21,7 @@ const QString kMasterDatasources = u"datasources/master-datasources.xml"_s;
 const QByteArray kCipherText = "Shared=Y2lwaGVy\nUserManager.AdminUser.Password=Y2lwaGVy\n";
 const QByteArray kDatabasePassword = "mysql-Passw0rd";
 const QByteArray kSetupAdvice = "run WSO2's ciphertool.sh on each node";
-const QByteArray kBackupAdvice = "still has passwords of Secure Vault in plain text";
+const QByteArray kBackupAdvice = "can still have passwords of Secure Vault in plain text";
 
 } // namespace
 
@@ -75,6 +75,14 @@ class TestSecureVault : public QObject {
                                  "keystore.identity.location=" + node.home.toUtf8() + "/a.jks\n",
                                  kPublicFileMode));
         }
+    }
+
+    /// Leaves a backup of the files with the plain passwords.
+    void deployTwiceAndEncrypt() const
+    {
+        DAS_RUN_STEP(succeed(u"deploy --local"_s));
+        m_pair->plan.connection().urlOptions = u"useSSL=false"_s;
+        DAS_RUN_STEP(deployAndEncrypt());
     }
 
     void verifyVaultIsIntact(const QString &node = u"node1"_s) const
@@ -135,7 +143,7 @@ private slots:
 
     void bundle_after_ciphertool_needs_copies_and_then_installs()
     {
-        DAS_RUN_STEP(deployAndEncrypt());
+        DAS_RUN_STEP(deployTwiceAndEncrypt());
         DAS_RUN_STEP(verifyRefusal(u"bundle --out OUT"_s, "import a copy of its"));
         for (const NodePlan &node : std::as_const(m_pair->plan.nodes))
             test::copyConfiguration(node.home, m_pair->path(u"copies/"_s + node.id));
@@ -147,7 +155,7 @@ private slots:
         DAS_RUN_STEP(succeed(u"bundle --out OUT"_s));
         QFile::remove(m_pair->path(u"link"_s)); // Both nodes are on this computer.
         QCOMPARE(runShell(u"unzip -q out/node1.zip -d x && "
-                          "sh x/das-setup/node.sh install --yes --no-host-check node1"_s),
+                          "sh x/das-setup/node.sh install --home node1"_s),
                  0);
         QVERIFY(m_pair->file(kMasterDatasources).contains("useSSL=true"));
         DAS_RUN_STEP(verifyVaultIsIntact());
@@ -212,14 +220,71 @@ private slots:
         QVERIFY(m_pair->file(kVaultSettingsFile, u"new"_s).contains("/new/a.jks"));
     }
 
+    void purging_can_be_turned_off_after_the_plain_copies_were_deleted_data()
+    {
+        QTest::addColumn<bool>("usesBundle");
+        QTest::newRow("folder") << false;
+        QTest::newRow("bundle from a copy") << true;
+    }
+    void purging_can_be_turned_off_after_the_plain_copies_were_deleted()
+    {
+        QFETCH(const bool, usesBundle);
+        m_pair->plan.eventStore.eventRetentionDays = 30;
+        DAS_RUN_STEP(deployAndEncrypt());
+        QCOMPARE(runShell(u"rm -r node?/das-setup-backup node?/das-setup/originals"_s), 0);
+        m_pair->plan.cluster.usesSecureVault = true;
+        if (usesBundle) {
+            for (const NodePlan &node : std::as_const(m_pair->plan.nodes))
+                test::copyConfiguration(node.home, m_pair->path(u"copies/"_s + node.id));
+            m_pair->import({u"copies/node1"_s, u"copies/node2"_s});
+        }
+        m_pair->plan.eventStore.eventRetentionDays = 0;
+        QCOMPARE(run(u"diff"_s).exitCode, int(ExitIssuesFound));
+        DAS_RUN_STEP(succeed(usesBundle ? u"bundle --out OUT"_s : u"deploy --local"_s));
+        if (usesBundle)
+            QCOMPARE(
+                runShell(
+                    u"unzip -q out/node1.zip -d x && sh x/das-setup/node.sh install --home node1"_s),
+                0);
+        QVERIFY(
+            m_pair->file(u"analytics/analytics-config.xml"_s).contains("<purging-enable>false<"));
+        QCOMPARE(runShell(u"grep -r mysql-Passw0rd node1/das-setup*"_s), 1);
+        DAS_RUN_STEP(verifyVaultIsIntact());
+    }
+
+    void no_confirmation_replaces_the_vault_with_plain_files()
+    {
+        DAS_RUN_STEP(succeed(u"bundle --out OUT"_s));
+        QCOMPARE(runShell(u"unzip -q out/node1.zip -d x && rm -r out"_s), 0);
+        DAS_RUN_STEP(deployAndEncrypt());
+        const auto verifyPlainFilesAreRefused = [this] {
+            for (const QString &command :
+                 {u"x/das-setup/node.sh install"_s, u"node1/das-setup/node.sh undo all"_s}) {
+                QCOMPARE(
+                    runShell(
+                        u"sh %1 --home node1 $(printf ' --accept %s' older-bundle edited-file key-change password-change removal secure-vault) 2>&1 | grep -q -F '[secure-vault]'"_s
+                            .arg(command)),
+                    0);
+                DAS_RUN_STEP(verifyVaultIsIntact());
+            }
+        };
+        DAS_RUN_STEP(verifyPlainFilesAreRefused());
+        DAS_RUN_STEP(
+            verifyRefusal(u"undo --local --force --accept remove-cluster"_s, "Secure Vault"));
+        // The record now describes the files with the vault.
+        m_pair->plan.connection().urlOptions = u"useSSL=true"_s;
+        DAS_RUN_STEP(succeed(u"deploy --local"_s));
+        DAS_RUN_STEP(verifyPlainFilesAreRefused());
+    }
+
     void plain_backups_are_reported_until_they_are_deleted()
     {
-        DAS_RUN_STEP(deployAndEncrypt());
+        DAS_RUN_STEP(deployTwiceAndEncrypt());
         QVERIFY(run(u"diff"_s).err.contains(kBackupAdvice));
         const test::CliRun import = m_pair->import();
         QVERIFY((import.out + import.err).contains(kBackupAdvice));
         QVERIFY(m_pair->plan.cluster.usesSecureVault);
-        QCOMPARE(runShell(u"rm -r node?/das-setup-backup"_s), 0);
+        QCOMPARE(runShell(u"rm -r node?/das-setup-backup node?/das-setup/originals"_s), 0);
         m_pair->plan.connection().urlOptions = u"useSSL=true"_s;
         DAS_RUN_STEP(succeed(u"deploy --local"_s));
         QVERIFY(!run(u"diff"_s).err.contains(kBackupAdvice));

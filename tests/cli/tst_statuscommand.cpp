@@ -40,7 +40,8 @@ QByteArray errorLogLine(const QString &message)
 
 } // namespace
 
-/// Runs the real node.sh on a standalone server whose installation folder is on this computer.
+/// Runs the real script of a run on a standalone server whose installation folder is on this
+/// computer.
 class TestStatusCommand : public QObject {
     Q_OBJECT
 
@@ -222,7 +223,7 @@ private slots:
             return test::runCliCommand({u"status"_s, planFile()}).out;
         };
         QVERIFY(!printStatus().contains("Wait for"));
-        appendToFile(pathInInstallation(u"das-setup-backup/deployment-lock/1"_s), "bob@laptop\n");
+        appendToFile(pathInInstallation(u"das-setup-state/deployment-lock/1"_s), "bob@laptop\n");
         const QByteArray output = printStatus();
         QVERIFY2(output.contains("Wait for the deployment that has locked the node (bob@laptop)") &&
                      output.contains("If the issue remains: Check whether"),

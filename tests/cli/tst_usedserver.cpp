@@ -96,8 +96,7 @@ private slots:
         QCOMPARE(QProcess::execute(u"unzip"_s,
                                    {u"-q"_s, path(u"out/node1.zip"_s), u"-d"_s, path(u"bundle"_s)}),
                  0);
-        const QStringList install{path(u"bundle/das-setup/node.sh"_s), u"install"_s, u"--yes"_s,
-                                  u"--no-host-check"_s};
+        const QStringList install{path(u"bundle/das-setup/node.sh"_s), u"install"_s};
         QCOMPARE(QProcess::execute(u"sh"_s, install), 2);
         QCOMPARE(
             QProcess::execute(u"sh"_s, install + QStringList{u"--accept"_s, u"data-left-behind"_s}),

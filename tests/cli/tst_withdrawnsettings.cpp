@@ -1,7 +1,5 @@
 #include "cli/cli.h"
-#include "node/nodefiles.h"
 #include "pack/packfiles.h"
-#include "plan/storedplan.h"
 #include "profile/profilecatalog.h"
 #include "support/configurationcopy.h"
 #include "support/localpair.h"
@@ -46,7 +44,7 @@ class TestWithdrawnSettings : public QObject {
         return QProcess::execute(
             u"sh"_s,
             {u"-c"_s,
-             u"cd \"$0\" && unzip -q \"$1.zip\" -d x && sh x/das-setup/node.sh install --yes --no-host-check \"$2\""_s,
+             u"cd \"$0\" && unzip -q \"$1.zip\" -d x && sh x/das-setup/node.sh install --home \"$2\""_s,
              m_pair->path(u"out"_s), node, m_pair->path(node)});
     }
 
@@ -224,21 +222,6 @@ private slots:
         QCOMPARE(m_pair->run(u"diff"_s).exitCode, int(ExitDone));
     }
 
-    /// Version 3.0 stored a plan without purging, and left the nodes purging.
-    void value_that_an_earlier_version_has_left_is_withdrawn()
-    {
-        m_pair->plan.eventStore.eventRetentionDays = 30;
-        DAS_RUN_STEP(deploy());
-        m_pair->plan.eventStore.eventRetentionDays = 0;
-        const QString backup = m_pair->path(u"node1/das-setup-backup/20990101T000000Z-102/"_s);
-        QVERIFY(QDir().mkpath(backup));
-        QVERIFY_OK(writeFile(backup + u"list"_s, {}, kPrivateFileMode));
-        QVERIFY_OK(writeFile(backup + kStoredPlanFileName, planToJson(planToStore(m_pair->plan)),
-                             kPrivateFileMode));
-        DAS_RUN_STEP(deploy());
-        QVERIFY(!m_pair->file(kAnalyticsFile).contains(kPurgingOn));
-    }
-
     void imported_setting_is_withdrawn_but_a_later_edit_is_not()
     {
         m_pair->plan.eventStore.eventRetentionDays = 30;
@@ -280,7 +263,7 @@ private slots:
         QVERIFY(m_pair->file(kLauncherFile, u"node2"_s).contains("-Xmx4g"));
     }
 
-    void bundle_from_a_copy_restores_text_from_the_backup()
+    void bundle_from_a_copy_restores_text_from_the_originals()
     {
         const QByteArray original = m_pair->file(u"carbon.xml"_s);
         DAS_RUN_STEP(deploy());
@@ -298,14 +281,67 @@ private slots:
         }
     }
 
-    void bundle_from_an_old_copy_refuses_a_setting_that_it_cannot_withdraw()
+    void later_bundles_from_the_same_copy_change_and_withdraw_settings_data()
     {
-        DAS_RUN_STEP(deploy());
+        QTest::addColumn<bool>("isManual");
+        QTest::newRow("deployed") << false;
+        QTest::newRow("set up by hand") << true;
+    }
+    void later_bundles_from_the_same_copy_change_and_withdraw_settings()
+    {
+        QFETCH(const bool, isManual);
+        m_pair->plan.eventStore.eventRetentionDays = 30;
+        if (isManual)
+            m_pair->simulateManualSetup();
+        else
+            DAS_RUN_STEP(deploy());
         importCopies();
-        m_pair->plan.nodes.first().heapSize = u"3g"_s;
+        qunsetenv(kDatabasePasswordVariable);
+        const QByteArray launcher = m_pair->file(kLauncherFile);
+        for (const int days : {7, 60, 30}) {
+            m_pair->plan.eventStore.eventRetentionDays = days;
+            m_pair->plan.nodes.first().heapSize = days == 7 ? u"3g"_s : QString();
+            QCOMPARE(installBundle(u"node1"_s), 0);
+            QVERIFY(
+                m_pair->file(kAnalyticsFile).contains("days>" + QByteArray::number(days) + '<'));
+            QCOMPARE(m_pair->file(kLauncherFile) == launcher, days != 7);
+        }
+    }
+
+    void bundle_from_an_old_copy_brings_back_no_database_password_data()
+    {
+        later_bundles_from_the_same_copy_change_and_withdraw_settings_data();
+    }
+    void bundle_from_an_old_copy_brings_back_no_database_password()
+    {
+        QFETCH(const bool, isManual);
+        if (isManual)
+            m_pair->simulateManualSetup();
+        else
+            DAS_RUN_STEP(deploy());
+        importCopies();
+        qputenv(kDatabasePasswordVariable, "newer-Passw0rd");
         QCOMPARE(installBundle(u"node1"_s), 0);
-        m_pair->plan.nodes.first().heapSize.clear();
+        m_pair->plan.eventStore.eventRetentionDays = 7;
+        QCOMPARE(installBundle(u"node1"_s), 0);
+        qunsetenv(kDatabasePasswordVariable);
         QCOMPARE(installBundle(u"node1"_s), 2);
+        QVERIFY(!m_pair->file(u"datasources/master-datasources.xml"_s).contains("mysql-Passw0rd"));
+    }
+
+    void later_bundle_follows_one_that_was_unzipped_over_the_product()
+    {
+        m_pair->plan.eventStore.eventRetentionDays = 30;
+        QCOMPARE(m_pair->run(u"bundle"_s, {u"--out"_s, m_pair->path(u"out"_s)}).exitCode,
+                 int(ExitDone));
+        QCOMPARE(QProcess::execute(u"unzip"_s, {u"-qo"_s, m_pair->path(u"out/node1.zip"_s), u"-d"_s,
+                                                m_pair->path(u"node1"_s)}),
+                 0);
+        m_pair->plan.connection().user = u"another"_s;
+        m_pair->plan.eventStore.eventRetentionDays = 0;
+        QCOMPARE(installBundle(u"node1"_s), 0);
+        QVERIFY(m_pair->file(u"datasources/master-datasources.xml"_s).contains(">another<"));
+        QVERIFY(!m_pair->file(kAnalyticsFile).contains(kPurgingOn));
     }
 
     void node_that_is_built_anew_equals_its_peers_data()

@@ -16,6 +16,7 @@ import zipfile
 
 import lab
 from lab import expect, run
+from steps import read_steps
 
 JAVA_8 = 'java-8-openjdk-amd64'
 DATABASE_PORT = 3307
@@ -41,7 +42,10 @@ def edit_plan(plan, edit):
 
 
 def prepare_cluster(computer, host_count):
-    """Creates empty hosts, and a plan with its own key that names no Java. Returns the path of the plan."""
+    """Creates empty hosts, and a plan with its own key that names no Java. Returns the path of the plan.
+
+    The stand-in server has no synchronizer, so the scenario "zips" of tests/realcluster follows the steps for Subversion.
+    """
     install_java_8(computer)
     for _ in range(host_count):
         host = lab.Host(computer)
@@ -49,7 +53,7 @@ def prepare_cluster(computer, host_count):
     computer.trust_host_keys()
     computer.environment['DAS_SETUP_ADMIN_PASSWORD'] = 'admin-secret'
     plan = computer.write_plan('alice')
-    edit_plan(plan, lambda content: (content.update(name='Orders'), content['cluster'].pop('javaHome'),
+    edit_plan(plan, lambda content: (content.update(name='Orders', deploymentSync={'kind': 'none'}), content['cluster'].pop('javaHome'),
                                      content['cluster'].update(closeEventPorts=True)))
     run_on_computer(computer, f'das-setup keys {plan}')
     return plan
@@ -65,7 +69,8 @@ def run_on_computer(computer, commands, folder=None, typed_text=''):
 
 def run_on_host(computer, host, user, commands, exit_code=0):
     """Runs `commands` as `user`, in the home folder of the server's user."""
-    (host.root / 'tmp/commands').write_text(f'cd /opt/wso2\n{commands}\n')
+    path = '$PATH:/usr/sbin' if user == 'root' else '$PATH'  # A login gives root this folder, too.
+    (host.root / 'tmp/commands').write_text(f'PATH={path}\ncd /opt/wso2\n{commands}\n')
     result = computer.run_words(['ssh', f'admin@{host.address}', f'sudo -H -u {user} sh -e /tmp/commands'])
     expect(result.returncode == exit_code, f'this ends with {exit_code} as {user} on {host.name}: {commands}', result)
     return result
@@ -77,16 +82,11 @@ def send(host, *files):
 
 
 class Instructions:
-    """The commands of one START-HERE.txt, by the first word of their heading."""
+    """The commands of one START-HERE.txt, as read_steps() finds them."""
 
     def __init__(self, computer, host, text):
         self.computer, self.host, self.text = computer, host, text
-        self.commands, self.users = {}, {}
-        for paragraph in text.split('\n\n')[2:]:
-            heading, *lines = paragraph.splitlines()
-            title = re.match(r'(\d+\. )?(Start at boot|\w+)', heading)[2]
-            self.commands[title] = [line.strip() for line in lines if line.startswith(' ' * 7)]
-            self.users[title] = 'root' if 'as root' in heading else 'wso2'
+        self.commands, self.needs_root = read_steps(text)
 
     @classmethod
     def of_bundle(cls, computer, host):
@@ -99,8 +99,11 @@ class Instructions:
 
     def follow(self, *titles, lines=slice(None)):
         for title in titles:
-            result = run_on_host(self.computer, self.host, self.users[title], '\n'.join(self.commands['What'] + self.commands[title][lines]))
+            result = run_on_host(self.computer, self.host, 'root' if self.needs_root[title] else 'wso2', '\n'.join(self.commands['Variables'] + self.commands[title][lines]))
         return result
+
+    def follow_those_present(self, *titles):
+        return self.follow(*(title for title in titles if title in self.commands))
 
 
 def product_files(host):
@@ -123,12 +126,15 @@ def wait_until(condition):
 
 
 def expect_later_bundle_installs(computer, host, plan, database_user):
-    """Installs a bundle with another database user, from a colleague who lacks the administrator's password."""
+    """Installs a bundle with another database user. Returns its instructions."""
     edit_plan(plan, lambda content: content['connections']['main'].update(user=database_user))
-    run_on_computer(computer, f'env -u DAS_SETUP_ADMIN_PASSWORD das-setup bundle {plan} --out bundles')
-    result = Instructions.of_bundle(computer, host).follow('Install', lines=slice(-1, None))
+    run_on_computer(computer, f'das-setup bundle {plan} --out bundles')
+    instructions = Instructions.of_bundle(computer, host)
+    result = instructions.follow('Install')
     expect(host.database_user() == database_user, 'the later bundle is installed', result)
-    expect('admin-secret' in (host.installation / 'repository/conf/user-mgt.xml').read_text(), 'the node keeps its password', result)
+    expect('restart is open' in result.stdout, 'the script asks for the restart', result)
+    expect('admin-secret' in (host.installation / 'repository/conf/user-mgt.xml').read_text(), 'the node has the same password', result)
+    return instructions
 
 
 def start_here(computer):
@@ -147,7 +153,7 @@ def start_here(computer):
 
     run_on_computer(computer, f'das-setup bundle {plan} --out bundles')
     instructions = Instructions.of_bundle(computer, host)
-    result = instructions.follow('Prepare', 'Install')
+    result = instructions.follow('Prepare', 'Unpack')
     files = product_files(host)
     expect(f'{host.name} is running' in instructions.follow('Start').stdout, 'the start ends as the text says', result)
     command_line = server_command_line(host)
@@ -155,32 +161,33 @@ def start_here(computer):
     expect(os.stat(f'/proc/{host.server_pid()}').st_uid == lab.OWNER_ID, "the server runs as the server's user", result)
     instructions.follow('Start at boot')
     unit = host.root / f'etc/systemd/system/das-{host.name}.service'
-    result = run_on_host(computer, host, 'wso2', 'sh /opt/das/das-setup/node.sh service --print')
-    expect(unit.read_text() == result.stdout, f'node.sh would write the same unit as root has:\n{unit.read_text()}', result)
-    result = run_on_host(computer, host, 'wso2', "cd bundle/das-setup && is_library=1 sh -c 'trap print_port_guard EXIT; . ./node.sh' ./node.sh")
-    expect(unit.with_suffix('.ports.sh').read_text() == result.stdout, 'node.sh would write the same port guard', result)
-    result = instructions.follow('Later')
+    expect('User=wso2' in unit.read_text() and not re.search('@[A-Z_]+@', unit.read_text()), f'the unit is complete:\n{unit.read_text()}', result)
+    unit.unlink()  # The simulated host runs no systemd, so the remaining steps start the server directly.
+    instructions.follow('Restart', lines=slice(1))
+    result = run_on_host(computer, host, 'wso2', instructions.commands['Undo'][0] + ' --accept removal')
     expect(not host.server_pid() and host.database_user() != 'alice', 'the node is stopped, and has its original files', result)
     original_files = product_files(host)
 
     begin_again(f'das-setup bundle {plan} --out bundles')
     instructions = Instructions.of_bundle(computer, host)
     instructions.follow('Prepare')
-    instructions.follow('Install', lines=slice(1))
-    result = instructions.follow('Without')
-    expect('node.sh' not in ' '.join(instructions.commands['Without']), 'this way does not use node.sh', result)
+    instructions.follow('Unpack', lines=slice(1))
+    result = instructions.follow('Unpack by hand', 'Start by hand')
+    expect('node.sh' not in ' '.join(instructions.commands['Unpack by hand'] + instructions.commands['Start by hand']),
+           'this way does not use node.sh', result)
     expect(product_files(host) == files, f'both ways give the same files: {set(product_files(host).items()) ^ set(files.items())}', result)
     log = host.installation / 'repository/logs/wso2carbon.log'
     wait_until(lambda: log.exists() and 'WSO2 Carbon started in' in log.read_text())
     expect(server_command_line(host) == command_line, 'both ways start the same server', result)
-    expect_later_bundle_installs(computer, host, plan, 'bob')
-    instructions.follow('Later')
-    expect(product_files(host) == files, 'an undo of the later bundle restores the first installation', result)
-    result = run_on_host(computer, host, 'wso2', 'sh /opt/das/das-setup/node.sh undo')
+    later = expect_later_bundle_installs(computer, host, plan, 'bob')
+    result = later.follow('Restart', 'Undo', 'Restart')
+    expect(product_files(host) == files and 'is running' in result.stdout, 'an undo of the later bundle restores the first installation', result)
+    later.follow('Restart', lines=slice(1))
+    result = run_on_host(computer, host, 'wso2', 'sh /opt/das/das-setup/node.sh undo all --accept removal')
     expect(product_files(host) == original_files, 'another undo restores the original files', result)
 
     begin_again(f'das-setup bundle {plan} --out bundles --full')
-    result = Instructions.of_bundle(computer, host).follow('Prepare', 'Install', 'Start')
+    result = Instructions.of_bundle(computer, host).follow('Prepare', 'Unpack', 'Start')
     expect(product_files(host) == files and host.server_pid(), 'the whole pack gives the same node', result)
     expect_later_bundle_installs(computer, host, plan, 'carol')
 
@@ -188,7 +195,7 @@ def start_here(computer):
                                                                  for node in json.loads(first_plan)['nodes']]))
     begin_again(f'das-setup deploy {plan} --local')
     run('cp', '-a', computer.work / 'folders' / host.name, host.installation)
-    result = Instructions(computer, host, (host.installation / 'START-HERE.txt').read_text()).follow('Prepare', 'Check', 'Start', 'Start at boot')
+    result = Instructions(computer, host, (host.installation / 'START-HERE.txt').read_text()).follow('Prepare', 'Start', 'Start at boot')
     expect(product_files(host) == files and host.server_pid(), 'the written folder gives the same node', result)
 
 
@@ -251,19 +258,17 @@ def runbook(computer):
     hosts = [host_by_bundle[name] for row in page.files_in_order for name in row if name in host_by_bundle]
     expect(len(hosts) == 3, 'the runbook hands over each bundle once', result)
     for host in hosts:
-        result = Instructions.of_bundle(computer, host).follow('Prepare', 'Install', 'Start')
-        expect(host.server_pid() and 'must run first' not in result.stdout, f'{host.name} starts in its turn', result)
+        result = Instructions.of_bundle(computer, host).follow_those_present('Prepare', 'Unpack', 'Wait', 'Start')
+        expect(host.server_pid(), f'{host.name} starts in its turn', result)
 
     def update_nodes():
         for host in hosts:
-            send(host, computer.work / f'bundles/{host.name}.zip')
             old_server = host.server_pid()
-            for command in on_node:
-                result = run_on_host(computer, host, 'wso2', command.replace('NODE', host.name).replace('DAS_HOME', '/opt/das'))
+            result = Instructions.of_bundle(computer, host).follow_those_present('Install', 'Close', 'Restart', 'Open')
             expect(host.server_pid() not in (None, old_server), f'{host.name} has restarted', result)
         return result
 
-    on_computer, *on_node = page.commands_below('change')
+    on_computer = page.commands_below('change')[0]
     edit_plan(plan, lambda content: content['eventStore'].update(keepDays=30))
     run_on_computer(computer, on_computer.replace('PLAN', str(plan)))
     result = update_nodes()

@@ -66,25 +66,24 @@ class Cluster:
 
 
 def installation_id(host):
-    return (host.installation / 'das-setup-backup/installation-id').read_text()
+    return (host.installation / 'das-setup-state/installation-id').read_text()
 
 
 def append_to_history(host, *lines):
     """Adds an entry to the history, as the servers' user could."""
-    history = host.installation / 'das-setup-backup/history'
+    history = host.installation / 'das-setup-state/history'
     own_line = re.findall('(?m)^own=.*', history.read_text())[-1]
     with history.open('a') as file:
         file.write('\n'.join(('', own_line, *lines, '')))
 
 
 def forge_file(host, path, edit):
-    """Applies the function `edit` to the text of a deployed file, and makes the backup say that the deployment has written it."""
-    backup, = host.installation.glob('das-setup-backup/*Z-*')
+    """Applies the function `edit` to the text of a deployed file, and makes the record say that the deployment has written it."""
+    record = host.installation / 'das-setup/node.txt'
     old = (host.installation / path).read_text()
-    for folder in (host.installation, backup / 'written'):
-        (folder / path).write_text(edit(old))
+    (host.installation / path).write_text(edit(old))
     old_hash, new_hash = (hashlib.sha256(text.encode()).hexdigest() for text in (old, edit(old)))
-    (backup / 'list').write_text((backup / 'list').read_text().replace(old_hash, new_hash))
+    record.write_text(record.read_text().replace(old_hash, new_hash))
 
 
 def another_address(computer):
@@ -182,8 +181,8 @@ def forged_deployment(computer):
     """One of three nodes claims a newer deployment with its own password."""
     cluster = Cluster(computer, size=3)
     n1, n2, n3 = cluster.hosts
-    record, = n1.installation.glob('das-setup-backup/*Z-*/deployment')
-    record.write_text(re.sub('(?m)^id=.*', 'id=29990101T000000000Z', record.read_text()))
+    record = n1.installation / 'das-setup/node.txt'
+    record.write_text(re.sub('(?m)^bundle .*', 'bundle 29990101T000000000Z', record.read_text()))
     append_to_history(n1, 'finished=29990101T000000000Z')
     users = n1.installation / CONFIGURATION / 'user-mgt.xml'
     users.write_text(users.read_text().replace('first-admin', 'forged-admin'))
@@ -257,18 +256,18 @@ def dead_hosts(computer):
 
 
 def ten_deployments(computer):
-    """After their backups were merged, a restored host is still recognized, and a removed node its original files."""
+    """After their oldest backups were deleted, a restored host is still recognized, and a removed node gets its original files."""
     cluster = Cluster(computer, size=3)
     n1, n2, n3 = cluster.hosts
-    first_backup, = n3.installation.glob('das-setup-backup/*Z-*')
-    originals = {path.relative_to(first_backup / 'files'): path.read_bytes() for path in first_backup.glob('files/**/*.xml')}
+    saved = n3.installation / 'das-setup/originals'
+    originals = {path.relative_to(saved): path.read_bytes() for path in saved.glob('**/*.xml')}
     old_disk = n2.save()
     cluster.deploy_passwords('second')
     for count in range(3, 11):
         cluster.plan['nodes'][0]['heapSize'] = f'{count}g'
         cluster.deploy()
-    cluster.expect(len(list(n1.installation.glob('das-setup-backup/*Z-*'))) == 6, 'five backups and a merged one are left')
-    cluster.run('undo', '--list', says=['were merged, and cannot be undone'])
+    cluster.expect(len(list(n1.installation.glob('das-setup-backup/[0-9]*'))) == 5, 'five backups are left')
+    cluster.run('undo', '--list', says=['This deployment has no backup'])
 
     n2.restore(old_disk)
     del cluster.plan['nodes'][2]

@@ -3,18 +3,18 @@
 #include "bundle/nodebundles.h"
 #include "bundle/samplepackzip.h"
 #include "bundle/stagedfolder.h"
-#include "change/computechanges.h"
-#include "pack/packsource.h"
+#include "change/changecalculator.h"
 #include "plan/sampleplan.h"
 #include "profile/profilecatalog.h"
 #include "support/fileio.h"
+#include "support/fixedbundletime.h"
 #include "support/resultmacros.h"
+#include "support/serverprocess.h"
+#include "support/sha256.h"
 #include "support/testmain.h"
 
 #include <QDir>
-#include <QJsonArray>
-#include <QJsonDocument>
-#include <QJsonObject>
+#include <QScopeGuard>
 #include <QTemporaryDir>
 #include <QTest>
 
@@ -61,6 +61,12 @@ class TestBundle : public QObject {
 
     static const ProductProfile &profile() { return *profileById(u"wso2das-3.0.0"); }
 
+    QList<BundleFile> bundleFiles(const ChangeSet &changes) const
+    {
+        return NodeBundles(profile(), m_plan)
+            .filesForNode(*m_plan.node(changes.nodeId), changes, newBundleStamp());
+    }
+
 private slots:
     void initTestCase()
     {
@@ -70,11 +76,9 @@ private slots:
                    {{kDatabasePasswordName, kMySqlPassword}, {kSvnPasswordName, kSvnPassword}},
                    *zip,
                    &profile()};
-        const std::unique_ptr<PackSource> pack = samplePack();
-        for (const NodePlan &node : m_plan.nodes) {
-            const Result<ChangeSet> changes = computeChanges(
-                profile(), m_plan, node,
-                {{kDatabasePasswordName, kMySqlPassword}, {kSvnPasswordName, kSvnPassword}}, *pack);
+        ChangeCalculator calculator(m_input);
+        for (const Baseline &baseline : bundleBaselines(m_input)) {
+            const Result<ChangeSet> changes = calculator.changesFor(baseline);
             QVERIFY_OK(changes);
             m_changes.append(*changes);
         }
@@ -95,10 +99,30 @@ private slots:
         QVERIFY(written->contains(outputFolder + u"/cluster/runbook.html"_s));
         QCOMPARE(folderEntries(outputFolder).filter(u".das-setup"_s),
                  QStringList{u".das-setup-files"_s});
-        const Result<QByteArray> first = readFile(written->first());
-        QVERIFY_OK(first);
-        QVERIFY_OK(writeBundles(m_input, outputFolder));
-        QCOMPARE(*readFile(written->first()), *first);
+    }
+
+    void zips_of_one_set_share_an_id_that_source_date_epoch_fixes()
+    {
+        const QTemporaryDir folder;
+        const auto writeFirstZip = [&] {
+            return readFile(writeBundles(m_input, folder.path())->first()).value();
+        };
+        const QByteArray zipOfToday = writeFirstZip();
+        QSet<QString> ids;
+        for (const NodePlan &node : m_plan.nodes)
+            ids.insert(
+                parseNodeRecord(
+                    test::runProgram(u"unzip"_s,
+                                     {u"-p"_s, folder.filePath(node.id + u".zip"_s), kRecordPath}))
+                    .value()
+                    .deployment);
+        QCOMPARE(ids.size(), 1);
+        QVERIFY(writeFirstZip() != zipOfToday);
+
+        const test::FixedBundleTime fixedTime;
+        QCOMPARE(timeOfDeploymentId(newBundleStamp().deployment).toSecsSinceEpoch(), 1'700'000'000);
+        const QByteArray fixedZip = writeFirstZip();
+        QVERIFY(writeFirstZip() == fixedZip);
     }
 
     void edited_output_file_is_kept_with_a_tilde_suffix()
@@ -239,11 +263,11 @@ private slots:
         QCOMPARE(folderEntries(folder.path()), QStringList());
     }
 
-    void bundle_contains_changed_files_instructions_and_manifest()
+    void bundle_contains_changed_files_instructions_and_record()
     {
         const NodePlan &node = m_plan.nodes.first();
         const ChangeSet &changes = m_changes.first();
-        const QList<BundleFile> files = nodeBundle(profile(), m_plan, node, changes);
+        const QList<BundleFile> files = bundleFiles(changes);
         for (const FileChange &file : changes.files)
             QCOMPARE(bundleFileContent(files, file.path), file.after);
         const QByteArray readme = bundleFileContent(files, kStartHereFileName);
@@ -251,23 +275,24 @@ private slots:
         QVERIFY(readme.contains(node.home.toUtf8()));
         QVERIFY(bundleFileContent(files, u"das-setup/hosts"_s)
                     .contains("192.0.2.167 hbase1.example.com\n"));
-        const QJsonObject manifest =
-            QJsonDocument::fromJson(bundleFileContent(files, u"das-setup/manifest.json"_s))
-                .object();
-        QCOMPARE(manifest[u"product"_s].toString(), profile().id);
-        QCOMPARE(manifest[u"node"_s].toString(), node.id);
-        const QJsonArray manifestFiles = manifest[u"files"_s].toArray();
-        QCOMPARE(manifestFiles.size(), changes.files.size());
-        QCOMPARE(manifestFiles[0][u"path"_s].toString(), changes.files.first().path);
-        QCOMPARE(manifestFiles[0][u"after"_s].toString().size(), 64);
+        const std::optional<NodeRecord> record =
+            parseNodeRecord(bundleFileContent(files, kRecordPath));
+        QVERIFY(record);
+        QCOMPARE(record->nodeId, node.id);
+        QCOMPARE(record->files.size(), changes.files.size());
+        for (const FileChange &file : changes.files) {
+            QCOMPARE(record->findFile(file.path)->installed, sha256HexDigest(file.after));
+            if (!file.isNew)
+                QCOMPARE(bundleFileContent(files, kOriginalsFolder + u'/' + file.path),
+                         file.before);
+        }
     }
 
     void passwords_appear_only_in_the_product_files()
     {
         QList<BundleFile> files = clusterWideFiles(profile(), m_plan, m_changes);
         for (const ChangeSet &changes : m_changes) {
-            QList<BundleFile> filesInDasSetupFolder =
-                nodeBundle(profile(), m_plan, *m_plan.node(changes.nodeId), changes);
+            QList<BundleFile> filesInDasSetupFolder = bundleFiles(changes);
             filesInDasSetupFolder.removeIf([](const BundleFile &file) {
                 return !file.path.startsWith("das-setup/"_L1) && file.path != kStartHereFileName;
             });

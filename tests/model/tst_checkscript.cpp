@@ -1,3 +1,4 @@
+#include "deploy/nodeprogress.h"
 #include "support/bundlescriptfixture.h"
 #include "support/exhaustive.h"
 #include "support/serverprocess.h"
@@ -5,6 +6,7 @@
 #include "support/testmain.h"
 
 #include <QScopeGuard>
+#include <QScopedValueRollback>
 #include <QSysInfo>
 #include <QTcpServer>
 #include <QTest>
@@ -20,8 +22,8 @@ namespace das::tst_checkscript {
 using test::BundleScriptFixture;
 using test::ScriptRun;
 
-/// Runs "node.sh check" and "node.sh start" on this computer, where the plan's services are ports
-/// of 127.0.0.1.
+/// Runs the commands "check" and "start" of a deployment's script on this computer, where the
+/// plan's services are ports of 127.0.0.1.
 class TestCheckScript : public QObject {
     Q_OBJECT
 
@@ -29,7 +31,7 @@ class TestCheckScript : public QObject {
     QTcpServer m_dummyTcpListener;
     const QByteArray m_originalPath = qgetenv("PATH");
 
-    /// Creates the shell script `name`, which "node.sh" finds before the installed program.
+    /// Creates the shell script `name`, which the script finds before the installed program.
     void replaceProgram(const QString &name, const QByteArray &script) const
     {
         BundleScriptFixture::createFile(m_fixture->folder.filePath(u"tools/"_s + name),
@@ -49,7 +51,7 @@ class TestCheckScript : public QObject {
         return m_fixture->run(shell, u"check"_s, options);
     }
 
-    /// Creates an empty hosts file, and returns the options that tell "node.sh check" that a
+    /// Creates an empty hosts file, and returns the options that tell the check that a
     /// deployment will add the plan's host names to that file.
     QStringList hostsFileOptions() const
     {
@@ -98,14 +100,14 @@ private slots:
     {
         const ScriptRun run = runCheck();
         QVERIFY2(run.exitCode == 0, qPrintable(run.output));
-        QVERIFY(run.output.contains(u"ok       Java 1.8.0_292 in /"_s));
-        QVERIFY(run.output.contains(u"ok       this host has the address 127.0.0.1\n"_s));
+        QVERIFY(run.output.contains(u"ok=Java 1.8.0_292 in /"_s));
+        QVERIFY(run.output.contains(u"ok=this host has the address 127.0.0.1\n"_s));
         QVERIFY(run.output.contains(
-            u"ok       127.0.0.1:%1 responds (MySQL)\n"_s.arg(m_dummyTcpListener.serverPort())));
+            u"ok=127.0.0.1:%1 responds (MySQL)\n"_s.arg(m_dummyTcpListener.serverPort())));
         // A refused connection counts as "reachable", because the other node's server has not been
         // started yet.
         QVERIFY(run.output.contains(
-            u"ok       127.0.0.1:%1 is closed, but its host can be reached (other: "_s.arg(
+            u"ok=127.0.0.1:%1 is closed, but its host can be reached (other: "_s.arg(
                 m_fixture->plan.nodes[1].port)));
     }
 
@@ -126,7 +128,7 @@ private slots:
     void existing_folder_of_root_gets_a_warning()
     {
         QCOMPARE(::chown(qPrintable(m_fixture->home), 0, 0), 0);
-        const ScriptRun run = runCheck("1.8.0_292", {u"--porcelain"_s, u"--no-host-check"_s});
+        const ScriptRun run = runCheck("1.8.0_292", {u"--no-host-check"_s});
         QVERIFY2(run.output.contains(u"runs_as_root=yes\nwarning="_s), qPrintable(run.output));
     }
 
@@ -156,7 +158,7 @@ private slots:
             u"jdbc:postgresql://127.0.0.1:%1/metrics"_s.arg(port);
         const ScriptRun run = runCheck();
         QVERIFY2(run.output.contains(
-                     u"failed   127.0.0.1:%1 refuses connections (PostgreSQL)"_s.arg(port)),
+                     u"failed=127.0.0.1:%1 refuses connections (PostgreSQL)"_s.arg(port)),
                  qPrintable(run.output));
     }
 
@@ -167,17 +169,25 @@ private slots:
         m_fixture->plan.connection().port = findFreePort();
         m_fixture->node.ip = u"192.0.2.1"_s;
         m_fixture->node.port = m_dummyTcpListener.serverPort();
-        const ScriptRun run =
-            runCheck("17.0.9", {u"--java-home"_s, m_fixture->folder.filePath(u"jdk"_s)});
+        m_fixture->plan.cluster.javaHome = m_fixture->folder.filePath(u"jdk"_s);
+        const ScriptRun run = runCheck("17.0.9");
         QCOMPARE(run.exitCode, 1);
-        const QStringList expected{u"java is version 17.0.9, but the server needs 1.7 or 1.8"_s,
-                                   u"failed   this host does not have the address 192.0.2.1"_s,
-                                   u"failed   port %1 is in use by another program: "_s.arg(
-                                       m_dummyTcpListener.serverPort()),
-                                   u"failed   127.0.0.1:%1 refuses connections (MySQL)"_s.arg(
-                                       m_fixture->plan.connection().port)};
+        const QStringList expected{
+            u"java is version 17.0.9, but the server needs 1.7 or 1.8"_s,
+            u"failed=this host does not have the address 192.0.2.1"_s,
+            u"failed=port %1 is in use by another program: "_s.arg(m_dummyTcpListener.serverPort()),
+            u"failed=127.0.0.1:%1 refuses connections (MySQL)"_s.arg(
+                m_fixture->plan.connection().port)};
         for (const QString &text : expected)
             QVERIFY2(run.output.contains(text), qPrintable(text + u'\n' + run.output));
+        QStringList ids;
+        for (const HostCheckMessage &message : parseHostCheckMessages(run.output.toUtf8())) {
+            QVERIFY2(!message.id.isEmpty() && !message.text.contains(u'['),
+                     qPrintable(message.text));
+            ids.append(message.id);
+        }
+        for (const QString &id : {u"address"_s, u"port"_s, u"connection"_s})
+            QVERIFY2(ids.contains(id), qPrintable(id));
     }
 
     void host_that_cannot_be_reached_takes_one_line_data() { test::addShellRows(); }
@@ -194,16 +204,18 @@ private slots:
                  qPrintable(lines.join(u'\n')));
     }
 
-    void bundle_warns_of_the_jars_that_the_node_lacks_data() { test::addShellRows(); }
-    void bundle_warns_of_the_jars_that_the_node_lacks()
+    void installed_bundle_reports_the_jars_that_the_node_lacks_data() { test::addShellRows(); }
+    void installed_bundle_reports_the_jars_that_the_node_lacks()
     {
         m_fixture->isRunByDasSetup = false;
         m_fixture->plan.databases.registry.name = u"regdb"_s;
         m_fixture->plan.deploymentSync.kind = DeploymentSyncKind::Svn;
         const auto missingJars = [this] {
-            return runCheck("1.8.0_292", {u"--no-host-check"_s})
-                .output.split(u'\n')
-                .filter(u" is missing: copy it to "_s);
+            QFETCH(const QStringList, shell);
+            m_fixture->regenerateBundle();
+            m_fixture->run(shell, u"install"_s);
+            const QScopedValueRollback installed(m_fixture->bundle, m_fixture->home);
+            return m_fixture->run(shell, u"check"_s).output.split(u'\n').filter(u"[jar]"_s);
         };
         QCOMPARE(missingJars().size(), 3);
         const QString components = u"repository/components/"_s;
@@ -211,9 +223,9 @@ private slots:
             m_fixture->home + u'/' + components + u"dropins/mysql_connector_java_5.1.49.jar"_s, {});
         m_fixture->changes.files.append(
             {components + u"lib/trilead-ssh2.jar"_s, {}, "jar", 0644, true, true, {}});
-        const QStringList warnings = missingJars();
-        QVERIFY2(warnings.size() == 1 && warnings.first().startsWith("warning  svnkit"_L1),
-                 qPrintable(warnings.join(u'\n')));
+        const QStringList failures = missingJars();
+        QVERIFY2(failures.size() == 1 && failures.first().startsWith("FAILED   svnkit"_L1),
+                 qPrintable(failures.join(u'\n')));
     }
 
     void only_the_hard_limit_of_open_files_counts_data() { test::addShellRows(); }
@@ -242,7 +254,6 @@ private slots:
         QFETCH(const QStringList, shell);
         if (QProcess::execute(u"unshare"_s, {u"--mount"_s, u"true"_s}) != 0)
             DAS_SKIP_UNPRIVILEGED("no right to mount");
-        m_fixture->isRunByDasSetup = false;
         runCheck("17.0.9");
         const QString opt = m_fixture->folder.filePath(u"opt"_s);
         BundleScriptFixture::createFile(opt + u"/jdk8/bin/java"_s,
@@ -260,60 +271,23 @@ private slots:
             return m_fixture->run(shell, u"check"_s, options, {}, mountJdk);
         };
         const ScriptRun found = runWithJdk({});
-        QVERIFY2(found.output.contains("ok       Java 1.8.0_292 in /opt/jdk8\n"_L1),
+        QVERIFY2(found.output.contains("ok=Java 1.8.0_292 in /opt/jdk8\n"_L1),
                  qPrintable(found.output));
-        const ScriptRun refused = runWithJdk({u"--java-home"_s, qEnvironmentVariable("JAVA_HOME")});
-        QVERIFY2(refused.output.contains("install --java-home /opt/jdk8\" once"_L1),
-                 qPrintable(refused.output));
-        const ScriptRun deployment = runWithJdk({u"--for-deployment"_s, u"--porcelain"_s});
+        const ScriptRun deployment = runWithJdk({u"--for-deployment"_s});
         QVERIFY2(deployment.exitCode == 1 &&
                      deployment.output.contains("suitable_java=/opt/jdk8"_L1),
                  qPrintable(deployment.output));
     }
 
-    void installation_ends_with_the_failed_host_checks()
+    void bundle_starts_no_server_after_a_failed_host_check()
     {
-        m_fixture->isRunByDasSetup = false;
-        m_fixture->chownInstallationFolder(1); // The server's user needs a name.
-        m_fixture->regenerateBundle();
-        QProcess install; // The fixture would skip the host check.
-        install.start(u"sh"_s, {m_fixture->script(), u"install"_s, u"--java-home"_s,
-                                u"/missing/jdk"_s, m_fixture->home});
-        QVERIFY(install.waitForFinished(-1));
-        QCOMPARE(install.exitCode(), 1); // "install && start" must not start the server.
-        const QString output = QString::fromUtf8(install.readAll());
-        QVERIFY2(output.contains("This Java is not remembered"_L1), qPrintable(output));
-        const QString ending = output.section("The host check has failed."_L1, 1);
-        QVERIFY2(ending.contains("/missing/jdk/bin/java is missing"_L1) &&
-                     !ending.contains("Backup: "_L1),
-                 qPrintable(output));
-    }
-
-    void java_of_the_installation_is_remembered_until_the_plan_names_another_data()
-    {
-        test::addShellRows();
-    }
-    void java_of_the_installation_is_remembered_until_the_plan_names_another()
-    {
-        QFETCH(const QStringList, shell);
         m_fixture->isRunByDasSetup = false;
         m_fixture->addFakeStartScript();
-        m_fixture->chownInstallationFolder(1); // The server's user needs a name.
-        const QString given = m_fixture->folder.filePath(u"given jdk"_s);
-        QVERIFY(QDir().rename(m_fixture->folder.filePath(u"jdk"_s), given));
-        m_fixture->plan.nodes.clear(); // A first start would wait for the other node.
-        m_fixture->plan.cluster.javaHome = u"/missing/jdk"_s;
         m_fixture->regenerateBundle();
-        QCOMPARE(m_fixture->run(shell, u"start"_s).exitCode, 2);
-        QCOMPARE(m_fixture->run(shell, u"install"_s, {u"--java-home"_s, given}).exitCode, 0);
-        for (const QString &command : {u"start"_s, u"restart"_s, u"stop"_s}) {
-            const ScriptRun run = m_fixture->run(shell, command);
-            QVERIFY2(run.exitCode == 0, qPrintable(run.output));
-        }
-        QVERIFY(m_fixture->run(shell, u"service"_s, {u"--print"_s}).output.contains(given));
-
-        m_fixture->plan.cluster.javaHome = u"/newer/jdk"_s;
-        QVERIFY(runCheck().output.contains("failed   /newer/jdk/bin/java is missing"_L1));
+        VERIFY_RUN(m_fixture->run({u"dash"_s}, u"install"_s), 0, "");
+        VERIFY_RUN(m_fixture->run({u"dash"_s}, u"start"_s, {u"--java-home"_s, u"/missing/jdk"_s}),
+                   2, "[failed-check]");
+        QVERIFY(!QFileInfo::exists(m_fixture->home + u"/started-as"_s));
     }
 
     void heap_larger_than_the_host_memory_fails_data() { test::addShellRows(); }
@@ -322,9 +296,8 @@ private slots:
         m_fixture->node.heapSize = u"900000g"_s;
         const ScriptRun run = runCheck();
         QCOMPARE(run.exitCode, 1);
-        QVERIFY2(
-            run.output.contains(u"failed   the heap size is 921600000 MB, but this host has"_s),
-            qPrintable(run.output));
+        QVERIFY2(run.output.contains(u"failed=the heap size is 921600000 MB, but this host has"_s),
+                 qPrintable(run.output));
     }
 
     void needs_follow_from_the_roles_data() { test::addShellRows(); }
@@ -350,10 +323,11 @@ private slots:
     void subversion_warns_of_a_missing_user_home_directory()
     {
         replaceProgram(u"getent"_s, "echo wso2:x:999:999::/nonexistent:/bin/sh");
-        const QString warning = u"warning  the SVN client needs /nonexistent/.subversion"_s;
+        const QString warning = u"warning=the SVN client needs /nonexistent/.subversion"_s;
         m_fixture->plan.deploymentSync.kind = DeploymentSyncKind::None;
         QVERIFY(!runCheck().output.contains(warning));
         m_fixture->plan.deploymentSync.kind = DeploymentSyncKind::Svn;
+        m_fixture->plan.deploymentSync.url = u"svn://127.0.0.1/das"_s;
         QVERIFY(runCheck().output.contains(warning));
     }
 
@@ -381,12 +355,12 @@ private slots:
         m_fixture->plan.connection().host = u"database.invalid"_s;
         const ScriptRun runWithoutOptions = runCheck();
         QCOMPARE(runWithoutOptions.exitCode, 1);
-        QVERIFY2(runWithoutOptions.output.contains(u"failed   database.invalid does not resolve"_s),
+        QVERIFY2(runWithoutOptions.output.contains(u"failed=database.invalid does not resolve"_s),
                  qPrintable(runWithoutOptions.output));
         const ScriptRun run = runCheck("1.8.0_292", hostsFileOptions());
         QVERIFY2(run.exitCode == 0, qPrintable(run.output));
-        QVERIFY(run.output.contains(u"ok       database.invalid:%1 responds (MySQL)\n"_s.arg(
-            m_dummyTcpListener.serverPort())));
+        QVERIFY(run.output.contains(
+            u"ok=database.invalid:%1 responds (MySQL)\n"_s.arg(m_dummyTcpListener.serverPort())));
     }
 
     void host_that_cannot_resolve_its_own_name_is_reported_data()
@@ -403,14 +377,14 @@ private slots:
             u"this host cannot resolve its own name: add the line \"127.0.0.1 own.invalid\""_s;
         const ScriptRun analyzer = runCheck();
         QCOMPARE(analyzer.exitCode, 1);
-        QVERIFY2(analyzer.output.contains(u"failed   "_s + unresolvedHostNameMessage),
+        QVERIFY2(analyzer.output.contains(u"failed="_s + unresolvedHostNameMessage),
                  qPrintable(analyzer.output));
         QCOMPARE(runCheck("1.8.0_292", hostsFileOptions()).exitCode, 0);
 
         m_fixture->node.roles = Role::Receiver;
         const ScriptRun receiver = runCheck();
         QCOMPARE(receiver.exitCode, 0);
-        QVERIFY2(receiver.output.contains(u"warning  "_s + unresolvedHostNameMessage),
+        QVERIFY2(receiver.output.contains(u"warning="_s + unresolvedHostNameMessage),
                  qPrintable(receiver.output));
     }
 
@@ -419,21 +393,20 @@ private slots:
     {
         const QString link = m_fixture->folder.filePath(u"analyzer2/das"_s);
         m_fixture->plan.nodes[1].roles = Role::Analyzer;
-        // Give the analyzer an address that differs from that of the checked node, so that node.sh
-        // treats it as a node on another host.
+        // Give the analyzer an address that differs from that of the checked node, so that the
+        // script treats it as a node on another host.
         m_fixture->plan.nodes[1].ip = u"localhost"_s;
         m_fixture->plan.nodes[1].home = link;
         const ScriptRun runWithoutLink = runCheck();
         QCOMPARE(runWithoutLink.exitCode, 1);
-        QVERIFY2(
-            runWithoutLink.output.contains(u"failed   Spark needs the symbolic link "_s + link),
-            qPrintable(runWithoutLink.output));
+        QVERIFY2(runWithoutLink.output.contains(u"failed=Spark needs the symbolic link "_s + link),
+                 qPrintable(runWithoutLink.output));
         const ScriptRun checkForDeploymentRun = runCheck("1.8.0_292", {u"--for-deployment"_s});
         QVERIFY2(checkForDeploymentRun.exitCode == 0, qPrintable(checkForDeploymentRun.output));
 
         QVERIFY(QDir().mkpath(link));
         const ScriptRun runWithFolderAtLinkPath = runCheck("1.8.0_292", {u"--for-deployment"_s});
-        QVERIFY2(runWithFolderAtLinkPath.output.contains(u"failed   %1 exists, but"_s.arg(link)),
+        QVERIFY2(runWithFolderAtLinkPath.output.contains(u"failed=%1 exists, but"_s.arg(link)),
                  qPrintable(runWithFolderAtLinkPath.output));
         QVERIFY(QDir().rmdir(link) && QFile::link(m_fixture->home, link));
         QCOMPARE(runCheck().exitCode, 0);
@@ -443,7 +416,7 @@ private slots:
     void running_server_may_use_its_own_ports()
     {
         m_fixture->node.port = m_dummyTcpListener.serverPort();
-        // "node.sh check" runs as the owner of the installation folder. Make root the owner, so
+        // The check runs as the owner of the installation folder. Make root the owner, so
         // that the check can list the sockets of the fake server, which runs as root.
         m_fixture->chownInstallationFolder(0);
         {
@@ -451,7 +424,7 @@ private slots:
             const test::StandInServer nonListeningServer(m_fixture->home);
             const ScriptRun run = runCheck();
             QCOMPARE(run.exitCode, 1);
-            QVERIFY2(run.output.contains(u"failed   port %1 is in use by another program: "_s.arg(
+            QVERIFY2(run.output.contains(u"failed=port %1 is in use by another program: "_s.arg(
                          m_dummyTcpListener.serverPort())),
                      qPrintable(run.output));
         }
@@ -503,7 +476,7 @@ private slots:
         const test::StandInServer server(m_fixture->home);
         const ScriptRun secondStart = m_fixture->run(shell, u"start"_s);
         QCOMPARE(secondStart.exitCode, 0);
-        QCOMPARE(secondStart.output, u"receiver's 1 is running.\n"_s);
+        QCOMPARE(secondStart.output, QString());
         QVERIFY(!QFileInfo::exists(m_fixture->home + u"/started-as"_s));
     }
 
@@ -524,30 +497,19 @@ private slots:
     {
         const test::StandInServer impostor(m_fixture->home);
         QVERIFY(QFile::remove(m_fixture->home + u"/wso2carbon.pid"_s));
-        const ScriptRun status = m_fixture->run({u"dash"_s}, u"status"_s);
-        QVERIFY2(status.output.contains("is stopped"_L1), qPrintable(status.output));
+        const ScriptRun status = m_fixture->run({u"dash"_s}, u"inspect"_s);
+        QVERIFY2(status.output.split(u'\n').contains("server="_L1), qPrintable(status.output));
     }
 
-    /// On its very first start, a node must wait until the plan's first node is up. Otherwise, both
-    /// would initialize the empty user database at the same time, and conflict.
-    void initial_start_waits_until_the_first_node_is_up()
+    /// Two servers that fill the empty user database at the same time break each other's start.
+    void bundle_refuses_a_first_start_before_that_of_the_first_node()
     {
-        QTcpServer firstNodeServer;
-        QVERIFY(firstNodeServer.listen(QHostAddress::LocalHost));
-        m_fixture->plan.nodes[1].port = firstNodeServer.serverPort();
-        firstNodeServer.close();
-        m_fixture->regenerateBundle();
+        m_fixture->isRunByDasSetup = false;
         m_fixture->addFakeStartScript();
-        m_fixture->chownInstallationFolder(0);
-        QProcess start;
-        start.start(u"sh"_s, m_fixture->arguments(u"start"_s));
-        QVERIFY(start.waitForReadyRead());
-        QVERIFY2(start.readAll().contains("another node of the cluster must run first"),
-                 "it did not wait");
-        QVERIFY(firstNodeServer.listen(QHostAddress::LocalHost,
-                                       quint16(m_fixture->plan.nodes[1].port)));
-        QVERIFY(start.waitForFinished());
-        QVERIFY(start.readAll().endsWith("wso2carbon.log\nreceiver's 1 is running.\n"));
+        m_fixture->regenerateBundle();
+        VERIFY_RUN(m_fixture->run({u"dash"_s}, u"install"_s), 0, "");
+        VERIFY_RUN(m_fixture->run({u"dash"_s}, u"start"_s), 2, "[start-order]");
+        QVERIFY(!QFileInfo::exists(m_fixture->home + u"/started-as"_s));
     }
 
     /// The host check must accept a missing installation folder if the deployment that follows will

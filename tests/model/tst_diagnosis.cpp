@@ -170,12 +170,12 @@ private slots:
         addRow("executors keep ending", "running", "error spark.executors",
                [](NodeState &node) { node.exitedSparkExecutors.resize(3); });
         addRow("file of the last deployment", "running", "", [](NodeState &node) {
-            node.history.backups = {{u"1"_s, {{u"a"_s, u"b"_s, u"f"_s}}},
-                                    {u"2"_s, {{u"b"_s, u"c"_s, u"f"_s}}}};
+            node.history.bundles.emplaceBack().files = {{.path = u"f"_s, .installed = u"b"_s}};
+            node.history.bundles.emplaceBack().files = {{.path = u"f"_s, .installed = u"c"_s}};
             node.fileHashes.insert(u"f"_s, u"c"_s);
         });
         addRow("edited file", "running", "warning files.edited", [](NodeState &node) {
-            node.history.backups = {{u"1"_s, {{u"a"_s, u"b"_s, u"f"_s}}}};
+            node.history.bundles.emplaceBack().files = {{.path = u"f"_s, .installed = u"b"_s}};
             node.fileHashes.insert(u"f"_s, u"x"_s);
         });
     }

@@ -132,6 +132,7 @@ private slots:
 
     void cleanup()
     {
+        qunsetenv("SOURCE_DATE_EPOCH");
         qunsetenv("TZ");
         ::tzset();
     }
@@ -248,6 +249,7 @@ private slots:
 
     void second_run_gives_the_same_bytes()
     {
+        qputenv("SOURCE_DATE_EPOCH", "1700000000");
         const Result<QStringList> written = writeFullPacks(m_zipWithUnusualEntries);
         QVERIFY_OK(written);
         const QStringList &paths = *written;
@@ -270,8 +272,13 @@ private slots:
         const test::ZipDifference difference =
             test::compareZips(source, outputFolder() + u"/receiver1.zip"_s);
         QCOMPARE(difference.addedEntryNames, QStringList());
-        QCOMPARE(difference.changedEntryNames.filter(kTopFolder + u"das-setup"_s),
-                 difference.changedEntryNames);
+        // The files of the earlier bundle become private, but keep their contents.
+        for (const QString &name : difference.changedEntryNames) {
+            if (!name.startsWith(kTopFolder + u"das-setup/"_s) &&
+                name != kTopFolder + kStartHereFileName)
+                QCOMPARE(runUnzip({u"-p"_s, outputFolder() + u"/receiver1.zip"_s, name}),
+                         runUnzip({u"-p"_s, source, name}));
+        }
     }
 
     void damaged_entry_is_reported()

@@ -49,7 +49,11 @@ Result<> writeGeneratedFiles(const ClusterPlan &plan, const Secrets &secrets, co
             computeChanges(profile, plan, node, secrets, *samplePack());
         if (!nodeChanges)
             return tl::unexpected(nodeChanges.error());
-        for (const BundleFile &file : nodeBundle(profile, plan, node, *nodeChanges)) {
+        QList<BundleFile> files =
+            NodeBundles(profile, plan).filesForNode(node, *nodeChanges, newBundleStamp());
+        for (const FileChange &file : nodeChanges->files)
+            files.append({file.path, file.after});
+        for (const BundleFile &file : std::as_const(files)) {
             if (const Result<> written = createFile(roleFolder + file.path, file.bytes); !written)
                 return written;
         }

@@ -20,6 +20,7 @@ using test::ScriptRun;
 namespace {
 
 const QStringList kShell{u"dash"_s};
+const QString kKillCommand = u"kill -9 0"_s; ///< Kills the whole process group of the script.
 constexpr int kKiB = 1024;
 
 /// An ext4 file system in an image file, which is mounted on a folder while the object exists.
@@ -94,54 +95,47 @@ private slots:
             verifyFilesAfterRun(run, m_installedFiles, m_originalFiles);
             if (run.exitCode == 0) {
                 ++successCount;
-                verifyFilesAfterRun(m_fixture->run(kShell, u"undo"_s), m_originalFiles,
-                                    m_installedFiles);
+                verifyFilesAfterRun(undo(), m_originalFiles, m_installedFiles);
             }
             QVERIFY(diskFillerFile.remove());
             if (!installationFilesMatch(m_originalFiles))
-                verifyFilesAfterRun(m_fixture->run(kShell, u"undo"_s), m_originalFiles,
-                                    m_installedFiles);
+                verifyFilesAfterRun(undo(), m_originalFiles, m_installedFiles);
             QVERIFY2(!QTest::currentTestFailed(), qPrintable(u"%1 KiB free"_s.arg(freeKiB)));
-            removeBackups();
         }
         QVERIFY2(successCount > 5 && successCount < 45, qPrintable(QString::number(successCount)));
     }
 
-    void scripts_recover_from_a_kill_before_any_command()
+    void first_installation_and_its_undo_are_finished_after_any_kill()
     {
-        setUpInstallationFolder(QFileInfo(u"/dev/shm"_s).isWritable() ? u"/dev/shm"_s
-                                                                      : QDir::tempPath());
-        const auto killCommand = u"kill -9 0"_s; // This kills the script's whole process group.
-        for (int faultCallNumber = 1; runUntilKilled(u"install"_s, faultCallNumber, killCommand);
-             ++faultCallNumber) {
-            verifyFilesAfterRun(m_fixture->run(kShell, u"undo"_s), m_originalFiles,
-                                m_originalFiles);
-            // Delete the backups, so that the next installation runs the same sequence of commands
-            // and is killed at the same point.
-            removeBackups();
-            if (!runUntilKilled(u"install"_s, faultCallNumber, killCommand))
-                break; // The script finished before it reached the command chosen for the kill.
-            verifyFilesAfterRun(m_fixture->run(kShell, u"install"_s), m_installedFiles,
-                                m_installedFiles);
-            verifyFilesAfterRun(m_fixture->run(kShell, u"undo"_s), m_originalFiles,
-                                m_originalFiles);
-            QVERIFY2(!QTest::currentTestFailed(),
-                     qPrintable(u"install, %1"_s.arg(faultCallNumber)));
-            removeBackups();
+        setUpInstallationFolder(fastFolder());
+        verifyRepetitionAfterEachKill(u"install"_s);
+        verifyRepetitionAfterEachKill(u"undo"_s);
+    }
+
+    void later_installation_and_its_undo_are_finished_after_any_kill()
+    {
+        setUpInstallationFolder(fastFolder());
+        // The sixth installation also deletes a backup.
+        for (int version = 1; version <= 5; ++version) {
+            QCOMPARE(m_fixture->run(kShell, u"install"_s).exitCode, 0);
+            m_fixture->changes.files.first().after = QByteArray::number(version);
+            m_fixture->regenerateBundle();
+        }
+        m_fixture->changes.files.removeAt(1);
+        m_fixture->regenerateBundle();
+        verifyRepetitionAfterEachKill(u"install"_s);
+        verifyRepetitionAfterEachKill(u"undo"_s);
+    }
+
+    void installation_can_be_undone_after_any_kill()
+    {
+        setUpInstallationFolder(fastFolder());
+        for (int callNumber = 1; runUntilKilled(u"install"_s, callNumber, kKillCommand);
+             ++callNumber) {
+            verifyFilesAfterRun(undo(), m_originalFiles, {});
+            QVERIFY2(!QTest::currentTestFailed(), qPrintable(u"call %1"_s.arg(callNumber)));
         }
         QVERIFY(installationFilesMatch(m_installedFiles));
-        int faultCallNumber = 1;
-        for (; runUntilKilled(u"undo"_s, faultCallNumber, killCommand); ++faultCallNumber) {
-            verifyFilesAfterRun(m_fixture->run(kShell, u"undo"_s), m_originalFiles,
-                                m_originalFiles);
-            removeBackups();
-            verifyFilesAfterRun(m_fixture->run(kShell, u"install"_s), m_installedFiles,
-                                m_installedFiles);
-            QVERIFY2(!QTest::currentTestFailed(), qPrintable(u"undo, %1"_s.arg(faultCallNumber)));
-        }
-        QVERIFY(installationFilesMatch(m_originalFiles));
-        QVERIFY2(faultCallNumber > 15,
-                 qPrintable(u"only %1 commands were counted"_s.arg(faultCallNumber)));
     }
 
     void scripts_recover_from_a_power_cut_before_any_command()
@@ -149,15 +143,14 @@ private slots:
         const DiskImage disk(m_folder.filePath(u"cut"_s));
         setUpInstallationFolder(disk.folder());
         const QString copy = m_folder.filePath(u"copy.cut"_s);
-        const QString powerCutCommand = imageCopyCommand(disk.file(), copy) + u"; kill -9 0"_s;
+        const QString powerCutCommand =
+            imageCopyCommand(disk.file(), copy) + u"; "_s + kKillCommand;
         for (int faultCallNumber = 1;
              runUntilKilled(u"install"_s, faultCallNumber, powerCutCommand); faultCallNumber += 3) {
             verifyUndoAfterPowerCut(copy, m_originalFiles);
             QVERIFY2(!QTest::currentTestFailed(),
                      qPrintable(u"install, %1"_s.arg(faultCallNumber)));
-            verifyFilesAfterRun(m_fixture->run(kShell, u"undo"_s), m_originalFiles,
-                                m_originalFiles);
-            removeBackups();
+            verifyFilesAfterRun(undo(), m_originalFiles, m_originalFiles);
         }
     }
 
@@ -181,11 +174,10 @@ private slots:
 
     void concurrent_runs_complete_or_are_refused()
     {
-        setUpInstallationFolder(QFileInfo(u"/dev/shm"_s).isWritable() ? u"/dev/shm"_s
-                                                                      : QDir::tempPath());
+        setUpInstallationFolder(fastFolder());
         const QString concurrentInstallsCommand =
-            u"dash \"$1\" install --no-host-check \"$2\" >\"$3/1\" 2>&1 & dash "
-            u"\"$1\" install --no-host-check \"$2\" >\"$3/2\" "
+            u"dash \"$1\" install --home \"$2\" >\"$3/1\" 2>&1 & dash "
+            u"\"$1\" install --home \"$2\" >\"$3/2\" "
             "2>&1; a=$?; wait $!; echo $a $?"_s;
         for (int attempt = 0; attempt < 50; ++attempt) {
             const QList<QByteArray> exitCodes =
@@ -199,16 +191,19 @@ private slots:
                 QVERIFY2(code == "0" || code == "2", code.constData());
             QVERIFY(installationFilesMatch(exitCodes.contains("0") ? m_installedFiles
                                                                    : m_originalFiles));
-            verifyFilesAfterRun(m_fixture->run(kShell, u"undo"_s), m_originalFiles,
-                                m_originalFiles);
+            verifyFilesAfterRun(undo(), m_originalFiles, m_originalFiles);
             QVERIFY2(!QTest::currentTestFailed(), qPrintable(u"pair %1"_s.arg(attempt)));
-            removeBackups();
         }
     }
 
     void cleanup() { m_fixture.reset(); }
 
 private:
+    static QString fastFolder()
+    {
+        return QFileInfo(u"/dev/shm"_s).isWritable() ? u"/dev/shm"_s : QDir::tempPath();
+    }
+
     /// Returns a shell command that copies a disk image. It repeats the copy until both files are
     /// equal, because the kernel may write to the image meanwhile.
     static QString imageCopyCommand(const QString &disk, const QString &copy)
@@ -221,14 +216,13 @@ private:
     /// and after "node.sh install".
     void setUpInstallationFolder(const QString &parentFolder)
     {
-        // Root owns the folder, so the script does not switch users.
+        // Root owns the folder, because the injected commands read the disk image.
         m_fixture = std::make_unique<BundleScriptFixture>(parentFolder, 0);
         m_originalFiles = productFiles(m_fixture->home);
         QCOMPARE(m_fixture->run(kShell, u"install"_s).exitCode, 0);
         m_installedFiles = productFiles(m_fixture->home);
         QVERIFY(!installationFilesMatch(m_originalFiles));
-        verifyFilesAfterRun(m_fixture->run(kShell, u"undo"_s), m_originalFiles, {});
-        removeBackups();
+        verifyFilesAfterRun(undo(), m_originalFiles, {});
         createFaultInjectingWrappers();
     }
 
@@ -240,10 +234,46 @@ private:
     {
         return test::firstDifference(productFiles(m_fixture->home), expected).isEmpty();
     }
-    void removeBackups() const
+    QStringList undoOptions() const { return {m_fixture->bundleId, u"--accept"_s, u"removal"_s}; }
+    ScriptRun undo() const { return m_fixture->run(kShell, u"undo"_s, undoOptions()); }
+
+    /// Returns the files with the record, and the names of the backups and of all leftovers.
+    FolderSnapshot wholeState() const
     {
-        QDir(m_fixture->home + u"/das-setup-backup"_s).removeRecursively();
-        QDir(m_fixture->home + u"/das-setup"_s).removeRecursively();
+        FolderSnapshot state = test::withoutModificationTimes(test::snapshotTree(m_fixture->home));
+        static const QRegularExpression processId(u"-[0-9]+$"_s);
+        for (QString name : QDir(m_fixture->home + u"/das-setup-backup"_s).entryList())
+            state.insert(u"backup "_s + name.remove(processId), {});
+        return state;
+    }
+
+    /// Kills `command` before each of its programs. Mixed files must be marked, and a repetition
+    /// must have the result of an undisturbed command.
+    void verifyRepetitionAfterEachKill(const QString &command) const
+    {
+        const QString &home = m_fixture->home;
+        const QString saved = m_fixture->folder.filePath(u"saved"_s);
+        const auto copyFolder = [](const QString &from, const QString &to) {
+            return QDir(to).removeRecursively() &&
+                   QProcess::execute(u"cp"_s, {u"-a"_s, from, to}) == 0;
+        };
+        const QStringList options = command == "undo"_L1 ? undoOptions() : QStringList();
+        QVERIFY(copyFolder(home, saved));
+        const FolderSnapshot filesBefore = productFiles(home);
+        VERIFY_RUN(m_fixture->run(kShell, command, options), 0, m_fixture->carbonXmlPath);
+        const FolderSnapshot filesAfter = productFiles(home);
+        const FolderSnapshot expected = wholeState();
+        int callNumber = 1;
+        for (; copyFolder(saved, home) && runUntilKilled(command, callNumber, kKillCommand);
+             ++callNumber) {
+            if (!installationFilesMatch(filesBefore) && !installationFilesMatch(filesAfter))
+                VERIFY_RUN(m_fixture->run(kShell, u"status"_s), 1, "[interrupted]");
+            VERIFY_RUN(m_fixture->run(kShell, command, options), 0, "");
+            const QString difference = test::firstDifference(wholeState(), expected);
+            QVERIFY2(difference.isEmpty(),
+                     qPrintable(u"%1, call %2: %3"_s.arg(command).arg(callNumber).arg(difference)));
+        }
+        QVERIFY2(callNumber > 15, qPrintable(u"only %1 calls were counted"_s.arg(callNumber)));
     }
 
     /// Verifies that a successful run left `filesOnSuccess`, or that a failed run reported its
@@ -252,7 +282,7 @@ private:
                              const FolderSnapshot &filesOnFailure) const
     {
         const bool hasSucceeded = run.exitCode == 0;
-        const bool reportsCleanFailure = run.output.contains(u"nothing was changed"_s) ||
+        const bool reportsCleanFailure = run.output.contains(u"Nothing was changed"_s) ||
                                          run.output.contains(u"were restored"_s);
         QVERIFY2(hasSucceeded || reportsCleanFailure, qPrintable(run.output));
         const QString firstFileDifference = test::firstDifference(
@@ -269,16 +299,15 @@ private:
         QVERIFY(disk.isMounted());
         const QString home =
             disk.folder() + m_fixture->home.mid(QFileInfo(m_fixture->folder.path()).path().size());
-        const auto run = [&](const QString &command) {
-            QProcess process;
-            process.setProcessChannelMode(QProcess::MergedChannels);
-            process.start(kShell.first(), {m_fixture->script(), command, home});
-            process.waitForFinished();
-            QVERIFY2(process.exitCode() == 0, process.readAll().constData());
-        };
         if (expected == m_installedFiles)
             QCOMPARE(test::firstDifference(productFiles(home), m_installedFiles), QString());
-        run(u"undo"_s);
+        QProcess process;
+        process.setProcessChannelMode(QProcess::MergedChannels);
+        process.start(kShell.first(),
+                      QStringList{m_fixture->script(), u"undo"_s, u"--home"_s, home} +
+                          undoOptions());
+        process.waitForFinished();
+        QVERIFY2(process.exitCode() == 0, process.readAll().constData());
         QCOMPARE(test::firstDifference(productFiles(home), m_originalFiles), QString());
     }
 
@@ -290,8 +319,9 @@ private:
                                         QByteArray::number(faultCallNumber) + '\n');
         BundleScriptFixture::createFile(m_fixture->folder.filePath(u"deed"_s),
                                         action.toUtf8() + '\n');
-        const ScriptRun run = m_fixture->run(
-            kShell, command, {}, m_fixture->folder.filePath(u"tools"_s), [] { ::setpgid(0, 0); });
+        const ScriptRun run =
+            m_fixture->run(kShell, command, command == "undo"_L1 ? undoOptions() : QStringList(),
+                           m_fixture->folder.filePath(u"tools"_s), [] { ::setpgid(0, 0); });
         return run.exitCode == -1;
     }
 
@@ -299,10 +329,7 @@ private:
     /// injects the fault at the chosen call.
     void createFaultInjectingWrappers() const
     {
-        QString text;
-        for (const QFileInfo &file :
-             QFileInfo(m_fixture->script()).dir().entryInfoList({u"*.sh"_s}))
-            text += QString::fromUtf8(readFile(file.filePath()).value_or(QByteArray()));
+        const QString text = QString::fromUtf8(nodeScript());
         static const QRegularExpression word(u"\\b[a-z][a-z0-9]+\\b"_s);
         const QString wrapperScript =
             u"#!/bin/dash\nread -r n <'%1/count'\necho $((n - 1)) >'%1/count'\n"

@@ -17,17 +17,11 @@ namespace {
 
 constexpr unsigned kOtherUid = 4321;
 
-std::function<void()> asUser(unsigned user)
-{
-    return [user] {
-        if (::setgid(user) != 0 || ::setuid(user) != 0)
-            ::_exit(99);
-    };
-}
+const QStringList kAcceptRemoval{u"--accept"_s, u"removal"_s};
 
 } // namespace
 
-/// Tests the backups that node.sh writes to das-setup-backup, and how later runs use them.
+/// Tests the record and the backups that node.sh writes, and how later commands use them.
 class TestInstallJournal : public QObject {
     Q_OBJECT
 
@@ -46,6 +40,7 @@ private slots:
     {
         QCOMPARE(install().exitCode, 0);
         const FolderSnapshot filesAfterFirstInstall = productFiles();
+        const QString firstId = m_fixture->bundleId;
         regenerateBundleWithNewConfig();
         const ScriptRun secondRun = install();
         QVERIFY2(secondRun.exitCode == 0, qPrintable(secondRun.output));
@@ -56,12 +51,129 @@ private slots:
         expected[m_fixture->carbonXmlPath].content = "changed again\n";
         expected[m_fixture->launcher] = m_originalFiles[m_fixture->launcher];
         QCOMPARE(test::firstDifference(productFiles(), expected), QString());
-        QVERIFY(install().output.contains(u"is up to date"_s));
+        QCOMPARE(install().exitCode, 0);
+        QCOMPARE(backupNames().size(), 2);
         QCOMPARE(undo().exitCode, 0);
         QCOMPARE(test::firstDifference(productFiles(), filesAfterFirstInstall), QString());
-        QCOMPARE(undo().exitCode, 0);
+        VERIFY_RUN(run(u"undo"_s, {firstId}), 2, "[removal]");
+        QCOMPARE(test::firstDifference(productFiles(), filesAfterFirstInstall), QString());
+        VERIFY_RUN(run(u"undo"_s, kAcceptRemoval + QStringList{firstId}), 0,
+                   "No bundle is installed");
         QCOMPARE(test::firstDifference(productFiles(), m_originalFiles), QString());
-        QVERIFY(undo().output.contains(u"no backup to restore"_s));
+    }
+
+    void undo_takes_back_only_the_bundle_that_it_names()
+    {
+        installChanges(1, 2);
+        const QString installedId = m_fixture->bundleId;
+        VERIFY_RUN(run(u"undo"_s), 2, u"undo "_s + installedId + u" [usage]"_s);
+        m_fixture->regenerateBundle(); // The node misses this bundle.
+        VERIFY_RUN(undo(), 0, "nothing was taken back");
+        QCOMPARE(carbonXml(), "2");
+        VERIFY_RUN(run(u"undo"_s, {installedId}), 0, m_fixture->carbonXmlPath);
+        VERIFY_RUN(run(u"undo"_s, kAcceptRemoval + QStringList{installedId}), 0,
+                   "nothing was taken back");
+        QCOMPARE(carbonXml(), "1");
+    }
+
+    void bundle_that_changes_no_file_is_recorded_and_undone()
+    {
+        installChanges(1, 1);
+        const QString firstId = m_fixture->bundleId;
+        installChanges(1, 1);
+        VERIFY_RUN(run(u"status"_s), 1, m_fixture->bundleId);
+        QCOMPARE(undo().exitCode, 0);
+        VERIFY_RUN(run(u"status"_s), 1, firstId);
+        QCOMPARE(carbonXml(), "1");
+    }
+
+    void older_bundle_must_be_accepted()
+    {
+        m_fixture->bundleCount = 10;
+        installChanges(1, 1);
+        m_fixture->bundleCount = 5;
+        regenerateBundleWithNewConfig();
+        verifyInstallMustAccept(u"older-bundle"_s);
+    }
+
+    void bundle_of_another_node_or_cluster_must_be_accepted()
+    {
+        m_fixture->plan.cluster.domain = u"first.domain"_s;
+        installChanges(1, 1);
+        m_fixture->node.id = u"other"_s;
+        regenerateBundleWithNewConfig();
+        verifyInstallMustAccept(u"other-node"_s);
+        m_fixture->plan.cluster.domain = u"other.domain"_s;
+        regenerateBundleWithNewConfig();
+        verifyInstallMustAccept(u"other-node"_s);
+    }
+
+    void lasting_change_must_be_accepted_in_both_directions_data()
+    {
+        QTest::addColumn<QString>("setting");
+        QTest::addColumn<QString>("refusal");
+        QTest::newRow("key") << "key"
+                             << "key-change";
+        QTest::newRow("password") << "administrator"
+                                  << "password-change";
+        QTest::newRow("database") << "database.users"
+                                  << "data-left-behind";
+        QTest::newRow("repository") << "repository"
+                                    << "repository-change";
+    }
+    void lasting_change_must_be_accepted_in_both_directions()
+    {
+        QFETCH(const QString, setting);
+        QFETCH(const QString, refusal);
+        createOwnFile(u"repository/logs/wso2carbon.log"_s, {});
+        createOwnFile(u"repository/deployment/server/.svn/wc.db"_s, {});
+        m_fixture->changes.guardedSettings = {{setting, u"-"_s, u"first"_s}};
+        installChanges(1, 2);
+        m_fixture->changes.guardedSettings = {{setting, u"-"_s, u"second"_s}};
+        regenerateBundleWithNewConfig();
+        verifyInstallMustAccept(refusal);
+        VERIFY_RUN(undo(), 2, u'[' + refusal + u']');
+        VERIFY_RUN(undo({u"--accept"_s, refusal}), 0, m_fixture->carbonXmlPath);
+    }
+
+    void no_option_replaces_a_file_of_secure_vault_with_a_plain_one()
+    {
+        installChanges(1, 1);
+        createOwnFile(m_fixture->carbonXmlPath, "<password svns:secretAlias=\"x\"/>");
+        regenerateBundleWithNewConfig();
+        VERIFY_RUN(
+            run(u"install"_s, {u"--accept"_s, u"edited-file"_s, u"--accept"_s, u"secure-vault"_s}),
+            2, "[secure-vault]");
+    }
+
+    void bundle_that_is_unzipped_over_the_product_is_a_first_installation()
+    {
+        unzipOverProduct();
+        VERIFY_RUN(run(u"status"_s), 1, m_fixture->bundleId);
+        VERIFY_RUN(undo(), 2, "[no-backup]");
+        const FolderSnapshot unzippedFiles = productFiles();
+        regenerateBundleWithNewConfig();
+        VERIFY_RUN(install(), 0, m_fixture->launcher); // This file gets its original back.
+        QCOMPARE(productFiles()[m_fixture->launcher], m_originalFiles[m_fixture->launcher]);
+        QCOMPARE(undo().exitCode, 0);
+        QCOMPARE(test::firstDifference(productFiles(), unzippedFiles), QString());
+        QCOMPARE(undoAll().exitCode, 0);
+        QCOMPARE(carbonXml(), "stock\n");
+        QCOMPARE(productFiles().keys(), m_originalFiles.keys());
+    }
+
+    void originals_are_restored_without_any_backup()
+    {
+        QCOMPARE(install().exitCode, 0);
+        installChanges(1, 2);
+        QVERIFY(QDir(m_fixture->home + u"/das-setup-backup"_s).removeRecursively());
+        VERIFY_RUN(undo(), 2, "[no-backup]");
+        VERIFY_RUN(run(u"undo"_s, {u"all"_s}), 2, "[removal]");
+        VERIFY_RUN(undoAll(), 0, "No bundle is installed");
+        QCOMPARE(test::firstDifference(productFiles(), m_originalFiles), QString());
+        QCOMPARE(
+            QDir(m_fixture->home).entryList(QDir::AllEntries | QDir::Hidden | QDir::NoDotAndDotDot),
+            (QStringList{u"bin"_s, u"repository"_s}));
     }
 
     void second_bundle_refuses_to_overwrite_edited_files()
@@ -74,75 +186,71 @@ private slots:
             const FolderSnapshot before = productFiles();
             const ScriptRun refusedRun = install();
             QCOMPARE(refusedRun.exitCode, 2);
-            QVERIFY2(refusedRun.output.contains(path + u" is neither"_s),
+            QVERIFY2(refusedRun.output.contains(path + u" was edited"_s),
                      qPrintable(refusedRun.output));
             QCOMPARE(test::firstDifference(productFiles(), before), QString());
             BundleScriptFixture::createFile(m_fixture->home + u'/' + path, installedContent);
         }
     }
 
-    void merged_backup_keeps_the_originals_the_folders_and_the_links()
+    void last_five_installations_can_be_undone_and_the_originals_restored()
     {
-        const QString link = m_fixture->folder.filePath(u"links/spark"_s);
-        m_fixture->plan.spark.symbolicLink = link;
-        m_fixture->regenerateBundle();
         QCOMPARE(install().exitCode, 0);
-        installChanges(2, 9);
-        QCOMPARE(backupNames().size(), 6);
-        for (int version = 8; version >= 4; --version) {
-            QCOMPARE(undo().exitCode, 0);
-            QCOMPARE(productFiles()[m_fixture->carbonXmlPath].content, QByteArray::number(version));
+        const QStringList ids = installChanges(0, 7);
+        QCOMPARE(backupNames().size(), 5);
+        for (int version = 7; version > 2; --version) {
+            QCOMPARE(run(u"undo"_s, {ids.at(version)}).exitCode, 0);
+            QCOMPARE(carbonXml(), QByteArray::number(version - 1));
         }
-        const ScriptRun refusedRun = undo();
-        QVERIFY2(refusedRun.exitCode == 2 && refusedRun.output.contains("only the last five"_L1),
-                 qPrintable(refusedRun.output));
-        QCOMPARE(run(u"undo"_s, {u"--to"_s, u"-"_s}).exitCode, 0);
+        VERIFY_RUN(run(u"undo"_s, {ids.at(2)}), 2, "[no-backup]");
+        QCOMPARE(undoAll().exitCode, 0);
         QCOMPARE(test::firstDifference(productFiles(), m_originalFiles), QString());
-        QVERIFY(!QFileInfo::exists(QFileInfo(link).path()));
     }
 
-    void edit_is_not_mistaken_for_the_original_after_a_merge()
+    void edit_is_not_mistaken_for_the_original_after_its_backup_is_gone()
     {
         installChanges(1, 1);
-        BundleScriptFixture::createFile(m_fixture->home + u'/' + m_fixture->carbonXmlPath, "edit");
-        installChanges(2, 7, "edit");
-        QVERIFY(backupNames().first().endsWith(".merged"_L1));
-        installChanges(8, 8, "edit");
+        createOwnFile(m_fixture->carbonXmlPath, "edit");
+        installChanges(2, 8, "edit");
         regenerateBundleWithNewConfig();
-        const ScriptRun refusedRun = install();
-        QVERIFY2(refusedRun.exitCode == 2 && refusedRun.output.contains("it was edited"_L1),
-                 qPrintable(refusedRun.output));
+        VERIFY_RUN(install(), 2, "[edited-file]");
     }
 
-    void backups_that_an_interrupted_merge_has_left_are_ignored_and_then_deleted()
+    void old_backup_is_kept_if_it_has_an_edit_a_keystore_or_a_foreign_jar_data()
     {
-        installChanges(1, 6);
-        const QString saved = m_fixture->folder.filePath(u"saved"_s);
-        const QString backups = m_fixture->home + u"/das-setup-backup/"_s;
-        const QString firstName = backupNames().first();
-        QCOMPARE(QProcess::execute(u"cp"_s, {u"-a"_s, backups + firstName, saved}), 0);
-        installChanges(7, 7);
-        QVERIFY(QDir().rename(saved, backups + firstName));
-        installChanges(8, 8);
-        QCOMPARE(backupNames().size(), 6);
-        QCOMPARE(run(u"undo"_s, {u"--to"_s, u"-"_s}).exitCode, 0);
-        QCOMPARE(test::firstDifference(productFiles(), m_originalFiles), QString());
+        QTest::addColumn<QString>("path");
+        QTest::newRow("edit") << "repository/conf/carbon.xml";
+        QTest::newRow("keystore") << "repository/resources/security/wso2carbon.jks";
+        QTest::newRow("jar") << "repository/components/lib/mysql-connector-java-5.1.34.jar";
+    }
+    void old_backup_is_kept_if_it_has_an_edit_a_keystore_or_a_foreign_jar()
+    {
+        QFETCH(const QString, path);
+        installChanges(1, 1);
+        createOwnFile(path, "valuable");
+        if (path.endsWith(".jks"_L1))
+            m_fixture->changes.files.append({path, "valuable", "new key", 0600, false, true, {}});
+        else if (path.endsWith(".jar"_L1))
+            m_fixture->changes.files.append({path, "valuable", {}, 0644, false, true, {}});
+        m_fixture->regenerateBundle();
+        VERIFY_RUN(run(u"install"_s, {u"--accept"_s, u"edited-file"_s}), 0, path);
+        installChanges(2, 7);
+        const QDir backups(m_fixture->home + u"/das-setup-backup"_s);
+        const QString kept = backups.entryList({u"kept-1002-*"_s}).value(0);
+        QCOMPARE(readFile(backups.filePath(kept + u'/' + path)).value_or(""), "valuable");
     }
 
-    void damaged_backup_copy_is_not_restored()
+    void damaged_backup_is_not_restored()
     {
-        QCOMPARE(install().exitCode, 0);
+        installChanges(1, 2);
         const FolderSnapshot before = productFiles();
-        BundleScriptFixture::createFile(newestBackupPath() + u"/files/"_s + m_fixture->launcher,
-                                        {});
-        const ScriptRun refusedRun = undo();
-        QCOMPARE(refusedRun.exitCode, 3);
-        QVERIFY2(refusedRun.output.contains(m_fixture->launcher + u" is damaged"_s) &&
-                     refusedRun.output.contains(u"were restored"_s),
-                 qPrintable(refusedRun.output));
+        const QString backup = u"das-setup-backup/"_s + backupNames().last();
+        createOwnFile(backup + u'/' + m_fixture->carbonXmlPath, {});
+        VERIFY_RUN(undo(), 3, "a file is damaged");
+        createOwnFile(backup + u"/changes.txt"_s, {});
+        VERIFY_RUN(undo(), 2, "[damaged]");
         QCOMPARE(test::firstDifference(productFiles(), before), QString());
-        BundleScriptFixture::createFile(newestBackupPath() + u"/list"_s, {});
-        QVERIFY(undo().output.contains(u"its list is empty"_s));
+        QCOMPARE(backupNames().size(), 2);
     }
 
     void lock_refuses_a_second_run_unless_its_owner_has_exited()
@@ -150,81 +258,71 @@ private slots:
         QCOMPARE(install().exitCode, 0);
         const FolderSnapshot before = productFiles();
         regenerateBundleWithNewConfig();
-        const QString lock = m_fixture->home + u"/das-setup-backup/lock/"_s;
-        const QString host = u'@' + QSysInfo::machineHostName();
-        BundleScriptFixture::createFile(lock + QString::number(::getpid()) + host, {});
-        m_fixture->chownInstallationFolder(BundleScriptFixture::kInstallationOwnerUid);
-        for (const QString &command : {u"install"_s, u"undo"_s}) {
-            const ScriptRun refusedRun = run(command);
-            QCOMPARE(refusedRun.exitCode, 2);
-            QVERIFY2(refusedRun.output.contains(u"process %1 on"_s.arg(::getpid())),
-                     qPrintable(refusedRun.output));
-        }
+        const QByteArray startTime = readFile(u"/proc/self/stat"_s)->split(' ').at(21);
+        const QString lock = u".das-setup-lock.%1:"_s.arg(::getpid());
+        createOwnFile(lock + QString::fromLatin1(startTime), {});
+        for (const QString &command : {u"install"_s, u"undo"_s, u"start"_s})
+            VERIFY_RUN(run(command), 2, u"Process %1 is working"_s.arg(::getpid()));
         QCOMPARE(test::firstDifference(productFiles(), before), QString());
 
-        QProcess exitedProcess;
-        exitedProcess.start(u"true"_s, QStringList());
-        QVERIFY(exitedProcess.waitForStarted());
-        const qint64 exitedPid = exitedProcess.processId();
-        QVERIFY(exitedProcess.waitForFinished());
-        QVERIFY(QDir(lock).removeRecursively());
-        BundleScriptFixture::createFile(lock + QString::number(exitedPid) + host, {});
-        m_fixture->chownInstallationFolder(BundleScriptFixture::kInstallationOwnerUid);
+        // With another start time, the lock is that of an earlier process with the same number.
+        QVERIFY(QDir(m_fixture->home).rename(lock + QString::fromLatin1(startTime), lock + u'1'));
         QCOMPARE(install().exitCode, 0);
-        QVERIFY(!QFileInfo::exists(lock));
+        QVERIFY(!QDir(m_fixture->home).exists(lock + u'1'));
     }
 
     void closed_output_pipe_does_not_interrupt_install()
     {
         QFETCH_GLOBAL(QStringList, shell);
         QProcess pipe;
+        pipe.setChildProcessModifier(
+            [] { BundleScriptFixture::becomeUser(BundleScriptFixture::kInstallationOwnerUid); });
         pipe.start(u"bash"_s,
                    QStringList{u"-c"_s, u"\"$@\" | true; exit ${PIPESTATUS[0]}"_s, u"-"_s} + shell +
                        m_fixture->arguments(u"install"_s));
         QVERIFY(pipe.waitForFinished());
         QCOMPARE(pipe.exitCode(), 0);
-        QVERIFY(install().output.contains(u"is up to date"_s));
-        QCOMPARE(undo().exitCode, 0);
+        QCOMPARE(run(u"install"_s, {u"--check"_s}).exitCode, 0);
+        QCOMPARE(undo(kAcceptRemoval).exitCode, 0);
         QCOMPARE(test::firstDifference(productFiles(), m_originalFiles), QString());
     }
 
     void owner_can_roll_back_what_root_applied()
     {
-        QCOMPARE(install().exitCode, 0);
-        const ScriptRun undoRun =
-            run(u"undo"_s, {}, asUser(BundleScriptFixture::kInstallationOwnerUid));
-        QVERIFY2(undoRun.exitCode == 0, qPrintable(undoRun.output));
+        m_fixture->isRunByDasSetup = true;
+        VERIFY_RUN(install(), 0, "changed=yes");
+        m_fixture->isRunByDasSetup = false;
+        VERIFY_RUN(undo(kAcceptRemoval), 0, "No bundle is installed");
         QCOMPARE(test::firstDifference(productFiles(), m_originalFiles), QString());
-        // Simulate an earlier version of DAS Setup, which left the backup folder owned by root. The
-        // owner of the installation folder then cannot undo the deployment.
+
         QCOMPARE(install().exitCode, 0);
         QCOMPARE(::chown(qPrintable(m_fixture->home + u"/das-setup-backup"_s), 0, 0), 0);
-        const ScriptRun refusedRun =
-            run(u"undo"_s, {}, asUser(BundleScriptFixture::kInstallationOwnerUid));
-        QCOMPARE(refusedRun.exitCode, 2);
-        QVERIFY2(refusedRun.output.contains(u"cannot be read"_s) ||
-                     refusedRun.output.contains(u"Check disk space"_s),
-                 qPrintable(refusedRun.output));
+        VERIFY_RUN(undo(kAcceptRemoval), 2, "cannot be opened");
     }
 
     void user_other_than_the_owner_is_refused()
     {
         QCOMPARE(::chmod(qPrintable(m_fixture->home), 0777), 0);
-        for (const QString &command : {u"install"_s, u"undo"_s}) {
-            const ScriptRun refusedRun = run(command, {}, asUser(kOtherUid));
-            QCOMPARE(refusedRun.exitCode, 2);
-            QVERIFY2(refusedRun.output.contains(u"belongs to 1234"_s),
-                     qPrintable(refusedRun.output));
+        for (const unsigned user : {0U, kOtherUid}) {
+            QCOMPARE(::chown(qPrintable(m_fixture->bundle), user, user), 0);
+            for (const char *command : {"check", "install", "undo", "start", "stop", "status"})
+                VERIFY_RUN(run(QString::fromLatin1(command)), 2, "[other-user]");
         }
-        QVERIFY(!QFileInfo::exists(m_fixture->home + u"/das-setup-backup"_s));
+        m_fixture->isRunByDasSetup = true;
+        VERIFY_RUN(run(u"install"_s, {}, [] { BundleScriptFixture::becomeUser(kOtherUid); }), 2,
+                   "belongs to 1234");
+        QCOMPARE(
+            QDir(m_fixture->home).entryList({u"*das-setup*"_s}, QDir::AllEntries | QDir::Hidden),
+            QStringList());
     }
 
     void unzipped_file_with_a_password_gets_mode_0600()
     {
         m_fixture->changes.files.first().mode = 0600;
         m_fixture->regenerateBundle();
-        BundleScriptFixture::createFile(m_fixture->home + u'/' + m_fixture->carbonXmlPath,
-                                        "changed\n", 0644);
+        unzipOverProduct();
+        // Some programs for unzipping lose the modes.
+        QCOMPARE(::chmod(qPrintable(m_fixture->home + u'/' + m_fixture->carbonXmlPath), 0644), 0);
         QCOMPARE(install().exitCode, 0);
         QCOMPARE(productFiles()[m_fixture->carbonXmlPath].mode & 0777U, 0600U);
     }
@@ -237,10 +335,36 @@ private:
         return m_fixture->run(shell, command, options, {}, prepare);
     }
     ScriptRun install() const { return run(u"install"_s); }
-    ScriptRun undo() const { return run(u"undo"_s); }
+    ScriptRun undo(const QStringList &options = {}) const
+    {
+        return run(u"undo"_s, QStringList{m_fixture->bundleId} + options);
+    }
+    ScriptRun undoAll() const { return run(u"undo"_s, QStringList{u"all"_s} + kAcceptRemoval); }
+    QByteArray carbonXml() const { return productFiles().value(m_fixture->carbonXmlPath).content; }
     FolderSnapshot productFiles() const
     {
         return BundleScriptFixture::snapshotProductFiles(m_fixture->home);
+    }
+
+    void createOwnFile(const QString &path, const QByteArray &bytes) const
+    {
+        BundleScriptFixture::createFile(m_fixture->home + u'/' + path, bytes);
+        m_fixture->chownInstallationFolder(BundleScriptFixture::kInstallationOwnerUid);
+    }
+
+    void unzipOverProduct() const
+    {
+        QCOMPARE(
+            QProcess::execute(u"cp"_s, {u"-a"_s, m_fixture->bundle + u"/."_s, m_fixture->home}), 0);
+    }
+
+    /// Verifies that the bundle is refused without a change, unless `refusal` is accepted.
+    void verifyInstallMustAccept(const QString &refusal) const
+    {
+        const FolderSnapshot before = test::snapshotTree(m_fixture->home);
+        VERIFY_RUN(run(u"install"_s, kAcceptRemoval), 2, u'[' + refusal + u']');
+        QCOMPARE(test::firstDifference(test::snapshotTree(m_fixture->home), before), QString());
+        VERIFY_RUN(run(u"install"_s, {u"--accept"_s, refusal}), 0, m_fixture->bundleId);
     }
 
     void regenerateBundleWithNewConfig() const
@@ -251,31 +375,26 @@ private:
     }
 
     /// Installs bundles that replace `original` in carbon.xml with each number up to `last`.
-    void installChanges(int first, int last, const QByteArray &original = "stock\n") const
+    /// Returns their IDs.
+    QStringList installChanges(int first, int last, const QByteArray &original = "stock\n") const
     {
+        QStringList ids;
         for (int version = first; version <= last; ++version) {
-            m_fixture->changes.files = {{m_fixture->carbonXmlPath,
-                                         original,
-                                         QByteArray::number(version),
-                                         0644,
-                                         false,
-                                         false,
-                                         {}}};
+            m_fixture->changes.files.first().before = original;
+            m_fixture->changes.files.first().after = QByteArray::number(version);
             m_fixture->regenerateBundle();
             const ScriptRun installation = install();
-            QVERIFY2(installation.exitCode == 0, qPrintable(installation.output));
+            if (installation.exitCode != 0)
+                QTest::qFail(qPrintable(installation.output), __FILE__, __LINE__);
+            ids.append(m_fixture->bundleId);
         }
+        return ids;
     }
 
     QStringList backupNames() const
     {
         return QDir(m_fixture->home + u"/das-setup-backup"_s)
-            .entryList({u"*Z-*"_s}, QDir::Dirs, QDir::Name);
-    }
-
-    QString newestBackupPath() const
-    {
-        return m_fixture->home + u"/das-setup-backup/"_s + backupNames().last();
+            .entryList(QDir::Dirs | QDir::NoDotAndDotDot, QDir::Name);
     }
 
     std::unique_ptr<BundleScriptFixture> m_fixture;

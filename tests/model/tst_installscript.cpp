@@ -52,6 +52,7 @@ QStringList snapshot(const QString &folder)
 
 } // namespace
 
+/// Tests how node.sh installs and restores files, and how a deployment creates the links for Spark.
 class TestInstallScript : public QObject {
     Q_OBJECT
 
@@ -64,7 +65,13 @@ class TestInstallScript : public QObject {
         return m_fixture->run(shell, command, options, path);
     }
     ScriptRun install() const { return run(u"install"_s); }
-    ScriptRun undo(const QStringList &options = {}) const { return run(u"undo"_s, options); }
+    ScriptRun undo(const QStringList &options = {}) const
+    {
+        if (m_fixture->isRunByDasSetup)
+            return run(u"undo"_s, {u"--to"_s, u"-"_s});
+        return run(u"undo"_s,
+                   QStringList{m_fixture->bundleId, u"--accept"_s, u"removal"_s} + options);
+    }
 
     /// Adds an analyzer on another host to the plan, and creates the bundle again.
     void addAnalyzer(const QString &home)
@@ -98,7 +105,10 @@ private slots:
         QCOMPARE(fileOwner(m_fixture->home + u'/' + m_fixture->jar),
                  BundleScriptFixture::kInstallationOwnerUid);
         QCOMPARE(fileMode(m_fixture->home + u"/das-setup-backup"_s), 0700U);
-        QVERIFY(test::snapshotTree(m_fixture->home).keys().filter(u"das-setup-new"_s).isEmpty());
+        QCOMPARE(fileMode(m_fixture->home + u"/das-setup"_s), 0700U);
+        QCOMPARE(
+            QDir(m_fixture->home).entryList({u"*das-setup*"_s}, QDir::AllEntries | QDir::Hidden),
+            (QStringList{u"das-setup"_s, u"das-setup-backup"_s}));
     }
 
     void second_install_changes_nothing_data() { test::addShellRows(); }
@@ -108,7 +118,7 @@ private slots:
         const QStringList before = snapshot(m_fixture->home);
         const ScriptRun second = install();
         QCOMPARE(second.exitCode, 0);
-        QVERIFY2(second.output.contains(u"is up to date"_s), qPrintable(second.output));
+        QVERIFY2(!second.output.contains(u"written"_s), qPrintable(second.output));
         QCOMPARE(snapshot(m_fixture->home), before);
     }
 
@@ -136,56 +146,44 @@ private slots:
     void check_reports_pending_work_and_changes_nothing_data() { test::addShellRows(); }
     void check_reports_pending_work_and_changes_nothing()
     {
-        const auto verifyCheckExitCode = [this](const QString &command, int expected) {
+        const auto verifyCheckExitCodes = [this](int ofInstall, int ofUndo) {
             const QStringList before = snapshot(m_fixture->home);
-            const ScriptRun checkRun = run(command, {u"--check"_s});
-            QVERIFY2(checkRun.exitCode == expected, qPrintable(checkRun.output));
+            VERIFY_RUN(run(u"install"_s, {u"--check"_s}), ofInstall, "");
+            VERIFY_RUN(undo({u"--check"_s}), ofUndo, "");
             QCOMPARE(snapshot(m_fixture->home), before);
         };
-        verifyCheckExitCode(u"undo"_s, 0);
-        verifyCheckExitCode(u"install"_s, 1);
+        verifyCheckExitCodes(1, 0);
         QCOMPARE(install().exitCode, 0);
-        verifyCheckExitCode(u"install"_s, 0);
-        verifyCheckExitCode(u"undo"_s, 1);
+        verifyCheckExitCodes(0, 1);
         BundleScriptFixture::createFile(m_fixture->home + u'/' + m_fixture->carbonXmlPath,
                                         "edited");
-        verifyCheckExitCode(u"install"_s, 2);
-        verifyCheckExitCode(u"undo"_s, 2);
+        verifyCheckExitCodes(2, 2);
     }
 
     void undo_restores_bytes_and_modes_data() { test::addShellRows(); }
     void undo_restores_bytes_and_modes()
     {
-        const auto snapshotWithoutBackups = [this] {
-            QStringList files;
-            for (const QString &entry : snapshot(m_fixture->home)) {
-                if (!entry.contains(u"das-setup-backup"_s))
-                    files.append(entry);
-            }
-            return files;
-        };
-        const QStringList before = snapshotWithoutBackups();
+        QVERIFY(QDir().mkpath(QFileInfo(m_fixture->home + u'/' + m_fixture->jar).path()));
+        m_fixture->chownInstallationFolder(BundleScriptFixture::kInstallationOwnerUid);
+        const QStringList before = snapshot(m_fixture->home);
         QCOMPARE(install().exitCode, 0);
         const ScriptRun undoRun = undo();
         QVERIFY2(undoRun.exitCode == 0, qPrintable(undoRun.output));
-        QCOMPARE(snapshotWithoutBackups(), before);
+        QCOMPARE(snapshot(m_fixture->home), before);
         QVERIFY(!QFileInfo::exists(m_fixture->home + u'/' + m_fixture->jar));
         QCOMPARE(fileOwner(m_fixture->home + u'/' + m_fixture->carbonXmlPath),
                  BundleScriptFixture::kInstallationOwnerUid);
         const ScriptRun secondUndo = undo();
         QCOMPARE(secondUndo.exitCode, 0);
-        QVERIFY2(secondUndo.output.contains(u"no backup to restore"_s),
+        QVERIFY2(secondUndo.output.contains(u"No bundle is installed"_s),
                  qPrintable(secondUndo.output));
         QCOMPARE(install().exitCode, 0);
         QCOMPARE(fileContent(m_fixture->home + u'/' + m_fixture->carbonXmlPath),
                  QByteArray("changed\n"));
     }
 
-    void missing_folder_is_created_for_a_new_file_and_removed_on_undo_data()
-    {
-        test::addShellRows();
-    }
-    void missing_folder_is_created_for_a_new_file_and_removed_on_undo()
+    void missing_folder_is_created_for_a_new_file_data() { test::addShellRows(); }
+    void missing_folder_is_created_for_a_new_file()
     {
         QFETCH(QStringList, shell);
         m_fixture->changes.files.append({u"lib/driver.jar"_s, {}, "jar", 0644, true, true, {}});
@@ -195,7 +193,7 @@ private slots:
         QVERIFY2(installRun.exitCode == 0, qPrintable(installRun.output));
         QCOMPARE(fileContent(m_fixture->home + u"/lib/driver.jar"_s), QByteArray("jar"));
         QCOMPARE(undo().exitCode, 0);
-        QVERIFY(!QFileInfo::exists(m_fixture->home + u"/lib"_s));
+        QVERIFY(!QFileInfo::exists(m_fixture->home + u"/lib/driver.jar"_s));
     }
 
     void file_with_a_password_gets_mode_0600_data() { test::addShellRows(); }
@@ -212,6 +210,26 @@ private slots:
         QCOMPARE(fileMode(m_fixture->home + u'/' + m_fixture->carbonXmlPath), 0644U);
     }
 
+    void mode_that_the_administrator_has_made_stricter_stays_data() { test::addShellRows(); }
+    void mode_that_the_administrator_has_made_stricter_stays()
+    {
+        const QString file = m_fixture->home + u'/' + m_fixture->carbonXmlPath;
+        QCOMPARE(install().exitCode, 0);
+        QCOMPARE(::chmod(qPrintable(file), 0400), 0);
+        for (const int mode : {0644, 0600}) {
+            m_fixture->changes.files.first().after = QByteArray::number(mode);
+            m_fixture->changes.files.first().mode = mode;
+            m_fixture->regenerateBundle();
+            VERIFY_RUN(install(), 0, m_fixture->carbonXmlPath);
+            QCOMPARE(fileMode(file), 0400U);
+        }
+        VERIFY_RUN(undo(), 0, m_fixture->carbonXmlPath);
+        QCOMPARE(fileMode(file), 0400U);
+        VERIFY_RUN(run(u"undo"_s, {u"all"_s, u"--accept"_s, u"removal"_s}), 0,
+                   m_fixture->carbonXmlPath);
+        QCOMPARE(fileMode(file), 0400U);
+    }
+
     void refusal_names_the_file_and_touches_nothing_data()
     {
         QTest::addColumn<QStringList>("shell");
@@ -222,17 +240,17 @@ private slots:
             const QByteArray name = shell.first().toUtf8();
             QTest::addRow("%s: edited file", name.constData())
                 << shell << u"home/"_s + m_fixture->carbonXmlPath << QByteArray("edited")
-                << u"it was edited"_s;
+                << u"[edited-file]"_s;
             QTest::addRow("%s: other file where a new one goes", name.constData())
                 << shell << u"home/"_s + m_fixture->jar << QByteArray("other")
-                << u"it was edited"_s;
+                << u"[edited-file]"_s;
             QTest::addRow("%s: other version", name.constData())
                 << shell << u"home/bin/version.txt"_s
                 << QByteArray("WSO2 Data Analytics Server v3.1.0")
-                << u"contains \"WSO2 Data Analytics Server v3.1.0\", but this bundle is for"_s;
+                << u"has \"WSO2 Data Analytics Server v3.1.0\". [other-product]"_s;
             QTest::addRow("%s: damaged bundle", name.constData())
                 << shell << u"bundle/"_s + m_fixture->carbonXmlPath << QByteArray("x")
-                << u"unzip the bundle again"_s;
+                << u"[damaged]"_s;
         }
     }
     void refusal_names_the_file_and_touches_nothing()
@@ -265,12 +283,12 @@ private slots:
     void unusable_temporary_folder_is_not_called_full_data() { test::addShellRows(); }
     void unusable_temporary_folder_is_not_called_full()
     {
+        m_fixture->isRunByDasSetup = true;
         QFETCH(const QStringList, shell);
         const QString owner = QString::number(BundleScriptFixture::kInstallationOwnerUid);
         const QStringList asOwner{
             u"setpriv"_s, u"--reuid="_s + owner, u"--regid="_s + owner, u"--clear-groups"_s,
             u"env"_s,     u"TMPDIR=/usr"_s};
-        QCOMPARE(QProcess::execute(u"chmod"_s, {u"-R"_s, u"a+rX"_s, m_fixture->bundle}), 0);
         const ScriptRun refusedRun = m_fixture->run(asOwner + shell, u"install"_s);
         QVERIFY2(refusedRun.exitCode == 2 &&
                      refusedRun.output.contains(u"cannot create files in"_s),
@@ -280,18 +298,15 @@ private slots:
     void missing_home_is_refused_data() { test::addShellRows(); }
     void missing_home_is_refused()
     {
-        for (const QString &home : {QString(), m_fixture->home + u"/bin"_s}) {
+        for (const QString &home :
+             {m_fixture->folder.filePath(u"none"_s), QString(m_fixture->home + u"/bin"_s)}) {
             m_fixture->home = home;
-            const ScriptRun refusedRun = install();
-            QCOMPARE(refusedRun.exitCode, 2);
-            QVERIFY2(refusedRun.output.contains(u"enter the installation folder"_s) ||
-                         refusedRun.output.contains(u"bin/version.txt is missing"_s),
-                     qPrintable(refusedRun.output));
+            VERIFY_RUN(install(), 2, "[no-product]");
         }
     }
 
-    void undo_of_an_edited_file_needs_force_data() { test::addShellRows(); }
-    void undo_of_an_edited_file_needs_force()
+    void undo_of_an_edited_file_must_be_accepted_data() { test::addShellRows(); }
+    void undo_of_an_edited_file_must_be_accepted()
     {
         QCOMPARE(install().exitCode, 0);
         BundleScriptFixture::createFile(m_fixture->home + u'/' + m_fixture->carbonXmlPath,
@@ -302,8 +317,8 @@ private slots:
         QVERIFY2(refusedRun.output.contains(m_fixture->carbonXmlPath),
                  qPrintable(refusedRun.output));
         QCOMPARE(snapshot(m_fixture->home), before);
-        const ScriptRun forcedRun = undo({u"--force"_s});
-        QVERIFY2(forcedRun.exitCode == 0, qPrintable(forcedRun.output));
+        const ScriptRun acceptedRun = undo({u"--accept"_s, u"edited-file"_s});
+        QVERIFY2(acceptedRun.exitCode == 0, qPrintable(acceptedRun.output));
         QCOMPARE(fileContent(m_fixture->home + u'/' + m_fixture->carbonXmlPath),
                  QByteArray("stock\n"));
         QCOMPARE(snapshot(m_fixture->home).filter(u"carbon.xml 644 edited"_s).size(), 1);
@@ -318,13 +333,14 @@ private slots:
     }
     void failure_half_way_restores_all_files()
     {
-        // This fake mv fails for the jar, which is installed last, so the installation fails half
-        // way.
+        // This fake mv fails for carbon.xml, which is installed last.
         const QString fakeToolsFolder = m_fixture->folder.filePath(u"tools"_s);
-        BundleScriptFixture::createFile(
-            fakeToolsFolder + u"/mv"_s,
-            "#!/bin/sh\nfor a; do case $a in *.jar) exit 1;; esac; done\nexec /bin/mv \"$@\"\n",
-            0755);
+        BundleScriptFixture::createFile(fakeToolsFolder + u"/mv"_s,
+                                        "#!/bin/sh\nfor a; do case $a in */new/*.xml) exit 1;; "
+                                        "esac; done\nexec /bin/mv \"$@\"\n",
+                                        0755);
+        QVERIFY(QDir().mkpath(QFileInfo(m_fixture->home + u'/' + m_fixture->jar).path()));
+        m_fixture->chownInstallationFolder(BundleScriptFixture::kInstallationOwnerUid);
         const QStringList before = snapshot(m_fixture->home);
         const ScriptRun failedRun =
             run(u"install"_s, {}, fakeToolsFolder + u':' + qEnvironmentVariable("PATH"));
@@ -336,13 +352,14 @@ private slots:
     void symbolic_link_is_created_and_removed_data() { test::addShellRows(); }
     void symbolic_link_is_created_and_removed()
     {
+        m_fixture->isRunByDasSetup = true;
         const QString link = m_fixture->folder.filePath(u"das's link"_s);
         m_fixture->plan.spark.symbolicLink = link;
         m_fixture->regenerateBundle();
         const ScriptRun installRun = install();
         QVERIFY2(installRun.exitCode == 0, qPrintable(installRun.output));
         QCOMPARE(QFileInfo(link).symLinkTarget(), QFileInfo(m_fixture->home).canonicalFilePath());
-        QVERIFY(install().output.contains(u"is up to date"_s));
+        QCOMPARE(run(u"install"_s, {u"--check"_s}).exitCode, 0);
         QCOMPARE(undo().exitCode, 0);
         QVERIFY(!QFileInfo(link).isSymLink());
         BundleScriptFixture::createFile(link, "something else");
@@ -355,6 +372,7 @@ private slots:
 
     void missing_permission_for_a_link_is_reported_with_a_command_for_root()
     {
+        m_fixture->isRunByDasSetup = true;
         // The user who runs the script cannot create this link, because its folder belongs to root.
         const QString link = m_fixture->folder.filePath(u"link"_s);
         m_fixture->plan.spark.symbolicLink = link;
@@ -384,6 +402,7 @@ private slots:
     }
     void folders_of_other_analyzers_are_linked_and_removed()
     {
+        m_fixture->isRunByDasSetup = true;
         QFETCH(const unsigned, creator);
         const QString parentFolder = m_fixture->folder.filePath(u"place"_s);
         QVERIFY(QDir().mkpath(parentFolder + u"/empty"_s));
@@ -391,6 +410,7 @@ private slots:
             QCOMPARE(::chown(qPrintable(folder), creator, 0), 0);
         const QStringList before = snapshot(parentFolder);
         QCOMPARE(install().exitCode, 0);
+        const QString firstBackup = u"1001-"_s + m_fixture->bundleId;
 
         // Spark needs a symbolic link at the installation path of each analyzer on another host.
         // The configuration files are up to date, so this deployment creates only those links.
@@ -412,10 +432,10 @@ private slots:
         QCOMPARE(run(u"install"_s, {u"--check"_s}).exitCode, 0);
 
         // Remove all nodes from the plan. Undo must still delete the symbolic links, because it
-        // reads their paths from the backup.
+        // reads their paths on the node.
         m_fixture->plan.nodes.clear();
         m_fixture->regenerateBundle();
-        const ScriptRun restored = undo();
+        const ScriptRun restored = run(u"undo"_s, {u"--to"_s, firstBackup});
         QVERIFY2(restored.exitCode == 0, qPrintable(restored.output));
         QCOMPARE(snapshot(parentFolder), before);
         QCOMPARE(fileContent(m_fixture->home + u'/' + m_fixture->carbonXmlPath),
@@ -425,6 +445,7 @@ private slots:
     void restore_removes_all_links_and_their_folders_data() { test::addShellRows(); }
     void restore_removes_all_links_and_their_folders()
     {
+        m_fixture->isRunByDasSetup = true;
         const QString parentFolder = m_fixture->folder.filePath(u"place"_s);
         QVERIFY(QDir().mkpath(parentFolder));
         QCOMPARE(::chown(qPrintable(parentFolder), BundleScriptFixture::kInstallationOwnerUid, 0),
@@ -440,6 +461,7 @@ private slots:
     void existing_link_or_installation_is_used_and_kept_data() { test::addShellRows(); }
     void existing_link_or_installation_is_used_and_kept()
     {
+        m_fixture->isRunByDasSetup = true;
         const QString parentFolder = m_fixture->folder.filePath(u"place"_s);
         BundleScriptFixture::createFile(parentFolder + u"/installed/bin/version.txt"_s,
                                         "another node\n");
@@ -456,6 +478,7 @@ private slots:
     void other_folder_at_the_path_of_a_link_is_refused_data() { test::addShellRows(); }
     void other_folder_at_the_path_of_a_link_is_refused()
     {
+        m_fixture->isRunByDasSetup = true;
         const QString folder = m_fixture->folder.filePath(u"analyzer2"_s);
         BundleScriptFixture::createFile(folder + u"/notes"_s, "not an installation\n");
         addAnalyzer(folder);
@@ -481,13 +504,14 @@ private slots:
         QCOMPARE(symlinkPathsForSpark(m_fixture->plan, m_fixture->node), QStringList());
     }
 
-    void symbolic_link_is_created_only_on_spark_nodes()
+    void symbolic_link_is_needed_only_on_spark_nodes()
     {
         m_fixture->plan.spark.symbolicLink = u"/home/das_symlink"_s;
         for (const Role role : {Role::Analyzer, Role::Receiver}) {
             m_fixture->node.roles = role;
             m_fixture->regenerateBundle();
-            QCOMPARE(fileContent(m_fixture->script()).contains("/home/das_symlink server"),
+            QCOMPARE(fileContent(m_fixture->bundle + u'/' + kRecordPath)
+                         .contains("\nlink server . /home/das_symlink\n"),
                      role == Role::Analyzer);
         }
     }

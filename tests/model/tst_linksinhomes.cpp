@@ -23,19 +23,22 @@ private slots:
         QTest::addColumn<QString>("link");
         QTest::addColumn<QString>("target");
         for (const QString &path :
-             {u"das-setup-backup"_s, u"das-setup-backup/new"_s, u"das-setup-backup/lock"_s,
-              u"das-setup-backup/deployment-lock"_s, u"das-setup-backup/job"_s, u"das-setup"_s,
-              u"repository/conf"_s, u"repository/components"_s})
+             {u"das-setup-backup"_s, u"das-setup-work"_s, u"das-setup-state"_s,
+              u"das-setup/originals"_s, u"das-setup-state/deployment-lock"_s,
+              u"das-setup-state/job"_s, u"das-setup"_s, u"repository/conf"_s,
+              u"repository/components"_s})
             QTest::newRow(qPrintable(path)) << path << u"outside/folder"_s;
         for (const QString &path :
-             {u"repository/conf/carbon.xml.das-setup-new"_s, u"bin/version.txt"_s,
-              u"das-setup-backup/history"_s, u"das-setup/node.sh.das-setup-new"_s})
+             {u"repository/conf/carbon.xml"_s, u"bin/version.txt"_s, u"das-setup-state/history"_s,
+              u"das-setup/node.sh"_s, u"das-setup/node.txt"_s, u"das-setup/open-restart"_s,
+              u"das-setup-work/ready"_s})
             QTest::newRow(qPrintable(path)) << path << u"outside/folder/file"_s;
     }
 
     void init()
     {
         m_fixture = std::make_unique<BundleScriptFixture>();
+        m_fixture->isRunByDasSetup = true;
         QFETCH_GLOBAL(QString, link);
         QFETCH_GLOBAL(QString, target);
         const QString rootOwnedFolder = m_fixture->folder.filePath(u"outside/folder"_s);
@@ -58,14 +61,13 @@ private slots:
     void scripts_do_not_follow_links_out_of_the_home()
     {
         for (const QString &command : {u"install"_s, u"install"_s, u"undo"_s}) {
-            const test::ScriptRun run = m_fixture->run({u"dash"_s}, command);
+            const test::ScriptRun run = m_fixture->run({u"dash"_s}, command, {u"--to"_s, u"-"_s});
             QVERIFY2(areOutsideFilesUnchanged(), qPrintable(run.output));
         }
     }
 
     void lock_stop_and_unlock_do_not_follow_links_out_of_the_home()
     {
-        m_fixture->isRunByDasSetup = true;
         for (const QString &command : {u"lock"_s, u"stop"_s, u"unlock"_s}) {
             const test::ScriptRun run = m_fixture->run(
                 {u"dash"_s}, command, {u"--run"_s, u"1"_s, u"--acquire"_s, u"--finished"_s});

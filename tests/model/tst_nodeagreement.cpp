@@ -31,9 +31,10 @@ NodeHistory deployed(const ClusterPlan &plan, const QString &clusterId,
                      const QStringList &deployments = {kFirst})
 {
     NodeHistory history{.finishedDeployments = deployments};
-    for (const QString &id : deployments)
-        history.backups.append(
-            {.name = id, .deployment = id, .clusterId = clusterId, .plan = planToJson(plan)});
+    for (const QString &id : deployments) {
+        history.bundles.append({{.deployment = id, .clusterId = clusterId}, id});
+        history.bundles.last().plan = planToJson(plan);
+    }
     for (const NodePlan &node : plan.nodes)
         history.nodes.append({node.id, node.ip, node.home});
     return history;
@@ -122,12 +123,10 @@ private slots:
 
     void node_that_needed_no_change_has_missed_nothing()
     {
-        NodeHistory changed = deployed(m_pair, u"A"_s, {kFirst, kSecond});
+        const NodeHistory changed = deployed(m_pair, u"A"_s, {kFirst, kSecond});
         NodeHistory locked = deployed(m_pair, u"A"_s);
         locked.finishedDeployments.append(kSecond);
         QVERIFY(compare(locked, changed).missedDeployments.isEmpty());
-        changed.unchangedNodes[kSecond] = QStringList{u"n1"_s};
-        QVERIFY(compare(deployed(m_pair, u"A"_s), changed).missedDeployments.isEmpty());
     }
 
     void deployment_that_is_unfinished_or_changed_nothing_cannot_be_missed()

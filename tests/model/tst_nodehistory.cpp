@@ -10,18 +10,28 @@ namespace {
 
 const NodeIdentity kNodeIdentity{u"das.domain"_s, u"192.0.2.11"_s, u"/opt/das"_s};
 
-const QByteArray kHistoryOutput = "history=own=das.domain\t192.0.2.11\t/opt/das\n"
-                                  "history=node=n1\t192.0.2.11\t/opt/das\n"
-                                  "history=finished=20260202T100000000Z\n";
-/// The first backup has no record, like those that `deploy --local` of version 2.0 made.
-const QByteArray kOutputWithTwoBackups =
-    "backup=20260101T100005Z-101\nbackup_file=- 11 lib/a b.jar\n"
-    "backup=20260202T100005Z-101\nbackup_record=own=das.domain\t192.0.2.11\t/opt/das\n"
-    "backup_record=id=20260202T100000000Z\n";
+const QByteArray kHistoryOutput = "memory=das-setup-state/history\n"
+                                  "line=own=das.domain\t192.0.2.11\t/opt/das\n"
+                                  "line=node=n1\t192.0.2.11\t/opt/das\n"
+                                  "line=finished=B\n";
+
+/// Returns the output of "inspect" for the record of the bundle `id` in `folder`.
+QByteArray recordOutput(const QByteArray &folder, const QByteArray &id)
+{
+    return "memory=" + folder + "das-setup/node.txt\nline=format 1\nline=bundle " + id +
+           "\nline=domain das.domain\nline=address 192.0.2.11\nline=home /opt/das\n";
+}
+
+/// The bundle A was unzipped, so only B has a backup.
+const QByteArray kOutputWithTwoBundles =
+    recordOutput("", "B") + recordOutput("das-setup-backup/1001-B/", "A") +
+    "memory=das-setup-backup/1001-B/changes.txt\n"
+    "line=known bundle 644 - 11 lib/a b.jar\nline=known bundle copied 22 33 das-setup/node.txt\n";
 
 NodeHistory parseHistory(const QByteArray &output, const NodeIdentity &identity = kNodeIdentity)
 {
-    return readNodeHistory(parseKeyValueOutput(output), identity);
+    return readNodeState(u"n1"_s, parseKeyValueOutput(output + "installed=yes\n"), identity)
+        .history;
 }
 
 } // namespace
@@ -30,45 +40,54 @@ class TestNodeHistory : public QObject {
     Q_OBJECT
 
 private slots:
-    void each_backup_is_assigned_to_its_deployment()
+    void earlier_bundles_are_found_through_the_backups()
     {
-        const NodeHistory history = parseHistory(kOutputWithTwoBackups + kHistoryOutput);
-        QCOMPARE(history.backups.size(), 2);
-        QCOMPARE(history.backups[0].deployment, QString());
-        QCOMPARE(history.backups[0].files,
-                 (QList<BackupFileRecord>{{{}, u"11"_s, u"lib/a b.jar"_s}}));
-        QCOMPARE(history.backups[1].deployment, history.lastFinishedDeploymentId);
+        const NodeHistory history = parseHistory(kOutputWithTwoBundles + kHistoryOutput);
+        QCOMPARE(history.bundles.size(), 2);
+        QCOMPARE(history.bundles[0].name, u"0-A"_s);
+        QVERIFY(!history.bundles[0].hasBackup);
+        QCOMPARE(history.bundles[1].name, u"1001-B"_s);
+        QCOMPARE(history.bundles[1].changedPaths, QStringList{u"lib/a b.jar"_s});
+        QCOMPARE(history.bundles[1].deployment, history.lastFinishedDeploymentId);
         QVERIFY(!history.isDamaged);
     }
 
-    void empty_record_counts_as_damaged()
+    void backup_of_another_bundle_is_ignored()
     {
-        QVERIFY(parseHistory("backup=20260101T100005Z-101\nbackup_record=\n").isDamaged);
+        const NodeHistory history = parseHistory(kOutputWithTwoBundles + recordOutput("", "C"));
+        QCOMPARE(history.bundles.size(), 1);
+        QCOMPARE(history.lastBackupName(), u"0-C"_s);
+    }
+
+    void record_without_its_format_counts_as_damaged()
+    {
+        QVERIFY(parseHistory("memory=das-setup/node.txt\nline=bundle A\n").isDamaged);
     }
 
     void copied_folder_has_no_history_of_its_own()
     {
         const NodeHistory history =
-            parseHistory(kOutputWithTwoBackups + kHistoryOutput,
+            parseHistory(kOutputWithTwoBundles + kHistoryOutput,
                          {u"copy.domain"_s, u"192.0.2.40"_s, u"/opt/das"_s});
         QVERIFY(history.nodes.isEmpty());
-        QVERIFY(history.backups.last().belongsToOtherCluster);
+        QVERIFY(history.bundles.last().belongsToOtherCluster);
     }
 
     void node_is_recognized_after_changing_its_domain_and_then_its_address()
     {
-        const NodeHistory history = parseHistory("history=own=old.domain\t192.0.2.9\t/opt/das\n"
-                                                 "history=index=n1\tabc\n"
-                                                 "history=own=das.domain\t192.0.2.9\t/opt/das\n");
+        const NodeHistory history = parseHistory("memory=das-setup-state/history\n"
+                                                 "line=own=old.domain\t192.0.2.9\t/opt/das\n"
+                                                 "line=index=n1\tabc\n"
+                                                 "line=own=das.domain\t192.0.2.9\t/opt/das\n");
         QCOMPARE(history.indexIdByNodeName.value(u"n1"_s), u"abc"_s);
     }
 
     void removed_node_is_no_longer_listed()
     {
         const NodeHistory history =
-            parseHistory(kHistoryOutput + "history=own=das.domain\t192.0.2.11\t/opt/das\n"
-                                          "history=removed=n1\t192.0.2.11\t/opt/das\n"
-                                          "history=finished=20260303T100000000Z\n");
+            parseHistory(kHistoryOutput + "line=own=das.domain\t192.0.2.11\t/opt/das\n"
+                                          "line=removed=n1\t192.0.2.11\t/opt/das\n"
+                                          "line=finished=C\n");
         QVERIFY(history.nodes.isEmpty());
         QCOMPARE(history.removedNodes.value(history.lastFinishedDeploymentId).size(), 1);
     }

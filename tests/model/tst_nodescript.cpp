@@ -19,7 +19,7 @@ constexpr unsigned kDaemonUid = 1; ///< A user that every Debian has.
 
 } // namespace
 
-/// Runs a command of node.sh, and verifies its exit code.
+/// Runs a command of the script, and verifies its exit code.
 #define VERIFY_EXIT(expected, ...)                                                                 \
     do {                                                                                           \
         m_lastRun = run(__VA_ARGS__);                                                              \
@@ -27,8 +27,8 @@ constexpr unsigned kDaemonUid = 1; ///< A user that every Debian has.
                  qPrintable(u"%1: %2"_s.arg(m_lastRun.exitCode).arg(m_lastRun.output)));           \
     } while (false)
 
-/// Tests what node.sh does for a deployment besides writing files: the product pack, the deployment
-/// lock, the hosts file and restarts.
+/// Tests what the script of a deployment does besides writing files: the product pack, the
+/// deployment lock, the hosts file and restarts.
 class TestNodeScript : public QObject {
     Q_OBJECT
 
@@ -36,13 +36,11 @@ class TestNodeScript : public QObject {
     ScriptRun m_lastRun;
     QString m_hostsFile;
 
-    /// Runs `command` with --porcelain and the `options`, which are separated by spaces.
+    /// Runs `command` with the `options`, which are separated by spaces.
     ScriptRun run(const QString &command, const QString &options = {}) const
     {
         QFETCH_GLOBAL(const QStringList, shell);
-        return m_fixture->run(shell, command,
-                              options.split(u' ', Qt::SkipEmptyParts) +
-                                  QStringList{u"--porcelain"_s});
+        return m_fixture->run(shell, command, options.split(u' ', Qt::SkipEmptyParts));
     }
 
     QByteArray configFileContent() const
@@ -50,7 +48,7 @@ class TestNodeScript : public QObject {
         return readFile(m_fixture->home + u'/' + m_fixture->carbonXmlPath).value_or(QByteArray());
     }
 
-    /// Creates a tar archive of the installation folder. Returns the options with which node.sh
+    /// Creates a tar archive of the installation folder. Returns the options with which the script
     /// unpacks that archive for the user "daemon".
     QString createPack() const
     {
@@ -59,7 +57,7 @@ class TestNodeScript : public QObject {
         return u"--owner daemon --run 1 --acquire --pack "_s + pack;
     }
 
-    /// Creates a hosts file, and returns the option that makes node.sh maintain it.
+    /// Creates a hosts file, and returns the option that makes the script maintain it.
     QString createHostsFile(const QByteArray &content)
     {
         m_hostsFile = m_fixture->folder.filePath(u"hosts"_s);
@@ -95,7 +93,7 @@ private slots:
         VERIFY_EXIT(0, u"install"_s, options);
         QCOMPARE(configFileContent(), QByteArray("changed\n"));
         QCOMPARE(QFileInfo(m_fixture->home + u"/bin/version.txt"_s).ownerId(), kDaemonUid);
-        VERIFY_EXIT(0, u"stop"_s, u"--undo --run 1"_s);
+        VERIFY_EXIT(0, u"stop"_s, u"--undo --to - --run 1"_s);
         QVERIFY2(!QFileInfo::exists(m_fixture->folder.filePath(u"new"_s)),
                  qPrintable(m_lastRun.output));
     }
@@ -107,7 +105,7 @@ private slots:
         QVERIFY(QDir().mkpath(m_fixture->home + u"/lost+found"_s));
         VERIFY_EXIT(0, u"install"_s, options);
         QCOMPARE(configFileContent(), QByteArray("changed\n"));
-        VERIFY_EXIT(0, u"stop"_s, u"--undo --run 1"_s);
+        VERIFY_EXIT(0, u"stop"_s, u"--undo --to - --run 1"_s);
         QCOMPARE(QDir(m_fixture->home).entryList(QDir::AllEntries | QDir::NoDotAndDotDot),
                  QStringList{u"lost+found"_s});
     }
@@ -118,7 +116,7 @@ private slots:
         m_fixture->home = m_fixture->folder.filePath(u"das"_s);
         VERIFY_EXIT(0, u"install"_s, options);
         BundleScriptFixture::createFile(m_fixture->home + u"/data"_s, "events");
-        VERIFY_EXIT(0, u"stop"_s, u"--undo --run 1"_s);
+        VERIFY_EXIT(0, u"stop"_s, u"--undo --to - --run 1"_s);
         QVERIFY(!QFileInfo::exists(m_fixture->home));
         const QString renamedInstallationFolder =
             m_lastRun.output.section(u"kept_folder="_s, 1).trimmed();
@@ -133,7 +131,7 @@ private slots:
         QProcess stalled;
         stalled.start(u"sh"_s,
                       m_fixture->arguments(u"install"_s, (options + u" --pack -"_s).split(u' ')));
-        QTRY_VERIFY_WITH_TIMEOUT(QFileInfo::exists(m_fixture->home + u"/das-setup-backup/pack"_s),
+        QTRY_VERIFY_WITH_TIMEOUT(QFileInfo::exists(m_fixture->home + u"/das-setup-state/pack"_s),
                                  60000);
         VERIFY_EXIT(0, u"install"_s, options);
         stalled.closeWriteChannel();
@@ -144,12 +142,9 @@ private slots:
 
     void repeated_installation_still_reports_the_change_of_its_run()
     {
-        for (int attempt = 0; attempt < 2; ++attempt) {
-            VERIFY_EXIT(0, u"install"_s, u"--run 1 --acquire"_s);
-            QVERIFY2(m_lastRun.output.contains("changed=yes"_L1), qPrintable(m_lastRun.output));
-        }
-        VERIFY_EXIT(0, u"install"_s, u"--run 2 --acquire --take-over 1"_s);
-        QVERIFY2(!m_lastRun.output.contains("changed=yes"_L1), qPrintable(m_lastRun.output));
+        for (int attempt = 0; attempt < 2; ++attempt)
+            VERIFY_RUN(run(u"install"_s, u"--run 1 --acquire"_s), 0, "changed=yes");
+        QCOMPARE(QDir(m_fixture->home + u"/das-setup-backup"_s).entryList({u"1*"_s}).size(), 1);
     }
 
     void server_with_secure_vault_is_not_stopped_for_a_start_that_must_fail()
@@ -217,26 +212,14 @@ private slots:
             "esac\nexec /bin/rm \"$@\"\n",
             0755);
         QFETCH_GLOBAL(const QStringList, shell);
-        m_fixture->run(shell, u"stop"_s, {u"--undo"_s}, {}, [] { ::setsid(); });
+        m_fixture->run(shell, u"stop"_s, {u"--undo"_s, u"--to"_s, u"-"_s}, {}, [] { ::setsid(); });
         QVERIFY(QFile::remove(rm));
         QVERIFY(QFileInfo::exists(m_fixture->home + u"/repository"_s));
-        VERIFY_EXIT(0, u"stop"_s, u"--undo --for-deployment"_s);
+        VERIFY_EXIT(0, u"stop"_s, u"--undo --to - --for-deployment"_s);
         QCOMPARE(QDir(m_fixture->folder.path()).entryList({u"das"_s, u"das.*"_s}), QStringList());
     }
 
-    void server_that_a_killed_restart_has_stopped_counts_as_running_before()
-    {
-        BundleScriptFixture::createFile(m_fixture->home + u"/das-setup-backup/job/server"_s,
-                                        "12:34\n");
-        m_fixture->chownInstallationFolder(kDaemonUid);
-        VERIFY_EXIT(0, u"install"_s);
-        const QDir backups(m_fixture->home + u"/das-setup-backup"_s);
-        const QString record =
-            backups.filePath(backups.entryList({u"*Z-*"_s}).first() + u"/deployment"_s);
-        QVERIFY(readFile(record)->contains("\nserver=12:34\n"));
-    }
-
-    void damaged_backup_ends_each_command_before_it_does_anything()
+    void refused_change_of_the_files_does_not_stop_the_server()
     {
         m_fixture->addFakeStartScript();
         m_fixture->chownInstallationFolder(kDaemonUid);
@@ -244,23 +227,23 @@ private slots:
         VERIFY_EXIT(0, u"start"_s);
         const QString processFile = m_fixture->home + u"/wso2carbon.pid"_s;
         const QString process = u"/proc/"_s + QString::fromLatin1(readFile(processFile)->trimmed());
-        const QDir backups(m_fixture->home + u"/das-setup-backup"_s);
-        QVERIFY(QFile::resize(backups.filePath(backups.entryList({u"*Z-*"_s}).first() + u"/list"_s),
-                              0));
-        const QString hostsOption = createHostsFile("127.0.0.1 localhost\n");
-        for (const QString &command :
-             {u"service --print"_s, u"start"_s, u"restart"_s, u"restart --install"_s,
-              u"restart --undo --to -"_s, u"stop --undo"_s, u"install"_s, u"install --check"_s,
-              u"undo"_s, u"undo --to -"_s}) {
-            m_fixture->isRunByDasSetup = !command.startsWith("service"_L1);
-            VERIFY_EXIT(2, command.section(u' ', 0, 0),
-                        command.section(u' ', 1) + u' ' + hostsOption);
-            const QStringList lines = m_lastRun.output.trimmed().split(u'\n');
-            QVERIFY2(lines.size() == 1 && lines.first().endsWith("its list is empty"_L1),
-                     qPrintable(command + u": "_s + m_lastRun.output));
-            QVERIFY2(!readFile(process + u"/cmdline"_s).value_or(QByteArray()).isEmpty(),
-                     qPrintable(command));
-        }
+        const auto verifyRefusals = [&](const QStringList &commands) {
+            for (const QString &command : commands) {
+                VERIFY_EXIT(2, command.section(u' ', 0, 0), command.section(u' ', 1));
+                QVERIFY2(!readFile(process + u"/cmdline"_s).value_or(QByteArray()).isEmpty(),
+                         qPrintable(command));
+            }
+        };
+        const QStringList undos{u"restart --undo --to -"_s, u"stop --undo --to -"_s,
+                                u"undo --to -"_s};
+        const QString carbonXml = m_fixture->home + u'/' + m_fixture->carbonXmlPath;
+        BundleScriptFixture::createFile(carbonXml, "edited");
+        verifyRefusals(undos + QStringList{u"restart --install"_s, u"install"_s});
+        BundleScriptFixture::createFile(carbonXml, "changed\n");
+        QVERIFY(QFile::resize(
+            m_fixture->home + u"/das-setup-backup/1001-%1/changes.txt"_s.arg(m_fixture->bundleId),
+            0));
+        verifyRefusals({u"restart --undo --to 0"_s});
         VERIFY_EXIT(0, u"stop"_s);
     }
 
@@ -298,11 +281,11 @@ private slots:
         VERIFY_EXIT(0, u"inspect"_s);
         QVERIFY2(m_lastRun.output.contains("lock=second bob\n"_L1), qPrintable(m_lastRun.output));
 
-        VERIFY_EXIT(0, u"install"_s, u"--run second --seen-backup -"_s);
+        VERIFY_EXIT(0, u"install"_s, u"--run second --seen-record -"_s);
         VERIFY_EXIT(0, u"unlock"_s, u"--run second --finished --deployment d1"_s);
         QVERIFY(
-            readFile(m_fixture->home + u"/das-setup-backup/history"_s)->contains("finished=d1\n"));
-        VERIFY_EXIT(2, u"lock"_s, u"--run third --acquire --seen-backup -"_s);
+            readFile(m_fixture->home + u"/das-setup-state/history"_s)->contains("finished=d1\n"));
+        VERIFY_EXIT(2, u"lock"_s, u"--run third --acquire --seen-record -"_s);
         VERIFY_EXIT(0, u"lock"_s, u"--run third --acquire"_s);
     }
 
@@ -318,9 +301,10 @@ private slots:
             QVERIFY(lines.contains('\n' + address.toUtf8() + " db.example.com\n"));
             QCOMPARE(lines.count("db.example.com"), 1);
         }
+        const QByteArray linesBeforeRepetition = hostsFileContent();
         VERIFY_EXIT(0, u"install"_s, option);
-        QVERIFY2(!m_lastRun.output.contains("changed=yes"_L1), qPrintable(m_lastRun.output));
-        VERIFY_EXIT(0, u"stop"_s, option + u" --undo"_s);
+        QCOMPARE(hostsFileContent(), linesBeforeRepetition);
+        VERIFY_EXIT(0, u"stop"_s, option + u" --undo --to -"_s);
         QCOMPARE(hostsFileContent(), original);
     }
 
@@ -338,11 +322,11 @@ private slots:
         const QByteArray lines = hostsFileContent();
         QVERIFY2(lines.startsWith(linesOfFirstCluster) && lines.contains("other.example.com"),
                  lines.constData());
-        VERIFY_EXIT(0, u"stop"_s, option + u" --undo"_s);
+        VERIFY_EXIT(0, u"stop"_s, option + u" --undo --to -"_s);
         QCOMPARE(hostsFileContent(), linesOfFirstCluster);
     }
 
-    void hosts_block_of_version_2_is_taken_over_only_by_a_node_that_was_deployed()
+    void hosts_block_of_version_2_is_left_alone()
     {
         const QByteArray domain = m_fixture->plan.cluster.domain.toUtf8();
         const QByteArray block = "# BEGIN das-setup " + domain +
@@ -350,12 +334,8 @@ private slots:
         const QString option = createHostsFile(block);
         useHostName(u"db.example.com"_s);
         VERIFY_EXIT(0, u"install"_s, option);
-        VERIFY_EXIT(0, u"stop"_s, option + u" --undo"_s);
+        VERIFY_EXIT(0, u"stop"_s, option + u" --undo --to -"_s);
         QCOMPARE(hostsFileContent(), block);
-
-        VERIFY_EXIT(0, u"install"_s);
-        VERIFY_EXIT(0, u"stop"_s, option + u" --undo"_s);
-        QCOMPARE(hostsFileContent(), QByteArray());
     }
 
     void spark_link_of_another_cluster_is_not_replaced()
@@ -373,36 +353,39 @@ private slots:
 
     void copy_of_the_script_works_without_the_bundle()
     {
-        const FolderSnapshot before = test::snapshotTree(m_fixture->home);
+        const FolderSnapshot before = BundleScriptFixture::snapshotProductFiles(m_fixture->home);
         VERIFY_EXIT(0, u"install"_s);
         QVERIFY(QDir(m_fixture->bundle).removeRecursively());
         m_fixture->bundle = m_fixture->home;
         m_fixture->isRunByDasSetup = false;
-        VERIFY_EXIT(0, u"status"_s);
+        VERIFY_RUN(run(u"status"_s), 1, "is stopped");
         VERIFY_EXIT(0, u"install"_s);
         QCOMPARE(configFileContent(), QByteArray("changed\n"));
-        VERIFY_EXIT(2, u"restart"_s, u"--install"_s);
-        VERIFY_EXIT(0, u"undo"_s);
-        QCOMPARE(test::firstDifference(test::snapshotTree(m_fixture->home), before), QString());
+        VERIFY_EXIT(0, u"undo"_s, m_fixture->bundleId + u" --accept removal"_s);
+        QCOMPARE(test::firstDifference(BundleScriptFixture::snapshotProductFiles(m_fixture->home),
+                                       before),
+                 QString());
+        QVERIFY(!QFileInfo::exists(m_fixture->script()));
     }
 
-    void other_script_beside_the_copy_stays()
+    void other_file_in_the_folder_of_the_record_is_back_after_an_undo()
     {
-        const QString ownScript = m_fixture->home + u"/das-setup/mine.sh"_s;
-        BundleScriptFixture::createFile(ownScript, "true\n");
+        BundleScriptFixture::createFile(m_fixture->home + u"/das-setup/mine.sh"_s, "true\n");
         m_fixture->chownInstallationFolder(kDaemonUid);
         VERIFY_EXIT(0, u"install"_s);
-        VERIFY_EXIT(0, u"undo"_s);
-        QCOMPARE(QFileInfo(ownScript).dir().entryList(QDir::Files), QStringList{u"mine.sh"_s});
+        VERIFY_EXIT(0, u"undo"_s, u"--to -"_s);
+        QVERIFY(QFileInfo::exists(m_fixture->home + u"/das-setup/mine.sh"_s));
     }
 
     void copy_of_the_script_acts_on_the_folder_that_it_lies_in()
     {
         m_fixture->node.home = u"/another/folder"_s;
         m_fixture->isRunByDasSetup = false;
+        m_fixture->chownInstallationFolder(0);
         m_fixture->regenerateBundle();
         VERIFY_EXIT(0, u"install"_s);
-        QCOMPARE(QProcess::execute(u"sh"_s, {m_fixture->home + u"/das-setup/node.sh"_s, u"undo"_s}),
+        QCOMPARE(QProcess::execute(u"sh"_s, {m_fixture->home + u"/das-setup/node.sh"_s, u"undo"_s,
+                                             u"all"_s, u"--accept"_s, u"removal"_s}),
                  0);
         QCOMPARE(configFileContent(), QByteArray("stock\n"));
     }
@@ -412,20 +395,8 @@ private slots:
         m_fixture->isRunByDasSetup = false;
         for (const QString &command : {u"lock"_s, u"inspect"_s, u"stream"_s, u"standby"_s})
             VERIFY_EXIT(2, command);
-    }
-
-    void file_of_another_user_beside_the_script_is_not_run()
-    {
-        m_fixture->isRunByDasSetup = false;
-        const QString part = m_fixture->bundle + u"/das-setup/status.sh"_s;
-        QCOMPARE(::chown(qPrintable(part), kDaemonUid, 0), 0);
-        VERIFY_EXIT(2, u"status"_s);
-        QVERIFY2(m_lastRun.output.contains("status.sh belongs to another user"_L1),
-                 qPrintable(m_lastRun.output));
-        QVERIFY(QFile::remove(part));
-        VERIFY_EXIT(2, u"status"_s);
-        QVERIFY2(m_lastRun.output.contains("status.sh is missing"_L1),
-                 qPrintable(m_lastRun.output));
+        for (const QString &command : {u"restart"_s, u"service"_s})
+            VERIFY_RUN(run(command), 2, "START-HERE.txt has the steps that replace it");
     }
 
     void change_that_is_cut_off_is_refused()
@@ -459,7 +430,7 @@ private slots:
         VERIFY_EXIT(0, u"restart"_s, u"--install --job 1"_s);
         QCOMPARE(readFile(m_fixture->home + u"/wso2carbon.pid"_s).value_or(QByteArray()),
                  pidBeforeRepeatedRestart);
-        VERIFY_EXIT(0, u"restart"_s, u"--undo"_s);
+        VERIFY_EXIT(0, u"restart"_s, u"--undo --to -"_s);
         QCOMPARE(configFileContent(), QByteArray("stock\n"));
     }
 };

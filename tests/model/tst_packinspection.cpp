@@ -97,7 +97,7 @@ void TestPackInspection::traces_of_earlier_use_are_found_data()
         << u"wso2das-3.0.1"_s << hazelcastXmlPath << QString();
     QTest::newRow("pid") << u"wso2das-3.0.0"_s << u"wso2carbon.pid"_s << u"pid"_s;
     QTest::newRow("pid elsewhere") << kProductId << u"repository/wso2carbon.pid"_s << QString();
-    QTest::newRow("bundle") << kProductId << u"das-setup/manifest.json"_s << u"bundle"_s;
+    QTest::newRow("bundle") << kProductId << u"das-setup/node.sh"_s << u"bundle"_s;
 }
 
 void TestPackInspection::traces_of_earlier_use_are_found()
@@ -109,7 +109,7 @@ void TestPackInspection::traces_of_earlier_use_are_found()
     QCOMPARE(inspection.nodeId.has_value(), found == u"id"_s);
     QCOMPARE(!inspection.hazelcastConfigPath.isEmpty(), found == u"hazelcast"_s);
     QCOMPARE(inspection.processId.has_value(), found == u"pid"_s);
-    QCOMPARE(inspection.containsNodeBundle, found == u"bundle"_s);
+    QCOMPARE(inspection.wasDeployed, found == u"bundle"_s);
 }
 
 void TestPackInspection::configured_files_are_detected_data()

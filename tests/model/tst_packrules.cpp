@@ -312,9 +312,7 @@ QList<Trace> tracesOfEarlierUse()
                }
            });
     addRow("pack with a bundle", {u"warning pack.configured source"_s}, u"das-setup"_s,
-           [](ClusterPlan &, PackInspectionResults &packs) {
-               packs.source->containsNodeBundle = true;
-           });
+           [](ClusterPlan &, PackInspectionResults &packs) { packs.source->wasDeployed = true; });
     addRow("no driver", {u"warning pack.driver connections/main/driverJar"_s}, u"no MySQL driver"_s,
            [](ClusterPlan &, PackInspectionResults &packs) { packs.source->driverPaths.clear(); });
     addRow("bundle of a deleted driver", {u"warning pack.several-drivers source"_s},

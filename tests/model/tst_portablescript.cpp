@@ -1,5 +1,3 @@
-#include "bundle/nodescript.h"
-#include "profile/profilecatalog.h"
 #include "support/bundlescriptfixture.h"
 #include "support/serverprocess.h"
 #include "support/standinserver.h"
@@ -13,51 +11,62 @@ namespace das::tst_portablescript {
 
 using test::BundleScriptFixture;
 
-/// Checks that node.sh does not depend on the shell and the tools of Debian.
+/// Checks that the scripts do not depend on the shell and the tools of Debian.
 class TestPortableScript : public QObject {
     Q_OBJECT
 
 private slots:
     void initTestCase() { BundleScriptFixture::skipUnlessRoot(); }
 
+    void server_is_found_with_the_grep_of_busybox_data()
+    {
+        QTest::addColumn<bool>("isRunByDasSetup");
+        QTest::newRow("bundle") << false;
+        QTest::newRow("deployment") << true;
+    }
     void server_is_found_with_the_grep_of_busybox()
     {
         DAS_NEEDS_PROGRAM("busybox");
-        const BundleScriptFixture fixture;
+        QFETCH(const bool, isRunByDasSetup);
+        BundleScriptFixture fixture;
         BundleScriptFixture::createFile(fixture.folder.filePath(u"shell/grep"_s),
                                         "#!/bin/sh\nexec busybox grep \"$@\"\n", 0755);
         fixture.chownInstallationFolder(0);
+        fixture.isRunByDasSetup = isRunByDasSetup;
+        QCOMPARE(fixture.run({u"/bin/dash"_s}, u"install"_s).exitCode, 0);
         const test::StandInServer server(fixture.home);
         QCOMPARE(fixture.run({u"/bin/dash"_s}, u"stop"_s).exitCode, 0);
         QCOMPARE(readFile(u"/proc/%1/cmdline"_s.arg(server.process())).value_or(QByteArray()),
                  QByteArray());
     }
 
-    void script_passes_shellcheck()
+    void all_commands_work_on_a_host_that_has_only_busybox()
     {
-        DAS_NEEDS_PROGRAM("shellcheck");
-        const BundleScriptFixture fixture;
-        // The files are checked as one text, in which all variables are defined.
-        QProcess shellcheck;
-        shellcheck.setWorkingDirectory(QFileInfo(fixture.script()).path());
-        shellcheck.start(
-            u"sh"_s,
-            {u"-c"_s, u"das_script=x . ./node.sh && cat node.sh $parts | shellcheck -s sh -"_s});
-        QVERIFY(shellcheck.waitForFinished(-1));
-        QVERIFY2(
-            shellcheck.exitCode() == 0,
-            (shellcheck.readAllStandardOutput() + shellcheck.readAllStandardError()).constData());
-    }
-
-    void read_script_passes_shellcheck()
-    {
-        DAS_NEEDS_PROGRAM("shellcheck");
-        QProcess shellcheck;
-        shellcheck.start(u"shellcheck"_s, {u"-"_s});
-        shellcheck.write(readScript(builtInProfiles()));
-        shellcheck.closeWriteChannel();
-        QVERIFY(shellcheck.waitForFinished(-1));
-        QVERIFY2(shellcheck.exitCode() == 0, shellcheck.readAllStandardOutput().constData());
+        DAS_NEEDS_PROGRAM("busybox");
+        BundleScriptFixture fixture;
+        const QString programs = fixture.folder.filePath(u"busybox"_s);
+        QVERIFY(QDir().mkpath(programs));
+        QCOMPARE(
+            QProcess::execute(test::findProgram(u"busybox"_s), {u"--install"_s, u"-s"_s, programs}),
+            0);
+        const auto run = [&](const QString &line) {
+            QStringList words = line.split(u' ');
+            const QString command = words.takeFirst();
+            return fixture.run({programs + u"/sh"_s}, command, words, programs);
+        };
+        fixture.addFakeStartScript();
+        fixture.chownInstallationFolder(BundleScriptFixture::kInstallationOwnerUid);
+        fixture.plan.ssh.timeoutSeconds = 3;
+        fixture.regenerateBundle();
+        VERIFY_RUN(run(u"install"_s), 0, fixture.carbonXmlPath);
+        VERIFY_RUN(run(u"start --accept failed-check"_s), 0, "is running with these files");
+        fixture.changes.files.first().after = "later";
+        fixture.regenerateBundle();
+        VERIFY_RUN(run(u"install"_s), 0, "A restart is open");
+        VERIFY_RUN(run(u"undo "_s + fixture.bundleId), 0, "is running with these files");
+        VERIFY_RUN(run(u"stop"_s), 0, "is stopped");
+        VERIFY_RUN(run(u"undo all --accept removal"_s), 0, "No bundle is installed");
+        QCOMPARE(readFile(fixture.home + u'/' + fixture.carbonXmlPath).value(), "stock\n");
     }
 };
 

@@ -18,7 +18,7 @@ constexpr unsigned kOtherUid = 2;  ///< The user "bin".
 
 } // namespace
 
-/// Tests that the server's user cannot make node.sh use the privileges of root outside the
+/// Tests that the server's user cannot make a deployment use the privileges of root outside the
 /// installation folder. All folders are temporary, and "elsewhere" is an empty one of root.
 class TestRootGuards : public QObject {
     Q_OBJECT
@@ -45,9 +45,7 @@ class TestRootGuards : public QObject {
     {
         QProcess::execute(u"tar"_s, {u"-cf"_s, path(u"pack"_s), u"-C"_s, m_fixture->home, u"."_s});
         m_fixture->home = path(name);
-        m_fixture->isRunByDasSetup = true; // An ordinary bundle cannot unpack the product.
-        return run(u"install"_s,
-                   {u"--porcelain"_s, u"--owner"_s, u"daemon"_s, u"--pack"_s, path(u"pack"_s)});
+        return run(u"install"_s, {u"--owner"_s, u"daemon"_s, u"--pack"_s, path(u"pack"_s)});
     }
 
     bool isEmptyFolderOfRoot(const QString &name) const
@@ -64,6 +62,7 @@ private slots:
     void init()
     {
         m_fixture = std::make_unique<BundleScriptFixture>(QDir::tempPath(), kServerUid);
+        m_fixture->isRunByDasSetup = true;
         createFolder(u"user"_s, kServerUid);
         createFolder(u"elsewhere"_s, 0);
     }
@@ -101,7 +100,7 @@ private slots:
         QVERIFY(isEmptyFolderOfRoot(u"user/das"_s));
         const ScriptRun check = run(
             u"check"_s, {u"--for-deployment"_s, u"--no-host-check"_s, u"--owner"_s, u"daemon"_s});
-        QVERIFY2(check.output.contains("failed   root does not give"_L1), qPrintable(check.output));
+        QVERIFY2(check.output.contains("failed=root does not give"_L1), qPrintable(check.output));
     }
 
     void folder_of_a_third_user_is_not_given_away_through_a_link()
@@ -151,11 +150,11 @@ private slots:
         QCOMPARE(run(u"install"_s).exitCode, 0);
         createFolder(u"public"_s, 0, 01777);
         QVERIFY(QFile::link(m_fixture->home, path(u"public/link"_s)));
-        const QDir backups(m_fixture->home + u"/das-setup-backup"_s);
         BundleScriptFixture::createFile(
-            backups.filePath(backups.entryList({u"*Z-*"_s}).first() + u"/folders"_s),
-            QFile::encodeName(path(u"public/link\n"_s) + path(u"public\n"_s)));
-        QCOMPARE(run(u"undo"_s).exitCode, 0);
+            m_fixture->home + u"/das-setup-state/links"_s,
+            QFile::encodeName(u"1001 %1/link\n1001 %1\n"_s.arg(path(u"public"_s))));
+        m_fixture->chownInstallationFolder(kServerUid);
+        QCOMPARE(run(u"undo"_s, {u"--to"_s, u"-"_s}).exitCode, 0);
         QVERIFY(isEmptyFolderOfRoot(u"public"_s));
     }
 
@@ -178,10 +177,13 @@ private slots:
 
     void unit_contains_no_control_character()
     {
-        const QString java = path(u"user/two\rwords"_s);
-        BundleScriptFixture::createFile(java + u"/bin/java"_s, "#!/bin/sh\n", 0755);
-        const ScriptRun unit = run(u"service"_s, {u"--print"_s, u"--java-home"_s, java});
-        QVERIFY2(unit.output.contains("/two words\""_L1), qPrintable(unit.output));
+        m_fixture->editScript = [](const QByteArray &script) {
+            return "is_library=1\n" + script +
+                   "shift; read_options \"$@\"; find_home; "
+                   "read_start_command ''\njava_home='/two\rwords'; print_unit "
+                   "das.service\n";
+        };
+        VERIFY_RUN(run(u"start"_s), 0, "/two words\"");
     }
 
     void path_with_a_line_break_does_not_reach_the_hosts_file()

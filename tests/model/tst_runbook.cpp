@@ -184,6 +184,28 @@ private slots:
         }
     }
 
+    void risks_have_the_words_of_the_nodes_instructions_and_appear_once()
+    {
+        const ClusterPlan plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.1.0"_s);
+        const NodeNeeds needs(*profileById(plan.product), plan);
+        const QString instructions =
+            QString::fromUtf8(startHere(needs, plan.nodes[1], {}, {}, Delivery::Bundle))
+                .simplified();
+        for (const Delivery delivery : {Delivery::Bundle, Delivery::Folder}) {
+            const QString text = textOf(plan, {delivery});
+            for (const QString &risk :
+                 {u"Restart one node at a time, and the active receiver last."_s,
+                  u"A receiver loses events while it stops and starts"_s,
+                  u"Two first starts at once break one of them"_s,
+                  u"before the first commit to Subversion has ended"_s, u"das-setup reindex"_s}) {
+                QVERIFY2(text.count(risk) == 1, qPrintable(risk));
+                QVERIFY2(instructions.contains(risk), qPrintable(risk));
+            }
+            QVERIFY(!text.contains("node.sh"_L1)); // Only START-HERE.txt has those commands.
+        }
+        QVERIFY(!textOf(m_plan).contains("das-setup reindex"_L1)); // DAS 3.0.0 cannot do that.
+    }
+
     void logs_and_start_commands_of_all_nodes_are_named()
     {
         const QString text = textOf(m_plan);

@@ -54,13 +54,23 @@ class TestSchedule : public QObject {
             pending.files = {file};
     }
 
-    void addBackupOfSecondDeployment(qsizetype node,
-                                     const QString &previousServerProcessId = u"earlier"_s)
+    /// Returns the bundle that a run over SSH has installed as the node's `number`th one.
+    static InstalledBundle bundleOf(const QString &deployment, int number, bool wasServerRunning)
     {
-        m_state.nodes[node].history.backups.append(
-            {.name = u"20260202T100005Z-101"_s,
-             .deployment = kSecondDeploymentId,
-             .previousServerProcessId = previousServerProcessId});
+        InstalledBundle bundle{{.deployment = deployment, .runId = u"run"_s, .clusterId = u"A"_s},
+                               u"100%1-%2"_s.arg(number).arg(deployment)};
+        bundle.hasBackup = true;
+        bundle.wasServerRunning = wasServerRunning;
+        return bundle;
+    }
+
+    /// The node's restart is open if `previousServer` is the server that still runs.
+    void addBackupOfSecondDeployment(qsizetype node, const QString &previousServer = u"earlier"_s)
+    {
+        NodeState &state = m_state.nodes[node];
+        state.history.bundles.append(bundleOf(kSecondDeploymentId, 2, !previousServer.isEmpty()));
+        if (state.isRunning() && previousServer == state.server)
+            state.openRestart = RestartNeed::ThisServer;
     }
 
     KnownNode addFormerNode(const QString &id)
@@ -105,10 +115,9 @@ private slots:
             state.isInstalled = state.isHostPrepared = true;
             state.server = u"running"_s;
             state.installationId = u"installation of "_s + state.node;
-            state.history = {
-                .backups = {{.name = u"20260101T100005Z-101"_s, .deployment = kFirstDeploymentId}},
-                .nodes = {{state.node, m_plan.node(state.node)->ip, u"/opt/das"_s}},
-                .lastFinishedDeploymentId = kFirstDeploymentId};
+            state.history = {.bundles = {bundleOf(kFirstDeploymentId, 1, false)},
+                             .nodes = {{state.node, m_plan.node(state.node)->ip, u"/opt/das"_s}},
+                             .lastFinishedDeploymentId = kFirstDeploymentId};
         }
     }
 
@@ -268,7 +277,7 @@ private slots:
         QVERIFY(!findCloneOrigin(m_plan.nodes[1], m_plan, m_state));
         QVERIFY(!findCloneOrigin(m_plan.nodes[2], m_plan, m_state));
 
-        m_state.nodes[2].history.backups.first().nodeId = u"r2"_s;
+        m_state.nodes[2].history.bundles.first().nodeId = u"r2"_s;
         QVERIFY(!findCloneOrigin(m_plan.nodes[1], m_plan, m_state));
         m_input.pending[2].cloneOrigin = findCloneOrigin(m_plan.nodes[2], m_plan, m_state);
         QCOMPARE(describeBatches(currentSchedule()), u"lock r1 r2 i1, restart i1"_s);
@@ -296,7 +305,7 @@ private slots:
         };
         addShardOwner(2, u"abc"_s);
         QVERIFY(!handsOverIndexShards());
-        m_state.nodes[2].history.backups.clear();
+        m_state.nodes[2].history.bundles.clear();
         addBackupOfSecondDeployment(2, {});
         QVERIFY(handsOverIndexShards());
     }
@@ -350,7 +359,7 @@ private slots:
         addBackupOfSecondDeployment(1);
         const Schedule undo = scheduleUndo(m_plan, m_state, true);
         QCOMPARE(describeBatches(undo), u"lock r1 r2 i1, restart r2"_s);
-        QCOMPARE(backupNameToRestoreTo(undo.batches[1][0].action), u"20260101T100005Z-101"_s);
+        QCOMPARE(backupNameToRestoreTo(undo.batches[1][0].action), u"1001-"_s + kFirstDeploymentId);
     }
 
     void undo_does_not_start_a_server_that_would_wait_for_a_stopped_one()
@@ -394,10 +403,12 @@ private slots:
         QVERIFY(scheduleUndo(m_plan, m_state, false).mixesDatabasePasswords);
     }
 
-    void manual_installation_is_undone_before_the_earlier_deployment()
+    void later_zip_is_undone_only_on_the_nodes_that_have_it()
     {
-        m_state.nodes[2].history.backups.append(
-            {.name = u"20260303T100005Z-101"_s, .previousServerProcessId = u"earlier"_s});
+        InstalledBundle zip = bundleOf(u"20260303T100000000Z"_s, 2, false);
+        zip.runId.clear();
+        zip.clusterId.clear();
+        m_state.nodes[2].history.bundles.append(zip);
         QCOMPARE(describeBatches(scheduleUndo(m_plan, m_state, true)),
                  u"lock r1 r2 i1, restart i1"_s);
     }

@@ -19,7 +19,7 @@ constexpr int kRefusedExitCode = 2;
 
 } // namespace
 
-/// Tests which user the server runs as when root runs node.sh.
+/// Tests which user the server runs as when root runs the script of a deployment.
 class TestServerAccount : public QObject {
     Q_OBJECT
 
@@ -28,6 +28,13 @@ class TestServerAccount : public QObject {
     ScriptRun run(const QString &command, const QStringList &options = {}) const
     {
         return m_node->run({u"dash"_s}, command, options);
+    }
+
+    bool isServerRunning() const
+    {
+        const int process =
+            readFile(m_node->home + u"/wso2carbon.pid"_s)->split('\n').first().toInt();
+        return !readFile(u"/proc/%1/cmdline"_s.arg(process)).value_or(QByteArray()).isEmpty();
     }
 
     /// Returns the ID of the user that ran the launcher, or an empty text if it did not run.
@@ -42,6 +49,7 @@ private slots:
     void init()
     {
         m_node = std::make_unique<BundleScriptFixture>();
+        m_node->isRunByDasSetup = true;
         m_node->addFakeStartScript();
     }
 
@@ -59,9 +67,9 @@ private slots:
         const ScriptRun job = run(u"start"_s);
         QVERIFY2(job.exitCode == 0, qPrintable(job.output));
         QCOMPARE(uidThatRanStartScript(), QByteArray::number(owner));
-        QCOMPARE(run(u"status"_s).exitCode, 0);
+        QVERIFY(isServerRunning());
         QCOMPARE(run(u"stop"_s).exitCode, 0);
-        QCOMPARE(run(u"status"_s).exitCode, 1);
+        QVERIFY(!isServerRunning());
     }
 
     void server_is_not_started_as_root_from_another_users_files_data()
@@ -83,26 +91,25 @@ private slots:
                  qPrintable(refusedRun.output));
     }
 
-    /// If "node.sh stop --undo" fails, it tries to start the server again. Here, the start script
-    /// belongs to another user, so node.sh must refuse to run it as root.
+    /// If "stop --undo" fails, it tries to start the server again. Here, the start script
+    /// belongs to another user, so the script must refuse to run it as root.
     void failed_job_does_not_restart_as_root_from_files_of_another_user()
     {
         m_node->chownInstallationFolder(kRootUid);
         QCOMPARE(run(u"install"_s).exitCode, 0);
         QCOMPARE(
             ::chown(qPrintable(m_node->home + u"/bin/wso2server.sh"_s), kDaemonUid, kDaemonUid), 0);
-        const QDir backups(m_node->home + u"/das-setup-backup"_s);
-        const QString backup = backups.filePath(backups.entryList({u"*Z-*"_s}).first());
-        BundleScriptFixture::createFile(backup + u"/files/"_s + m_node->carbonXmlPath, "damaged");
+        // Only the undo itself, and not its check, needs this folder.
+        QVERIFY(QFile::link(u".."_s, m_node->home + u"/das-setup-work"_s));
         const test::StandInServer server(m_node->home);
-        const ScriptRun job = run(u"stop"_s, {u"--undo"_s});
+        const ScriptRun job = run(u"stop"_s, {u"--undo"_s, u"--to"_s, u"-"_s});
         QVERIFY2(job.output.contains("belongs to another user"_L1), qPrintable(job.output));
         QCOMPARE(job.exitCode, 3);
         QCOMPARE(uidThatRanStartScript(), QByteArray());
     }
 
     /// A server that runs as root leaves files that the folder's owner cannot write. A restart as
-    /// the owner would fail, so node.sh must refuse before it stops the server.
+    /// the owner would fail, so the script must refuse before it stops the server.
     void server_that_runs_as_another_user_is_not_stopped_for_a_restart()
     {
         m_node->chownInstallationFolder(kDaemonUid);
@@ -110,7 +117,7 @@ private slots:
         const ScriptRun job = run(u"restart"_s);
         QCOMPARE(job.exitCode, kRefusedExitCode);
         QVERIFY2(job.output.contains("chown -R daemon: "_L1), qPrintable(job.output));
-        QCOMPARE(run(u"status"_s).exitCode, 0);
+        QVERIFY(isServerRunning());
     }
 };
 

@@ -3,11 +3,11 @@
 #include "pack/packsource.h"
 #include "plan/sampleplan.h"
 #include "profile/profilecatalog.h"
-#include "services/assessreadiness.h"
 #include "support/resultmacros.h"
 #include "support/sha256.h"
 #include "support/testmain.h"
 
+#include <QRegularExpression>
 #include <QTest>
 
 using namespace Qt::StringLiterals;
@@ -16,16 +16,61 @@ namespace das::tst_starthere {
 
 namespace {
 
+const BundleStamp kStamp{u"20270102T100000000Z"_s};
+
 QString instructionsFor(const ClusterPlan &plan, const QString &node,
-                        Delivery delivery = Delivery::Bundle, const Readiness &readiness = {})
+                        Delivery delivery = Delivery::Bundle, const ChangeSet &changes = {})
 {
-    const NodeScripts scripts(*profileById(plan.product), plan);
-    return QString::fromUtf8(startHere(scripts, *plan.node(node), {}, readiness, delivery));
+    const NodeNeeds needs(*profileById(plan.product), plan);
+    return QString::fromUtf8(startHere(needs, *plan.node(node), changes, kStamp, delivery));
 }
 
-Readiness untestedReadiness(const ClusterPlan &plan)
+/// Returns `plan` with every option that makes the text longer.
+ClusterPlan withAllOptions(ClusterPlan plan)
 {
-    return assessReadiness({plan, profileById(plan.product), {}}, {}, {});
+    plan.deploymentSync = samplePlan(Pattern::FullyDistributed, plan.product).deploymentSync;
+    plan.deploymentSync.autoCommitNodeId = plan.nodes.first().id;
+    plan.cluster.usesSecureVault = true;
+    plan.cluster.timeZone.clear();
+    plan.spark.symbolicLink = u"/opt/spark/das"_s;
+    for (NodePlan &node : plan.nodes) {
+        node.home = u"/opt/wso2/"_s + node.id;
+        node.hostName = node.id + u".analytics.example.com"_s;
+    }
+    return plan;
+}
+
+ClusterPlan withoutHomes(ClusterPlan plan)
+{
+    for (NodePlan &node : plan.nodes)
+        node.home.clear();
+    return plan;
+}
+
+QList<ClusterPlan> plansOfAllKinds()
+{
+    QList<ClusterPlan> plans;
+    for (const ProductProfile &profile : builtInProfiles()) {
+        for (const Pattern pattern :
+             {Pattern::MinimumHa, Pattern::FullyDistributed, Pattern::Custom}) {
+            const ClusterPlan plan = samplePlan(pattern, profile.id);
+            plans += {withAllOptions(plan), withoutHomes(withAllOptions(plan))};
+        }
+    }
+    return plans;
+}
+
+/// Succeeds if `text` contains all `parts` in this order, wherever its lines are wrapped.
+bool hasInOrder(const QString &text, const QStringList &parts)
+{
+    const QString line = text.simplified();
+    qsizetype position = 0;
+    return std::ranges::all_of(parts, [&](const QString &part) {
+        position = line.indexOf(part, position);
+        if (position < 0)
+            qWarning().noquote() << part << "is missing in\n" << text;
+        return position >= 0;
+    });
 }
 
 } // namespace
@@ -38,17 +83,18 @@ class TestStartHere : public QObject {
     const ClusterPlan m_plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
 
 private slots:
-    void text_fits_on_two_screens_and_needs_no_runbook()
+    void text_has_at_most_70_lines_and_needs_neither_runbook_nor_plan()
     {
-        constexpr qsizetype kScreenHeight = 50;
-        for (const ProductProfile &profile : builtInProfiles()) {
-            const ClusterPlan plan = samplePlan(Pattern::MinimumHa, profile.id);
-            for (const ClusterPlan &cluster : {plan, m_plan}) {
-                for (const NodePlan &node : cluster.nodes) {
-                    const QString text = instructionsFor(cluster, node.id, Delivery::Bundle,
-                                                         untestedReadiness(cluster));
-                    QVERIFY2(text.count(u'\n') <= 2 * kScreenHeight, qPrintable(text));
-                    QVERIFY(!text.contains("runbook"_L1, Qt::CaseInsensitive));
+        static const QRegularExpression sendersFile(u"\\b(runbook|plan)\\b"_s);
+        for (const ClusterPlan &plan : plansOfAllKinds()) {
+            const NodeNeeds needs(*profileById(plan.product), plan);
+            for (const NodePlan &node : plan.nodes) {
+                for (const Delivery delivery :
+                     {Delivery::Bundle, Delivery::WholePack, Delivery::Folder}) {
+                    const QString text =
+                        QString::fromUtf8(startHere(needs, node, {}, kStamp, delivery));
+                    QVERIFY2(text.count(u'\n') <= 70, qPrintable(text));
+                    QVERIFY2(!text.contains(sendersFile), qPrintable(text));
                     for (const QString &line : text.split(u'\n'))
                         QVERIFY2(line.size() <= 100 || line.startsWith("       "_L1),
                                  qPrintable(line));
@@ -61,53 +107,59 @@ private slots:
     {
         ClusterPlan plan = m_plan;
         plan.name = u"Orders"_s;
-        const QString text =
-            instructionsFor(plan, u"receiver2"_s, Delivery::Bundle, untestedReadiness(plan))
-                .simplified();
-        QVERIFY(text.startsWith("Node receiver2 of the cluster Orders"_L1));
-        for (
-            const QString &part :
-            {u"A JDK of Java 8"_s, u"The product pack wso2das-3.0.0.zip"_s,
-             u"Skip this command if the installation folder already contains the product"_s,
-             u"for the other nodes (192.0.2.205, 192.0.2.22,"_s,
-             u"for the programs that send events: 7611, 7711, 9611, 9711."_s,
-             u"repository/components/dropins/svnkit-all-1.8.7.wso2v1.jar"_s,
-             u"Connections from this host to 192.0.2.53:3306, hbase1.example.com:2181"_s,
-             u"mysql:mysql-connector-java:5.1.49"_s, u"https://192.0.2.21:9443/carbon"_s,
-             u"had not tested these connections and their passwords: Database server 192.0.2.53:3306, ZooKeeper"_s,
-             u"sh bin/wso2server.sh -receiverNode start"_s})
-            QVERIFY2(text.contains(part), qPrintable(part + u'\n' + text));
+        QVERIFY(hasInOrder(instructionsFor(plan, u"receiver2"_s),
+                           {u"Node receiver2 of the cluster Orders"_s, kStamp.deployment,
+                            u"lib/mysql-connector-java-5.1.49.jar (Maven Central)"_s,
+                            u"repository/components/dropins/svnkit-all-1.8.7.wso2v1.jar"_s,
+                            u"JDK of Java 8"_s, u"the sender's wso2das-3.0.0.zip"_s,
+                            u"connections to 192.0.2.53:3306, hbase1.example.com:2181"_s,
+                            u"for publishers: TCP 7611 7711 9611 9711."_s,
+                            u"sh bin/wso2server.sh -receiverNode start"_s,
+                            u"https://192.0.2.21:9443/carbon"_s}));
     }
 
-    void text_names_its_databases_and_the_nodes_that_start_first()
+    void change_comes_first_with_the_cures_for_a_restart()
     {
-        const auto textOf = [this](const QString &id) {
-            return instructionsFor(m_plan, id).simplified();
-        };
-        QVERIFY(textOf(u"receiver1"_s).contains("Start this node alone"_L1));
-        QVERIFY(textOf(u"receiver2"_s).contains("has ended on receiver1. The sender"_L1));
-        const QString text = textOf(u"indexer2"_s);
-        QVERIFY(text.contains("has ended on receiver1, receiver2, analyzer1, analyzer2."_L1));
-        QVERIFY(text.contains("together with indexer1"_L1));
-        QVERIFY(text.contains(m_plan.node(u"indexer2"_s)->database));
-        QVERIFY(text.contains(m_plan.databases.users.name));
-        QVERIFY(!text.contains(m_plan.node(u"indexer1"_s)->database));
+        const ClusterPlan plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.1.0"_s);
+        QVERIFY(hasInOrder(instructionsFor(plan, u"receiver2"_s),
+                           {u"mkdir -m 700"_s, u"node.sh install"_s, u"active receiver last"_s,
+                            u"stop all nodes"_s, u"nft 'add table"_s,
+                            u"iptables -I INPUT -p tcp -m multiport --dports 7611,7711,9611,9711"_s,
+                            u"node.sh stop"_s, u"node.sh start"_s, u"nft delete table"_s,
+                            u"iptables -D"_s, u"das-setup reindex"_s, u"restarts the server"_s,
+                            u"node.sh undo "_s + kStamp.deployment, u"FIRST INSTALLATION"_s}));
+        QVERIFY(!instructionsFor(plan, u"indexer1"_s).contains("iptables"_L1));
+        QVERIFY(!instructionsFor(m_plan, u"indexer1"_s).contains("reindex"_L1)); // 3.0.0 cannot.
+    }
+
+    void both_ways_wait_for_the_first_node_and_its_commit()
+    {
+        QVERIFY(hasInOrder(instructionsFor(m_plan, u"receiver1"_s),
+                           {u"This node starts first"_s, u"report the commit"_s,
+                            u"Without the script"_s, u".svn/wc.db; do sleep"_s}));
+        const QStringList wait{u"Wait for receiver1"_s, u"Cannot start User Manager Core"_s,
+                               u"/dev/tcp/%1/4000"_s.arg(m_plan.node(u"receiver1"_s)->ip),
+                               u"node.sh start"_s, u"Without the script"_s};
+        const QString text = instructionsFor(m_plan, u"receiver2"_s);
+        QVERIFY(hasInOrder(text, wait));
+        QVERIFY(hasInOrder(text, {u"until receiver1 reports its commit"_s, u"'*.car'"_s,
+                                  u"sh bin/wso2server.sh"_s}));
 
         ClusterPlan plan = m_plan;
         plan.deploymentSync = {};
-        QVERIFY(
-            instructionsFor(plan, u"receiver1"_s).simplified().contains("node starts first"_L1));
-        QVERIFY(instructionsFor(plan, u"receiver2"_s)
-                    .simplified()
-                    .contains("receiver1 starts first, and this node right after it"_L1));
+        QVERIFY(!instructionsFor(plan, u"receiver1"_s).contains("/dev/tcp"_L1));
+        QVERIFY(hasInOrder(instructionsFor(plan, u"receiver2"_s), wait));
+        QVERIFY(!instructionsFor(plan, u"receiver2"_s).contains("commit"_L1));
     }
 
     void committing_node_starts_first_whatever_its_role()
     {
         ClusterPlan plan = m_plan;
         plan.deploymentSync.autoCommitNodeId = u"dashboard"_s;
-        QVERIFY(instructionsFor(plan, u"dashboard"_s).contains("Start this node alone"_L1));
-        QVERIFY(instructionsFor(plan, u"receiver1"_s).simplified().contains("on dashboard."_L1));
+        QVERIFY(hasInOrder(instructionsFor(plan, u"dashboard"_s), {u"This node starts first"_s}));
+        QVERIFY(hasInOrder(instructionsFor(plan, u"receiver1"_s), {u"Wait for dashboard"_s}));
+        const NodeNeeds needs(*profileById(plan.product), plan);
+        QVERIFY(!recordText(needs, *plan.node(u"dashboard"_s), {}, kStamp).contains("\nafter "));
     }
 
     void machine_learner_is_mentioned_only_for_mixed_roles()
@@ -122,17 +174,13 @@ private slots:
         QVERIFY(!isMentioned(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
     }
 
-    void way_without_the_script_is_only_for_a_first_installation()
+    void bundle_from_a_copy_has_no_first_installation()
     {
-        const QString heading = u"Without node.sh"_s;
-        QVERIFY(instructionsFor(m_plan, u"indexer1"_s).contains(heading));
         ChangeSet changes;
         changes.startsFromCopy = true;
-        changes.isNew = false;
-        const QByteArray text = startHere(NodeScripts(*profileById(m_plan.product), m_plan),
-                                          m_plan.nodes.first(), changes, {}, Delivery::Bundle);
-        QVERIFY(!text.contains(heading.toUtf8()) && !text.contains("product pack"));
-        QVERIFY(text.contains("node.sh restart"));
+        const QString text = instructionsFor(m_plan, u"indexer1"_s, Delivery::Bundle, changes);
+        QVERIFY(!text.contains("FIRST INSTALLATION"_L1) && !text.contains("Without the script"_L1));
+        QVERIFY(text.contains("node.sh install"_L1));
     }
 
     void secure_vault_needs_its_password_at_each_start()
@@ -148,8 +196,7 @@ private slots:
         ClusterPlan plan = m_plan;
         plan.connection().url = u"jdbc:db2://db.example:50000/{database}"_s;
         plan.connection().driverClass = u"com.ibm.db2.jcc.DB2Driver"_s;
-        const QString text =
-            instructionsFor(plan, u"indexer1"_s, Delivery::Bundle, untestedReadiness(plan));
+        const QString text = instructionsFor(plan, u"indexer1"_s).simplified();
         QVERIFY(text.contains("lib/DB2 JDBC"_L1));
         QVERIFY2(!text.contains("mysql"_L1, Qt::CaseInsensitive), qPrintable(text));
     }
@@ -158,18 +205,22 @@ private slots:
     {
         const ProductProfile &profile = *profileById(m_plan.product);
         const NodePlan &node = m_plan.nodes.first();
-        const Result<ChangeSet> changes = computeChanges(
+        Result<ChangeSet> changes = computeChanges(
             profile, m_plan, node,
             {{kDatabasePasswordName, u"db-secret"_s}, {kSvnPasswordName, u"svn-secret"_s}},
             *samplePack());
         QVERIFY_OK(changes);
+        for (const FileChange &file : std::as_const(changes->files))
+            changes->bundledFiles.append({{file.path, file.mode}, PackFile{file.after, file.mode}});
         QMap<QString, QByteArray> files;
-        for (const BundleFile &file : nodeBundle(profile, m_plan, node, *changes))
+        for (const BundleFile &file :
+             NodeBundles(profile, m_plan).filesForNode(node, *changes, kStamp))
             files.insert(file.path, file.bytes);
         const QString diff = QString::fromUtf8(files[u"das-setup/changes.diff"_s]);
         QVERIFY(!diff.contains("-secret"_L1));
-        QCOMPARE(files[u"das-setup/SHA256SUMS"_s].count('\n'), changes->files.size());
-        for (const FileChange &file : changes->files) {
+        QVERIFY(!diff.contains("the plan"_L1, Qt::CaseInsensitive));
+        QCOMPARE(files[u"das-setup/SHA256SUMS"_s].count('\n'), files.size() - 1);
+        for (const FileChange &file : std::as_const(changes->files)) {
             QVERIFY(files[u"das-setup/SHA256SUMS"_s].contains(
                 (sha256HexDigest(files[file.path]) + u"  "_s + file.path + u'\n').toUtf8()));
             QVERIFY(diff.contains(u"+++ b/receiver1/"_s + file.path));

@@ -37,7 +37,9 @@ QStringList changeTexts(const ClusterPlan &before, const ClusterPlan &after)
 NodeState deployedNode(const QString &id, const ClusterPlan &plan, const QString &clusterId)
 {
     NodeState state{.node = id, .isInstalled = true};
-    state.history.backups = {{.name = u"1"_s, .clusterId = clusterId, .plan = planToJson(plan)}};
+    InstalledBundle bundle{{.clusterId = clusterId}, u"1"_s, true};
+    bundle.plan = planToJson(plan);
+    state.history.bundles = {bundle};
     state.history.previousNodeIdentities = {
         {plan.cluster.domain, plan.node(id)->ip, u"/opt/das"_s}};
     for (const NodePlan &node : plan.nodes)
@@ -126,7 +128,8 @@ private slots:
                 keys.append(value.key);
         }
         QCOMPARE(keys.join(u' '),
-                 u"source connections/main/driverJar deploymentSync/clientJars ssh/user ssh/port "
+                 u"source connections/main/driverJar deploymentSync/clientJars "
+                 "security/adminLoginExists ssh/user ssh/port "
                  "ssh/keyFile ssh/jumpHost ssh/owner ssh/timeoutSeconds nodes/0/localFolder "
                  "nodes/0/importedFrom nodes/0/imported"_s);
     }

@@ -68,9 +68,9 @@ struct ServerWithTables {
 
     void recordGap(std::chrono::milliseconds age) const
     {
-        const QString backups = plan.nodes.first().home + u"/das-setup-backup"_s;
-        QVERIFY(QDir().mkpath(backups));
-        QVERIFY_OK(writeFile(backups + u"/history"_s,
+        const QString stateFolder = plan.nodes.first().home + u"/das-setup-state"_s;
+        QVERIFY(QDir().mkpath(stateFolder));
+        QVERIFY_OK(writeFile(stateFolder + u"/history"_s,
                              "unindexed=" + QByteArray::number(timestampAgo(age)) + "\t\n",
                              kPrivateFileMode));
     }

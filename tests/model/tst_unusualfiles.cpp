@@ -54,7 +54,7 @@ constexpr std::array kInstallationFolderScenarios{
 /// Returns whether `message` names `path` itself, and not a file below it.
 bool mentionsExactPath(const QString &message, const QString &path)
 {
-    return message.contains(QRegularExpression(QRegularExpression::escape(path) + u"[ :]"_s));
+    return message.contains(QRegularExpression(QRegularExpression::escape(path) + u"[ :,]"_s));
 }
 
 } // namespace
@@ -66,9 +66,9 @@ class TestUnusualFiles : public QObject {
     std::unique_ptr<BundleScriptFixture> m_fixture;
 
     /// Runs a command of node.sh. Returns its output on failure, or an empty string on success.
-    QString runScript(const QString &command) const
+    QString runScript(const QString &command, const QStringList &options = {}) const
     {
-        const test::ScriptRun run = m_fixture->run({u"dash"_s}, command);
+        const test::ScriptRun run = m_fixture->run({u"dash"_s}, command, options);
         return run.exitCode == 0 ? QString() : u"failed: "_s + run.output;
     }
 
@@ -76,7 +76,10 @@ class TestUnusualFiles : public QObject {
     QString install() const { return runScript(u"install"_s); }
 
     /// Undoes the installation. Returns the error message, or an empty string on success.
-    QString restore() const { return runScript(u"undo"_s); }
+    QString restore() const
+    {
+        return runScript(u"undo"_s, {m_fixture->bundleId, u"--accept"_s, u"removal"_s});
+    }
 
     bool runInRepositoryFolder(const char *commands) const
     {
@@ -128,11 +131,6 @@ private slots:
         QVERIFY(runInRepositoryFolder(scenario.setUpCommands));
         const FolderSnapshot homeFilesBefore = filesInsideHome();
         const FolderSnapshot outsideFilesBefore = filesOutsideHome();
-        // A real deployment keeps the permissions of the file that it replaces. This test prepares
-        // its change by hand, so it must copy the current permissions of carbon.xml itself.
-        if (const uint mode = homeFilesBefore.value(m_fixture->carbonXmlPath).mode; S_ISREG(mode))
-            m_fixture->changes.files.first().mode = int(mode & 0777U);
-        m_fixture->regenerateBundle();
 
         const QString error = install();
         QCOMPARE(test::firstDifference(filesOutsideHome(), outsideFilesBefore), QString());
@@ -163,7 +161,6 @@ private slots:
     {
         QFETCH(const QByteArray, name);
         QFETCH(const QByteArray, value);
-        m_fixture->changes.files.first().mode = 0640;
         if (::setxattr(qPrintable(configFilePath()), name.constData(), value.constData(),
                        size_t(value.size()), 0) != 0)
             QSKIP("the file system does not support this attribute");

@@ -303,9 +303,6 @@ class DeployedPair(SmallCluster):
             if not any(host.home.exists() for host in self.pair):
                 break
             outcome = self.try_das_setup(*self.deploy_arguments('undo'), '--accept', 'remove-cluster')
-            if 'only the last five deployments' in outcome.output:
-                self.restore_merged_backups()
-                return
             expect('the undo succeeds', outcome.exit_code == 0, outcome)
         expect('no server runs', not self.servers(), self.servers())
         for host in self.pair:
@@ -316,13 +313,6 @@ class DeployedPair(SmallCluster):
             expect('its hosts file is restored', hosts_file == INITIAL_HOSTS_FILE, hosts_file)
 
     # The following methods are helpers that the scenario's steps call.
-
-    def restore_merged_backups(self):
-        """Restores the original files as the guide says, after the undo has stopped at the merged backups."""
-        self.deploy(command='stop')
-        for host in self.pair:
-            host.run(f'su -s /bin/sh {SERVER_USER} -c "sh {DEFAULT_HOME}/das-setup/node.sh undo --to -"')
-            self.expect_original_files(host.home)
 
     def expect_original_files(self, home):
         changed = changed_files(self.pack, home)
@@ -344,14 +334,12 @@ class DeployedPair(SmallCluster):
                 (host.home / 'wso2carbon.pid').write_text('1\n')
 
     def start_services(self, *nodes):
-        """Starts the servers as systemd would, with the command in the unit that `node.sh service --print` prints."""
-        self.das_setup('bundle', self.plan_file, '--out', self.folder / 'bundles')
+        """Starts the servers as systemd would, with the command of the unit in das-setup/."""
         start_counts = {node: self.hosts[node].start_count() for node in nodes}
         for node in start_counts:
             host = self.hosts[node]
-            with zipfile.ZipFile(self.folder / f'bundles/{node}.zip') as bundle:
-                bundle.extractall(host.root / 'root', [name for name in bundle.namelist() if name.startswith('das-setup/')])
-            command = re.search('(?m)^ExecStart=(.*)$', host.run(f'sh das-setup/node.sh service --print {DEFAULT_HOME}')).group(1)
+            unit = (host.home / f'das-setup/das-{node}.service').read_text()
+            command = re.search('(?m)^ExecStart=(.*)$', unit).group(1)
             host.run(f'cd /; setsid su -s /bin/sh {SERVER_USER} -c {shlex.quote("exec " + command)} >/dev/null 2>&1 </dev/null &')
         wait_for('all servers start', lambda: all(self.hosts[node].start_count() > count for node, count in start_counts.items()))
 
@@ -433,7 +421,7 @@ class ImportedPair(SmallCluster):
         for host in self.pair:
             shutil.move(self.folder / f'bundles/{host.name}.zip', host.root / 'root/pack.zip')
             host.run(f'unzip -q pack.zip -d pack && mv pack/* {home} && grep -v "^#" {home}/das-setup/hosts >>/etc/hosts')
-            host.run(f'rm -r {home}/das-setup {home}/das-setup-backup {home}/START-HERE.txt')
+            host.run(f'rm -r {home}/das-setup {home}/START-HERE.txt')
             host.run(f'echo {host.address} {host.name} >>/etc/hosts')  # Spark needs it (facts: spark, own host name).
             (host.home / CUSTOM_FILE).write_bytes(CUSTOM_SECRET)
             for name in 'carbon.xml', 'datasources/master-datasources.xml':

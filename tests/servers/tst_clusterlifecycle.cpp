@@ -1,5 +1,6 @@
 #include "change/computechanges.h"
 #include "cli/cli.h"
+#include "node/noderecord.h"
 #include "pack/packsource.h"
 #include "plan/planjson.h"
 #include "plan/secrets.h"
@@ -319,12 +320,13 @@ private:
                  deployRun.out.constData());
         verifyAllNodesRunWithCurrentFiles();
         QCOMPARE(takeServerStartsAndStops(), u"-receiver2 +receiver2-new -indexer2"_s);
-        const QByteArray history =
-            *readFile(m_plan.nodes.first().home + u"/das-setup-backup/history"_s);
+        const QByteArray history = *readFile(m_plan.nodes.first().home + u'/' + kHistoryPath);
         QCOMPARE(history.count("\nremoved="), 2);
+        // After several deployments, the files come from das-setup/originals, without their times.
         for (const NodePlan &stoppedNode : {replacedNode, removedNode})
-            QCOMPARE(test::firstDifference(m_cluster.snapshotHome(stoppedNode),
-                                           m_cluster.homeSnapshots[stoppedNode.id]),
+            QCOMPARE(test::firstDifference(
+                         test::withoutModificationTimes(m_cluster.snapshotHome(stoppedNode)),
+                         test::withoutModificationTimes(m_cluster.homeSnapshots[stoppedNode.id])),
                      QString());
     }
 

@@ -357,8 +357,8 @@ private slots:
         for (NodePlan &node : plan.nodes) {
             node.portOffset = 100;
             servers.emplace_back(node, tls, backend);
-            QVERIFY(QDir(node.home).mkdir(u"das-setup-backup"_s));
-            QVERIFY(writeFile(node.home + u"/das-setup-backup/history"_s,
+            QVERIFY(QDir(node.home).mkdir(u"das-setup-state"_s));
+            QVERIFY(writeFile(node.home + u"/das-setup-state/history"_s,
                               "unindexed=" + QByteArray::number(now) + '\n', kPrivateFileMode) &&
                     writeFile(node.home + u"/bin/version.txt"_s,
                               "WSO2 Data Analytics Server v3.1.0\n", kPublicFileMode));
@@ -376,7 +376,7 @@ private slots:
 
     void node_is_not_restarted_during_a_deployment()
     {
-        const QString lock = m_plan.nodes[0].home + u"/das-setup-backup/deployment-lock"_s;
+        const QString lock = m_plan.nodes[0].home + u"/das-setup-state/deployment-lock"_s;
         QVERIFY(QDir().mkpath(lock));
         QVERIFY(writeFile(lock + u"/0123456789abcdef"_s, "alice@laptop\n", kPrivateFileMode));
         QString holder;

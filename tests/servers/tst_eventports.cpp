@@ -30,8 +30,9 @@ QByteArray runShellCommand(const QString &command)
 
 } // namespace
 
-/// Tests how node.sh keeps clients away from a restarting receiver, with the real firewall of a
-/// private network. The test itself listens on the event port and writes the server's log.
+/// Tests how the script of a run keeps clients away from a restarting receiver, with the real
+/// firewall of a private network. The test itself listens on the event port and writes the server's
+/// log.
 class TestEventPorts : public QObject {
     Q_OBJECT
 
@@ -67,7 +68,7 @@ class TestEventPorts : public QObject {
                                                     : u"iptables -S | grep das_setup"_s);
     }
 
-    /// Starts a command of node.sh. Every firewall program except the one under test is made to
+    /// Starts a command of the script. Every firewall program except the one under test is made to
     /// fail.
     void startNodeCommand(const QString &command, const QStringList &options = {})
     {
@@ -108,11 +109,11 @@ class TestEventPorts : public QObject {
         QVERIFY(isPortOpen());
     }
 
-    /// Returns the process ID of node.sh's background job, which is also the ID of its process
+    /// Returns the process ID of the script's background job, which is also the ID of its process
     /// group.
     pid_t backgroundJobProcessId() const
     {
-        return readFile(m_fixture->home + u"/das-setup-backup/job/process"_s)
+        return readFile(m_fixture->home + u"/das-setup-state/job/process"_s)
             .value()
             .trimmed()
             .toInt();

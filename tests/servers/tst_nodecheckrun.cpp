@@ -22,8 +22,8 @@ using namespace Qt::StringLiterals;
 
 namespace das::tst_nodecheckrun {
 
-/// Tests `das-setup deploy --check`, which verifies the host key and lets node.sh check whether the
-/// node is ready, without changing it. The node runs on this computer.
+/// Tests `das-setup deploy --check`, which verifies the host key and lets a script check whether
+/// the node is ready, without changing it. The node runs on this computer.
 class TestNodeCheckRun : public QObject {
     Q_OBJECT
 

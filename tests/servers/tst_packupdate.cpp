@@ -77,12 +77,12 @@ void exchangeFolder(const QString &home, const QString &updated)
     QCOMPARE(readFile(home + kUserStore).value(), userStore);
 }
 
-CliRun installBundle(const test::LocalPair &pair, const QStringList &options = {})
+CliRun installBundle(const test::LocalPair &pair)
 {
     verify(pair.run(u"bundle"_s, {u"--out"_s, pair.path(u"zips"_s)}));
-    return runShell(u"cd \"$1\"; shift; unzip -qo zips/node1.zip -d bundle\n"
-                    "sh bundle/das-setup/node.sh install --no-host-check \"$@\""_s,
-                    QStringList{pair.path({})} + options);
+    return runShell(u"cd \"$1\"; unzip -qo zips/node1.zip -d bundle\n"
+                    "sh bundle/das-setup/node.sh install"_s,
+                    {pair.path({})});
 }
 
 } // namespace
@@ -118,7 +118,8 @@ private slots:
         const auto deploy = [&] { return usesBundles ? installBundle(pair) : pair.deploy(); };
         DAS_RUN_STEP(verify(deploy()));
         DAS_RUN_STEP(exchangeFolder(pair.path(u"node1"_s), pair.unpack(u"updated"_s)));
-        verify(deploy(), ExitDone, u"is up to date"_s);
+        verify(deploy());
+        verify(pair.run(u"diff"_s, {u"--node"_s, u"node1"_s}));
 
         pair.plan.eventStore.eventRetentionDays = 30;
         verify(deploy());
@@ -140,7 +141,6 @@ private slots:
         verify(pair.run(u"diff"_s, {u"--offline"_s}), ExitIssuesFound, warning);
         verify(pair.run(u"bundle"_s, {u"--out"_s, pair.path(u"zips"_s)}), ExitDone, warning);
         verify(pair.deploy(), ExitUsage, warning);
-        verify(installBundle(pair), ExitUsage, u"--accept data-left-behind"_s);
 
         // A colleague who lacks the administrator's password gets no generated one.
         const QString secretsFile = pair.path(u"pair.secrets.json"_s);
@@ -149,8 +149,7 @@ private slots:
                u"admin.password is missing"_s);
         QVERIFY(QFile::rename(secretsFile + u".kept"_s, secretsFile));
 
-        verify(installBundle(pair, {u"--accept"_s, u"data-left-behind"_s}), ExitDone,
-               u"What may be lost: node1 has run in "_s + pair.path(u"node1"_s));
+        verify(installBundle(pair));
         verify(pair.run(u"deploy"_s, {u"--local"_s, kYes}));
         QCOMPARE(pair.file(u"user-mgt.xml"_s, u"new-node2"_s), pair.file(u"user-mgt.xml"_s));
     }

@@ -229,7 +229,9 @@ void TestPasswordLeaks::diff_bundle_and_deploy_leak_no_password(test::PasswordSo
     QStringList homes;
     for (const NodePlan &node : m_plan.nodes)
         homes.append(node.home);
-    QCOMPARE(run(QStringList{u"undo"_s} + homes).exitCode, 0);
+    QCOMPARE(run(QStringList{u"undo"_s} + homes + QStringList{u"--accept"_s, u"remove-cluster"_s})
+                 .exitCode,
+             0);
 }
 
 void TestPasswordLeaks::password_change_and_restore_leak_no_password()
@@ -307,8 +309,9 @@ void TestPasswordLeaks::killed_installation_leaks_no_password()
 {
     run({u"deploy"_s, u"--local"_s, planFile()}, File, PasswordLeakChecker::kNewPasswords,
         u"/^renameat:signal=KILL"_s);
-    QCOMPARE(run({u"undo"_s, planFile(), u"--local"_s}).exitCode, 0);
-    QVERIFY(!QDirIterator(path(u"cluster"_s), {u"*.das-setup-new"_s}, QDir::Files,
+    QCOMPARE(
+        run({u"undo"_s, planFile(), u"--local"_s, u"--accept"_s, u"remove-cluster"_s}).exitCode, 0);
+    QVERIFY(!QDirIterator(path(u"cluster"_s), {u"das-setup-work"_s, u"bundle.*"_s}, QDir::Dirs,
                           QDirIterator::Subdirectories)
                  .hasNext());
 }

@@ -88,7 +88,8 @@ private slots:
         qunsetenv(kDatabasePasswordVariable);
         qunsetenv(kSvnPasswordVariable);
         for (const NodePlan &node : std::as_const(m_cluster.plan.nodes)) {
-            QVERIFY(QDir(node.home + u"/das-setup-backup"_s).removeRecursively());
+            for (const QString &name : QDir(node.home).entryList({u"das-setup*"_s}))
+                QVERIFY(QDir(node.home + u'/' + name).removeRecursively());
             QStringList options{u"-DdisableEventSink=true"_s};
             if (node.roles.testFlag(Role::Receiver))
                 options += {u"-DdisableEventSink=false"_s, u"-DdisableAnalyticsEngine=true"_s,

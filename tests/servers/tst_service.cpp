@@ -1,8 +1,9 @@
 #include "bundle/nodebundles.h"
-#include "bundle/nodescript.h"
+#include "bundle/operatescript.h"
 #include "pack/packsource.h"
 #include "plan/clusterplan.h"
 #include "profile/profilecatalog.h"
+#include "profile/startline.h"
 #include "support/fileio.h"
 #include "support/samplehomes.h"
 #include "support/scenario.h"
@@ -28,11 +29,12 @@ constexpr unsigned kOwnerUid = 1; // The user "daemon" exists on every Debian sy
 const QString kHomeWithSpecialCharacters = u"/srv/100% \"das\" $HOME \\it's"_s;
 /// The prefix of a shell command that runs as the owner, outside a login session.
 const QString kAsOwner = u"setpriv --reuid daemon --regid daemon --clear-groups "_s;
+const QString kRemoveNode = u"$node stop --undo --to - --service --keep-folder "_s;
 
 } // namespace
 
-/// Tests how node.sh creates and uses systemd units, in a container that runs a real systemd. A
-/// stand-in for Java simulates the server.
+/// Tests how the script of a run creates and uses systemd units, in a container that runs a real
+/// systemd. A stand-in for Java simulates the server.
 class TestService : public QObject {
     Q_OBJECT
 
@@ -47,29 +49,16 @@ class TestService : public QObject {
             qFatal("cannot write %s", qPrintable(file));
     }
 
-    QString runServiceCommand(const QStringList &options, int expectedExitCode)
-    {
-        int exitCode = -1;
-        const QString output =
-            m_container.run(QStringList{u"env"_s, u"JAVA_HOME=/srv/jdk"_s, u"sh"_s,
-                                        u"/srv/node.sh"_s, u"service"_s} +
-                                options + QStringList{kHomeWithSpecialCharacters},
-                            &exitCode);
-        if (exitCode != expectedExitCode)
-            QTest::qFail(qPrintable(u"%1: %2"_s.arg(exitCode).arg(output)), __FILE__, __LINE__);
-        return output;
-    }
-
     /// Runs a shell command as root in the container, and returns its output without the final line
     /// break. In the command, `$0` is the installation folder, `$1` is the name of the node's unit,
-    /// and `$node` runs node.sh.
+    /// and `$node` runs the script.
     QString shell(const QString &command, int expectedExitCode = 0)
     {
         int exitCode = -1;
-        const QString output =
-            m_container.run({u"env"_s, u"JAVA_HOME=/srv/jdk"_s, u"node=sh /srv/node.sh"_s, u"sh"_s,
-                             u"-c"_s, command, kHomeWithSpecialCharacters, serviceName(m_node)},
-                            &exitCode);
+        const QString output = m_container.run(
+            {u"env"_s, u"JAVA_HOME=/srv/jdk"_s, u"node=sh /srv/operate.sh"_s, u"sh"_s, u"-c"_s,
+             command, kHomeWithSpecialCharacters, serviceName(m_node)},
+            &exitCode);
         if (exitCode != expectedExitCode)
             QTest::qFail(
                 qPrintable(u"%1: %2: %3"_s.arg(command, QString::number(exitCode), output)),
@@ -136,14 +125,10 @@ private slots:
         m_node.id = u"receiver 1%"_s;
         m_node.roles = Role::Receiver;
         const ClusterPlan plan;
-        // The bundle is the root folder, because the script is in one of its subfolders.
-        ChangeSet changes;
-        changes.files = {{u"srv/added.txt"_s, {}, "added\n", 0644, true, false, {}}};
-        createExecutableFile(u"/srv/added.txt"_s, "added\n");
-        const QMap<QString, QByteArray> script =
-            NodeScripts(*profileById(kSamplePackProductId), plan).bundleFiles(m_node, changes);
-        for (const auto &[name, bytes] : script.asKeyValueRange())
-            createExecutableFile(u"/srv/"_s + name, bytes);
+        const ProductProfile &profile = *profileById(kSamplePackProductId);
+        createExecutableFile(u"/srv/operate.sh"_s,
+                             operateScript(NodeNeeds(profile, plan), m_node,
+                                           startCommandLine(profile, m_node, false)));
         QVERIFY2(m_container.boot(), qPrintable(m_container.path(u"/../console"_s)));
         // Users other than root reach systemd through D-Bus.
         shell(u"systemctl add-wants multi-user.target dbus.service && systemctl start dbus"_s);
@@ -168,7 +153,7 @@ private slots:
         DAS_RUN_STEP(failed_start_is_not_repeated());
         DAS_RUN_STEP(unit_closes_the_event_ports_until_the_server_stores_events());
         DAS_RUN_STEP(node_of_another_cluster_gets_its_own_unit());
-        DAS_RUN_STEP(remove_option_deletes_all_unit_files());
+        DAS_RUN_STEP(removal_of_the_node_deletes_all_unit_files());
     }
 
 private:
@@ -195,7 +180,7 @@ private:
                                  u"srv/jdk\nRestart=always\n"
                                  "ExecStart=/bin/sh /srv/current/bin/wso2server.sh start"_s;
         shell(u"ln -s \"$0\" /srv/current && echo '%1' >%2"_s.arg(unitText, unitFile));
-        QVERIFY(runServiceCommand({}, 0).contains("analytics.service starts this server"_L1));
+        QVERIFY(shell(u"$node inspect \"$0\""_s).contains("unit=analytics.service"_L1));
         QVERIFY(shell(u"$node check --no-host-check \"$0\""_s)
                     .contains("options of the node: -receiverNode."_L1));
         QVERIFY(startsServer([&] { shell(u"$node start --service \"$0\""_s); }));
@@ -218,7 +203,7 @@ private:
                                      {user, m_container.path(kHomeWithSpecialCharacters)});
         };
         QCOMPARE(chownHomeTo(u"0"_s), 0);
-        const QString output = runServiceCommand({}, 2);
+        const QString output = shell(u"$node start --service \"$0\""_s, 2);
         QCOMPARE(chownHomeTo(QString::number(kOwnerUid)), 0);
         QVERIFY2(output.contains("belongs to another user"_L1), qPrintable(output));
         QCOMPARE(unitProperty(u"LoadState"_s), u"not-found"_s);
@@ -226,9 +211,7 @@ private:
 
     void unit_passes_systemd_verification()
     {
-        runServiceCommand({u"--check"_s}, 1);
-        QVERIFY(runServiceCommand({}, 0).contains("systemctl start das-receiver_1_"_L1));
-        QVERIFY(runServiceCommand({}, 0).contains("nothing to do"_L1));
+        shell(u"$node start --service \"$0\" && $node stop \"$0\""_s);
         int exitCode = -1;
         const QString systemdAnalyzeOutput = m_container.run(
             {u"systemd-analyze"_s, u"verify"_s, serviceName(m_node) + u".service"_s}, &exitCode);
@@ -291,10 +274,6 @@ private:
 
     void user_who_may_not_use_the_unit_is_told_the_command()
     {
-        const QString advice = shell(kAsOwner + u"$node service --remove \"$0\""_s, 2);
-        QVERIFY2(advice.contains(u"sudo unzip -qoj '%1.zip'"_s.arg(m_node.id)) &&
-                     advice.contains(u"sudo sh /root/%1/node.sh"_s.arg(serviceName(m_node))),
-                 qPrintable(advice));
         const QString server = serverProcessId();
         for (const QString &command : {u"restart"_s, u"stop"_s}) {
             const QString output = shell(kAsOwner + u"$node %1 \"$0\""_s.arg(command), 2);
@@ -332,14 +311,14 @@ private:
     void server_outside_the_unit_is_reported_and_gets_no_second_one()
     {
         QVERIFY(startsServer([&] { shell(kAsOwner + u"sh \"$0/bin/wso2server.sh\" start"_s); }));
-        QVERIFY(shell(u"$node status \"$0\""_s).contains("runs outside its unit"_L1));
+        QVERIFY(shell(u"$node inspect \"$0\""_s).contains("outside_unit=yes"_L1));
         QVERIFY(shell(kAsOwner + u"$node restart \"$0\""_s, 2)
                     .contains("end the server outside the unit"_L1));
         shell(u"systemctl start $1"_s, 1);
         QCOMPARE(groupsOfServers().size(), 1);
         shell(u"$node restart \"$0\""_s);
         QCOMPARE(groupsOfServers(), ownGroup());
-        QVERIFY(!shell(u"$node status \"$0\""_s).contains("outside"_L1));
+        QVERIFY(!shell(u"$node inspect \"$0\""_s).contains("outside_unit"_L1));
         shell(u"$node stop \"$0\""_s);
     }
 
@@ -360,8 +339,8 @@ private:
         };
         const QString store =
             kHomeWithSpecialCharacters + u"/repository/deployment/server/eventsink/ORDERS.xml"_s;
+        shell(u"$node start --service --close-event-ports \"$0\""_s);
         createExecutableFile(store, {});
-        runServiceCommand({u"--close-event-ports"_s}, 0);
         QCOMPARE(shell(u"stat -c '%U %a' /etc/systemd/system/*.ports.sh"_s), u"root 644"_s);
 
         m_container.powerOff();
@@ -376,26 +355,24 @@ private:
         shell(u"systemctl stop \"$1\""_s);
         QVERIFY(!isClosed());
 
-        runServiceCommand({}, 0);
-        QCOMPARE(shell(u"find /etc/systemd/system -name '*.ports.sh'"_s), QString());
         QVERIFY(QFile::remove(m_container.path(store)));
+        shell(u"$node start --service \"$0\" && $node stop \"$0\""_s);
+        QCOMPARE(shell(u"find /etc/systemd/system -name '*.ports.sh'"_s), QString());
     }
 
     void node_of_another_cluster_gets_its_own_unit()
     {
         const QString unitText = shell(u"systemctl cat $1"_s);
-        shell(u"cp -a \"$0\" /srv/other && $node service /srv/other"_s);
+        shell(u"cp -a \"$0\" /srv/other && $node start --service /srv/other"_s);
         QVERIFY(unitProperty(u"ExecStart"_s, serviceName(m_node) + u"-2"_s)
                     .contains("/srv/other/bin/"_L1));
-        shell(u"$node service --remove /srv/other && rm -r /srv/other"_s);
+        shell(kRemoveNode + u"/srv/other && rm -r /srv/other"_s);
         QCOMPARE(shell(u"systemctl cat $1"_s), unitText);
     }
 
-    void remove_option_deletes_all_unit_files()
+    void removal_of_the_node_deletes_all_unit_files()
     {
-        runServiceCommand({u"--check"_s, u"--remove"_s}, 1);
-        runServiceCommand({u"--remove"_s}, 0);
-        runServiceCommand({u"--check"_s, u"--remove"_s}, 0);
+        shell(kRemoveNode + u"\"$0\""_s);
         QCOMPARE(
             QDir(m_container.path(u"/etc/systemd/system"_s)).entryList(QDir::Files | QDir::System),
             QStringList());

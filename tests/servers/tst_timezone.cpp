@@ -1,4 +1,5 @@
 #include "cli/cli.h"
+#include "cluster/nodeclient.h"
 #include "deploy/deployment.h"
 #include "plan/timezones.h"
 #include "support/planlawfixture.h"
@@ -74,7 +75,7 @@ class TestTimeZone : public QObject, private test::PlanLawFixture {
         DAS_RUN_STEP(runScript(u"rm -rf out && mv node1 away"_s));
         DAS_RUN_STEP(runCommand(u"bundle --out "_s + m_pair->path(u"out"_s)));
         runScript(u"mv away node1 && unzip -q out/node1.zip -d out/x && "
-                  "sh out/x/das-setup/node.sh install --no-host-check node1"_s);
+                  "sh out/x/das-setup/node.sh install node1"_s);
     }
 
 private slots:
@@ -129,7 +130,7 @@ private slots:
         DAS_RUN_STEP(runCommand(u"diff --offline"_s, ExitIssuesFound));
         QVERIFY2(m_output.contains(kLoss + "that of each host to UTC"), m_output.constData());
         DAS_RUN_STEP(runCommand(u"deploy --yes"_s));
-        QVERIFY2(m_output.contains(kLoss) && !m_output.contains("node.sh restart"),
+        QVERIFY2(m_output.contains(kLoss) && !m_output.contains("To restart a running node"),
                  m_output.constData());
 
         m_plan.nodes.last().roles |= Role::Analyzer;
@@ -150,28 +151,32 @@ private slots:
 
     void script_of_a_bundle_warns_if_the_server_has_run()
     {
-        const QByteArray loss = "What may be lost: the time zone changes from ";
+        const QByteArray loss = "What may be lost: the time zone changes";
         DAS_RUN_STEP(createCluster(false, u"wso2das-3.1.0"_s));
         m_plan.cluster.timeZone = u"UTC"_s;
         DAS_RUN_STEP(installBundle());
         QVERIFY2(!m_output.contains(loss), m_output.constData());
-        DAS_RUN_STEP(runScript(u"! unzip -p out/node1.zip START-HERE.txt | grep 'same time zone' "
-                               "&& touch node1/wso2carbon.pid"_s));
+        DAS_RUN_STEP(runScript(u"mkdir -p node1/repository/logs && "
+                               "touch node1/repository/logs/wso2carbon.log"_s));
+        DAS_RUN_STEP(installBundle());
+        QVERIFY2(!m_output.contains(loss), m_output.constData());
         m_plan.cluster.timeZone = u"Asia/Tokyo"_s;
         DAS_RUN_STEP(installBundle());
-        QVERIFY2(m_output.contains(loss + "UTC to Asia/Tokyo"), m_output.constData());
-        DAS_RUN_STEP(runScript(u"sh node1/das-setup/node.sh undo"_s));
-        QVERIFY2(m_output.contains(loss + "Asia/Tokyo to UTC"), m_output.constData());
+        QVERIFY2(m_output.contains(loss), m_output.constData());
+        DAS_RUN_STEP(runScript(
+            u"cd node1; sh das-setup/node.sh undo $(sed -n 's/^bundle //p' das-setup/node.txt)"_s));
+        QVERIFY2(m_output.contains(loss), m_output.constData());
         m_plan.cluster.timeZone.clear();
         DAS_RUN_STEP(installBundle());
-        QVERIFY2(m_output.contains(loss + "UTC to that of the host"), m_output.constData());
-        runScript(u"unzip -p out/node1.zip START-HERE.txt | grep 'same time zone'"_s);
+        QVERIFY2(m_output.contains(loss), m_output.constData());
+        runScript(u"unzip -p out/node1.zip START-HERE.txt | tr '\\n' ' ' | "
+                  "grep 'time zone of the other nodes'"_s);
     }
 
     void own_options_of_imported_nodes_cannot_defeat_the_zone()
     {
         DAS_RUN_STEP(createCluster(false, u"wso2das-3.1.0"_s));
-        DAS_RUN_STEP(runScript(u"rm -r node?/das-setup node?/das-setup-backup"_s));
+        DAS_RUN_STEP(runScript(u"rm -r node?/das-setup*"_s));
         m_pair->edit(kLauncherFile, u"-Dfile.encoding"_s,
                      u"-Duser.timezone=Asia/Colombo -Dfile.encoding"_s);
         m_pair->edit(kSparkFile, u"\\z"_s,

@@ -1,4 +1,5 @@
 #include "cli/cli.h"
+#include "node/noderecord.h"
 #include "plan/planjson.h"
 #include "plan/secrets.h"
 #include "plan/secretsfile.h"
@@ -109,22 +110,15 @@ class TestTwoAdministrators : public QObject {
                 fileOf(firstNode(), kDatasources)};
     }
 
-    /// Replaces the ID of the cluster in the backups of `node`, and returns the previous one.
+    /// Replaces the ID of the cluster in the record of `node`, and returns the previous one.
     static QByteArray exchangeClusterId(const NodePlan &node, const QByteArray &id)
     {
-        QByteArray previous;
-        const QDir backups(node.home + u"/das-setup-backup"_s);
-        for (const QString &name : backups.entryList({u"*Z-*"_s})) {
-            QFile record(backups.filePath(name + u"/deployment"_s));
-            if (!record.open(QIODevice::ReadWrite))
-                qFatal("cannot open %s", qPrintable(record.fileName()));
-            const QByteArray text = record.readAll();
-            const qsizetype position = text.indexOf("\ncluster=") + qsizetype(strlen("\ncluster="));
-            previous = text.sliced(position).trimmed();
-            record.resize(position);
-            record.seek(position);
-            record.write(id + '\n');
-        }
+        QByteArray text = fileOf(node, kRecordPath);
+        const QByteArray previous = parseNodeRecord(text).value().clusterId.toUtf8();
+        text.replace("\ncluster-id " + previous, "\ncluster-id " + id);
+        QFile record(node.home + u'/' + kRecordPath); // The file must keep its owner.
+        if (!record.open(QIODevice::WriteOnly) || record.write(text) < 0)
+            qFatal("cannot write %s", qPrintable(record.fileName()));
         return previous;
     }
 
@@ -226,10 +220,9 @@ private:
         VERIFY_PRINTS(deployRun, "admin.password was generated");
         m_alice.plan = m_bob.plan = readPlan(m_alice.planFile);
         QCOMPARE(m_alice.plan.ssh.user, u"root"_s);
+        QVERIFY(m_alice.plan.security.adminPasswordExists);
         for (const NodePlan &node : std::as_const(m_alice.plan.nodes)) {
-            const QDir backups(node.home + u"/das-setup-backup"_s);
-            const QByteArray stored = fileOf(
-                node, u"das-setup-backup/%1/plan.dasplan"_s.arg(backups.entryList({u"*Z-*"_s})[0]));
+            const QByteArray stored = fileOf(node, kStoredPlanPath);
             QVERIFY(stored.contains("Orders"));
             for (const char *localText :
                  {"product-pack", ".jks", ".jar", "keyFile", "for Alice only"})
@@ -425,7 +418,7 @@ private:
         const test::CliRun diffRun = run({u"bob/found.dasplan"_s, found}, u"diff"_s);
         VERIFY_EXIT(diffRun, ExitDone);
 
-        // The backups still have the value, although the plan was imported.
+        // The originals still have the value, although the plan was imported.
         ClusterPlan withoutPurging = found;
         withoutPurging.eventStore.eventRetentionDays = 0;
         const test::CliRun withdrawnRun = run({u"bob/found.dasplan"_s, withoutPurging}, u"diff"_s);
@@ -489,9 +482,7 @@ private:
         VERIFY_PRINTS(undecidedRun, "different clusters (indexer1 | receiver1, receiver2)");
 
         // With another name in the stored plan of that node, the stored plans decide.
-        const QDir backups(m_thirdNode.home + u"/das-setup-backup"_s);
-        const QString planFile =
-            backups.filePath(backups.entryList({u"*Z-*[0-9]"_s}).last() + u"/plan.dasplan"_s);
+        const QString planFile = m_thirdNode.home + u'/' + kStoredPlanPath;
         ClusterPlan stored = planFromJson(readFile(planFile).value(), {}).value();
         const auto storeName = [&](const QString &name) {
             stored.name = name;

@@ -31,6 +31,8 @@
 #include <list>
 #include <unistd.h>
 
+#include <sys/stat.h>
+
 using namespace Qt::StringLiterals;
 
 namespace das::tst_windowdeployment {
@@ -119,7 +121,8 @@ class TestWindowDeployment : public QObject {
         QStringList files;
         const test::FolderSnapshot currentSnapshot = snapshotFilesOnAllHosts();
         for (const auto &[name, entry] : currentSnapshot.asKeyValueRange()) {
-            if (entry.content != before.value(name).content && !name.contains("/das-setup/"_L1))
+            if (entry.content != before.value(name).content && !name.contains("/das-setup/"_L1) &&
+                !name.endsWith("/START-HERE.txt"_L1))
                 files.append(name.section(u'/', 0, 0) + u'/' + name.section(u'/', 2));
         }
         files.sort();
@@ -338,7 +341,12 @@ private:
         QVERIFY(test::answerReview(true).contains(u"This undoes the deployment of"_s));
         waitForEndOfRun(u"7 nodes restored"_s);
         QCOMPARE(m_java.runningServerCount(), 0);
-        QCOMPARE(test::firstDifference(snapshotFilesOnAllHosts(), m_initialSnapshot), QString());
+        // An undo does not remove the folders that the deployment has created.
+        test::FolderSnapshot restored = snapshotFilesOnAllHosts();
+        restored.removeIf([this](const test::FolderSnapshot::iterator &entry) {
+            return S_ISDIR(entry->mode) && !m_initialSnapshot.contains(entry.key());
+        });
+        QCOMPARE(test::firstDifference(restored, m_initialSnapshot), QString());
     }
 
     void second_deployment_writes_only_the_reviewed_files()

@@ -1,8 +1,12 @@
 #pragma once
 
 #include "bundle/bundle.h"
+#include "bundle/operatescript.h"
+#include "pack/packarchive.h"
 #include "profile/profilecatalog.h"
+#include "profile/startline.h"
 #include "support/fileio.h"
+#include "support/sha256.h"
 #include "support/treesnapshot.h"
 
 #include <QDir>
@@ -11,8 +15,17 @@
 #include <QTemporaryDir>
 #include <QTest>
 
+#include <grp.h>
 #include <sys/stat.h>
 #include <unistd.h>
+
+/// Verifies that the ScriptRun `run` has the exit code `code`, and that its output contains `text`.
+#define VERIFY_RUN(run, code, text)                                                                \
+    do {                                                                                           \
+        const das::test::ScriptRun verifiedRun = (run);                                            \
+        QVERIFY2(verifiedRun.exitCode == (code) && verifiedRun.mentions(text),                     \
+                 qPrintable(QString::number(verifiedRun.exitCode) + u' ' + verifiedRun.output));   \
+    } while (false)
 
 namespace das::test {
 
@@ -20,10 +33,13 @@ namespace das::test {
 struct ScriptRun {
     int exitCode = -1;
     QString output;
+
+    bool mentions(const QString &text) const { return output.contains(text); }
+    bool mentions(const char *text) const { return mentions(QString::fromUtf8(text)); }
 };
 
-/// A fixture for testing node.sh, which installs a node's configuration. It provides a small
-/// installation folder and an unpacked node bundle (the script and the files that it installs).
+/// A fixture for testing a bundle's node.sh, and the script that DAS Setup sends to a host. It
+/// provides a small installation folder and an unpacked node bundle.
 ///
 /// The paths contain quotes, spaces and dollar signs to expose quoting errors. The fixture needs
 /// root; see skipUnlessRoot().
@@ -53,19 +69,20 @@ struct BundleScriptFixture {
                    "WSO2 Data Analytics Server v3.0.0\r\n");
         createFile(home + u'/' + carbonXmlPath, "stock\n", 0640);
         createFile(home + u'/' + launcher, "#!/bin/sh\n", 0755);
+        QDir().mkpath(bundle);
         chownInstallationFolder(ownerUid);
         // Allow the owner of the installation folder to enter the temporary folder above it.
         ::chmod(qPrintable(folder.path()), 0755);
         regenerateBundle();
     }
 
-    /// Changes the owner of the installation folder recursively. Aborts unless the test runs as
-    /// root.
+    /// Gives the installation folder and the bundle to another owner. Aborts unless the test runs
+    /// as root.
     void chownInstallationFolder(unsigned ownerUid) const
     {
         const QString user = QString::number(ownerUid);
         if (QProcess::execute(QStringLiteral("chown"),
-                              {QStringLiteral("-hR"), user + u':' + user, home}) != 0)
+                              {QStringLiteral("-hR"), user + u':' + user, home, bundle}) != 0)
             qFatal("these tests need root");
     }
 
@@ -77,24 +94,53 @@ struct BundleScriptFixture {
             qFatal("cannot write %s", qPrintable(path));
     }
 
-    /// Recreates the bundle folder with the script and the files that install this fixture's
-    /// changes.
-    void regenerateBundle() const
+    static const ProductProfile &profile() { return *profileById(QStringLiteral("wso2das-3.0.0")); }
+
+    /// Returns the files of the bundle with the ID `bundleId` that installs `changes.files`.
+    QList<BundleFile> bundleFiles() const
     {
-        QDir(bundle).removeRecursively();
-        const ProductProfile &profile = *profileById(QStringLiteral("wso2das-3.0.0"));
-        for (const BundleFile &file : nodeBundle(profile, plan, node, changes))
-            createFile(bundle + u'/' + file.path, file.bytes, unsigned(file.mode));
+        const auto hash = [](const std::optional<PackFile> &file) {
+            return file ? sha256HexDigest(file->bytes) : QString();
+        };
+        ChangeSet bundled = changes;
+        for (const FileChange &file : changes.files) {
+            std::optional<PackFile> before;
+            if (!file.isNew)
+                before = PackFile{file.before, file.mode == kOwnerOnlyMode ? 0644 : file.mode};
+            std::optional<PackFile> after;
+            if (!file.isDeleted())
+                after = PackFile{file.after, file.mode};
+            bundled.bundledFiles.append(
+                {{file.path, file.mode, hash(before), hash(before), hash(after)}, after, before});
+        }
+        return NodeBundles(profile(), plan).filesForNode(node, bundled, {bundleId});
     }
 
-    /// Returns a snapshot of an installation folder without its modification times, its backups
-    /// and its copy of node.sh.
+    /// Replaces the bundle with a newer one for the present `plan`, `node` and `changes`.
+    void regenerateBundle() const
+    {
+        bundleId = deploymentIdAt(QDateTime::fromSecsSinceEpoch(1'700'000'000 + ++bundleCount));
+        const QString owner = QString::number(QFileInfo(bundle).ownerId());
+        QDir(bundle).removeRecursively();
+        for (const BundleFile &file : bundleFiles())
+            createFile(bundle + u'/' + file.path, file.bytes, unsigned(file.mode));
+        QProcess::execute(QStringLiteral("chown"),
+                          {QStringLiteral("-R"), owner + u':' + owner, bundle});
+    }
+
+    /// Returns a snapshot of an installation folder without modification times, empty folders and
+    /// the files of DAS Setup.
     static FolderSnapshot snapshotProductFiles(const QString &installation)
     {
+        static const QRegularExpression ownFile(QStringLiteral("^([.]?das-setup|START-HERE)"));
         FolderSnapshot tree = withoutModificationTimes(snapshotTree(installation));
-        tree.removeIf([](FolderSnapshot::iterator entry) {
-            return entry.key().section(u'/', 0, 0) == QStringLiteral("das-setup");
-        });
+        const QStringList paths = tree.keys();
+        for (auto path = paths.crbegin(); path != paths.crend(); ++path) {
+            const auto child = std::as_const(tree).lowerBound(*path + u'/');
+            const bool hasChild = child != tree.cend() && child.key().startsWith(*path + u'/');
+            if (path->contains(ownFile) || (S_ISDIR(tree.value(*path).mode) && !hasChild))
+                tree.remove(*path);
+        }
         return tree;
     }
 
@@ -111,32 +157,34 @@ struct BundleScriptFixture {
                    "id -u >started-as\n"
                    "mkdir -p repository/logs\n"
                    "sh -c 'while [ -e started-as ]; do sleep 1; done' java "
-                   "\"-Dcarbon.home=$PWD\" &\n"
+                   "\"-Dcarbon.home=$PWD\" org.wso2.carbon.bootstrap.Bootstrap &\n"
                    "echo $! >wso2carbon.pid\n"
                    "echo 'WSO2 Carbon started in 1 sec' >>repository/logs/wso2carbon.log\n");
     }
 
     QString script() const { return bundle + QStringLiteral("/das-setup/node.sh"); }
 
-    /// Returns the shell arguments that run "node.sh `command`". For "install", they skip the host
-    /// check, because the plan does not describe this computer.
-    QStringList arguments(const QString &command, QStringList options = {}) const
+    /// Returns the shell arguments that run `command` of the script that `isRunByDasSetup` selects.
+    QStringList arguments(const QString &command, const QStringList &options = {}) const
     {
-        if (command == QStringLiteral("install"))
-            options.append(QStringLiteral("--no-host-check"));
-        const QString file = isRunByDasSetup ? writeTaskScript(command, options) : script();
-        return QStringList{file, command} + options + QStringList{home};
+        if (isRunByDasSetup)
+            return QStringList{writeOperateScript(command, options), command} + options +
+                   QStringList{home};
+        return QStringList{script(), command} + options +
+               QStringList{QStringLiteral("--home"), home};
     }
 
     /// Writes a file that runs the script which DAS Setup sends for `command`, and returns its
-    /// path. The change comes on the standard input, before anything that the test writes there.
-    QString writeTaskScript(const QString &command, const QStringList &options) const
+    /// path. The bundle comes on the standard input, before anything that the test writes there.
+    QString writeOperateScript(const QString &command, const QStringList &options) const
     {
-        const NodeScripts scripts(*profileById(QStringLiteral("wso2das-3.0.0")), plan);
         const bool installsFiles =
             command == QStringLiteral("install") || options.contains(QStringLiteral("--install"));
         const QString path = folder.filePath(QStringLiteral("sent/") + command);
-        const QByteArray change = installsFiles ? scripts.changeToSend(node, changes) : "";
+        QMap<QString, PackFile> files;
+        for (const BundleFile &file : installsFiles ? bundleFiles() : QList<BundleFile>())
+            files.insert(file.path, {file.bytes, file.mode});
+        const QByteArray change = installsFiles ? tarArchiveOf(files) : QByteArray();
         QByteArray starter = "das_script=$(cat \"$0.sh\")\n";
         if (installsFiles)
             starter += "set -- \"$@\" --files " + QByteArray::number(change.size()) + '\n';
@@ -144,14 +192,23 @@ struct BundleScriptFixture {
                        ? "cat \"$0.change\" - | eval \"$das_script\"\n"
                        : "eval \"$das_script\" <\"$0.change\"\n";
         createFile(path + QStringLiteral(".sh"),
-                   editScript(scripts.taskScript(node, changes, {command, installsFiles})));
+                   editScript(operateScript(NodeNeeds(profile(), plan), node,
+                                            startCommandLine(profile(), node, false))));
         createFile(path + QStringLiteral(".change"), change);
         createFile(path, starter);
         return path;
     }
 
-    /// Runs a command of the bundle's node.sh in `shell`. A non-empty `searchPath` replaces PATH.
-    /// `childProcessModifier` is called in the child process before the shell starts.
+    /// Changes the user and the group of a child process to the ID `user`.
+    static void becomeUser(unsigned user)
+    {
+        if (::setgroups(0, nullptr) != 0 || ::setgid(user) != 0 || ::setuid(user) != 0)
+            ::_exit(99);
+    }
+
+    /// Runs `command` in `shell`. A non-empty `searchPath` replaces PATH. `childProcessModifier` is
+    /// called in the child process before the shell starts. Unless that function changes the user,
+    /// the script of DAS Setup runs as root, and node.sh as the owner of the bundle.
     ScriptRun run(const QStringList &shell, const QString &command, const QStringList &options = {},
                   const QString &searchPath = {},
                   const std::function<void()> &childProcessModifier = {}) const
@@ -173,7 +230,13 @@ struct BundleScriptFixture {
                                                       environment.value(QStringLiteral("PATH"))
                                                 : searchPath);
         process.setProcessEnvironment(environment);
-        process.setChildProcessModifier(childProcessModifier);
+        const uint user = isRunByDasSetup ? 0 : QFileInfo(bundle).ownerId();
+        process.setChildProcessModifier([childProcessModifier, user] {
+            if (childProcessModifier)
+                childProcessModifier();
+            if (::geteuid() == 0 && user != 0)
+                becomeUser(user);
+        });
         process.start(shell.first(), shell.mid(1) + arguments(command, options));
         process.waitForFinished(-1);
         const bool hasExitedNormally = process.exitStatus() == QProcess::NormalExit;
@@ -189,6 +252,8 @@ struct BundleScriptFixture {
     ClusterPlan plan;
     NodePlan node;
     ChangeSet changes;
+    mutable QString bundleId; ///< The ID that regenerateBundle() has given to the bundle.
+    mutable int bundleCount = 0;
     /// True to run the script that DAS Setup sends to a host, instead of that of the bundle.
     bool isRunByDasSetup = false;
     /// Lets a test change the script that DAS Setup sends.

@@ -1,5 +1,6 @@
 #include "support/fakenodes.h"
 
+#include "bundle/recordtext.h"
 #include "change/changecalculator.h"
 #include "support/fileio.h"
 #include "support/sha256.h"
@@ -12,8 +13,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// A script that simulates node.sh. It is called as "node ADDRESS COMMAND ARGUMENT...", and keeps
-/// its state in files named "ADDRESS.NAME".
+/// A script that simulates the one of resources/node/operate/. It is called as "node ADDRESS
+/// COMMAND ARGUMENT...", and keeps its state in files named "ADDRESS.NAME".
 constexpr char kFakeNodeScript[] = R"sh(#!/bin/sh
 here=${0%/*}
 state=$here/$1
@@ -31,6 +32,8 @@ fi
 case $1 in
 inspect)
     [ ! -e "$state.installed" ] || cat "$state.deployed"
+    echo memory=das-setup-state/history
+    sed 's/^/line=/' "$state.history" 2>/dev/null
     cat "$state.status" "$state.server" "$here"/*.member 2>/dev/null
     printf 'jar=repository/components/lib/mysql-connector-java-5.1.49.jar\nprepared=yes\ninstalled=yes\n'
     ;;
@@ -38,7 +41,7 @@ check)
     cat "$state.check" 2>/dev/null
     printf 'system=Debian 12\njava=8\nfree_megabytes=42000\n'
     ;;
-install) touch "$state.installed" && echo changed=carbon.xml ;;
+install) touch "$state.installed" && echo changed=yes ;;
 start | restart)
     # A young server without a log would count as still starting.
     printf 'server=%s\nserver_age=3600\n' $$ >"$state.server"
@@ -52,7 +55,7 @@ read) cat "$state.files" ;;
 esac
 )sh";
 
-/// A stand-in for ssh. It runs the fake node script instead of the node.sh on its standard input.
+/// A stand-in for ssh. It runs the fake node script instead of the one on its standard input.
 constexpr char kFakeNodeSsh[] = R"sh(#!/bin/sh
 here=${0%/*}
 while [ $# -gt 0 ] && [ "$1" != -- ]; do shift; done
@@ -115,6 +118,13 @@ QByteArray outputOfReadScript(const PackSource &files, const ProductProfile &pro
     return "das-setup-home\n" + fileLines + "contents\n" + contents + "end";
 }
 
+/// Returns what the command "inspect" prints for the file `path` of a node's memory.
+QByteArray memoryLines(const QString &path, const QByteArray &content)
+{
+    return "memory=" + path.toUtf8() + "\nline=" + content.trimmed().replace('\n', "\nline=") +
+           '\n';
+}
+
 QByteArray nodeIdentityLine(const ClusterPlan &plan, const QString &address, const QString &home)
 {
     return u"own=%1\t%2\t%3\n"_s.arg(plan.cluster.domain, address, home).toUtf8();
@@ -143,13 +153,17 @@ void FakeNodes::prepareForDeployment(const DeploymentInput &input) const
 {
     const std::unique_ptr<PackSource> pack = openPack(input.source).value();
     ChangeCalculator changes(input, {});
+    const NodeNeeds needs(*input.profile, input.plan);
+    const BundleStamp stamp{.deployment = u"20260101T120000000Z"_s, .runId = u"1"_s};
     for (const NodePlan &node : input.plan.nodes) {
         const ChangeSet bundle = changes.changesFor({node, input.source}).value();
         QByteArray lines;
         for (const FileChange &file : bundle.files)
             lines += u"file=%1  %2\n"_s.arg(sha256HexDigest(file.after), file.path).toUtf8();
-        lines += "backup=1\nbackup_record=" + nodeIdentityLine(input.plan, node.ip, node.home) +
-                 "backup_record=id=1";
+        lines += memoryLines(kRecordPath, recordText(needs, node, bundle, stamp)) +
+                 memoryLines(u"%1/1001-%2/changes.txt"_s.arg(kBackupFolderName, stamp.deployment),
+                             "known bundle copied - 1 " + kRecordPath.toUtf8()) +
+                 "record_stamp=1";
         writeStateFile(node.ip, u"deployed"_s, lines);
         writeStateFile(node.ip, u"files"_s,
                        outputOfReadScript(withChanges(*pack, bundle.files), *input.profile));
@@ -163,26 +177,25 @@ void FakeNodes::simulateServersNeedingRestart(const ClusterPlan &plan) const
         writeStateFile(node.ip, u"installed"_s, "yes");
         writeStateFile(node.ip, u"server"_s, "server=old\nserver_age=3600");
         writeStateFile(node.ip, u"member"_s, "member=" + node.endpoint().toUtf8());
-        appendStatusOutput(node.ip, "backup_record=server=old");
+        appendStatusOutput(node.ip, memoryLines(u"das-setup/open-restart"_s, "old - yes"));
     }
 }
 
 void FakeNodes::addFormerNode(const ClusterPlan &plan, const KnownNode &node) const
 {
     const NodePlan &firstNode = plan.nodes.first();
-    appendStatusOutput(firstNode.ip,
-                       "history=" + nodeIdentityLine(plan, firstNode.ip, firstNode.home) +
-                           "history=node=" + node.toHistoryRecord().toUtf8());
+    appendToStateFile(firstNode.ip, u"history"_s,
+                      nodeIdentityLine(plan, firstNode.ip, firstNode.home) +
+                          "node=" + node.toHistoryRecord().toUtf8());
     const KnownNode member{firstNode.id, firstNode.ip, firstNode.home};
-    appendStatusOutput(node.address, "history=" + nodeIdentityLine(plan, node.address, node.home) +
-                                         "history=node=" + member.toHistoryRecord().toUtf8());
+    appendToStateFile(node.address, u"history"_s,
+                      nodeIdentityLine(plan, node.address, node.home) +
+                          "node=" + member.toHistoryRecord().toUtf8());
 }
 
 void FakeNodes::appendStatusOutput(const QString &address, const QByteArray &lines) const
 {
-    const Result<QByteArray> existingStatusOutput =
-        readFile(m_folder.filePath(address + u".status"_s));
-    writeStateFile(address, u"status"_s, existingStatusOutput.value_or(QByteArray()) + lines);
+    appendToStateFile(address, u"status"_s, lines);
 }
 
 void FakeNodes::setCheckOutput(const QString &address, const QByteArray &lines) const
@@ -231,6 +244,13 @@ QStringList FakeNodes::lastArguments(const QString &address, const QString &comm
 bool FakeNodes::wasContactedSinceLastCall() const
 {
     return QFile::remove(m_folder.filePath(u"contacted"_s));
+}
+
+void FakeNodes::appendToStateFile(const QString &address, const QString &name,
+                                  const QByteArray &lines) const
+{
+    const Result<QByteArray> existing = readFile(m_folder.filePath(address + u'.' + name));
+    writeStateFile(address, name, existing.value_or(QByteArray()) + lines);
 }
 
 void FakeNodes::writeStateFile(const QString &address, const QString &name,

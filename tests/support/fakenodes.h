@@ -8,7 +8,7 @@
 namespace das::test {
 
 /// Simulates cluster nodes, so that a test can deploy without any host. It puts a fake ssh
-/// program first in PATH, which prints what node.sh would print. Nodes are
+/// program first in PATH, which prints what the script of a run would print. Nodes are
 /// identified by their address. Initially, each is reachable, unconfigured and stopped.
 class FakeNodes {
 public:
@@ -17,7 +17,8 @@ public:
     Q_DISABLE_COPY_MOVE(FakeNodes)
 
     /// Prepares the simulated nodes for the deployment `input`. After its installation step, each
-    /// node then reports the checksums of the new files and a backup, as a real node would.
+    /// node then reports the checksums of the new files, a record and a backup, as a real node
+    /// would.
     void prepareForDeployment(const DeploymentInput &input) const;
     /// Simulates servers that were started before the new files were installed, and so need a
     /// restart. Call prepareForDeployment() first.
@@ -25,12 +26,12 @@ public:
     /// Simulates a node that was deployed earlier and has since been removed from `plan`. The
     /// deployment history of the plan's first node still lists `node`, and the other way round.
     void addFormerNode(const ClusterPlan &plan, const KnownNode &node) const;
-    /// Adds `lines` to the output of `node.sh inspect`.
+    /// Adds `lines` to the output of the command `inspect`.
     void appendStatusOutput(const QString &address, const QByteArray &lines) const;
-    /// Makes `node.sh check` print `lines`, such as warnings, before its usual output.
+    /// Makes the command `check` print `lines`, such as warnings, before its usual output.
     void setCheckOutput(const QString &address, const QByteArray &lines) const;
 
-    /// Makes a command of node.sh print `output` and fail. Pass an empty `output` to let the
+    /// Makes a command of the script print `output` and fail. Pass an empty `output` to let the
     /// command succeed again.
     void setCommandFailure(const QString &address, const QString &command,
                            const QByteArray &output) const;
@@ -40,16 +41,18 @@ public:
     void setSshPassword(const QString &address, const QByteArray &password) const;
     /// Makes sudo refuse every command that does not come with `password`.
     void setSudoPassword(const QString &address, const QByteArray &password) const;
-    /// Makes a command of node.sh wait for as long as `isBlocked` is true.
+    /// Makes a command of the script wait for as long as `isBlocked` is true.
     void setCommandBlocked(const QString &address, const QString &command, bool isBlocked) const;
 
-    /// Returns the arguments of the last call of the node.sh command `command` on the node at
+    /// Returns the arguments of the last call of the command `command` on the node at
     /// `address`.
     QStringList lastArguments(const QString &address, const QString &command) const;
     /// Returns true if the fake ssh has run since this function was last called.
     bool wasContactedSinceLastCall() const;
 
 private:
+    void appendToStateFile(const QString &address, const QString &name,
+                           const QByteArray &lines) const;
     /// Writes the state file "ADDRESS.NAME", or removes it if `content` is empty.
     void writeStateFile(const QString &address, const QString &name,
                         const QByteArray &content) const;

@@ -2,6 +2,7 @@
 
 #include "deploy/deploymodel.h"
 #include "deploy/deploypage.h"
+#include "support/fileio.h"
 #include "support/resultmacros.h"
 #include "support/rundialogs.h"
 #include "support/samplehomes.h"
@@ -42,9 +43,11 @@ public:
         QTRY_COMPARE_WITH_TIMEOUT(headline(), u"3 nodes configured"_s, kBackgroundWorkTimeoutMs);
     }
     /// Undoes the last deployment on the History page.
-    void undo()
+    void undo(bool isFirstDeployment = false)
     {
         clickUndo();
+        if (isFirstDeployment)
+            QVERIFY(consentToRemoval());
         QVERIFY(answerReview(true).startsWith(u"Undo this deployment?"_s));
         waitForEndOfRun();
     }
@@ -86,14 +89,13 @@ public:
         return firstDifference(snapshotTree(homesFolder()), initialSnapshot);
     }
 
-    /// Simulates a program that was killed during a deployment. Creates the marker file "open" in
-    /// each node's backup folder, which means that the deployment has not finished.
+    /// Simulates a program that was killed after it had replaced the files, and before it had
+    /// removed its work folder.
     void simulateInterruptedDeployment()
     {
         for (const NodePlan &node : plan.nodes) {
-            QDir folder(node.home + u"/das-setup-backup"_s);
-            folder.cd(folder.entryList({u"*Z-*"_s}, QDir::Dirs).first());
-            QVERIFY(QFile(folder.filePath(u"open"_s)).open(QIODevice::WriteOnly));
+            QVERIFY(QDir(node.home).mkdir(u"das-setup-work"_s));
+            QVERIFY_OK(writeFile(node.home + u"/das-setup-work/ready"_s, "- -\n", kPublicFileMode));
         }
     }
 

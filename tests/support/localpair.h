@@ -81,15 +81,16 @@ struct LocalPair {
         return runCliCommand(QStringList{command, path(u"pair.dasplan"_s)} + options);
     }
     CliRun deploy() const { return run(u"deploy"_s, {u"--local"_s}); }
-    /// Configures the installation folders and removes DAS Setup's backups, to simulate a manual
-    /// setup.
+    /// Configures the installation folders and removes DAS Setup's own folders, to simulate a
+    /// manual setup.
     void simulateManualSetup() const
     {
         if (const CliRun deployment = deploy(); deployment.exitCode != 0)
             qFatal("%s", deployment.err.constData());
         for (const NodePlan &node : plan.nodes) {
-            QDir(node.home + u"/das-setup-backup"_s).removeRecursively();
-            QDir(node.home + u"/das-setup"_s).removeRecursively();
+            for (const QString &name : QDir(node.home).entryList({u"das-setup*"_s}))
+                QDir(node.home + u'/' + name).removeRecursively();
+            QFile::remove(node.home + u"/START-HERE.txt"_s);
         }
     }
     /// Replaces the plan with the one that `das-setup import` creates from `sources`.

@@ -23,14 +23,10 @@ const QString kConfigFilePattern =
 /// Regular expressions for the paths of the files that may contain passwords. These are the
 /// servers' configuration files, backups of those files, node bundles and temporary files.
 const QStringList kAllowedPasswordFiles{
-    u"cluster/homes/[^/]+/(das-setup-backup/[^/]+/(files|written|edited)/)?"_s + kConfigFilePattern,
-    // A bundle with the whole product has the backup that an installation would have left.
-    u"(full|disk|killed)/(\\.das-setup-[^/]+/(new|old)/)?[^/]+\\.zip![^/]+/das-setup-backup/bundle/written/"_s +
+    u"cluster/homes/[^/]+/(das-setup-backup/[^/]+/)?"_s + kConfigFilePattern,
+    // The bundle of a run, and the files of a transaction, stay behind if it is killed.
+    u"cluster/homes/[^/]+/(das-setup-state/bundle\\.\\d+|das-setup-work/(new|old))/"_s +
         kConfigFilePattern,
-    // A deployment that is killed leaves *.das-setup-new files behind, so these may contain
-    // passwords too.
-    u"cluster/homes/[^/]+/"_s + kConfigFilePattern + u"\\.das-setup-new"_s,
-    u"cluster/homes/[^/]+/das-setup-backup/new/bundle/[0-9a-f]{64}"_s,
     u"(bundles|full|disk)/[^/]+\\.zip!(wso2das-3\\.0\\.0-sample/)?"_s + kConfigFilePattern,
     u"killed/(\\.das-setup-[^/]+/(new|old)/)?[^/]+\\.zip!"_s + kConfigFilePattern,
 };
@@ -129,8 +125,7 @@ void PasswordLeakChecker::verifyRunHasNoLeak(const TracedRun &run,
         QVERIFY2(!containsPassword(execCall, m_encodedPasswords), execCall.constData());
     for (const QByteArray &writeCall : run.writeCalls) {
         static const QRegularExpression pathPattern(u"write[v64]*\\(\\d+<([^>]*)>"_s);
-        static const QRegularExpression temporarySuffixPattern(
-            u"(\\.das-setup-new|\\.tmp|\\.[A-Za-z]{6})$"_s);
+        static const QRegularExpression temporarySuffixPattern(u"(\\.tmp|\\.[A-Za-z]{6})$"_s);
         QString file = pathPattern.match(QString::fromUtf8(writeCall)).captured(1);
         file.remove(temporarySuffixPattern).remove(m_outputFolder.path() + u'/');
         // The files reach node.sh through pipes, and wait in a temporary file that has no name.

@@ -14,6 +14,7 @@ import subprocess
 import sys
 import xml.etree.ElementTree as ElementTree
 from html.parser import HTMLParser
+from urllib.parse import unquote
 
 
 def flatten(value, path=""):
@@ -106,20 +107,18 @@ def read_csv(path):
     return [cell for row in rows for cell in row + ["\n"]]
 
 
-def read_script(path):
-    """Returns the values of the variables and of the tables at the start of node.sh."""
-    with open(path, encoding="utf-8") as file:
-        head, _ = file.read().split("\n# The code is read into ", 1)
-    show = '\nshow() { for word; do printf "%s\\0" "$word"; done; }\n'
-    show += 'show "$node" "$address" "$plan_home" "$identity" "$domain" "$cluster_nodes" "$hosts_lines"\n'
-    show += 'show "$earlier_members" "$version_line" "$analytics_folder" "$changed_files"\n'
-    show += 'eval "show $start_command"\n'
-    show += "each_planned_link show; each_port show; each_service show; each_peer show\n"
-    result = subprocess.run(["sh", "-c", head + show], stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,
-                            stderr=subprocess.PIPE, check=False)
-    assert not result.stderr, result.stderr
-    words = result.stdout.decode("utf-8").split("\0")
-    return [re.sub("[0-9a-f]{64}", "", word) for word in words]
+def read_record(path):
+    """Returns the lines of node.txt, without its checksums and without what identifies a run."""
+    texts = []
+    for line in read_lines_without_hashes(path):
+        key = line.split(" ")[0]
+        if key == "start":
+            texts += shlex.split(line)
+        elif key == "setting":
+            texts += [unquote(word) for word in line.split(" ") if not re.fullmatch("[0-9a-f]{12}", word)]
+        elif key not in ("bundle", "time", "run", "follows"):
+            texts.append(line)
+    return texts
 
 
 def words_of_commands(text):
@@ -149,14 +148,6 @@ def read_json(path):
         return flatten(json.load(file))
 
 
-def read_manifest(path):
-    with open(path, encoding="utf-8") as file:
-        content = json.load(file)
-    for entry in content["files"]:
-        del entry["before"], entry["after"]
-    return flatten(content)
-
-
 def read_lines(path):
     with open(path, encoding="utf-8", newline="\n") as file:
         return file.read().split("\n")
@@ -177,21 +168,17 @@ def read_diff(path):
     return [line for line in read_lines(path) if line.startswith("+++ ")]
 
 
-def read_backup_record(path):
-    return [word for line in read_lines(path) for word in (shlex.split(line) if line.startswith("start=") else [line])]
-
-
 def read_unit(path):
     """Returns the lines of a systemd unit, without the escapes of its values."""
     return [re.sub(r'%(%)|\$(\$)|\\(["\\])', lambda match: match[match.lastindex], line) for line in read_lines(path)]
 
 
 READERS = ((".xml", read_xml), (".svg", read_svg), (".conf", read_properties), (".csv", read_csv),
-           ("node.sh", read_script), ("stored-plan.json", read_json), (".sh", read_commands), (".html", read_html),
-           ("START-HERE.txt", read_commands_of_instructions), ("manifest.json", read_manifest),
-           ("SHA256SUMS", read_lines_without_hashes), ("originals", read_lines_without_hashes), ("list", read_lines_without_hashes),
+           ("node.sh", read_lines), ("node.txt", read_record), ("stored-plan.json", read_json), (".sh", read_commands), (".html", read_html),
+           ("START-HERE.txt", read_commands_of_instructions),
+           ("SHA256SUMS", read_lines_without_hashes), ("changes.txt", read_lines_without_hashes),
            (".md", read_code_of_markdown), (".diff", read_diff),
-           ("deployment", read_backup_record), (".dasplan", read_json), (".service", read_unit), ("", read_lines))
+           (".dasplan", read_json), (".service", read_unit), ("", read_lines))
 
 
 def read_folder(folder):

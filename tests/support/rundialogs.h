@@ -55,6 +55,19 @@ inline QString answerReview(bool accepts, int timeoutMs = kBackgroundWorkTimeout
     return text;
 }
 
+/// Waits for the review of an undo, and selects its consent to undo a first deployment. Returns
+/// false if the review does not ask for that.
+inline bool consentToRemoval()
+{
+    const auto *dialog = waitForDialog<ReviewDialog>();
+    auto *consent = dialog == nullptr
+                        ? nullptr
+                        : dialog->findChild<QAbstractButton *>(u"reviewRiskCheck-remove-cluster"_s);
+    if (consent != nullptr)
+        consent->click();
+    return consent != nullptr;
+}
+
 /// Waits for a question for a password, and enters `password`, or cancels if that is empty. Returns
 /// the question, or an empty string if none is asked.
 inline QString answerPasswordQuestion(const QString &password)

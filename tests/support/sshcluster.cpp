@@ -12,6 +12,8 @@
 #include <QFileInfo>
 #include <QProcess>
 
+#include <sys/stat.h>
+
 namespace das::test {
 
 using namespace Qt::StringLiterals;
@@ -128,6 +130,13 @@ FolderSnapshot SshCluster::snapshotHome(const NodePlan &node)
     tree.removeIf([](const FolderSnapshot::iterator &entry) {
         return entry.key().startsWith(u"repository/logs"_s) || entry.key() == u"wso2carbon.pid"_s;
     });
+    const QStringList paths = tree.keys();
+    for (auto path = paths.crbegin(); path != paths.crend(); ++path) {
+        const auto child = std::as_const(tree).lowerBound(*path + u'/');
+        if (S_ISDIR(tree.value(*path).mode) &&
+            (child == tree.cend() || !child.key().startsWith(*path + u'/')))
+            tree.remove(*path);
+    }
     return tree;
 }
 

@@ -50,8 +50,8 @@ public:
     /// Returns the options of `das-setup COMMAND` that the simulated hosts need.
     QStringList optionsFor(const QString &command) const;
 
-    /// Records the files in the node's installation folder for a later comparison. The logs and the
-    /// PID file are left out.
+    /// Records the files in the node's installation folder for a later comparison. The logs, the
+    /// PID file and empty folders, which an undo does not remove, are left out.
     static FolderSnapshot snapshotHome(const NodePlan &node);
     void snapshotHomes();
     /// Describes what has changed on the simulated hosts since snapshotHomes() was called. Returns

@@ -24,7 +24,7 @@ bool createsInsecureFile(const QByteArray &line)
     // A shell passes the mode 0666 whatever its umask is. These files of node.sh are in a private
     // folder, were created by mktemp, or contain no password.
     static const QRegularExpression fileOfScriptPattern(
-        uR"(/das-setup-backup/|/tmp\.\w{10}"|/das-setup/node\.sh)"_s);
+        uR"(das-setup-(backup|work|state)[/>]|\.das-setup-lock\.|/tmp\.\w{10}["/>])"_s);
     if (QString::fromLatin1(line).contains(fileOfScriptPattern))
         return false;
     static const QRegularExpression fileCreationPattern(

@@ -51,7 +51,8 @@ FolderSnapshot snapshotTree(const QString &folder)
     while (iterator.hasNext()) {
         const QString path = iterator.next();
         const QString name = path.mid(folder.size() + 1);
-        if (!name.split(u'/').contains(u"das-setup-backup"_s))
+        if (const QStringList parts = name.split(u'/');
+            !parts.contains("das-setup-backup"_L1) && !parts.contains("das-setup-state"_L1))
             tree.insert(name, readTreeEntry(path));
     }
     return tree;
@@ -67,7 +68,8 @@ FolderSnapshot withoutModificationTimes(FolderSnapshot tree)
 FolderSnapshot withoutScriptCopies(FolderSnapshot tree)
 {
     tree.removeIf([](FolderSnapshot::iterator entry) {
-        return entry.key().section(u'/', -2, -2) == "das-setup"_L1;
+        return entry.key().split(u'/').contains("das-setup"_L1) ||
+               entry.key().endsWith("START-HERE.txt"_L1);
     });
     return tree;
 }

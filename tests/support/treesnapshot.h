@@ -21,14 +21,13 @@ struct TreeEntry {
 /// A snapshot of a folder, keyed by relative path.
 using FolderSnapshot = QMap<QString, TreeEntry>;
 
-/// Takes a snapshot of everything below `folder`, except the das-setup-backup folders.
+/// Takes a snapshot of everything below `folder`, except das-setup-backup and das-setup-state.
 FolderSnapshot snapshotTree(const QString &folder);
 
 /// Returns `tree` without modification times, which differ between runs.
 FolderSnapshot withoutModificationTimes(FolderSnapshot tree);
 
-/// Returns `tree` without the files of each installed copy of node.sh. That copy describes the last
-/// installation, and an undo does not bring back an earlier one.
+/// Returns `tree` without each folder das-setup, whose record differs between deployments.
 FolderSnapshot withoutScriptCopies(FolderSnapshot tree);
 
 /// Describes the first difference between two snapshots. Returns an empty string if they are equal.

@@ -77,7 +77,7 @@ private slots:
         QCOMPARE(fixture.headline(), u"Nothing was changed"_s);
         for (const test::FolderSnapshot &expected :
              {afterFirstDeployment, fixture.initialSnapshot}) {
-            fixture.undo();
+            fixture.undo(expected == fixture.initialSnapshot);
             QVERIFY(fixture.headline().startsWith(u"3 nodes restored"_s));
             QCOMPARE(test::firstDifference(
                          test::withoutScriptCopies(test::snapshotTree(fixture.homesFolder())),

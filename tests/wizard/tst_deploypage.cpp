@@ -1,6 +1,7 @@
 #include "connections/connectiontests.h"
 #include "deploy/deploypage.h"
 #include "support/clirun.h"
+#include "support/fixedbundletime.h"
 #include "support/resultmacros.h"
 #include "support/scriptedprobes.h"
 #include "support/simulateduser.h"
@@ -73,6 +74,7 @@ public slots:
 private slots:
     void bundles_equal_those_from_the_command_line()
     {
+        const test::FixedBundleTime fixedTime;
         SampleWizardFixture fixture;
         fixture.driver.fill(u"writeFolderEdit"_s, fixture.path(u"wizard"_s));
         fixture.enterPasswords();
@@ -100,6 +102,7 @@ private slots:
 
     void bundles_that_include_the_product_equal_those_from_the_command_line()
     {
+        const test::FixedBundleTime fixedTime;
         SampleWizardFixture fixture;
         fixture.driver.fill(u"writeFolderEdit"_s, fixture.path(u"wizard"_s));
         fixture.enterPasswords();
@@ -241,7 +244,6 @@ private slots:
     void result_lists_who_gets_which_files_and_no_longer_the_ways()
     {
         SampleWizardFixture fixture;
-        QVERIFY(!fixture.driver.find(u"replaceKeyCheck"_s)->isVisible());
         fixture.driver.fill(u"writeFolderEdit"_s, fixture.path(u"out"_s));
         fixture.enterPasswords();
         QTRY_VERIFY_WITH_TIMEOUT(fixture.page()->isComplete(), test::kBackgroundWorkTimeoutMs);
@@ -269,7 +271,6 @@ private slots:
             QTRY_VERIFY(chips->height() >= chips->heightForWidth(chips->width()));
 
         fixture.driver.click(u"returnToReviewButton"_s);
-        QVERIFY(fixture.driver.find(u"replaceKeyCheck"_s)->isVisible());
         QVERIFY(!fixture.driver.detail().contains("Nothing has been"_L1));
     }
 

@@ -58,6 +58,7 @@ private slots:
             readFile(home + u"/repository/conf/carbon.xml"_s)->contains("receiver1.example.com"));
 
         fixture.clickUndo();
+        QVERIFY(test::consentToRemoval());
         QVERIFY(test::answerReview(true).contains(u"created are deleted, or renamed"_s));
         fixture.waitForEndOfRun();
         fixture.driver.saveScreenshot(u"history-removed-folder"_s);
@@ -88,6 +89,23 @@ private slots:
                                   test::kBackgroundWorkTimeoutMs);
     }
 
+    void deployment_without_backups_can_only_be_undone_as_a_whole()
+    {
+        LocalDeploymentFixture fixture;
+        fixture.enterPasswords();
+        fixture.deployAndWait();
+        for (const NodePlan &node : fixture.driver.session().plan().nodes)
+            QVERIFY(QDir(node.home + u"/das-setup-backup"_s).removeRecursively());
+        QVERIFY(fixture.driver.wizard().goToStep(u"history"_s));
+        QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"The last deployment has no backup"_s,
+                                  test::kBackgroundWorkTimeoutMs);
+        QVERIFY(fixture.driver.find(u"pastDeployment"_s)->isVisible());
+        fixture.driver.saveScreenshot(u"history-without-backup"_s);
+        fixture.undo(true);
+        QVERIFY(fixture.headline().startsWith(u"3 nodes restored"_s));
+        QVERIFY(!QFile::exists(fixture.home(u"indexer1"_s) + u"/das-setup"_s));
+    }
+
     void changed_installation_folder_is_listed_as_a_possible_loss()
     {
         LocalDeploymentFixture fixture;
@@ -96,7 +114,9 @@ private slots:
         const QString oldHome = fixture.home(u"indexer1"_s);
         const QString newHome = fixture.home(u"updated"_s);
         QCOMPARE(QProcess::execute(u"cp"_s, {u"-a"_s, fixture.home(u"dashboard"_s), newHome}), 0);
-        QCOMPARE(test::runCliCommand({u"undo"_s, newHome}).exitCode, 0);
+        QCOMPARE(
+            test::runCliCommand({u"undo"_s, newHome, u"--accept"_s, u"remove-cluster"_s}).exitCode,
+            0);
         fixture.driver.session().update(u"folder"_s, [&newHome](ClusterPlan &plan) {
             std::ranges::find(plan.nodes, u"indexer1"_s, &NodePlan::id)->home = newHome;
         });
@@ -126,6 +146,7 @@ private slots:
         QCOMPARE(readFile(carbonXmlPath).value(), editedContent);
 
         fixture.clickUndo(true);
+        QVERIFY(test::consentToRemoval());
         QVERIFY(test::answerReview(true).contains(u"Edited on receiver1"_s));
         fixture.waitForEndOfRun();
         QCOMPARE(fixture.firstChangeSinceSnapshot(), QString());
@@ -263,7 +284,7 @@ private slots:
         fixture.enterPasswords();
         fixture.deployAndWait();
         fixture.simulateInterruptedDeployment();
-        fixture.undo();
+        fixture.undo(true);
         QCOMPARE(fixture.firstChangeSinceSnapshot(), QString());
     }
 

@@ -412,12 +412,13 @@ void TestNodesPage::host_check_shows_all_obstacles_at_once()
             nodes[index].ip, u"check"_s,
             "failed=\002%1 is version %2, but the server needs %3\t/usr/bin/java\t17\t"
             "\002%1 or %2\t1.7\t1.8\003\003: \002set javaHome in the plan to %1, which has a "
-            "suitable version\t/opt/jdk8\003\nsuitable_java=/opt/jdk8\n"
+            "suitable version\t/opt/jdk8\003 [other-java]\nsuitable_java=/opt/jdk8\n"
             "failed=\002%1 may not create %2: choose another installation folder, or enter the "
-            "user who runs the servers, so that sudo is used\tme\t/opt/das\003");
+            "user who runs the servers, so that sudo is used\tme\t/opt/das\003 "
+            "[uncreatable-folder]");
     hosts.setCheckOutput(nodes[5].ip,
                          "warning=\002this user can open only %1 files: increase nofile to "
-                         "4096 or more in /etc/security/limits.conf\t1024\003\n");
+                         "4096 or more in /etc/security/limits.conf\t1024\003 [open-files]\n");
     clickAndWaitForHostCheck(u"checkHostsButton"_s);
     m_driver->saveScreenshot(u"nodes-obstacles"_s);
     QCOMPARE(hostRowTitles(),
@@ -462,7 +463,7 @@ void TestNodesPage::proposed_jdk_is_used_before_the_plan_is_complete()
     for (const NodePlan &node : plan().nodes)
         hosts.setCommandFailure(node.ip, u"check"_s,
                                 "failed=\002Java is missing\003: \002set javaHome in the plan to "
-                                "%1\t/opt/jdk8\003\nsuitable_java=/opt/jdk8");
+                                "%1\t/opt/jdk8\003 [other-java]\nsuitable_java=/opt/jdk8");
     clickAndWaitForHostCheck(u"checkHostsButton"_s);
     QVERIFY(hostRows().first().detail.contains("SHA256:first"_L1));
     clickAndWaitForHostCheck(u"trustHostKeysButton"_s);
@@ -491,15 +492,21 @@ void TestNodesPage::host_results_stay_until_a_setting_of_the_hosts_changes()
 void TestNodesPage::no_message_of_the_host_check_names_an_option_or_a_plan_key()
 {
     const QRegularExpression messagePattern(
-        u"\\b(?:failed|warned|format_message) \"((?:[^\"$\\\\]|\\\\\")+)\""_s);
+        uR"re(\b(?|(?:failed|warned) ([a-z-]+)|format_message()) "((?:[^"$\\]|\\")+)")re"_s);
+    const QRegularExpression idPattern(u"report_check \\w+ ([a-z-]+)"_s);
     const QRegularExpression forbiddenPattern(u" --[a-z]|javaHome|\\b(ssh|cluster)\\.[a-z]"_s);
     NodeProgress node{.node = u"receiver1"_s, .step = DeploymentStep::Reached};
-    const QDir scripts(test::projectRootFolder() + u"/resources/node"_s);
+    const QDir scripts(test::projectRootFolder() + u"/resources/node/operate"_s);
     for (const QFileInfo &script : scripts.entryInfoList({u"*.sh"_s})) {
         const QString text = QString::fromUtf8(readFile(script.filePath()).value());
-        for (const QRegularExpressionMatch &match : messagePattern.globalMatch(text))
-            node.checkMessages +=
-                parseHostCheckMessages("failed=\002" + match.captured(1).toUtf8() + '\003');
+        for (const QRegularExpressionMatch &match : messagePattern.globalMatch(text)) {
+            // A text of format_message is reported with the next ID in its file.
+            const QString id = match.capturedLength(1) > 0
+                                   ? match.captured(1)
+                                   : idPattern.match(text, match.capturedEnd()).captured(1);
+            node.checkMessages += parseHostCheckMessages(
+                u"failed=\002%1\003 [%2]"_s.arg(match.captured(2), id).toUtf8());
+        }
     }
     const QList<HostIssue> issues = checkedHostsOf({.nodes = {node}}, plan()).first().issues;
     QVERIFY(issues.size() > 40);

@@ -2,6 +2,7 @@
 #include "connections/connectiontests.h"
 #include "import/importhomes.h"
 #include "page/planpage.h"
+#include "plan/secretsfile.h"
 #include "review/plannedchanges.h"
 #include "review/reviewdialog.h"
 #include "support/clirun.h"
@@ -10,6 +11,7 @@
 #include "support/resultmacros.h"
 #include "support/rundialogs.h"
 #include "support/samplehomes.h"
+#include "support/samplekeystores.h"
 #include "support/scriptedprobes.h"
 #include "support/simulateduser.h"
 #include "support/testmain.h"
@@ -121,7 +123,9 @@ public:
                              kPublicFileMode));
         QStringList paths;
         for (const NodePlan &node : std::as_const(plan.nodes)) {
-            QVERIFY(QDir(node.home + u"/das-setup-backup"_s).removeRecursively());
+            for (const QString &folder :
+                 {u"/das-setup"_s, u"/das-setup-backup"_s, u"/das-setup-state"_s})
+                QVERIFY(QDir(node.home + folder).removeRecursively());
             paths.append(usesCopies ? path(u"copies/"_s + node.id) : node.home);
             if (usesCopies)
                 test::copyConfiguration(node.home, paths.last());
@@ -152,13 +156,13 @@ public:
         });
     }
 
-    void installBundles()
+    void installBundles(const QString &options = {})
     {
         QCOMPARE(driver.headline(), u"3 bundles are ready to hand over"_s);
         for (const NodePlan &node : std::as_const(plan.nodes))
             runShell(u"rm -rf bundle; unzip -q bundles/%1.zip -d bundle; "
-                     "sh bundle/das-setup/node.sh install --no-host-check \"$PWD/homes/%1\""_s.arg(
-                         node.id));
+                     "sh bundle/das-setup/node.sh install --home \"$PWD/homes/%1\" %2"_s.arg(
+                         node.id, options));
     }
 
 private:
@@ -350,15 +354,52 @@ private slots:
         };
         session.setSecret(kAdminPasswordName, u"admin-second"_s);
         window.startDeployment();
-        window.installBundles();
-        QVERIFY(hasPassword("admin-first") && !hasPassword("admin-second"));
-
-        window.driver.click(u"returnToReviewButton"_s);
-        window.driver.click(u"replaceAdminPasswordCheck"_s);
+        window.driver.waitForDetail(u"install with --accept password-change"_s);
         window.driver.saveScreenshot(u"bundles-replace-password"_s);
-        window.startDeployment();
-        window.installBundles();
+        window.installBundles(u"&& exit 1; test $? = 2"_s);
+        QVERIFY(hasPassword("admin-first") && !hasPassword("admin-second"));
+        window.installBundles(u"--accept password-change"_s);
         QVERIFY(!hasPassword("admin-first") && hasPassword("admin-second"));
+    }
+
+    void colleague_gets_no_bundles_without_the_keystore_and_the_password()
+    {
+        LocalClusterFixture window;
+        PlanSession &session = window.driver.session();
+        const QString planFile = window.path(u"plan.dasplan"_s);
+        session.update({}, [&](ClusterPlan &plan) {
+            plan.security.hasCustomAdminPassword = true;
+            test::addSampleKeystore(plan, window.path({}));
+        });
+        session.setSecret(kAdminPasswordName, u"admin-first"_s);
+        session.setSecret(kKeystorePasswordName,
+                          QString::fromLatin1(test::kSampleKeystorePassword));
+        QVERIFY_OK(session.save(planFile));
+        QVERIFY(window.driver.wizard().goToStep(u"review"_s));
+        window.driver.click(u"homesTargetRadio"_s);
+        window.startDeployment();
+
+        QVERIFY(QFile::remove(secretsFilePathForPlan(planFile)));
+        QVERIFY(QFile::remove(window.path(u"cluster.jks"_s)));
+        QVERIFY_OK(session.open(planFile));
+        session.setSecrets(kValidPasswords);
+        for (const bool isOwn : {false, true})
+            session.update(
+                {}, [isOwn](ClusterPlan &plan) { plan.security.hasCustomAdminPassword = isOwn; });
+        QVERIFY(!session.secrets().contains(kAdminPasswordName));
+        window.collectReviewedFiles();
+        window.driver.click(u"bundlesTargetRadio"_s);
+        window.driver.waitForDetail(u"The cluster's keystore is needed"_s);
+        window.driver.saveScreenshot(u"bundles-without-keystore"_s);
+        QVERIFY(!window.driver.isNextEnabled());
+
+        session.update({}, [&](ClusterPlan &plan) {
+            test::addSampleKeystore(plan, window.path({}));
+            for (NodePlan &node : plan.nodes)
+                node.home += "-elsewhere"_L1;
+        });
+        window.driver.waitForDetail(u"Enter the cluster's existing administrator password"_s);
+        QVERIFY(!window.driver.isNextEnabled());
     }
 
     void folders_lose_their_key_only_after_a_confirmation()

@@ -289,22 +289,6 @@ private slots:
             QVERIFY2(!fixture.hasRun(node.ip, u"stop"_s), qPrintable(node.id));
     }
 
-    void merged_deployments_are_listed_but_cannot_be_undone()
-    {
-        WizardWithFakeNodes fixture;
-        fixture.enterPasswords();
-        fixture.page()->validatePage();
-        QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), kDeployedHeadline,
-                                  test::kBackgroundWorkTimeoutMs);
-        for (const NodePlan &node : fixture.driver.session().plan().nodes)
-            fixture.nodes.appendStatusOutput(node.ip, "backup=20260101T120000Z-101.merged");
-        QVERIFY(fixture.driver.wizard().goToStep(u"history"_s));
-        fixture.waitForHeadline(u"No deployment to undo"_s);
-        QVERIFY(fixture.driver.find(u"pastDeployment"_s)->isVisible());
-        QVERIFY(!fixture.driver.find(u"undoDeploymentButton"_s)->isEnabled());
-        fixture.driver.saveScreenshot(u"history-merged"_s);
-    }
-
     void backups_of_an_unknown_plan_are_read_only_on_request()
     {
         WizardWithFakeNodes fixture(false);
@@ -457,7 +441,7 @@ private slots:
         fixture.deployAndExpectHeadline(kDeployedHeadline);
         QVERIFY(fixture.nodes.lastArguments(fixture.nodeAddress(u"indexer1"_s), u"unlock"_s)
                     .join(u' ')
-                    .contains("removed=old"_L1));
+                    .contains("forgotten=old"_L1));
     }
 
     void replacing_an_unfinished_deployment_needs_confirmation()

@@ -7,6 +7,7 @@
 #include "session/startplan.h"
 #include "support/clirun.h"
 #include "support/fileio.h"
+#include "support/fixedbundletime.h"
 #include "support/resultmacros.h"
 #include "support/scenario.h"
 #include "support/simulateduser.h"
@@ -63,6 +64,7 @@ private:
 
     std::unique_ptr<SimulatedUser> m_user;
     /// The plan that `das-setup sample` wrote, with the absolute path of its product pack.
+    const test::FixedBundleTime m_fixedTime;
     ClusterPlan m_samplePlan;
 };
 
@@ -123,7 +125,9 @@ void TestWalkthrough::bundles_equal_those_from_the_command_line_for_the_saved_pl
     m_user->press(Qt::Key_S, Qt::ControlModifier | Qt::ShiftModifier);
     const Result<QByteArray> bytes = readFile(savedPlanFile);
     QVERIFY_OK(bytes);
-    QCOMPARE(*bytes, planToJson(m_samplePlan));
+    ClusterPlan savedPlan = m_samplePlan;
+    savedPlan.security.adminPasswordExists = savedPlan.security.hasCustomAdminPassword;
+    QCOMPARE(*bytes, planToJson(savedPlan));
     QVERIFY(!bytes->contains(kMySqlPassword.toUtf8()) && !bytes->contains(kSvnPassword.toUtf8()));
     verifyNoPasswordLeaks();
     QVERIFY(!readFilesBelow(m_user->driver().files().path(u"settings"_s)).isEmpty());

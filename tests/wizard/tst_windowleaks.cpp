@@ -393,7 +393,7 @@ QStringList TestWindowLeaks::verifyNoFileLeaks() const
     QSettings().sync();
     QStringList filesWithPassword;
     static const QRegularExpression filesAllowedToHoldPasswords(QRegularExpression::anchoredPattern(
-        u"(cluster/homes/[^/]+/(das-setup-backup/[^/]+/(files|written)/)?|out/bundles/[^/]+\\.zip!)"
+        u"(cluster/homes/[^/]+/(das-setup-backup/[^/]+/)?|out/bundles/[^/]+\\.zip!)"
         "repository/conf/(carbon|datasources/(master|analytics|metrics)-datasources)\\.xml"_s));
     for (const QString &folder :
          {m_root.path(), m_user->path(u"."_s), m_user->driver().files().path(u"."_s)}) {
@@ -419,8 +419,7 @@ void TestWindowLeaks::cleanup()
 void TestWindowLeaks::passwords_are_in_the_files_that_need_them()
 {
     const QStringList filesWithPassword = verifyNoFileLeaks();
-    for (const QString &expectedPath : {u"receiver1.zip!"_s, u"homes/receiver1/repository"_s,
-                                        u"homes/receiver1/das-setup-backup"_s})
+    for (const QString &expectedPath : {u"receiver1.zip!"_s, u"homes/receiver1/repository"_s})
         QVERIFY2(!filesWithPassword.filter(expectedPath).isEmpty(), qPrintable(expectedPath));
 }
 

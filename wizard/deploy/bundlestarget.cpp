@@ -1,10 +1,10 @@
 #include "deploy/bundlestarget.h"
 
 #include "bundle/bundle.h"
+#include "bundle/replacedsecrets.h"
 #include "change/changecalculator.h"
 #include "connections/connectiontests.h"
 #include "review/plannedchanges.h"
-#include "session/deploymentstate.h"
 #include "session/sessioninput.h"
 #include "support/fileio.h"
 #include "widgets/controls.h"
@@ -49,16 +49,6 @@ BundlesTarget::BundlesTarget(PlanPage &page, PlanSession &session)
 void BundlesTarget::refresh()
 {
     prefillOutputFolder();
-    // Only a node that was deployed before has a password and a key that could be replaced.
-    const bool mayBeDeployed =
-        !existingBundles().isEmpty() || DeploymentState::of(session()).isKnownAsDeployed() ||
-        QSettings().value(kBundleFoldersSettingsKey).toMap().contains(session().filePath()) ||
-        std::ranges::any_of(plan().nodes, &NodePlan::wasImported);
-    for (QCheckBox *checkBox : {m_replaceAdminPasswordCheckBox, m_replaceKeyCheckBox})
-        checkBox->setVisible(mayBeDeployed || checkBox->isChecked());
-    m_replaceAdminPasswordCheckBox->setChecked(
-        session().newPasswordNames().contains(kAdminPasswordName));
-    m_replaceAdminPasswordCheckBox->setEnabled(plan().security.hasCustomAdminPassword);
     // The option "Include the whole product" copies entries directly from WSO2's zip file into each
     // bundle. It is therefore disabled if the user has chosen an unpacked folder instead.
     const QFileInfo source(session().resolvePath(plan().source));
@@ -73,7 +63,7 @@ QString BundlesTarget::reasonNotReady() const
 {
     if (isProductPackMissing())
         return tr("Choose a product pack");
-    if (!changes().error().message.isEmpty())
+    if (!changes().error().message.isEmpty() || !changes().errorOfBundles().isEmpty())
         return tr("The bundles cannot be created yet");
     if (folder().isEmpty())
         return tr("Choose a folder");
@@ -97,6 +87,9 @@ QList<CheckRow> BundlesTarget::checkRows()
                        [this] { emit page().stepRequested(u"start"_s); }}}});
     else if (!changes().error().message.isEmpty())
         rows.append(rowForImpossibleComparison(tr("The bundles cannot be created yet")));
+    else if (!changes().errorOfBundles().isEmpty())
+        rows.append({u"comparison"_s, CheckRow::State::Error,
+                     tr("The bundles cannot be created yet"), changes().errorOfBundles()});
     if (const QFileInfoList existing = existingBundles(); !existing.isEmpty())
         rows.append({u"replacedBundles"_s, CheckRow::State::Hint,
                      tr("%n bundles of %1 will be replaced", nullptr, int(existing.size()))
@@ -114,7 +107,7 @@ PackInspectionResults BundlesTarget::packs() const
 Review BundlesTarget::review() const
 {
     Review review = DeployTarget::review();
-    for (const Risk risk : {Risk::OlderDriver, Risk::SharedDriver}) {
+    for (const Risk risk : {Risk::KeyChange, Risk::OlderDriver, Risk::SharedDriver}) {
         if (changes().risksOfBundles().contains(risk))
             review.risks.append(risk);
     }
@@ -164,15 +157,18 @@ void BundlesTarget::start()
     QSettings().setValue(kBundleFoldersSettingsKey, folders);
     const bool includesProductFiles =
         m_includeProductCheckBox->isChecked() && m_includeProductCheckBox->isEnabled();
-    DeploymentInput input = deploymentInputFromSession(session());
-    input.replacesKey = m_replaceKeyCheckBox->isChecked();
-    m_keepsKey = doBundlesKeepKey(input);
+    m_replacedSecrets = std::make_shared<QStringList>();
     m_readiness = ConnectionTests::of(session()).readiness(packs());
-    startWriting([input, path = folder(), readiness = m_readiness,
+    startWriting([input = deploymentInputFromSession(session()), warnings = m_replacedSecrets,
+                  path = folder(), readiness = m_readiness,
                   foreignExportPolicy = m_foreignFileOverwritePolicy,
                   kind = includesProductFiles ? BundleKind::WholePack : BundleKind::ChangedFiles](
                      const ProgressCallback &progress) {
-        return writeBundles(input, path, progress, kind, foreignExportPolicy, readiness);
+        const SecretFingerprints earlierSecrets = readKnownSecretFingerprints(input, path);
+        Result<QStringList> paths =
+            writeBundles(input, path, progress, kind, foreignExportPolicy, readiness);
+        *warnings = describeReplacedSecrets(earlierSecrets, path);
+        return paths;
     });
 }
 
@@ -209,28 +205,6 @@ void BundlesTarget::addFields()
             &DeployTarget::deploymentResultOutdated);
     m_fields->setLayout(newFolderFieldRow(tr("&Folder for the bundles"), m_folder, chooseButton,
                                           m_includeProductCheckBox));
-    addReplacementCheckBoxes();
-}
-
-void BundlesTarget::addReplacementCheckBoxes()
-{
-    m_replaceAdminPasswordCheckBox = new WrappingCheckBox(
-        tr("Replace the administrator password of deployed nodes"), u"replaceAdminPasswordCheck"_s,
-        tr("Without this, a node that was deployed before keeps its administrator password."));
-    connect(m_replaceAdminPasswordCheckBox, &QCheckBox::clicked, this, [this](bool isChecked) {
-        session().setPasswordIsNew(kAdminPasswordName, isChecked);
-        emit deploymentResultOutdated();
-    });
-    m_replaceKeyCheckBox =
-        new WrappingCheckBox(tr("Replace the key and the certificate of deployed nodes"),
-                             u"replaceKeyCheck"_s, riskTexts(Risk::KeyChange).explanation);
-    connect(m_replaceKeyCheckBox, &QCheckBox::clicked, this,
-            &DeployTarget::deploymentResultOutdated);
-    connect(&session(), &PlanSession::planReplaced, this,
-            [this] { m_replaceKeyCheckBox->setChecked(false); });
-    auto *grid = static_cast<QGridLayout *>(m_fields->layout());
-    grid->addWidget(m_replaceAdminPasswordCheckBox, 2, 0, 1, 2);
-    grid->addWidget(m_replaceKeyCheckBox, 2, 2);
 }
 
 /// Prefills the output folder with the one that was last used for this plan's bundles, or else with
@@ -292,11 +266,12 @@ DeployResult BundlesTarget::resultForBundles(const QStringList &paths) const
     if (std::ranges::any_of(paths,
                             [](const QString &path) { return path.endsWith(kBackupCopySuffix); }))
         sentences.append(tr("Replaced files are kept, with ~ at the end of their names."));
-    if (m_keepsKey && !m_replaceKeyCheckBox->isHidden())
-        sentences.append(
-            tr("A node that was deployed before keeps its key and its old certificate."));
     DeployResult result{tr("%n bundles are ready to hand over", nullptr, count()),
                         sentences.join(u' ')};
+    for (const QString &warning : std::as_const(*m_replacedSecrets))
+        result.problems.append({u"replacedSecret%1"_s.arg(result.problems.size()),
+                                CheckRow::State::Warning, tr("Some nodes may refuse their bundle"),
+                                warning});
     addHandover(
         result,
         remainingWork(*session().profile(), plan(), m_readiness, existingNodesOfPlan(plan())),

@@ -5,7 +5,6 @@
 
 #include <QFileInfo>
 
-class QCheckBox;
 class QLineEdit;
 
 namespace das {
@@ -37,7 +36,6 @@ public:
 
 private:
     void addFields();
-    void addReplacementCheckBoxes();
     void prefillOutputFolder();
     QStringList outputFileNames() const;
     QFileInfoList existingBundles() const;
@@ -48,11 +46,10 @@ private:
     QWidget *m_fields;
     QLineEdit *m_folder = nullptr;
     WrappingCheckBox *m_includeProductCheckBox = nullptr;
-    QCheckBox *m_replaceAdminPasswordCheckBox = nullptr;
-    QCheckBox *m_replaceKeyCheckBox = nullptr;
+    /// The result of describeReplacedSecrets() for the last bundles. The worker thread sets it.
+    std::shared_ptr<QStringList> m_replacedSecrets;
     /// The readiness that was written into the last bundles.
     Readiness m_readiness;
-    bool m_keepsKey = false; ///< True if the last bundles leave deployed nodes their key.
     /// The output folder that was last filled in automatically. If the folder field has a different
     /// text, the user has changed it.
     QString m_prefilledOutputFolder;

@@ -523,6 +523,13 @@ void DeployPage::finish(DeployPhase finalPhase, DeployResult result)
         // because a colleague may change them in the meantime.
         session().clearNewPasswordNames();
     }
+    // Saving records in the plan file that the password exists. If it fails, the nodes still refuse
+    // another one.
+    if (const SecurityPlan &security = plan().security;
+        hasSucceeded && security.hasCustomAdminPassword && !security.adminPasswordExists &&
+        !session().filePath().isEmpty() && !session().isModified() &&
+        !session().hasFileChangedOnDisk())
+        std::ignore = session().save(session().filePath());
     // Compare again, because the folders may have changed.
     PlannedChanges::of(session()).invalidate();
     PlannedChanges::of(session()).request();

@@ -27,7 +27,7 @@ constexpr int kFoldersTab = 1;
 
 int undoableCount(const DeploymentResult &result)
 {
-    return int(std::ranges::count(result.history, false, &PastDeployment::isMerged));
+    return int(std::ranges::count(result.history, true, &PastDeployment::hasBackups));
 }
 
 QWidget *newDeploymentCard(const PastDeployment &deployment)
@@ -177,7 +177,7 @@ void HistoryPage::readHistory(const std::optional<DeployMessage> &resultOfUndo)
         message.fixButtonText = tr("Re&fresh");
         showHistory(result.history, message);
         m_undoButton->setEnabled(result.outcome.isComplete() &&
-                                 (undoableCount(result) > 0 || result.hasInterruptedUndo));
+                                 (!result.history.isEmpty() || result.hasInterruptedUndo));
         m_restoreEditedCheckBox->setVisible(isLocal && m_undoButton->isEnabled());
     };
     m_tasks.cancelAll();
@@ -198,6 +198,9 @@ DeployMessage HistoryPage::messageForHistory(const DeploymentResult &result) con
         return messageForOutcome(result.outcome);
     if (result.hasInterruptedUndo)
         return {u"warning"_s, tr("The last undo is not finished"), result.warning};
+    if (!result.history.isEmpty() && undoableCount(result) == 0)
+        return {u"warning"_s, tr("The last deployment has no backup"),
+                tr("To return to earlier settings, deploy an earlier plan.")};
     return {{},
             undoableCount(result) == 0
                 ? tr("No deployment to undo")

@@ -43,16 +43,18 @@ QString passwordLabel(const ClusterPlan &plan, const QString &name)
                : ReadinessPanel::tr("%1 password").arg(serviceTitlesForPasswords(plan, {name}));
 }
 
-/// Returns a warning for each password of a service in which the bundles differ from the folders.
+/// Returns a warning for each password in which the bundles differ from the folders.
 QList<CheckRow> rowsForReplacedPasswords(const ClusterPlan &plan, const Review &comparison)
 {
     QList<CheckRow> rows;
     for (const QString &name : comparison.passwords.differingNames) {
-        if (name != kAdminPasswordName)
-            rows.append(
-                {u"otherPassword:"_s + name, RowState::Warning,
-                 ReadinessPanel::tr("The bundles get another %1 password than the folders have")
-                     .arg(serviceTitlesForPasswords(plan, {name}))});
+        rows.append(
+            {u"otherPassword:"_s + name, RowState::Warning,
+             name == kAdminPasswordName
+                 ? ReadinessPanel::tr(
+                       "The bundles get another administrator password than the folders have")
+                 : ReadinessPanel::tr("The bundles get another %1 password than the folders have")
+                       .arg(serviceTitlesForPasswords(plan, {name}))});
     }
     return rows;
 }
@@ -72,7 +74,9 @@ int displayRank(const CheckRow &row)
 QString passwordRequestText(const ClusterPlan &plan, const QString &name)
 {
     if (name == kAdminPasswordName)
-        return ReadinessPanel::tr("Enter or generate the administrator password");
+        return plan.security.adminPasswordExists
+                   ? ReadinessPanel::tr("Enter the cluster's existing administrator password")
+                   : ReadinessPanel::tr("Enter or generate the administrator password");
     if (name == kKeystorePasswordName)
         return ReadinessPanel::tr("Enter the keystore password");
     return ReadinessPanel::tr("Enter the %1 password").arg(serviceTitlesForPasswords(plan, {name}));

@@ -11,10 +11,9 @@ namespace das {
 
 namespace {
 
-/// Describes how the window presents some messages of `node.sh check`.
+/// Describes how the window presents some messages of the host check.
 struct HostMessageWording {
-    /// A part of the messages' untranslated keys, which are listed in resources/node/.
-    const char *keyPart;
+    const char *id; ///< The HostCheckMessage::id, which resources/node/operate/ assigns.
     const char *summary;
     /// The plan key of the field that resolves the issue. "%1" is the index of the node.
     const char *planKey = nullptr;
@@ -30,51 +29,46 @@ constexpr const char *kPortInUse = QT_TRANSLATE_NOOP("das", "A port is in use");
 constexpr const char *kNameNotResolved = QT_TRANSLATE_NOOP("das", "A name does not resolve");
 
 constexpr std::array kHostMessageWordings{
-    HostMessageWording{"set javaHome in the plan to", kUnsuitableJava, "cluster/javaHome",
+    HostMessageWording{"other-java", kUnsuitableJava, "cluster/javaHome",
                        QT_TRANSLATE_NOOP("das", "A suitable JDK is in %1.")},
-    HostMessageWording{"install a suitable JDK", kUnsuitableJava, "cluster/javaHome",
+    HostMessageWording{"no-java", kUnsuitableJava, "cluster/javaHome",
                        QT_TRANSLATE_NOOP("das", "Install a suitable JDK, and enter its folder.")},
-    HostMessageWording{"%1 may not create %2", kFolderNotWritable, "ssh/owner"},
-    HostMessageWording{"%1 may not write in %2", kFolderNotWritable, "nodes/%1/home"},
-    HostMessageWording{"is on a read-only file system", kFolderNotWritable, "nodes/%1/home"},
-    HostMessageWording{"create the user %1", QT_TRANSLATE_NOOP("das", "User does not exist"),
+    HostMessageWording{"uncreatable-folder", kFolderNotWritable, "ssh/owner"},
+    HostMessageWording{"unwritable", kFolderNotWritable, "nodes/%1/home"},
+    HostMessageWording{"unknown-user", QT_TRANSLATE_NOOP("das", "User does not exist"),
                        "ssh/owner"},
-    HostMessageWording{"but the server runs as %3",
-                       QT_TRANSLATE_NOOP("das", "Folder has another owner"), "ssh/owner"},
+    HostMessageWording{"other-owner", QT_TRANSLATE_NOOP("das", "Folder has another owner"),
+                       "ssh/owner"},
     HostMessageWording{
-        "will belong to root", kRunsAsRoot, "ssh/owner",
+        "new-folder-of-root", kRunsAsRoot, "ssh/owner",
         QT_TRANSLATE_NOOP("das", "Enter the user who runs the servers. Otherwise %1 will belong "
                                  "to root.")},
-    HostMessageWording{"%1 belongs to root", kRunsAsRoot},
-    HostMessageWording{"can open only %1 files",
-                       QT_TRANSLATE_NOOP("das", "Limit of open files is low")},
-    HostMessageWording{"%1 has %2 MB free", QT_TRANSLATE_NOOP("das", "Disk space is low")},
-    HostMessageWording{"the heap size is", QT_TRANSLATE_NOOP("das", "Memory is low"),
-                       "nodes/%1/heapSize"},
-    HostMessageWording{"the clock ", QT_TRANSLATE_NOOP("das", "Clock is not synchronized")},
-    HostMessageWording{"are in use by other programs", kPortInUse, "nodes/%1/portOffset"},
+    HostMessageWording{"folder-of-root", kRunsAsRoot},
+    HostMessageWording{"open-files", QT_TRANSLATE_NOOP("das", "Limit of open files is low")},
+    HostMessageWording{"disk-space", QT_TRANSLATE_NOOP("das", "Disk space is low")},
+    HostMessageWording{"heap", QT_TRANSLATE_NOOP("das", "Memory is low"), "nodes/%1/heapSize"},
+    HostMessageWording{"clock", QT_TRANSLATE_NOOP("das", "Clock is not synchronized")},
+    HostMessageWording{"ports", kPortInUse, "nodes/%1/portOffset"},
     // The cluster port and the other ports have different settings, and this can be either.
-    HostMessageWording{"is in use by another program", kPortInUse},
+    HostMessageWording{"port", kPortInUse},
     HostMessageWording{
-        "this host does not have the address", QT_TRANSLATE_NOOP("das", "Address does not match"),
-        "nodes/%1/ip",
+        "address", QT_TRANSLATE_NOOP("das", "Address does not match"), "nodes/%1/ip",
         QT_TRANSLATE_NOOP("das", "Enter an address of the host itself. It does not have %1.")},
-    HostMessageWording{"cannot resolve its own name", kNameNotResolved},
-    HostMessageWording{"add each name to DNS", kNameNotResolved, nullptr, nullptr, true},
-    HostMessageWording{"%1:%2 ", QT_TRANSLATE_NOOP("das", "A connection fails"), nullptr, nullptr,
-                       true},
-    HostMessageWording{"ssh.manageHostsFile",
-                       QT_TRANSLATE_NOOP("das", "Hosts file is not writable"), nullptr,
+    HostMessageWording{"own-name", kNameNotResolved},
+    HostMessageWording{"name", kNameNotResolved, nullptr, nullptr, true},
+    HostMessageWording{"connection", QT_TRANSLATE_NOOP("das", "A connection fails"), nullptr,
+                       nullptr, true},
+    HostMessageWording{"hosts-file", QT_TRANSLATE_NOOP("das", "Hosts file is not writable"),
+                       nullptr,
                        QT_TRANSLATE_NOOP("das", "Make %1 writable, so that the deployment can add "
                                                 "the names of the cluster.")},
-    HostMessageWording{"set ssh.service to false", QT_TRANSLATE_NOOP("das", "Service is disabled"),
-                       nullptr, QT_TRANSLATE_NOOP("das", "The deployment enables %1.")},
-    HostMessageWording{"cluster.closeEventPorts",
-                       QT_TRANSLATE_NOOP("das", "Event ports will stay open"),
+    HostMessageWording{"unit-disabled", QT_TRANSLATE_NOOP("das", "Service is disabled"), nullptr,
+                       QT_TRANSLATE_NOOP("das", "The deployment enables %1.")},
+    HostMessageWording{"lost-port-guard", QT_TRANSLATE_NOOP("das", "Event ports will stay open"),
                        "cluster/closeEventPorts",
                        QT_TRANSLATE_NOOP("das", "%1 will no longer close the event ports while "
                                                 "the server starts.")},
-    HostMessageWording{"KillExcludeUsers", QT_TRANSLATE_NOOP("das", "Server would end at logout"),
+    HostMessageWording{"logout", QT_TRANSLATE_NOOP("das", "Server would end at logout"),
                        "ssh/owner",
                        QT_TRANSLATE_NOOP("das", "Enter the user who runs the servers, or add %1 "
                                                 "to KillExcludeUsers in logind.conf.")}};
@@ -83,7 +77,7 @@ constexpr std::array kHostMessageWordings{
 QString hostMessageSentence(const HostCheckMessage &message)
 {
     QString text = message.text;
-    if (!text.isEmpty() && message.problem.isEmpty() && !message.key.isEmpty() &&
+    if (!text.isEmpty() && message.problem.isEmpty() && !message.id.isEmpty() &&
         !text.startsWith(message.values.value(0, u"%"_s)))
         text[0] = text[0].toUpper();
     return withFullStop(text);
@@ -99,7 +93,7 @@ HostIssue issueForHostMessage(const HostCheckMessage &message, const NodeProgres
                     .dependsOnServices = true};
     const auto *wording =
         std::ranges::find_if(kHostMessageWordings, [&message](const HostMessageWording &candidate) {
-            return message.key.contains(QLatin1StringView(candidate.keyPart));
+            return message.id == QLatin1StringView(candidate.id);
         });
     if (wording == kHostMessageWordings.end())
         return issue;

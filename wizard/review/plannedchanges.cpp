@@ -98,13 +98,15 @@ Result<PlannedChanges::OfflineResult> PlannedChanges::compute(const DeploymentIn
     return reviewOffline(input, baselines, progress).map([&](const OfflineReview &known) {
         const bool hasFolders =
             std::ranges::count(baselines, BaselineKind::Folder, &Baseline::kind) > 0;
-        const OfflineReview bundles =
-            hasPack && hasFolders
-                ? reviewOffline(input, bundleBaselines(input), progress).value_or(known)
-                : known;
-        return OfflineResult{known.review, diffsOfReview(known.review),
-                             bundles.missingPasswords.requiredNames, bundles.review.risks,
-                             findCopiedPeers(input, bundleBaselines(input))};
+        const Result<OfflineReview> ownReview =
+            hasPack && hasFolders ? reviewOffline(input, bundleBaselines(input), progress) : known;
+        const OfflineReview bundles = ownReview.value_or(known);
+        return OfflineResult{known.review,
+                             diffsOfReview(known.review),
+                             bundles.missingPasswords.requiredNames,
+                             bundles.review.risks,
+                             findCopiedPeers(input, bundleBaselines(input)),
+                             ownReview ? QString() : ownReview.error().text()};
     });
 }
 

@@ -42,6 +42,8 @@ public:
     {
         return m_result.passwordsMissingForBundles;
     }
+    /// Returns why no bundles can be created although review() exists, or an empty string.
+    const QString &errorOfBundles() const { return m_result.errorOfBundles; }
     /// Returns the risks of the bundles, and the peers that they copy.
     const QList<Risk> &risksOfBundles() const { return m_result.risksOfBundles; }
     const QHash<QString, CopiedPeer> &peersOfBundles() const { return m_result.peersOfBundles; }
@@ -62,6 +64,7 @@ private:
         QStringList passwordsMissingForBundles;
         QList<Risk> risksOfBundles;
         QHash<QString, CopiedPeer> peersOfBundles;
+        QString errorOfBundles;
     };
 
     static Result<OfflineResult> compute(const DeploymentInput &input,

@@ -70,8 +70,7 @@ void KeyPairRows::addCertificateRow()
     m_certificateRow = m_form.addRow();
     QPushButton *renewButton = newButton(tr("Renew certificate"), u"renewCertificateButton"_s);
     setHelp(*renewButton, tr("Creates a new certificate for the same key, with the names of all "
-                             "nodes. The next deployment installs it. For bundles, select "
-                             "\"Replace the key and the certificate of deployed nodes\"."));
+                             "nodes. The next deployment or bundle installs it."));
     m_certificateRow->addField(tr("Certificate"), renewButton, u"security/certificate"_s,
                                kUserNameFieldWidthChars);
     renewButton->setAccessibleName(renewButton->text());

@@ -117,7 +117,8 @@ QString GeneratedPasswords::storageLocationMessage(const QString &name) const
 ///
 /// If no administrator password is saved, one is generated in two cases: the plan is new, or the
 /// user has just turned on the custom password. Merely opening or importing a plan generates no
-/// password, because that cluster may already have one.
+/// password, because that cluster may already have one. Neither does a plan which records that it
+/// exists.
 void GeneratedPasswords::loadRequiredPasswords()
 {
     const bool isDifferentPlanOpen =
@@ -134,7 +135,9 @@ void GeneratedPasswords::loadRequiredPasswords()
         m_session.setSecret(kAdminPasswordName, std::nullopt);
     for (const QString &name : names) {
         if (!previousPasswordNames.contains(name))
-            load(name, name == kAdminPasswordName && (!isDifferentPlanOpen || m_session.isNew()));
+            load(name, name == kAdminPasswordName &&
+                           !m_session.plan().security.adminPasswordExists &&
+                           (!isDifferentPlanOpen || m_session.isNew()));
     }
 }
 

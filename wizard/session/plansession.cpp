@@ -436,6 +436,8 @@ Result<> PlanSession::save(const QString &path)
     update(tr("change to full paths"),
            [&](ClusterPlan &plan) { keepPathTargets(plan, m_filePath, absolutePath); });
     ClusterPlan savedPlan = m_plan;
+    savedPlan.security.adminPasswordExists |=
+        m_plan.security.hasCustomAdminPassword && secrets().contains(kAdminPasswordName);
     relativizeKeystorePath(savedPlan, QFileInfo(absolutePath).dir());
     const QByteArray bytes = planToJson(savedPlan);
     if (Result<> written = writeFile(absolutePath, bytes, kPublicFileMode); !written)

@@ -17,7 +17,7 @@ namespace {
 bool hasDeployedFolder(const ClusterPlan &plan)
 {
     return std::ranges::any_of(plan.nodes, [](const NodePlan &node) {
-        return QFileInfo::exists(node.folderOnThisComputer() + u'/' + kBackupFolderName);
+        return QFileInfo::exists(node.folderOnThisComputer() + u'/' + kRecordPath);
     });
 }
 

@@ -45,7 +45,7 @@
         <uncomment id="fileSystemDb.pool" for-each="fileSystem.poolSettings" at="/datasources-configuration/datasources/datasource[name='WSO2_ANALYTICS_FS_DB']/definition/configuration/${item.name}"
              value="${item.value}" when="!eventStore.isImported eventStore.isDatabase eventStore.isPlanned fileSystem.isOpen" why="The pool replaces connections that a failure of the database has broken"/>
         <uncomment id="fileSystemDb.plannedPool" for-each="fileSystem.plannedPoolSettings" at="/datasources-configuration/datasources/datasource[name='WSO2_ANALYTICS_FS_DB']/definition/configuration/${item.name}"
-             value="${item.value}" when="eventStore.isDatabase eventStore.isPlanned fileSystem.isOpen" subject="planned-pool-setting" why="A pool setting of the plan"/>
+             value="${item.value}" when="eventStore.isDatabase eventStore.isPlanned fileSystem.isOpen" subject="planned-pool-setting" why="A setting of the connection pool"/>
     </file>
     <file path="${product.configuration}/analytics/analytics-config.xml" kind="xml">
         <set id="fileSystem.hdfs" at="/analytics-dataservice-configuration/analytics-file-system/implementation"

@@ -16,6 +16,6 @@
         <uncomment id="geolocationDb.pool" for-each="geolocation.poolSettings" at="/datasources-configuration/datasources/datasource[name='${geolocation.source}']/definition/configuration/${item.name}"
              value="${item.value}" when="!geolocation.isImported" why="The pool replaces connections that a failure of the database has broken"/>
         <uncomment id="geolocationDb.plannedPool" for-each="geolocation.plannedPoolSettings" at="/datasources-configuration/datasources/datasource[name='${geolocation.source}']/definition/configuration/${item.name}"
-             value="${item.value}" subject="planned-pool-setting" why="A pool setting of the plan"/>
+             value="${item.value}" subject="planned-pool-setting" why="A setting of the connection pool"/>
     </file>
 </part>

@@ -17,7 +17,7 @@
         <uncomment id="processedDb.pool" for-each="processedData.poolSettings" at="/datasources-configuration/datasources/datasource[name='${processedData.source}']/definition/configuration/${item.name}"
              value="${item.value}" when="!processedData.isImported processedData.isPlanned" why="The pool replaces connections that a failure of the database has broken"/>
         <uncomment id="processedDb.plannedPool" for-each="processedData.plannedPoolSettings" at="/datasources-configuration/datasources/datasource[name='${processedData.source}']/definition/configuration/${item.name}"
-             value="${item.value}" when="processedData.isPlanned" subject="planned-pool-setting" why="A pool setting of the plan"/>
+             value="${item.value}" when="processedData.isPlanned" subject="planned-pool-setting" why="A setting of the connection pool"/>
         <set id="eventDb.url" at="/datasources-configuration/datasources/datasource[name='${eventStore.source}']/definition/configuration/url"
              value="${eventStore.url}" when="eventStore.isPlanned eventStore.isDatabase" why="The JDBC URL" stock="jdbc:h2:*"/>
         <set id="eventDb.user" at="/datasources-configuration/datasources/datasource[name='${eventStore.source}']/definition/configuration/username"
@@ -31,7 +31,7 @@
         <uncomment id="eventDb.pool" for-each="eventStore.poolSettings" at="/datasources-configuration/datasources/datasource[name='${eventStore.source}']/definition/configuration/${item.name}"
              value="${item.value}" when="!eventStore.isImported eventStore.isPlanned eventStore.isDatabase" why="The pool replaces connections that a failure of the database has broken"/>
         <uncomment id="eventDb.plannedPool" for-each="eventStore.plannedPoolSettings" at="/datasources-configuration/datasources/datasource[name='${eventStore.source}']/definition/configuration/${item.name}"
-             value="${item.value}" when="eventStore.isPlanned eventStore.isDatabase" subject="planned-pool-setting" why="A pool setting of the plan"/>
+             value="${item.value}" when="eventStore.isPlanned eventStore.isDatabase" subject="planned-pool-setting" why="A setting of the connection pool"/>
         <uncomment id="hbase.provider" at="/datasources-configuration/providers/provider[.='org.wso2.carbon.datasource.reader.hadoop.HBaseDataSourceReader']"
                    value="org.wso2.carbon.datasource.reader.hadoop.HBaseDataSourceReader"
                    when="eventStore.isHBase" why="Loads the HBase datasource" issue="import.provider.missing"/>

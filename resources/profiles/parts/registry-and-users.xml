@@ -14,7 +14,7 @@
         <uncomment id="carbonDb.pool" for-each="local.poolSettings" at="/datasources-configuration/datasources/datasource[name='${local.source}']/definition/configuration/${item.name}"
              value="${item.value}" when="!local.isImported local.isPlanned" why="The pool replaces connections that a failure of the database has broken"/>
         <uncomment id="carbonDb.plannedPool" for-each="local.plannedPoolSettings" at="/datasources-configuration/datasources/datasource[name='${local.source}']/definition/configuration/${item.name}"
-             value="${item.value}" when="local.isPlanned" subject="planned-pool-setting" why="A pool setting of the plan"/>
+             value="${item.value}" when="local.isPlanned" subject="planned-pool-setting" why="A setting of the connection pool"/>
         <ensure id="userDb" at="/datasources-configuration/datasources/datasource[name='${users.source}']"
                 after="/datasources-configuration/datasources/datasource[name='${local.source}']" secret="true" once="true"
                 when="users.isPlanned" why="Shared users and roles">
@@ -53,7 +53,7 @@
         <uncomment id="userDb.pool" for-each="users.poolSettings" at="/datasources-configuration/datasources/datasource[name='${users.source}']/definition/configuration/${item.name}"
              value="${item.value}" when="!users.isImported users.isPlanned" why="The pool replaces connections that a failure of the database has broken"/>
         <uncomment id="userDb.plannedPool" for-each="users.plannedPoolSettings" at="/datasources-configuration/datasources/datasource[name='${users.source}']/definition/configuration/${item.name}"
-             value="${item.value}" when="users.isPlanned" subject="planned-pool-setting" why="A pool setting of the plan"/>
+             value="${item.value}" when="users.isPlanned" subject="planned-pool-setting" why="A setting of the connection pool"/>
         <ensure id="registryDb" at="/datasources-configuration/datasources/datasource[name='${registry.source}']"
                 after="/datasources-configuration/datasources/datasource[name='${users.source}']" secret="true" once="true"
                 when="registry.isPlanned" why="The shared registry">
@@ -92,7 +92,7 @@
         <uncomment id="registryDb.pool" for-each="registry.poolSettings" at="/datasources-configuration/datasources/datasource[name='${registry.source}']/definition/configuration/${item.name}"
              value="${item.value}" when="!registry.isImported registry.isPlanned" why="The pool replaces connections that a failure of the database has broken"/>
         <uncomment id="registryDb.plannedPool" for-each="registry.plannedPoolSettings" at="/datasources-configuration/datasources/datasource[name='${registry.source}']/definition/configuration/${item.name}"
-             value="${item.value}" when="registry.isPlanned" subject="planned-pool-setting" why="A pool setting of the plan"/>
+             value="${item.value}" when="registry.isPlanned" subject="planned-pool-setting" why="A setting of the connection pool"/>
         <ensure id="configRegistryDb" at="/datasources-configuration/datasources/datasource[name='${configRegistry.source}']"
                 after="/datasources-configuration/datasources/datasource[name='${registry.source}']" secret="true" once="true"
                 when="configRegistry.isPlanned" why="The shared config registry">
@@ -131,7 +131,7 @@
         <uncomment id="configRegistryDb.pool" for-each="configRegistry.poolSettings" at="/datasources-configuration/datasources/datasource[name='${configRegistry.source}']/definition/configuration/${item.name}"
              value="${item.value}" when="!configRegistry.isImported configRegistry.isPlanned" why="The pool replaces connections that a failure of the database has broken"/>
         <uncomment id="configRegistryDb.plannedPool" for-each="configRegistry.plannedPoolSettings" at="/datasources-configuration/datasources/datasource[name='${configRegistry.source}']/definition/configuration/${item.name}"
-             value="${item.value}" when="configRegistry.isPlanned" subject="planned-pool-setting" why="A pool setting of the plan"/>
+             value="${item.value}" when="configRegistry.isPlanned" subject="planned-pool-setting" why="A setting of the connection pool"/>
         <set id="carbonDb.url" at="/datasources-configuration/datasources/datasource[name='${local.source}']/definition/configuration/url"
              value="${local.url}" when="local.isPlanned" why="The JDBC URL" stock="jdbc:h2:*"/>
     </file>
@@ -149,7 +149,7 @@
         <uncomment id="metricsDb.pool" for-each="metrics.poolSettings" at="/datasources-configuration/datasources/datasource[name='${metrics.source}']/definition/configuration/${item.name}"
              value="${item.value}" when="!metrics.isImported metrics.isPlanned" why="The pool replaces connections that a failure of the database has broken"/>
         <uncomment id="metricsDb.plannedPool" for-each="metrics.plannedPoolSettings" at="/datasources-configuration/datasources/datasource[name='${metrics.source}']/definition/configuration/${item.name}"
-             value="${item.value}" when="metrics.isPlanned" subject="planned-pool-setting" why="A pool setting of the plan"/>
+             value="${item.value}" when="metrics.isPlanned" subject="planned-pool-setting" why="A setting of the connection pool"/>
     </file>
     <file path="${product.configuration}/registry.xml" kind="xml">
         <ensure id="registry.dbConfig" at="/wso2registry/dbConfig[@name='${registry.configuration}']"

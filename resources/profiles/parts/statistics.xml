@@ -40,6 +40,6 @@
         <uncomment id="statisticsDb.pool" for-each="statistics.poolSettings" at="/datasources-configuration/datasources/datasource[name='${statistics.source}']/definition/configuration/${item.name}"
              value="${item.value}" when="!statistics.isImported" why="The pool replaces connections that a failure of the database has broken"/>
         <uncomment id="statisticsDb.plannedPool" for-each="statistics.plannedPoolSettings" at="/datasources-configuration/datasources/datasource[name='${statistics.source}']/definition/configuration/${item.name}"
-             value="${item.value}" subject="planned-pool-setting" why="A pool setting of the plan"/>
+             value="${item.value}" subject="planned-pool-setting" why="A setting of the connection pool"/>
     </file>
 </part>

@@ -1,0 +1,73 @@
+#include "deploy/phases.h"
+
+#include "bundle/bundle.h"
+#include "pack/packarchive.h"
+#include "profile/startline.h"
+
+#include <QFileInfo>
+
+namespace das {
+
+namespace {
+
+const QString kClusterFolderInInstallation = u"das-setup/cluster/"_s;
+
+} // namespace
+
+Result<> prepareFolderDocuments(DeploymentRun &run)
+{
+    const ClusterPlan &plan = run.input.plan;
+    Readiness &readiness = run.result.handover.readiness = run.request.readiness;
+    QList<ChangeSet> changes;
+    for (const PendingChanges &pending : std::as_const(run.comparison.pending)) {
+        readiness.distrustPasswords(pending.changes.passwords.differingNames);
+        changes.append(pending.changes);
+    }
+    if (run.schedule.batches.isEmpty())
+        return {};
+
+    run.clusterDocuments =
+        clusterWideFiles(*run.input.profile, plan, changes, {Delivery::Folder, readiness});
+    for (BundleFile &file : run.clusterDocuments)
+        file.path.prepend(kClusterFolderInInstallation);
+    return {};
+}
+
+QByteArray bundleArchive(const DeploymentRun &run, const QString &node, RestartNeed restartNeed,
+                         BundleContents contents)
+{
+    const BundleStamp stamp{run.schedule.deployment, run.identity.id(),
+                            run.identity.holder().section(u", "_s, 0, 0), run.agreement.clusterId,
+                            restartNeed};
+    const NodeBundles bundles(*run.input.profile, run.input.plan);
+    QMap<QString, PackFile> files;
+    for (const BundleFile &file : bundles.filesForNode(
+             *run.input.plan.node(node), run.comparison.pending.constFind(node)->changes, stamp,
+             Delivery::Folder, run.clusterDocuments)) {
+        if (contents == BundleContents::All || file.path == kNodeScriptPath ||
+            file.path == kRecordPath || file.path == kChecksumsPath)
+            files.insert(file.path, {file.bytes, file.mode});
+    }
+    return tarArchiveOf(files);
+}
+
+void describeFolderHandover(DeploymentRun &run, const QStringList &newNodes)
+{
+    FolderHandover &handover = run.result.handover;
+    for (QStringList group : firstStartOrder(run.input.plan)) {
+        group.removeIf([&newNodes](const QString &node) { return !newNodes.contains(node); });
+        if (!group.isEmpty())
+            handover.startOrder.append(group);
+    }
+    // Only a folder that this run has changed has the newest runbook.
+    for (const NodeProgress &node : std::as_const(run.result.nodes)) {
+        const QString path = run.input.plan.node(node.node)->folderOnThisComputer() + u'/' +
+                             kClusterFolderInInstallation + kRunbookFileName;
+        if (node.step == DeploymentStep::Configured && QFileInfo::exists(path)) {
+            handover.runbookPath = path;
+            return;
+        }
+    }
+}
+
+} // namespace das

@@ -1,0 +1,126 @@
+# Keeps the event ports closed during a start that no job waits for. That is a start by systemd at boot or after a crash, or the
+# start of a cluster's first node, which can finish only after other nodes have started.
+#
+# The unit runs these functions as root. It therefore has its own copy of them beside the unit file, which print_port_guard prints.
+# They read the installation folder only as its owner, and run nothing from it.
+
+# Waits until the server has started. Fails if it ends, logs a fatal error, or takes longer than $timeout seconds.
+wait_until_started() {
+    begin=$(date +%s) was_server_seen=0
+    while sleep 1; do
+        log_matches=$(print_new_log | grep -a -E -o "WSO2 Carbon started in|$fatal_log_pattern")
+        ! say "$log_matches" | grep -q -E "$fatal_log_pattern" || return 1
+        [ -z "$log_matches" ] || return 0
+        if [ -n "$(server_process)" ]; then was_server_seen=1; elif [ "$was_server_seen" = 1 ]; then return 1; fi
+        [ $(($(date +%s) - begin)) -le "$timeout" ] || return 1
+    done
+}
+
+# Keeps the event ports closed until the server, whose log begins at `log_offset`, stores events or has failed to start.
+guard_start() (
+    rule_name=$start_rule_name start_goal=''
+    close_event_ports reject
+    if wait_until_started && wait_until_events_are_stored; then
+        wait_for_active_receiver
+        say "The event ports open, because the server is ready to store events."
+    else
+        say "The event ports open although the server is not ready, because its start has failed or takes too long: read $log_file"
+    fi
+    open_event_ports
+)
+
+# The main function of the unit's copy. STEP is "close" before the start, "watch" after it, or "open" after the server has ended.
+run_port_guard() { # STEP FOLDER
+    rule_name=$start_rule_name offset_file=/run/$start_rule_name.offset
+    require_firewall
+    if [ "$1" = open ]; then
+        rm -f -- "$offset_file"
+        ! has_rule "$rule_name" || remove_rule
+        return
+    fi
+    set_home "$2"
+    find_owner
+    if [ "$1" = close ]; then
+        print_log_size >"$offset_file" && write_rule reject
+    else
+        read -r log_offset <"$offset_file" || return
+        guard_start &
+    fi
+}
+
+# The unit's copy of the script ends here.
+
+# Prints the unit's copy. It has the files from output.sh to this one, which come in that order in the script.
+print_port_guard() {
+    say "$port_guard_settings"
+    say "$das_script" | sed -n "/^# The unit's copy of the script begins here/,/^# The unit's copy of the script ends here/p"
+    say 'run_port_guard "$@"'
+}
+
+has_port_guard() {
+    [ -n "$own_unit" ] && [ -e "$(print_port_guard_path "$own_unit")" ]
+}
+
+# Succeeds if the own unit should close the event ports at each start. Only a caller that asks for a service withdraws an earlier
+# consent. Single commands can run as root from systemd 231 on. They also get the variables of an EnvironmentFile, which the
+# server's user may be able to change, so a unit with such a file gets no guard.
+wants_port_guard() {
+    [ -n "$closes_event_ports" ] || { [ -n "$event_ports" ] && [ -z "$wants_service" ] && has_port_guard; } || return 1
+    [ -z "$own_unit" ] || ! print_unit_lines "$own_unit" | grep -q '^[[:space:]]*EnvironmentFile' || return 1
+    systemctl --version 2>/dev/null | awk 'NR == 1 { is_new = $2 + 0 >= 231 } END { exit !is_new }'
+}
+
+# Prints the settings of UNIT that run portguard.sh for the server in FOLDER. With "+" they run as root, and with "-" their failure
+# does not prevent the start.
+print_port_guard_settings() { # UNIT FOLDER
+    for guard_step in ExecStartPre:close ExecStartPost:watch ExecStopPost:open; do
+        say "${guard_step%:*}=-+/usr/bin/env -i PATH=/usr/sbin:/usr/bin:/sbin:/bin /bin/sh $(unit_argument "$(print_port_guard_path "$1")") ${guard_step#*:} $(unit_argument "$2")"
+    done
+}
+
+is_port_guard_current() {
+    ! wants_port_guard || print_port_guard | cmp -s - "$(print_port_guard_path "$own_unit")"
+}
+
+write_port_guard() {
+    print_port_guard | replace_root_file "$(print_port_guard_path "$own_unit")"
+}
+
+is_unit_guarding_ports() {
+    [ -n "$unit" ] && [ "$unit" = "$own_unit" ] && wants_port_guard
+}
+
+check_port_guard() {
+    if [ -n "$closes_event_ports" ] && [ -n "$unit" ] && ! is_unit_guarding_ports; then
+        warned no-port-guard "the event ports stay open when %1 starts the server by itself: only the unit of DAS Setup closes them, with systemd 231 or later and without an EnvironmentFile" "$unit"
+    elif maintains_own_unit && has_port_guard && ! wants_port_guard; then
+        warned lost-port-guard "%1 will no longer close the event ports while the server starts: to keep that, set cluster.closeEventPorts in the plan" "$unit"
+    fi
+}
+
+# Keeps the event ports closed after the end of a job whose server is still starting.
+hand_over_event_ports() {
+    [ -n "${rule_guard:-}" ] && ! is_unit_guarding_ports || return 0
+    (rule_name=$start_rule_name && write_rule reject)
+    (exec </dev/null >/dev/null 2>&1 3<&- && guard_start) &
+}
+
+# Waits until guard_start, which reads the same log as a job, has also seen that the start is complete.
+wait_for_port_guard() {
+    deadline=$(($(date +%s) + 15))
+    while has_rule "$start_rule_name" && [ "$(date +%s)" -lt "$deadline" ]; do
+        sleep 1
+    done
+}
+
+# Opens the event ports of a server that stores events. If it is still starting, they stay closed after the job has ended.
+admit_publishers() {
+    [ -n "$closes_event_ports" ] && find_firewall || return 0
+    if [ "$start_goal" = cluster ]; then
+        hand_over_event_ports
+    elif [ -n "${rule_guard:-}" ] || has_rule "$start_rule_name"; then
+        wait_for_active_receiver
+        open_event_ports
+        wait_for_port_guard
+    fi
+}

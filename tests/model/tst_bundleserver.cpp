@@ -1,0 +1,233 @@
+#include "support/bundlescriptfixture.h"
+#include "support/exhaustive.h"
+#include "support/testmain.h"
+
+#include <QTcpServer>
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+
+namespace das::tst_bundleserver {
+
+using test::BundleScriptFixture;
+using test::ScriptRun;
+
+namespace {
+
+const QByteArray kStarted = "echo 'WSO2 Carbon started in 1 sec'\n";
+
+} // namespace
+
+/// Tests how the node.sh of a bundle checks its host, and starts, observes and stops its server.
+class TestBundleServer : public QObject {
+    Q_OBJECT
+
+    std::unique_ptr<BundleScriptFixture> m_fixture;
+
+    ScriptRun run(const QString &command, const QStringList &options = {}) const
+    {
+        QFETCH_GLOBAL(const QStringList, shell);
+        return m_fixture->run(shell, command, options);
+    }
+
+    /// Starts the server, although this computer may use its ports for other tests.
+    ScriptRun start() const { return run(u"start"_s, {u"--accept"_s, u"failed-check"_s}); }
+
+    ScriptRun installNewBundle() const
+    {
+        m_fixture->regenerateBundle();
+        return run(u"install"_s);
+    }
+
+    void createOwnFile(const QString &path, const QByteArray &bytes) const
+    {
+        BundleScriptFixture::createFile(m_fixture->home + u'/' + path, bytes);
+        m_fixture->chownInstallationFolder(BundleScriptFixture::kInstallationOwnerUid);
+    }
+
+    QByteArray ownFile(const QString &path) const
+    {
+        return readFile(m_fixture->home + u'/' + path).value_or(QByteArray());
+    }
+
+    /// Makes the server run `commands`, whose output is its log, and then wait for its end. Each
+    /// start adds a line with its arguments to the file "starts".
+    void setServerBehavior(const QByteArray &commands) const
+    {
+        createOwnFile(u"server.sh"_s, "echo 'Starting WSO2 Carbon...'\n" + commands +
+                                          "while [ -e starts ]; do sleep 1; done\n");
+        createOwnFile(u"bin/wso2server.sh"_s,
+                      "echo \"$*\" >>starts\n"
+                      "mkdir -p repository/logs\n"
+                      "sh server.sh \"-Dcarbon.home=$PWD\" org.wso2.carbon.bootstrap.Bootstrap "
+                      ">>repository/logs/wso2carbon.log 2>&1 &\n");
+    }
+
+    /// Adds a node to the plan that starts before the tested one.
+    void addFirstNode(int port) const
+    {
+        NodePlan first = m_fixture->node;
+        first.id = u"first"_s;
+        first.port = port;
+        m_fixture->plan.nodes = {first, m_fixture->node};
+    }
+
+private slots:
+    void initTestCase() { BundleScriptFixture::skipUnlessRoot(); }
+
+    void initTestCase_data() { test::addShellRows(); }
+
+    void init()
+    {
+        m_fixture = std::make_unique<BundleScriptFixture>();
+        m_fixture->node.ip = u"127.0.0.1"_s;
+        m_fixture->plan.ssh.timeoutSeconds = 2;
+        m_fixture->addFakeStartScript();
+        setServerBehavior(kStarted);
+    }
+
+    void check_names_what_the_host_lacks()
+    {
+        QTcpServer otherProgram;
+        QVERIFY(otherProgram.listen());
+        const QString link = m_fixture->folder.filePath(u"link"_s);
+        m_fixture->node.ip = u"192.0.2.1"_s;
+        m_fixture->node.port = otherProgram.serverPort();
+        m_fixture->plan.spark.symbolicLink = link;
+        m_fixture->plan.hosts = {{u"localhost."_s, u"192.0.2.2"_s}};
+        m_fixture->plan.connection().host = u"127.0.0.1"_s;
+        m_fixture->plan.connection().port = 1;
+        m_fixture->plan.databases.users.name = u"users"_s;
+        QCOMPARE(installNewBundle().exitCode, 0);
+        m_fixture->bundle = m_fixture->home;
+        qunsetenv("JAVA_HOME");
+        const ScriptRun check = run(u"check"_s);
+        VERIFY_RUN(check, 1, "No JDK is named");
+        VERIFY_RUN(check, 1, u"link to %1. Ask"_s.arg(m_fixture->home));
+        for (const QString &id : u"java address name link port jar service"_s.split(u' '))
+            QVERIFY2(check.output.contains(QRegularExpression(u"FAILED .*\\[%1\\]"_s.arg(id))),
+                     qPrintable(id + u'\n' + check.output));
+        VERIFY_RUN(run(u"start"_s), 2, "--accept failed-check");
+        QCOMPARE(ownFile(u"starts"_s), QByteArray());
+
+        QVERIFY(QFile::link(m_fixture->home, link));
+        m_fixture->bundle = m_fixture->folder.filePath(u"second"_s);
+        QVERIFY(QDir().mkpath(m_fixture->bundle));
+        m_fixture->chownInstallationFolder(BundleScriptFixture::kInstallationOwnerUid);
+        m_fixture->node.ip = u"127.0.0.1"_s;
+        m_fixture->node.port = 1;
+        m_fixture->plan.hosts.clear();
+        m_fixture->plan.connection().port = otherProgram.serverPort();
+        m_fixture->regenerateBundle();
+        const QString output =
+            run(u"check"_s, {u"--java-home"_s, m_fixture->folder.filePath(u"jdk"_s)}).output;
+        for (const QString &id : u"java address service"_s.split(u' '))
+            QVERIFY2(output.contains(QRegularExpression(u"ok .*\\[%1\\]"_s.arg(id))),
+                     qPrintable(id + u'\n' + output));
+        QVERIFY2(!output.contains("[link]"_L1) && !output.contains("[jar]"_L1), qPrintable(output));
+    }
+
+    void open_restart_is_reported_until_an_undo_or_a_restart()
+    {
+        QCOMPARE(installNewBundle().exitCode, 0);
+        VERIFY_RUN(start(), 0, "is running with these files");
+        const QString startLine =
+            startCommandLine(BundleScriptFixture::profile(), m_fixture->node, false);
+        QCOMPARE(ownFile(u"starts"_s).trimmed(),
+                 startLine.section(u"wso2server.sh "_s, 1).toUtf8());
+        VERIFY_RUN(installNewBundle(), 0, "is running with these files");
+
+        m_fixture->changes.files.first().after = "later";
+        VERIFY_RUN(installNewBundle(), 0, "A restart is open");
+        VERIFY_RUN(run(u"status"_s), 1, "A restart is open");
+        VERIFY_RUN(start(), 1, "A restart is open");
+        VERIFY_RUN(run(u"undo"_s, {m_fixture->bundleId}), 0, "is running with these files");
+        VERIFY_RUN(run(u"status"_s), 0, "is running with these files");
+        QCOMPARE(ownFile(u"starts"_s).count('\n'), 1);
+
+        m_fixture->changes.guardedSettings = {{u"time-zone"_s, u"-"_s, u"UTC"_s}};
+        VERIFY_RUN(installNewBundle(), 0, "What may be lost");
+        VERIFY_RUN(installNewBundle(), 0, "Stop all nodes before you start any");
+        VERIFY_RUN(run(u"stop"_s), 0, "is stopped");
+        VERIFY_RUN(run(u"status"_s), 1, "is stopped");
+        VERIFY_RUN(start(), 0, "is running with these files");
+    }
+
+    void start_is_waited_for_while_its_log_advances()
+    {
+        setServerBehavior("for step in 1 2 3 4 5; do sleep 1; echo $step; done\n" + kStarted);
+        QCOMPARE(installNewBundle().exitCode, 0);
+        VERIFY_RUN(start(), 0, "is running with these files");
+        QVERIFY(ownFile(u"repository/logs/wso2carbon.log"_s).contains("started in"));
+        QCOMPARE(ownFile(u"starts"_s).count('\n'), 1);
+    }
+
+    void stalled_start_is_left_running_and_is_not_repeated()
+    {
+        setServerBehavior("while [ -e blocked ]; do sleep 1; done\n" + kStarted);
+        createOwnFile(u"blocked"_s, {});
+        createOwnFile(u"repository/logs/wso2carbon.log"_s, "WSO2 Carbon started in 9 sec\n");
+        QCOMPARE(installNewBundle().exitCode, 0);
+        VERIFY_RUN(start(), 3, "[stalled]");
+        QVERIFY(QDir(m_fixture->home).remove(u"blocked"_s));
+        VERIFY_RUN(start(), 0, "is running with these files");
+        QCOMPARE(ownFile(u"starts"_s).count('\n'), 1);
+    }
+
+    void failed_start_shows_its_cause()
+    {
+        QCOMPARE(installNewBundle().exitCode, 0);
+        setServerBehavior("echo 'ERROR no heap'; exit 1\n");
+        VERIFY_RUN(start(), 3, "ERROR no heap");
+        setServerBehavior("echo 'Cannot start User Manager Core bundle'\n" + kStarted);
+        VERIFY_RUN(start(), 3, "User Manager Core bundle [start-error]");
+    }
+
+    void first_start_needs_an_earlier_node()
+    {
+        QTcpServer firstNode;
+        QVERIFY(firstNode.listen());
+        addFirstNode(1);
+        QCOMPARE(installNewBundle().exitCode, 0);
+        VERIFY_RUN(start(), 2, "[start-order]");
+        QCOMPARE(ownFile(u"starts"_s), QByteArray());
+        addFirstNode(firstNode.serverPort());
+        QCOMPARE(installNewBundle().exitCode, 0);
+        VERIFY_RUN(start(), 0, "is running");
+        QCOMPARE(run(u"stop"_s).exitCode, 0);
+        firstNode.close(); // The order matters only once.
+        VERIFY_RUN(start(), 0, "is running");
+    }
+
+    void applications_are_held_back_until_the_first_checkout()
+    {
+        addFirstNode(1);
+        m_fixture->plan.deploymentSync.kind = DeploymentSyncKind::Svn;
+        m_fixture->plan.deploymentSync.autoCommitNodeId = u"first"_s;
+        const QString application = u"repository/deployment/server/carbonapps/a.car"_s;
+        createOwnFile(application, "application");
+        createOwnFile(u"repository/logs/wso2carbon.log"_s, {});
+        setServerBehavior(kStarted + "(cd repository/deployment/server && sleep 1 && ls carbonapps "
+                                     "&& mkdir .svn && echo 'normalfile$sha1$' >.svn/wc.db)\n");
+        QCOMPARE(installNewBundle().exitCode, 0);
+        VERIFY_RUN(start(), 0, "first checkout");
+        QVERIFY(ownFile(u"repository/logs/wso2carbon.log"_s).contains("a.car.das-setup-held"));
+        QCOMPARE(ownFile(application), "application");
+    }
+
+    void process_is_killed_only_after_the_server_has_shut_down()
+    {
+        setServerBehavior("trap '' TERM\n" + kStarted);
+        QCOMPARE(installNewBundle().exitCode, 0);
+        QCOMPARE(start().exitCode, 0);
+        VERIFY_RUN(run(u"stop"_s), 3, "[stalled]");
+        createOwnFile(u"repository/logs/wso2carbon.log"_s, "Halting JVM\n");
+        VERIFY_RUN(run(u"stop"_s), 0, "so it was killed");
+    }
+};
+
+const test::Registration<TestBundleServer> registration;
+
+} // namespace das::tst_bundleserver
+
+#include "tst_bundleserver.moc"
