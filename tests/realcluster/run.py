@@ -23,10 +23,12 @@ from sandbox import Sandbox
 from seven import SevenNodes, SevenNodesInOneFolder
 from statespair import PairStates
 from statesseven import SevenStates
+from zips import PairFromZips
 
 SCENARIOS = {'seven': SevenNodes, 'seven-one-folder': SevenNodesInOneFolder, 'keys': SecuredPair, 'rebuilt': RebuiltPair,
              'administrator': AdministratorPassword, 'availability': Availability, 'states-pair': PairStates, 'states-seven': SevenStates,
-             'readme': ReadmePair, 'pair': DeployedPair, 'imported-pair': ImportedPair, 'first-hour': FirstHour, 'sandbox': Sandbox}
+             'readme': ReadmePair, 'pair': DeployedPair, 'imported-pair': ImportedPair, 'first-hour': FirstHour, 'sandbox': Sandbox,
+             'zips': PairFromZips}
 # The logs of MySQL and the publisher, of Hadoop, of the servers, and of Spark's executors.
 LOG_PATTERNS = ('*.log', 'node*/opt/*.log', 'node*/opt/**/logs/wso2carbon.log', 'node*/opt/**/work/app-*/*/std*',
                 'sandbox/servers/*.log', 'sandbox/node*/repository/logs/wso2carbon.log')
