@@ -1,0 +1,582 @@
+#include "cli/cli.h"
+#include "node/noderecord.h"
+#include "plan/planjson.h"
+#include "plan/secrets.h"
+#include "plan/secretsfile.h"
+#include "support/clirun.h"
+#include "support/exhaustive.h"
+#include "support/fileio.h"
+#include "support/networksandbox.h"
+#include "support/nodevalues.h"
+#include "support/resultmacros.h"
+#include "support/samplehomes.h"
+#include "support/samplekeystores.h"
+#include "support/sshcluster.h"
+#include "support/testmain.h"
+
+#include <QDir>
+#include <QProcess>
+#include <QRandomGenerator>
+#include <QRegularExpression>
+#include <QTest>
+
+#include <algorithm>
+#include <array>
+
+#include <unistd.h>
+
+using namespace Qt::StringLiterals;
+
+namespace das::tst_randomsequences {
+
+using namespace test::nodevalues;
+
+namespace {
+
+const QString kAlice = u"alice/cluster.dasplan"_s;
+const QString kBob = u"bob/cluster.dasplan"_s;
+constexpr qsizetype kBackupLimit = 5;
+
+/// A set of zips, and what it gives each node.
+struct BundleSet {
+    QString folder;
+    QString id;
+    std::array<Values, 2> values;
+};
+
+/// What a node is expected to have after a bundle or a deployment.
+struct Installation {
+    QString id;
+    Values values;
+    test::FolderSnapshot files;
+    bool hasBackup = true;
+};
+
+/// Returns the names that follow "--accept" in a refusal, sorted.
+QStringList acceptNamesIn(const test::CliRun &run)
+{
+    static const QRegularExpression option(u"--accept ([a-z-]+)"_s);
+    QStringList names;
+    for (const QRegularExpressionMatch &match : option.globalMatch(QString::fromUtf8(run.err)))
+        names.append(match.captured(1));
+    names.sort();
+    names.removeDuplicates();
+    return names;
+}
+
+/// Returns the names of the refusals that a change from `before` to `after` must cause in node.sh.
+QStringList changedSecrets(const Values &before, const Values &after)
+{
+    QStringList names;
+    if (before.keystore != after.keystore)
+        names.append(u"key-change"_s);
+    if (before.password != after.password)
+        names.append(u"password-change"_s);
+    return names;
+}
+
+} // namespace
+
+/// Mixes all ways to change a pair of nodes at random. The test keeps its own list of what each
+/// node has had, from which it predicts every refusal, and the files after every step.
+///
+/// Alice has all passwords and the keystore. Bob has her plan, the pack and the database password.
+class TestRandomSequences : public QObject {
+    Q_OBJECT
+
+    using Command = std::function<test::CliRun(const QStringList &options)>;
+
+    test::NetworkSandbox m_network;
+    test::SshCluster m_cluster;
+    QRandomGenerator m_random;
+    QList<BundleSet> m_sets;
+    std::array<QList<Installation>, 2> m_histories;
+    Installation m_pack;
+    QStringList m_log; ///< The steps so far, and the output of the last command.
+    QByteArray m_output;
+
+    bool hasChance(int oneIn) { return m_random.bounded(oneIn) == 0; }
+    size_t chooseNode() { return size_t(m_random.bounded(2)); }
+    const BundleSet &chooseSet()
+    {
+        return hasChance(2) ? m_sets.last() : m_sets[m_random.bounded(int(m_sets.size()))];
+    }
+    const NodePlan &node(size_t index) const { return m_cluster.plan.nodes[qsizetype(index)]; }
+    const Installation &current(size_t index) const
+    {
+        return m_histories[index].isEmpty() ? m_pack : m_histories[index].last();
+    }
+    bool hasRunAndWasRemoved(size_t index) const
+    {
+        return m_histories[index].isEmpty() &&
+               QFile::exists(node(index).home + u"/repository/logs/wso2carbon.log"_s);
+    }
+    ClusterPlan readPlan() const
+    {
+        return planFromJson(readFile(m_cluster.path(kAlice)).value(), kAlice).value();
+    }
+    QString savedPassword() const
+    {
+        return readSecretsFileOfPlan(m_cluster.path(kAlice)).value().value(kAdminPasswordName);
+    }
+
+    Values plannedValues(size_t index) const
+    {
+        const ClusterPlan plan = readPlan();
+        const int days = plan.eventStore.eventRetentionDays;
+        const QString heapSize = plan.nodes[qsizetype(index)].heapSize;
+        return {days == 0 ? QString() : QString::number(days),
+                heapSize.isEmpty() ? m_pack.values.heapSize : heapSize, plan.connection().user,
+                savedPassword(), test::sampleKeystore(plan.security.keystore)};
+    }
+
+    test::CliRun runProgram(const QString &command, const QString &plan, const QStringList &options)
+    {
+        const test::CliRun run =
+            test::runCliCommand(QStringList{command, m_cluster.path(plan)} + options);
+        m_output = run.out + run.err;
+        return run;
+    }
+
+    test::CliRun runShell(const QString &script, const QStringList &arguments)
+    {
+        QProcess shell;
+        shell.setWorkingDirectory(m_cluster.path({}));
+        shell.start(u"sh"_s, QStringList{u"-ec"_s, script, u"sh"_s} + arguments);
+        shell.closeWriteChannel();
+        shell.waitForFinished(-1);
+        const test::CliRun run{shell.exitCode(), shell.readAllStandardOutput(),
+                               shell.readAllStandardError()};
+        m_output = run.out + run.err;
+        return run;
+    }
+
+    test::CliRun runNodeScript(const QString &folder, size_t index, const QStringList &arguments)
+    {
+        return runShell(u"exec setpriv --reuid daemon --regid daemon --clear-groups sh \"$@\""_s,
+                        QStringList{folder + u"/das-setup/node.sh"_s} + arguments +
+                            QStringList{u"--home"_s, node(index).home});
+    }
+
+    /// Returns all files of both nodes that a refusal must leave alone, with their modes and times.
+    test::FolderSnapshot snapshotNodes() const
+    {
+        test::FolderSnapshot files;
+        for (const NodePlan &planned : m_cluster.plan.nodes) {
+            for (const char *folder : {"bin", "repository/conf", "repository/resources",
+                                       "repository/components", "das-setup", "das-setup-backup"}) {
+                const QString path = planned.home + u'/' + QLatin1StringView(folder);
+                const test::FolderSnapshot tree = test::snapshotTree(path);
+                for (const auto &[name, entry] : tree.asKeyValueRange())
+                    files.insert(path + u'/' + name, entry);
+            }
+        }
+        return files;
+    }
+
+    /// Verifies that `command` fails with `reason`, and changes no file.
+    void verifyRefusal(const Command &command, const char *reason)
+    {
+        const test::FolderSnapshot before = snapshotNodes();
+        QVERIFY(command({}).exitCode != ExitDone);
+        QVERIFY2(m_output.contains(reason), reason);
+        QCOMPARE(test::firstDifference(snapshotNodes(), before), QString());
+    }
+
+    /// Verifies that `command` asks for exactly the `risks`, and changes nothing without them. The
+    /// user then accepts them, or gives up. Calls `whenDone` if the command has succeeded.
+    void runWithRisks(const Command &command, QStringList risks,
+                      const std::function<void()> &whenDone)
+    {
+        risks.sort();
+        risks.removeDuplicates();
+        QStringList options;
+        if (!risks.isEmpty()) {
+            const test::FolderSnapshot before = snapshotNodes();
+            const test::CliRun refused = command({});
+            QCOMPARE(acceptNamesIn(refused), risks);
+            QCOMPARE(refused.exitCode, int(ExitUsage));
+            QCOMPARE(test::firstDifference(snapshotNodes(), before), QString());
+            const bool givesUp = hasChance(3);
+            m_log.last() += (givesUp ? u", refused: "_s : u", accepted: "_s) + risks.join(u' ');
+            if (givesUp)
+                return;
+            for (const QString &risk : std::as_const(risks))
+                options += {u"--accept"_s, risk};
+        }
+        QCOMPARE(command(options).exitCode, int(ExitDone));
+        whenDone();
+    }
+
+    void recordInstallation(size_t index, const QString &id, const Values &values)
+    {
+        QList<Installation> &history = m_histories[index];
+        if (current(index).id == id) {
+            QCOMPARE(values.text(), current(index).values.text());
+            return;
+        }
+        history.append({id, values, readConfiguration(node(index).home)});
+        if (history.size() > kBackupLimit)
+            history[history.size() - kBackupLimit - 1].hasBackup = false;
+    }
+
+    void verifyNodes() const
+    {
+        for (const size_t index : {0U, 1U}) {
+            const QString home = node(index).home;
+            QCOMPARE(readValues(home).text(), current(index).values.text());
+            QCOMPARE(readInstalledId(home), current(index).id);
+            QCOMPARE(test::firstDifference(readConfiguration(home), current(index).files),
+                     QString());
+        }
+    }
+
+    void changePlan()
+    {
+        ClusterPlan plan = readPlan();
+        const QString number = QString::number(m_log.size());
+        switch (m_random.bounded(7)) {
+        case 0:
+            QVERIFY_OK(saveSecretForPlan(m_cluster.path(kAlice), kAdminPasswordName,
+                                         u"Passw0rd-"_s + number));
+            break;
+        case 1:
+            plan.security.keystore =
+                plan.security.keystore == "own.jks"_L1 ? u"usage.jks"_s : u"own.jks"_s;
+            break;
+        case 2:
+            plan.connection().user = u"user"_s + number;
+            break;
+        case 3:
+        case 4: // The files of the other node stay as they are.
+            plan.nodes[0].heapSize =
+                plan.nodes[0].heapSize.isEmpty() ? number + u"000m"_s : QString();
+            break;
+        default:
+            plan.eventStore.eventRetentionDays =
+                plan.eventStore.eventRetentionDays == 0 ? int(m_log.size()) : 0;
+        }
+        m_cluster.createFile(kAlice, planToJson(plan));
+        m_log.last() += u" with "_s + plannedValues(0).text();
+    }
+
+    /// Gives Bob the current plan. Without `seesFolders`, the nodes are not on his computer.
+    void sendPlanToBob(bool seesFolders) const
+    {
+        QDir(m_cluster.path(u"bob"_s)).removeRecursively();
+        ClusterPlan plan = readPlan();
+        for (NodePlan &planned : plan.nodes)
+            planned.localFolder = seesFolders ? QString() : planned.id;
+        m_cluster.createFile(kBob, planToJson(plan));
+    }
+
+    void emptyFolder(size_t index)
+    {
+        if (test::StandInJava::serverProcessId(node(index).home) != 0)
+            runShell(u"kill -9 $1"_s,
+                     {QString::number(test::StandInJava::serverProcessId(node(index).home))});
+        QCOMPARE(runShell(u"rm -rf \"$1\"; cp -a pack \"$1\""_s, {node(index).home}).exitCode, 0);
+        m_histories[index].clear();
+    }
+
+    // The steps.
+
+    void createBundles()
+    {
+        const QString folder = m_cluster.path(u"alice/set%1"_s.arg(m_sets.size()));
+        m_log.append(u"create set %1"_s.arg(m_sets.size()));
+        if (!m_sets.isEmpty())
+            changePlan();
+        QCOMPARE(runProgram(u"bundle"_s, kAlice, {u"--out"_s, folder}).exitCode, int(ExitDone));
+        const std::array values{plannedValues(0), plannedValues(1)};
+        QStringList announced;
+        for (const size_t index : {0U, 1U}) {
+            if (!m_histories[index].isEmpty())
+                announced += changedSecrets(current(index).values, values[index]);
+        }
+        for (const QString &name : {u"key-change"_s, u"password-change"_s})
+            QCOMPARE(m_output.contains("--accept " + name.toUtf8()), announced.contains(name));
+        QCOMPARE(
+            runShell(
+                u"cd \"$1\"; for zip in *.zip; do unzip -q $zip -d ${zip%.zip}; done; chown -R daemon: ."_s,
+                {folder})
+                .exitCode,
+            0);
+        const QString id = readInstalledId(folder + u'/' + node(0).id);
+        QCOMPARE(readInstalledId(folder + u'/' + node(1).id), id);
+        m_sets.append({folder, id, values});
+    }
+
+    void installBundle()
+    {
+        const size_t index = chooseNode();
+        const BundleSet &set = chooseSet();
+        m_log.append(u"install %1 on %2"_s.arg(set.folder.section(u'/', -1), node(index).id));
+        QStringList risks;
+        if (!m_histories[index].isEmpty())
+            risks = changedSecrets(current(index).values, set.values[index]);
+        if (set.id < current(index).id)
+            risks.append(u"older-bundle"_s);
+        if (hasRunAndWasRemoved(index)) // Its files name the embedded databases again.
+            risks.append(u"data-left-behind"_s);
+        runWithRisks(
+            [&](const QStringList &options) {
+                return runNodeScript(set.folder + u'/' + node(index).id, index,
+                                     QStringList{u"install"_s} + options);
+            },
+            risks, [&] { recordInstallation(index, set.id, set.values[index]); });
+    }
+
+    void unzipOverFreshProduct()
+    {
+        const size_t index = chooseNode();
+        const BundleSet &set = chooseSet();
+        m_log.append(u"unzip %1 on %2"_s.arg(set.folder.section(u'/', -1), node(index).id));
+        emptyFolder(index);
+        QCOMPARE(runShell(u"unzip -qo \"$1\" -d \"$2\"; chown -R daemon: \"$2\""_s,
+                          {set.folder + u'/' + node(index).id + u".zip"_s, node(index).home})
+                     .exitCode,
+                 0);
+        recordInstallation(index, set.id, set.values[index]);
+        m_histories[index].last().hasBackup = false;
+    }
+
+    void deleteBackups()
+    {
+        const size_t index = chooseNode();
+        m_log.append(u"delete the backups of "_s + node(index).id);
+        QVERIFY(QDir(node(index).home + u'/' + kBackupFolderName).removeRecursively());
+        for (Installation &installation : m_histories[index])
+            installation.hasBackup = false;
+    }
+
+    void createBundlesWithoutSecrets()
+    {
+        const bool hasKeystore = hasChance(2);
+        m_log.append(u"Bob creates bundles"_s);
+        sendPlanToBob(false);
+        const QString keystore = readPlan().security.keystore;
+        if (hasKeystore) {
+            m_cluster.createFile(u"bob/"_s + keystore, test::sampleKeystore(keystore));
+            QVERIFY_OK(saveSecretForPlan(m_cluster.path(kBob), kKeystorePasswordName,
+                                         QString::fromLatin1(test::kSampleKeystorePassword)));
+        }
+        const test::FolderSnapshot desk = test::snapshotTree(m_cluster.path(u"bob"_s));
+        QCOMPARE(
+            runProgram(u"bundle"_s, kBob, {u"--out"_s, m_cluster.path(u"bob/zips"_s)}).exitCode,
+            int(ExitUsage));
+        QVERIFY(
+            m_output.contains(hasKeystore ? "admin.password is missing" : "keystore is needed"));
+        QCOMPARE(test::firstDifference(test::snapshotTree(m_cluster.path(u"bob"_s)), desk),
+                 QString());
+    }
+
+    static QStringList optionsOfRun(bool isLocal)
+    {
+        return {u"--yes"_s, isLocal ? u"--local"_s : u"--no-databases"_s};
+    }
+
+    void deploy(bool isLocal)
+    {
+        const bool isBob = hasChance(3);
+        const bool suppliesPassword = !isBob && hasChance(3);
+        m_log.append(u"%1 deploys %2%3"_s.arg(
+            isBob ? u"Bob"_s : u"Alice"_s, isLocal ? u"locally"_s : u"over SSH"_s,
+            suppliesPassword ? u" and supplies the password"_s : QString()));
+        if (!hasChance(3))
+            changePlan();
+        sendPlanToBob(isLocal);
+        for (const size_t index : {0U, 1U}) {
+            if (hasRunAndWasRemoved(index))
+                emptyFolder(index);
+        }
+        const Command command = [&](const QStringList &options) {
+            if (suppliesPassword)
+                qputenv(kAdminPasswordVariable, savedPassword().toUtf8());
+            const test::CliRun run =
+                runProgram(u"deploy"_s, isBob ? kBob : kAlice,
+                           optionsOfRun(isLocal) + options +
+                               (isLocal ? QStringList() : m_cluster.optionsFor(u"deploy"_s)));
+            qunsetenv(kAdminPasswordVariable);
+            return run;
+        };
+        if (isBob && m_histories[0].isEmpty() && m_histories[1].isEmpty())
+            return verifyRefusal(command, "keystore is needed");
+        std::array values{plannedValues(0), plannedValues(1)};
+        QStringList risks;
+        for (const size_t index : {0U, 1U}) {
+            // A new node gets the password and the key of its peer.
+            const QList<Installation> &source =
+                m_histories[m_histories[index].isEmpty() ? 1 - index : index];
+            if (source.isEmpty())
+                continue;
+            if (!suppliesPassword)
+                values[index].password = source.last().values.password;
+            if (isBob)
+                values[index].keystore = source.last().values.keystore;
+            if (values[index].keystore != source.last().values.keystore)
+                risks.append(u"key-change"_s);
+        }
+        runWithRisks(command, risks, [&] {
+            QVERIFY(!QFile::exists(secretsFilePathForPlan(m_cluster.path(kBob))));
+            // A run with nothing to do records nothing, but the nodes must then have the same ID.
+            const QString id = readInstalledId(node(0).home);
+            for (const size_t index : {0U, 1U})
+                recordInstallation(index, id, values[index]);
+        });
+    }
+
+    void undoWithScript()
+    {
+        const size_t index = chooseNode();
+        QList<Installation> &history = m_histories[index];
+        if (history.isEmpty())
+            return installBundle();
+        const QString id = hasChance(4) ? chooseSet().id : history.last().id;
+        m_log.append(u"undo %1 on %2"_s.arg(id, node(index).id));
+        const Command command = [&](const QStringList &options) {
+            return runNodeScript(node(index).home, index, QStringList{u"undo"_s, id} + options);
+        };
+        if (id != history.last().id)
+            return runWithRisks(command, {}, [] {});
+        if (!history.last().hasBackup)
+            return verifyRefusal(command, "[no-backup]");
+        runWithRisks(command,
+                     history.size() == 1 ? QStringList{u"removal"_s}
+                                         : changedSecrets(history.last().values,
+                                                          history[history.size() - 2].values),
+                     [&] { history.removeLast(); });
+    }
+
+    void undoWithProgram(bool isLocal)
+    {
+        const QString id = std::max(current(0).id, current(1).id);
+        if (id.isEmpty())
+            return deploy(isLocal);
+        m_log.append(isLocal ? u"undo locally"_s : u"undo over SSH"_s);
+        const Command command = [&](const QStringList &options) {
+            return runProgram(u"undo"_s, kAlice, optionsOfRun(isLocal) + options);
+        };
+        std::array remaining = m_histories;
+        QStringList changes;
+        bool lacksBackup = false;
+        for (QList<Installation> &history : remaining) {
+            if (history.isEmpty() || history.last().id != id)
+                continue;
+            const Installation undone = history.takeLast();
+            lacksBackup |= !undone.hasBackup;
+            if (!undone.hasBackup)
+                history.clear();
+            changes += history.isEmpty() ? QStringList{u"remove-cluster"_s}
+                                         : changedSecrets(undone.values, history.last().values);
+        }
+        if (lacksBackup && !(remaining[0].isEmpty() && remaining[1].isEmpty()))
+            return verifyRefusal(command, "no backup of the last deployment");
+        // The review names the password that returns, and the user confirms it with the undo.
+        const bool changesPassword = changes.removeAll(u"password-change"_s) > 0;
+        runWithRisks(command, changes, [&] {
+            QVERIFY(!changesPassword || m_output.contains("The administrator's password changes."));
+            m_histories = remaining;
+        });
+    }
+
+    void takeRandomStep()
+    {
+        const int choice = m_random.bounded(24);
+        if (choice < 4)
+            createBundles();
+        else if (choice < 11)
+            installBundle();
+        else if (choice < 12)
+            unzipOverFreshProduct();
+        else if (choice < 13)
+            deleteBackups();
+        else if (choice < 14)
+            createBundlesWithoutSecrets();
+        else if (choice < 19)
+            deploy(choice < 17);
+        else if (choice < 21)
+            undoWithScript();
+        else
+            undoWithProgram(choice < 23);
+    }
+
+private slots:
+    void initTestCase()
+    {
+        DAS_NEEDS_PROGRAM("sshd");
+        DAS_NEEDS_PROGRAM("keytool");
+        if (::geteuid() != 0 || !m_network.enterNamespaces())
+            DAS_SKIP_UNPRIVILEGED("only root can start the SSH hosts in a network of their own");
+        m_cluster.start({u"receiver1"_s, u"receiver2"_s});
+        m_cluster.useSshConfiguration();
+        ClusterPlan &plan = m_cluster.plan;
+        plan.source = m_cluster.path(u"pack"_s);
+        plan.pattern = Pattern::Custom;
+        plan.deploymentSync = {};
+        plan.connection().user = u"user0"_s;
+        plan.security = {};
+        plan.security.keystore = u"own.jks"_s;
+        plan.security.hasCustomAdminPassword = true;
+        plan.nodes.first().roles |= Role::Analyzer | Role::Indexer | Role::Dashboard;
+        test::giveNodesDistinctPorts(plan);
+        qputenv(kDatabasePasswordVariable, "db-Passw0rd");
+
+        // The sample pack lacks the keystores and their settings.
+        QCOMPARE(runShell(u"cp -a \"$1\" pack; sed -i "
+                          u"'s|</Server>|<Security><KeyStore><Location>${carbon.home}/repository/"
+                          u"resources/security/"
+                          "wso2carbon.jks</Location><Password>wso2carbon</"
+                          "Password><KeyAlias>wso2carbon</KeyAlias></KeyStore></Security>&|' "
+                          "pack/repository/conf/carbon.xml"_s,
+                          {node(0).home})
+                     .exitCode,
+                 0);
+        m_cluster.createFile(u"pack"_s + kKeystore, test::sampleKeystore(u"stock.jks"_s));
+        m_cluster.createFile(u"pack/repository/resources/security/client-truststore.jks"_s,
+                             test::sampleKeystore(u"trust.jks"_s));
+        test::SshCluster::chownToServerUser(plan.source);
+        m_pack = {{}, readValues(plan.source), readConfiguration(plan.source)};
+    }
+
+    void nodes_have_the_plan_or_are_refused_for_a_true_reason_data()
+    {
+        QTest::addColumn<quint32>("seed");
+        for (quint32 seed = 1; seed <= (test::isExhaustiveRun() ? 40 : 4); ++seed)
+            QTest::addRow("%u", seed) << seed;
+    }
+
+    void nodes_have_the_plan_or_are_refused_for_a_true_reason()
+    {
+        constexpr qsizetype kStepCount = 30;
+        QFETCH(const quint32, seed);
+        m_random.seed(seed);
+        m_sets.clear();
+        m_log.clear();
+        emptyFolder(0);
+        emptyFolder(1);
+        QDir(m_cluster.path(u"alice"_s)).removeRecursively();
+        m_cluster.createFile(kAlice, planToJson(m_cluster.plan));
+        for (const QString &keystore : {u"own.jks"_s, u"usage.jks"_s})
+            m_cluster.createFile(u"alice/"_s + keystore, test::sampleKeystore(keystore));
+        QVERIFY_OK(saveSecretForPlan(m_cluster.path(kAlice), kKeystorePasswordName,
+                                     QString::fromLatin1(test::kSampleKeystorePassword)));
+
+        createBundles(); // The first bundles generate the administrator's password.
+        while (!QTest::currentTestFailed() && m_log.size() < kStepCount) {
+            takeRandomStep();
+            if (!QTest::currentTestFailed())
+                verifyNodes();
+        }
+        if (QTest::currentTestFailed()) {
+            qWarning("The steps were:\n%s", qPrintable(m_log.join(u'\n')));
+            qWarning("The last command has printed:\n%s", m_output.constData());
+        }
+    }
+};
+
+const test::Registration<TestRandomSequences> registration;
+
+} // namespace das::tst_randomsequences
+
+#include "tst_randomsequences.moc"
