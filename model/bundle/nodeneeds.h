@@ -21,8 +21,8 @@ struct SparkLink {
     QString kind() const { return leadsToServer ? u"server"_s : u"home"_s; }
 };
 
-/// What the nodes of one plan have in common is computed once. The object refers to the profile and
-/// the plan, which must outlive it.
+/// NodeNeeds computes the values that all nodes of a plan share only once. It refers to the profile
+/// and the plan, which must outlive it.
 class NodeNeeds {
 public:
     NodeNeeds(const ProductProfile &profile, const ClusterPlan &plan);

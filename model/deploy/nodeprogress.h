@@ -30,7 +30,7 @@ struct HostCheckMessage {
     QString text = {}; ///< The whole message, translated.
     QString id = {};   ///< The ID that the script has given the result, such as "disk-space".
     /// The values of the placeholders in the script's text. If the script has joined a problem and
-    /// its advice, they are those of the advice.
+    /// its advice, the list contains only the values for the advice.
     QStringList values = {};
     QString problem = {}; ///< The translated problem to which the script has joined the advice.
 

@@ -16,7 +16,8 @@ struct NodeActionDetails {
     DeploymentStep progressAfterAction = DeploymentStep::Reached;
     bool installsFiles = false;
     bool startsServer = false;
-    RestartNeed restartNeed = RestartNeed::ThisServer; ///< What the installed bundle records.
+    /// The kind of restart that the bundle of this step records as necessary on the node.
+    RestartNeed restartNeed = RestartNeed::ThisServer;
 };
 
 /// Returns the arguments for node.sh and the progress texts for the action of `step`.

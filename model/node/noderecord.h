@@ -67,7 +67,8 @@ struct RecordedFile {
     bool operator==(const RecordedFile &) const = default;
 };
 
-/// What DAS Setup needs of a record. The servers' user can edit it, so all values are untrusted.
+/// The values that DAS Setup reads from a node's das-setup/node.txt. The user who runs the server
+/// can edit that file, so all values are untrusted.
 struct NodeRecord {
     QString deployment = {}; ///< The ID that the bundles of one set, or of one run, share.
     QString runId = {};      ///< The run that has installed the bundle. Empty for a zip.

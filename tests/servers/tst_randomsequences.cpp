@@ -44,7 +44,7 @@ struct BundleSet {
     std::array<Values, 2> values;
 };
 
-/// What a node is expected to have after a bundle or a deployment.
+/// The state that the test expects on a node after a bundle or a deployment was installed.
 struct Installation {
     QString id;
     Values values;
@@ -317,7 +317,8 @@ class TestRandomSequences : public QObject {
             risks = changedSecrets(current(index).values, set.values[index]);
         if (set.id < current(index).id)
             risks.append(u"older-bundle"_s);
-        if (hasRunAndWasRemoved(index)) // Its files name the embedded databases again.
+        // The files of a removed node name the embedded databases again.
+        if (hasRunAndWasRemoved(index))
             risks.append(u"data-left-behind"_s);
         runWithRisks(
             [&](const QStringList &options) {
