@@ -184,9 +184,12 @@ target_link_libraries(das_defaults PUBLIC das_plan PRIVATE das_profile das_rules
 
 das_add_model_library(drawing
     cards.cpp
-    diagrampage.cpp
+    deviations.cpp
+    diagramheading.cpp
     groupgrid.cpp
     groups.cpp
+    nodecards.cpp
+    numberedtext.cpp
     portsummary.cpp
     primitives.cpp
     services.cpp

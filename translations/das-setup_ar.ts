@@ -5104,10 +5104,6 @@
         <translation>الناشرون</translation>
     </message>
     <message>
-        <source>Dashboard users</source>
-        <translation>مستخدمو اللوحات</translation>
-    </message>
-    <message>
         <source>Use separate databases only for a new cluster</source>
         <translation>لا تستخدم قواعد بيانات منفصلة إلا لعنقود جديد</translation>
     </message>
@@ -7031,10 +7027,6 @@
         <translation>لا استجابة</translation>
     </message>
     <message>
-        <source>If the active node fails, the standby node takes over.</source>
-        <translation>إذا تعطلت العقدة النشطة، حلّت الاحتياطية محلها.</translation>
-    </message>
-    <message>
         <source>No address</source>
         <translation>بلا عنوان</translation>
     </message>
@@ -7051,20 +7043,12 @@
         <translation>للعقدتين كل الأدوار</translation>
     </message>
     <message>
-        <source>ZooKeeper: %1 of %2 responded</source>
-        <translation>ZooKeeper: استجاب %1 من %2</translation>
-    </message>
-    <message>
         <source>Event store</source>
         <translation>مخزن الأحداث</translation>
     </message>
     <message>
         <source>Used by all nodes</source>
         <translation>تستخدمها كل العقد</translation>
-    </message>
-    <message>
-        <source>%1 commits</source>
-        <translation>الإيداع من %1</translation>
     </message>
     <message>
         <source>Add it under Host names, or to DNS</source>
@@ -10020,17 +10004,6 @@
         <source>Leave the data in the old databases</source>
         <translation>ترك البيانات في قواعد البيانات القديمة</translation>
     </message>
-    <message numerus="yes">
-        <source>%n NameNodes</source>
-        <translation>
-            <numerusform>عدد خوادم NameNode: %n</numerusform>
-            <numerusform>عدد خوادم NameNode: %n</numerusform>
-            <numerusform>عدد خوادم NameNode: %n</numerusform>
-            <numerusform>عدد خوادم NameNode: %n</numerusform>
-            <numerusform>عدد خوادم NameNode: %n</numerusform>
-            <numerusform>عدد خوادم NameNode: %n</numerusform>
-        </translation>
-    </message>
     <message>
         <source>the NameNodes</source>
         <translation>خوادم NameNode</translation>
@@ -12931,6 +12904,219 @@
         <source>Add the driver&apos;s jar, as START-HERE.txt describes, then restart the server</source>
         <translation>أضف ملف jar لبرنامج التشغيل، كما يوضح START-HERE.txt، ثم أعد تشغيل الخادم</translation>
     </message>
+    <message>
+        <source>%1 is a receiver</source>
+        <translation>%1 مستقبِل</translation>
+    </message>
+    <message>
+        <source>%1 is an indexer</source>
+        <translation>%1 مفهرس</translation>
+    </message>
+    <message>
+        <source>%1 is an analyzer</source>
+        <translation>%1 محلل</translation>
+    </message>
+    <message>
+        <source>%1 is a dashboard</source>
+        <translation>%1 لوحة معلومات</translation>
+    </message>
+    <message>
+        <source>Its name suggests another role.</source>
+        <translation>يوحي اسمها بدور آخر.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n other nodes have %1.</source>
+        <translation>
+            <numerusform>لدى %n عقدة أخرى %1.</numerusform>
+            <numerusform>لدى عقدة أخرى %1.</numerusform>
+            <numerusform>لدى عقدتين أخريين %1.</numerusform>
+            <numerusform>لدى %n عقد أخرى %1.</numerusform>
+            <numerusform>لدى %n عقدة أخرى %1.</numerusform>
+            <numerusform>لدى %n عقدة أخرى %1.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 has an additional role</source>
+        <translation>لدى %1 دور إضافي</translation>
+    </message>
+    <message>
+        <source>%1 has fewer roles</source>
+        <translation>لدى %1 أدوار أقل</translation>
+    </message>
+    <message numerus="yes">
+        <source>Other nodes have %n roles.</source>
+        <translation>
+            <numerusform>لدى العقد الأخرى %n دورًا.</numerusform>
+            <numerusform>لدى العقد الأخرى دور واحد.</numerusform>
+            <numerusform>لدى العقد الأخرى دوران.</numerusform>
+            <numerusform>لدى العقد الأخرى %n أدوار.</numerusform>
+            <numerusform>لدى العقد الأخرى %n دورًا.</numerusform>
+            <numerusform>لدى العقد الأخرى %n دورًا.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 is in another network</source>
+        <translation>%1 في شبكة أخرى</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n other nodes are in %1.</source>
+        <translation>
+            <numerusform>%n عقدة أخرى في %1.</numerusform>
+            <numerusform>عقدة أخرى في %1.</numerusform>
+            <numerusform>عقدتان أخريان في %1.</numerusform>
+            <numerusform>%n عقد أخرى في %1.</numerusform>
+            <numerusform>%n عقدة أخرى في %1.</numerusform>
+            <numerusform>%n عقدة أخرى في %1.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 has another folder</source>
+        <translation>لدى %1 مجلد مختلف</translation>
+    </message>
+    <message>
+        <source>%1 has another cluster port</source>
+        <translation>لدى %1 منفذ عنقود مختلف</translation>
+    </message>
+    <message>
+        <source>%1 has another port offset</source>
+        <translation>لدى %1 إزاحة منافذ مختلفة</translation>
+    </message>
+    <message>
+        <source>%1 has another heap size</source>
+        <translation>لدى %1 حجم كومة مختلف</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n other nodes have the default.</source>
+        <translation>
+            <numerusform>لدى %n عقدة أخرى القيمة الافتراضية.</numerusform>
+            <numerusform>لدى عقدة أخرى القيمة الافتراضية.</numerusform>
+            <numerusform>لدى عقدتين أخريين القيمة الافتراضية.</numerusform>
+            <numerusform>لدى %n عقد أخرى القيمة الافتراضية.</numerusform>
+            <numerusform>لدى %n عقدة أخرى القيمة الافتراضية.</numerusform>
+            <numerusform>لدى %n عقدة أخرى القيمة الافتراضية.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>and %n other nodes</source>
+        <translation>
+            <numerusform>و%n عقدة أخرى</numerusform>
+            <numerusform>وعقدة أخرى</numerusform>
+            <numerusform>وعقدتان أخريان</numerusform>
+            <numerusform>و%n عقد أخرى</numerusform>
+            <numerusform>و%n عقدة أخرى</numerusform>
+            <numerusform>و%n عقدة أخرى</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>and %1</source>
+        <extracomment>Other nodes that have the role of a group, as in &quot;Dashboard and analyzer2&quot;.</extracomment>
+        <translation>و %1</translation>
+    </message>
+    <message>
+        <source>As a second role</source>
+        <translation>كدور ثانٍ</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n Spark masters</source>
+        <translation>
+            <numerusform>%n خادم Spark رئيسي</numerusform>
+            <numerusform>خادم Spark رئيسي واحد</numerusform>
+            <numerusform>خادما Spark رئيسيان</numerusform>
+            <numerusform>%n خوادم Spark رئيسية</numerusform>
+            <numerusform>%n خادم Spark رئيسي</numerusform>
+            <numerusform>%n خادم Spark رئيسي</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Events are deleted after %n days</source>
+        <translation>
+            <numerusform>تُحذف الأحداث بعد %n يومًا</numerusform>
+            <numerusform>تُحذف الأحداث بعد يوم واحد</numerusform>
+            <numerusform>تُحذف الأحداث بعد يومين</numerusform>
+            <numerusform>تُحذف الأحداث بعد %n أيام</numerusform>
+            <numerusform>تُحذف الأحداث بعد %n يومًا</numerusform>
+            <numerusform>تُحذف الأحداث بعد %n يومًا</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The plan deletes no events</source>
+        <translation>لا تحذف الخطة أي أحداث</translation>
+    </message>
+    <message>
+        <source>Events are never deleted</source>
+        <translation>لا تُحذف الأحداث أبدًا</translation>
+    </message>
+    <message>
+        <source>A card shows only what differs from this line. Unusual values are highlighted.</source>
+        <translation>تعرض البطاقة فقط ما يختلف عن هذا السطر. القيم غير المعتادة مميَّزة.</translation>
+    </message>
+    <message>
+        <source>A card shows only what differs from this line.</source>
+        <translation>تعرض البطاقة فقط ما يختلف عن هذا السطر.</translation>
+    </message>
+    <message>
+        <source>Cluster port %1</source>
+        <translation>منفذ العنقود %1</translation>
+    </message>
+    <message>
+        <source>Port offset %1</source>
+        <translation>إزاحة المنافذ %1</translation>
+    </message>
+    <message>
+        <source>Default heap</source>
+        <translation>الكومة الافتراضية</translation>
+    </message>
+    <message>
+        <source>Heap %1</source>
+        <translation>الكومة %1</translation>
+    </message>
+    <message>
+        <source>No folder</source>
+        <translation>لا مجلد</translation>
+    </message>
+    <message>
+        <source>Also a receiver</source>
+        <translation>مستقبِل أيضًا</translation>
+    </message>
+    <message>
+        <source>Also an indexer</source>
+        <translation>مفهرس أيضًا</translation>
+    </message>
+    <message>
+        <source>Also an analyzer</source>
+        <translation>محلل أيضًا</translation>
+    </message>
+    <message>
+        <source>Also a dashboard</source>
+        <translation>لوحة معلومات أيضًا</translation>
+    </message>
+    <message>
+        <source>Commits to SVN</source>
+        <translation>يودع في SVN</translation>
+    </message>
+    <message>
+        <source>%1 to %2</source>
+        <extracomment>A range of nodes, such as &quot;analyzer2 to 20&quot;.</extracomment>
+        <translation>%1 إلى %2</translation>
+    </message>
+    <message>
+        <source>as %1</source>
+        <extracomment>The user who signs in to Subversion.</extracomment>
+        <translation>باسم %1</translation>
+    </message>
+    <message>
+        <source>Users</source>
+        <translation>المستخدمون</translation>
+    </message>
+    <message>
+        <source>Every node</source>
+        <translation>كل عقدة</translation>
+    </message>
+    <message>
+        <source>%1. %2 Is this intended?</source>
+        <extracomment>%1 is like &quot;indexer2 is in another network&quot;, and %2 is a sentence about the other nodes.</extracomment>
+        <translation>%1. %2 هل هذا مقصود؟</translation>
+    </message>
 </context>
 <context>
     <name>das::AccessPanel</name>
@@ -13099,10 +13285,6 @@
         </translation>
     </message>
     <message>
-        <source>&amp;Folder for the bundles</source>
-        <translation>مجلد الرزم(&amp;F)</translation>
-    </message>
-    <message>
         <source>They are in %1. The zips contain passwords, so send them over a secure channel.</source>
         <translation>تجدها في %1. تحتوي ملفات zip على كلمات مرور، لذا أرسلها عبر قناة آمنة.</translation>
     </message>
@@ -13124,6 +13306,10 @@
     <message>
         <source>Some nodes may refuse their bundle</source>
         <translation>قد ترفض بعض العقد رزمها</translation>
+    </message>
+    <message>
+        <source>&amp;Folder for the bundles</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -14035,14 +14221,6 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>أصلح هذا أولًا: %1</translation>
     </message>
     <message>
-        <source>The drawing shows the plan, and its arrows show the flow of events. Select a card to see its ports, and press Enter to change its values.</source>
-        <translation>يعرض الرسم الخطة، وتبيّن أسهمه مسار الأحداث. حدد بطاقة لرؤية منافذها، واضغط Enter لتغيير قيمها.</translation>
-    </message>
-    <message>
-        <source>The list &quot;Will the nodes start?&quot; shows what was tested and what is still missing. Testing changes nothing.</source>
-        <translation>تعرض القائمة &quot;هل ستبدأ العقد؟&quot; ما اختُبر وما لا يزال ناقصًا. لا يغيّر الاختبار شيئًا.</translation>
-    </message>
-    <message>
         <source>The changed files show every line that will change, with the reason. Press F8 for the next change, Shift+F8 for the previous one, and Ctrl+F to search.</source>
         <translation>تعرض الملفات المتغيرة كل سطر سيتغير، مع السبب. اضغط F8 للتغيير التالي، وShift+F8 للسابق، وCtrl+F للبحث.</translation>
     </message>
@@ -14092,6 +14270,14 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>Compared with the nodes at %1. This review changes nothing on them.</source>
         <translation>تمت المقارنة بالعقد في %1. لا تغيّر هذه المراجعة شيئًا فيها.</translation>
+    </message>
+    <message>
+        <source>The drawing shows the plan, and its arrows show the flow of events. Select a card to see its ports, and press Enter to change its values.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The list &quot;Will the nodes start?&quot; shows what was tested and what is still missing. Testing changes nothing.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -14266,6 +14452,26 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>Use the arrow keys to select a node or a service.</source>
         <translation>استخدم مفاتيح الأسهم لتحديد عقدة أو خدمة.</translation>
+    </message>
+    <message>
+        <source>Fold equal nodes (Backspace)</source>
+        <translation>طيّ العقد المتماثلة (Backspace)</translation>
+    </message>
+    <message>
+        <source>Zoom out (-)</source>
+        <translation>تصغير (-)</translation>
+    </message>
+    <message>
+        <source>Zoom in (+)</source>
+        <translation>تكبير (+)</translation>
+    </message>
+    <message>
+        <source>Fill the window (F11)</source>
+        <translation>ملء النافذة (F11)</translation>
+    </message>
+    <message>
+        <source>Close (Esc)</source>
+        <translation>إغلاق (Esc)</translation>
     </message>
 </context>
 <context>
@@ -15051,16 +15257,16 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>اختيار(&amp;O)...</translation>
     </message>
     <message>
-        <source>Parent &amp;folder of the installation folders</source>
-        <translation>المجلد الأب لمجلدات التثبيت(&amp;F)</translation>
-    </message>
-    <message>
         <source>Write the folders of %1?</source>
         <translation>هل تريد كتابة مجلدات %1؟</translation>
     </message>
     <message>
         <source>only a copy; create bundles</source>
         <translation>مجرد نسخة؛ أنشئ رزمًا</translation>
+    </message>
+    <message>
+        <source>Parent &amp;folder of the installation folders</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -15696,18 +15902,6 @@ If the databases are on several servers, add connections under &quot;More option
 <context>
     <name>das::PlanDrawing</name>
     <message>
-        <source>&amp;Go to node</source>
-        <translation>انتقال إلى العقدة(&amp;G)</translation>
-    </message>
-    <message>
-        <source>%1, used by all nodes.</source>
-        <translation>%1، تستخدمه كل العقد.</translation>
-    </message>
-    <message>
-        <source>&amp;Go to service</source>
-        <translation>انتقال إلى الخدمة(&amp;G)</translation>
-    </message>
-    <message>
         <source>Made by %1 %2, %3</source>
         <translation>أُنشئ باستخدام %1 %2، %3</translation>
     </message>
@@ -15726,14 +15920,6 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>%1 cannot be written</source>
         <translation>تتعذر كتابة %1</translation>
-    </message>
-    <message>
-        <source>Load balancer</source>
-        <translation>موازن الأحمال</translation>
-    </message>
-    <message>
-        <source>Publishes the dashboards on port 443. DAS Setup does not test it.</source>
-        <translation>يتيح لوحات المعلومات على المنفذ 443. لا يختبره DAS Setup.</translation>
     </message>
     <message>
         <source>E&amp;xport drawing...</source>
@@ -16151,10 +16337,6 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>أدخل كلمة مرور %1</translation>
     </message>
     <message>
-        <source>Will the nodes start?</source>
-        <translation>هل ستبدأ العقد؟</translation>
-    </message>
-    <message>
         <source>Test the connections of the whole plan (Ctrl+T)</source>
         <translation>اختبار اتصالات الخطة كلها (Ctrl+T)</translation>
     </message>
@@ -16275,6 +16457,10 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>Enter the cluster&apos;s existing administrator password</source>
         <translation>أدخل كلمة مرور المسؤول الحالية للعنقود</translation>
+    </message>
+    <message>
+        <source>Will the nodes start?</source>
+        <translation type="unfinished">هل ستبدأ العقد؟</translation>
     </message>
 </context>
 <context>

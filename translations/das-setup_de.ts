@@ -5088,10 +5088,6 @@
         <translation>Publisher</translation>
     </message>
     <message>
-        <source>Dashboard users</source>
-        <translation>Dashboard-Benutzer</translation>
-    </message>
-    <message>
         <source>Use separate databases only for a new cluster</source>
         <translation>Verwenden Sie getrennte Datenbanken nur für einen neuen Cluster</translation>
     </message>
@@ -6979,10 +6975,6 @@
         <translation>Keine Antwort</translation>
     </message>
     <message>
-        <source>If the active node fails, the standby node takes over.</source>
-        <translation>Fällt der aktive Knoten aus, übernimmt der Standby-Knoten.</translation>
-    </message>
-    <message>
         <source>No address</source>
         <translation>Keine Adresse</translation>
     </message>
@@ -6999,20 +6991,12 @@
         <translation>Beide Knoten haben alle Rollen</translation>
     </message>
     <message>
-        <source>ZooKeeper: %1 of %2 responded</source>
-        <translation>ZooKeeper: %1 von %2 antworteten</translation>
-    </message>
-    <message>
         <source>Event store</source>
         <translation>Ereignisspeicher</translation>
     </message>
     <message>
         <source>Used by all nodes</source>
         <translation>Von allen Knoten genutzt</translation>
-    </message>
-    <message>
-        <source>%1 commits</source>
-        <translation>%1 committet</translation>
     </message>
     <message>
         <source>Add it under Host names, or to DNS</source>
@@ -9896,13 +9880,6 @@
         <source>Leave the data in the old databases</source>
         <translation>Die Daten in den alten Datenbanken lassen</translation>
     </message>
-    <message numerus="yes">
-        <source>%n NameNodes</source>
-        <translation>
-            <numerusform>%n NameNode</numerusform>
-            <numerusform>%n NameNodes</numerusform>
-        </translation>
-    </message>
     <message>
         <source>the NameNodes</source>
         <translation>die NameNodes</translation>
@@ -12771,6 +12748,191 @@
         <source>Add the driver&apos;s jar, as START-HERE.txt describes, then restart the server</source>
         <translation>Fügen Sie die JAR-Datei des Treibers hinzu, wie in START-HERE.txt beschrieben, und starten Sie dann den Server neu</translation>
     </message>
+    <message>
+        <source>%1 is a receiver</source>
+        <translation>%1 ist ein Receiver</translation>
+    </message>
+    <message>
+        <source>%1 is an indexer</source>
+        <translation>%1 ist ein Indexer</translation>
+    </message>
+    <message>
+        <source>%1 is an analyzer</source>
+        <translation>%1 ist ein Analyzer</translation>
+    </message>
+    <message>
+        <source>%1 is a dashboard</source>
+        <translation>%1 ist ein Dashboard</translation>
+    </message>
+    <message>
+        <source>Its name suggests another role.</source>
+        <translation>Sein Name deutet auf eine andere Rolle.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n other nodes have %1.</source>
+        <translation>
+            <numerusform>%n anderer Knoten hat %1.</numerusform>
+            <numerusform>%n andere Knoten haben %1.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 has an additional role</source>
+        <translation>%1 hat eine zusätzliche Rolle</translation>
+    </message>
+    <message>
+        <source>%1 has fewer roles</source>
+        <translation>%1 hat weniger Rollen</translation>
+    </message>
+    <message numerus="yes">
+        <source>Other nodes have %n roles.</source>
+        <translation>
+            <numerusform>Andere Knoten haben %n Rolle.</numerusform>
+            <numerusform>Andere Knoten haben %n Rollen.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 is in another network</source>
+        <translation>%1 ist in einem anderen Netz</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n other nodes are in %1.</source>
+        <translation>
+            <numerusform>%n anderer Knoten ist in %1.</numerusform>
+            <numerusform>%n andere Knoten sind in %1.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 has another folder</source>
+        <translation>%1 hat einen anderen Ordner</translation>
+    </message>
+    <message>
+        <source>%1 has another cluster port</source>
+        <translation>%1 hat einen anderen Cluster-Port</translation>
+    </message>
+    <message>
+        <source>%1 has another port offset</source>
+        <translation>%1 hat einen anderen Port-Offset</translation>
+    </message>
+    <message>
+        <source>%1 has another heap size</source>
+        <translation>%1 hat eine andere Heap-Größe</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n other nodes have the default.</source>
+        <translation>
+            <numerusform>%n anderer Knoten hat den Standardwert.</numerusform>
+            <numerusform>%n andere Knoten haben den Standardwert.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>and %n other nodes</source>
+        <translation>
+            <numerusform>und %n weiterer Knoten</numerusform>
+            <numerusform>und %n weitere Knoten</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>and %1</source>
+        <extracomment>Other nodes that have the role of a group, as in &quot;Dashboard and analyzer2&quot;.</extracomment>
+        <translation>und %1</translation>
+    </message>
+    <message>
+        <source>As a second role</source>
+        <translation>Als zweite Rolle</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n Spark masters</source>
+        <translation>
+            <numerusform>%n Spark-Master</numerusform>
+            <numerusform>%n Spark-Master</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Events are deleted after %n days</source>
+        <translation>
+            <numerusform>Ereignisse werden nach %n Tag gelöscht</numerusform>
+            <numerusform>Ereignisse werden nach %n Tagen gelöscht</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The plan deletes no events</source>
+        <translation>Der Plan löscht keine Ereignisse</translation>
+    </message>
+    <message>
+        <source>Events are never deleted</source>
+        <translation>Ereignisse werden nie gelöscht</translation>
+    </message>
+    <message>
+        <source>A card shows only what differs from this line. Unusual values are highlighted.</source>
+        <translation>Eine Karte zeigt nur, was von dieser Zeile abweicht. Ungewöhnliche Werte sind hervorgehoben.</translation>
+    </message>
+    <message>
+        <source>A card shows only what differs from this line.</source>
+        <translation>Eine Karte zeigt nur, was von dieser Zeile abweicht.</translation>
+    </message>
+    <message>
+        <source>Cluster port %1</source>
+        <translation>Cluster-Port %1</translation>
+    </message>
+    <message>
+        <source>Port offset %1</source>
+        <translation>Port-Offset %1</translation>
+    </message>
+    <message>
+        <source>Default heap</source>
+        <translation>Standard-Heap</translation>
+    </message>
+    <message>
+        <source>Heap %1</source>
+        <translation>Heap %1</translation>
+    </message>
+    <message>
+        <source>No folder</source>
+        <translation>Kein Ordner</translation>
+    </message>
+    <message>
+        <source>Also a receiver</source>
+        <translation>Auch Receiver</translation>
+    </message>
+    <message>
+        <source>Also an indexer</source>
+        <translation>Auch Indexer</translation>
+    </message>
+    <message>
+        <source>Also an analyzer</source>
+        <translation>Auch Analyzer</translation>
+    </message>
+    <message>
+        <source>Also a dashboard</source>
+        <translation>Auch Dashboard</translation>
+    </message>
+    <message>
+        <source>Commits to SVN</source>
+        <translation>Schreibt in SVN</translation>
+    </message>
+    <message>
+        <source>%1 to %2</source>
+        <extracomment>A range of nodes, such as &quot;analyzer2 to 20&quot;.</extracomment>
+        <translation>%1 bis %2</translation>
+    </message>
+    <message>
+        <source>as %1</source>
+        <extracomment>The user who signs in to Subversion.</extracomment>
+        <translation>als %1</translation>
+    </message>
+    <message>
+        <source>Users</source>
+        <translation>Benutzer</translation>
+    </message>
+    <message>
+        <source>Every node</source>
+        <translation>Jeder Knoten</translation>
+    </message>
+    <message>
+        <source>%1. %2 Is this intended?</source>
+        <extracomment>%1 is like &quot;indexer2 is in another network&quot;, and %2 is a sentence about the other nodes.</extracomment>
+        <translation>%1. %2 Ist das beabsichtigt?</translation>
+    </message>
 </context>
 <context>
     <name>das::AccessPanel</name>
@@ -12927,10 +13089,6 @@
         </translation>
     </message>
     <message>
-        <source>&amp;Folder for the bundles</source>
-        <translation>&amp;Ordner für die Bundles</translation>
-    </message>
-    <message>
         <source>They are in %1. The zips contain passwords, so send them over a secure channel.</source>
         <translation>Sie liegen in %1. Die ZIP-Dateien enthalten Passwörter; senden Sie sie daher über einen sicheren Kanal.</translation>
     </message>
@@ -12948,6 +13106,10 @@
     <message>
         <source>Some nodes may refuse their bundle</source>
         <translation>Einige Knoten lehnen ihr Bundle möglicherweise ab</translation>
+    </message>
+    <message>
+        <source>&amp;Folder for the bundles</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -13807,14 +13969,6 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
         <translation>Beheben Sie zuerst dies: %1</translation>
     </message>
     <message>
-        <source>The drawing shows the plan, and its arrows show the flow of events. Select a card to see its ports, and press Enter to change its values.</source>
-        <translation>Das Diagramm zeigt den Plan, seine Pfeile zeigen den Fluss der Ereignisse. Wählen Sie eine Karte aus, um ihre Ports zu sehen, und drücken Sie die Eingabetaste, um ihre Werte zu ändern.</translation>
-    </message>
-    <message>
-        <source>The list &quot;Will the nodes start?&quot; shows what was tested and what is still missing. Testing changes nothing.</source>
-        <translation>Die Liste „Werden die Knoten starten?“ zeigt, was getestet wurde und was noch fehlt. Das Testen ändert nichts.</translation>
-    </message>
-    <message>
         <source>The changed files show every line that will change, with the reason. Press F8 for the next change, Shift+F8 for the previous one, and Ctrl+F to search.</source>
         <translation>Die geänderten Dateien zeigen jede Zeile, die sich ändern wird, mit Begründung. Drücken Sie F8 für die nächste Änderung, Umschalt+F8 für die vorherige und Strg+F zum Suchen.</translation>
     </message>
@@ -13860,6 +14014,14 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
     <message>
         <source>Compared with the nodes at %1. This review changes nothing on them.</source>
         <translation>Um %1 mit den Knoten verglichen. Diese Übersicht ändert dort nichts.</translation>
+    </message>
+    <message>
+        <source>The drawing shows the plan, and its arrows show the flow of events. Select a card to see its ports, and press Enter to change its values.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The list &quot;Will the nodes start?&quot; shows what was tested and what is still missing. Testing changes nothing.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -14034,6 +14196,26 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
     <message>
         <source>Use the arrow keys to select a node or a service.</source>
         <translation>Wählen Sie mit den Pfeiltasten einen Knoten oder Dienst aus.</translation>
+    </message>
+    <message>
+        <source>Fold equal nodes (Backspace)</source>
+        <translation>Gleiche Knoten zusammenfassen (Rücktaste)</translation>
+    </message>
+    <message>
+        <source>Zoom out (-)</source>
+        <translation>Verkleinern (-)</translation>
+    </message>
+    <message>
+        <source>Zoom in (+)</source>
+        <translation>Vergrößern (+)</translation>
+    </message>
+    <message>
+        <source>Fill the window (F11)</source>
+        <translation>Fenster ausfüllen (F11)</translation>
+    </message>
+    <message>
+        <source>Close (Esc)</source>
+        <translation>Schließen (Esc)</translation>
     </message>
 </context>
 <context>
@@ -14767,16 +14949,16 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
         <translation>&amp;Wählen...</translation>
     </message>
     <message>
-        <source>Parent &amp;folder of the installation folders</source>
-        <translation>Übergeordneter &amp;Ordner der Installationsordner</translation>
-    </message>
-    <message>
         <source>Write the folders of %1?</source>
         <translation>Ordner von %1 schreiben?</translation>
     </message>
     <message>
         <source>only a copy; create bundles</source>
         <translation>nur eine Kopie; erstellen Sie Bundles</translation>
+    </message>
+    <message>
+        <source>Parent &amp;folder of the installation folders</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -15360,18 +15542,6 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
 <context>
     <name>das::PlanDrawing</name>
     <message>
-        <source>&amp;Go to node</source>
-        <translation>&amp;Zum Knoten</translation>
-    </message>
-    <message>
-        <source>%1, used by all nodes.</source>
-        <translation>%1, von allen Knoten genutzt.</translation>
-    </message>
-    <message>
-        <source>&amp;Go to service</source>
-        <translation>&amp;Zum Dienst</translation>
-    </message>
-    <message>
         <source>Made by %1 %2, %3</source>
         <translation>Erstellt mit %1 %2, %3</translation>
     </message>
@@ -15390,14 +15560,6 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
     <message>
         <source>%1 cannot be written</source>
         <translation>%1 kann nicht geschrieben werden</translation>
-    </message>
-    <message>
-        <source>Load balancer</source>
-        <translation>Load Balancer</translation>
-    </message>
-    <message>
-        <source>Publishes the dashboards on port 443. DAS Setup does not test it.</source>
-        <translation>Veröffentlicht die Dashboards auf Port 443. DAS Setup testet ihn nicht.</translation>
     </message>
     <message>
         <source>E&amp;xport drawing...</source>
@@ -15795,10 +15957,6 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
         <translation>Geben Sie das %1-Passwort ein</translation>
     </message>
     <message>
-        <source>Will the nodes start?</source>
-        <translation>Werden die Knoten starten?</translation>
-    </message>
-    <message>
         <source>Test the connections of the whole plan (Ctrl+T)</source>
         <translation>Die Verbindungen des gesamten Plans testen (Strg+T)</translation>
     </message>
@@ -15911,6 +16069,10 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
     <message>
         <source>Enter the cluster&apos;s existing administrator password</source>
         <translation>Geben Sie das bestehende Administratorpasswort des Clusters ein</translation>
+    </message>
+    <message>
+        <source>Will the nodes start?</source>
+        <translation type="unfinished">Werden die Knoten starten?</translation>
     </message>
 </context>
 <context>

@@ -4,6 +4,55 @@
 <context>
     <name>das</name>
     <message numerus="yes">
+        <source>%n other nodes have %1.</source>
+        <translation>
+            <numerusform>%n other node has %1.</numerusform>
+            <numerusform>%n other nodes have %1.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n other nodes are in %1.</source>
+        <translation>
+            <numerusform>%n other node is in %1.</numerusform>
+            <numerusform>%n other nodes are in %1.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n other nodes have the default.</source>
+        <translation>
+            <numerusform>%n other node has the default.</numerusform>
+            <numerusform>%n other nodes have the default.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Other nodes have %n roles.</source>
+        <translation>
+            <numerusform>Other nodes have %n role.</numerusform>
+            <numerusform>Other nodes have %n roles.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>and %n other nodes</source>
+        <translation>
+            <numerusform>and %n other node</numerusform>
+            <numerusform>and %n other nodes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n Spark masters</source>
+        <translation>
+            <numerusform>%n Spark master</numerusform>
+            <numerusform>%n Spark masters</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Events are deleted after %n days</source>
+        <translation>
+            <numerusform>Events are deleted after %n day</numerusform>
+            <numerusform>Events are deleted after %n days</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source> (at least %n times)</source>
         <translation>
             <numerusform> (at least %n time)</numerusform>
@@ -218,13 +267,6 @@
         <translation>
             <numerusform>Stop and remove %n node.</numerusform>
             <numerusform>Stop and remove %n nodes.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n NameNodes</source>
-        <translation>
-            <numerusform>%n NameNode</numerusform>
-            <numerusform>%n NameNodes</numerusform>
         </translation>
     </message>
     <message numerus="yes">

@@ -5088,10 +5088,6 @@
         <translation>Publicadores</translation>
     </message>
     <message>
-        <source>Dashboard users</source>
-        <translation>Usuarios de paneles</translation>
-    </message>
-    <message>
         <source>Use separate databases only for a new cluster</source>
         <translation>Use bases de datos separadas solo para un clúster nuevo</translation>
     </message>
@@ -6979,10 +6975,6 @@
         <translation>Sin respuesta</translation>
     </message>
     <message>
-        <source>If the active node fails, the standby node takes over.</source>
-        <translation>Si falla el nodo activo, lo releva el nodo en espera.</translation>
-    </message>
-    <message>
         <source>No address</source>
         <translation>Sin dirección</translation>
     </message>
@@ -6999,20 +6991,12 @@
         <translation>Ambos nodos tienen todos los roles</translation>
     </message>
     <message>
-        <source>ZooKeeper: %1 of %2 responded</source>
-        <translation>ZooKeeper: respondieron %1 de %2</translation>
-    </message>
-    <message>
         <source>Event store</source>
         <translation>Almacén de eventos</translation>
     </message>
     <message>
         <source>Used by all nodes</source>
         <translation>Usado por todos los nodos</translation>
-    </message>
-    <message>
-        <source>%1 commits</source>
-        <translation>%1 hace commit</translation>
     </message>
     <message>
         <source>Add it under Host names, or to DNS</source>
@@ -9896,13 +9880,6 @@
         <source>Leave the data in the old databases</source>
         <translation>Dejar los datos en las bases de datos anteriores</translation>
     </message>
-    <message numerus="yes">
-        <source>%n NameNodes</source>
-        <translation>
-            <numerusform>%n NameNode</numerusform>
-            <numerusform>%n NameNodes</numerusform>
-        </translation>
-    </message>
     <message>
         <source>the NameNodes</source>
         <translation>los NameNodes</translation>
@@ -12771,6 +12748,191 @@
         <source>Add the driver&apos;s jar, as START-HERE.txt describes, then restart the server</source>
         <translation>Agregue el jar del controlador, como se describe en START-HERE.txt, y reinicie el servidor</translation>
     </message>
+    <message>
+        <source>%1 is a receiver</source>
+        <translation>%1 es un receptor</translation>
+    </message>
+    <message>
+        <source>%1 is an indexer</source>
+        <translation>%1 es un indexador</translation>
+    </message>
+    <message>
+        <source>%1 is an analyzer</source>
+        <translation>%1 es un analizador</translation>
+    </message>
+    <message>
+        <source>%1 is a dashboard</source>
+        <translation>%1 es un panel</translation>
+    </message>
+    <message>
+        <source>Its name suggests another role.</source>
+        <translation>Su nombre sugiere otro rol.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n other nodes have %1.</source>
+        <translation>
+            <numerusform>%n nodo más tiene %1.</numerusform>
+            <numerusform>Otros %n nodos tienen %1.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 has an additional role</source>
+        <translation>%1 tiene un rol adicional</translation>
+    </message>
+    <message>
+        <source>%1 has fewer roles</source>
+        <translation>%1 tiene menos roles</translation>
+    </message>
+    <message numerus="yes">
+        <source>Other nodes have %n roles.</source>
+        <translation>
+            <numerusform>Otros nodos tienen %n rol.</numerusform>
+            <numerusform>Otros nodos tienen %n roles.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 is in another network</source>
+        <translation>%1 está en otra red</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n other nodes are in %1.</source>
+        <translation>
+            <numerusform>%n nodo más está en %1.</numerusform>
+            <numerusform>Otros %n nodos están en %1.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 has another folder</source>
+        <translation>%1 tiene otra carpeta</translation>
+    </message>
+    <message>
+        <source>%1 has another cluster port</source>
+        <translation>%1 tiene otro puerto de clúster</translation>
+    </message>
+    <message>
+        <source>%1 has another port offset</source>
+        <translation>%1 tiene otro offset de puertos</translation>
+    </message>
+    <message>
+        <source>%1 has another heap size</source>
+        <translation>%1 tiene otro tamaño de heap</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n other nodes have the default.</source>
+        <translation>
+            <numerusform>%n nodo más tiene el valor predeterminado.</numerusform>
+            <numerusform>Otros %n nodos tienen el valor predeterminado.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>and %n other nodes</source>
+        <translation>
+            <numerusform>y %n nodo más</numerusform>
+            <numerusform>y %n nodos más</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>and %1</source>
+        <extracomment>Other nodes that have the role of a group, as in &quot;Dashboard and analyzer2&quot;.</extracomment>
+        <translation>y %1</translation>
+    </message>
+    <message>
+        <source>As a second role</source>
+        <translation>Como segundo rol</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n Spark masters</source>
+        <translation>
+            <numerusform>%n maestro de Spark</numerusform>
+            <numerusform>%n maestros de Spark</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Events are deleted after %n days</source>
+        <translation>
+            <numerusform>Los eventos se eliminan tras %n día</numerusform>
+            <numerusform>Los eventos se eliminan tras %n días</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The plan deletes no events</source>
+        <translation>El plan no elimina eventos</translation>
+    </message>
+    <message>
+        <source>Events are never deleted</source>
+        <translation>Los eventos nunca se eliminan</translation>
+    </message>
+    <message>
+        <source>A card shows only what differs from this line. Unusual values are highlighted.</source>
+        <translation>Una tarjeta solo muestra lo que difiere de esta línea. Los valores inusuales están resaltados.</translation>
+    </message>
+    <message>
+        <source>A card shows only what differs from this line.</source>
+        <translation>Una tarjeta solo muestra lo que difiere de esta línea.</translation>
+    </message>
+    <message>
+        <source>Cluster port %1</source>
+        <translation>Puerto de clúster %1</translation>
+    </message>
+    <message>
+        <source>Port offset %1</source>
+        <translation>Offset de puertos %1</translation>
+    </message>
+    <message>
+        <source>Default heap</source>
+        <translation>Heap predeterminado</translation>
+    </message>
+    <message>
+        <source>Heap %1</source>
+        <translation>Heap %1</translation>
+    </message>
+    <message>
+        <source>No folder</source>
+        <translation>Sin carpeta</translation>
+    </message>
+    <message>
+        <source>Also a receiver</source>
+        <translation>También receptor</translation>
+    </message>
+    <message>
+        <source>Also an indexer</source>
+        <translation>También indexador</translation>
+    </message>
+    <message>
+        <source>Also an analyzer</source>
+        <translation>También analizador</translation>
+    </message>
+    <message>
+        <source>Also a dashboard</source>
+        <translation>También panel</translation>
+    </message>
+    <message>
+        <source>Commits to SVN</source>
+        <translation>Escribe en SVN</translation>
+    </message>
+    <message>
+        <source>%1 to %2</source>
+        <extracomment>A range of nodes, such as &quot;analyzer2 to 20&quot;.</extracomment>
+        <translation>%1 a %2</translation>
+    </message>
+    <message>
+        <source>as %1</source>
+        <extracomment>The user who signs in to Subversion.</extracomment>
+        <translation>como %1</translation>
+    </message>
+    <message>
+        <source>Users</source>
+        <translation>Usuarios</translation>
+    </message>
+    <message>
+        <source>Every node</source>
+        <translation>Cada nodo</translation>
+    </message>
+    <message>
+        <source>%1. %2 Is this intended?</source>
+        <extracomment>%1 is like &quot;indexer2 is in another network&quot;, and %2 is a sentence about the other nodes.</extracomment>
+        <translation>%1. %2 ¿Es intencionado?</translation>
+    </message>
 </context>
 <context>
     <name>das::AccessPanel</name>
@@ -12927,10 +13089,6 @@
         </translation>
     </message>
     <message>
-        <source>&amp;Folder for the bundles</source>
-        <translation>Carp&amp;eta para los paquetes</translation>
-    </message>
-    <message>
         <source>They are in %1. The zips contain passwords, so send them over a secure channel.</source>
         <translation>Están en %1. Los zips contienen contraseñas, así que envíelos por un canal seguro.</translation>
     </message>
@@ -12948,6 +13106,10 @@
     <message>
         <source>Some nodes may refuse their bundle</source>
         <translation>Algunos nodos podrían rechazar su paquete</translation>
+    </message>
+    <message>
+        <source>&amp;Folder for the bundles</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -13807,14 +13969,6 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
         <translation>Corrija esto primero: %1</translation>
     </message>
     <message>
-        <source>The drawing shows the plan, and its arrows show the flow of events. Select a card to see its ports, and press Enter to change its values.</source>
-        <translation>El diagrama muestra el plan, y sus flechas, el recorrido de los eventos. Seleccione una tarjeta para ver sus puertos y pulse Intro para cambiar sus valores.</translation>
-    </message>
-    <message>
-        <source>The list &quot;Will the nodes start?&quot; shows what was tested and what is still missing. Testing changes nothing.</source>
-        <translation>La lista &quot;¿Arrancarán los nodos?&quot; muestra qué se probó y qué falta todavía. Las pruebas no cambian nada.</translation>
-    </message>
-    <message>
         <source>The changed files show every line that will change, with the reason. Press F8 for the next change, Shift+F8 for the previous one, and Ctrl+F to search.</source>
         <translation>Los archivos cambiados muestran cada línea que cambiará, con el motivo. Pulse F8 para ir al cambio siguiente, Mayús+F8 para ir al anterior y Ctrl+F para buscar.</translation>
     </message>
@@ -13860,6 +14014,14 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
     <message>
         <source>Compared with the nodes at %1. This review changes nothing on them.</source>
         <translation>Comparado con los nodos a las %1. Esta revisión no cambia nada en ellos.</translation>
+    </message>
+    <message>
+        <source>The drawing shows the plan, and its arrows show the flow of events. Select a card to see its ports, and press Enter to change its values.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The list &quot;Will the nodes start?&quot; shows what was tested and what is still missing. Testing changes nothing.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -14034,6 +14196,26 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
     <message>
         <source>Use the arrow keys to select a node or a service.</source>
         <translation>Use las teclas de flecha para seleccionar un nodo o un servicio.</translation>
+    </message>
+    <message>
+        <source>Fold equal nodes (Backspace)</source>
+        <translation>Agrupar los nodos iguales (Retroceso)</translation>
+    </message>
+    <message>
+        <source>Zoom out (-)</source>
+        <translation>Reducir (-)</translation>
+    </message>
+    <message>
+        <source>Zoom in (+)</source>
+        <translation>Ampliar (+)</translation>
+    </message>
+    <message>
+        <source>Fill the window (F11)</source>
+        <translation>Llenar la ventana (F11)</translation>
+    </message>
+    <message>
+        <source>Close (Esc)</source>
+        <translation>Cerrar (Esc)</translation>
     </message>
 </context>
 <context>
@@ -14767,16 +14949,16 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
         <translation>Ele&amp;gir...</translation>
     </message>
     <message>
-        <source>Parent &amp;folder of the installation folders</source>
-        <translation>Carp&amp;eta superior de las carpetas de instalación</translation>
-    </message>
-    <message>
         <source>Write the folders of %1?</source>
         <translation>¿Escribir las carpetas de %1?</translation>
     </message>
     <message>
         <source>only a copy; create bundles</source>
         <translation>solo una copia; cree paquetes</translation>
+    </message>
+    <message>
+        <source>Parent &amp;folder of the installation folders</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -15360,18 +15542,6 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
 <context>
     <name>das::PlanDrawing</name>
     <message>
-        <source>&amp;Go to node</source>
-        <translation>&amp;Ir al nodo</translation>
-    </message>
-    <message>
-        <source>%1, used by all nodes.</source>
-        <translation>%1, usado por todos los nodos.</translation>
-    </message>
-    <message>
-        <source>&amp;Go to service</source>
-        <translation>&amp;Ir al servicio</translation>
-    </message>
-    <message>
         <source>Made by %1 %2, %3</source>
         <translation>Creado con %1 %2, %3</translation>
     </message>
@@ -15390,14 +15560,6 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
     <message>
         <source>%1 cannot be written</source>
         <translation>No se puede escribir %1</translation>
-    </message>
-    <message>
-        <source>Load balancer</source>
-        <translation>Balanceador de carga</translation>
-    </message>
-    <message>
-        <source>Publishes the dashboards on port 443. DAS Setup does not test it.</source>
-        <translation>Publica los paneles en el puerto 443. DAS Setup no lo prueba.</translation>
     </message>
     <message>
         <source>E&amp;xport drawing...</source>
@@ -15795,10 +15957,6 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
         <translation>Introduzca la contraseña de %1</translation>
     </message>
     <message>
-        <source>Will the nodes start?</source>
-        <translation>¿Arrancarán los nodos?</translation>
-    </message>
-    <message>
         <source>Test the connections of the whole plan (Ctrl+T)</source>
         <translation>Probar las conexiones de todo el plan (Ctrl+T)</translation>
     </message>
@@ -15911,6 +16069,10 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
     <message>
         <source>Enter the cluster&apos;s existing administrator password</source>
         <translation>Introduzca la contraseña del administrador que ya tiene el clúster</translation>
+    </message>
+    <message>
+        <source>Will the nodes start?</source>
+        <translation type="unfinished">¿Arrancarán los nodos?</translation>
     </message>
 </context>
 <context>

@@ -5088,10 +5088,6 @@
         <translation>Publicadores</translation>
     </message>
     <message>
-        <source>Dashboard users</source>
-        <translation>Usuários do dashboard</translation>
-    </message>
-    <message>
         <source>Use separate databases only for a new cluster</source>
         <translation>Use bancos de dados separados somente em um novo cluster</translation>
     </message>
@@ -6979,10 +6975,6 @@
         <translation>Sem resposta</translation>
     </message>
     <message>
-        <source>If the active node fails, the standby node takes over.</source>
-        <translation>Se o nó ativo falhar, o nó em standby assume.</translation>
-    </message>
-    <message>
         <source>No address</source>
         <translation>Sem endereço</translation>
     </message>
@@ -6999,20 +6991,12 @@
         <translation>Os dois nós têm todas as funções</translation>
     </message>
     <message>
-        <source>ZooKeeper: %1 of %2 responded</source>
-        <translation>ZooKeeper: %1 de %2 responderam</translation>
-    </message>
-    <message>
         <source>Event store</source>
         <translation>Armazenamento</translation>
     </message>
     <message>
         <source>Used by all nodes</source>
         <translation>Usado por todos os nós</translation>
-    </message>
-    <message>
-        <source>%1 commits</source>
-        <translation>%1 faz commit</translation>
     </message>
     <message>
         <source>Add it under Host names, or to DNS</source>
@@ -9896,13 +9880,6 @@
         <source>Leave the data in the old databases</source>
         <translation>Deixar os dados nos bancos antigos</translation>
     </message>
-    <message numerus="yes">
-        <source>%n NameNodes</source>
-        <translation>
-            <numerusform>%n NameNode</numerusform>
-            <numerusform>%n NameNodes</numerusform>
-        </translation>
-    </message>
     <message>
         <source>the NameNodes</source>
         <translation>os NameNodes</translation>
@@ -12771,6 +12748,191 @@
         <source>Add the driver&apos;s jar, as START-HERE.txt describes, then restart the server</source>
         <translation>Adicione o jar do driver, conforme descrito em START-HERE.txt, e reinicie o servidor</translation>
     </message>
+    <message>
+        <source>%1 is a receiver</source>
+        <translation>%1 é um receptor</translation>
+    </message>
+    <message>
+        <source>%1 is an indexer</source>
+        <translation>%1 é um indexador</translation>
+    </message>
+    <message>
+        <source>%1 is an analyzer</source>
+        <translation>%1 é um analisador</translation>
+    </message>
+    <message>
+        <source>%1 is a dashboard</source>
+        <translation>%1 é um dashboard</translation>
+    </message>
+    <message>
+        <source>Its name suggests another role.</source>
+        <translation>O nome sugere outra função.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n other nodes have %1.</source>
+        <translation>
+            <numerusform>%n outro nó tem %1.</numerusform>
+            <numerusform>Outros %n nós têm %1.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 has an additional role</source>
+        <translation>%1 tem uma função adicional</translation>
+    </message>
+    <message>
+        <source>%1 has fewer roles</source>
+        <translation>%1 tem menos funções</translation>
+    </message>
+    <message numerus="yes">
+        <source>Other nodes have %n roles.</source>
+        <translation>
+            <numerusform>Outros nós têm %n função.</numerusform>
+            <numerusform>Outros nós têm %n funções.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 is in another network</source>
+        <translation>%1 está em outra rede</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n other nodes are in %1.</source>
+        <translation>
+            <numerusform>%n outro nó está em %1.</numerusform>
+            <numerusform>Outros %n nós estão em %1.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 has another folder</source>
+        <translation>%1 tem outra pasta</translation>
+    </message>
+    <message>
+        <source>%1 has another cluster port</source>
+        <translation>%1 tem outra porta do cluster</translation>
+    </message>
+    <message>
+        <source>%1 has another port offset</source>
+        <translation>%1 tem outro offset de porta</translation>
+    </message>
+    <message>
+        <source>%1 has another heap size</source>
+        <translation>%1 tem outro tamanho de heap</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n other nodes have the default.</source>
+        <translation>
+            <numerusform>%n outro nó tem o valor padrão.</numerusform>
+            <numerusform>Outros %n nós têm o valor padrão.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>and %n other nodes</source>
+        <translation>
+            <numerusform>e mais %n nó</numerusform>
+            <numerusform>e mais %n nós</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>and %1</source>
+        <extracomment>Other nodes that have the role of a group, as in &quot;Dashboard and analyzer2&quot;.</extracomment>
+        <translation>e %1</translation>
+    </message>
+    <message>
+        <source>As a second role</source>
+        <translation>Como segunda função</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n Spark masters</source>
+        <translation>
+            <numerusform>%n master do Spark</numerusform>
+            <numerusform>%n masters do Spark</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Events are deleted after %n days</source>
+        <translation>
+            <numerusform>Os eventos são excluídos após %n dia</numerusform>
+            <numerusform>Os eventos são excluídos após %n dias</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The plan deletes no events</source>
+        <translation>O plano não exclui eventos</translation>
+    </message>
+    <message>
+        <source>Events are never deleted</source>
+        <translation>Os eventos nunca são excluídos</translation>
+    </message>
+    <message>
+        <source>A card shows only what differs from this line. Unusual values are highlighted.</source>
+        <translation>Um cartão mostra apenas o que difere desta linha. Valores incomuns são destacados.</translation>
+    </message>
+    <message>
+        <source>A card shows only what differs from this line.</source>
+        <translation>Um cartão mostra apenas o que difere desta linha.</translation>
+    </message>
+    <message>
+        <source>Cluster port %1</source>
+        <translation>Porta do cluster %1</translation>
+    </message>
+    <message>
+        <source>Port offset %1</source>
+        <translation>Offset de porta %1</translation>
+    </message>
+    <message>
+        <source>Default heap</source>
+        <translation>Heap padrão</translation>
+    </message>
+    <message>
+        <source>Heap %1</source>
+        <translation>Heap %1</translation>
+    </message>
+    <message>
+        <source>No folder</source>
+        <translation>Sem pasta</translation>
+    </message>
+    <message>
+        <source>Also a receiver</source>
+        <translation>Também receptor</translation>
+    </message>
+    <message>
+        <source>Also an indexer</source>
+        <translation>Também indexador</translation>
+    </message>
+    <message>
+        <source>Also an analyzer</source>
+        <translation>Também analisador</translation>
+    </message>
+    <message>
+        <source>Also a dashboard</source>
+        <translation>Também dashboard</translation>
+    </message>
+    <message>
+        <source>Commits to SVN</source>
+        <translation>Grava no SVN</translation>
+    </message>
+    <message>
+        <source>%1 to %2</source>
+        <extracomment>A range of nodes, such as &quot;analyzer2 to 20&quot;.</extracomment>
+        <translation>%1 a %2</translation>
+    </message>
+    <message>
+        <source>as %1</source>
+        <extracomment>The user who signs in to Subversion.</extracomment>
+        <translation>como %1</translation>
+    </message>
+    <message>
+        <source>Users</source>
+        <translation>Usuários</translation>
+    </message>
+    <message>
+        <source>Every node</source>
+        <translation>Cada nó</translation>
+    </message>
+    <message>
+        <source>%1. %2 Is this intended?</source>
+        <extracomment>%1 is like &quot;indexer2 is in another network&quot;, and %2 is a sentence about the other nodes.</extracomment>
+        <translation>%1. %2 Isso é intencional?</translation>
+    </message>
 </context>
 <context>
     <name>das::AccessPanel</name>
@@ -12927,10 +13089,6 @@
         </translation>
     </message>
     <message>
-        <source>&amp;Folder for the bundles</source>
-        <translation>&amp;Pasta para os bundles</translation>
-    </message>
-    <message>
         <source>They are in %1. The zips contain passwords, so send them over a secure channel.</source>
         <translation>Eles estão em %1. Os zips contêm senhas, por isso envie-os por um canal seguro.</translation>
     </message>
@@ -12948,6 +13106,10 @@
     <message>
         <source>Some nodes may refuse their bundle</source>
         <translation>Alguns nós podem recusar seu bundle</translation>
+    </message>
+    <message>
+        <source>&amp;Folder for the bundles</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -13807,14 +13969,6 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
         <translation>Corrija isto primeiro: %1</translation>
     </message>
     <message>
-        <source>The drawing shows the plan, and its arrows show the flow of events. Select a card to see its ports, and press Enter to change its values.</source>
-        <translation>O diagrama mostra o plano, e as setas mostram o fluxo de eventos. Selecione um cartão para ver suas portas e pressione Enter para alterar seus valores.</translation>
-    </message>
-    <message>
-        <source>The list &quot;Will the nodes start?&quot; shows what was tested and what is still missing. Testing changes nothing.</source>
-        <translation>A lista &quot;Os nós vão iniciar?&quot; mostra o que foi testado e o que ainda falta. Os testes não alteram nada.</translation>
-    </message>
-    <message>
         <source>The changed files show every line that will change, with the reason. Press F8 for the next change, Shift+F8 for the previous one, and Ctrl+F to search.</source>
         <translation>Os arquivos alterados mostram cada linha que será alterada, com o motivo. Pressione F8 para ir à próxima alteração, Shift+F8 para a anterior e Ctrl+F para pesquisar.</translation>
     </message>
@@ -13860,6 +14014,14 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
     <message>
         <source>Compared with the nodes at %1. This review changes nothing on them.</source>
         <translation>Comparado com os nós às %1. Esta revisão não altera nada neles.</translation>
+    </message>
+    <message>
+        <source>The drawing shows the plan, and its arrows show the flow of events. Select a card to see its ports, and press Enter to change its values.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The list &quot;Will the nodes start?&quot; shows what was tested and what is still missing. Testing changes nothing.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -14034,6 +14196,26 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
     <message>
         <source>Use the arrow keys to select a node or a service.</source>
         <translation>Use as teclas de seta para selecionar um nó ou um serviço.</translation>
+    </message>
+    <message>
+        <source>Fold equal nodes (Backspace)</source>
+        <translation>Agrupar os nós iguais (Backspace)</translation>
+    </message>
+    <message>
+        <source>Zoom out (-)</source>
+        <translation>Reduzir (-)</translation>
+    </message>
+    <message>
+        <source>Zoom in (+)</source>
+        <translation>Ampliar (+)</translation>
+    </message>
+    <message>
+        <source>Fill the window (F11)</source>
+        <translation>Preencher a janela (F11)</translation>
+    </message>
+    <message>
+        <source>Close (Esc)</source>
+        <translation>Fechar (Esc)</translation>
     </message>
 </context>
 <context>
@@ -14767,16 +14949,16 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
         <translation>Esc&amp;olher...</translation>
     </message>
     <message>
-        <source>Parent &amp;folder of the installation folders</source>
-        <translation>&amp;Pasta pai das pastas de instalação</translation>
-    </message>
-    <message>
         <source>Write the folders of %1?</source>
         <translation>Gravar as pastas de %1?</translation>
     </message>
     <message>
         <source>only a copy; create bundles</source>
         <translation>apenas uma cópia; crie bundles</translation>
+    </message>
+    <message>
+        <source>Parent &amp;folder of the installation folders</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -15360,18 +15542,6 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
 <context>
     <name>das::PlanDrawing</name>
     <message>
-        <source>&amp;Go to node</source>
-        <translation>&amp;Ir para o nó</translation>
-    </message>
-    <message>
-        <source>%1, used by all nodes.</source>
-        <translation>%1, usado por todos os nós.</translation>
-    </message>
-    <message>
-        <source>&amp;Go to service</source>
-        <translation>&amp;Ir para o serviço</translation>
-    </message>
-    <message>
         <source>Made by %1 %2, %3</source>
         <translation>Gerado pelo %1 %2, %3</translation>
     </message>
@@ -15390,14 +15560,6 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
     <message>
         <source>%1 cannot be written</source>
         <translation>Não é possível gravar %1</translation>
-    </message>
-    <message>
-        <source>Load balancer</source>
-        <translation>Balanceador de carga</translation>
-    </message>
-    <message>
-        <source>Publishes the dashboards on port 443. DAS Setup does not test it.</source>
-        <translation>Publica os dashboards na porta 443. O DAS Setup não o testa.</translation>
     </message>
     <message>
         <source>E&amp;xport drawing...</source>
@@ -15795,10 +15957,6 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
         <translation>Informe a senha do %1</translation>
     </message>
     <message>
-        <source>Will the nodes start?</source>
-        <translation>Os nós vão iniciar?</translation>
-    </message>
-    <message>
         <source>Test the connections of the whole plan (Ctrl+T)</source>
         <translation>Testar as conexões de todo o plano (Ctrl+T)</translation>
     </message>
@@ -15911,6 +16069,10 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
     <message>
         <source>Enter the cluster&apos;s existing administrator password</source>
         <translation>Informe a senha do administrador que o cluster já tem</translation>
+    </message>
+    <message>
+        <source>Will the nodes start?</source>
+        <translation type="unfinished">Os nós vão iniciar?</translation>
     </message>
 </context>
 <context>

@@ -5084,10 +5084,6 @@
         <translation>发布端</translation>
     </message>
     <message>
-        <source>Dashboard users</source>
-        <translation>仪表板用户</translation>
-    </message>
-    <message>
         <source>Use separate databases only for a new cluster</source>
         <translation>仅在新建集群时改用各自独立的数据库</translation>
     </message>
@@ -6966,10 +6962,6 @@
         <translation>无响应</translation>
     </message>
     <message>
-        <source>If the active node fails, the standby node takes over.</source>
-        <translation>主用节点故障时，由备用节点接管。</translation>
-    </message>
-    <message>
         <source>No address</source>
         <translation>无地址</translation>
     </message>
@@ -6986,20 +6978,12 @@
         <translation>两个节点都具有所有角色</translation>
     </message>
     <message>
-        <source>ZooKeeper: %1 of %2 responded</source>
-        <translation>ZooKeeper：%1/%2 有响应</translation>
-    </message>
-    <message>
         <source>Event store</source>
         <translation>事件存储</translation>
     </message>
     <message>
         <source>Used by all nodes</source>
         <translation>所有节点共用</translation>
-    </message>
-    <message>
-        <source>%1 commits</source>
-        <translation>由 %1 提交</translation>
     </message>
     <message>
         <source>Add it under Host names, or to DNS</source>
@@ -9865,12 +9849,6 @@
         <source>Leave the data in the old databases</source>
         <translation>将数据留在旧数据库中</translation>
     </message>
-    <message numerus="yes">
-        <source>%n NameNodes</source>
-        <translation>
-            <numerusform>%n 个 NameNode</numerusform>
-        </translation>
-    </message>
     <message>
         <source>the NameNodes</source>
         <translation>NameNode 列表</translation>
@@ -12731,6 +12709,184 @@
         <source>Add the driver&apos;s jar, as START-HERE.txt describes, then restart the server</source>
         <translation>请按 START-HERE.txt 的说明添加驱动的 jar，然后重启服务器</translation>
     </message>
+    <message>
+        <source>%1 is a receiver</source>
+        <translation>%1 是接收器</translation>
+    </message>
+    <message>
+        <source>%1 is an indexer</source>
+        <translation>%1 是索引器</translation>
+    </message>
+    <message>
+        <source>%1 is an analyzer</source>
+        <translation>%1 是分析器</translation>
+    </message>
+    <message>
+        <source>%1 is a dashboard</source>
+        <translation>%1 是仪表板</translation>
+    </message>
+    <message>
+        <source>Its name suggests another role.</source>
+        <translation>其名称暗示了另一种角色。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n other nodes have %1.</source>
+        <translation>
+            <numerusform>其他 %n 个节点为 %1。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 has an additional role</source>
+        <translation>%1 有额外的角色</translation>
+    </message>
+    <message>
+        <source>%1 has fewer roles</source>
+        <translation>%1 的角色较少</translation>
+    </message>
+    <message numerus="yes">
+        <source>Other nodes have %n roles.</source>
+        <translation>
+            <numerusform>其他节点有 %n 个角色。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 is in another network</source>
+        <translation>%1 位于另一个网络</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n other nodes are in %1.</source>
+        <translation>
+            <numerusform>其他 %n 个节点位于 %1。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 has another folder</source>
+        <translation>%1 的文件夹不同</translation>
+    </message>
+    <message>
+        <source>%1 has another cluster port</source>
+        <translation>%1 的集群端口不同</translation>
+    </message>
+    <message>
+        <source>%1 has another port offset</source>
+        <translation>%1 的端口偏移量不同</translation>
+    </message>
+    <message>
+        <source>%1 has another heap size</source>
+        <translation>%1 的堆大小不同</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n other nodes have the default.</source>
+        <translation>
+            <numerusform>其他 %n 个节点使用默认值。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>and %n other nodes</source>
+        <translation>
+            <numerusform>及其他 %n 个节点</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>and %1</source>
+        <extracomment>Other nodes that have the role of a group, as in &quot;Dashboard and analyzer2&quot;.</extracomment>
+        <translation>及 %1</translation>
+    </message>
+    <message>
+        <source>As a second role</source>
+        <translation>作为第二角色</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n Spark masters</source>
+        <translation>
+            <numerusform>%n 个 Spark Master</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Events are deleted after %n days</source>
+        <translation>
+            <numerusform>事件在 %n 天后删除</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The plan deletes no events</source>
+        <translation>计划不删除事件</translation>
+    </message>
+    <message>
+        <source>Events are never deleted</source>
+        <translation>事件永不删除</translation>
+    </message>
+    <message>
+        <source>A card shows only what differs from this line. Unusual values are highlighted.</source>
+        <translation>卡片只显示与此行不同的内容。异常的值会突出显示。</translation>
+    </message>
+    <message>
+        <source>A card shows only what differs from this line.</source>
+        <translation>卡片只显示与此行不同的内容。</translation>
+    </message>
+    <message>
+        <source>Cluster port %1</source>
+        <translation>集群端口 %1</translation>
+    </message>
+    <message>
+        <source>Port offset %1</source>
+        <translation>端口偏移量 %1</translation>
+    </message>
+    <message>
+        <source>Default heap</source>
+        <translation>默认堆大小</translation>
+    </message>
+    <message>
+        <source>Heap %1</source>
+        <translation>堆 %1</translation>
+    </message>
+    <message>
+        <source>No folder</source>
+        <translation>无文件夹</translation>
+    </message>
+    <message>
+        <source>Also a receiver</source>
+        <translation>也是接收器</translation>
+    </message>
+    <message>
+        <source>Also an indexer</source>
+        <translation>也是索引器</translation>
+    </message>
+    <message>
+        <source>Also an analyzer</source>
+        <translation>也是分析器</translation>
+    </message>
+    <message>
+        <source>Also a dashboard</source>
+        <translation>也是仪表板</translation>
+    </message>
+    <message>
+        <source>Commits to SVN</source>
+        <translation>提交到 SVN</translation>
+    </message>
+    <message>
+        <source>%1 to %2</source>
+        <extracomment>A range of nodes, such as &quot;analyzer2 to 20&quot;.</extracomment>
+        <translation>%1 至 %2</translation>
+    </message>
+    <message>
+        <source>as %1</source>
+        <extracomment>The user who signs in to Subversion.</extracomment>
+        <translation>用户 %1</translation>
+    </message>
+    <message>
+        <source>Users</source>
+        <translation>用户</translation>
+    </message>
+    <message>
+        <source>Every node</source>
+        <translation>每个节点</translation>
+    </message>
+    <message>
+        <source>%1. %2 Is this intended?</source>
+        <extracomment>%1 is like &quot;indexer2 is in another network&quot;, and %2 is a sentence about the other nodes.</extracomment>
+        <translation>%1。%2这是有意的吗？</translation>
+    </message>
 </context>
 <context>
     <name>das::AccessPanel</name>
@@ -12884,10 +13040,6 @@
         </translation>
     </message>
     <message>
-        <source>&amp;Folder for the bundles</source>
-        <translation>存放节点包的目录(&amp;F)</translation>
-    </message>
-    <message>
         <source>They are in %1. The zips contain passwords, so send them over a secure channel.</source>
         <translation>它们位于 %1。这些 zip 包含密码，请通过安全渠道发送。</translation>
     </message>
@@ -12904,6 +13056,10 @@
     <message>
         <source>Some nodes may refuse their bundle</source>
         <translation>部分节点可能会拒绝其节点包</translation>
+    </message>
+    <message>
+        <source>&amp;Folder for the bundles</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -13750,14 +13906,6 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>请先解决此问题：%1</translation>
     </message>
     <message>
-        <source>The drawing shows the plan, and its arrows show the flow of events. Select a card to see its ports, and press Enter to change its values.</source>
-        <translation>拓扑图展示方案，箭头表示事件的流向。选择卡片可查看其端口，按 Enter 可更改其值。</translation>
-    </message>
-    <message>
-        <source>The list &quot;Will the nodes start?&quot; shows what was tested and what is still missing. Testing changes nothing.</source>
-        <translation>“节点能启动吗？”列表显示已测试的内容和仍缺少的内容。测试不做任何更改。</translation>
-    </message>
-    <message>
         <source>The changed files show every line that will change, with the reason. Press F8 for the next change, Shift+F8 for the previous one, and Ctrl+F to search.</source>
         <translation>更改的文件会显示将更改的每一行及其原因。按 F8 转到下一处更改，按 Shift+F8 转到上一处，按 Ctrl+F 搜索。</translation>
     </message>
@@ -13802,6 +13950,14 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>Compared with the nodes at %1. This review changes nothing on them.</source>
         <translation>已于 %1 与节点比较。此审阅不会更改节点上的任何内容。</translation>
+    </message>
+    <message>
+        <source>The drawing shows the plan, and its arrows show the flow of events. Select a card to see its ports, and press Enter to change its values.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The list &quot;Will the nodes start?&quot; shows what was tested and what is still missing. Testing changes nothing.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -13976,6 +14132,26 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>Use the arrow keys to select a node or a service.</source>
         <translation>使用方向键选择节点或服务。</translation>
+    </message>
+    <message>
+        <source>Fold equal nodes (Backspace)</source>
+        <translation>折叠相同的节点 (Backspace)</translation>
+    </message>
+    <message>
+        <source>Zoom out (-)</source>
+        <translation>缩小 (-)</translation>
+    </message>
+    <message>
+        <source>Zoom in (+)</source>
+        <translation>放大 (+)</translation>
+    </message>
+    <message>
+        <source>Fill the window (F11)</source>
+        <translation>填满窗口 (F11)</translation>
+    </message>
+    <message>
+        <source>Close (Esc)</source>
+        <translation>关闭 (Esc)</translation>
     </message>
 </context>
 <context>
@@ -14696,16 +14872,16 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>选择(&amp;O)...</translation>
     </message>
     <message>
-        <source>Parent &amp;folder of the installation folders</source>
-        <translation>安装目录的上级目录(&amp;F)</translation>
-    </message>
-    <message>
         <source>Write the folders of %1?</source>
         <translation>写入 %1 的目录？</translation>
     </message>
     <message>
         <source>only a copy; create bundles</source>
         <translation>只是副本；请创建节点包</translation>
+    </message>
+    <message>
+        <source>Parent &amp;folder of the installation folders</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -15276,18 +15452,6 @@ If the databases are on several servers, add connections under &quot;More option
 <context>
     <name>das::PlanDrawing</name>
     <message>
-        <source>&amp;Go to node</source>
-        <translation>转到节点(&amp;G)</translation>
-    </message>
-    <message>
-        <source>%1, used by all nodes.</source>
-        <translation>%1，所有节点共用。</translation>
-    </message>
-    <message>
-        <source>&amp;Go to service</source>
-        <translation>转到服务(&amp;G)</translation>
-    </message>
-    <message>
         <source>Made by %1 %2, %3</source>
         <translation>由 %1 %2 生成，%3</translation>
     </message>
@@ -15306,14 +15470,6 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>%1 cannot be written</source>
         <translation>无法写入 %1</translation>
-    </message>
-    <message>
-        <source>Load balancer</source>
-        <translation>负载均衡器</translation>
-    </message>
-    <message>
-        <source>Publishes the dashboards on port 443. DAS Setup does not test it.</source>
-        <translation>在端口 443 上发布仪表板。DAS Setup 不对其进行测试。</translation>
     </message>
     <message>
         <source>E&amp;xport drawing...</source>
@@ -15706,10 +15862,6 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>请输入 %1 密码</translation>
     </message>
     <message>
-        <source>Will the nodes start?</source>
-        <translation>节点能启动吗？</translation>
-    </message>
-    <message>
         <source>Test the connections of the whole plan (Ctrl+T)</source>
         <translation>测试整个方案的连接（Ctrl+T）</translation>
     </message>
@@ -15820,6 +15972,10 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>Enter the cluster&apos;s existing administrator password</source>
         <translation>请输入集群现有的管理员密码</translation>
+    </message>
+    <message>
+        <source>Will the nodes start?</source>
+        <translation type="unfinished">节点能启动吗？</translation>
     </message>
 </context>
 <context>

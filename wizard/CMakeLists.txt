@@ -33,7 +33,6 @@ add_library(das_wizard STATIC
     diagram/diagrampainter.cpp
     diagram/diagramview.cpp
     diagram/plandrawing.cpp
-    diagram/selectionpanel.cpp
     eventstore/eventstorepage.cpp
     eventstore/hadoophosts.cpp
     eventstore/hostsmodel.cpp

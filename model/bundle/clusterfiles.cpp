@@ -5,7 +5,6 @@
 #include "bundle/databasesql.h"
 #include "bundle/documenttemplate.h"
 #include "bundle/nodebundles.h"
-#include "drawing/diagrampage.h"
 #include "drawing/topologylayout.h"
 #include "drawing/topologysvg.h"
 #include "plan/databaseservers.h"

@@ -5,7 +5,7 @@
 #include "bundle/documenttemplate.h"
 #include "bundle/handover.h"
 #include "bundle/nodebundles.h"
-#include "drawing/diagrampage.h"
+#include "drawing/diagramheading.h"
 #include "drawing/portsummary.h"
 #include "drawing/services.h"
 #include "drawing/topologylayout.h"
@@ -94,8 +94,7 @@ QVariantList serviceTableValues(const ProductProfile &profile, const ClusterPlan
     QVariantList rows;
     for (const TopologyService &service : topologyServices(plan, &profile, state))
         rows.append(QVariantMap{{u"title"_s, service.title},
-                                {u"host"_s, service.host},
-                                {u"link"_s, service.link},
+                                {u"addresses"_s, service.addresses.join(", "_L1)},
                                 {u"detail"_s, service.detail}});
     return rows;
 }

@@ -20,18 +20,18 @@ StatusMark mostImportantStatusMark(const QList<StatusMark> &marks)
     return StatusMark::None;
 }
 
-QList<Badge> activeOrStandbyBadges(const NodeDiagnosis &node)
+QStringList failoverStateTexts(const NodeDiagnosis &node)
 {
-    QList<Badge> badges;
+    QStringList texts;
     if (node.receiverFailoverState == FailoverState::Active)
-        badges.append({Text::tr("Active"), true});
+        texts.append(Text::tr("Active"));
     else if (node.receiverFailoverState == FailoverState::Standby)
-        badges.append({Text::tr("Standby")});
+        texts.append(Text::tr("Standby"));
     if (node.sparkFailoverState == FailoverState::Active)
-        badges.append({Text::tr("Spark master"), true});
+        texts.append(Text::tr("Spark master"));
     else if (node.sparkFailoverState == FailoverState::Standby)
-        badges.append({Text::tr("Spark standby")});
-    return badges;
+        texts.append(Text::tr("Spark standby"));
+    return texts;
 }
 
 DiagramElementState diagramStateForRunningNode(const NodeDiagnosis &node)
@@ -44,7 +44,7 @@ DiagramElementState diagramStateForRunningNode(const NodeDiagnosis &node)
         state = {StatusMark::Error, Text::tr("Running, %n errors", nullptr, errors)};
     else if (const int warnings = count(Severity::Warning); warnings > 0)
         state = {StatusMark::Warning, Text::tr("Running, %n warnings", nullptr, warnings)};
-    state.badges = activeOrStandbyBadges(node);
+    state.failoverStates = failoverStateTexts(node);
     return state;
 }
 
@@ -101,6 +101,8 @@ QString cardIdOfService(const ServiceState &service, const ClusterPlan &plan)
         return databaseCardId(plan, service.connection);
     if (service.kind == ServiceKind::Subversion)
         return kSubversionCardId;
+    if (service.kind == ServiceKind::ZooKeeper)
+        return kZooKeeperCardId;
     return service.kind == ServiceKind::Hdfs || service.kind == ServiceKind::DataNode
                ? kHdfsCardId
                : kHBaseCardId;

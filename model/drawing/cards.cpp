@@ -1,7 +1,5 @@
 #include "drawing/cards.h"
 
-#include "drawing/primitives.h"
-#include "drawing/textmeasure.h"
 #include "support/text.h"
 
 #include <algorithm>
@@ -11,24 +9,13 @@ namespace das {
 
 namespace {
 
-struct CardMetrics {
-    qreal iconSize;
-    qreal textIndent;
-    qreal minimumWidth;
-    qreal maximumWidth;
-    qreal height;
-    TextStyle name;
-};
-constexpr CardMetrics kFullCardMetrics{18, 35, 172, 290, 62, {13, true}};
-constexpr CardMetrics kCompactCardMetrics{15, 26, 84, 190, 27, {12}};
-constexpr qreal kCardRightMargin = 7;
-constexpr qreal kCardLineHeight = 16;
-constexpr TextStyle kCardDetailStyle{12, false, ColourRole::Secondary};
-
-const CardMetrics &cardMetrics(CardStyle style)
-{
-    return style == CardStyle::Full ? kFullCardMetrics : kCompactCardMetrics;
-}
+constexpr QPointF kCardPadding{9, 5};
+constexpr qreal kMinimumCardWidth = 128;
+/// Longer texts are wrapped. The limit is that of a host name of about 55 characters and its port.
+constexpr qreal kMaximumCardWidth = 460;
+/// The list of a range's numbers is wrapped at this width.
+constexpr qreal kMaximumRangeCardWidth = 200;
+constexpr qreal kMinimumNodeCardHeight = 3 * kDiagramLineHeight + 2 * kCardPadding.y();
 
 QString cardStatusText(const DiagramElementState &state)
 {
@@ -50,18 +37,36 @@ QString cardStatusText(const DiagramElementState &state)
     return {};
 }
 
-DiagramBox cardBox(const Card &card, const QRectF &rect)
+QString joinedByCommas(QStringList parts)
+{
+    parts.removeAll(QString());
+    return parts.join(", "_L1);
+}
+
+QList<Paragraph> cardParagraphs(const Card &card)
+{
+    const DiagramElementState &state = card.state;
+    const ColourRole colour = statusMarkColour(state.mark);
+    QList<Paragraph> paragraphs = QList<Paragraph>{{{card.name}, state.mark}} + card.lines;
+    if (card.isNode) {
+        paragraphs.append(paragraph(
+            joinedByCommas(QStringList{cardStatusText(state)} + state.failoverStates), colour));
+    } else if (state.mark != StatusMark::Passed && !cardStatusText(state).isEmpty()) {
+        paragraphs.first().runs.append({{u" "_s}, {cardStatusText(state), colour}});
+    }
+    return paragraphs;
+}
+
+DiagramBox cardBox(const Card &card, const QSizeF &size)
 {
     DiagramBox box{.id = card.boxId,
-                   .rect = rect,
+                   .rect = {{}, size},
                    .radius = 6,
                    .edge = ColourRole::Edge,
                    .where = card.where,
-                   .label = cardLabel(card)};
-    for (const QString &detail : {card.address, card.roles, card.state.issue}) {
-        if (!detail.isEmpty())
-            box.details.append(toDrawableText(detail));
-    }
+                   .label = cardLabel(card),
+                   .details = cardDetails(card),
+                   .foldedIds = card.foldedIds};
     if (card.state.mark >= StatusMark::Warning) {
         box.fill =
             card.state.mark == StatusMark::Error ? ColourRole::ErrorTint : ColourRole::WarningTint;
@@ -71,100 +76,51 @@ DiagramBox cardBox(const Card &card, const QRectF &rect)
     return box;
 }
 
-/// Draws the card's badges (short labels such as "Active") along its top edge, from right to left.
-/// Badges for which there is no room are omitted.
-void addBadges(TopologyDiagram &diagram, const Card &card, const QRectF &cardRect)
-{
-    constexpr qreal kBadgeHeight = 16;
-    constexpr qreal kBadgePadding = 5;
-    constexpr qreal kBadgeFontSize = 11;
-    qreal badgeRightX = cardRect.right() - kCardRightMargin;
-    for (const Badge &badge : card.state.badges) {
-        const qreal availableWidth = badgeRightX - cardRect.left() - 3 * kBadgePadding;
-        const qreal width =
-            std::min(textWidth(toDrawableText(badge.text), kBadgeFontSize), availableWidth);
-        if (availableWidth < 3 * kBadgeFontSize)
-            return;
-        const QRectF rect(badgeRightX - width - 2 * kBadgePadding,
-                          cardRect.top() - kBadgeHeight / 2 - 3, width + 2 * kBadgePadding,
-                          kBadgeHeight);
-        const QString id = u"badge:%1"_s.arg(diagram.boxes.size());
-        diagram.boxes.append({id, BoxKind::Badge, rect, kBadgeHeight / 2,
-                              badge.isEmphasised ? ColourRole::Secondary : ColourRole::Canvas,
-                              badge.isEmphasised ? ColourRole::Secondary : ColourRole::Edge});
-        addText(diagram, id, badge.text, {rect.center(), width, TextAnchor::Middle},
-                {kBadgeFontSize, false,
-                 badge.isEmphasised ? ColourRole::Canvas : ColourRole::Secondary});
-        badgeRightX = rect.left() - 4;
-    }
-}
-
-struct CardTextLine {
-    QString text;
-    TextStyle style;
-};
-
-QList<CardTextLine> cardTextLines(const Card &card, CardStyle style)
-{
-    QList<CardTextLine> lines{{card.name, cardMetrics(style).name}};
-    if (style == CardStyle::Compact)
-        return lines;
-    lines.append({card.address, kCardDetailStyle});
-    if (card.showsRoles)
-        lines.append({card.roles, kCardDetailStyle});
-    if (const QString status = cardStatusText(card.state); !status.isEmpty())
-        lines.append(
-            {status, {kCardDetailStyle.pixelSize, false, statusMarkColour(card.state.mark)}});
-    return lines;
-}
-
 } // namespace
 
-QSizeF cardSize(const QList<Card> &cards, CardStyle style)
+qreal cardWidth(const Card &card, const TextMeasure &measure)
 {
-    const CardMetrics &metrics = cardMetrics(style);
-    qreal maxTextWidth = 0;
-    bool anyCardShowsRoles = false;
-    for (Card card : cards) {
-        card.state = {};
-        anyCardShowsRoles = anyCardShowsRoles || (card.showsRoles && style == CardStyle::Full);
-        for (const CardTextLine &line : cardTextLines(card, style))
-            maxTextWidth = std::max(maxTextWidth, textWidth(toDrawableText(line.text),
-                                                            line.style.pixelSize, line.style.bold));
-    }
-    return {std::clamp(std::ceil(metrics.textIndent + maxTextWidth + kCardRightMargin + 1),
-                       metrics.minimumWidth, metrics.maximumWidth),
-            metrics.height + (anyCardShowsRoles ? kCardLineHeight : 0)};
+    qreal textWidth = unwrappedWidth({{card.name}, StatusMark::Unknown}, measure);
+    for (const Paragraph &line : card.lines)
+        textWidth = std::max(textWidth, unwrappedWidth({line.runs}, measure));
+    const bool hasListOfNumbers =
+        !card.foldedIds.isEmpty() && (card.name.text + card.lines.first().text()).contains(u',');
+    return std::clamp(std::ceil(textWidth + 2 * kCardPadding.x()), kMinimumCardWidth,
+                      hasListOfNumbers ? kMaximumRangeCardWidth : kMaximumCardWidth);
 }
 
-void addCard(TopologyDiagram &diagram, const Card &card, CardStyle style, const QRectF &rect)
+TopologyDiagram layOutCard(const Card &card, QSizeF minimumSize, const TextMeasure &measure)
 {
-    const CardMetrics &metrics = cardMetrics(style);
-    diagram.boxes.append(cardBox(card, rect));
-    const StatusMark mark = card.state.mark;
-    addIcon(diagram, card.boxId, mark == StatusMark::None ? card.icon : statusMarkIconName(mark),
-            {rect.left() + metrics.textIndent / 2 + 1, rect.center().y()}, metrics.iconSize,
-            statusMarkColour(mark));
-
-    const QList<CardTextLine> lines = cardTextLines(card, style);
-    TextPlacement place{{rect.left() + metrics.textIndent,
-                         rect.center().y() - kCardLineHeight * qreal(lines.size() - 1) / 2},
-                        rect.width() - metrics.textIndent - kCardRightMargin};
-    for (const CardTextLine &line : lines) {
-        addText(diagram, card.boxId, line.text, place, line.style);
-        place.anchorPoint.ry() += kCardLineHeight;
-    }
-    if (style == CardStyle::Full)
-        addBadges(diagram, card, rect);
+    TopologyDiagram text = layOutText(
+        cardParagraphs(card), {minimumSize.width() - 2 * kCardPadding.x(), card.boxId}, measure);
+    const QSizeF size(minimumSize.width(),
+                      std::max({minimumSize.height(), text.bounds.height() + 2 * kCardPadding.y(),
+                                card.isNode ? kMinimumNodeCardHeight : 0}));
+    TopologyDiagram shapes;
+    if (!card.foldedIds.isEmpty())
+        shapes.boxes.append(
+            {{}, BoxKind::Stack, {{3, 3}, size}, 6, ColourRole::Canvas, ColourRole::Edge});
+    addBox(shapes, cardBox(card, size));
+    place(shapes, std::move(text), kCardPadding);
+    return shapes;
 }
 
 QString cardLabel(const Card &card)
 {
-    QStringList parts{card.name, cardStatusText(card.state)};
-    for (const Badge &badge : card.state.badges)
-        parts.append(badge.text);
-    parts.removeAll(QString());
-    return toDrawableText(parts.join(", "_L1));
+    return toDrawableText(joinedByCommas(QStringList{card.name.text, cardStatusText(card.state)} +
+                                         card.state.failoverStates));
+}
+
+QStringList cardDetails(const Card &card)
+{
+    QStringList details;
+    for (const Paragraph &line : card.lines)
+        details.append(line.text());
+    details += card.remarks;
+    details.append(card.state.issue);
+    std::ranges::transform(details, details.begin(), toDrawableText);
+    details.removeAll(QString());
+    return details;
 }
 
 } // namespace das

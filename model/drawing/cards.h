@@ -1,36 +1,35 @@
 #pragma once
 
-#include "drawing/topologydiagram.h"
-#include "drawing/topologystate.h"
+#include "drawing/primitives.h"
 
 namespace das {
 
-/// The content of a card, which is the box that represents one node or one service in the cluster
-/// diagram.
+/// The content of a card, which is the box of one node, one range of nodes or one service.
 struct Card {
     QString boxId;
     QString where; ///< The path of the node or service in the plan, such as "nodes/0".
-    QString icon;  ///< The icon that is shown while the state has no mark.
-    QString name;
-    QString address;
-    QString roles = {};
-    /// True if the card lists the node's roles. A node with several roles needs this, because the
-    /// title of its group, such as "Receivers", names only one role.
-    bool showsRoles = false;
+    TextRun name;
+    QList<Paragraph> lines = {}; ///< The text below the name, beginning with the address.
+    /// The facts that the picture shows by a card's place or by a highlight, such as the role.
+    QStringList remarks = {};
     DiagramElementState state = {};
+    QStringList foldedIds = {}; ///< See DiagramBox::foldedIds.
+    /// True for a node. Its card has room for the status below the address, so that nothing moves
+    /// when that changes. A service has its status beside the name.
+    bool isNode = false;
 };
 
-/// The size of the node boxes in the cluster diagram. Large clusters use Compact, which shows only
-/// each node's name and status icon.
-enum class CardStyle : quint8 { Full, Compact };
+/// Returns the width that `card` needs. The status does not count, so that cards keep their places
+/// when it changes.
+qreal cardWidth(const Card &card, const TextMeasure &measure);
 
-/// Returns one common size that is large enough for each of `cards`. The size ignores status texts,
-/// so that the diagram's layout stays the same when a node's status changes.
-QSizeF cardSize(const QList<Card> &cards, CardStyle style);
-
-void addCard(TopologyDiagram &diagram, const Card &card, CardStyle style, const QRectF &rect);
+/// Returns the shapes of `card`. It is higher than `minimumSize` if its text needs that.
+TopologyDiagram layOutCard(const Card &card, QSizeF minimumSize, const TextMeasure &measure);
 
 /// Returns the name and the state of `card`, such as "receiver1, Running, Active".
 QString cardLabel(const Card &card);
+
+/// Returns all facts of `card` that cardLabel() lacks. The most severe issue is the last.
+QStringList cardDetails(const Card &card);
 
 } // namespace das

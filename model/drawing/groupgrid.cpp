@@ -1,127 +1,159 @@
 #include "drawing/groupgrid.h"
 
-#include "drawing/primitives.h"
-#include "drawing/textmeasure.h"
-#include "support/text.h"
-
 #include <algorithm>
+#include <cmath>
 
 namespace das {
 
 namespace {
 
-constexpr qreal kGroupPadding = 10;
-constexpr qreal kGroupTitleHeight = 32;
-constexpr qreal kFailoverNoteHeight = 22;
-constexpr qreal kGroupTitleFontSize = 13;
-constexpr TextStyle kGroupCaptionStyle{11, false, ColourRole::Secondary};
+/// The distance between the top left corner of a group and its title.
+constexpr QPointF kGroupTitleOffset{10, 6};
+constexpr qreal kTitleToCardsGap = 4;
 
-/// Draws arrows in both directions between the two node cards of a high-availability pair, and a
-/// note that explains the failover. `firstCardRect` is the left card.
-void addFailoverArrows(TopologyDiagram &diagram, const QString &groupId,
-                       const QRectF &firstCardRect, qreal gap)
+Paragraph groupTitle(const CardGroup &group)
 {
-    const qreal y = firstCardRect.center().y();
-    const qreal right = firstCardRect.right() + gap;
-    addArrow(diagram, u"pair:forth"_s, {firstCardRect.right(), y - 7, right, y - 7});
-    addArrow(diagram, u"pair:back"_s, {right, y + 7, firstCardRect.right(), y + 7});
-    addText(diagram, groupId, Text::tr("If the active node fails, the standby node takes over."),
-            {{firstCardRect.right() + gap / 2,
-              firstCardRect.bottom() + (kFailoverNoteHeight + kGroupPadding) / 2},
-             2 * firstCardRect.width() + gap,
-             TextAnchor::Middle},
-            kGroupCaptionStyle);
+    return paragraph(group.title, group.titleColour, true);
+}
+
+qreal widestCardWidth(const CardGroup &group, const TextMeasure &measure)
+{
+    qreal width = 0;
+    for (const Card &card : group.cards)
+        width = std::max(width, cardWidth(card, measure));
+    return width;
+}
+
+/// Arranges `cards` from left to right in rows of at most `rowWidth`. Each card is at least
+/// `minimumCardWidth` wide, and as high as the highest of its row.
+TopologyDiagram layOutCardRows(const QList<Card> &cards, qreal minimumCardWidth, qreal rowWidth,
+                               const TextMeasure &measure)
+{
+    constexpr qreal kRoundingTolerance = 0.01;
+    TopologyDiagram shapes;
+    for (qsizetype first = 0; first < cards.size();) {
+        QList<qreal> widths;
+        qreal height = 0;
+        qreal left = 0;
+        for (const Card &card : cards.sliced(first)) {
+            const qreal width = std::max(minimumCardWidth, cardWidth(card, measure));
+            if (left > 0 && left + width > rowWidth + kRoundingTolerance)
+                break;
+            widths.append(width);
+            height = layOutCard(card, {width, height}, measure).bounds.height();
+            left += width + kGroupPadding;
+        }
+        QPointF position(0, first == 0 ? 0 : shapes.bounds.bottom() + kGroupPadding);
+        for (const qreal width : std::as_const(widths)) {
+            const QRectF area =
+                place(shapes, layOutCard(cards[first++], {width, height}, measure), position);
+            position.setX(area.right() + kGroupPadding);
+        }
+    }
+    return shapes;
+}
+
+/// Returns the width that the narrower of `cards` get if all fill one row of `rowWidth`, or
+/// std::nullopt if they do not fit in it. The wider cards keep the widths that they need.
+std::optional<qreal> cardWidthInOneRow(const QList<Card> &cards, qreal rowWidth,
+                                       const TextMeasure &measure)
+{
+    QList<qreal> widths;
+    for (const Card &card : cards)
+        widths.append(cardWidth(card, measure));
+    std::ranges::sort(widths);
+    qreal room = rowWidth - qreal(cards.size() - 1) * kGroupPadding;
+    while (!widths.isEmpty() && widths.last() > room / qreal(widths.size()))
+        room -= widths.takeLast();
+    return widths.isEmpty() ? std::nullopt : std::optional(room / qreal(widths.size()));
+}
+
+/// Arranges the first of `cards` beside a column of the others. That suits the event store, whose
+/// ZooKeeper quorum is as high as HBase and HDFS together.
+TopologyDiagram layOutBesideFirstCard(const QList<Card> &cards, qreal columnWidth,
+                                      const TextMeasure &measure)
+{
+    TopologyDiagram others = layOutCardRows(cards.sliced(1), columnWidth, columnWidth, measure);
+    TopologyDiagram shapes = layOutCard(cards.first(), others.bounds.size(), measure);
+    place(shapes, std::move(others), {columnWidth + kGroupPadding, 0});
+    return shapes;
+}
+
+TopologyDiagram layOutCards(const CardGroup &group, qreal width, const TextMeasure &measure)
+{
+    if (const std::optional<qreal> inOneRow = cardWidthInOneRow(group.cards, width, measure))
+        return layOutCardRows(group.cards, *inOneRow, width, measure);
+    const qreal columnCount = std::max<qreal>(
+        1, std::floor((width + kGroupPadding) / (widestCardWidth(group, measure) + kGroupPadding)));
+    const qreal columnWidth = (width + kGroupPadding) / columnCount - kGroupPadding;
+    return !group.cards.first().isNode && columnCount == 2
+               ? layOutBesideFirstCard(group.cards, columnWidth, measure)
+               : layOutCardRows(group.cards, columnWidth, width, measure);
+}
+
+TopologyDiagram layOutHeader(const CardGroup &group, qreal width, const TextMeasure &measure)
+{
+    TopologyDiagram header = layOutText({groupTitle(group)}, {width, group.boxId}, measure);
+    const bool fitsBesideTitle = unwrappedWidth(groupTitle(group), measure) + kGroupPadding +
+                                     unwrappedWidth(group.caption, measure) <=
+                                 width;
+    place(header,
+          layOutText({group.caption},
+                     {width, group.boxId, fitsBesideTitle ? TextAnchor::Right : TextAnchor::Left},
+                     measure),
+          {0, fitsBesideTitle ? 0 : header.bounds.bottom()});
+    return header;
+}
+
+TopologyDiagram groupBackground(const CardGroup &group, const QSizeF &size)
+{
+    TopologyDiagram shapes;
+    addBox(shapes, {group.boxId, BoxKind::Group, {{}, size}, 8, group.fill});
+    return shapes;
 }
 
 } // namespace
 
-GroupGrid::GroupGrid(const CardGroup &group, qsizetype maxColumns)
-    : m_cardGroup(&group),
-      m_cardSize(cardSize(group.cards, group.style)),
-      m_columnCount(group.isHighAvailabilityPair
-                        ? 2
-                        : std::max<qsizetype>(1, std::min(maxColumns, group.cards.size())))
+qreal groupWidth(const CardGroup &group, qsizetype columnCount, const TextMeasure &measure)
 {
-    // Make the node cards of a high-availability pair wide enough for two badges.
-    if (group.isHighAvailabilityPair)
-        m_cardSize.setWidth(std::max<qreal>(m_cardSize.width(), 208));
+    if (group.cards.isEmpty())
+        return 0;
+    const auto count = qreal(std::min(columnCount, group.cards.size()));
+    return std::max(count * (widestCardWidth(group, measure) + kGroupPadding) + kGroupPadding,
+                    std::ceil(unwrappedWidth(groupTitle(group), measure)) +
+                        2 * kGroupTitleOffset.x());
 }
 
-GroupGrid GroupGrid::withSideTitle(const CardGroup &group, qreal titleWidth, qreal width)
+TopologyDiagram layOutGroup(const CardGroup &group, qreal width, const TextMeasure &measure)
 {
-    const GroupGrid singleColumnGrid(group, 1);
-    const qreal gap = singleColumnGrid.cardSpacing().width();
-    const qreal availableWidth = width - titleWidth - 2 * kGroupPadding + gap;
-    GroupGrid grid(group, static_cast<qsizetype>(availableWidth /
-                                                 (singleColumnGrid.m_cardSize.width() + gap)));
-    grid.m_sideTitleWidth = titleWidth;
-    return grid;
+    if (group.cards.isEmpty())
+        return {};
+    TopologyDiagram cards = layOutCards(group, width - 2 * kGroupPadding, measure);
+    TopologyDiagram header = layOutHeader(group, width - 2 * kGroupTitleOffset.x(), measure);
+    const qreal cardsTop = kGroupTitleOffset.y() + header.bounds.height() + kTitleToCardsGap;
+    TopologyDiagram shapes =
+        groupBackground(group, {width, cardsTop + cards.bounds.height() + kGroupPadding});
+    place(shapes, std::move(header), kGroupTitleOffset);
+    place(shapes, std::move(cards), {kGroupPadding, cardsTop});
+    return shapes;
 }
 
-QSizeF GroupGrid::size() const
+TopologyDiagram layOutGroupAsRow(const CardGroup &group, qreal titleWidth, qreal width,
+                                 const TextMeasure &measure)
 {
-    if (isEmpty())
-        return {0, 0};
-    const qsizetype rows = (m_cardGroup->cards.size() + m_columnCount - 1) / m_columnCount;
-    const QSizeF step = m_cardSize + cardSpacing();
-    const QSizeF cards =
-        QSizeF(step.width() * qreal(m_columnCount), step.height() * qreal(rows)) - cardSpacing();
-    const qreal titleWidth = textWidth(m_cardGroup->title, kGroupTitleFontSize, true) +
-                             textWidth(m_cardGroup->caption, kGroupCaptionStyle.pixelSize) +
-                             kGroupPadding;
-    return cards.expandedTo({m_sideTitleWidth > 0 ? 0 : titleWidth, 0}).grownBy(margins());
-}
-
-void GroupGrid::draw(TopologyDiagram &diagram, const QRectF &rect) const
-{
-    if (isEmpty())
-        return;
-    diagram.boxes.append({m_cardGroup->boxId, BoxKind::Group, rect, 10, m_cardGroup->fill});
-    drawTitle(diagram, rect);
-    const QRectF cardArea = rect.marginsRemoved(margins());
-    QRectF firstCardRect(cardArea.topLeft(), m_cardSize);
-    if (m_sideTitleWidth == 0)
-        firstCardRect.setWidth((cardArea.width() + cardSpacing().width()) / qreal(m_columnCount) -
-                               cardSpacing().width());
-    const QSizeF step = firstCardRect.size() + cardSpacing();
-    for (qsizetype i = 0; i < m_cardGroup->cards.size(); ++i) {
-        const qsizetype row = i / m_columnCount;
-        addCard(diagram, m_cardGroup->cards[i], m_cardGroup->style,
-                firstCardRect.translated(step.width() * qreal(i % m_columnCount),
-                                         step.height() * qreal(row)));
-    }
-    if (m_cardGroup->isHighAvailabilityPair)
-        addFailoverArrows(diagram, m_cardGroup->boxId, firstCardRect, cardSpacing().width());
-}
-
-QSizeF GroupGrid::cardSpacing() const
-{
-    if (m_cardGroup->style == CardStyle::Compact)
-        return {5, 5};
-    return {m_cardGroup->isHighAvailabilityPair ? 44.0 : 8.0, 14};
-}
-
-QMarginsF GroupGrid::margins() const
-{
-    if (m_sideTitleWidth > 0)
-        return {m_sideTitleWidth + kGroupPadding, kGroupPadding + 5, kGroupPadding, kGroupPadding};
-    // A high-availability pair needs larger margins. The top margin keeps the group's caption away
-    // from the cards' badges. The bottom margin holds the failover note.
-    return {kGroupPadding, kGroupTitleHeight + (m_cardGroup->isHighAvailabilityPair ? 6 : 0),
-            kGroupPadding,
-            kGroupPadding + (m_cardGroup->isHighAvailabilityPair ? kFailoverNoteHeight : 0)};
-}
-
-void GroupGrid::drawTitle(TopologyDiagram &diagram, const QRectF &rect) const
-{
-    const bool hasSideTitle = m_sideTitleWidth > 0;
-    const qreal y = hasSideTitle ? rect.center().y() : rect.top() + kGroupTitleHeight / 2;
-    const qreal width = (hasSideTitle ? m_sideTitleWidth : rect.width()) - 2 * kGroupPadding;
-    addText(diagram, m_cardGroup->boxId, m_cardGroup->title,
-            {{rect.left() + kGroupPadding + 2, y}, width},
-            {kGroupTitleFontSize, true, m_cardGroup->titleColour});
-    addText(diagram, m_cardGroup->boxId, m_cardGroup->caption,
-            {{rect.right() - kGroupPadding - 2, y}, width, TextAnchor::Right}, kGroupCaptionStyle);
+    // A service's card needs room for the status beside its name.
+    constexpr qreal kMinimumWidthInRow = 200;
+    TopologyDiagram cards = layOutCardRows(group.cards, kMinimumWidthInRow,
+                                           width - titleWidth - kGroupPadding, measure);
+    TopologyDiagram title = layOutText(
+        {groupTitle(group)}, {titleWidth - 2 * kGroupTitleOffset.x(), group.boxId}, measure);
+    const QSizeF size(std::max(width, titleWidth + cards.bounds.width() + kGroupPadding),
+                      std::max(cards.bounds.height(), title.bounds.height()) + 2 * kGroupPadding);
+    TopologyDiagram shapes = groupBackground(group, size);
+    const qreal titleTop = (size.height() - title.bounds.height()) / 2;
+    place(shapes, std::move(title), {kGroupTitleOffset.x(), titleTop});
+    place(shapes, std::move(cards), {titleWidth, kGroupPadding});
+    return shapes;
 }
 
 } // namespace das

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "drawing/textmeasure.h"
 #include "drawing/topologydiagram.h"
 #include "drawing/topologystate.h"
 
@@ -7,20 +8,40 @@
 
 namespace das {
 
-/// The position of a line of text, and the width that it may take.
-struct TextPlacement {
-    QPointF anchorPoint; ///< The text's anchor point, vertically centred on its capital letters.
-    qreal width = 0;
-    TextAnchor anchor = TextAnchor::Left;
+inline constexpr qreal kDiagramLineHeight = 16;
+
+/// A text that begins on a line of its own, and continues on further lines if it is too wide.
+struct Paragraph {
+    QList<TextRun> runs = {};
+    StatusMark icon = StatusMark::None; ///< The icon in front of the text.
+
+    QString text() const;
 };
 
-/// Adds `text` as one line, elided in the middle if it is too wide. An empty text adds nothing.
-void addText(TopologyDiagram &diagram, const QString &boxId, const QString &text,
-             const TextPlacement &place, const TextStyle &style);
+/// Returns a paragraph of one run.
+Paragraph paragraph(const QString &text, ColourRole colour = ColourRole::Text, bool bold = false);
 
-/// Adds a square icon with sides of length `size`.
-void addIcon(TopologyDiagram &diagram, const QString &boxId, const QString &name, QPointF centre,
-             qreal size, ColourRole colour);
+/// Returns the width of `text` on one line.
+qreal unwrappedWidth(const Paragraph &text, const TextMeasure &measure);
+
+/// The room for a text, which grows downwards.
+struct TextFrame {
+    qreal width = 0;
+    QString boxId = {};
+    TextAnchor anchor = TextAnchor::Left; ///< Must be Left for a paragraph of several runs.
+    qreal pixelSize = kDiagramFontSize;
+};
+
+/// Returns `paragraphs` as shapes whose bounds begin at (0, 0). Nothing is cut off: a line is
+/// broken between words, or else within one. A paragraph without text takes no room.
+TopologyDiagram layOutText(const QList<Paragraph> &paragraphs, const TextFrame &frame,
+                           const TextMeasure &measure);
+
+/// Adds the shapes of `part` to `diagram`, with the top left corner of their bounds at `position`,
+/// and returns the area that they take there.
+QRectF place(TopologyDiagram &diagram, TopologyDiagram part, QPointF position);
+
+void addBox(TopologyDiagram &diagram, const DiagramBox &box);
 
 /// Adds an arrow along `line`. A status `mark`, such as StatusMark::Error, gives the arrow its
 /// colour and an icon.

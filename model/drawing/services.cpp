@@ -12,22 +12,18 @@ namespace das {
 
 namespace {
 
-TopologyService makeTopologyService(const QString &boxId, const QString &where, const QString &icon,
-                                    const QString &name, const TopologyState &state)
+/// Returns `name` with the version that the service has reported, if any.
+QString serviceTitle(const QString &name, const DiagramElementState &state)
 {
-    TopologyService service;
-    service.boxId = boxId;
-    service.where = where;
-    service.icon = icon;
-    const QString version = state.element(boxId).version;
-    service.title = version.isEmpty() ? name : name + u' ' + version;
-    return service;
+    return state.version.isEmpty() ? name : name + u' ' + state.version;
 }
 
-/// Returns a text such as "JDBC 3306", or only the protocol if the port is not known.
-QString protocolAndPortLabel(const QString &protocol, int port)
+/// Returns `host` with `port`, unless the host has a port of its own or `port` is unknown.
+QString withPort(const QString &host, int port)
 {
-    return port > 0 ? protocol + u' ' + QString::number(port) : protocol;
+    return host.isEmpty() || port <= 0 || host.section(u']', -1).contains(u':')
+               ? host
+               : host + u':' + QString::number(port);
 }
 
 int databaseCount(const ClusterPlan &plan)
@@ -43,67 +39,61 @@ int databaseCount(const ClusterPlan &plan)
     return static_cast<int>(databases.size());
 }
 
-/// Returns the texts and the icon with which the cluster diagram shows a database server. `plan`
-/// must contain only that server's connection (see planForSingleDatabaseServer()).
+/// Describes a database server. `plan` must contain only that server's connection (see
+/// planForSingleDatabaseServer()).
 TopologyService databaseService(const ClusterPlan &plan, const QString &boxId,
-                                const TopologyState &state)
+                                const DiagramElementState &state)
 {
-    const QString product = state.element(boxId).product;
+    const DatabaseConnection &connection = plan.connection();
+    const QString user = connection.user.isEmpty() ? QString() : connection.user + u'@';
+    QStringList addresses;
+    for (const QString &host : connection.host.split(u',', Qt::SkipEmptyParts))
+        addresses.append(user + (connection.instance.isEmpty()
+                                     ? withPort(host.trimmed(), connection.port)
+                                     : host.trimmed() + u'\\' + connection.instance));
     const QString name =
-        product.isEmpty() ? databaseServerDisplayName(plan, plan.connection()) : product;
-    TopologyService service =
-        makeTopologyService(boxId, u"connections"_s, u"database"_s, name, state);
-    service.host = plan.connection().host;
-    service.detail = Text::tr("%n databases", nullptr, databaseCount(plan));
-    service.link = protocolAndPortLabel(u"JDBC"_s, plan.connection().port);
-    return service;
+        state.product.isEmpty() ? databaseServerDisplayName(plan, connection) : state.product;
+    return {boxId, u"connections/%1/host"_s.arg(connection.name), serviceTitle(name, state),
+            addresses, Text::tr("%n databases", nullptr, databaseCount(plan))};
 }
 
-TopologyService hBaseService(const ClusterPlan &plan, const TopologyState &state)
+QList<TopologyService> hadoopServices(const EventStorePlan &store, bool usesHdfs,
+                                      const TopologyState &state)
 {
-    TopologyService service =
-        makeTopologyService(kHBaseCardId, u"eventStore"_s, u"quorum"_s, u"HBase"_s, state);
-    service.host = plan.eventStore.hbaseMaster.section(u':', 0, 0);
-    service.link = protocolAndPortLabel(u"ZooKeeper"_s, plan.eventStore.zookeeperPort);
-    return service;
+    QStringList quorum;
+    for (const QString &host : store.zookeeperQuorum)
+        quorum.append(withPort(host, store.zookeeperPort));
+    QList<TopologyService> services{
+        {kZooKeeperCardId, u"eventStore/zookeeperQuorum"_s,
+         serviceTitle(u"ZooKeeper"_s, state.element(kZooKeeperCardId)), quorum,
+         store.znodeParent == kDefaultZnodeParent ? QString() : store.znodeParent},
+        {kHBaseCardId,
+         u"eventStore/hbaseMaster"_s,
+         serviceTitle(u"HBase"_s, state.element(kHBaseCardId)),
+         {store.hbaseMaster},
+         {}}};
+    if (!usesHdfs)
+        return services;
+    QStringList nameNodes;
+    for (const QUrl &url : nameNodeUrls(store))
+        nameNodes.append(withPort(url.host(), url.port(kDefaultNameNodePort)));
+    services.append({kHdfsCardId,
+                     u"eventStore/hdfs"_s,
+                     serviceTitle(u"HDFS"_s, state.element(kHdfsCardId)),
+                     nameNodes,
+                     {}});
+    return services;
 }
 
-TopologyService hdfsService(const ClusterPlan &plan, const TopologyState &state)
+TopologyService subversionService(const DeploymentSyncPlan &sync, const DiagramElementState &state)
 {
-    const QList<QUrl> urls = nameNodeUrls(plan.eventStore);
-    QStringList hosts;
-    for (const QUrl &url : urls)
-        hosts.append(url.host());
-    TopologyService service =
-        makeTopologyService(kHdfsCardId, u"eventStore/hdfs"_s, u"disks"_s, u"HDFS"_s, state);
-    service.host = hosts.join(u", "_s);
-    if (urls.size() > 1)
-        service.detail = Text::tr("%n NameNodes", nullptr, int(urls.size()));
-    service.link = protocolAndPortLabel(u"RPC"_s, urls.first().port());
-    return service;
-}
-
-/// Returns the protocol and port of `url`. The port defaults to that of the protocol.
-QString subversionProtocolLabel(const QUrl &url)
-{
-    static const QMap<QString, int> ports{{u"http"_s, 80}, {u"https"_s, 443}, {u"svn"_s, 3690}};
-    const QString scheme = url.scheme();
-    if (scheme == "svn+ssh"_L1)
-        return protocolAndPortLabel(u"SSH"_s, url.port(22));
-    return protocolAndPortLabel(ports.contains(scheme) ? scheme.toUpper() : scheme,
-                                url.port(ports.value(scheme)));
-}
-
-TopologyService subversionService(const ClusterPlan &plan, const TopologyState &state)
-{
-    const QUrl url(plan.deploymentSync.url);
-    TopologyService service = makeTopologyService(kSubversionCardId, u"deploymentSync"_s,
-                                                  u"branch"_s, u"Subversion"_s, state);
-    service.host = url.host();
-    if (!plan.deploymentSync.autoCommitNodeId.isEmpty())
-        service.detail = Text::tr("%1 commits").arg(plan.deploymentSync.autoCommitNodeId);
-    service.link = subversionProtocolLabel(url);
-    return service;
+    //: The user who signs in to Subversion.
+    const QString user = sync.user.isEmpty() ? QString() : Text::tr("as %1").arg(sync.user);
+    return {kSubversionCardId,
+            u"deploymentSync/url"_s,
+            serviceTitle(u"Subversion"_s, state),
+            {QUrl(sync.url).toDisplayString()},
+            user};
 }
 
 } // namespace
@@ -113,16 +103,16 @@ QList<TopologyService> topologyServices(const ClusterPlan &plan, const ProductPr
 {
     QList<TopologyService> services;
     const ClusterPlan expandedPlan = withConnectionsAddedFromJdbcUrls(plan);
-    for (const DatabaseConnection &connection : expandedPlan.connections)
+    for (const DatabaseConnection &connection : expandedPlan.connections) {
+        const QString boxId = databaseCardId(expandedPlan, connection.name);
         services.append(databaseService(planForSingleDatabaseServer(expandedPlan, connection),
-                                        databaseCardId(expandedPlan, connection.name), state));
-    if (plan.eventStore.kind == EventStoreKind::HBase) {
-        services.append(hBaseService(plan, state));
-        if (profile != nullptr && profile->traits.hasAnalyticsFileSystem)
-            services.append(hdfsService(plan, state));
+                                        boxId, state.element(boxId)));
     }
+    if (plan.eventStore.kind == EventStoreKind::HBase)
+        services += hadoopServices(
+            plan.eventStore, profile != nullptr && profile->traits.hasAnalyticsFileSystem, state);
     if (plan.deploymentSync.kind == DeploymentSyncKind::Svn)
-        services.append(subversionService(plan, state));
+        services.append(subversionService(plan.deploymentSync, state.element(kSubversionCardId)));
     return services;
 }
 

@@ -5,19 +5,18 @@
 
 namespace das {
 
-/// A server outside the cluster that the nodes use, as the drawing and the report show it.
+/// A server outside the cluster that the nodes use, as the drawing and the runbook show it.
 struct TopologyService {
     QString boxId;
     QString where; ///< The path of the service in the plan, such as "eventStore".
-    QString icon;
     QString title; ///< The server's product name, and its version if that is known.
-    QString host;
-    QString detail; ///< A short text for the card's badge, such as "11 databases". It may be empty.
-    QString link;   ///< The protocol and the port, such as "JDBC 3306".
+    /// The address of each server with its port, such as "das@192.0.2.53:3306", or a URL.
+    QStringList addresses;
+    QString detail; ///< A remark such as "11 databases". It may be empty.
 };
 
-/// Returns the external servers that the cluster uses, in the order databases, HBase, HDFS,
-/// Subversion. Every node connects to all of them when it starts, whatever its roles
+/// Returns the external servers that the cluster uses, in the order databases, ZooKeeper, HBase,
+/// HDFS, Subversion. Every node connects to all of them when it starts, whatever its roles
 /// (facts: event store, stores).
 QList<TopologyService> topologyServices(const ClusterPlan &plan, const ProductProfile *profile,
                                         const TopologyState &state);

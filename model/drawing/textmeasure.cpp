@@ -1,5 +1,6 @@
 #include "drawing/textmeasure.h"
 
+#include "drawing/topologydiagram.h"
 #include "support/literals.h"
 #include "support/oneline.h"
 
@@ -39,11 +40,13 @@ bool isBidiIsolate(QChar character)
 qreal letterWidthInEms(QChar character)
 {
     if ("ijlI .,:;'/"_L1.contains(character))
-        return 0.31;
+        return 0.32;
     if ("frt-()[]"_L1.contains(character))
         return 0.4;
     if (QStringView(u"mwMW@%…").contains(character))
         return 0.95;
+    if (character.isDigit())
+        return 0.64;
     return character.isUpper() ? 0.71 : 0.62;
 }
 
@@ -67,7 +70,7 @@ bool isUndrawable(QChar character)
 
 } // namespace
 
-qreal textWidth(const QString &text, qreal pixelSize, bool bold)
+qreal estimateTextWidth(const QString &text, bool bold)
 {
     qreal widthInEms = 0;
     // Nearly all texts have no combining marks, and do not need the slow search for graphemes.
@@ -78,36 +81,7 @@ qreal textWidth(const QString &text, qreal pixelSize, bool bold)
         for (const QStringView grapheme : graphemes(text))
             widthInEms += graphemeWidthInEms(grapheme, bold);
     }
-    return widthInEms * pixelSize;
-}
-
-QString elidedMiddle(const QString &text, qreal width, qreal pixelSize, bool bold)
-{
-    if (textWidth(text, pixelSize, bold) <= width)
-        return text;
-    const QList<QStringView> parts = graphemes(text);
-    qreal remainingEms = width / pixelSize - graphemeWidthInEms(u"…", bold);
-    if (remainingEms < 0)
-        return {};
-    QString head;
-    QString textAfterEllipsis;
-    qsizetype first = 0;
-    qsizetype last = parts.size() - 1;
-    // Take characters alternately from the start and the end of the text, for as long as they fit.
-    for (bool atStart = true; first <= last; atStart = !atStart) {
-        const QStringView part = parts[atStart ? first : last];
-        remainingEms -= graphemeWidthInEms(part, bold);
-        if (remainingEms < 0)
-            break;
-        if (atStart) {
-            head += part;
-            ++first;
-        } else {
-            textAfterEllipsis.prepend(part.toString());
-            --last;
-        }
-    }
-    return head + u'…' + textAfterEllipsis;
+    return widthInEms * kDiagramFontSize;
 }
 
 QString toDrawableText(const QString &text)

@@ -78,6 +78,10 @@ Rgb diagramColour(ColourRole role, const DiagramPalette &palette)
         return mixColours(palette.base, kWarningColour.dark, dark ? 0.15 : 0.18);
     case ColourRole::ErrorTint:
         return tintedBackground(kErrorColour);
+    case ColourRole::MarkFill:
+        return mixColours(palette.base, kWarningColour.dark, dark ? 0.25 : 0.45);
+    case ColourRole::MarkText:
+        return mixColours(kWarningColour.forPalette(dark), palette.text, 0.45);
     case ColourRole::Receiver:
         return kReceiverColour.forPalette(dark);
     case ColourRole::Analyzer:

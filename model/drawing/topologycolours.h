@@ -21,6 +21,8 @@ enum class ColourRole : quint8 {
     Error,
     WarningTint,
     ErrorTint,
+    MarkFill, ///< The highlight behind a value that differs from the other nodes' values.
+    MarkText,
     Receiver,
     Analyzer,
     Indexer,

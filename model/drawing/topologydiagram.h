@@ -2,8 +2,7 @@
 
 /// \file
 /// The drawing of a cluster as plain shapes. layoutTopology() computes them, and both the SVG
-/// writer and the window paint exactly these shapes. One unit is one pixel at a font size of 13
-/// pixels.
+/// writer and the window paint exactly these shapes. One unit is one pixel at kDiagramFontSize.
 
 #include "drawing/topologycolours.h"
 
@@ -16,16 +15,21 @@
 
 namespace das {
 
+/// The size in pixels of all text in the drawing.
+inline constexpr qreal kDiagramFontSize = 13;
+
 enum class BoxKind : quint8 {
     Group,  ///< The background of cards that belong together.
     Client, ///< A box for clients of the cluster: event publishers or dashboard users.
-    Card,   ///< A node or a service. Only cards can be selected.
-    Badge,  ///< A label on the edge of a card, such as "Active".
+    Card,   ///< A node, a range of nodes or a service. Only cards can be selected.
+    Stack,  ///< The edge of a second card behind that of a range.
+    Mark,   ///< The highlight behind a value that differs from the other nodes' values.
 };
 
 /// A rounded rectangle.
 struct DiagramBox {
-    /// A unique ID that stays the same when the state changes, such as "node:receiver1".
+    /// The ID of a group, a client or a card, such as "node:receiver1". It is unique, and stays the
+    /// same when the state changes.
     QString id;
     BoxKind kind = BoxKind::Card;
     QRectF rect = {};
@@ -33,33 +37,49 @@ struct DiagramBox {
     ColourRole fill = ColourRole::Canvas;
     ColourRole edge = ColourRole::None;
     qreal edgeWidth = 1;
-    /// The path in the plan of the node or service that this box shows, such as "nodes/0" or
-    /// "eventStore".
+    /// The path in the plan of what a card or a mark shows, such as "nodes/0" or "nodes/0/ip".
     QString where = {};
     /// The name and the state of a card, such as "receiver1, Running, Active".
     QString label = {};
-    /// The unabridged details of a node or service: its address, its roles and its most severe
-    /// issue.
+    /// All other facts of a card: its lines of text, its deviations and its most severe issue.
     QStringList details = {};
+    /// The IDs of the nodes' own cards, if this card shows a range of nodes.
+    QStringList foldedIds = {};
 
     QString toolTip() const { return (QStringList{label} + details).join(u'\n').trimmed(); }
 };
 
-enum class TextAnchor : quint8 { Left, Middle, Right };
-
-struct TextStyle {
-    qreal pixelSize = 12;
-    bool bold = false;
+/// A part of a line of text that has one style.
+struct TextRun {
+    QString text;
     ColourRole colour = ColourRole::Text;
+    bool bold = false;
+    /// The path in the plan of the setting that the text shows, if that is marked as a deviation.
+    QString markedSetting = {};
+    qreal offset = 0; ///< The distance from the start of the line, which the layout sets.
 };
 
-/// One line of text, already elided to the available width.
+enum class TextAnchor : quint8 { Left, Middle, Right };
+
+/// One line of text.
 struct DiagramText {
-    QString text;
-    QPointF baseline; ///< The point on the text's baseline at which the text is aligned.
+    QList<TextRun> runs;
+    QRectF rect; ///< The area that the line takes, as far as the layout could measure it.
+    /// The side of `rect` at which the line stays if the font has another width than was measured.
+    /// A line of several runs is always anchored at the left.
     TextAnchor anchor = TextAnchor::Left;
-    TextStyle style;
     QString boxId = {}; ///< The box that contains the text, if any.
+    qreal pixelSize = kDiagramFontSize;
+
+    QString text() const
+    {
+        QString joined;
+        for (const TextRun &run : runs)
+            joined += run.text;
+        return joined;
+    }
+    /// Returns the y coordinate of the baseline, which centres the capital letters in `rect`.
+    qreal baseline() const { return rect.center().y() + 0.36 * pixelSize; }
 };
 
 struct DiagramIcon {
@@ -80,14 +100,17 @@ struct DiagramArrow {
     QPointF shaftEnd() const { return (head[1] + head[2]) / 2; }
 };
 
-/// The complete drawing of a cluster. Paint its boxes first, then the arrows, texts and icons.
+/// The drawing of a cluster, or a part of it. Paint the boxes first, then arrows, texts and icons.
 struct TopologyDiagram {
     QList<DiagramBox> boxes;
     QList<DiagramArrow> arrows;
     QList<DiagramText> texts;
     QList<DiagramIcon> icons;
     QRectF bounds;
-    QString description; ///< A text description of the diagram, for screen readers.
+    QString description; ///< All facts of the drawing as sentences, for screen readers.
+    /// The issues of the cards, and the questions about the marked values. The window has them in
+    /// its panel, and an exported page below the drawing.
+    QStringList notes;
 };
 
 } // namespace das

@@ -1,8 +1,6 @@
 #include "drawing/topologylayout.h"
 
 #include "drawing/groupgrid.h"
-#include "drawing/primitives.h"
-#include "drawing/textmeasure.h"
 #include "plan/hostnames.h"
 #include "support/text.h"
 
@@ -13,263 +11,283 @@ namespace das {
 
 namespace {
 
-constexpr qreal kColumnGap = 42;
-constexpr qreal kRowGap = 30;
-constexpr qreal kFullWidthGroupGap = 14;
-constexpr qreal kRowTitleColumnWidth = 176;
-constexpr qreal kClientBoxHeight = 32;
-constexpr qreal kClientToClusterArrowLength = 38;
+constexpr qreal kColumnGap = 30;
+constexpr qreal kRowGap = 24;
+constexpr qreal kBottomRowGap = 10;
+/// The preferred width of the analyzers, the event store and the indexers: that of three cards.
+constexpr qreal kCentreColumnWidth = 490;
+constexpr qreal kLabelGap = 8; ///< The distance between an arrow and its label.
+/// How far the label of an arrow may reach beyond its group, into the gap between the columns.
+constexpr qreal kLabelOverhang = kColumnGap - 4;
+constexpr qreal kRowTitleWidth = 150;
+constexpr qreal kPreferredBottomRowWidth = 700;
+constexpr qreal kClientBoxHeight = 30;
+constexpr qreal kMinimumClientArrowLength = 36;
 /// Half the distance between two parallel arrows that point in opposite directions.
 constexpr qreal kParallelArrowOffset = 9;
-/// The aspect ratio (width to height) of the window's area for the drawing.
-constexpr qreal kPreferredAspectRatio = 1.75;
 
-/// The layout of the main groups of the cluster diagram: receivers, analyzers, event store,
-/// indexers and dashboards. The event store is centred on y = 0.
-struct DiagramGroupLayout {
-    DiagramGroupLayout(const ClusterGroups &groups, qsizetype sideColumns, qsizetype centreColumns)
-        : receivers(groups.receivers, sideColumns),
-          analyzers(groups.analyzers, centreColumns),
-          store(groups.eventStore, 2),
-          indexers(groups.indexers, centreColumns),
-          dashboards(groups.dashboards, (sideColumns + 1) / 2)
+/// Places the groups of the drawing, and connects them. The event store is centred on y = 0.
+class TopologyLayout {
+public:
+    TopologyLayout(const ClusterPlan &plan, const ClusterGroups &groups, const TopologyState &state,
+                   const LayoutOptions &options)
+        : m_plan(plan),
+          m_groups(groups),
+          m_state(state),
+          m_measure(options.measure),
+          m_availableWidth(options.availableWidth)
     {
-        const auto centredRect = [](qreal x, qreal width, const GroupGrid &grid) {
-            return QRectF(x, -grid.size().height() / 2, width, grid.size().height());
-        };
-        const qreal centreColumnWidth =
-            std::max({analyzers.size().width(), store.size().width(), indexers.size().width()});
-        receiversRect = centredRect(0, receivers.size().width(), receivers);
-        eventStoreRect = centredRect(receiversRect.right() + kColumnGap, centreColumnWidth, store);
-        dashboardsRect =
-            centredRect(eventStoreRect.right() + kColumnGap, dashboards.size().width(), dashboards);
-        analyzersRect = centredRect(eventStoreRect.left(),
-                                    analyzers.isEmpty() ? 0 : centreColumnWidth, analyzers);
-        analyzersRect.moveBottom(eventStoreRect.top() - kRowGap);
-        indexersRect = centredRect(eventStoreRect.left(),
-                                   indexers.isEmpty() ? 0 : centreColumnWidth, indexers);
-        indexersRect.moveTop(eventStoreRect.bottom() + kRowGap);
     }
 
-    /// Returns the width of the smallest area with kPreferredAspectRatio that contains the drawing.
-    qreal requiredWidth() const
+    TopologyDiagram layOut()
     {
-        constexpr qreal kClientAreaHeight = kClientBoxHeight + kClientToClusterArrowLength;
-        constexpr qreal kEstimatedBottomRowsHeight = 100;
-        const QRectF bounds = receiversRect.adjusted(0, -kClientAreaHeight, 0, 0) | analyzersRect |
-                              eventStoreRect | indexersRect |
-                              dashboardsRect.adjusted(0, 0, 0, kClientAreaHeight);
-        return std::max(bounds.width(),
-                        (bounds.height() + kEstimatedBottomRowsHeight) * kPreferredAspectRatio);
+        placeMainGroups();
+        addEventFlow();
+        addUsers();
+        const qreal titleWidth = m_dashboards.isNull()
+                                     ? kRowTitleWidth
+                                     : std::max(kRowTitleWidth, m_store.left() + kGroupPadding -
+                                                                    m_diagram.bounds.left());
+        const qreal width = std::max(std::min(kPreferredBottomRowWidth, m_availableWidth),
+                                     m_diagram.bounds.width());
+        for (const CardGroup *group : {&m_groups.nodesWithoutRole, &m_groups.sharedServices}) {
+            if (!group->cards.isEmpty())
+                place(m_diagram, layOutGroupAsRow(*group, titleWidth, width, m_measure),
+                      m_diagram.bounds.bottomLeft() + QPointF(0, kBottomRowGap));
+        }
+        addLegend(titleWidth, width);
+        return m_diagram;
     }
 
-    GroupGrid receivers;
-    GroupGrid analyzers;
-    GroupGrid store;
-    GroupGrid indexers;
-    GroupGrid dashboards;
-    QRectF receiversRect;
-    QRectF analyzersRect;
-    QRectF eventStoreRect;
-    QRectF indexersRect;
-    QRectF dashboardsRect;
+private:
+    /// Places `group` at `x`, with its middle at y = 0.
+    QRectF placeOnAxis(const CardGroup &group, qreal x, qreal width)
+    {
+        TopologyDiagram shapes = layOutGroup(group, width, m_measure);
+        const qreal top = -std::floor(shapes.bounds.height() / 2);
+        return place(m_diagram, std::move(shapes), {x, top});
+    }
+
+    /// Returns the width of the receivers or the dashboards, whose cards are stacked.
+    qreal sideWidth(const CardGroup &group) const
+    {
+        const auto columnCount = qsizetype(std::ceil(std::sqrt(qreal(group.cards.size()) / 4)));
+        return groupWidth(group, columnCount, m_measure);
+    }
+
+    void placeMainGroups()
+    {
+        // Without the groups above and below the event store, there is room for a wide, low
+        // drawing.
+        const bool isLow = m_groups.analyzers.cards.isEmpty() && m_groups.indexers.cards.isEmpty();
+        const qreal receiversWidth =
+            std::max(sideWidth(m_groups.receivers),
+                     isLow ? groupWidth(m_groups.receivers, 2, m_measure) : 0);
+        const qreal dashboardsWidth = sideWidth(m_groups.dashboards);
+        const qreal labelOverhang =
+            std::clamp(std::ceil(kLabelGap + unwrappedWidth(m_groups.dashboardPorts, m_measure) -
+                                 dashboardsWidth / 2),
+                       qreal(0), kLabelOverhang);
+        const qreal room = m_availableWidth - receiversWidth - kColumnGap -
+                           (dashboardsWidth > 0 ? kColumnGap + dashboardsWidth + labelOverhang : 0);
+        const bool isStoreNarrow = isLow && m_groups.eventStore.cards.size() == 1;
+        qreal centreWidth = std::floor(
+            std::min(room, isStoreNarrow ? kCentreColumnWidth * 0.8 : kCentreColumnWidth));
+        // Two columns are kept even if they must scroll, unless their cards are very wide.
+        for (const CardGroup *group :
+             {&m_groups.analyzers, &m_groups.eventStore, &m_groups.indexers}) {
+            const qreal twoColumns = groupWidth(*group, 2, m_measure);
+            centreWidth = std::max(centreWidth, twoColumns <= kCentreColumnWidth
+                                                    ? twoColumns
+                                                    : groupWidth(*group, 1, m_measure));
+        }
+
+        const qreal centreX = receiversWidth + kColumnGap;
+        m_receivers = placeOnAxis(m_groups.receivers, 0, receiversWidth);
+        m_store = placeOnAxis(m_groups.eventStore, centreX, centreWidth);
+        TopologyDiagram analyzers = layOutGroup(m_groups.analyzers, centreWidth, m_measure);
+        const qreal analyzersTop = m_store.top() - kRowGap - analyzers.bounds.height();
+        m_analyzers = place(m_diagram, std::move(analyzers), {centreX, analyzersTop});
+        m_indexers = place(m_diagram, layOutGroup(m_groups.indexers, centreWidth, m_measure),
+                           {centreX, m_store.bottom() + kRowGap});
+        m_dashboards =
+            placeOnAxis(m_groups.dashboards, m_store.right() + kColumnGap, dashboardsWidth);
+    }
+
+    void addEventFlow()
+    {
+        const qreal x = m_store.center().x();
+        const StatusMark indexingMark = m_state.element(kStoreToIndexerArrowId).mark;
+        if (!m_receivers.isNull()) {
+            const QLineF line = addClientArrow(kPublisherToReceiverArrowId, m_groups.eventPorts,
+                                               m_receivers, Qt::TopEdge);
+            addClient(u"client:publishers"_s, Text::tr("Publishers"),
+                      line.p1() - QPointF(0, kClientBoxHeight));
+            // Receivers with other roles read from the event store too.
+            const bool readsStore =
+                std::ranges::any_of(m_plan.nodesWith(Role::Receiver), [](const NodePlan &node) {
+                    return node.roles != Role::Receiver;
+                });
+            const qreal y = readsStore ? kParallelArrowOffset : 0;
+            addArrow(m_diagram, kReceiverToStoreArrowId,
+                     {m_receivers.right(), y, m_store.left(), y},
+                     m_state.element(kReceiverToStoreArrowId).mark);
+            if (readsStore)
+                addArrow(m_diagram, u"flow:read"_s, {m_store.left(), -y, m_receivers.right(), -y},
+                         m_indexers.isNull() ? indexingMark : StatusMark::None);
+        }
+        if (!m_analyzers.isNull()) {
+            const QLineF line(x, m_store.top(), x, m_analyzers.bottom());
+            addArrow(m_diagram, u"flow:analyze"_s, line.translated(-kParallelArrowOffset, 0));
+            addArrow(m_diagram, u"flow:results"_s,
+                     QLineF(line.p2(), line.p1()).translated(kParallelArrowOffset, 0));
+        }
+        if (!m_indexers.isNull())
+            addArrow(m_diagram, kStoreToIndexerArrowId, {x, m_store.bottom(), x, m_indexers.top()},
+                     indexingMark);
+        if (!m_dashboards.isNull())
+            addArrow(m_diagram, u"flow:query"_s, {m_store.right(), 0, m_dashboards.left(), 0});
+    }
+
+    void addUsers()
+    {
+        QRectF source = m_dashboards.isNull() ? m_receivers : m_dashboards;
+        Paragraph ports = m_groups.dashboardPorts;
+        if (m_plan.nodesWith(Role::Dashboard).isEmpty())
+            return;
+        if (m_groups.loadBalancer) {
+            const QLineF line = addClientArrow(u"flow:balance"_s, ports, source, Qt::BottomEdge);
+            const qreal width =
+                std::max(source.width(), cardWidth(*m_groups.loadBalancer, m_measure));
+            // A wide card grows away from the event store.
+            const qreal left = source == m_receivers ? source.right() - width : source.left();
+            source.setBottom(place(m_diagram,
+                                   layOutCard(*m_groups.loadBalancer, {width, 0}, m_measure),
+                                   {left, line.y2()})
+                                 .bottom());
+            ports = paragraph(u"HTTPS %1"_s.arg(kPublicHttpsPort), ColourRole::Secondary);
+        }
+        addClient(u"client:users"_s, Text::tr("Users"),
+                  addClientArrow(u"flow:view"_s, ports, source, Qt::BottomEdge).p2());
+    }
+
+    /// Adds an arrow that points down to the top `edge` of `group`, or down from its bottom edge.
+    /// The arrow is as long as its `label` needs. Returns the arrow's line.
+    QLineF addClientArrow(const QString &id, const Paragraph &label, const QRectF &group,
+                          Qt::Edge edge)
+    {
+        const qreal x = std::floor(group.center().x());
+        TopologyDiagram text =
+            layOutText({label}, {group.right() + kLabelOverhang - x - kLabelGap}, m_measure);
+        text.bounds.setWidth(std::min(text.bounds.width(), unwrappedWidth(label, m_measure)));
+        const qreal length = std::max(kMinimumClientArrowLength, text.bounds.height() + kLabelGap);
+        const qreal top = edge == Qt::TopEdge ? group.top() - length : group.bottom();
+        const QLineF line(x, top, x, top + length);
+        addArrow(m_diagram, id, line, m_state.element(id).mark);
+        const qreal labelTop = top + std::floor((length - text.bounds.height()) / 2);
+        place(m_diagram, std::move(text), {x + kLabelGap, labelTop});
+        return line;
+    }
+
+    void addClient(const QString &id, const QString &name, QPointF topCentre)
+    {
+        const Paragraph label = paragraph(name, ColourRole::Text, true);
+        const qreal width = 2 * std::ceil(unwrappedWidth(label, m_measure) / 2) + kClientBoxHeight;
+        const QRectF rect(topCentre.x() - width / 2, topCentre.y(), width, kClientBoxHeight);
+        addBox(m_diagram, {id, BoxKind::Client, rect, kClientBoxHeight / 2, ColourRole::Canvas,
+                           ColourRole::Edge});
+        place(m_diagram, layOutText({label}, {width, id, TextAnchor::Middle}, m_measure),
+              rect.topLeft() + QPointF(0, (kClientBoxHeight - kDiagramLineHeight) / 2));
+    }
+
+    void addLegend(qreal titleWidth, qreal width)
+    {
+        constexpr qreal kTitleIndent = 10;
+        if (m_groups.legend.isEmpty())
+            return;
+        const QPointF corner = m_diagram.bounds.bottomLeft() + QPointF(0, kGroupPadding);
+        place(m_diagram,
+              layOutText({paragraph(Text::tr("Every node"), ColourRole::Text, true)},
+                         {titleWidth - 2 * kTitleIndent}, m_measure),
+              corner + QPointF(kTitleIndent, 0));
+        place(m_diagram, layOutText(m_groups.legend, {width - titleWidth}, m_measure),
+              corner + QPointF(titleWidth, 0));
+    }
+
+    const ClusterPlan &m_plan;
+    const ClusterGroups &m_groups;
+    const TopologyState &m_state;
+    const TextMeasure &m_measure;
+    qreal m_availableWidth;
+    TopologyDiagram m_diagram;
+    // The areas of the main groups. That of a group without cards is null.
+    QRectF m_receivers;
+    QRectF m_analyzers;
+    QRectF m_store;
+    QRectF m_indexers;
+    QRectF m_dashboards;
 };
 
-/// Tries different numbers of card columns per group, and returns the layout with which the cluster
-/// diagram can be shown at the largest scale.
-DiagramGroupLayout findBestGroupLayout(const ClusterGroups &groups, qsizetype nodeCount)
+QList<const CardGroup *> groupsInReadingOrder(const ClusterGroups &groups)
 {
-    const auto maxColumns = static_cast<qsizetype>(std::sqrt(nodeCount)) + 2;
-    DiagramGroupLayout bestLayout(groups, 1, 2);
-    for (qsizetype side = 1; side <= maxColumns; ++side) {
-        for (qsizetype centre = 2; centre <= maxColumns; ++centre) {
-            if (const DiagramGroupLayout candidate(groups, side, centre);
-                candidate.requiredWidth() < bestLayout.requiredWidth())
-                bestLayout = candidate;
+    return {&groups.receivers,  &groups.eventStore,       &groups.analyzers,     &groups.indexers,
+            &groups.dashboards, &groups.nodesWithoutRole, &groups.sharedServices};
+}
+
+QStringList issuesAndQuestions(const ClusterGroups &groups)
+{
+    QStringList notes;
+    for (const CardGroup *group : groupsInReadingOrder(groups)) {
+        for (const Card &card : group->cards) {
+            if (card.state.mark >= StatusMark::Warning && !card.state.issue.isEmpty())
+                notes.append(u"%1: %2"_s.arg(card.name.text, card.state.issue));
         }
     }
-    return bestLayout;
-}
-
-void addClientBox(TopologyDiagram &diagram, const QString &id, const QString &icon,
-                  const QString &text, QPointF centre)
-{
-    constexpr TextStyle kClientLabelStyle{12, true};
-    constexpr qreal kIconAreaWidth = 31;
-    const qreal labelWidth = textWidth(text, kClientLabelStyle.pixelSize, kClientLabelStyle.bold);
-    QRectF rect(0, 0, kIconAreaWidth + labelWidth + 10, kClientBoxHeight);
-    rect.moveCenter(centre);
-    diagram.boxes.append(
-        {id, BoxKind::Client, rect, kClientBoxHeight / 2, ColourRole::Canvas, ColourRole::Edge});
-    addIcon(diagram, id, icon, {rect.left() + 20, centre.y()}, 16, ColourRole::Secondary);
-    addText(diagram, id, text,
-            {{rect.left() + kIconAreaWidth + labelWidth / 2, centre.y()},
-             labelWidth + 1,
-             TextAnchor::Middle},
-            kClientLabelStyle);
-}
-
-/// Writes a protocol and a port to the right of the vertical arrow `line`, unless `port` is 0.
-void addPortLabel(TopologyDiagram &diagram, const QLineF &line, const QString &protocol, int port)
-{
-    if (port > 0)
-        addText(diagram, {}, protocol + u' ' + QString::number(port),
-                {line.center() + QPointF(10, -2), 80}, {11, false, ColourRole::Secondary});
-}
-
-void addEventPublishersBox(TopologyDiagram &diagram, const CardGroup &group, const QRectF &rect,
-                           StatusMark mark)
-{
-    const qreal x = rect.center().x();
-    const QLineF line(x, rect.top() - kClientToClusterArrowLength, x, rect.top());
-    addClientBox(diagram, u"client:publishers"_s, u"publisher"_s, Text::tr("Publishers"),
-                 line.p1() - QPointF(0, kClientBoxHeight / 2));
-    addArrow(diagram, kPublisherToReceiverArrowId, line, mark);
-    addPortLabel(diagram, line, u"Thrift"_s, group.thriftPort);
-}
-
-/// Draws the "Dashboard users" box below the nodes of `group`. If the plan has a load balancer, its
-/// card is drawn between the nodes and that box.
-void addDashboardUsersBox(TopologyDiagram &diagram, const CardGroup &group, const QRectF &rect,
-                          const std::optional<Card> &loadBalancer)
-{
-    const qreal x = rect.center().x();
-    QLineF line(x, rect.bottom(), x, rect.bottom() + kClientToClusterArrowLength);
-    int port = group.httpsPort;
-    if (loadBalancer) {
-        QRectF cardRect({}, cardSize({*loadBalancer}, CardStyle::Full));
-        // Limit the width of the load balancer's card. It may be wider than the group above it, but
-        // must not overlap the neighbouring column of the diagram.
-        cardRect.setWidth(std::min(cardRect.width(), rect.width() + 1.5 * kColumnGap));
-        cardRect.moveTopLeft({x - cardRect.width() / 2, line.y2()});
-        addCard(diagram, *loadBalancer, CardStyle::Full, cardRect);
-        addArrow(diagram, u"flow:balance"_s, line);
-        addPortLabel(diagram, line, u"HTTPS"_s, port);
-        line.translate(0, kClientToClusterArrowLength + cardRect.height());
-        port = kPublicHttpsPort;
-    }
-    addClientBox(diagram, u"client:users"_s, u"user"_s, Text::tr("Dashboard users"),
-                 line.p2() + QPointF(0, kClientBoxHeight / 2));
-    addArrow(diagram, u"flow:view"_s, line);
-    addPortLabel(diagram, line, u"HTTPS"_s, port);
-}
-
-/// Draws the arrow from the receivers to the event store. If the receivers also have other roles,
-/// they read from the store too, so an arrow in the opposite direction is added.
-void addReceiverArrows(TopologyDiagram &diagram, const ClusterGroups &groups,
-                       const DiagramGroupLayout &groupLayout, const TopologyState &state)
-{
-    const qreal receiversEdgeX = groupLayout.receiversRect.right();
-    const qreal eventStoreEdgeX = groupLayout.eventStoreRect.left();
-    const bool receiversReadEventStore = groups.receivers.roles != Role::Receiver;
-    const qreal y = receiversReadEventStore ? kParallelArrowOffset : 0;
-    addArrow(diagram, kReceiverToStoreArrowId, {receiversEdgeX, y, eventStoreEdgeX, y},
-             state.element(kReceiverToStoreArrowId).mark);
-    if (receiversReadEventStore)
-        addArrow(diagram, u"flow:read"_s, {eventStoreEdgeX, -y, receiversEdgeX, -y},
-                 groupLayout.indexers.isEmpty() ? state.element(kStoreToIndexerArrowId).mark
-                                                : StatusMark::None);
-}
-
-void addEventFlowArrows(TopologyDiagram &diagram, const ClusterGroups &groups,
-                        const DiagramGroupLayout &groupLayout, const TopologyState &state)
-{
-    const QRectF &store = groupLayout.eventStoreRect;
-    const qreal x = store.center().x();
-    if (!groupLayout.receivers.isEmpty()) {
-        addEventPublishersBox(diagram, groups.receivers, groupLayout.receiversRect,
-                              state.element(kPublisherToReceiverArrowId).mark);
-        addReceiverArrows(diagram, groups, groupLayout, state);
-    }
-    if (!groupLayout.analyzers.isEmpty()) {
-        const qreal y = groupLayout.analyzersRect.bottom();
-        addArrow(diagram, u"flow:analyze"_s,
-                 {x - kParallelArrowOffset, store.top(), x - kParallelArrowOffset, y});
-        addArrow(diagram, u"flow:results"_s,
-                 {x + kParallelArrowOffset, y, x + kParallelArrowOffset, store.top()});
-    }
-    if (!groupLayout.indexers.isEmpty())
-        addArrow(diagram, kStoreToIndexerArrowId,
-                 {x, store.bottom(), x, groupLayout.indexersRect.top()},
-                 state.element(kStoreToIndexerArrowId).mark);
-    if (!groupLayout.dashboards.isEmpty()) {
-        addArrow(diagram, u"flow:query"_s,
-                 {store.right(), 0, groupLayout.dashboardsRect.left(), 0});
-        addDashboardUsersBox(diagram, groups.dashboards, groupLayout.dashboardsRect,
-                             groups.loadBalancer);
-    } else if (groups.receivers.roles.testFlag(Role::Dashboard)) {
-        addDashboardUsersBox(diagram, groups.receivers, groupLayout.receiversRect,
-                             groups.loadBalancer);
-    }
-}
-
-QRectF boundsOfShapes(const TopologyDiagram &diagram)
-{
-    QRectF bounds;
-    for (const DiagramBox &box : diagram.boxes)
-        bounds |= box.rect;
-    for (const DiagramText &text : diagram.texts) {
-        if (text.boxId.isEmpty())
-            bounds |= QRectF(text.baseline, QSizeF(textWidth(text.text, text.style.pixelSize), 1));
-    }
-    return bounds;
-}
-
-/// Draws `group` as a row across the whole width of the diagram, below all existing shapes.
-/// `firstCardX` is the x coordinate of the first card.
-void addFullWidthGroup(TopologyDiagram &diagram, const CardGroup &group, qreal firstCardX)
-{
-    const QRectF diagramBounds = boundsOfShapes(diagram);
-    const GroupGrid grid =
-        GroupGrid::withSideTitle(group, firstCardX - diagramBounds.left(), diagramBounds.width());
-    grid.draw(diagram, {diagramBounds.bottomLeft() + QPointF(0, kFullWidthGroupGap),
-                        grid.size().expandedTo({diagramBounds.width(), 0})});
+    for (const Deviation &deviation : groups.deviations)
+        //: %1 is like "indexer2 is in another network", and %2 is a sentence about the other nodes.
+        notes.append(
+            Text::tr("%1. %2 Is this intended?").arg(deviation.summary, deviation.explanation));
+    return notes;
 }
 
 QString describeGroups(const ClusterGroups &groups)
 {
     QStringList sentences;
-    for (const CardGroup *group :
-         {&groups.receivers, &groups.eventStore, &groups.analyzers, &groups.indexers,
-          &groups.dashboards, &groups.nodesWithoutRole, &groups.sharedServices}) {
-        QStringList cardLabels;
-        for (const Card &card : group->cards)
-            cardLabels.append(cardLabel(card));
-        if (!cardLabels.isEmpty())
-            sentences.append(u"%1: %2."_s.arg(group->title, cardLabels.join("; "_L1)));
+    const auto addSentence = [&sentences](const QString &subject, const QString &text) {
+        if (!text.isEmpty())
+            sentences.append(toDrawableText(u"%1: %2."_s.arg(subject, text)));
+    };
+    addSentence(Text::tr("Publishers"), groups.eventPorts.text());
+    for (const CardGroup *group : groupsInReadingOrder(groups)) {
+        if (group->cards.isEmpty())
+            continue;
+        QStringList parts{group->caption.text()};
+        for (const Card &card : group->cards) {
+            QStringList facts{cardLabel(card)};
+            for (const Paragraph &line : card.lines)
+                facts.append(line.text());
+            facts.removeAll(QString());
+            parts.append(facts.join(", "_L1));
+        }
+        parts.removeAll(QString());
+        addSentence(group->title, parts.join("; "_L1));
     }
     if (groups.loadBalancer)
-        sentences.append(u"%1: %2."_s.arg(groups.loadBalancer->name,
-                                          toDrawableText(groups.loadBalancer->address)));
+        addSentence(groups.loadBalancer->name.text, groups.loadBalancer->lines.first().text());
+    addSentence(Text::tr("Users"), groups.dashboardPorts.text());
+    addSentence(Text::tr("Every node"), groups.legend.value(0).text());
     return sentences.join(u' ');
 }
 
 } // namespace
 
 TopologyDiagram layoutTopology(const ClusterPlan &plan, const ProductProfile *profile,
-                               const TopologyState &state)
+                               const TopologyState &state, const LayoutOptions &options)
 {
-    const ClusterGroups groups = clusterGroups(plan, profile, state);
-    const DiagramGroupLayout groupLayout = findBestGroupLayout(groups, plan.nodes.size());
-    TopologyDiagram diagram;
-    groupLayout.receivers.draw(diagram, groupLayout.receiversRect);
-    groupLayout.store.draw(diagram, groupLayout.eventStoreRect);
-    groupLayout.analyzers.draw(diagram, groupLayout.analyzersRect);
-    groupLayout.indexers.draw(diagram, groupLayout.indexersRect);
-    groupLayout.dashboards.draw(diagram, groupLayout.dashboardsRect);
-    addEventFlowArrows(diagram, groups, groupLayout, state);
-
-    // The rows at the bottom of the diagram show the nodes without a role and the shared services.
-    // Compute the x coordinate of the first card in these rows. If the diagram has dashboard nodes,
-    // that card is aligned with the left edge of the event store.
-    const QRectF bounds = boundsOfShapes(diagram);
-    const qreal firstCardX =
-        std::max(bounds.left() + kRowTitleColumnWidth,
-                 groupLayout.dashboards.isEmpty() ? 0 : groupLayout.eventStoreRect.left());
-    addFullWidthGroup(diagram, groups.nodesWithoutRole, firstCardX);
-    addFullWidthGroup(diagram, groups.sharedServices, firstCardX);
-    diagram.bounds = boundsOfShapes(diagram);
+    const ClusterGroups groups = clusterGroups(plan, profile, state, options.unfoldedIds);
+    TopologyDiagram diagram = TopologyLayout(plan, groups, state, options).layOut();
     diagram.description = describeGroups(groups);
+    diagram.notes = issuesAndQuestions(groups);
     return diagram;
 }
 

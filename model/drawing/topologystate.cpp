@@ -31,6 +31,8 @@ QString findBoxIdForPlanSetting(const QString &where, const ClusterPlan &plan,
         return {};
     if (plan.eventStore.kind == EventStoreKind::Database)
         return eventStoreBoxId(plan);
+    if (key.startsWith("zookeeper"_L1))
+        return kZooKeeperCardId;
     return key == "hdfs"_L1 || key == "dfsDataDir"_L1 ? kHdfsCardId : kHBaseCardId;
 }
 
@@ -94,7 +96,8 @@ TopologyState topologyState(const ClusterPlan &plan, const QList<Issue> &issues)
     const ClusterPlan allConnections = withConnectionsAddedFromJdbcUrls(plan);
     for (const DatabaseConnection &connection : allConnections.connections)
         state.elements[databaseCardId(plan, connection.name)].mark = StatusMark::Unknown;
-    for (const QLatin1StringView service : {kHBaseCardId, kHdfsCardId, kSubversionCardId})
+    for (const QLatin1StringView service :
+         {kZooKeeperCardId, kHBaseCardId, kHdfsCardId, kSubversionCardId})
         state.elements[service].mark = StatusMark::Unknown;
     for (const QString &host : plan.eventStore.zookeeperQuorum)
         state.elements[zooKeeperServerKey(host)].mark = StatusMark::Unknown;

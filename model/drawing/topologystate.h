@@ -15,23 +15,19 @@ namespace das {
 /// values are in order of increasing priority: if several apply, the highest is shown.
 enum class StatusMark : quint8 { None, Unknown, Busy, Passed, Warning, Error };
 
-/// A short label on the edge of a card, such as "Active".
-struct Badge {
-    QString text;
-    bool isEmphasised = false;
-};
-
 /// The status that the cluster diagram shows for one node, service, ZooKeeper server or arrow.
 struct DiagramElementState {
     StatusMark mark = StatusMark::None;
     /// The status text that the diagram shows, such as "Running". If it is empty, the diagram shows
     /// a default text for the element's StatusMark, such as "Not tested".
     QString status = {};
-    QString issue = {}; ///< The message of the worst issue.
-    QList<Badge> badges = {};
-    bool reachable = true; ///< False if a connection test got no response.
-    QString product = {};  ///< The name that a service has reported, such as "MariaDB".
-    QString version = {};  ///< The version that a service has reported, such as "10.11.19".
+    QString issue = {};              ///< The message of the worst issue.
+    QStringList failoverStates = {}; ///< For example, "Active" and "Spark standby".
+    bool reachable = true;           ///< False if a connection test got no response.
+    QString product = {};            ///< The name that a service has reported, such as "MariaDB".
+    QString version = {}; ///< The version that a service has reported, such as "10.11.19".
+
+    bool operator==(const DiagramElementState &) const = default;
 };
 
 struct TopologyState {
@@ -44,9 +40,11 @@ struct TopologyState {
     int hintCount = 0;
 
     DiagramElementState element(const QString &id) const { return elements.value(id); }
+    bool operator==(const TopologyState &) const = default;
 };
 
 inline constexpr QLatin1StringView kDatabaseCardId{"service:mysql"};
+inline constexpr QLatin1StringView kZooKeeperCardId{"service:zookeeper"};
 inline constexpr QLatin1StringView kHBaseCardId{"service:hbase"};
 inline constexpr QLatin1StringView kHdfsCardId{"service:hdfs"};
 inline constexpr QLatin1StringView kLoadBalancerCardId{"service:load-balancer"};

@@ -45,7 +45,7 @@ public:
         m_xml.setAutoFormattingIndent(1);
     }
 
-    void writeA4Document(const TopologyDiagram &diagram, const DiagramHeading &title);
+    void writeDocument(const TopologyDiagram &diagram, const DiagramHeading &title);
     void writeInlineSvg(const TopologyDiagram &diagram);
 
 private:
@@ -73,8 +73,8 @@ private:
                                                 {"height"_L1, svgNumber(rect.height())}} +
                                          pairs);
     }
-    void writeSvgStartTag(const QSizeF &size, const Attributes &pairs);
-    void writeDiagram(const TopologyDiagram &diagram, const DiagramPage &page);
+    void writeSvgStartTag(const QRectF &bounds, const Attributes &pairs);
+    void writeDiagram(const TopologyDiagram &diagram);
     void writeBox(const DiagramBox &box);
     void writeArrow(const DiagramArrow &arrow);
     void writeText(const DiagramText &text);
@@ -85,48 +85,43 @@ private:
     QHash<QString, QByteArray> m_iconSvgByName;
 };
 
-void SvgWriter::writeA4Document(const TopologyDiagram &diagram, const DiagramHeading &title)
+void SvgWriter::writeDocument(const TopologyDiagram &diagram, const DiagramHeading &title)
 {
     m_xml.writeStartDocument();
-    writeSvgStartTag(kDiagramPageSize, {{"width"_L1, u"297mm"_s}, {"height"_L1, u"210mm"_s}});
+    const TopologyDiagram page = withHeading(diagram, title);
+    writeSvgStartTag(page.bounds, {{"width"_L1, svgNumber(page.bounds.width())},
+                                   {"height"_L1, svgNumber(page.bounds.height())}});
     m_xml.writeTextElement("title"_L1, toDrawableText(title.name));
     m_xml.writeTextElement("desc"_L1,
                            toDrawableText(title.summary) + u". "_s + diagram.description);
-    writeRect({0, 0, kDiagramPageSize.width(), kDiagramPageSize.height()},
-              {{"fill"_L1, colour(ColourRole::Canvas)}});
-    const DiagramPage page = diagramPage(diagram, title);
-    for (const DiagramText &shape : page.title)
-        writeText(shape);
-    writeDiagram(diagram, page);
+    writeRect(page.bounds, {{"fill"_L1, colour(ColourRole::Canvas)}});
+    writeDiagram(page);
     m_xml.writeEndElement();
     m_xml.writeEndDocument();
 }
 
 void SvgWriter::writeInlineSvg(const TopologyDiagram &diagram)
 {
-    writeSvgStartTag(diagram.bounds.size(), {{"role"_L1, u"img"_s}});
+    writeSvgStartTag(diagram.bounds.adjusted(-1, -1, 1, 1), {{"role"_L1, u"img"_s}});
     m_xml.writeTextElement("title"_L1, diagram.description);
-    writeDiagram(diagram, {{}, -diagram.bounds.topLeft(), 1});
+    writeDiagram(diagram);
     m_xml.writeEndElement();
 }
 
-void SvgWriter::writeSvgStartTag(const QSizeF &size, const Attributes &pairs)
+void SvgWriter::writeSvgStartTag(const QRectF &bounds, const Attributes &pairs)
 {
     m_xml.writeStartElement("svg"_L1);
     writeAttributes(
         Attributes{{"xmlns"_L1, u"http://www.w3.org/2000/svg"_s}, {"version"_L1, u"1.1"_s}} +
         pairs +
-        Attributes{
-            {"viewBox"_L1, u"0 0 %1 %2"_s.arg(svgNumber(size.width()), svgNumber(size.height()))},
-            {"font-family"_L1, u"'Noto Sans', 'DejaVu Sans', sans-serif"_s}});
+        Attributes{{"viewBox"_L1,
+                    u"%1 %2 %3 %4"_s.arg(svgNumber(bounds.x()), svgNumber(bounds.y()),
+                                         svgNumber(bounds.width()), svgNumber(bounds.height()))},
+                   {"font-family"_L1, u"'Noto Sans', 'DejaVu Sans', sans-serif"_s}});
 }
 
-void SvgWriter::writeDiagram(const TopologyDiagram &diagram, const DiagramPage &page)
+void SvgWriter::writeDiagram(const TopologyDiagram &diagram)
 {
-    m_xml.writeStartElement("g"_L1);
-    writeAttributes({{"transform"_L1, u"translate(%1 %2) scale(%3)"_s.arg(
-                                          svgNumber(page.origin.x()), svgNumber(page.origin.y()),
-                                          QString::number(page.scale, 'f', 4))}});
     for (const DiagramBox &shape : diagram.boxes)
         writeBox(shape);
     for (const DiagramArrow &shape : diagram.arrows)
@@ -135,7 +130,6 @@ void SvgWriter::writeDiagram(const TopologyDiagram &diagram, const DiagramPage &
         writeText(shape);
     for (const DiagramIcon &shape : diagram.icons)
         writeIcon(shape);
-    m_xml.writeEndElement();
 }
 
 void SvgWriter::writeBox(const DiagramBox &box)
@@ -167,20 +161,37 @@ void SvgWriter::writeArrow(const DiagramArrow &arrow)
 
 void SvgWriter::writeText(const DiagramText &text)
 {
-    if (text.text.isEmpty())
-        return;
+    const auto writeRun = [this](const TextRun &run) {
+        m_xml.writeAttribute("fill"_L1, colour(run.colour));
+        if (run.bold)
+            m_xml.writeAttribute("font-weight"_L1, "600"_L1);
+        m_xml.writeCharacters(run.text);
+        m_xml.writeEndElement();
+    };
+    qreal x = text.rect.left() + text.runs.first().offset;
+    if (text.anchor != TextAnchor::Left)
+        x = text.anchor == TextAnchor::Middle ? text.rect.center().x() : text.rect.right();
     m_xml.writeStartElement("text"_L1);
-    writeAttributes({{"x"_L1, svgNumber(text.baseline.x())},
-                     {"y"_L1, svgNumber(text.baseline.y())},
-                     {"font-size"_L1, svgNumber(text.style.pixelSize)},
-                     {"fill"_L1, colour(text.style.colour)}});
-    if (text.style.bold)
-        m_xml.writeAttribute("font-weight"_L1, "600"_L1);
+    writeAttributes({{"x"_L1, svgNumber(x)},
+                     {"y"_L1, svgNumber(text.baseline())},
+                     {"font-size"_L1, svgNumber(text.pixelSize)}});
     if (text.anchor != TextAnchor::Left)
         m_xml.writeAttribute("text-anchor"_L1,
                              text.anchor == TextAnchor::Middle ? "middle"_L1 : "end"_L1);
-    m_xml.writeCharacters(text.text);
+    if (text.runs.size() == 1)
+        return writeRun(text.runs.first());
+    m_xml.setAutoFormatting(false); // The indentation of the runs would be drawn as spaces.
+    bool followsMark = false;
+    for (const TextRun &run : text.runs) {
+        m_xml.writeStartElement("tspan"_L1);
+        // The widths are estimates, so only the runs that must meet a highlight have a position.
+        const bool isMarked = !run.markedSetting.isEmpty();
+        if (std::exchange(followsMark, isMarked) || isMarked)
+            m_xml.writeAttribute("x"_L1, svgNumber(text.rect.left() + run.offset));
+        writeRun(run);
+    }
     m_xml.writeEndElement();
+    m_xml.setAutoFormatting(true);
 }
 
 /// Writes `icon` by copying the shapes from its SVG resource file. The two placeholder colours in
@@ -231,7 +242,7 @@ const QByteArray &SvgWriter::cachedIconSvg(const QString &name)
 QByteArray topologySvg(const TopologyDiagram &diagram, const DiagramHeading &title)
 {
     QByteArray bytes;
-    SvgWriter(bytes).writeA4Document(diagram, title);
+    SvgWriter(bytes).writeDocument(diagram, title);
     return bytes;
 }
 

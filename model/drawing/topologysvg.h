@@ -1,12 +1,12 @@
 #pragma once
 
-#include "drawing/diagrampage.h"
+#include "drawing/diagramheading.h"
 
 #include <QByteArray>
 
 namespace das {
 
-/// Returns the drawing as an SVG 1.1 document: an A4 landscape page with the light palette on
+/// Returns the drawing as an SVG 1.1 document, below its heading and with the light palette on
 /// white. The output is reproducible, so the same diagram and title always give the same bytes.
 QByteArray topologySvg(const TopologyDiagram &diagram, const DiagramHeading &title);
 

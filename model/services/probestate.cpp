@@ -93,32 +93,30 @@ void showReportOnDiagramElement(DiagramElementState &element, const ProbeReport 
     element.mark = std::max(element.mark, mark);
 }
 
-/// Shows the ZooKeeper test results on the HBase box of the topology diagram. A failed ZooKeeper
-/// server is only a warning as long as a majority of the quorum works.
+/// Shows the results of all ZooKeeper servers on the card of the quorum. A failed server is only a
+/// warning as long as a majority works, and the card is green only if every server has passed.
 void showZooKeeperResultsInDiagram(TopologyState &state,
                                    const QList<ProbeReportsOfTarget> &zooKeeperServers)
 {
-    const auto hasFailedCheck = [](const ProbeReportsOfTarget &member) {
-        return worstStatus(member.reports) == ProbeStatus::Failed;
+    if (zooKeeperServers.isEmpty())
+        return;
+    const auto countWith = [&zooKeeperServers](ProbeStatus status) {
+        return std::ranges::count(zooKeeperServers, status, [](const ProbeReportsOfTarget &member) {
+            return worstStatus(member.reports);
+        });
     };
-    const auto failedServerCount = std::ranges::count_if(zooKeeperServers, hasFailedCheck);
-    DiagramElementState &hbaseElement = state.elements[kHBaseCardId];
+    DiagramElementState &card = state.elements[kZooKeeperCardId];
     for (const ProbeReportsOfTarget &member : zooKeeperServers) {
-        ProbeReport worstTargetReport = *worstReport(member.reports);
-        // The topology diagram shows ZooKeeper's results on the HBase card. Show only failures and
-        // warnings there, because a working ZooKeeper server does not prove that HBase works.
-        if (worstTargetReport.status == ProbeStatus::Passed ||
-            worstTargetReport.status == ProbeStatus::Skipped)
+        ProbeReport report = *worstReport(member.reports);
+        if (report.status == ProbeStatus::Passed && countWith(ProbeStatus::Skipped) > 0)
             continue;
-        if (worstTargetReport.status == ProbeStatus::Failed &&
-            2 * failedServerCount < zooKeeperServers.size())
-            worstTargetReport.status = ProbeStatus::Warned;
-        showReportOnDiagramElement(hbaseElement, worstTargetReport);
+        if (report.status == ProbeStatus::Failed &&
+            2 * countWith(ProbeStatus::Failed) < zooKeeperServers.size())
+            report.status = ProbeStatus::Warned;
+        showReportOnDiagramElement(card, report);
     }
-    const bool areAllUnreachable =
-        !zooKeeperServers.isEmpty() &&
-        std::ranges::all_of(zooKeeperServers, isUnreachable, &ProbeReportsOfTarget::reports);
-    hbaseElement.reachable = hbaseElement.reachable && !areAllUnreachable;
+    card.reachable =
+        !std::ranges::all_of(zooKeeperServers, isUnreachable, &ProbeReportsOfTarget::reports);
 }
 
 /// Returns the ID of the diagram element on which a test result is shown. `nodeIds` holds the
@@ -150,11 +148,6 @@ const ProbeReport *worstReport(const QList<ProbeReport> &reports)
     const auto worstTargetReport = std::ranges::max_element(
         reports, {}, [](const ProbeReport &report) { return toDiagramStatusMark(report.status); });
     return worstTargetReport == reports.end() ? nullptr : &*worstTargetReport;
-}
-
-QString diagramElementId(const ProbeReport &report, const ClusterPlan &plan)
-{
-    return diagramElementId(report, plan, nodeBoxIds(plan));
 }
 
 TopologyState applyProbeReports(TopologyState state, const ClusterPlan &plan,

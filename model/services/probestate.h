@@ -16,10 +16,6 @@ ProbeStatus worstStatus(const QList<ProbeReport> &reports);
 /// Returns the first report with the worst status, or nullptr for an empty list.
 const ProbeReport *worstReport(const QList<ProbeReport> &reports);
 
-/// Returns the ID of the diagram element (a box or a ZooKeeper server) that `report` concerns, or
-/// an empty string if there is none.
-QString diagramElementId(const ProbeReport &report, const ClusterPlan &plan);
-
 /// Adds connection test results to the state of the topology diagram, and returns the new state.
 /// An issue that the diagram already shows is replaced only by a more severe one.
 TopologyState applyProbeReports(TopologyState state, const ClusterPlan &plan,

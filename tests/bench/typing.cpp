@@ -1,4 +1,5 @@
 #include "connections/connectiontests.h"
+#include "diagram/diagramview.h"
 #include "session/plansession.h"
 #include "stall.h"
 #include "window/pagetable.h"
@@ -45,8 +46,25 @@ double typeIntoTable(QAbstractItemView &table)
     return longestStallMs;
 }
 
-/// Types a character into each visible field and table. Returns the longest time for which the
-/// event loop was blocked, in milliseconds of CPU time.
+/// Selects each card of the drawing, unfolds each range, and zooms. Returns the longest time for
+/// which the event loop was blocked, in milliseconds of CPU time.
+double exploreDrawing(DiagramView &view)
+{
+    double longestStallMs = 0;
+    for (const DiagramBox &card : QList(view.cards())) {
+        longestStallMs = std::max(longestStallMs, test::measureLongestStallMs([&] {
+                                      view.selectCard(card.id);
+                                      if (!card.foldedIds.isEmpty())
+                                          view.activateSelectedCard();
+                                  }));
+    }
+    for (const Qt::Key key : {Qt::Key_Plus, Qt::Key_Minus, Qt::Key_Backspace})
+        longestStallMs = std::max(longestStallMs, pressKey(&view, key, {}));
+    return longestStallMs;
+}
+
+/// Types a character into each visible field and table, and explores the drawing. Returns the
+/// longest time for which the event loop was blocked, in milliseconds of CPU time.
 double typeIntoPage(SetupWizard &wizard)
 {
     double longestStallMs = 0;
@@ -58,6 +76,8 @@ double typeIntoPage(SetupWizard &wizard)
             continue;
         if (auto *table = qobject_cast<QAbstractItemView *>(widget.data())) {
             longestStallMs = std::max(longestStallMs, typeIntoTable(*table));
+        } else if (auto *drawing = qobject_cast<DiagramView *>(widget.data())) {
+            longestStallMs = std::max(longestStallMs, exploreDrawing(*drawing));
         } else if (qobject_cast<QLineEdit *>(widget.data()) != nullptr) {
             widget->setFocus();
             test::measureLongestStallMs([] {});

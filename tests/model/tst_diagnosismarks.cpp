@@ -80,9 +80,9 @@ private slots:
     {
         NodeDiagnosis node = nodeWithState(ServerState::Running);
         node.receiverFailoverState = FailoverState::Standby;
-        QCOMPARE(diagramStateForDiagnosis(node).badges.value(0).text, u"Standby"_s);
+        QCOMPARE(diagramStateForDiagnosis(node).failoverStates.value(0), u"Standby"_s);
         node.state = ServerState::Stopped;
-        QVERIFY(diagramStateForDiagnosis(node).badges.isEmpty());
+        QVERIFY(diagramStateForDiagnosis(node).failoverStates.isEmpty());
     }
 
     void diagram_arrows_show_the_progress_of_the_test_event()

@@ -135,13 +135,14 @@ private slots:
         QVERIFY(state.element(zooKeeperServerKey(members[2])).mark == StatusMark::Error);
     }
 
-    void zookeeper_quorum_state_sets_the_status_of_hbase_data()
+    void zookeeper_quorum_state_sets_the_status_of_its_card_data()
     {
         QTest::addColumn<QList<ProbeStatus>>("members");
         QTest::addColumn<StatusMark>("mark");
         QTest::addColumn<bool>("reachable");
-        QTest::newRow("all respond: HBase itself is not tested")
-            << QList{Passed, Passed, Passed} << StatusMark::Unknown << true;
+        QTest::newRow("all respond") << QList{Passed, Passed, Passed} << StatusMark::Passed << true;
+        QTest::newRow("one was not tested")
+            << QList{Passed, Passed, Skipped} << StatusMark::Unknown << true;
         QTest::newRow("two of three respond")
             << QList{Passed, Passed, Failed} << StatusMark::Warning << true;
         QTest::newRow("one of three responds")
@@ -149,11 +150,12 @@ private slots:
         QTest::newRow("none responds")
             << QList{Failed, Failed, Failed} << StatusMark::Error << false;
     }
-    void zookeeper_quorum_state_sets_the_status_of_hbase()
+    void zookeeper_quorum_state_sets_the_status_of_its_card()
     {
         QFETCH(const QList<ProbeStatus>, members);
-        const DiagramElementState box =
-            topologyWithReports(quorumReports(members)).element(kHBaseCardId);
+        const TopologyState state = topologyWithReports(quorumReports(members));
+        QCOMPARE(state.element(kHBaseCardId).mark, StatusMark::Unknown);
+        const DiagramElementState box = state.element(kZooKeeperCardId);
         QTEST(box.mark, "mark");
         QTEST(box.reachable, "reachable");
     }

@@ -3,6 +3,7 @@
 #include "drawing/topologylayout.h"
 #include "plan/sampleplan.h"
 #include "profile/profilecatalog.h"
+#include "support/drawnplans.h"
 #include "support/testmain.h"
 
 #include <QSet>
@@ -65,15 +66,6 @@ const DiagramBox *findBoxById(const TopologyDiagram &diagram, const QString &id)
     return found == diagram.boxes.end() ? nullptr : &*found;
 }
 
-QRectF textRect(const DiagramText &text)
-{
-    const qreal width = textWidth(text.text, text.style.pixelSize, text.style.bold);
-    const qreal left = text.anchor == TextAnchor::Left     ? text.baseline.x()
-                       : text.anchor == TextAnchor::Middle ? text.baseline.x() - width / 2
-                                                           : text.baseline.x() - width;
-    return {left, text.baseline.y() - text.style.pixelSize * 0.75, width, text.style.pixelSize};
-}
-
 bool containsRect(const QRectF &outer, const QRectF &inner)
 {
     return outer.adjusted(-kPixelTolerance, -kPixelTolerance, kPixelTolerance, kPixelTolerance)
@@ -92,7 +84,7 @@ QString iconNamesInBox(const TopologyDiagram &diagram, const QString &boxId)
 bool hasText(const TopologyDiagram &diagram, const QString &boxId, const QString &text)
 {
     return std::ranges::any_of(diagram.texts, [&](const DiagramText &diagramText) {
-        return diagramText.boxId == boxId && diagramText.text == text;
+        return diagramText.boxId == boxId && diagramText.text() == text;
     });
 }
 
@@ -100,7 +92,7 @@ bool hasText(const TopologyDiagram &diagram, const QString &boxId, const QString
 QString boxNameAt(const TopologyDiagram &diagram, QPointF point)
 {
     for (const DiagramBox &box : diagram.boxes) {
-        if (box.kind != BoxKind::Badge && box.rect.adjusted(-3, -3, 3, 3).contains(point))
+        if (!box.id.isEmpty() && box.rect.adjusted(-3, -3, 3, 3).contains(point))
             return box.id.section(u':', 1);
     }
     return {};
@@ -118,14 +110,27 @@ QStringList describeEventArrows(const TopologyDiagram &diagram)
     return arrowDescriptions;
 }
 
+/// Returns the name and the address on each card of a node or a range.
+QStringList nodeCardTexts(const TopologyDiagram &diagram)
+{
+    QStringList texts;
+    for (const DiagramBox &card : boxesOfKind(diagram, BoxKind::Card)) {
+        if (card.where.startsWith("nodes/"_L1))
+            texts.append(card.label + u" at "_s + card.details.first());
+    }
+    return texts;
+}
+
 /// Checks the rules that hold for every plan. Returns the first violation, or an empty string.
 QString firstLayoutViolation(const TopologyDiagram &diagram, const ClusterPlan &plan)
 {
     QSet<QString> ids;
     for (const DiagramBox &box : diagram.boxes) {
-        if (ids.contains(box.id))
-            return u"two boxes "_s + box.id;
-        ids.insert(box.id);
+        for (const QString &id : box.foldedIds + QStringList{box.id}) {
+            if (!id.isEmpty() && ids.contains(id))
+                return u"two boxes "_s + id;
+            ids.insert(id);
+        }
         if (!containsRect(diagram.bounds, box.rect))
             return box.id + u" leaves the bounds"_s;
     }
@@ -146,12 +151,7 @@ QString firstLayoutViolation(const TopologyDiagram &diagram, const ClusterPlan &
                 return containsRect(group.rect, card.rect);
             }))
             return card.id + u" is in no group"_s;
-    for (const DiagramText &text : diagram.texts) {
-        const DiagramBox *box = findBoxById(diagram, text.boxId);
-        if (!containsRect(box == nullptr ? diagram.bounds : box->rect, textRect(text)))
-            return u"\"%1\" does not fit in \"%2\""_s.arg(text.text, text.boxId);
-    }
-    return {};
+    return test::firstUnreadableText(diagram, estimateTextWidth);
 }
 
 } // namespace
@@ -165,14 +165,15 @@ private slots:
         ClusterPlan plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.1.0"_s);
         plan.databases.metrics.url = u"jdbc:postgresql://192.0.2.60:5432/metrics"_s;
         const QList<TopologyService> services = topologyServices(plan, nullptr, {});
-        QCOMPARE((QStringList{services[1].title, services[1].host, services[1].detail}),
-                 (QStringList{u"PostgreSQL"_s, u"192.0.2.60"_s, u"1 database"_s}));
+        QCOMPARE(
+            (QStringList{services[1].title, services[1].addresses.first(), services[1].detail}),
+            (QStringList{u"PostgreSQL"_s, u"root@192.0.2.60:5432"_s, u"1 database"_s}));
     }
 
     void layout_is_valid_for_any_number_of_nodes_data()
     {
         QTest::addColumn<int>("count");
-        for (const int count : {0, 1, 2, 7, 12, 13, 40, 200, 1000})
+        for (const int count : {0, 1, 2, 7, 8, 12, 40, 200, 1000})
             QTest::addRow("%d nodes", count) << count;
     }
 
@@ -186,7 +187,6 @@ private slots:
                                     u"nodes/%1/port"_s.arg(i)));
         const TopologyDiagram diagram = layoutPlan(plan, issues);
         QCOMPARE(firstLayoutViolation(diagram, plan), QString());
-        QCOMPARE(boxesOfKind(diagram, BoxKind::Card).size(), count + 4);
     }
 
     void layout_is_valid_for_any_text_data()
@@ -219,7 +219,7 @@ private slots:
                 layoutPlan(plan, {makeIssue(Severity::Error, u"nodes/2"_s)});
             QCOMPARE(firstLayoutViolation(diagram, plan), QString());
             for (const DiagramText &diagramText : diagram.texts)
-                QCOMPARE(toDrawableText(diagramText.text), diagramText.text);
+                QCOMPARE(toDrawableText(diagramText.text()), diagramText.text().trimmed());
         }
     }
 
@@ -233,10 +233,59 @@ private slots:
         }
         const TopologyDiagram diagram = layoutPlan(plan);
         QCOMPARE(firstLayoutViolation(diagram, plan), QString());
-        // With only 12 nodes, the diagram has room to show the roles on each node's card.
-        plan.nodes.resize(12);
-        QCOMPARE(firstLayoutViolation(layoutPlan(plan), plan), QString());
-        QVERIFY(hasText(layoutPlan(plan), u"node:node4"_s, u"Receiver, Indexer"_s));
+        QVERIFY(hasText(diagram, u"node:node4"_s, u"Also an indexer"_s));
+    }
+
+    void equal_nodes_fold_into_a_range()
+    {
+        ClusterPlan plan = test::ordinaryPlan(40);
+        plan.nodes[6].port = 4100;
+        const TopologyDiagram diagram = layoutPlan(plan);
+        QCOMPARE(nodeCardTexts(diagram),
+                 (QStringList{u"receiver1 at 10.0.2.101"_s, u"receiver2 at 10.0.2.102"_s,
+                              u"analyzer[1-4, 6-18] at 10.0.2.[103-106, 108-120]"_s,
+                              u"analyzer5 at 10.0.2.107"_s, u"indexer1 to 18 at 10.0.2.[121-138]"_s,
+                              u"dashboard1, 2 at 10.0.2.[139-140]"_s}));
+        QVERIFY(hasText(diagram, u"group:analyzers"_s, u"18 nodes, 2 Spark masters"_s));
+        QCOMPARE(nodeCardTexts(layoutPlan(test::ordinaryPlan(7))).size(), 7);
+    }
+
+    void long_range_is_wrapped_between_its_numbers()
+    {
+        ClusterPlan plan = test::ordinaryPlan(40);
+        for (const int i : {5, 9, 13, 16})
+            plan.nodes[i].port = 4100 + i;
+        for (const DiagramText &text : layoutPlan(plan).texts) {
+            if (text.boxId == "range:node:analyzer1"_L1)
+                QVERIFY2(text.text().endsWith(u',') || text.text().endsWith(u']') ||
+                             text.text() == "14 nodes"_L1,
+                         qPrintable(text.text()));
+        }
+    }
+
+    void range_shows_an_address_that_is_out_of_order()
+    {
+        ClusterPlan plan = test::ordinaryPlan(12);
+        plan.nodes[7].ip = u"10.0.2.18"_s;
+        QVERIFY(nodeCardTexts(layoutPlan(plan))
+                    .contains(u"indexer1 to 4 at 10.0.2.[107, 18, 109-110]"_s));
+    }
+
+    void node_with_a_fault_or_progress_of_its_own_has_its_own_card()
+    {
+        const ClusterPlan plan = test::ordinaryPlan(12);
+        TopologyState state;
+        for (const QString &id : nodeBoxIds(plan))
+            state.elements[id] = {StatusMark::Passed, u"Running"_s};
+        state.elements[u"node:analyzer1"_s] =
+            state.elements[u"node:analyzer2"_s] = {StatusMark::Error, u"Stopped"_s};
+        state.elements[u"node:indexer4"_s] = {StatusMark::Busy, u"Starting"_s};
+        QCOMPARE(nodeCardTexts(layoutTopology(plan, nullptr, state)).sliced(2, 5),
+                 (QStringList{u"analyzer1, Stopped at 10.0.2.103"_s,
+                              u"analyzer2, Stopped at 10.0.2.104"_s,
+                              u"analyzer3, 4, Running at 10.0.2.[105-106]"_s,
+                              u"indexer1 to 3, Running at 10.0.2.[107-109]"_s,
+                              u"indexer4, Starting at 10.0.2.110"_s}));
     }
 
     void arrows_show_the_flow_of_events()
@@ -251,7 +300,8 @@ private slots:
     void load_balancer_is_between_the_dashboards_and_their_users()
     {
         for (ClusterPlan plan : {sevenNodePlan(), planWithNodeCount(40),
-                                 samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s)}) {
+                                 samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s),
+                                 samplePlan(Pattern::Custom, u"wso2das-3.1.0"_s)}) {
             plan.cluster.loadBalancerHostName = u"das.example.com"_s;
             const TopologyDiagram diagram = layoutPlan(plan);
             QCOMPARE(firstLayoutViolation(diagram, plan), QString());
@@ -277,16 +327,16 @@ private slots:
     {
         TopologyState state;
         state.elements[u"node:receiver1"_s] = {
-            .mark = StatusMark::Passed, .status = u"Running"_s, .badges = {{u"Active"_s, true}}};
+            .mark = StatusMark::Passed, .status = u"Running"_s, .failoverStates = {u"Active"_s}};
         state.elements[kDatabaseCardId] = {.product = u"MariaDB"_s, .version = u"10.11.19"_s};
         const TopologyDiagram diagram =
             layoutTopology(sevenNodePlan(), profileById(sevenNodePlan().product), state);
         QCOMPARE(firstLayoutViolation(diagram, sevenNodePlan()), QString());
-        for (const QString &text : {u"receiver1"_s, u"192.0.2.205"_s, u"Running"_s})
+        for (const QString &text : {u"receiver1"_s, u"192.0.2.205"_s, u"Running, Active"_s})
             QVERIFY2(hasText(diagram, u"node:receiver1"_s, text), qPrintable(text));
         QCOMPARE(findBoxById(diagram, u"node:receiver1"_s)->label, u"receiver1, Running, Active"_s);
         QCOMPARE(iconNamesInBox(diagram, u"node:receiver1"_s), u"ok"_s);
-        QCOMPARE(iconNamesInBox(diagram, u"node:receiver2"_s), u"server"_s);
+        QCOMPARE(iconNamesInBox(diagram, u"node:receiver2"_s), QString());
         QVERIFY(hasText(diagram, kDatabaseCardId, u"MariaDB 10.11.19"_s));
         QVERIFY(hasText(diagram, {}, u"Thrift 7611"_s));
     }
@@ -295,74 +345,63 @@ private slots:
     {
         TopologyState state;
         state.elements[u"node:indexer1"_s] = {.mark = StatusMark::Error,
-                                              .status = u"x"_s.repeated(80)};
+                                              .status = u"Running, 2 errors"_s};
+        for (const QLatin1StringView id : {kZooKeeperCardId, kHBaseCardId, kDatabaseCardId})
+            state.elements[id] = {.mark = StatusMark::Error, .reachable = false};
         const ProductProfile *profile = profileById(sevenNodePlan().product);
-        QCOMPARE(
-            findBoxById(layoutTopology(sevenNodePlan(), profile, state), u"node:indexer2"_s)->rect,
-            findBoxById(layoutTopology(sevenNodePlan(), profile, {}), u"node:indexer2"_s)->rect);
+        const TopologyDiagram changed = layoutTopology(sevenNodePlan(), profile, state);
+        for (const DiagramBox &box : layoutTopology(sevenNodePlan(), profile, {}).boxes)
+            QCOMPARE(findBoxById(changed, box.id)->rect, box.rect);
     }
 
-    void ports_are_shown_per_node_if_the_port_offsets_differ()
+    void arrow_names_each_port_if_the_port_offsets_differ()
     {
         ClusterPlan plan = sevenNodePlan();
         plan.nodes[0].portOffset = 1;
         const TopologyDiagram diagram = layoutPlan(plan);
-        QVERIFY(hasText(diagram, u"node:receiver1"_s, u"192.0.2.205:9444"_s));
-        QVERIFY(!hasText(diagram, {}, u"Thrift 7611"_s));
+        QVERIFY(diagram.description.startsWith("Publishers: Thrift 7611, 7612."_L1));
+        QCOMPARE(std::ranges::count(diagram.boxes, u"nodes/0/portOffset"_s, &DiagramBox::where), 2);
     }
 
-    void responding_zookeeper_is_shown_when_hbase_does_not_respond()
+    void failed_zookeeper_server_is_marked_in_the_quorum()
     {
         const ClusterPlan plan = sevenNodePlan();
         TopologyState state = topologyState(plan, {});
         state.elements[kHBaseCardId] = {.mark = StatusMark::Error, .reachable = false};
-        state.elements[zooKeeperServerKey(plan.eventStore.zookeeperQuorum.first())].mark =
-            StatusMark::Passed;
+        state.elements[kZooKeeperCardId].mark = StatusMark::Warning;
+        state.elements[zooKeeperServerKey(u"hbase3.example.com"_s)].mark = StatusMark::Error;
         const TopologyDiagram diagram = layoutTopology(plan, profileById(plan.product), state);
-        QVERIFY(hasText(diagram, kHBaseCardId, u"No response"_s));
-        QVERIFY(hasText(diagram, u"group:event-store"_s, u"ZooKeeper: 1 of 3 responded"_s));
+        QVERIFY(hasText(diagram, kHBaseCardId, u"HBase No response"_s));
+        QCOMPARE(iconNamesInBox(diagram, kZooKeeperCardId), u"warning error"_s);
+        QVERIFY(hasText(diagram, kZooKeeperCardId, u"hbase3.example.com:2181"_s));
     }
 
     void diagram_shows_the_services_that_the_plan_uses_data()
     {
         QTest::addColumn<QString>("product");
         QTest::addColumn<EventStoreKind>("store");
-        QTest::addColumn<QString>("url");
-        QTest::addColumn<QStringList>("links");
-        const QString das300 = u"wso2das-3.0.0"_s;
-        const QString das310 = u"wso2das-3.1.0"_s;
+        QTest::addColumn<QString>("titles");
+        QTest::newRow("DAS 3.0.0") << u"wso2das-3.0.0"_s << EventStoreKind::HBase
+                                   << u"MySQL ZooKeeper HBase HDFS Subversion"_s;
         QTest::newRow("HDFS only with an analytics file system")
-            << das310 << EventStoreKind::HBase << u"http://s/r"_s
-            << QStringList{u"JDBC 3306"_s, u"ZooKeeper 2181"_s, u"HTTP 80"_s};
+            << u"wso2das-3.1.0"_s << EventStoreKind::HBase << u"MySQL ZooKeeper HBase Subversion"_s;
         QTest::newRow("no HBase with MySQL as event store")
-            << das300 << EventStoreKind::Database << u"https://s/r"_s
-            << QStringList{u"JDBC 3306"_s, u"HTTPS 443"_s};
-        QTest::newRow("svn") << das310 << EventStoreKind::Database << u"svn://s/r"_s
-                             << QStringList{u"JDBC 3306"_s, u"SVN 3690"_s};
-        QTest::newRow("svn over ssh") << das310 << EventStoreKind::Database << u"svn+ssh://s/r"_s
-                                      << QStringList{u"JDBC 3306"_s, u"SSH 22"_s};
-        QTest::newRow("port of the URL")
-            << das310 << EventStoreKind::Database << u"http://s:8080/r"_s
-            << QStringList{u"JDBC 3306"_s, u"HTTP 8080"_s};
+            << u"wso2das-3.0.0"_s << EventStoreKind::Database << u"MySQL Subversion"_s;
         QTest::newRow("unknown product")
-            << u"other"_s << EventStoreKind::HBase << u"svn://s/r"_s
-            << QStringList{u"JDBC 3306"_s, u"ZooKeeper 2181"_s, u"SVN 3690"_s};
+            << u"other"_s << EventStoreKind::HBase << u"MySQL ZooKeeper HBase Subversion"_s;
     }
 
     void diagram_shows_the_services_that_the_plan_uses()
     {
         QFETCH(QString, product);
         QFETCH(EventStoreKind, store);
-        QFETCH(QString, url);
-        QFETCH(QStringList, links);
         ClusterPlan plan = sevenNodePlan();
         plan.product = product;
         plan.eventStore.kind = store;
-        plan.deploymentSync.url = url;
-        QStringList actualServiceLinks;
+        QStringList titles;
         for (const TopologyService &service : topologyServices(plan, profileById(product), {}))
-            actualServiceLinks.append(service.link);
-        QCOMPARE(actualServiceLinks, links);
+            titles.append(service.title);
+        QTEST(titles.join(u' '), "titles");
     }
 
     void issues_are_shown_on_the_affected_diagram_box_data()
@@ -371,7 +410,7 @@ private slots:
         QTest::addColumn<QString>("box");
         QTest::newRow("node") << u"nodes/1/port"_s << u"node:receiver2"_s;
         QTest::newRow("database") << u"connections/main/urlOptions"_s << QString(kDatabaseCardId);
-        QTest::newRow("quorum") << u"eventStore/zookeeperQuorum"_s << QString(kHBaseCardId);
+        QTest::newRow("quorum") << u"eventStore/zookeeperQuorum"_s << QString(kZooKeeperCardId);
         QTest::newRow("file system") << u"eventStore/hdfs"_s << QString(kHdfsCardId);
         QTest::newRow("repository") << u"deploymentSync/url"_s << QString(kSubversionCardId);
     }
@@ -406,22 +445,15 @@ private slots:
         QCOMPARE(firstLayoutViolation(layoutPlan(plan), plan), QString());
     }
 
-    void width_of_a_text_depends_on_its_letters()
+    void text_that_is_too_wide_is_wrapped_without_loss()
     {
-        // In the font DejaVu Sans, these two texts are 93 and 27 pixels wide.
-        QVERIFY(textWidth(u"mmmmmmmm"_s, 12) > 90);
-        QVERIFY(textWidth(u"iiiiiiii"_s, 12) < 32);
-    }
-
-    void elided_text_keeps_beginning_and_end()
-    {
-        const QString text = u"a-database-server.example.com"_s;
-        const QString elidedText = elidedMiddle(text, 100, 12);
-        QVERIFY(textWidth(elidedText, 12) <= 100);
-        QVERIFY(elidedText.startsWith(u"a-d"_s));
-        QVERIFY(elidedText.endsWith(u"com"_s));
-        QCOMPARE(elidedMiddle(text, 1000, 12), text);
-        QCOMPARE(elidedMiddle(text, 2, 12), QString());
+        ClusterPlan plan = sevenNodePlan();
+        plan.nodes[2].home = u"/a-long-folder"_s.repeated(12);
+        plan.nodes[2].id = u"n"_s.repeated(150);
+        QString drawn;
+        for (const DiagramText &text : layoutPlan(plan).texts)
+            drawn += text.text();
+        QVERIFY(drawn.contains(plan.nodes[2].home) && drawn.contains(plan.nodes[2].id));
     }
 };
 

@@ -2,6 +2,7 @@
 #include "drawing/topologysvg.h"
 #include "plan/sampleplan.h"
 #include "profile/profilecatalog.h"
+#include "support/drawnplans.h"
 #include "support/testmain.h"
 
 #include <QProcess>
@@ -30,17 +31,6 @@ QByteArray renderSvg(const ClusterPlan &plan)
 ClusterPlan sevenNodePlan()
 {
     return samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
-}
-
-/// Returns the content of every <text> element of the SVG.
-QStringList visibleTexts(const QByteArray &svg)
-{
-    QStringList texts;
-    QXmlStreamReader xml(svg);
-    while (!xml.atEnd())
-        if (xml.readNext() == QXmlStreamReader::StartElement && xml.name() == u"text"_s)
-            texts.append(xml.readElementText());
-    return texts;
 }
 
 QString parseError(const QByteArray &svg)
@@ -117,10 +107,49 @@ private slots:
             {u"b"_s, Severity::Warning, u"spark"_s, u"x"_s, {}, {}},
             {u"b"_s, Severity::Warning, u"connections/main/host"_s, u"y"_s, {}, {}}};
         const QStringList texts =
-            visibleTexts(renderSvg(plan, topologyState(plan, issues), u"orders-cluster"_s));
+            test::visibleTexts(renderSvg(plan, topologyState(plan, issues), u"orders-cluster"_s));
         QCOMPARE(texts.value(0), u"orders-cluster"_s);
         QCOMPARE(texts.value(1),
                  u"WSO2 DAS 3.0.0, fully distributed, 7 nodes, 1 error, 2 warnings"_s);
+    }
+
+    void export_shows_all_that_was_entered_about_the_services()
+    {
+        ClusterPlan plan = sevenNodePlan();
+        plan.connection().host = u"db1,db2:3307"_s;
+        plan.databases.metrics.url = u"jdbc:postgresql://192.0.2.60:5432/metrics"_s;
+        plan.eventStore.nameNodes = {u"nn1:8020"_s, u"nn2:9020"_s};
+        plan.eventStore.eventRetentionDays = 30;
+        plan.deploymentSync.url = u"https://sync:s3cret@svn.example.com:8443/das"_s;
+        plan.deploymentSync.user = u"sync"_s;
+        plan.cluster.loadBalancerHostName = u"das.example.com"_s;
+        const QByteArray svg = renderSvg(plan);
+        const QStringList texts = test::visibleTexts(svg);
+        for (const char *expected :
+             {"root@db1:3306", "root@db2:3307", "root@192.0.2.60:5432", "hbase1.example.com:2181",
+              "hbase2.example.com:2181", "hbase3.example.com:2181", "hbase1.example.com:60000",
+              "nn1:8020", "nn2:9020", "Events are deleted after 30 days",
+              "https://sync@svn.example.com:8443/das", "as sync", "Commits to SVN",
+              "das.example.com", "Thrift 7611", "HTTPS 9443", "HTTPS 443"})
+            QVERIFY2(texts.contains(QLatin1StringView(expected)), expected);
+        QVERIFY(!svg.contains("s3cret"));
+        QVERIFY(
+            test::visibleTexts(renderSvg(sevenNodePlan())).contains("Events are never deleted"_L1));
+    }
+
+    void export_explains_each_issue_and_mark_without_tooltips()
+    {
+        ClusterPlan plan = sevenNodePlan();
+        plan.nodes[4].port = 4100;
+        const QStringList texts = test::visibleTexts(renderSvg(
+            plan,
+            topologyState(plan, {{u"a"_s, Severity::Error, u"nodes/1/ip"_s, u"It is taken"_s}}),
+            u"orders"_s));
+        QCOMPARE(
+            texts.last(2),
+            (QStringList{
+                u"receiver2: It is taken"_s,
+                u"indexer1 has another cluster port. 6 other nodes have 4000. Is this intended?"_s}));
     }
 
     void line_with_creator_and_date_is_printed_only_when_given()
@@ -129,9 +158,9 @@ private slots:
         const TopologyDiagram diagram =
             layoutTopology(plan, profileById(plan.product), topologyState(plan, {}));
         DiagramHeading title{u"a"_s, u"b"_s, {}};
-        const qsizetype before = visibleTexts(topologySvg(diagram, title)).size();
+        const qsizetype before = test::visibleTexts(topologySvg(diagram, title)).size();
         title.origin = u"Made by DAS Setup, 14 March 2025"_s;
-        const QStringList after = visibleTexts(topologySvg(diagram, title));
+        const QStringList after = test::visibleTexts(topologySvg(diagram, title));
         QCOMPARE(after.size(), before + 1);
         QVERIFY(after.contains(title.origin));
     }

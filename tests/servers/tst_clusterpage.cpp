@@ -49,7 +49,7 @@ constexpr int kCheckTimeoutMs = 120'000;
 struct ClusterPageFixture {
     explicit ClusterPageFixture(const ClusterPlan &plan) : driver(plan)
     {
-        driver.wizard().resize(1180, 800);
+        driver.wizard().resize(1366, 768);
         driver.wizard().goToStep(u"cluster"_s);
         view = driver.find<DiagramView>(u"clusterView"_s);
     }
@@ -527,8 +527,10 @@ private:
         QVERIFY(page.status().state == StepState::Error);
         page.driver.saveScreenshot(u"cluster-hbase-down"_s);
         page.driver.wizard().resize(1024, 700);
+        page.view->selectCard(kZooKeeperCardId);
+        QVERIFY(page.firstIssueTitle().startsWith("ZooKeeper at"_L1));
         page.view->selectCard(kHBaseCardId);
-        QVERIFY2(page.firstIssueTitle().startsWith("ZooKeeper at"_L1),
+        QVERIFY2(page.firstIssueTitle().startsWith("HBase master at"_L1),
                  qPrintable(page.firstIssueTitle()));
         page.driver.saveScreenshot(u"cluster-small"_s);
     }

@@ -436,7 +436,7 @@ private slots:
         QCOMPARE(untested.rows.first().state(), ReadinessRow::State::NotChecked);
         QCOMPARE(untested.rows.first().description(),
                  u"The connection and its password were not tested."_s);
-        const QString card = diagramElementId(reportsWithoutJar.first(), m_plan);
+        const QString card = boxIdForPlanKey(reportsWithoutJar.first().where, m_plan);
         QCOMPARE(untested.drawing.elements[card].mark, StatusMark::Warning);
 
         server.url = u"jdbc:postgresql://127.0.0.1:%1/{database}"_s.arg(m_server.port());

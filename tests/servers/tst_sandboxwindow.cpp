@@ -67,7 +67,7 @@ private slots:
         FirstTimeUser user;
         user.driver().wizard().showStartPage();
         test::WizardDriver &driver = user.driver();
-        driver.wizard().resize(1200, 780);
+        driver.wizard().resize(1366, 768);
         driver.saveScreenshot(u"sandbox-start"_s);
         user.clickAndCount(u"sandboxButton"_s);
         QTRY_VERIFY_WITH_TIMEOUT(user.sandbox().state() != SandboxRun::State::Starting,

@@ -1,9 +1,13 @@
 #include "diagram/diagramexport.h"
-#include "plan/sampleplan.h"
+#include "diagram/diagrampainter.h"
+#include "profile/profilecatalog.h"
+#include "support/drawnplans.h"
+#include "support/languages.h"
 #include "support/testmain.h"
 
 #include <QApplication>
 #include <QImage>
+#include <QScopeGuard>
 #include <QTest>
 #include <QXmlStreamReader>
 
@@ -13,21 +17,24 @@ namespace das::tst_diagramexport {
 
 namespace {
 
-constexpr int kNodeCount = 200;
-
 ClusterPlan planWithManyNodes()
 {
-    const ClusterPlan sample = samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
-    ClusterPlan plan = sample;
-    plan.nodes.clear();
-    for (int i = 0; i < kNodeCount; ++i) {
-        NodePlan node = sample.nodes[i % sample.nodes.size()];
-        node.id = u"node"_s + QString::number(i + 1);
-        node.ip = u"10.20.0.%1"_s.arg(i + 1);
-        node.database = u"DB"_s + QString::number(i + 1);
-        plan.nodes.append(node);
+    return test::planWithAllMistakes(200);
+}
+
+ClusterPlan withLongNames(ClusterPlan plan)
+{
+    const QString domain = u".analytics.frankfurt.production.example.com"_s;
+    for (NodePlan &node : plan.nodes) {
+        node.id += u"-of-the-orders-cluster"_s;
+        node.ip = node.id + domain;
     }
-    plan.deploymentSync.autoCommitNodeId = u"node1"_s;
+    plan.connection().host = u"mysql-primary"_s + domain;
+    for (QString &host : plan.eventStore.zookeeperQuorum)
+        host += domain;
+    plan.eventStore.hbaseMaster = u"hbase-master"_s + domain + u":60000"_s;
+    plan.deploymentSync.url = u"https://svn"_s + domain + u"/repositories/orders/trunk"_s;
+    plan.cluster.loadBalancerHostName = u"dashboards"_s + domain;
     return plan;
 }
 
@@ -51,6 +58,35 @@ private slots:
                  renderExport(ExportFormat::Png, exportData));
     }
 
+    void no_text_overlaps_another_or_is_cut_off_data()
+    {
+        QTest::addColumn<QString>("language");
+        for (const Language &language : languages())
+            QTest::newRow(qPrintable(language.code)) << language.code;
+    }
+    void no_text_overlaps_another_or_is_cut_off()
+    {
+        QFETCH(const QString, language);
+        const auto restoreEnglish = qScopeGuard([] { useLanguage(u"en"_s); });
+        useLanguage(language);
+        const TextMeasure actualFont = diagramTextMeasure(QApplication::font());
+        for (const int nodeCount : {2, 7, 12, 40}) {
+            for (const ClusterPlan &plan :
+                 {test::ordinaryPlan(nodeCount), test::planWithAllMistakes(nodeCount),
+                  withLongNames(test::planWithAllMistakes(nodeCount))}) {
+                const ProductProfile *profile = profileById(plan.product);
+                const TopologyState state = topologyState(plan, {});
+                const DiagramHeading heading = diagramHeading(u"Orders"_s, plan, profile, state);
+                // The layout of an SVG file is made without the font that will show it.
+                for (const TextMeasure &measure : {actualFont, TextMeasure(estimateTextWidth)}) {
+                    const TopologyDiagram page = withHeading(
+                        layoutTopology(plan, profile, state, {measure}), heading, measure);
+                    QCOMPARE(test::firstUnreadableText(page, actualFont), QString());
+                }
+            }
+        }
+    }
+
     void svg_is_well_formed()
     {
         QXmlStreamReader xml(
@@ -60,11 +96,15 @@ private slots:
         QVERIFY2(!xml.hasError(), qPrintable(xml.errorString()));
     }
 
-    void png_is_double_size_on_a_white_background()
+    void png_has_the_whole_drawing_at_double_size_on_white()
     {
         const QImage image = QImage::fromData(
             renderExport(ExportFormat::Png, createDiagramExportData(planWithManyNodes())));
-        QCOMPARE(image.size(), QSize(2246, 1588));
+        const QSizeF drawing = layoutTopology(planWithManyNodes(), nullptr, {},
+                                              {diagramTextMeasure(QApplication::font())})
+                                   .bounds.size();
+        QCOMPARE_GT(image.width(), 2 * drawing.width());
+        QCOMPARE_GT(image.height(), 2 * drawing.height());
         QCOMPARE(image.pixelColor(2, 2), QColor(Qt::white));
         bool hasNonWhitePixel = false;
         for (int x = 0; x < image.width() && !hasNonWhitePixel; ++x)

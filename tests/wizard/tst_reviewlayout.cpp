@@ -100,7 +100,7 @@ private slots:
                     QFontInfo(QApplication::font()).pixelSize());
     }
 
-    void drawing_and_ways_are_whole_in_the_smallest_window_and_never_move()
+    void only_the_drawing_scrolls_in_the_smallest_window_and_nothing_moves()
     {
         ReviewOfSample review({1024, 700});
         const QList<QRect> firstPlaces = review.places();
@@ -110,8 +110,6 @@ private slots:
             review.driver.click(way + u"TargetRadio"_s);
             QCOMPARE(review.places(), firstPlaces);
         }
-        QCOMPARE(review.drawing->horizontalScrollBar()->maximum(), 0);
-        QCOMPARE(review.drawing->verticalScrollBar()->maximum(), 0);
         const auto *body = review.driver.wizard().currentPage()->findChild<PageBody *>(
             {}, Qt::FindDirectChildrenOnly);
         QCOMPARE(body->verticalScrollBar()->maximum(), 0);

@@ -2,7 +2,6 @@
 #include "deploy/deploypage.h"
 #include "deploy/interruptionmarker.h"
 #include "diagram/diagramview.h"
-#include "drawing/cards.h"
 #include "plan/secretsfile.h"
 #include "review/changesview.h"
 #include "review/reviewdialog.h"

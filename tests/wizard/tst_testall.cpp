@@ -104,7 +104,6 @@ struct ReviewPageFixture {
     }
 
     ConnectionTests &tests() { return ConnectionTests::of(driver.session()); }
-    QString labelText(const QString &name) { return driver.find<ElidedLabel>(name)->text(); }
     QString statusText() { return driver.find<QLabel>(u"readinessStatus"_s)->text(); }
     QString buttonText()
     {
@@ -176,16 +175,6 @@ private slots:
         QCOMPARE(fixture.buttonText(), u"Test again"_s);
     }
 
-    void details_panel_shows_the_failed_test_of_the_selected_card()
-    {
-        ReviewPageFixture fixture(sampleConnectionTests());
-        fixture.runAllTests();
-        fixture.view->selectCard(kSubversionCardId);
-        QCOMPARE(fixture.labelText(u"topologySelectionFinding"_s),
-                 u"svn.example.com:80 refuses the connection"_s);
-        QVERIFY(fixture.labelText(u"topologySelectionPorts"_s).startsWith(u"Start the server"_s));
-    }
-
     void diagram_shows_the_test_results()
     {
         ReviewPageFixture fixture(sampleConnectionTests());
@@ -193,10 +182,11 @@ private slots:
         QVERIFY(fixture.driver.detail().contains(u"HBase was not tested"_s));
         QVERIFY(fixture.cardLabel(kDatabaseCardId).contains("Not tested"_L1));
         fixture.runAllTests();
-        QCOMPARE(fixture.cardLabel(kDatabaseCardId), u"MySQL 5.7.44, Error, 11 databases"_s);
+        QCOMPARE(fixture.cardLabel(kDatabaseCardId), u"MySQL 5.7.44, Error"_s);
         QCOMPARE(fixture.cardIssueText(kDatabaseCardId),
                  u"The server allows 151, this cluster may open 2,100"_s);
-        QCOMPARE(fixture.cardLabel(kHBaseCardId), u"HBase 1.1.2, Warning"_s);
+        QCOMPARE(fixture.cardLabel(kZooKeeperCardId), u"ZooKeeper, Warning"_s);
+        QCOMPARE(fixture.cardLabel(kHBaseCardId), u"HBase 1.1.2, Test passed"_s);
         QCOMPARE(fixture.cardIssueText(kHdfsCardId), u"hbase1.example.com:9000 is in safe mode"_s);
         QVERIFY(fixture.cardLabel(kSubversionCardId).contains("No response"_L1));
         QTRY_COMPARE(errorAndWarningCountText(countIssues(fixture.driver.session().allIssues())),
@@ -219,26 +209,18 @@ private slots:
         QCOMPARE(fixture.driver.step(), u"databases"_s);
     }
 
-    void panel_shows_the_most_severe_test_result_and_its_hint()
+    void card_names_its_failed_test_and_leads_to_the_field()
     {
         ReviewPageFixture fixture(sampleConnectionTests());
         fixture.runAllTests();
-        fixture.view->selectCard(u"service:svn"_s);
-        QCOMPARE(fixture.labelText(u"topologySelectionFinding"_s),
+        QCOMPARE(fixture.cardIssueText(kSubversionCardId),
                  u"svn.example.com:80 refuses the connection"_s);
-        QVERIFY(fixture.labelText(u"topologySelectionPorts"_s).startsWith("Start the server. "_L1));
-        QApplication::processEvents();
-        fixture.driver.saveScreenshot(u"topology-tested-selected"_s);
-        fixture.view->selectCard(u"node:receiver2"_s);
-        QCOMPARE(fixture.labelText(u"topologySelectionFinding"_s),
+        QCOMPARE(fixture.cardIssueText(u"node:receiver2"_s),
                  u"receiver2.example.com does not resolve"_s);
-        fixture.view->selectCard(u"service:hbase"_s);
-        QCOMPARE(fixture.labelText(u"topologySelectionFinding"_s),
+        QCOMPARE(fixture.cardIssueText(kZooKeeperCardId),
                  u"hbase3.example.com:2181 did not respond within 3 s"_s);
-        fixture.view->selectCard(u"node:receiver1"_s);
-        QVERIFY(!fixture.driver.find(u"topologySelectionFinding"_s)->isVisible());
-        fixture.view->selectCard(u"service:svn"_s);
-        fixture.driver.click(u"topologyGoToButton"_s);
+        fixture.view->selectCard(kSubversionCardId);
+        QTest::keyClick(fixture.view, Qt::Key_Return);
         QCOMPARE(fixture.driver.step(), u"deployment-synchronizer"_s);
         QCOMPARE(QApplication::focusWidget(), fixture.driver.find(u"svnUrlEdit"_s));
     }

@@ -1,20 +1,19 @@
-#include "drawing/topologylayout.h"
-#include "plan/sampleplan.h"
+#include "support/drawnplans.h"
 #include "support/wizarddriver.h"
 
 #include "diagram/diagramview.h"
 #include "page/planpage.h"
 #include "support/testmain.h"
-#include "widgets/elidedlabel.h"
 
 #include <QAccessible>
 #include <QApplication>
 #include <QImage>
-#include <QLabel>
 #include <QMenu>
 #include <QPushButton>
+#include <QScrollBar>
 #include <QSignalSpy>
 #include <QTest>
+#include <QToolButton>
 #include <QToolTip>
 
 using namespace Qt::StringLiterals;
@@ -31,28 +30,12 @@ ClusterPlan planWithSharedAddress()
     return plan;
 }
 
-ClusterPlan planWithNodeCount(int count)
-{
-    const ClusterPlan sample = samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
-    ClusterPlan plan = sample;
-    plan.nodes.clear();
-    for (int i = 0; i < count; ++i) {
-        NodePlan node = sample.nodes[i % sample.nodes.size()];
-        node.id = u"node"_s + QString::number(i + 1);
-        node.ip = u"10.20.0.%1"_s.arg(i + 1);
-        node.database = u"DB"_s + QString::number(i + 1);
-        plan.nodes.append(node);
-    }
-    plan.deploymentSync.autoCommitNodeId = u"node1"_s;
-    return plan;
-}
-
 /// Shows the Review page with the cluster diagram of a given plan.
 struct ReviewPageFixture {
     explicit ReviewPageFixture(const ClusterPlan &plan) : driver(plan)
     {
         driver.session().markStepVisited(u"review"_s);
-        driver.wizard().resize(1180, 800);
+        driver.wizard().resize(1366, 768);
         driver.wizard().goToStep(u"review"_s);
         view = driver.find<DiagramView>(u"topologyView"_s);
         QApplication::processEvents();
@@ -60,7 +43,17 @@ struct ReviewPageFixture {
 
     PlanPage *page() { return driver.wizard().page(u"review"_s); }
     QPoint cardCenter(const QString &cardId) const { return view->cardRect(cardId).center(); }
-    QString labelText(const QString &name) { return driver.find<ElidedLabel>(name)->text(); }
+    void click(QPoint position) const
+    {
+        QTest::mouseClick(view->viewport(), Qt::LeftButton, {}, position);
+        QApplication::processEvents();
+    }
+    /// Returns the size of the drawing's text in pixels.
+    int textSize() const
+    {
+        constexpr qreal kLength = 1000;
+        return qRound(kDiagramFontSize * view->mapToViewport({0, 0, kLength, 1}).width() / kLength);
+    }
     void exportAs(const QString &suffix)
     {
         driver.wizard()
@@ -79,28 +72,21 @@ class TestTopologyPage : public QObject {
     Q_OBJECT
 
 private slots:
-    void click_selects_a_card_and_shows_its_details()
+    void click_selects_a_card_and_moves_nothing()
     {
         ReviewPageFixture fixture(planWithSharedAddress());
-        QTest::mouseClick(fixture.view->viewport(), Qt::LeftButton, {},
-                          fixture.cardCenter(u"node:receiver2"_s));
-        QCOMPARE(fixture.view->selectedCard().id, u"node:receiver2"_s);
-        QCOMPARE(fixture.labelText(u"topologySelectionName"_s), u"receiver2   192.0.2.205"_s);
-        QVERIFY(
-            fixture.labelText(u"topologySelectionFinding"_s).contains("Nodes on 192.0.2.205"_L1));
-        QVERIFY(fixture.labelText(u"topologySelectionPorts"_s)
-                    .startsWith("Cluster 4000. HTTPS 9443, HTTP 9763. Thrift 7611, 7711. "_L1));
-        QApplication::processEvents();
+        const QRect place = fixture.view->cardRect(u"node:receiver2"_s);
+        for (const DiagramBox &card : QList(fixture.view->cards())) {
+            fixture.click(fixture.cardCenter(card.id));
+            QCOMPARE(fixture.view->selectedCard().id, card.id);
+            QCOMPARE(fixture.view->cardRect(u"node:receiver2"_s), place);
+        }
         fixture.driver.saveScreenshot(u"topology"_s);
-
-        fixture.view->selectCard(u"service:mysql"_s);
-        QCOMPARE(fixture.labelText(u"topologySelectionPorts"_s),
-                 u"JDBC 3306, used by all nodes."_s);
-        QTest::mouseClick(fixture.view->viewport(), Qt::LeftButton, {}, QPoint(4, 4));
+        fixture.click({1, 1});
         QCOMPARE(fixture.view->selectedCard().id, QString());
     }
 
-    void details_panel_shows_the_most_severe_issue_of_the_card()
+    void card_names_its_most_severe_issue()
     {
         ReviewPageFixture fixture(samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s));
         const auto issue = [](Severity severity, const QString &message) {
@@ -108,24 +94,82 @@ private slots:
         };
         fixture.driver.session().setImportIssues(
             {issue(Severity::Warning, u"A warning"_s), issue(Severity::Error, u"An error"_s)});
-        fixture.view->selectCard(u"node:receiver2"_s);
-        QCOMPARE(fixture.labelText(u"topologySelectionFinding"_s), u"An error"_s);
+        QVERIFY(fixture.view->card(u"node:receiver2"_s).toolTip().endsWith("\nAn error"_L1));
     }
 
-    void details_panel_appears_on_selection_and_has_a_constant_height()
+    void click_on_a_marked_value_leads_to_its_field()
     {
-        ReviewPageFixture fixture(planWithSharedAddress());
-        QVERIFY(!fixture.driver.find(u"topologySelectionPanel"_s)->isVisible());
-        fixture.view->selectCard(u"service:svn"_s);
-        QVERIFY(fixture.driver.find(u"topologySelectionPanel"_s)->isVisible());
-        QApplication::processEvents();
-        const int height = fixture.driver.find(u"topologySelectionPanel"_s)->height();
-        for (const QString &cardId :
-             {u"node:receiver2"_s, u"node:analyzer1"_s, u"service:hbase"_s}) {
-            fixture.view->selectCard(cardId);
+        const ClusterPlan plan = test::planWithAllMistakes(40);
+        ReviewPageFixture fixture(plan);
+        fixture.driver.saveScreenshot(u"topology-mistakes-40"_s);
+        const QSignalSpy spy(fixture.page(), &PlanPage::goToFieldRequested);
+        for (const Deviation &deviation : findDeviations(plan)) {
+            QVERIFY(fixture.driver.wizard().goToStep(u"review"_s));
             QApplication::processEvents();
-            QCOMPARE(fixture.driver.find(u"topologySelectionPanel"_s)->height(), height);
+            const QList<DiagramBox> boxes = fixture.view->diagram().boxes;
+            const auto mark = std::ranges::find(boxes, deviation.where, &DiagramBox::where);
+            fixture.click(fixture.view->mapToViewport(mark->rect).center());
+            QCOMPARE(spy.last().first().toString(), deviation.where);
+            QCOMPARE(fixture.driver.step(), u"nodes"_s);
         }
+    }
+
+    void click_unfolds_a_range_and_a_button_folds_it_again()
+    {
+        ReviewPageFixture fixture(test::ordinaryPlan(40));
+        const qsizetype foldedCount = fixture.view->cards().size();
+        auto *foldButton = fixture.view->findChild<QToolButton *>(u"foldButton"_s);
+        QVERIFY(!foldButton->isVisible());
+        fixture.click(fixture.cardCenter(u"range:node:indexer1"_s));
+        QCOMPARE(fixture.view->cards().size(), foldedCount + 17);
+        QCOMPARE(fixture.view->card(u"node:indexer18"_s).details.first(), u"10.0.2.138"_s);
+        QCOMPARE(fixture.driver.step(), u"review"_s);
+        fixture.driver.saveScreenshot(u"topology-unfolded"_s);
+        QTest::mouseClick(foldButton, Qt::LeftButton);
+        QCOMPARE(fixture.view->cards().size(), foldedCount);
+        fixture.view->selectCard(u"range:node:analyzer1"_s);
+        QTest::keyClick(fixture.view, Qt::Key_Return);
+        QCOMPARE(fixture.view->selectedCard().id, u"node:analyzer1"_s);
+    }
+
+    void selected_node_keeps_its_card_when_its_fault_is_gone()
+    {
+        const ClusterPlan plan = test::ordinaryPlan(12);
+        DiagramView view;
+        view.setCluster(plan, nullptr, {.elements = {{u"node:indexer2"_s, {StatusMark::Error}}}});
+        view.selectCard(u"node:indexer2"_s);
+        view.setCluster(plan, nullptr, {});
+        QCOMPARE(view.selectedCard().label, u"indexer2"_s);
+    }
+
+    void text_is_never_smaller_than_that_of_the_window()
+    {
+        ReviewPageFixture fixture(test::planWithAllMistakes(12));
+        fixture.driver.wizard().resize(1024, 700);
+        QApplication::processEvents();
+        const int normalSize = QFontInfo(fixture.view->font()).pixelSize();
+        QCOMPARE(fixture.textSize(), normalSize);
+        QCOMPARE_GT(fixture.view->horizontalScrollBar()->maximum(), 0);
+        QTest::keyClick(fixture.view, Qt::Key_Plus);
+        QCOMPARE_GT(fixture.textSize(), normalSize);
+        for (int i = 0; i < 3; ++i)
+            QTest::keyClick(fixture.view, Qt::Key_Minus);
+        QCOMPARE(fixture.textSize(), normalSize);
+    }
+
+    void drawing_can_fill_the_window_and_follows_the_plan_there()
+    {
+        ReviewPageFixture fixture(test::ordinaryPlan(7));
+        QTest::keyClick(fixture.view, Qt::Key_F11);
+        const QPointer large = fixture.view->findChild<DiagramView *>(u"largeDiagramView"_s);
+        QVERIFY(QTest::qWaitForWindowExposed(large));
+        QCOMPARE(large->window()->size(), fixture.driver.wizard().size());
+        fixture.driver.session().update(u"port"_s,
+                                        [](ClusterPlan &plan) { plan.nodes[4].port = 4100; });
+        QVERIFY(large->card(u"node:indexer1"_s).details.contains("Cluster port 4100"_L1));
+        QTest::keyClick(large, Qt::Key_Escape);
+        QTRY_VERIFY(large.isNull());
+        QCOMPARE(fixture.driver.step(), u"review"_s);
     }
 
     void arrow_keys_select_the_nearest_card_data()
@@ -138,8 +182,8 @@ private slots:
         };
         addCase("the first where none is selected", "", Qt::Key_Down, "node:receiver1");
         addCase("its neighbour", "node:receiver1", Qt::Key_Down, "node:receiver2");
-        addCase("along the flow", "node:receiver2", Qt::Key_Right, "service:hbase");
-        addCase("the group above", "service:hbase", Qt::Key_Up, "node:analyzer1");
+        addCase("along the flow", "node:receiver2", Qt::Key_Right, "service:zookeeper");
+        addCase("the group above", "service:zookeeper", Qt::Key_Up, "node:analyzer1");
         addCase("the shared services", "node:indexer1", Qt::Key_Down, "service:mysql");
         addCase("nowhere at the edge", "node:receiver1", Qt::Key_Left, "node:receiver1");
     }
@@ -163,15 +207,12 @@ private slots:
         QApplication::processEvents();
         const QPoint subversionCardCenter = fixture.cardCenter(u"service:svn"_s);
         QTest::mouseClick(fixture.view->viewport(), Qt::LeftButton, {}, subversionCardCenter);
-        // Let the details panel appear, which moves the clicked card in the diagram.
-        QApplication::processEvents();
         QMouseEvent secondClick(QEvent::MouseButtonDblClick, subversionCardCenter,
                                 subversionCardCenter, Qt::LeftButton, Qt::LeftButton, {});
         QApplication::sendEvent(fixture.view->viewport(), &secondClick);
-        // Select the node receiver2, which has a validation issue. The "Go to" button must request
-        // the input field that causes the issue.
+        // The node receiver2 has an error, so its card leads to the field that causes that.
         fixture.view->selectCard(u"node:receiver2"_s);
-        fixture.driver.click(u"topologyGoToButton"_s);
+        QTest::keyClick(fixture.view, Qt::Key_Return);
         fixture.view->selectCard(u"node:analyzer1"_s);
         QTest::keyClick(fixture.view, Qt::Key_Return);
         QStringList requestedSettingPaths;
@@ -194,20 +235,6 @@ private slots:
         QVERIFY(fixture.view->selectedCard().id.isEmpty());
         QTest::keyClick(fixture.view, Qt::Key_Escape);
         QVERIFY(fixture.driver.wizard().isVisible());
-    }
-
-    void fix_resolves_the_issue_and_can_be_undone()
-    {
-        ReviewPageFixture fixture(planWithSharedAddress());
-        fixture.view->selectCard(u"node:receiver2"_s);
-        QVERIFY(fixture.driver.find(u"topologyFixButton"_s)->isVisible());
-        fixture.driver.click(u"topologyFixButton"_s);
-        QCOMPARE(fixture.driver.session().plan().nodes[1].port, 4001);
-        QCOMPARE(fixture.view->selectedCard().id, u"node:receiver2"_s);
-        QVERIFY(fixture.labelText(u"topologySelectionPorts"_s).startsWith("Cluster 4001."_L1));
-        fixture.driver.session().undoStack().undo();
-        QCOMPARE(fixture.driver.session().plan().nodes[1].port, 4000);
-        QVERIFY(fixture.labelText(u"topologySelectionPorts"_s).startsWith("Cluster 4000."_L1));
     }
 
     void palette_change_repaints_the_whole_diagram()
@@ -237,7 +264,12 @@ private slots:
     {
         QFETCH(int, count);
         DiagramView view;
-        view.setDiagram(layoutTopology(planWithNodeCount(count), nullptr, {}));
+        view.setCluster(test::planWithAllMistakes(count), nullptr, {});
+        for (const DiagramBox &card : QList(view.cards())) {
+            view.selectCard(card.id);
+            view.activateSelectedCard();
+        }
+        QCOMPARE_GT(view.cards().size(), count);
         view.resize(780, 420);
         view.show();
         QVERIFY(QTest::qWaitForWindowExposed(&view));
@@ -260,7 +292,7 @@ private slots:
         ReviewPageFixture fixture(planWithSharedAddress());
         const QAccessibleInterface *accessibleView =
             QAccessible::queryAccessibleInterface(fixture.view);
-        QCOMPARE(accessibleView->childCount(), 11);
+        QCOMPARE(accessibleView->childCount(), 12);
         QAccessibleInterface *card = accessibleView->child(1);
         QCOMPARE(card->text(QAccessible::Name), u"receiver2, Error"_s);
         QVERIFY(card->text(QAccessible::Description).startsWith("192.0.2.205. Receiver. "_L1));
@@ -274,6 +306,24 @@ private slots:
         QCOMPARE(accessibleView->indexOfChild(card), 1);
     }
 
+    void screen_reader_gets_every_text_of_the_drawing_and_every_question()
+    {
+        const ClusterPlan plan = test::planWithAllMistakes(40);
+        ReviewPageFixture fixture(plan);
+        const QAccessibleInterface *view = QAccessible::queryAccessibleInterface(fixture.view);
+        QString spoken = view->text(QAccessible::Description);
+        for (int i = 0; i < view->childCount(); ++i)
+            spoken += view->child(i)->text(QAccessible::Name) +
+                      view->child(i)->text(QAccessible::Description);
+        const QList<DiagramText> texts = fixture.view->diagram().texts;
+        for (const DiagramText &text : texts.first(texts.size() - 1)) { // The last explains cards.
+            for (const TextRun &run : text.runs)
+                QVERIFY2(spoken.contains(run.text.trimmed()), qPrintable(run.text));
+        }
+        for (const Deviation &deviation : findDeviations(plan))
+            QVERIFY2(spoken.contains(deviation.summary), qPrintable(deviation.summary));
+    }
+
     void removed_node_is_no_longer_selected()
     {
         ReviewPageFixture fixture(planWithSharedAddress());
@@ -281,7 +331,6 @@ private slots:
         fixture.driver.session().update(
             u"remove"_s, [](ClusterPlan &editedPlan) { editedPlan.nodes.removeAt(1); });
         QVERIFY(fixture.view->selectedCard().id.isEmpty());
-        QVERIFY(!fixture.driver.find(u"topologySelectionPanel"_s)->isVisible());
     }
 
     void export_writes_the_file_data()

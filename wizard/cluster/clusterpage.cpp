@@ -7,7 +7,6 @@
 #include "cluster/verdictbar.h"
 #include "cluster/verdicts.h"
 #include "diagram/diagramview.h"
-#include "drawing/topologylayout.h"
 #include "look/appstyle.h"
 #include "pack/jardownloads.h"
 #include "session/deploymentstate.h"
@@ -87,7 +86,13 @@ ClusterPage::ClusterPage(PlanSession &session)
     connect(m_detailsPanel, &ClusterPanel::overviewRequested, this,
             [this] { m_diagramView->selectCard({}); });
     connect(m_diagramView, &DiagramView::selectionChanged, this, &ClusterPage::showDetails);
-    connect(m_diagramView, &DiagramView::selectionActivated, this, [this] { focusNextChild(); });
+    connect(m_diagramView, &DiagramView::selectionActivated, this, [this] {
+        const QList<QWidget *> tabStops = tabStopsIn(*m_detailsPanel);
+        if (const auto first = std::ranges::find_if(tabStops, &QWidget::isVisible);
+            first != tabStops.end())
+            (*first)->setFocus(Qt::TabFocusReason);
+    });
+    connect(m_diagramView, &DiagramView::markClicked, this, &PlanPage::goToFieldRequested);
     connect(m_detailsPanel, &ClusterPanel::commandRequested, this, &ClusterPage::runCommand);
     connect(m_detailsPanel, &ClusterPanel::goToFieldRequested, this, &PlanPage::goToFieldRequested);
 }
@@ -145,7 +150,8 @@ bool ClusterPage::goToNextItem(bool forward)
     for (qsizetype attempt = 0; attempt < cards.size(); ++attempt) {
         index =
             (forward ? index + 1 : std::max<qsizetype>(index, 0) + cards.size() - 1) % cards.size();
-        if (state.element(cards[index].id).mark >= StatusMark::Warning) {
+        if (state.element(cards[index].foldedIds.value(0, cards[index].id)).mark >=
+            StatusMark::Warning) {
             m_diagramView->setFocus(Qt::ShortcutFocusReason);
             m_diagramView->selectCard(cards[index].id);
             return true;
@@ -281,7 +287,7 @@ void ClusterPage::updateDiagram()
         if (plan().nodes[i].id == command->node)
             state.elements[boxIds[i]] = {StatusMark::Busy, activityOfCommand(command->kind)};
     }
-    m_diagramView->setDiagram(layoutTopology(plan(), session().profile(), state));
+    m_diagramView->setCluster(plan(), session().profile(), state);
 }
 
 void ClusterPage::showDetails()

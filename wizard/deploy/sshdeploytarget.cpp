@@ -6,7 +6,6 @@
 #include "deploy/deployment.h"
 #include "deploy/progressmarks.h"
 #include "diagram/diagramview.h"
-#include "drawing/topologylayout.h"
 #include "pack/jardownloads.h"
 #include "review/hostcheckrows.h"
 #include "review/interactiverun.h"
@@ -47,7 +46,6 @@ SshDeployTarget::SshDeployTarget(PlanPage &page, PlanSession &session, NodeCheck
       m_progressDiagram(new DiagramView)
 {
     m_progressDiagram->setObjectName(u"sshDeployView"_s);
-    m_progressDiagram->setFramed(false);
     m_progressDiagram->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::MinimumExpanding);
     addFields();
     connect(&nodeCheck, &NodeCheck::changed, this, &DeployTarget::changed);
@@ -276,8 +274,8 @@ int SshDeployTarget::count() const
 
 void SshDeployTarget::showNodeProgress()
 {
-    m_progressDiagram->setDiagram(layoutTopology(plan(), session().profile(),
-                                                 topologyStateForProgress(plan(), m_run->nodes())));
+    m_progressDiagram->setCluster(plan(), session().profile(),
+                                  topologyStateForProgress(plan(), m_run->nodes()));
     emit progressChanged(
         int(std::ranges::count(m_run->nodes(), DeploymentStep::Joined, &NodeProgress::step)));
 }
@@ -312,8 +310,8 @@ void SshDeployTarget::finish(const DeploymentResult &deployment)
 void SshDeployTarget::finishCompleted(const DeploymentResult &deployment)
 {
     DeploymentState::of(session()).setStoredPlans({plan()});
-    m_progressDiagram->setDiagram(layoutTopology(
-        plan(), session().profile(), topologyStateForDiagnosis(plan(), deployment.diagnosis, {})));
+    m_progressDiagram->setCluster(plan(), session().profile(),
+                                  topologyStateForDiagnosis(plan(), deployment.diagnosis, {}));
     DeployResult result = resultForOutcome(deployment.outcome);
     result.isFirstDeployment = !hasDeployedNodes(m_confirmedReview);
     result.stepsHeading = tr("What was done, and what comes next");

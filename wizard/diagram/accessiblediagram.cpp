@@ -53,6 +53,7 @@ public:
         state.selectable = true;
         state.invisible = !isValid() || !m_view->isVisible();
         state.selected = isValid() && m_view->selectedCard().id == card().id;
+        state.expandable = state.collapsed = !card().foldedIds.isEmpty();
         state.focused = state.selected != 0 && m_view->hasFocus();
         return state;
     }
@@ -63,14 +64,16 @@ public:
                    ? static_cast<QAccessibleActionInterface *>(this)
                    : nullptr;
     }
-    QStringList actionNames() const override { return {setFocusAction()}; }
+    QStringList actionNames() const override { return {pressAction(), setFocusAction()}; }
     QStringList keyBindingsForAction(const QString & /*name*/) const override { return {}; }
     void doAction(const QString &name) override
     {
-        if (name != setFocusAction() || !isValid())
+        if (!actionNames().contains(name) || !isValid())
             return;
         m_view->setFocus();
         m_view->selectCard(card().id);
+        if (name == pressAction())
+            m_view->activateSelectedCard();
     }
 
 private:

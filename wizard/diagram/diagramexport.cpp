@@ -17,11 +17,6 @@ namespace {
 constexpr int kPngPixelsPerDrawingUnit = 2;
 constexpr int kPngDotsPerMetre = 7559;
 
-TopologyDiagram layOutExportDiagram(const DiagramExportData &exportData)
-{
-    return layoutTopology(exportData.plan, exportData.profile, exportData.state);
-}
-
 DiagramHeading exportTitle(const DiagramExportData &exportData)
 {
     DiagramHeading title = diagramHeading(exportData.clusterName, exportData.plan,
@@ -30,28 +25,19 @@ DiagramHeading exportTitle(const DiagramExportData &exportData)
     return title;
 }
 
-/// Paints the title and the cluster diagram in the light theme, on a page of kDiagramPageSize.
-void paintTitleAndDiagram(QPainter &painter, const DiagramExportData &exportData)
-{
-    const TopologyDiagram diagram = layOutExportDiagram(exportData);
-    const DiagramPage page = diagramPage(diagram, exportTitle(exportData));
-    DiagramPainter diagramPainter(painter, {.font = exportData.font});
-    for (const DiagramText &text : page.title)
-        diagramPainter.paintText(text);
-    painter.translate(page.origin);
-    painter.scale(page.scale, page.scale);
-    diagramPainter.paintDiagram(diagram);
-}
-
 QByteArray renderAsPng(const DiagramExportData &exportData)
 {
-    QImage image((kDiagramPageSize * kPngPixelsPerDrawingUnit).toSize(), QImage::Format_RGB32);
+    const TextMeasure measure = diagramTextMeasure(exportData.font);
+    const TopologyDiagram page = withHeading(
+        layoutTopology(exportData.plan, exportData.profile, exportData.state, {measure}),
+        exportTitle(exportData), measure);
+    QImage image((page.bounds.size() * kPngPixelsPerDrawingUnit).toSize(), QImage::Format_RGB32);
     image.setDotsPerMeterX(kPngDotsPerMetre);
     image.setDotsPerMeterY(kPngDotsPerMetre);
     image.fill(Qt::white);
     QPainter painter(&image);
     painter.scale(kPngPixelsPerDrawingUnit, kPngPixelsPerDrawingUnit);
-    paintTitleAndDiagram(painter, exportData);
+    DiagramPainter(painter, {.font = exportData.font}).paintDiagram(page);
     painter.end();
     QBuffer buffer;
     buffer.open(QIODevice::WriteOnly);
@@ -69,7 +55,8 @@ QString exportFileSuffix(ExportFormat format)
 QByteArray renderExport(ExportFormat format, const DiagramExportData &exportData)
 {
     return format == ExportFormat::Svg
-               ? topologySvg(layOutExportDiagram(exportData), exportTitle(exportData))
+               ? topologySvg(layoutTopology(exportData.plan, exportData.profile, exportData.state),
+                             exportTitle(exportData))
                : renderAsPng(exportData);
 }
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "drawing/diagrampage.h"
+#include "drawing/diagramheading.h"
 
 #include <QFont>
 

@@ -5,11 +5,13 @@
 #include "look/icons.h"
 
 #include <QFontMetricsF>
+#include <QHash>
 #include <QPainter>
 #include <QPalette>
 #include <QSvgRenderer>
 
 #include <algorithm>
+#include <memory>
 
 namespace das {
 
@@ -22,12 +24,12 @@ Rgb paletteRgb(const QPalette &palette, QPalette::ColorRole role)
     return palette.color(QPalette::Active, role).rgb() & kRgbMask;
 }
 
-QFont fontForDiagramText(const DiagramText &text, QFont font)
+QFont diagramFont(QFont font, qreal pixelSize, bool bold)
 {
     // Set the font size in pixels and turn off hinting, so that text has the same proportions on
     // every device and at every zoom level.
-    font.setPixelSize(qRound(text.style.pixelSize));
-    font.setWeight(text.style.bold ? QFont::DemiBold : QFont::Normal);
+    font.setPixelSize(qRound(pixelSize));
+    font.setWeight(bold ? QFont::DemiBold : QFont::Normal);
     font.setHintingPreference(QFont::PreferNoHinting);
     return font;
 }
@@ -38,6 +40,21 @@ DiagramPalette diagramPalette(const QPalette &palette)
 {
     return {paletteRgb(palette, QPalette::Window), paletteRgb(palette, QPalette::Base),
             paletteRgb(palette, QPalette::Text)};
+}
+
+TextMeasure diagramTextMeasure(const QFont &font)
+{
+    return [normalMetrics = QFontMetricsF(diagramFont(font, kDiagramFontSize, false)),
+            boldMetrics = QFontMetricsF(diagramFont(font, kDiagramFontSize, true)),
+            widths = std::make_shared<QHash<std::pair<QString, bool>, qreal>>()](
+               const QString &text, bool bold) {
+        // The layout measures each text several times, and shaping it is the layout's main cost.
+        auto width = widths->find({text, bold});
+        if (width == widths->end())
+            width = widths->insert({text, bold},
+                                   (bold ? boldMetrics : normalMetrics).horizontalAdvance(text));
+        return *width;
+    };
 }
 
 DiagramPainter::DiagramPainter(QPainter &painter, DiagramAppearance appearance)
@@ -53,7 +70,7 @@ void DiagramPainter::paintDiagram(const TopologyDiagram &diagram, const QString 
 {
     for (const DiagramBox &shape : diagram.boxes) {
         paintBox(shape);
-        if (shape.id != selectedId)
+        if (shape.kind != BoxKind::Card || shape.id != selectedId)
             continue;
         constexpr qreal kSelectionRingWidth = 2.4;
         m_painter.setPen(QPen(selectionColour, kSelectionRingWidth));
@@ -96,17 +113,15 @@ void DiagramPainter::paintArrow(const DiagramArrow &arrow)
 
 void DiagramPainter::paintText(const DiagramText &text)
 {
-    if (text.text.isEmpty())
-        return;
-    const QFont font = fontForDiagramText(text, m_appearance.font);
-    QPointF position = text.baseline;
-    if (text.anchor != TextAnchor::Left) {
-        const qreal width = QFontMetricsF(font).horizontalAdvance(text.text);
-        position.rx() -= text.anchor == TextAnchor::Middle ? width / 2 : width;
+    for (const TextRun &run : text.runs) {
+        m_painter.setFont(diagramFont(m_appearance.font, text.pixelSize, run.bold));
+        m_painter.setPen(colour(run.colour));
+        // In a right-to-left language, a space at one end of the text would move to the other.
+        const qreal indent =
+            run.text.startsWith(u' ') ? QFontMetricsF(m_painter.font()).horizontalAdvance(u' ') : 0;
+        m_painter.drawText(QPointF(text.rect.left() + run.offset + indent, text.baseline()),
+                           withBidiIsolates(run.text.trimmed()));
     }
-    m_painter.setFont(font);
-    m_painter.setPen(colour(text.style.colour));
-    m_painter.drawText(position, withBidiIsolates(text.text));
 }
 
 void DiagramPainter::paintIcon(const DiagramIcon &icon)

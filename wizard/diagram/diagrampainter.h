@@ -1,5 +1,6 @@
 #pragma once
 
+#include "drawing/textmeasure.h"
 #include "drawing/topologydiagram.h"
 
 #include <QColor>
@@ -21,6 +22,9 @@ struct DiagramAppearance {
 
 DiagramPalette diagramPalette(const QPalette &palette);
 
+/// Returns a function that measures text as DiagramPainter paints it in the family of `font`.
+TextMeasure diagramTextMeasure(const QFont &font);
+
 /// Paints the boxes, arrows, texts and icons of the cluster diagram, in diagram coordinates.
 class DiagramPainter {
 public:
@@ -29,12 +33,12 @@ public:
     /// Paints all shapes, and a ring in the colour `selectionColour` around the card `selectedId`.
     void paintDiagram(const TopologyDiagram &diagram, const QString &selectedId = {},
                       const QColor &selectionColour = {});
-    void paintText(const DiagramText &text);
 
 private:
     QColor colour(ColourRole role) const;
     void paintBox(const DiagramBox &box);
     void paintArrow(const DiagramArrow &arrow);
+    void paintText(const DiagramText &text);
     void paintIcon(const DiagramIcon &icon);
 
     QPainter &m_painter;

@@ -7,10 +7,14 @@
 #include "widgets/stateicon.h"
 
 #include <QAccessible>
+#include <QDialog>
 #include <QFontInfo>
+#include <QHBoxLayout>
 #include <QKeyEvent>
 #include <QPainter>
 #include <QScrollBar>
+#include <QTextDocument>
+#include <QToolButton>
 #include <QToolTip>
 
 #include <algorithm>
@@ -21,15 +25,12 @@ namespace das {
 
 namespace {
 
-constexpr qreal kDiagramFontSizePixels = 13;
-constexpr int kDiagramMargin = 12;
-constexpr int kUnframedDiagramMargin = 3;
-/// Up to this height, the view grows instead of scrolling, because its page can scroll.
-constexpr qreal kMaxUnscrolledHeightLines = 32;
-// The zoom limits of the diagram. At 1, node names are as large as the window's normal text.
-constexpr qreal kMinimumZoomFactor = 0.54;
-constexpr qreal kReadableZoomFactor = 0.62; ///< The view asks for enough height for this.
-constexpr qreal kMaximumZoomFactor = 1.5;
+constexpr int kDiagramMargin = 4; ///< The room for the ring around a selected card.
+constexpr qreal kMinimumHeightLines = 12;
+// The limits of the zoom. At 1, the text is as large as the window's own.
+constexpr qreal kMaximumAutomaticZoom = 1.4;
+constexpr qreal kMaximumZoom = 3;
+constexpr qreal kZoomStep = 1.2;
 
 /// Returns the gap between two cards in the direction of an arrow key. It is negative if `to` does
 /// not lie in that direction.
@@ -79,30 +80,113 @@ void scrollToRange(QScrollBar &bar, int first, int last)
 
 } // namespace
 
-DiagramView::DiagramView(QWidget *parent) : QAbstractScrollArea(parent)
+DiagramView::DiagramView(QWidget *parent)
+    : QAbstractScrollArea(parent),
+      m_toolBar(new QWidget(this))
 {
     QAccessible::installFactory(createAccessibleDiagram);
     setAccessibleName(tr("Drawing of the cluster"));
-    setAccessibleDescription(tr("Use the arrow keys to select a node or a service."));
     setFrameShape(NoFrame);
     setLayoutDirection(Qt::LeftToRight);
+    setMinimumHeight(Grid(this).lines(kMinimumHeightLines));
+    setCornerWidget(new QWidget); // The style would draw a piece of a frame there.
     viewport()->setBackgroundRole(QPalette::Window);
+    viewport()->setMouseTracking(true);
+    addToolBar();
 }
 
-void DiagramView::setDiagram(const TopologyDiagram &diagram)
+void DiagramView::addToolBar()
 {
-    m_diagram = diagram;
-    const QList<DiagramBox> previousCards = std::exchange(m_cards, diagram.boxes);
+    auto *row = newLayout<QHBoxLayout>(m_toolBar, 0);
+    const auto addButton = [row](const QString &icon, const QString &text, const QString &name) {
+        QToolButton *button = newToolButton(icon, text, name);
+        row->addWidget(button);
+        return button;
+    };
+    m_foldButton = addButton(u"fold"_s, tr("Fold equal nodes (Backspace)"), u"foldButton"_s);
+    m_zoomOutButton = addButton(u"subtract"_s, tr("Zoom out (-)"), u"zoomOutButton"_s);
+    m_zoomInButton = addButton(u"add"_s, tr("Zoom in (+)"), u"zoomInButton"_s);
+    m_fillButton = addButton(u"enlarge"_s, tr("Fill the window (F11)"), u"fillWindowButton"_s);
+    m_foldButton->hide();
+    connect(m_foldButton, &QToolButton::clicked, this, [this] { setUnfoldedIds({}); });
+    connect(m_zoomOutButton, &QToolButton::clicked, this, [this] { zoomBy(-1); });
+    connect(m_zoomInButton, &QToolButton::clicked, this, [this] { zoomBy(1); });
+    connect(m_fillButton, &QToolButton::clicked, this, &DiagramView::fillWindow);
+}
+
+void DiagramView::fillWindow()
+{
+    auto *dialog = new QDialog(this);
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setWindowTitle(accessibleName());
+    dialog->setGeometry(window()->geometry());
+    auto *view = new DiagramView;
+    (new QHBoxLayout(dialog))->addWidget(view);
+    m_largeView = view;
+    view->setObjectName(u"largeDiagramView"_s);
+    delete std::exchange(view->m_fillButton,
+                         newToolButton(u"close"_s, tr("Close (Esc)"), u"closeDrawingButton"_s));
+    view->m_toolBar->layout()->addWidget(view->m_fillButton);
+    view->setCluster(m_plan, m_profile, m_state);
+    view->setUnfoldedIds(m_unfoldedIds);
+    connect(view->m_fillButton, &QToolButton::clicked, dialog, &QDialog::reject);
+    connect(view, &DiagramView::markClicked, this, [this, dialog](const QString &where) {
+        dialog->accept();
+        emit markClicked(where);
+    });
+    connect(view, &DiagramView::selectionActivated, this, [this, view, dialog] {
+        dialog->accept();
+        setUnfoldedIds(view->m_unfoldedIds);
+        selectCard(view->m_selectedCardId);
+        emit selectionActivated();
+    });
+    dialog->open();
+    view->setFocus();
+}
+
+void DiagramView::setCluster(const ClusterPlan &plan, const ProductProfile *profile,
+                             const TopologyState &state)
+{
+    if (m_largeView != nullptr)
+        m_largeView->setCluster(plan, profile, state);
+    if (plan == m_plan && profile == m_profile && state == m_state && !m_cards.isEmpty())
+        return;
+    if (nodeBoxIds(plan) != nodeBoxIds(m_plan))
+        m_unfoldedIds.clear();
+    m_plan = plan;
+    m_profile = profile;
+    m_state = state;
+    relayout();
+}
+
+void DiagramView::setUnfoldedIds(const QSet<QString> &ids)
+{
+    selectCard({});
+    m_unfoldedIds = ids;
+    relayout();
+}
+
+/// Returns the width that the drawing can take without zoom, even beside a scroll bar.
+qreal DiagramView::availableWidth() const
+{
+    return (width() - 2 * kDiagramMargin - verticalScrollBar()->sizeHint().width()) / normalScale();
+}
+
+void DiagramView::relayout()
+{
+    m_availableWidth = availableWidth();
+    // The selected node keeps its card when its state becomes that of the others.
+    m_diagram = layoutTopology(m_plan, m_profile, m_state,
+                               {diagramTextMeasure(font()),
+                                m_unfoldedIds + QSet<QString>{m_selectedCardId}, m_availableWidth});
+    const QList<DiagramBox> previousCards = std::exchange(m_cards, m_diagram.boxes);
     m_cards.removeIf([](const DiagramBox &box) { return box.kind != BoxKind::Card; });
+    setAccessibleDescription(tr("Use the arrow keys to select a node or a service.") + u' ' +
+                             m_diagram.description);
+    m_foldButton->setVisible(!m_unfoldedIds.isEmpty());
     updateScale();
     announceChangedCardLabels(previousCards);
     selectCard(m_selectedCardId);
-}
-
-void DiagramView::setFramed(bool isFramed)
-{
-    m_isFramed = isFramed;
-    updateScale();
 }
 
 qsizetype DiagramView::indexOfCard(const QString &id) const
@@ -111,9 +195,9 @@ qsizetype DiagramView::indexOfCard(const QString &id) const
     return found == m_cards.end() ? -1 : found - m_cards.begin();
 }
 
-QRect DiagramView::cardRect(const QString &id) const
+QRect DiagramView::mapToViewport(const QRectF &diagramRect) const
 {
-    return transform().mapRect(card(id).rect).toRect();
+    return transform().mapRect(diagramRect).toRect();
 }
 
 void DiagramView::selectCard(const QString &id)
@@ -127,12 +211,21 @@ void DiagramView::selectCard(const QString &id)
     emit selectionChanged();
 }
 
+void DiagramView::activateSelectedCard()
+{
+    const QStringList ids = selectedCard().foldedIds;
+    if (ids.isEmpty())
+        return emit selectionActivated();
+    setUnfoldedIds(m_unfoldedIds + QSet<QString>(ids.begin(), ids.end()));
+    selectCard(ids.first());
+}
+
 bool DiagramView::viewportEvent(QEvent *event)
 {
     if (event->type() != QEvent::ToolTip)
         return QAbstractScrollArea::viewportEvent(event);
     const auto *help = static_cast<QHelpEvent *>(event);
-    const QString text = cardAt(help->pos()).toolTip();
+    const QString text = boxAt(help->pos(), BoxKind::Card).toolTip();
     QToolTip::showText(help->globalPos(), text.isEmpty() ? text : Qt::convertFromPlainText(text),
                        viewport());
     return true;
@@ -142,11 +235,9 @@ void DiagramView::paintEvent(QPaintEvent * /*event*/)
 {
     QPainter painter(viewport());
     const DiagramBox selected = selectedCard();
-    if (const bool showsFocus = hasFocus() && selected.id.isEmpty() &&
-                                (m_isFramed || window()->testAttribute(Qt::WA_KeyboardFocusChange));
-        m_isFramed || showsFocus)
+    if (hasFocus() && selected.id.isEmpty() && window()->testAttribute(Qt::WA_KeyboardFocusChange))
         paintCard(painter, *this, viewport()->rect(),
-                  palette().color(QPalette::Active, QPalette::Base), showsFocus);
+                  palette().color(QPalette::Active, QPalette::Base), true);
     painter.setTransform(transform());
     const bool isBusy = std::ranges::count(m_diagram.icons, statusMarkIconName(StatusMark::Busy),
                                            &DiagramIcon::name) > 0;
@@ -158,7 +249,10 @@ void DiagramView::paintEvent(QPaintEvent * /*event*/)
 
 void DiagramView::resizeEvent(QResizeEvent * /*event*/)
 {
-    updateScale();
+    if (availableWidth() == m_availableWidth)
+        updateScale();
+    else
+        relayout();
     scrollToSelection();
 }
 
@@ -166,7 +260,13 @@ void DiagramView::changeEvent(QEvent *event)
 {
     QAbstractScrollArea::changeEvent(event);
     if (event->type() == QEvent::FontChange)
-        updateScale();
+        relayout();
+}
+
+void DiagramView::hideEvent(QHideEvent *event)
+{
+    if (!event->spontaneous() && m_largeView != nullptr)
+        m_largeView->window()->close();
 }
 
 void DiagramView::focusInEvent(QFocusEvent * /*event*/)
@@ -184,33 +284,82 @@ void DiagramView::focusOutEvent(QFocusEvent * /*event*/)
 
 void DiagramView::mousePressEvent(QMouseEvent *event)
 {
-    if (event->button() == Qt::LeftButton)
-        selectCard(cardAt(event->position()).id);
+    if (event->button() != Qt::LeftButton)
+        return;
+    const DiagramBox mark = boxAt(event->position(), BoxKind::Mark);
+    const DiagramBox pressed = boxAt(event->position(), BoxKind::Card);
+    m_pressedCardId = pressed.id;
+    // A card that is partly out of sight stays under the pointer.
+    const QPoint scrollPosition(horizontalScrollBar()->value(), verticalScrollBar()->value());
+    selectCard(pressed.id);
+    horizontalScrollBar()->setValue(scrollPosition.x());
+    verticalScrollBar()->setValue(scrollPosition.y());
+    if (!pressed.foldedIds.isEmpty())
+        activateSelectedCard();
+    else if (!mark.where.isEmpty())
+        emit markClicked(mark.where);
+}
+
+void DiagramView::mouseMoveEvent(QMouseEvent *event)
+{
+    const bool isLink = !boxAt(event->position(), BoxKind::Mark).where.isEmpty() ||
+                        !boxAt(event->position(), BoxKind::Card).foldedIds.isEmpty();
+    viewport()->setCursor(isLink ? Qt::PointingHandCursor : Qt::ArrowCursor);
 }
 
 void DiagramView::mouseDoubleClickEvent(QMouseEvent *event)
 {
-    // Activate the selected card instead of the one under the pointer. The first click of the
-    // double click may have resized the diagram and moved the cards.
-    if (event->button() == Qt::LeftButton && !m_selectedCardId.isEmpty())
-        emit selectionActivated();
+    // If the first click has unfolded a range, the second one does nothing more.
+    if (event->button() == Qt::LeftButton && !m_selectedCardId.isEmpty() &&
+        m_selectedCardId == m_pressedCardId)
+        activateSelectedCard();
+}
+
+void DiagramView::wheelEvent(QWheelEvent *event)
+{
+    if (!event->modifiers().testFlag(Qt::ControlModifier))
+        return QAbstractScrollArea::wheelEvent(event);
+    m_wheelRotation += event->angleDelta().y();
+    zoomBy(m_wheelRotation / QWheelEvent::DefaultDeltasPerStep);
+    m_wheelRotation %= QWheelEvent::DefaultDeltasPerStep;
 }
 
 void DiagramView::keyPressEvent(QKeyEvent *event)
 {
     const int key = event->key();
     const bool hasSelection = !m_selectedCardId.isEmpty();
-    if (event->modifiers() & (Qt::ControlModifier | Qt::AltModifier))
+    if (key == Qt::Key_Plus || key == Qt::Key_Equal || key == Qt::Key_Minus)
+        zoomBy(key == Qt::Key_Minus ? -1 : 1);
+    else if (event->modifiers() & (Qt::ControlModifier | Qt::AltModifier))
         event->ignore();
     else if (key >= Qt::Key_Left && key <= Qt::Key_Down)
         selectCard(hasSelection ? nearestCardIdInDirection(m_cards, selectedCard(), key)
                                 : m_cards.value(0).id);
     else if (hasSelection && (key == Qt::Key_Return || key == Qt::Key_Enter))
-        emit selectionActivated();
+        activateSelectedCard();
     else if (hasSelection && key == Qt::Key_Escape)
         selectCard({});
+    else if (key == Qt::Key_Backspace && !m_unfoldedIds.isEmpty())
+        setUnfoldedIds({});
+    else if (key == Qt::Key_F11)
+        m_fillButton->click();
     else
         QAbstractScrollArea::keyPressEvent(event);
+}
+
+/// Zooms in by `steps`, or out if that is negative. The middle of the view stays where it is.
+void DiagramView::zoomBy(int steps)
+{
+    const QPointF middle = QRectF(viewport()->rect()).center();
+    const QPointF diagramPoint = transform().inverted().map(middle);
+    for (int i = 0; i < std::abs(steps); ++i) {
+        if ((steps > 0 ? m_zoomInButton : m_zoomOutButton)->isEnabled())
+            m_zoomSteps += steps > 0 ? 1 : -1;
+        updateScale();
+    }
+    const QPoint shift = (transform().map(diagramPoint) - middle).toPoint();
+    horizontalScrollBar()->setValue(horizontalScrollBar()->value() + shift.x());
+    verticalScrollBar()->setValue(verticalScrollBar()->value() + shift.y());
 }
 
 /// Returns the transformation from diagram coordinates to viewport pixels (zoom and scrolling).
@@ -221,46 +370,77 @@ QTransform DiagramView::transform() const
     const auto offset = [](const QScrollBar *bar) { return bar->maximum() / 2.0 - bar->value(); };
     const QPointF origin = QRectF(viewport()->rect()).center() +
                            QPointF(offset(horizontalScrollBar()), offset(verticalScrollBar())) -
-                           m_diagram.bounds.center() * m_zoomFactor;
-    return {m_zoomFactor, 0, 0, m_zoomFactor, std::round(origin.x()), std::round(origin.y())};
+                           m_diagram.bounds.center() * m_scale;
+    return {m_scale, 0, 0, m_scale, std::round(origin.x()), std::round(origin.y())};
 }
 
-DiagramBox DiagramView::cardAt(QPointF position) const
+DiagramBox DiagramView::boxAt(QPointF position, BoxKind kind) const
 {
     const QPointF diagramPoint = transform().inverted().map(position);
-    const auto found = std::ranges::find_if(m_cards, [diagramPoint](const DiagramBox &card) {
-        return card.rect.contains(diagramPoint);
+    const auto found = std::ranges::find_if(m_diagram.boxes, [=](const DiagramBox &box) {
+        return box.kind == kind && box.rect.contains(diagramPoint);
     });
-    return m_cards.value(found - m_cards.begin());
+    return m_diagram.boxes.value(found - m_diagram.boxes.begin());
+}
+
+/// Returns the scale at which the text of the drawing is as large as the window's own.
+qreal DiagramView::normalScale() const
+{
+    return QFontInfo(font()).pixelSize() / kDiagramFontSize;
+}
+
+/// Returns the scale for a viewport of `size`. Unless the user has zoomed, that is the largest at
+/// which the drawing fits. The text has a size of whole pixels, which keeps it sharp.
+qreal DiagramView::scaleFor(const QSize &size) const
+{
+    const QSizeF drawing = m_diagram.bounds.size().expandedTo({1, 1});
+    const QSizeF room = size - QSize(2, 2) * kDiagramMargin;
+    const qreal fitting =
+        std::clamp(std::min(room.width() / drawing.width(), room.height() / drawing.height()),
+                   normalScale(), kMaximumAutomaticZoom * normalScale());
+    const qreal zoomed = fitting * std::pow(kZoomStep, m_zoomSteps);
+    return std::max(normalScale(), std::floor(zoomed * kDiagramFontSize) / kDiagramFontSize);
 }
 
 void DiagramView::updateScale()
 {
-    const QSizeF drawing = m_diagram.bounds.size().expandedTo({1, 1});
-    const QSize margins = QSize(2, 2) * (m_isFramed ? kDiagramMargin : kUnframedDiagramMargin);
-    // Compute the zoom as if there were no scroll bars. Otherwise, showing a scroll bar would
-    // change the zoom, and the bar would flicker on and off.
-    const QSizeF availableSize = maximumViewportSize() - margins;
-    const qreal unit = QFontInfo(font()).pixelSize() / kDiagramFontSizePixels;
-    const int readableHeight =
-        std::min(qCeil(drawing.height() * kReadableZoomFactor * unit) + margins.height(),
-                 Grid(this).lines(kMaxUnscrolledHeightLines));
-    setMinimumHeight(m_isFramed ? readableHeight : 0);
-    m_zoomFactor = std::clamp(std::min(availableSize.width() / drawing.width(),
-                                       availableSize.height() / drawing.height()),
-                              kMinimumZoomFactor * unit, kMaximumZoomFactor * unit);
+    // The scale is computed as if there were no scroll bars. Otherwise, showing a scroll bar would
+    // change it, and the bar would flicker on and off.
+    const QSize toolBarSize = m_toolBar->sizeHint();
+    const QRect toolBarRect(QPoint(width() - toolBarSize.width(), 0), toolBarSize);
+    const auto scaledSize = [this] {
+        return (m_diagram.bounds.size() * m_scale).toSize() + QSize(2, 2) * kDiagramMargin;
+    };
+    const auto fitsIn = [&](const QSize &room) {
+        return scaledSize().boundedTo(room) == scaledSize();
+    };
+    m_scale = scaleFor(size());
 
-    const QSize scaledDiagramSize = (drawing * m_zoomFactor).toSize() + margins;
-    const bool fitsViewport =
-        scaledDiagramSize.boundedTo(maximumViewportSize()) == scaledDiagramSize;
-    const QSize visibleSize = fitsViewport ? scaledDiagramSize : viewport()->size();
-    const auto setRange = [](QScrollBar *bar, int length, int page) {
+    // The buttons use the empty corner of the drawing. If it is not empty, they get their own row.
+    const QRectF corner((QPointF(toolBarRect.topLeft()) - QRectF(rect()).center()) / m_scale +
+                            m_diagram.bounds.center(),
+                        QSizeF(toolBarSize) / m_scale);
+    const bool isCornerEmpty =
+        fitsIn(size()) && std::ranges::none_of(m_diagram.boxes, [&corner](const DiagramBox &box) {
+            return box.rect.intersects(corner);
+        });
+    const int toolBarRowHeight = isCornerEmpty ? 0 : toolBarSize.height();
+    const QSize room = size() - QSize(0, toolBarRowHeight);
+    m_scale = scaleFor(room);
+    if (viewportMargins().top() != toolBarRowHeight)
+        setViewportMargins(0, toolBarRowHeight, 0, 0);
+
+    const QSize visibleSize = fitsIn(room) ? scaledSize() : viewport()->size();
+    const auto setRange = [this](QScrollBar *bar, int length, int page) {
         bar->setRange(0, std::max(0, length - page));
         bar->setPageStep(page);
-        bar->setSingleStep(2 * kDiagramMargin);
+        bar->setSingleStep(Grid(this).lines());
     };
-    setRange(horizontalScrollBar(), scaledDiagramSize.width(), visibleSize.width());
-    setRange(verticalScrollBar(), scaledDiagramSize.height(), visibleSize.height());
+    setRange(horizontalScrollBar(), scaledSize().width(), visibleSize.width());
+    setRange(verticalScrollBar(), scaledSize().height(), visibleSize.height());
+    m_toolBar->setGeometry(toolBarRect.translated(viewport()->width() - width(), 0));
+    m_zoomOutButton->setEnabled(m_scale > normalScale());
+    m_zoomInButton->setEnabled(m_scale < kMaximumZoom * normalScale());
     viewport()->update();
 }
 

@@ -2,7 +2,6 @@
 
 #include "connections/connectiontests.h"
 #include "diagram/diagramexport.h"
-#include "drawing/services.h"
 
 #include <QWidget>
 
@@ -12,10 +11,9 @@ namespace das {
 
 class DiagramView;
 class PlanPage;
-class SelectionPanel;
 
-/// Shows the drawing of the plan with its issues and the results of the connection tests. It has
-/// a panel for the selected node or service.
+/// Shows the drawing of the plan with its issues and the results of the connection tests. A card
+/// or a marked value leads to its field.
 class PlanDrawing : public QWidget {
     Q_OBJECT
 
@@ -30,11 +28,7 @@ public:
 
 private:
     void addExportMenu();
-    void showSelection();
-    void goToFieldOfSelectedCard();
-    void fixSelectedCardIssue();
-    std::optional<Issue> worstIssueOfSelectedCard() const;
-    std::optional<Issue> connectionIssueOfSelectedCard() const;
+    QString fieldOfSelectedCard() const;
 
     DiagramExportData collectExportData() const;
     /// Asks for a file name, and then calls writeExport().
@@ -47,9 +41,7 @@ private:
     ConnectionTests &m_connectionTests;
     QPushButton *m_exportButton;
     DiagramView *m_view;
-    SelectionPanel *m_panel;
     TopologyState m_state;
-    QList<TopologyService> m_topologyServices;
 };
 
 } // namespace das

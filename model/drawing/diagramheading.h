@@ -1,10 +1,9 @@
 #pragma once
 
+#include "drawing/textmeasure.h"
 #include "drawing/topologydiagram.h"
 #include "drawing/topologystate.h"
 #include "profile/productprofile.h"
-
-#include <QSizeF>
 
 namespace das {
 
@@ -22,17 +21,9 @@ struct DiagramHeading {
 DiagramHeading diagramHeading(const QString &planName, const ClusterPlan &plan,
                               const ProductProfile *profile, const TopologyState &state);
 
-/// The size of A4 in landscape orientation, at 96 dots per inch.
-inline constexpr QSizeF kDiagramPageSize{1123, 794};
-
-/// The positions of the title and the drawing on an exported page.
-struct DiagramPage {
-    QList<DiagramText> title; ///< The lines of the heading, positioned in page coordinates.
-    QPointF origin;           ///< The position of the drawing's point (0, 0) on the page.
-    qreal scale = 1;
-};
-
-/// Centres the drawing below the title on a page of kDiagramPageSize.
-DiagramPage diagramPage(const TopologyDiagram &diagram, const DiagramHeading &title);
+/// Returns `diagram` below `heading` and above its notes, as the page of an exported file. The page
+/// begins at (0, 0), and is as large as the drawing needs.
+TopologyDiagram withHeading(const TopologyDiagram &diagram, const DiagramHeading &heading,
+                            const TextMeasure &measure = estimateTextWidth);
 
 } // namespace das
