@@ -13307,10 +13307,6 @@
         <source>Some nodes may refuse their bundle</source>
         <translation>قد ترفض بعض العقد رزمها</translation>
     </message>
-    <message>
-        <source>&amp;Folder for the bundles</source>
-        <translation type="unfinished"></translation>
-    </message>
 </context>
 <context>
     <name>das::ChangeSummary</name>
@@ -14271,13 +14267,28 @@ If the databases are on several servers, add connections under &quot;More option
         <source>Compared with the nodes at %1. This review changes nothing on them.</source>
         <translation>تمت المقارنة بالعقد في %1. لا تغيّر هذه المراجعة شيئًا فيها.</translation>
     </message>
-    <message>
-        <source>The drawing shows the plan, and its arrows show the flow of events. Select a card to see its ports, and press Enter to change its values.</source>
-        <translation type="unfinished"></translation>
+    <message numerus="yes">
+        <source>%n values differ</source>
+        <translation>
+            <numerusform>%n قيمة مختلفة</numerusform>
+            <numerusform>قيمة مختلفة</numerusform>
+            <numerusform>قيمتان مختلفتان</numerusform>
+            <numerusform>%n قيم مختلفة</numerusform>
+            <numerusform>%n قيمة مختلفة</numerusform>
+            <numerusform>%n قيمة مختلفة</numerusform>
+        </translation>
     </message>
     <message>
-        <source>The list &quot;Will the nodes start?&quot; shows what was tested and what is still missing. Testing changes nothing.</source>
-        <translation type="unfinished"></translation>
+        <source>The panel beside the drawing shows what was tested and what is still missing. Testing changes nothing.</source>
+        <translation>تعرض اللوحة بجانب الرسم ما اختُبر وما لا يزال ناقصًا. الاختبار لا يغيّر شيئًا.</translation>
+    </message>
+    <message>
+        <source>&quot;Is this intended?&quot; lists values that differ from those of the other nodes. They do not prevent a deployment. Click one to go to its field.</source>
+        <translation>تسرد قائمة &quot;هل هذا مقصود؟&quot; القيم التي تختلف عن قيم العقد الأخرى. وهي لا تمنع النشر. انقر قيمة للانتقال إلى حقلها.</translation>
+    </message>
+    <message>
+        <source>The drawing shows the plan, and its arrows show the flow of events. Double-click a card to change its values, and click a range of nodes to unfold it.</source>
+        <translation>يعرض الرسم الخطة، وتبيّن أسهمه مسار الأحداث. انقر بطاقة نقرًا مزدوجًا لتغيير قيمها، وانقر نطاق عقد لعرض عقده.</translation>
     </message>
 </context>
 <context>
@@ -14327,6 +14338,21 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>Open &amp;runbook</source>
         <translation>فتح دليل التشغيل(&amp;R)</translation>
+    </message>
+</context>
+<context>
+    <name>das::DeployTargets</name>
+    <message>
+        <source>More options</source>
+        <translation>خيارات أكثر</translation>
+    </message>
+    <message>
+        <source>Way to deploy</source>
+        <translation>طريقة النشر</translation>
+    </message>
+    <message>
+        <source>Fewer options</source>
+        <translation>خيارات أقل</translation>
     </message>
 </context>
 <context>
@@ -14441,6 +14467,24 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>Tenant folders, client libraries</source>
         <translation>مجلدات المستأجرين، مكتبات العميل</translation>
+    </message>
+</context>
+<context>
+    <name>das::DeviationList</name>
+    <message>
+        <source>Is this intended?</source>
+        <translation>هل هذا مقصود؟</translation>
+    </message>
+    <message numerus="yes">
+        <source>The drawing marks %n more values.</source>
+        <translation>
+            <numerusform>يميّز الرسم %n قيمة أخرى.</numerusform>
+            <numerusform>يميّز الرسم قيمة أخرى.</numerusform>
+            <numerusform>يميّز الرسم قيمتين أخريين.</numerusform>
+            <numerusform>يميّز الرسم %n قيم أخرى.</numerusform>
+            <numerusform>يميّز الرسم %n قيمة أخرى.</numerusform>
+            <numerusform>يميّز الرسم %n قيمة أخرى.</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -15263,10 +15307,6 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>only a copy; create bundles</source>
         <translation>مجرد نسخة؛ أنشئ رزمًا</translation>
-    </message>
-    <message>
-        <source>Parent &amp;folder of the installation folders</source>
-        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -16459,8 +16499,91 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>أدخل كلمة مرور المسؤول الحالية للعنقود</translation>
     </message>
     <message>
-        <source>Will the nodes start?</source>
-        <translation type="unfinished">هل ستبدأ العقد؟</translation>
+        <source>Test results</source>
+        <translation>نتائج الاختبارات</translation>
+    </message>
+    <message>
+        <source>Hide the results</source>
+        <translation>إخفاء النتائج</translation>
+    </message>
+    <message>
+        <source>Show the results</source>
+        <translation>عرض النتائج</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n services respond</source>
+        <translation>
+            <numerusform>%n خدمة تستجيب</numerusform>
+            <numerusform>خدمة واحدة تستجيب</numerusform>
+            <numerusform>خدمتان تستجيبان</numerusform>
+            <numerusform>%n خدمات تستجيب</numerusform>
+            <numerusform>%n خدمة تستجيب</numerusform>
+            <numerusform>%n خدمة تستجيب</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n other services respond</source>
+        <translation>
+            <numerusform>%n خدمة أخرى تستجيب</numerusform>
+            <numerusform>خدمة أخرى تستجيب</numerusform>
+            <numerusform>خدمتان أخريان تستجيبان</numerusform>
+            <numerusform>%n خدمات أخرى تستجيب</numerusform>
+            <numerusform>%n خدمة أخرى تستجيب</numerusform>
+            <numerusform>%n خدمة أخرى تستجيب</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n tests failed</source>
+        <translation>
+            <numerusform>فشل %n اختبارًا</numerusform>
+            <numerusform>فشل اختبار واحد</numerusform>
+            <numerusform>فشل اختباران</numerusform>
+            <numerusform>فشلت %n اختبارات</numerusform>
+            <numerusform>فشل %n اختبارًا</numerusform>
+            <numerusform>فشل %n اختبارًا</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The plan has %n errors</source>
+        <translation>
+            <numerusform>في الخطة %n خطأ</numerusform>
+            <numerusform>في الخطة خطأ واحد</numerusform>
+            <numerusform>في الخطة خطآن</numerusform>
+            <numerusform>في الخطة %n أخطاء</numerusform>
+            <numerusform>في الخطة %n خطأ</numerusform>
+            <numerusform>في الخطة %n خطأ</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Downloading...</source>
+        <translation>جارٍ التنزيل...</translation>
+    </message>
+    <message>
+        <source>Testing...</source>
+        <translation>جارٍ الاختبار...</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n passwords are missing</source>
+        <translation>
+            <numerusform>تنقص %n كلمة مرور</numerusform>
+            <numerusform>تنقص كلمة مرور واحدة</numerusform>
+            <numerusform>تنقص كلمتا مرور</numerusform>
+            <numerusform>تنقص %n كلمات مرور</numerusform>
+            <numerusform>تنقص %n كلمة مرور</numerusform>
+            <numerusform>تنقص %n كلمة مرور</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Jars are missing</source>
+        <translation>تنقص ملفات jar</translation>
+    </message>
+    <message>
+        <source>Nothing was tested</source>
+        <translation>لم يُختبر شيء</translation>
+    </message>
+    <message>
+        <source>All tests passed</source>
+        <translation>نجحت كل الاختبارات</translation>
     </message>
 </context>
 <context>
@@ -17033,6 +17156,10 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>With root or sudo, the deployment also changes the hosts</source>
         <translation>باستخدام root أو sudo، يغيّر النشر المضيفات أيضًا</translation>
+    </message>
+    <message>
+        <source>Some removed nodes cannot be reached</source>
+        <translation>يتعذر الوصول إلى بعض العقد المزالة</translation>
     </message>
 </context>
 <context>

@@ -13107,10 +13107,6 @@
         <source>Some nodes may refuse their bundle</source>
         <translation>Einige Knoten lehnen ihr Bundle möglicherweise ab</translation>
     </message>
-    <message>
-        <source>&amp;Folder for the bundles</source>
-        <translation type="unfinished"></translation>
-    </message>
 </context>
 <context>
     <name>das::ChangeSummary</name>
@@ -14015,13 +14011,24 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
         <source>Compared with the nodes at %1. This review changes nothing on them.</source>
         <translation>Um %1 mit den Knoten verglichen. Diese Übersicht ändert dort nichts.</translation>
     </message>
-    <message>
-        <source>The drawing shows the plan, and its arrows show the flow of events. Select a card to see its ports, and press Enter to change its values.</source>
-        <translation type="unfinished"></translation>
+    <message numerus="yes">
+        <source>%n values differ</source>
+        <translation>
+            <numerusform>%n Wert weicht ab</numerusform>
+            <numerusform>%n Werte weichen ab</numerusform>
+        </translation>
     </message>
     <message>
-        <source>The list &quot;Will the nodes start?&quot; shows what was tested and what is still missing. Testing changes nothing.</source>
-        <translation type="unfinished"></translation>
+        <source>The panel beside the drawing shows what was tested and what is still missing. Testing changes nothing.</source>
+        <translation>Der Bereich neben dem Diagramm zeigt, was getestet wurde und was noch fehlt. Das Testen ändert nichts.</translation>
+    </message>
+    <message>
+        <source>&quot;Is this intended?&quot; lists values that differ from those of the other nodes. They do not prevent a deployment. Click one to go to its field.</source>
+        <translation>„Ist das beabsichtigt?“ nennt Werte, die von denen der anderen Knoten abweichen. Sie verhindern keine Bereitstellung. Klicken Sie auf einen Wert, um zu seinem Feld zu gelangen.</translation>
+    </message>
+    <message>
+        <source>The drawing shows the plan, and its arrows show the flow of events. Double-click a card to change its values, and click a range of nodes to unfold it.</source>
+        <translation>Das Diagramm zeigt den Plan, und seine Pfeile zeigen den Weg der Ereignisse. Doppelklicken Sie auf eine Karte, um ihre Werte zu ändern, und klicken Sie auf einen Bereich von Knoten, um ihn aufzuklappen.</translation>
     </message>
 </context>
 <context>
@@ -14071,6 +14078,21 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
     <message>
         <source>Open &amp;runbook</source>
         <translation>&amp;Runbook öffnen</translation>
+    </message>
+</context>
+<context>
+    <name>das::DeployTargets</name>
+    <message>
+        <source>More options</source>
+        <translation>Weitere Optionen</translation>
+    </message>
+    <message>
+        <source>Way to deploy</source>
+        <translation>Art der Bereitstellung</translation>
+    </message>
+    <message>
+        <source>Fewer options</source>
+        <translation>Weniger Optionen</translation>
     </message>
 </context>
 <context>
@@ -14185,6 +14207,20 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
     <message>
         <source>Tenant folders, client libraries</source>
         <translation>Mandantenordner, Bibliotheken</translation>
+    </message>
+</context>
+<context>
+    <name>das::DeviationList</name>
+    <message>
+        <source>Is this intended?</source>
+        <translation>Ist das beabsichtigt?</translation>
+    </message>
+    <message numerus="yes">
+        <source>The drawing marks %n more values.</source>
+        <translation>
+            <numerusform>Das Diagramm markiert %n weiteren Wert.</numerusform>
+            <numerusform>Das Diagramm markiert %n weitere Werte.</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -14955,10 +14991,6 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
     <message>
         <source>only a copy; create bundles</source>
         <translation>nur eine Kopie; erstellen Sie Bundles</translation>
-    </message>
-    <message>
-        <source>Parent &amp;folder of the installation folders</source>
-        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -16071,8 +16103,71 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
         <translation>Geben Sie das bestehende Administratorpasswort des Clusters ein</translation>
     </message>
     <message>
-        <source>Will the nodes start?</source>
-        <translation type="unfinished">Werden die Knoten starten?</translation>
+        <source>Test results</source>
+        <translation>Testergebnisse</translation>
+    </message>
+    <message>
+        <source>Hide the results</source>
+        <translation>Ergebnisse ausblenden</translation>
+    </message>
+    <message>
+        <source>Show the results</source>
+        <translation>Ergebnisse anzeigen</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n services respond</source>
+        <translation>
+            <numerusform>%n Dienst antwortet</numerusform>
+            <numerusform>%n Dienste antworten</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n other services respond</source>
+        <translation>
+            <numerusform>%n anderer Dienst antwortet</numerusform>
+            <numerusform>%n andere Dienste antworten</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n tests failed</source>
+        <translation>
+            <numerusform>%n Test fehlgeschlagen</numerusform>
+            <numerusform>%n Tests fehlgeschlagen</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The plan has %n errors</source>
+        <translation>
+            <numerusform>Der Plan hat %n Fehler</numerusform>
+            <numerusform>Der Plan hat %n Fehler</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Downloading...</source>
+        <translation>Wird heruntergeladen...</translation>
+    </message>
+    <message>
+        <source>Testing...</source>
+        <translation>Wird getestet...</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n passwords are missing</source>
+        <translation>
+            <numerusform>%n Passwort fehlt</numerusform>
+            <numerusform>%n Passwörter fehlen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Jars are missing</source>
+        <translation>JAR-Dateien fehlen</translation>
+    </message>
+    <message>
+        <source>Nothing was tested</source>
+        <translation>Nichts wurde getestet</translation>
+    </message>
+    <message>
+        <source>All tests passed</source>
+        <translation>Alle Tests bestanden</translation>
     </message>
 </context>
 <context>
@@ -16621,6 +16716,10 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
     <message>
         <source>With root or sudo, the deployment also changes the hosts</source>
         <translation>Mit root oder sudo ändert die Bereitstellung auch die Hosts</translation>
+    </message>
+    <message>
+        <source>Some removed nodes cannot be reached</source>
+        <translation>Einige entfernte Knoten sind nicht erreichbar</translation>
     </message>
 </context>
 <context>

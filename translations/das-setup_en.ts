@@ -475,6 +475,23 @@
             <numerusform>Deploy %n changes to %1?</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%n values differ</source>
+        <translation>
+            <numerusform>%n value differs</numerusform>
+            <numerusform>%n values differ</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>das::DeviationList</name>
+    <message numerus="yes">
+        <source>The drawing marks %n more values.</source>
+        <translation>
+            <numerusform>The drawing marks %n more value.</numerusform>
+            <numerusform>The drawing marks %n more values.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>das::EventStorePage</name>
@@ -752,6 +769,41 @@
         <translation>
             <numerusform>%n more row follows when those above are resolved</numerusform>
             <numerusform>%n more rows follow when those above are resolved</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n services respond</source>
+        <translation>
+            <numerusform>%n service responds</numerusform>
+            <numerusform>%n services respond</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n other services respond</source>
+        <translation>
+            <numerusform>%n other service responds</numerusform>
+            <numerusform>%n other services respond</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n tests failed</source>
+        <translation>
+            <numerusform>%n test failed</numerusform>
+            <numerusform>%n tests failed</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The plan has %n errors</source>
+        <translation>
+            <numerusform>The plan has %n error</numerusform>
+            <numerusform>The plan has %n errors</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n passwords are missing</source>
+        <translation>
+            <numerusform>%n password is missing</numerusform>
+            <numerusform>%n passwords are missing</numerusform>
         </translation>
     </message>
 </context>

@@ -13107,10 +13107,6 @@
         <source>Some nodes may refuse their bundle</source>
         <translation>Algunos nodos podrían rechazar su paquete</translation>
     </message>
-    <message>
-        <source>&amp;Folder for the bundles</source>
-        <translation type="unfinished"></translation>
-    </message>
 </context>
 <context>
     <name>das::ChangeSummary</name>
@@ -14015,13 +14011,24 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
         <source>Compared with the nodes at %1. This review changes nothing on them.</source>
         <translation>Comparado con los nodos a las %1. Esta revisión no cambia nada en ellos.</translation>
     </message>
-    <message>
-        <source>The drawing shows the plan, and its arrows show the flow of events. Select a card to see its ports, and press Enter to change its values.</source>
-        <translation type="unfinished"></translation>
+    <message numerus="yes">
+        <source>%n values differ</source>
+        <translation>
+            <numerusform>%n valor difiere</numerusform>
+            <numerusform>%n valores difieren</numerusform>
+        </translation>
     </message>
     <message>
-        <source>The list &quot;Will the nodes start?&quot; shows what was tested and what is still missing. Testing changes nothing.</source>
-        <translation type="unfinished"></translation>
+        <source>The panel beside the drawing shows what was tested and what is still missing. Testing changes nothing.</source>
+        <translation>El panel junto al diagrama muestra lo que se probó y lo que aún falta. Las pruebas no cambian nada.</translation>
+    </message>
+    <message>
+        <source>&quot;Is this intended?&quot; lists values that differ from those of the other nodes. They do not prevent a deployment. Click one to go to its field.</source>
+        <translation>&quot;¿Es intencionado?&quot; enumera los valores que difieren de los de los demás nodos. No impiden un despliegue. Haga clic en uno para ir a su campo.</translation>
+    </message>
+    <message>
+        <source>The drawing shows the plan, and its arrows show the flow of events. Double-click a card to change its values, and click a range of nodes to unfold it.</source>
+        <translation>El diagrama muestra el plan, y sus flechas muestran el flujo de eventos. Haga doble clic en una tarjeta para cambiar sus valores, y haga clic en un rango de nodos para desplegarlo.</translation>
     </message>
 </context>
 <context>
@@ -14071,6 +14078,21 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
     <message>
         <source>Open &amp;runbook</source>
         <translation>Abrir &amp;runbook</translation>
+    </message>
+</context>
+<context>
+    <name>das::DeployTargets</name>
+    <message>
+        <source>More options</source>
+        <translation>Más opciones</translation>
+    </message>
+    <message>
+        <source>Way to deploy</source>
+        <translation>Forma de desplegar</translation>
+    </message>
+    <message>
+        <source>Fewer options</source>
+        <translation>Menos opciones</translation>
     </message>
 </context>
 <context>
@@ -14185,6 +14207,20 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
     <message>
         <source>Tenant folders, client libraries</source>
         <translation>Carpetas de inquilinos, bibliotecas</translation>
+    </message>
+</context>
+<context>
+    <name>das::DeviationList</name>
+    <message>
+        <source>Is this intended?</source>
+        <translation>¿Es intencionado?</translation>
+    </message>
+    <message numerus="yes">
+        <source>The drawing marks %n more values.</source>
+        <translation>
+            <numerusform>El diagrama marca %n valor más.</numerusform>
+            <numerusform>El diagrama marca %n valores más.</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -14955,10 +14991,6 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
     <message>
         <source>only a copy; create bundles</source>
         <translation>solo una copia; cree paquetes</translation>
-    </message>
-    <message>
-        <source>Parent &amp;folder of the installation folders</source>
-        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -16071,8 +16103,71 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
         <translation>Introduzca la contraseña del administrador que ya tiene el clúster</translation>
     </message>
     <message>
-        <source>Will the nodes start?</source>
-        <translation type="unfinished">¿Arrancarán los nodos?</translation>
+        <source>Test results</source>
+        <translation>Resultados de las pruebas</translation>
+    </message>
+    <message>
+        <source>Hide the results</source>
+        <translation>Ocultar los resultados</translation>
+    </message>
+    <message>
+        <source>Show the results</source>
+        <translation>Mostrar los resultados</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n services respond</source>
+        <translation>
+            <numerusform>%n servicio responde</numerusform>
+            <numerusform>%n servicios responden</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n other services respond</source>
+        <translation>
+            <numerusform>%n servicio más responde</numerusform>
+            <numerusform>Otros %n servicios responden</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n tests failed</source>
+        <translation>
+            <numerusform>Falló %n prueba</numerusform>
+            <numerusform>Fallaron %n pruebas</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The plan has %n errors</source>
+        <translation>
+            <numerusform>El plan tiene %n error</numerusform>
+            <numerusform>El plan tiene %n errores</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Downloading...</source>
+        <translation>Descargando...</translation>
+    </message>
+    <message>
+        <source>Testing...</source>
+        <translation>Probando...</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n passwords are missing</source>
+        <translation>
+            <numerusform>Falta %n contraseña</numerusform>
+            <numerusform>Faltan %n contraseñas</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Jars are missing</source>
+        <translation>Faltan jars</translation>
+    </message>
+    <message>
+        <source>Nothing was tested</source>
+        <translation>No se probó nada</translation>
+    </message>
+    <message>
+        <source>All tests passed</source>
+        <translation>Todas las pruebas superadas</translation>
     </message>
 </context>
 <context>
@@ -16621,6 +16716,10 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
     <message>
         <source>With root or sudo, the deployment also changes the hosts</source>
         <translation>Con root o sudo, el despliegue también modifica los hosts</translation>
+    </message>
+    <message>
+        <source>Some removed nodes cannot be reached</source>
+        <translation>No se puede acceder a algunos nodos eliminados</translation>
     </message>
 </context>
 <context>

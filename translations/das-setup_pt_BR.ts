@@ -13107,10 +13107,6 @@
         <source>Some nodes may refuse their bundle</source>
         <translation>Alguns nós podem recusar seu bundle</translation>
     </message>
-    <message>
-        <source>&amp;Folder for the bundles</source>
-        <translation type="unfinished"></translation>
-    </message>
 </context>
 <context>
     <name>das::ChangeSummary</name>
@@ -14015,13 +14011,24 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
         <source>Compared with the nodes at %1. This review changes nothing on them.</source>
         <translation>Comparado com os nós às %1. Esta revisão não altera nada neles.</translation>
     </message>
-    <message>
-        <source>The drawing shows the plan, and its arrows show the flow of events. Select a card to see its ports, and press Enter to change its values.</source>
-        <translation type="unfinished"></translation>
+    <message numerus="yes">
+        <source>%n values differ</source>
+        <translation>
+            <numerusform>%n valor difere</numerusform>
+            <numerusform>%n valores diferem</numerusform>
+        </translation>
     </message>
     <message>
-        <source>The list &quot;Will the nodes start?&quot; shows what was tested and what is still missing. Testing changes nothing.</source>
-        <translation type="unfinished"></translation>
+        <source>The panel beside the drawing shows what was tested and what is still missing. Testing changes nothing.</source>
+        <translation>O painel ao lado do diagrama mostra o que foi testado e o que ainda falta. Os testes não alteram nada.</translation>
+    </message>
+    <message>
+        <source>&quot;Is this intended?&quot; lists values that differ from those of the other nodes. They do not prevent a deployment. Click one to go to its field.</source>
+        <translation>&quot;Isso é intencional?&quot; lista os valores que diferem dos outros nós. Eles não impedem uma implantação. Clique em um para ir ao campo dele.</translation>
+    </message>
+    <message>
+        <source>The drawing shows the plan, and its arrows show the flow of events. Double-click a card to change its values, and click a range of nodes to unfold it.</source>
+        <translation>O diagrama mostra o plano, e as setas mostram o fluxo dos eventos. Clique duas vezes em um cartão para alterar os valores, e clique em um intervalo de nós para expandi-lo.</translation>
     </message>
 </context>
 <context>
@@ -14071,6 +14078,21 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
     <message>
         <source>Open &amp;runbook</source>
         <translation>Abrir runboo&amp;k</translation>
+    </message>
+</context>
+<context>
+    <name>das::DeployTargets</name>
+    <message>
+        <source>More options</source>
+        <translation>Mais opções</translation>
+    </message>
+    <message>
+        <source>Way to deploy</source>
+        <translation>Forma de implantar</translation>
+    </message>
+    <message>
+        <source>Fewer options</source>
+        <translation>Menos opções</translation>
     </message>
 </context>
 <context>
@@ -14185,6 +14207,20 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
     <message>
         <source>Tenant folders, client libraries</source>
         <translation>Pastas de tenants, bibliotecas</translation>
+    </message>
+</context>
+<context>
+    <name>das::DeviationList</name>
+    <message>
+        <source>Is this intended?</source>
+        <translation>Isso é intencional?</translation>
+    </message>
+    <message numerus="yes">
+        <source>The drawing marks %n more values.</source>
+        <translation>
+            <numerusform>O diagrama marca mais %n valor.</numerusform>
+            <numerusform>O diagrama marca mais %n valores.</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -14955,10 +14991,6 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
     <message>
         <source>only a copy; create bundles</source>
         <translation>apenas uma cópia; crie bundles</translation>
-    </message>
-    <message>
-        <source>Parent &amp;folder of the installation folders</source>
-        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -16071,8 +16103,71 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
         <translation>Informe a senha do administrador que o cluster já tem</translation>
     </message>
     <message>
-        <source>Will the nodes start?</source>
-        <translation type="unfinished">Os nós vão iniciar?</translation>
+        <source>Test results</source>
+        <translation>Resultados dos testes</translation>
+    </message>
+    <message>
+        <source>Hide the results</source>
+        <translation>Ocultar os resultados</translation>
+    </message>
+    <message>
+        <source>Show the results</source>
+        <translation>Mostrar os resultados</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n services respond</source>
+        <translation>
+            <numerusform>%n serviço responde</numerusform>
+            <numerusform>%n serviços respondem</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n other services respond</source>
+        <translation>
+            <numerusform>%n outro serviço responde</numerusform>
+            <numerusform>Outros %n serviços respondem</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n tests failed</source>
+        <translation>
+            <numerusform>%n teste falhou</numerusform>
+            <numerusform>%n testes falharam</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The plan has %n errors</source>
+        <translation>
+            <numerusform>O plano tem %n erro</numerusform>
+            <numerusform>O plano tem %n erros</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Downloading...</source>
+        <translation>Baixando...</translation>
+    </message>
+    <message>
+        <source>Testing...</source>
+        <translation>Testando...</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n passwords are missing</source>
+        <translation>
+            <numerusform>Falta %n senha</numerusform>
+            <numerusform>Faltam %n senhas</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Jars are missing</source>
+        <translation>Faltam jars</translation>
+    </message>
+    <message>
+        <source>Nothing was tested</source>
+        <translation>Nada foi testado</translation>
+    </message>
+    <message>
+        <source>All tests passed</source>
+        <translation>Todos os testes aprovados</translation>
     </message>
 </context>
 <context>
@@ -16621,6 +16716,10 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
     <message>
         <source>With root or sudo, the deployment also changes the hosts</source>
         <translation>Com root ou sudo, a implantação também altera os hosts</translation>
+    </message>
+    <message>
+        <source>Some removed nodes cannot be reached</source>
+        <translation>Alguns nós removidos estão inacessíveis</translation>
     </message>
 </context>
 <context>

@@ -13057,10 +13057,6 @@
         <source>Some nodes may refuse their bundle</source>
         <translation>部分节点可能会拒绝其节点包</translation>
     </message>
-    <message>
-        <source>&amp;Folder for the bundles</source>
-        <translation type="unfinished"></translation>
-    </message>
 </context>
 <context>
     <name>das::ChangeSummary</name>
@@ -13951,13 +13947,23 @@ If the databases are on several servers, add connections under &quot;More option
         <source>Compared with the nodes at %1. This review changes nothing on them.</source>
         <translation>已于 %1 与节点比较。此审阅不会更改节点上的任何内容。</translation>
     </message>
-    <message>
-        <source>The drawing shows the plan, and its arrows show the flow of events. Select a card to see its ports, and press Enter to change its values.</source>
-        <translation type="unfinished"></translation>
+    <message numerus="yes">
+        <source>%n values differ</source>
+        <translation>
+            <numerusform>%n 个值不同</numerusform>
+        </translation>
     </message>
     <message>
-        <source>The list &quot;Will the nodes start?&quot; shows what was tested and what is still missing. Testing changes nothing.</source>
-        <translation type="unfinished"></translation>
+        <source>The panel beside the drawing shows what was tested and what is still missing. Testing changes nothing.</source>
+        <translation>拓扑图旁的面板显示已测试的内容和仍缺少的内容。测试不会更改任何内容。</translation>
+    </message>
+    <message>
+        <source>&quot;Is this intended?&quot; lists values that differ from those of the other nodes. They do not prevent a deployment. Click one to go to its field.</source>
+        <translation>“这是有意的吗？”列出与其他节点不同的值。它们不会阻止部署。点击某个值可转到其字段。</translation>
+    </message>
+    <message>
+        <source>The drawing shows the plan, and its arrows show the flow of events. Double-click a card to change its values, and click a range of nodes to unfold it.</source>
+        <translation>拓扑图显示计划，箭头表示事件的流向。双击卡片可更改其值，点击节点范围可将其展开。</translation>
     </message>
 </context>
 <context>
@@ -14007,6 +14013,21 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>Open &amp;runbook</source>
         <translation>打开操作手册(&amp;R)</translation>
+    </message>
+</context>
+<context>
+    <name>das::DeployTargets</name>
+    <message>
+        <source>More options</source>
+        <translation>更多选项</translation>
+    </message>
+    <message>
+        <source>Way to deploy</source>
+        <translation>部署方式</translation>
+    </message>
+    <message>
+        <source>Fewer options</source>
+        <translation>收起选项</translation>
     </message>
 </context>
 <context>
@@ -14121,6 +14142,19 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>Tenant folders, client libraries</source>
         <translation>租户文件夹、客户端库</translation>
+    </message>
+</context>
+<context>
+    <name>das::DeviationList</name>
+    <message>
+        <source>Is this intended?</source>
+        <translation>这是有意的吗？</translation>
+    </message>
+    <message numerus="yes">
+        <source>The drawing marks %n more values.</source>
+        <translation>
+            <numerusform>拓扑图还标记了 %n 个值。</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -14878,10 +14912,6 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>only a copy; create bundles</source>
         <translation>只是副本；请创建节点包</translation>
-    </message>
-    <message>
-        <source>Parent &amp;folder of the installation folders</source>
-        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -15974,8 +16004,66 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>请输入集群现有的管理员密码</translation>
     </message>
     <message>
-        <source>Will the nodes start?</source>
-        <translation type="unfinished">节点能启动吗？</translation>
+        <source>Test results</source>
+        <translation>测试结果</translation>
+    </message>
+    <message>
+        <source>Hide the results</source>
+        <translation>隐藏结果</translation>
+    </message>
+    <message>
+        <source>Show the results</source>
+        <translation>显示结果</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n services respond</source>
+        <translation>
+            <numerusform>%n 个服务有响应</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n other services respond</source>
+        <translation>
+            <numerusform>其他 %n 个服务有响应</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n tests failed</source>
+        <translation>
+            <numerusform>%n 项测试失败</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The plan has %n errors</source>
+        <translation>
+            <numerusform>计划有 %n 个错误</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Downloading...</source>
+        <translation>正在下载...</translation>
+    </message>
+    <message>
+        <source>Testing...</source>
+        <translation>正在测试...</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n passwords are missing</source>
+        <translation>
+            <numerusform>缺少 %n 个密码</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Jars are missing</source>
+        <translation>缺少 jar</translation>
+    </message>
+    <message>
+        <source>Nothing was tested</source>
+        <translation>尚未测试</translation>
+    </message>
+    <message>
+        <source>All tests passed</source>
+        <translation>所有测试均已通过</translation>
     </message>
 </context>
 <context>
@@ -16518,6 +16606,10 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>With root or sudo, the deployment also changes the hosts</source>
         <translation>如有 root 或 sudo 权限，部署还会更改主机</translation>
+    </message>
+    <message>
+        <source>Some removed nodes cannot be reached</source>
+        <translation>部分已移除的节点无法访问</translation>
     </message>
 </context>
 <context>

@@ -19,6 +19,7 @@ add_library(das_wizard STATIC
     deploy/deployrisks.cpp
     deploy/deploytarget.cpp
     deploy/deploytargets.cpp
+    deploy/deviationlist.cpp
     deploy/folderrun.cpp
     deploy/historypage.cpp
     deploy/localdeploytarget.cpp
@@ -133,6 +134,7 @@ add_library(das_wizard STATIC
     widgets/rememberpasswordcheckbox.cpp
     widgets/screenreader.cpp
     widgets/secondarylabel.cpp
+    widgets/segmentbutton.cpp
     widgets/sidepanel.cpp
     widgets/statedelegate.cpp
     widgets/stateicon.cpp

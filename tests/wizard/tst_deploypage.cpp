@@ -106,6 +106,7 @@ private slots:
         SampleWizardFixture fixture;
         fixture.driver.fill(u"writeFolderEdit"_s, fixture.path(u"wizard"_s));
         fixture.enterPasswords();
+        fixture.driver.click(u"moreOptionsButton"_s);
         fixture.driver.find<QCheckBox>(u"wholePacksCheck"_s)->click();
         QTRY_VERIFY_WITH_TIMEOUT(fixture.page()->isComplete(), test::kBackgroundWorkTimeoutMs);
         fixture.page()->validatePage();

@@ -1,18 +1,29 @@
 #include "connections/connectiontests.h"
 #include "diagram/diagramview.h"
 #include "look/desktoplook.h"
+#include "nodes/nodetable.h"
+#include "pack/jardownloads.h"
+#include "pack/keystoreinspection.h"
 #include "page/planpage.h"
 #include "support/clirun.h"
+#include "support/drawnplans.h"
 #include "support/resultmacros.h"
 #include "support/scriptedprobes.h"
 #include "support/simulateduser.h"
 #include "support/testmain.h"
 #include "support/windowtexts.h"
+#include "widgets/checklist.h"
 #include "widgets/pagebody.h"
+#include "window/wizardgeometry.h"
 
+#include <QAccessible>
 #include <QApplication>
+#include <QCheckBox>
 #include <QFontInfo>
+#include <QLabel>
+#include <QRadioButton>
 #include <QRegularExpression>
+#include <QScopeGuard>
 #include <QScrollBar>
 
 using namespace Qt::StringLiterals;
@@ -37,6 +48,18 @@ QList<ProbeTask> passingConnectionTests(const ProbeInput & /*input*/)
                                  {{u"Sign-in"_s, Passed, {}}})};
 }
 
+/// Returns the tests of passingConnectionTests(), of which that of HBase has the result `status`.
+auto connectionTestsWithHBase(ProbeStatus status, const test::ResultSemaphore &permits = {})
+{
+    return [status, permits](const ProbeInput &input) {
+        QList<ProbeTask> tasks = passingConnectionTests(input);
+        tasks[2] =
+            test::fakeConnectionTest(tasks[2].probe, tasks[2].target, tasks[2].where,
+                                     {{u"Server"_s, status, u"It has no master"_s}}, permits);
+        return tasks;
+    };
+}
+
 /// The Review page of the sample plan, on which no connection was tested yet.
 struct ReviewOfSample {
     explicit ReviewOfSample(QSize windowSize)
@@ -49,6 +72,20 @@ struct ReviewOfSample {
         QCoreApplication::processEvents();
     }
 
+    /// Gives the plan its own key, and a pack that needs no jars.
+    void resolveWarnings()
+    {
+        PlanSession &session = driver.session();
+        const QString pack = folder.filePath(kSamplePackFileName);
+        QVERIFY(QFile::copy(session.resolvePath(session.plan().source), pack));
+        session.update({}, [&](ClusterPlan &plan) {
+            plan.source = pack;
+            plan.security.keystore = kNewKeystorePathPlaceholder;
+        });
+        QTRY_VERIFY_WITH_TIMEOUT(session.packs().keystore && session.packs().keystore->certificate,
+                                 test::kBackgroundWorkTimeoutMs);
+    }
+
     void enterPasswordsAndTest()
     {
         driver.session().setSecret(kDatabasePasswordName, u"mysql-pass"_s);
@@ -58,6 +95,24 @@ struct ReviewOfSample {
         QTRY_VERIFY_WITH_TIMEOUT(driver.isNextEnabled(), test::kBackgroundWorkTimeoutMs);
         QCoreApplication::processEvents();
     }
+
+    /// Enters the page again, which hides the fields of the passwords that were entered.
+    void reopen()
+    {
+        QVERIFY(driver.wizard().goToStep(u"security"_s));
+        QVERIFY(driver.wizard().goToStep(u"review"_s));
+        QTRY_VERIFY_WITH_TIMEOUT(driver.isNextEnabled(), test::kBackgroundWorkTimeoutMs);
+    }
+
+    void changeNode(const QString &id, const std::function<void(NodePlan &)> &change)
+    {
+        driver.session().update({}, [&](ClusterPlan &plan) {
+            change(*std::ranges::find(plan.nodes, id, &NodePlan::id));
+        });
+    }
+
+    QString heading() { return driver.find<QLabel>(u"readinessHeading"_s)->text(); }
+    QList<CheckRow> rows() { return driver.find<CheckList>(u"readiness"_s)->rows(); }
 
     /// Returns the places of the parts of the page, in the coordinates of the window.
     QList<QRect> places()
@@ -88,16 +143,35 @@ class TestReviewLayout : public QObject {
 private slots:
     void initTestCase() { applyStyleAndPalette(); }
 
-    void drawing_has_the_normal_text_size_on_a_laptop()
+    void drawing_fits_a_laptop_at_the_normal_text_size_data()
     {
-        ReviewOfSample review({1366, 768});
+        QTest::addColumn<int>("nodeCount");
+        QTest::newRow("the sample of seven nodes") << 7;
+        QTest::newRow("40 nodes") << 40;
+    }
+    void drawing_fits_a_laptop_at_the_normal_text_size()
+    {
+        QFETCH(const int, nodeCount);
+        // The title bar and the desktop's panel take the rest of the 768 pixels.
+        ReviewOfSample review({1366, 708});
+        if (nodeCount != 7)
+            review.driver.session().update({}, [nodeCount](ClusterPlan &plan) {
+                plan.nodes = test::ordinaryPlan(nodeCount).nodes;
+                plan.hosts.clear();
+                // These are mistakes of the kind that the drawing is meant to show.
+                plan.nodes[2].home = u"/opt/wso2das-3.0.1"_s;
+                plan.nodes[20].port = 4100;
+                plan.nodes[21].ip = u"10.0.20.122"_s;
+                plan.nodes[22].roles = Role::Analyzer;
+            });
+        review.enterPasswordsAndTest();
         review.places();
         const QString id = u"node:receiver1"_s;
         const qreal zoom =
             review.drawing->cardRect(id).width() / review.drawing->card(id).rect.width();
-        constexpr qreal kSizeOfNamesInDrawing = 13;
-        QCOMPARE_GE(qRound(zoom * kSizeOfNamesInDrawing),
-                    QFontInfo(QApplication::font()).pixelSize());
+        QCOMPARE_GE(qRound(zoom * kDiagramFontSize), QFontInfo(QApplication::font()).pixelSize());
+        QCOMPARE(review.drawing->horizontalScrollBar()->maximum(), 0);
+        QCOMPARE(review.drawing->verticalScrollBar()->maximum(), 0);
     }
 
     void only_the_drawing_scrolls_in_the_smallest_window_and_nothing_moves()
@@ -119,14 +193,221 @@ private slots:
     {
         ReviewOfSample review({1200, 780});
         review.enterPasswordsAndTest();
-        QVERIFY(review.driver.wizard().goToStep(u"security"_s)); // This hides the password fields.
-        QVERIFY(review.driver.wizard().goToStep(u"review"_s));
-        QTRY_VERIFY_WITH_TIMEOUT(review.driver.isNextEnabled(), test::kBackgroundWorkTimeoutMs);
+        review.reopen();
+        QCOMPARE(review.heading(), u"Jars are missing"_s);
         review.driver.saveScreenshot(u"review-tested"_s);
         static const QRegularExpression commandLine(uR"(das-setup [a-z]|--[a-z]|plan key)"_s);
         for (const test::WindowText &text : test::visibleTextsInWindow(review.driver.wizard()))
             QVERIFY2(!text.text.contains(commandLine), qPrintable(text.text));
         QCOMPARE_LE(review.driver.detail().simplified().count(u' '), 80);
+    }
+
+    void ways_share_one_line_with_their_fields_and_leave_the_room_to_the_drawing_data()
+    {
+        QTest::addColumn<QSize>("windowSize");
+        QTest::addColumn<QSize>("drawingSize");
+        QTest::newRow("1366") << QSize(1366, 768) << QSize(850, 550);
+        QTest::newRow("1024") << QSize(1024, 700) << QSize(508, 482);
+    }
+    void ways_share_one_line_with_their_fields_and_leave_the_room_to_the_drawing()
+    {
+        QFETCH(QSize, windowSize);
+        QFETCH(QSize, drawingSize);
+        // Without ssh, choosing that way contacts no host.
+        const auto restorePath = qScopeGuard([path = qgetenv("PATH")] { qputenv("PATH", path); });
+        qputenv("PATH", "/nowhere");
+        ReviewOfSample review(windowSize);
+        review.enterPasswordsAndTest();
+        review.reopen();
+        const QList<QRect> places = review.places();
+        const QMap<QString, QString> fieldsByWay{{u"rollout"_s, u"sshDeployDatabasesCheck"_s},
+                                                 {u"homes"_s, u"parentFolderEdit"_s},
+                                                 {u"bundles"_s, u"writeFolderEdit"_s}};
+        for (const auto &[way, name] : fieldsByWay.asKeyValueRange()) {
+            review.driver.click(way + u"TargetRadio"_s);
+            QCOMPARE(review.places(), places);
+            review.driver.saveScreenshot(u"review-%1-%2"_s.arg(way).arg(windowSize.width()));
+            const QWidget *field = review.driver.find(name);
+            QVERIFY2(field->isVisible(), qPrintable(name));
+            const int middle = field->mapTo(&review.driver.wizard(), field->rect().center()).y();
+            QCOMPARE_LE(std::abs(middle - places.last().center().y()), 1);
+        }
+        QCOMPARE_GE(review.drawing->width(), drawingSize.width());
+        QCOMPARE_GE(review.drawing->height(), drawingSize.height());
+    }
+
+    void ways_are_radio_buttons_for_the_keyboard_and_the_screen_reader()
+    {
+        ReviewOfSample review({1366, 768});
+        auto *bundles = review.driver.find<QRadioButton>(u"bundlesTargetRadio"_s);
+        review.driver.click(bundles->objectName());
+        bundles->setFocus();
+        QTest::keyClick(bundles, Qt::Key_Left);
+        QVERIFY(!bundles->isChecked());
+        QVERIFY(review.driver.find(u"parentFolderEdit"_s)->isVisible());
+        const QAccessibleInterface *chosen =
+            QAccessible::queryAccessibleInterface(QApplication::focusWidget());
+        QCOMPARE(chosen->role(), QAccessible::RadioButton);
+        QVERIFY(chosen->state().checked);
+        QCOMPARE(chosen->text(QAccessible::Name), u"Into DAS_HOME folders"_s);
+        QCOMPARE(chosen->text(QAccessible::Description), u"Write to folders on this computer."_s);
+    }
+
+    void rare_option_is_hidden_unless_it_is_requested_or_in_effect()
+    {
+        ReviewOfSample review({1024, 700});
+        review.driver.click(u"bundlesTargetRadio"_s);
+        auto *option = review.driver.find<QCheckBox>(u"wholePacksCheck"_s);
+        QVERIFY(!option->isVisible());
+        review.driver.click(u"moreOptionsButton"_s);
+        QVERIFY(option->isVisible());
+        review.driver.click(u"moreOptionsButton"_s);
+        QVERIFY(!option->isVisible());
+
+        option->setChecked(true);
+        review.driver.click(u"moreOptionsButton"_s);
+        QVERIFY(option->isVisible());
+        const QList<QRect> places = review.places();
+        review.driver.saveScreenshot(u"review-more-options"_s);
+        review.driver.click(u"homesTargetRadio"_s);
+        QVERIFY(!option->isVisible());
+        QVERIFY(review.driver.find(u"showFoldersCheck"_s)->isVisible());
+        QCOMPARE(review.places(), places);
+    }
+
+    void passed_services_are_one_line_until_their_results_are_requested()
+    {
+        ReviewOfSample review({1366, 768});
+        review.resolveWarnings();
+        review.enterPasswordsAndTest();
+        review.reopen();
+        QCOMPARE(review.heading(), u"All tests passed"_s);
+        QCOMPARE(review.rows().first().title, u"5 services respond"_s);
+        QVERIFY(!review.driver.detail().contains(u"HBase responds"_s));
+        review.driver.click(u"showTestResultsButton"_s);
+        QVERIFY(review.driver.detail().contains(u"HBase responds"_s));
+        QVERIFY(review.driver.detail().contains(u"Subversion accepts the password"_s));
+        review.driver.click(u"showTestResultsButton"_s);
+        QVERIFY(!review.driver.detail().contains(u"HBase responds"_s));
+    }
+
+    void heading_is_good_only_if_everything_has_passed()
+    {
+        ReviewOfSample review({1366, 768});
+        review.resolveWarnings();
+        PlanSession &session = review.driver.session();
+        QTRY_COMPARE_WITH_TIMEOUT(review.heading(), u"2 passwords are missing"_s,
+                                  test::kBackgroundWorkTimeoutMs);
+        session.setSecret(kDatabasePasswordName, u"mysql-pass"_s);
+        session.setSecret(kSvnPasswordName, u"svn-pass"_s);
+        review.reopen();
+        QCOMPARE(review.heading(), u"Nothing was tested"_s);
+
+        ConnectionTests &tests = ConnectionTests::of(session);
+        tests.setTaskFactory(
+            connectionTestsWithHBase(ProbeStatus::Passed, std::make_shared<QSemaphore>()));
+        review.driver.click(u"testAllButton"_s);
+        QTRY_COMPARE(tests.counts().runningCount, 1);
+        QTRY_COMPARE(review.heading(), u"Testing..."_s);
+        review.driver.click(u"testAllButton"_s);
+        QTRY_COMPARE(review.heading(), u"Not everything was tested"_s);
+
+        tests.setTaskFactory(connectionTestsWithHBase(ProbeStatus::Warned));
+        review.driver.click(u"testAllButton"_s);
+        QTRY_COMPARE(review.heading(), u"1 warning"_s);
+
+        tests.setTaskFactory(connectionTestsWithHBase(ProbeStatus::Failed));
+        review.driver.click(u"testAllButton"_s);
+        QTRY_COMPARE(tests.counts().runningCount, 0);
+        QTRY_COMPARE(review.heading(), u"1 test failed"_s);
+        QCOMPARE(review.rows()[0].actions.first().text, u"Go to Event store"_s);
+        QCOMPARE(review.rows()[1].title, u"4 other services respond"_s);
+        review.driver.saveScreenshot(u"review-failed"_s);
+
+        review.enterPasswordsAndTest();
+        QCOMPARE(review.heading(), u"All tests passed"_s);
+        review.changeNode(u"indexer2"_s, [](NodePlan &node) { node.ip = u"no address"_s; });
+        QTRY_VERIFY2(review.heading().contains(u"error"_s), qPrintable(review.heading()));
+    }
+
+    void differing_values_are_questions_that_block_nothing()
+    {
+        ReviewOfSample review({1366, 768});
+        QVERIFY(!review.driver.find(u"deviationList"_s)->isVisible());
+        review.changeNode(u"indexer2"_s, [](NodePlan &node) { node.ip = u"192.0.20.26"_s; });
+        review.changeNode(u"indexer1"_s, [](NodePlan &node) { node.port = 4100; });
+        review.resolveWarnings();
+        review.enterPasswordsAndTest();
+        review.reopen();
+        QCOMPARE(review.heading(), u"All tests passed"_s);
+        const StepStatus status = review.driver.wizard().currentPage()->status();
+        QCOMPARE(status.summary, u"2 values differ"_s);
+        QCOMPARE(status.state, StepState::NotVisited);
+        review.driver.saveScreenshot(u"review-deviations"_s);
+        QWidget *row = review.driver.find(u"deviationButton0"_s);
+        const QAccessibleInterface *spoken = QAccessible::queryAccessibleInterface(row);
+        QCOMPARE(spoken->role(), QAccessible::Button);
+        QCOMPARE(spoken->text(QAccessible::Name), u"indexer2 is in another network"_s);
+        QVERIFY(spoken->text(QAccessible::Description).contains(u"192.0.2.x"_s));
+
+        ConnectionTests::of(review.driver.session())
+            .setTaskFactory(connectionTestsWithHBase(ProbeStatus::Failed));
+        review.driver.click(u"testAllButton"_s);
+        QTRY_COMPARE(review.driver.wizard().currentPage()->status().summary,
+                     u"1 error, 2 values differ"_s);
+        review.driver.click(row->objectName());
+        QCOMPARE(review.driver.step(), u"nodes"_s);
+    }
+
+    void differing_value_leads_to_its_field_data()
+    {
+        QTest::addColumn<int>("column");
+        QTest::addColumn<QString>("text");
+        const auto addCase = [](const char *name, NodeColumn column, const QString &text) {
+            QTest::newRow(name) << int(column) << text;
+        };
+        addCase("name", NodeColumn::Id, u"receiver3"_s);
+        addCase("roles", NodeColumn::Receiver, u"yes"_s);
+        addCase("network", NodeColumn::Address, u"192.0.20.26"_s);
+        addCase("cluster port", NodeColumn::Port, u"4100"_s);
+        addCase("port offset", NodeColumn::PortOffset, u"1"_s);
+        addCase("folder", NodeColumn::Home, u"/opt/other"_s);
+        addCase("heap", NodeColumn::HeapSize, u"16g"_s);
+    }
+    void differing_value_leads_to_its_field()
+    {
+        QFETCH(int, column);
+        QFETCH(QString, text);
+        ReviewOfSample review({1024, 700});
+        review.changeNode(u"indexer2"_s, [&](NodePlan &node) {
+            QVERIFY(setCellText(node, NodeColumn(column), text));
+        });
+        QWidget *row = review.driver.find(u"deviationButton0"_s);
+        QTRY_VERIFY(row->isVisible());
+        row->setFocus();
+        QTest::keyClick(row, Qt::Key_Return);
+        QCOMPARE(review.driver.step(), u"nodes"_s);
+        const auto *table = qobject_cast<NodeTable *>(QApplication::focusWidget());
+        QVERIFY(table != nullptr);
+        // A misleading name leads to the roles, which are wrong more often than the name.
+        const auto expected =
+            NodeColumn(column) == NodeColumn::Id ? NodeColumn::Receiver : NodeColumn(column);
+        QCOMPARE(table->currentColumn(), expected);
+        QVERIFY(!table->isColumnHidden(int(expected)));
+        const NodePlan &node = review.driver.session().plan().nodes[table->currentIndex().row()];
+        QCOMPARE(cellText(node, NodeColumn(column)), text);
+    }
+
+    void window_opens_maximized_only_on_a_small_screen()
+    {
+        QWidget onLaptop;
+        placeWizard(onLaptop, {0, 0, 1366, 768});
+        QVERIFY(onLaptop.isMaximized());
+        QWidget onMonitor;
+        placeWizard(onMonitor, {0, 0, 1920, 1080});
+        QVERIFY(!onMonitor.isMaximized());
+        QCOMPARE_GE(onMonitor.width(), 1366);
+        QCOMPARE_GE(onMonitor.height(), 768);
     }
 };
 

@@ -15,7 +15,6 @@
 #include <QDateTime>
 #include <QDir>
 #include <QFileInfo>
-#include <QGridLayout>
 #include <QLineEdit>
 #include <QLocale>
 #include <QPushButton>
@@ -40,10 +39,14 @@ const QString kBundleFoldersSettingsKey = u"write/writeFolderEdit"_s;
 
 BundlesTarget::BundlesTarget(PlanPage &page, PlanSession &session)
     : DeployTarget(page, session,
-                   {u"bundles"_s, tr("Node bund&les"), tr("One zip for each administrator.")}),
-      m_fields(new QWidget)
+                   {u"bundles"_s, tr("Node bund&les"), tr("One zip for each administrator.")})
 {
     addFields();
+}
+
+QCheckBox *BundlesTarget::rareOption()
+{
+    return m_includeProductCheckBox;
 }
 
 void BundlesTarget::refresh()
@@ -203,8 +206,7 @@ void BundlesTarget::addFields()
         tr("Each bundle contains the complete server, for hosts without a product pack."));
     connect(m_includeProductCheckBox, &QCheckBox::toggled, this,
             &DeployTarget::deploymentResultOutdated);
-    m_fields->setLayout(newFolderFieldRow(tr("&Folder for the bundles"), m_folder, chooseButton,
-                                          m_includeProductCheckBox));
+    m_fields = newFolderFieldRow(tr("Folder for the bundles"), m_folder, chooseButton);
 }
 
 /// Prefills the output folder with the one that was last used for this plan's bundles, or else with

@@ -5,8 +5,6 @@
 
 #include <QFileInfo>
 
-class QLineEdit;
-
 namespace das {
 
 class WrappingCheckBox;
@@ -20,6 +18,7 @@ public:
     BundlesTarget(PlanPage &page, PlanSession &session);
 
     QWidget *fields() override { return m_fields; }
+    QCheckBox *rareOption() override;
     void refresh() override;
     QString reasonNotReady() const override;
     QString question() const override;
@@ -43,7 +42,7 @@ private:
     void finishWriting(const Result<QStringList> &paths) override;
     DeployResult resultForBundles(const QStringList &paths) const;
 
-    QWidget *m_fields;
+    QWidget *m_fields = nullptr;
     QLineEdit *m_folder = nullptr;
     WrappingCheckBox *m_includeProductCheckBox = nullptr;
     /// The result of describeReplacedSecrets() for the last bundles. The worker thread sets it.

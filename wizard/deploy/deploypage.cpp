@@ -62,7 +62,6 @@ DeployPage::DeployPage(PlanSession &session)
       m_readinessPanel(new ReadinessPanel(session, *this)),
       m_reviewArea(new QWidget),
       m_deployMethodChooser(new DeployTargets(deployMethods())),
-      m_choices(new QWidget),
       m_progressPanel(new DeployPanel),
       m_resultView(new ResultView(session)),
       m_returnButton(newLinkButton(tr("Return to the revie&w"), u"returnToReviewButton"_s)),
@@ -86,21 +85,11 @@ void DeployPage::arrangeWidgets()
     headerButtonLayout()->addWidget(m_reviewView->links(), 0, Qt::AlignTop);
     headerButtonLayout()->addWidget(m_returnButton, 0, Qt::AlignTop);
     m_reviewView->addTable(m_localFoldersMethod->table());
-    auto *columns = newLayout<QHBoxLayout>(m_reviewArea, 1);
+    auto *columns = newLayout<QHBoxLayout>(m_reviewArea, 2.0 / 3);
     columns->addWidget(m_reviewView, 1);
     columns->addWidget(m_readinessPanel);
-    // The fields of each method get the same room, so that choosing one moves nothing.
-    auto *fieldsArea = new QWidget;
-    const Grid grid(this);
-    fieldsArea->setMinimumHeight(grid.lines(4.0 / 3) + grid.controlHeight());
-    auto *fields = newLayout<QVBoxLayout>(fieldsArea, 0);
-    for (DeployTarget *target : deployMethods())
-        fields->addWidget(target->fields());
-    auto *choices = newLayout<QVBoxLayout>(m_choices, 2.0 / 3);
-    choices->addWidget(m_deployMethodChooser);
-    choices->addWidget(fieldsArea);
     body()->addWidget(m_reviewArea, 1);
-    body()->addWidget(m_choices);
+    body()->addWidget(m_deployMethodChooser);
     body()->addWidget(m_progressPanel);
     body()->addWidget(m_resultView);
     body()->addWidget(m_sshMethod->progressView(), 1);
@@ -185,7 +174,14 @@ StepStatus DeployPage::statusOfReview() const
         status.summary = tr("Pending changes");
     else if (review != nullptr && review->filesByNode.size() >= plan().nodes.size())
         status = {.summary = pendingChangesHeadline(*review)};
-    return statusWithProblems(status, m_readinessPanel->problems());
+    status = statusWithProblems(status, m_readinessPanel->problems());
+    if (const int count = m_readinessPanel->deviationCount(); count > 0) {
+        const QString differing = tr("%n values differ", nullptr, count);
+        status.summary = m_readinessPanel->problems().isEmpty()
+                             ? differing
+                             : status.summary + u", "_s + differing;
+    }
+    return status;
 }
 
 QString DeployPage::reasonNotReady() const
@@ -211,10 +207,13 @@ QString DeployPage::reasonNotReady() const
 QString DeployPage::helpText() const
 {
     return QStringList{
-        tr("The drawing shows the plan, and its arrows show the flow of events. Select a card to "
-           "see its ports, and press Enter to change its values."),
-        tr("The list \"Will the nodes start?\" shows what was tested and what is still missing. "
-           "Testing changes nothing."),
+        tr("The drawing shows the plan, and its arrows show the flow of events. Double-click a "
+           "card "
+           "to change its values, and click a range of nodes to unfold it."),
+        tr("The panel beside the drawing shows what was tested and what is still missing. Testing "
+           "changes nothing."),
+        tr("\"Is this intended?\" lists values that differ from those of the other nodes. They do "
+           "not prevent a deployment. Click one to go to its field."),
         tr("The changed files show every line that will change, with the reason. Press F8 for the "
            "next change, Shift+F8 for the previous one, and Ctrl+F to search."),
         tr("Over SSH, DAS Setup configures all nodes or none, and starts them in order. You can "
@@ -402,7 +401,7 @@ void DeployPage::refresh()
     m_reviewView->links()->setVisible(isReviewing);
     m_reviewArea->setVisible(isReviewing);
     m_readinessPanel->setVisible(!showsDiff);
-    m_choices->setVisible(isReviewing && !showsDiff);
+    m_deployMethodChooser->setVisible(isReviewing && !showsDiff);
     m_progressPanel->setVisible(m_phase == DeployPhase::Writing);
     m_resultView->setVisible(hasEnded);
     m_returnButton->setVisible(hasEnded);
@@ -420,8 +419,6 @@ void DeployPage::refreshReview()
     }
     m_deployMethodChooser->setOffered(m_sshMethod, !hasOnlySampleNodes(plan()));
     m_deployMethodChooser->setChosen(m_target);
-    for (DeployTarget *target : deployMethods())
-        target->fields()->setVisible(target == m_target);
     m_target->refresh();
     m_reviewView->refresh(hasComparison(), m_target == m_localFoldersMethod &&
                                                m_localFoldersMethod->isTableRequested());

@@ -99,7 +99,6 @@ private:
     ReadinessPanel *m_readinessPanel;
     QWidget *m_reviewArea;
     DeployTargets *m_deployMethodChooser;
-    QWidget *m_choices;
     DeployPanel *m_progressPanel;
     ResultView *m_resultView;
     QPushButton *m_returnButton;

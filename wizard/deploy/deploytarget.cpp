@@ -9,8 +9,8 @@
 
 #include <QDir>
 #include <QFileInfo>
-#include <QGridLayout>
-#include <QLabel>
+#include <QHBoxLayout>
+#include <QLineEdit>
 #include <QtConcurrentRun>
 
 namespace das {
@@ -25,20 +25,16 @@ DeployResult resultForOutcome(const Outcome &outcome)
     return result;
 }
 
-QGridLayout *newFolderFieldRow(const QString &label, QWidget *field, QWidget *chooseButton,
-                               QWidget *option)
+QWidget *newFolderFieldRow(const QString &name, QLineEdit *field, QWidget *chooseButton)
 {
-    auto *labelWidget = new QLabel(label);
-    labelWidget->setBuddy(field);
-    auto *grid = newLayout<QGridLayout>();
-    grid->setVerticalSpacing(Grid(field).lines(1.0 / 5));
-    grid->addWidget(labelWidget, 0, 0, 1, 2);
-    grid->addWidget(field, 1, 0);
-    grid->addWidget(chooseButton, 1, 1);
-    grid->addWidget(option, 1, 2);
-    grid->setColumnStretch(0, 1);
-    grid->setColumnStretch(2, 1);
-    return grid;
+    field->setAccessibleName(name);
+    field->setPlaceholderText(name);
+    field->setMinimumWidth(Grid(field).chars(22));
+    auto *widget = new QWidget;
+    auto *row = newLayout<QHBoxLayout>(widget);
+    row->addWidget(field, 1);
+    row->addWidget(chooseButton);
+    return widget;
 }
 
 DeployTarget::DeployTarget(PlanPage &page, PlanSession &session,

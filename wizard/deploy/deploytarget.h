@@ -15,7 +15,8 @@
 #include <atomic>
 #include <memory>
 
-class QGridLayout;
+class QCheckBox;
+class QLineEdit;
 
 namespace das {
 
@@ -38,11 +39,11 @@ struct DeployResult {
 /// Returns the result that shows `outcome`. It has no steps and no button.
 DeployResult resultForOutcome(const Outcome &outcome);
 
-/// Returns a layout with a labelled field for a folder, its button, and an `option` beside them.
-QGridLayout *newFolderFieldRow(const QString &label, QWidget *field, QWidget *chooseButton,
-                               QWidget *option);
+/// Returns a widget with the `field` for a folder and its button. `name` is the field's placeholder
+/// and its name for screen readers.
+QWidget *newFolderFieldRow(const QString &name, QLineEdit *field, QWidget *chooseButton);
 
-/// Describes the card with which the user chooses a deployment method.
+/// Describes the button with which the user chooses a deployment method.
 struct DeployMethodDescription {
     QString id; ///< An ID such as "bundles", which is used in object names and in the settings.
     QString title;
@@ -54,7 +55,7 @@ struct DeployMethodDescription {
 enum class DeployPhase : quint8 { Ready, Writing, Written, Stopped, Failed };
 
 /// The base class of a deployment method, such as SSH or node bundles. Each method has its own
-/// fields, rows in "Will the nodes start?" and result. The Review page provides everything else.
+/// fields, rows in the ReadinessPanel and result. The Review page provides everything else.
 ///
 /// To add a method, derive from this class and add it in DeployPage::deployMethods().
 class DeployTarget : public QObject {
@@ -66,8 +67,11 @@ public:
 
     const DeployMethodDescription &methodDescription() const { return m_methodDescription; }
 
-    /// Returns the widget with this deployment method's input fields. The page owns it.
+    /// Returns the widget with this deployment method's input fields, which is one line high. The
+    /// page owns it.
     virtual QWidget *fields() = 0;
+    /// Returns the check box behind "More options", or nullptr. The page owns it.
+    virtual QCheckBox *rareOption() { return nullptr; }
     /// Updates the fields and the table from the plan. Called while the page shows this target.
     virtual void refresh() {}
     /// Returns the reason why this deployment method cannot start, or an empty string if it can.
@@ -75,7 +79,7 @@ public:
     virtual QString reasonNotReady() const = 0;
     /// Returns the title of the page for a new cluster, such as "Create 7 bundles for Orders?".
     virtual QString question() const = 0;
-    /// Returns what this method adds to the list "Will the nodes start?".
+    /// Returns what this method adds to the ReadinessPanel.
     virtual QList<CheckRow> checkRows() = 0;
     /// Discards what is known about the nodes or folders, so that refresh() reads them again.
     virtual void checkAgain();

@@ -17,7 +17,6 @@
 #include <QCheckBox>
 #include <QDir>
 #include <QFileInfo>
-#include <QGridLayout>
 #include <QLineEdit>
 #include <QPushButton>
 
@@ -99,7 +98,6 @@ LocalDeployTarget::LocalDeployTarget(PlanPage &page, PlanSession &session)
           {u"homes"_s, tr("&Into DAS_HOME folders"), tr("Write to folders on this computer.")}),
       m_run(new FolderRun(session, page, this)),
       m_model(new DeployModel(this)),
-      m_fields(new QWidget),
       m_table(newReadOnlyTable(m_model, u"homesTable"_s, tr("Nodes"), {14, 22, 7, 0, 13},
                                DeployModel::PathColumn))
 {
@@ -212,9 +210,12 @@ QList<CheckRow> LocalDeployTarget::checkRows()
     QList<CheckRow> rows = rowsForRefusedFolders();
     if (rows.isEmpty() && !isReading()) {
         if (hasNoFolder())
-            rows.append({u"noFolders"_s, CheckRow::State::Warning, tr("Choose the folders"),
+            rows.append({u"noFolders"_s,
+                         CheckRow::State::Warning,
+                         tr("Choose the folders"),
                          tr("Choose their parent folder below. The paths on the hosts stay as they "
-                            "are in the plan.")});
+                            "are in the plan."),
+                         {showTableAction()}});
         else if (changes().state() == PlannedChanges::State::NotPossible)
             rows.append(rowForImpossibleComparison(tr("The changes cannot be computed yet")));
     }
@@ -319,8 +320,8 @@ void LocalDeployTarget::addFields()
         new WrappingCheckBox(tr("Show the folder of each node"), u"showFoldersCheck"_s,
                              tr("Press Enter in a row to choose its folder."));
     connect(m_showFoldersCheckBox, &QCheckBox::clicked, this, &DeployTarget::changed);
-    m_fields->setLayout(newFolderFieldRow(tr("Parent &folder of the installation folders"),
-                                          m_parentFolderEdit, chooseButton, m_showFoldersCheckBox));
+    m_fields = newFolderFieldRow(tr("Parent folder of the installation folders"),
+                                 m_parentFolderEdit, chooseButton);
 }
 
 /// Adds a "Choose..." button to each row. The buttons take no focus, because Enter in the table has

@@ -4,9 +4,6 @@
 #include "deploy/deploytarget.h"
 #include "deploy/interruptionmarker.h"
 
-class QCheckBox;
-class QLineEdit;
-
 namespace das {
 
 class PlanTable;
@@ -23,6 +20,7 @@ public:
     LocalDeployTarget(PlanPage &page, PlanSession &session);
 
     QWidget *fields() override { return m_fields; }
+    QCheckBox *rareOption() override { return m_showFoldersCheckBox; }
     /// Returns the table with the folder of each node. The page owns it.
     QWidget *table() const;
     bool isTableRequested() const;
@@ -57,7 +55,7 @@ private:
 
     FolderRun *m_run;
     DeployModel *m_model;
-    QWidget *m_fields;
+    QWidget *m_fields = nullptr;
     PlanTable *m_table;
     QCheckBox *m_showFoldersCheckBox = nullptr;
     QLineEdit *m_parentFolderEdit = nullptr;

@@ -4,7 +4,9 @@
 #include "connections/connectiontests.h"
 #include "deploy/deployrisks.h"
 #include "deploy/deploytarget.h"
+#include "deploy/deviationlist.h"
 #include "deploy/servicerows.h"
+#include "drawing/deviations.h"
 #include "product/missingjars.h"
 #include "review/changetexts.h"
 #include "review/interactiverun.h"
@@ -59,6 +61,11 @@ QList<CheckRow> rowsForReplacedPasswords(const ClusterPlan &plan, const Review &
     return rows;
 }
 
+int countRows(const QList<CheckRow> &rows, RowState state)
+{
+    return int(std::ranges::count(rows, state, &CheckRow::state));
+}
+
 /// Rows with a field come first, so that arriving results do not move them.
 int displayRank(const CheckRow &row)
 {
@@ -88,16 +95,19 @@ ReadinessPanel::ReadinessPanel(PlanSession &session, PlanPage &page)
 }
 
 ReadinessPanel::ReadinessPanel(PlanSession &session, PlanPage &page, QPushButton *testButton)
-    : CheckPanel(tr("Will the nodes start?"), u"readiness"_s, testButton),
+    : CheckPanel(tr("Test results"), u"readiness"_s, testButton),
       m_session(session),
       m_page(page),
       m_tests(ConnectionTests::of(session)),
       m_testButton(testButton),
       m_jars(new MissingJars(page, session)),
-      m_risks(new DeployRisks(*list()))
+      m_risks(new DeployRisks(*list())),
+      m_deviations(new DeviationList)
 {
-    constexpr qreal kWidthLines = 16;
+    constexpr qreal kWidthLines = 14.5;
     setFixedWidth(Grid(this).lines(kWidthLines));
+    addBelowList(m_deviations);
+    connect(m_deviations, &DeviationList::fieldRequested, &page, &PlanPage::goToFieldRequested);
     m_testButton->setToolTip(tr("Test the connections of the whole plan (Ctrl+T)"));
     connect(m_testButton, &QPushButton::clicked, this, [this] {
         if (m_tests.counts().runningCount > 0)
@@ -113,6 +123,7 @@ ReadinessPanel::ReadinessPanel(PlanSession &session, PlanPage &page, QPushButton
 void ReadinessPanel::reset()
 {
     m_requestedPasswordNames.clear();
+    m_showsPassedServices = false;
     m_risks->rowsFor({});
 }
 
@@ -120,7 +131,8 @@ void ReadinessPanel::refresh(DeployTarget &target, const Review *comparison, boo
 {
     m_requestedPasswordNames += target.missingPasswords();
     const Readiness readiness = m_tests.readiness(target.packs());
-    m_needs = rowsForServices(readiness, target.createsDatabases());
+    const QList<CheckRow> serviceRows = rowsForServices(readiness, target.createsDatabases());
+    m_needs = serviceRows;
     if (target.mayNodesLackJars())
         m_needs.append(m_jars->row(target.packs()));
     for (const Issue &issue : m_session.issues()) {
@@ -137,10 +149,20 @@ void ReadinessPanel::refresh(DeployTarget &target, const Review *comparison, boo
         m_needs += passwordRows;
         rows = passwordRows + rowsForComparison(*comparison, showsRemarks) + rows;
     }
-    showRows(rows + target.checkRows() +
-             rowsForFailedChecks(m_page, m_tests.reports({hostsProbe().name})) +
-             m_risks->rowsFor(target.isAlreadyDeployed() ? Review() : target.review()));
-    showTestState();
+    const QList<CheckRow> nameRows =
+        rowsForFailedChecks(m_page, m_tests.reports({hostsProbe().name}));
+    rows += target.checkRows() + nameRows +
+            m_risks->rowsFor(target.isAlreadyDeployed() ? Review() : target.review());
+    showRows(withPassedServicesFolded(rows));
+    m_deviations->setDeviations(findDeviations(m_session.plan()));
+    showTestState(countRows(m_problems, RowState::Error) > 0
+                      ? headingForErrors(serviceRows + nameRows)
+                      : headingWithoutErrors(rows, target));
+}
+
+int ReadinessPanel::deviationCount() const
+{
+    return m_deviations->count();
 }
 
 QString ReadinessPanel::reasonNotReady() const
@@ -338,6 +360,32 @@ QList<CheckRow> ReadinessPanel::rowsForPlanIssues()
     return rows;
 }
 
+/// Returns `rows` with one row for all services that have passed their test. A row with a password
+/// field stays, because the user may be typing in it.
+QList<CheckRow> ReadinessPanel::withPassedServicesFolded(QList<CheckRow> rows)
+{
+    const auto isFoldable = [](const CheckRow &row) {
+        return isServiceRow(row) && row.state == RowState::Passed && row.field == nullptr;
+    };
+    const auto count = int(std::ranges::count_if(rows, isFoldable));
+    if (count == 0)
+        return rows;
+    const CheckAction toggle{m_showsPassedServices ? tr("Hide the results")
+                                                   : tr("Show the results"),
+                             u"showTestResultsButton"_s, [this] {
+                                 m_showsPassedServices = !m_showsPassedServices;
+                                 emit changed();
+                             }};
+    const QString title = count == std::ranges::count_if(rows, isServiceRow)
+                              ? tr("%n services respond", nullptr, count)
+                              : tr("%n other services respond", nullptr, count);
+    const qsizetype firstIndex = std::ranges::find_if(rows, isFoldable) - rows.begin();
+    rows.insert(firstIndex, {u"passedServices"_s, RowState::Passed, title, {}, {toggle}});
+    if (!m_showsPassedServices)
+        rows.removeIf(isFoldable);
+    return rows;
+}
+
 /// Shows `rows` by their urgency. Rows with the same ID are one row.
 void ReadinessPanel::showRows(QList<CheckRow> rows)
 {
@@ -361,8 +409,59 @@ void ReadinessPanel::showRows(QList<CheckRow> rows)
     list()->setRows(rows);
 }
 
-void ReadinessPanel::showTestState()
+/// Returns the heading that counts the errors. It names their source if all are among `testRows`,
+/// or if all are issues of the plan.
+QString ReadinessPanel::headingForErrors(const QList<CheckRow> &testRows)
 {
+    const int count = countRows(m_problems, RowState::Error);
+    const auto hasAllErrors = [this](const QList<CheckRow> &rows) {
+        return std::ranges::all_of(m_problems, [&rows](const CheckRow &row) {
+            return row.state != RowState::Error ||
+                   std::ranges::count(rows, row.id, &CheckRow::id) > 0;
+        });
+    };
+    if (hasAllErrors(testRows))
+        return tr("%n tests failed", nullptr, count);
+    return hasAllErrors(rowsForPlanIssues()) ? tr("The plan has %n errors", nullptr, count)
+                                             : errorAndWarningCountText({.errors = count});
+}
+
+/// Returns the heading for `rows`, of which none is an error.
+QString ReadinessPanel::headingWithoutErrors(const QList<CheckRow> &rows,
+                                             const DeployTarget &target) const
+{
+    const ConnectionTestCounts counts = m_tests.counts();
+    if (m_jars->isDownloading())
+        return tr("Downloading...");
+    if (counts.runningCount > 0 || countRows(rows, RowState::Running) > 0)
+        return tr("Testing...");
+    if (const auto count =
+            int(std::ranges::count_if(m_requestedPasswordNames, [this](const QString &name) {
+                return !m_session.secrets().contains(name);
+            })))
+        return tr("%n passwords are missing", nullptr, count);
+    if (std::ranges::count(m_problems, u"jars"_s, &CheckRow::id) > 0)
+        return tr("Jars are missing");
+    if (!m_problems.isEmpty())
+        return errorAndWarningCountText({.warnings = m_problems.size()});
+    // A way to deploy that contacts no host has no test of the hosts, and its row says so.
+    const bool isAnyUntested = std::ranges::any_of(rows, [&target](const CheckRow &row) {
+        return row.state == RowState::NotChecked &&
+               (row.id != "hosts"_L1 || !target.requiresOfflineReview());
+    });
+    const bool hasAnyPassed = std::ranges::any_of(rows, [](const CheckRow &row) {
+        return row.state == RowState::Passed && (isServiceRow(row) || row.id == "hosts"_L1);
+    });
+    if (!hasAnyPassed && !counts.lastTestEndedAt.isValid())
+        return tr("Nothing was tested");
+    return !hasAnyPassed || isAnyUntested || counts.stoppedCount > 0
+               ? tr("Not everything was tested")
+               : tr("All tests passed");
+}
+
+void ReadinessPanel::showTestState(const QString &heading)
+{
+    setHeading(heading);
     const ConnectionTestCounts counts = m_tests.counts();
     const bool hasResults = counts.lastTestEndedAt.isValid();
     QString status;
@@ -378,7 +477,7 @@ void ReadinessPanel::showTestState()
                           : hasResults ? tr("&Test again")
                                        : tr("&Test all"));
     if (wasTesting && !m_isTesting)
-        announce(*this, status + u". "_s + list()->accessibleDescription());
+        announce(*this, heading + u". "_s + list()->accessibleDescription());
 }
 
 } // namespace das

@@ -9,6 +9,7 @@ namespace das {
 class ConnectionTests;
 class DeployRisks;
 class DeployTarget;
+class DeviationList;
 class MissingJars;
 class PasswordChange;
 class PasswordField;
@@ -18,15 +19,16 @@ struct Readiness;
 struct ReadinessRow;
 struct Review;
 
-/// The list "Will the nodes start?" of the Review page. It shows the Readiness of the plan, the
-/// plan's issues, and what the chosen way to deploy still needs, each with its button or field.
+/// The panel of the Review page whose heading says whether the nodes will start. It shows the
+/// Readiness of the plan, the plan's issues, and what the chosen way to deploy still needs, each
+/// with its button or field. The list "Is this intended?" follows.
 class ReadinessPanel : public CheckPanel {
     Q_OBJECT
 
 public:
     ReadinessPanel(PlanSession &session, PlanPage &page);
 
-    /// Hides the password fields, and clears the confirmations.
+    /// Hides the password fields and the passed tests, and clears the confirmations.
     void reset();
     /// Renews the rows for a deployment by `target`. `comparison` may be nullptr. Pass true for
     /// `showsRemarks` if no summary shows the remarks of the comparison.
@@ -35,6 +37,8 @@ public:
     QString reasonNotReady() const;
     /// Returns the errors and warnings of the last refresh(), also those that the list leaves out.
     const QList<CheckRow> &problems() const { return m_problems; }
+    /// Returns the number of values in "Is this intended?". They are not among the problems().
+    int deviationCount() const;
     /// Returns the problems of the services and the jars, without their buttons and fields, and
     /// with the errors first. If `includesUntested` is true, it also warns of untested services.
     QList<CheckRow> unmetNeeds(bool includesUntested) const;
@@ -55,8 +59,11 @@ private:
     QList<CheckRow> rowsForComparison(const Review &comparison, bool showsRemarks);
     CheckRow rowForIssue(const Issue &issue);
     QList<CheckRow> rowsForPlanIssues();
+    QList<CheckRow> withPassedServicesFolded(QList<CheckRow> rows);
     void showRows(QList<CheckRow> rows);
-    void showTestState();
+    QString headingForErrors(const QList<CheckRow> &testRows);
+    QString headingWithoutErrors(const QList<CheckRow> &rows, const DeployTarget &target) const;
+    void showTestState(const QString &heading);
 
     PlanSession &m_session;
     PlanPage &m_page;
@@ -64,6 +71,7 @@ private:
     QPushButton *m_testButton;
     MissingJars *m_jars;
     DeployRisks *m_risks;
+    DeviationList *m_deviations;
     /// The popover that asks for a new password. It is null until first used.
     PasswordChange *m_passwordChangePopover = nullptr;
     QMap<QString, PasswordField *> m_passwordFields; ///< The fields by password name.
@@ -72,6 +80,7 @@ private:
     QList<CheckRow> m_needs; ///< The rows of the services and the jars.
     QList<CheckRow> m_problems;
     bool m_isTesting = false;
+    bool m_showsPassedServices = false;
 };
 
 /// Returns the request to enter the password `name`, such as "Enter the Subversion password".

@@ -10,6 +10,8 @@ namespace das {
 
 namespace {
 
+const QString kServiceRowIdPrefix = u"service:"_s;
+
 QString probeNameOfService(const ReadinessRow &service)
 {
     using enum ReadinessRow::Subject;
@@ -112,6 +114,11 @@ QList<CheckRow> rowsForFailedChecks(PlanPage &page, const QList<ProbeReport> &re
     return rows;
 }
 
+bool isServiceRow(const CheckRow &row)
+{
+    return row.id.startsWith(kServiceRowIdPrefix);
+}
+
 bool hasSignedIn(PlanSession &session, const ReadinessRow &service)
 {
     return service.observation != ReadinessRow::Observation::SignInRefused &&
@@ -125,7 +132,7 @@ QList<CheckRow> rowsForService(PlanSession &session, PlanPage &page, const Readi
                                const ReadinessRow &service, bool createsDatabases)
 {
     const QString probeName = probeNameOfService(service);
-    const QString id = u"service:"_s + probeName + service.address;
+    const QString id = kServiceRowIdPrefix + probeName + service.address;
     const QString name = serviceName(session.plan(), readiness, service);
     if (ConnectionTests::of(session).counts({probeName}).runningCount > 0)
         return {{id, CheckRow::State::Running, Text::tr("Testing %1...").arg(name)}};

@@ -1,7 +1,7 @@
 #pragma once
 
 /// \file
-/// Words the rows of Readiness that describe a service, for the list "Will the nodes start?".
+/// Words the rows of Readiness that describe a service, for the ReadinessPanel.
 
 #include "bundle/readiness.h"
 #include "widgets/checklist.h"
@@ -17,6 +17,9 @@ struct ProbeReport;
 /// `createsDatabases` if the deployment creates the missing databases.
 QList<CheckRow> rowsForService(PlanSession &session, PlanPage &page, const Readiness &readiness,
                                const ReadinessRow &service, bool createsDatabases);
+
+/// Returns true if `row` is one of rowsForService() that states the result of a test.
+bool isServiceRow(const CheckRow &row);
 
 /// Returns a row for each failure and warning in `reports`. Its button leads to the tested setting.
 QList<CheckRow> rowsForFailedChecks(PlanPage &page, const QList<ProbeReport> &reports);

@@ -14,11 +14,12 @@
 #include "session/clusterkeys.h"
 #include "session/deploymentstate.h"
 #include "widgets/controls.h"
+#include "widgets/fieldhelp.h"
 #include "widgets/logdialog.h"
 #include "widgets/wrappingcheckbox.h"
 
 #include <QCheckBox>
-#include <QGridLayout>
+#include <QHBoxLayout>
 #include <QPushButton>
 
 #include <algorithm>
@@ -59,10 +60,10 @@ SshDeployTarget::SshDeployTarget(PlanPage &page, PlanSession &session, NodeCheck
 
 void SshDeployTarget::addFields()
 {
-    m_createDatabasesCheckBox =
-        new WrappingCheckBox(tr("Create d&atabases and tables"), u"sshDeployDatabasesCheck"_s,
-                             tr("Creates missing databases and tables before the first "
-                                "start. This computer must reach the database server."));
+    m_createDatabasesCheckBox = new QCheckBox(tr("Create d&atabases and tables"));
+    m_createDatabasesCheckBox->setObjectName(u"sshDeployDatabasesCheck"_s);
+    setHelp(*m_createDatabasesCheckBox, tr("Creates missing databases and tables before the first "
+                                           "start. This computer must reach the database server."));
     m_createDatabasesCheckBox->setChecked(true);
     m_giveUpCheckBox = new WrappingCheckBox(tr("Give up the removed nodes that cannot be reached"),
                                             u"sshDeployGiveUpCheck"_s,
@@ -71,18 +72,17 @@ void SshDeployTarget::addFields()
     QPushButton *settingsButton = newLinkButton(tr("Change SSH settings"), u"sshSettingsButton"_s);
     connect(settingsButton, &QPushButton::clicked, this,
             [this] { emit page().goToFieldRequested(u"ssh/user"_s); });
-    auto *grid = newLayout<QGridLayout>(m_fields, 0);
-    grid->addWidget(m_createDatabasesCheckBox, 0, 0);
-    grid->addWidget(settingsButton, 0, 1);
-    grid->addWidget(m_giveUpCheckBox, 1, 0);
-    grid->setColumnStretch(0, 1);
-    grid->setRowStretch(2, 1);
+    auto *row = newLayout<QHBoxLayout>(m_fields);
+    row->addWidget(m_createDatabasesCheckBox, 1);
+    row->addWidget(settingsButton);
+    m_giveUpCheckBox->setParent(m_fields); // A row of checkRows() shows the box when it is needed.
     m_giveUpCheckBox->hide();
     for (const QCheckBox *option : {m_createDatabasesCheckBox, m_giveUpCheckBox})
         connect(option, &QCheckBox::clicked, &m_nodeCheck, &NodeCheck::invalidate);
     connect(&session(), &PlanSession::planReplaced, this, [this] {
         m_createDatabasesCheckBox->setChecked(true);
         m_giveUpCheckBox->setChecked(false);
+        m_hasUnreachableFormerNodes = false;
     });
 }
 
@@ -102,9 +102,8 @@ void SshDeployTarget::refresh()
 {
     m_resumeAtNodeId.clear();
     if (m_nodeCheck.state() > NodeCheck::State::Running) {
-        const bool canGiveUp = review().hasUnreachableFormerNodes;
-        m_giveUpCheckBox->setVisible(canGiveUp);
-        m_giveUpCheckBox->setChecked(canGiveUp && m_giveUpCheckBox->isChecked());
+        m_hasUnreachableFormerNodes = review().hasUnreachableFormerNodes;
+        m_giveUpCheckBox->setChecked(m_hasUnreachableFormerNodes && m_giveUpCheckBox->isChecked());
     }
     if (m_nodeCheck.needsDryRun() && reasonImpossible().isEmpty() &&
         countIssues(session().issues()).errors == 0 &&
@@ -149,14 +148,17 @@ QList<CheckRow> SshDeployTarget::checkRows()
     if (const QString reason = reasonImpossible(); !reason.isEmpty())
         return {{u"hosts"_s, CheckRow::State::Error, tr("This plan cannot be deployed over SSH"),
                  reason}};
-    if (m_skipsHostChecks && m_nodeCheck.state() == NodeCheck::State::Passed)
-        return QList<CheckRow>{{u"hosts"_s, CheckRow::State::Warning,
-                                tr("The host check is skipped"),
-                                tr("Servers may fail to start or to join.")}} +
-               rowsForChangesToHosts();
     QList<CheckRow> rows = hostCheckRows(m_nodeCheck, page());
+    if (m_skipsHostChecks && m_nodeCheck.state() == NodeCheck::State::Passed)
+        rows = {{u"hosts"_s, CheckRow::State::Warning, tr("The host check is skipped"),
+                 tr("Servers may fail to start or to join.")}};
     if (const std::optional<CheckAction> skip = skipAction())
         rows.first().actions.append(*skip);
+    if (m_hasUnreachableFormerNodes)
+        rows.append({.id = u"formerNodes"_s,
+                     .state = CheckRow::State::Hint,
+                     .title = tr("Some removed nodes cannot be reached"),
+                     .field = m_giveUpCheckBox});
     if (!m_skippedNodeIds.isEmpty())
         rows.append({u"skippedNodes"_s, CheckRow::State::Warning,
                      tr("These nodes are skipped: %1").arg(m_skippedNodeIds.join(u", "_s))});

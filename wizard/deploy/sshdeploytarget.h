@@ -3,8 +3,6 @@
 #include "deploy/deployment.h"
 #include "deploy/deploytarget.h"
 
-class QCheckBox;
-
 namespace das {
 
 class ClusterRun;
@@ -62,6 +60,8 @@ private:
     DiagramView *m_progressDiagram;
     QStringList m_skippedNodeIds;
     bool m_skipsHostChecks = false;
+    /// Whether the last check that has ended could not reach a node that the plan has removed.
+    bool m_hasUnreachableFormerNodes = false;
     /// The review that the user has confirmed. It also applies when the deployment is resumed.
     Review m_confirmedReview;
     QString m_resumeAtNodeId; ///< The node at which a stopped deployment resumes.

@@ -121,7 +121,7 @@ QColor iconColour(const QString &name, const QPalette &palette)
         return successColour(palette);
     if (name == "error"_L1)
         return severityColour(Severity::Error, palette);
-    if (name == "warning"_L1)
+    if (name == "warning"_L1 || name == "differs"_L1)
         return severityColour(Severity::Warning, palette);
     if (name == "hint"_L1 || name == "running"_L1)
         return severityColour(Severity::Hint, palette);

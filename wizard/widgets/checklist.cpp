@@ -30,6 +30,22 @@ void discard(QWidget &widget)
     widget.deleteLater();
 }
 
+/// A button in a row. As a link, it is no larger than its text, so that it lines up with the text
+/// above it.
+class RowButton : public QPushButton {
+public:
+    RowButton() { setAutoDefault(false); }
+
+    QSize sizeHint() const override
+    {
+        if (!isFlat())
+            return QPushButton::sizeHint();
+        constexpr int kRoomForFocusRing = 4;
+        return fontMetrics().size(Qt::TextShowMnemonic, text()) +
+               QSize(kRoomForFocusRing, kRoomForFocusRing);
+    }
+};
+
 /// Returns the row as a screen reader reads it. The words replace the icon.
 QString spokenText(const CheckRow &row)
 {
@@ -198,6 +214,7 @@ private:
             m_buttons[i]->setObjectName(m_row.actions[i].objectName);
             m_buttons[i]->setAccessibleDescription(m_row.title);
             m_buttons[i]->setFlat(i > 0 || !m_row.isProblem() || m_row.actions[i].isLink);
+            m_buttons[i]->updateGeometry();
         }
         const bool needsGap = !m_isWide && !m_buttons.isEmpty() && !m_buttons.first()->isFlat();
         m_buttonLayout->setContentsMargins(0, needsGap ? Grid(this).lines(1.0 / 4) : 0, 0, 0);
@@ -205,7 +222,7 @@ private:
 
     void addButton()
     {
-        QPushButton *button = newButton({}, {});
+        QPushButton *button = new RowButton;
         connect(button, &QPushButton::clicked, this, [this, index = m_buttons.size()] {
             // The function is copied, because it may replace the rows.
             const std::function<void()> trigger = m_row.actions[index].trigger;
@@ -226,8 +243,8 @@ private:
     ChipRow *m_chips = new ChipRow;
     QVBoxLayout *m_column = newLayout<QVBoxLayout>(nullptr, 1.0 / 12);
     QBoxLayout *m_buttonLayout =
-        m_isWide ? static_cast<QBoxLayout *>(newLayout<QHBoxLayout>(nullptr, 1.0 / 4))
-                 : new WrappingRow(1.0 / 4);
+        m_isWide ? static_cast<QBoxLayout *>(newLayout<QHBoxLayout>(nullptr, 3.0 / 4))
+                 : new WrappingRow(1.0 / 2);
     QList<QPushButton *> m_buttons;
 };
 
@@ -294,17 +311,18 @@ void CheckList::paintEvent(QPaintEvent * /*event*/)
 }
 
 CheckPanel::CheckPanel(const QString &title, const QString &objectName, QPushButton *button)
-    : m_list(new CheckList(objectName, title)),
+    : m_heading(newHeading(title, 1.15)),
+      m_list(new CheckList(objectName, title)),
       m_statusLabel(new SecondaryLabel)
 {
     const Grid grid(this);
     const int inset = grid.lines(4.0 / 9);
     auto *layout = newLayout<QVBoxLayout>(this, 4.0 / 9);
     layout->setContentsMargins(inset, grid.lines(3.0 / 4), inset, inset);
-    QLabel *heading = newHeading(title, 1.15);
-    heading->setContentsMargins(inset, 0, inset, 0);
-    heading->setWordWrap(true);
-    layout->addWidget(heading);
+    m_heading->setObjectName(objectName + u"Heading"_s);
+    m_heading->setContentsMargins(inset, 0, inset, 0);
+    m_heading->setWordWrap(true);
+    layout->addWidget(m_heading);
     auto *body = new PageBody;
     body->contentLayout()->addWidget(m_list);
     body->contentLayout()->addStretch();
@@ -316,6 +334,20 @@ CheckPanel::CheckPanel(const QString &title, const QString &objectName, QPushBut
     lastLine->addWidget(m_statusLabel, 1);
     lastLine->addWidget(button);
     layout->addLayout(lastLine);
+}
+
+void CheckPanel::setHeading(const QString &text)
+{
+    m_heading->setText(text);
+}
+
+void CheckPanel::addBelowList(QWidget *widget)
+{
+    auto *column = static_cast<QBoxLayout *>(m_list->parentWidget()->layout());
+    column->insertWidget(column->count() - 1, widget);
+    QWidget *previousTabStop = m_list;
+    for (QWidget *tabStop : tabStopsIn(*widget))
+        setTabOrder(std::exchange(previousTabStop, tabStop), tabStop);
 }
 
 void CheckPanel::setStatus(const QString &text)

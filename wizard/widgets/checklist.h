@@ -7,6 +7,7 @@
 
 #include <functional>
 
+class QLabel;
 class QPushButton;
 class QVBoxLayout;
 
@@ -95,6 +96,9 @@ public:
     CheckPanel(const QString &title, const QString &objectName, QPushButton *button);
 
     CheckList *list() const { return m_list; }
+    void setHeading(const QString &text);
+    /// Adds `widget` below the list, with which it scrolls.
+    void addBelowList(QWidget *widget);
     /// Sets the text beside the button, such as "Tested at 10:31".
     void setStatus(const QString &text);
 
@@ -105,6 +109,7 @@ protected:
     void paintEvent(QPaintEvent *event) override;
 
 private:
+    QLabel *m_heading;
     CheckList *m_list;
     SecondaryLabel *m_statusLabel;
 };
