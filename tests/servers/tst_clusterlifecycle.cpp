@@ -399,8 +399,12 @@ private:
         QVERIFY2(undoRun.out.contains("copy  does not change"), undoRun.out.constData());
         QVERIFY2(deployRun.exitCode == ExitDone, (deployRun.out + deployRun.err).constData());
         QCOMPARE(takeServerStartsAndStops(), u"+copy"_s);
-        QCOMPARE(::kill(test::StandInJava::serverProcessId(copiedNode.home), SIGTERM), 0);
-        QTRY_COMPARE(m_cluster.java.runningServerCount(), m_plan.nodes.size());
+        // A stopping server affects the others until its process has ended. It must not meet a
+        // failure that a later step injects.
+        const int pid = test::StandInJava::serverProcessId(copiedNode.home);
+        QCOMPARE(::kill(pid, SIGTERM), 0);
+        QTRY_VERIFY_WITH_TIMEOUT(!QFileInfo::exists(u"/proc/%1/root"_s.arg(pid)), 60'000);
+        QCOMPARE(m_cluster.java.runningServerCount(), m_plan.nodes.size());
     }
 
     /// Replays the server starts and stops of all previous steps, and verifies that at least one
