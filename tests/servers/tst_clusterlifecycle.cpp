@@ -8,7 +8,6 @@
 #include "support/clirun.h"
 #include "support/fileio.h"
 #include "support/networksandbox.h"
-#include "support/resultmacros.h"
 #include "support/samplehomes.h"
 #include "support/scenario.h"
 #include "support/sshcluster.h"
@@ -36,8 +35,6 @@ class TestClusterLifecycle : public QObject {
     ClusterPlan &m_plan = m_cluster.plan;
     /// The roles of every node that was ever deployed, by installation folder.
     QHash<QString, Roles> m_rolesByHome;
-    /// The number of server starts and stops that takeServerStartsAndStops() has already returned.
-    qsizetype m_seenStartAndStopCount = 0;
 
     test::CliRun runCommand(const QString &command, const QStringList &extraArguments = {})
     {
@@ -50,35 +47,10 @@ class TestClusterLifecycle : public QObject {
             m_cluster.optionsFor(command) + extraArguments);
     }
 
-    /// Restarts indexer2 with a plan in which that node is an analyzer too.
-    test::CliRun restartSecondAnalyzer()
-    {
-        ClusterPlan plan = m_plan;
-        std::ranges::find(plan.nodes, u"indexer2"_s, &NodePlan::id)->roles |= Role::Analyzer;
-        // A restart connects to the partners of its node.
-        for (const NodePlan &node : std::as_const(plan.nodes))
-            test::NetworkSandbox::addLoopbackAddress(node.ip.toLatin1());
-        m_cluster.createFile(u"cluster.dasplan"_s, planToJson(plan));
-        return test::runCliCommand(QStringList{u"restart"_s, m_cluster.path(u"cluster.dasplan"_s),
-                                               u"--yes"_s, u"--node"_s, u"indexer2"_s} +
-                                   m_cluster.optionsFor(u"restart"_s));
-    }
-
     static void setPassword(const QByteArray &password)
     {
         qputenv(kDatabasePasswordVariable, password);
         qputenv(kSvnPasswordVariable, "svn-Passw0rd");
-    }
-
-    /// Returns the server stops and starts since the last call, such as "-receiver2 +receiver2".
-    QString takeServerStartsAndStops()
-    {
-        const QStringList lines = m_cluster.java.startStopHistory().mid(
-            std::exchange(m_seenStartAndStopCount, m_cluster.java.startStopHistory().size()));
-        QStringList events;
-        for (const QString &line : lines)
-            events.append(line.first(1) + line.section(u'/', -1));
-        return events.join(u' ');
     }
 
     /// Returns the number of the node's files that differ from what the plan and the current
@@ -127,7 +99,7 @@ private slots:
         const test::CliRun firstRun = runCommand(u"deploy"_s);
         QVERIFY2(firstRun.exitCode == ExitDone, (firstRun.out + firstRun.err).constData());
         verifyAllNodesRunWithCurrentFiles();
-        takeServerStartsAndStops();
+        m_cluster.java.takeStartsAndStops();
     }
 
     void cluster_stays_available_during_maintenance()
@@ -165,7 +137,7 @@ private:
         QVERIFY(test::NetworkSandbox::addLoopbackAddress(partner.ip.toLatin1()));
         m_cluster.createFile(u"cluster.dasplan"_s, planToJson(m_plan));
         m_cluster.java.injectServerFailure(u"spark-worker"_s, partner.home);
-        takeServerStartsAndStops();
+        m_cluster.java.takeStartsAndStops();
         const test::CliRun run =
             test::runCliCommand(QStringList{u"restart"_s, m_cluster.path(u"cluster.dasplan"_s),
                                             u"--yes"_s, u"--node"_s, u"receiver2"_s} +
@@ -173,97 +145,8 @@ private:
         m_cluster.java.injectServerFailure(u"spark-worker"_s, {});
         const QByteArray output = run.out + run.err;
         QVERIFY2(output.contains("receiver1 was started again"), output.constData());
-        QCOMPARE(takeServerStartsAndStops(),
+        QCOMPARE(m_cluster.java.takeStartsAndStops(),
                  u"-receiver2-new -receiver1 +receiver1 +receiver2-new"_s);
-    }
-
-    void restart_waits_for_the_applications()
-    {
-        const QString home = m_plan.node(u"indexer2"_s)->home;
-        const QString application = home + u"/repository/deployment/server/carbonapps/late.car"_s;
-        QVERIFY(QDir().mkpath(QFileInfo(application).path()));
-        QVERIFY_OK(writeFile(application, "An application", kPublicFileMode));
-        test::SshCluster::chownToServerUser(home);
-        m_cluster.java.injectServerFailure(u"slow-applications"_s, home);
-        const test::CliRun run =
-            test::runCliCommand(QStringList{u"restart"_s, m_cluster.path(u"cluster.dasplan"_s),
-                                            u"--yes"_s, u"--node"_s, u"indexer2"_s} +
-                                m_cluster.optionsFor(u"restart"_s));
-        const QByteArray log = readFile(home + u"/repository/logs/wso2carbon.log"_s).value();
-        m_cluster.java.injectServerFailure(u"slow-applications"_s, {});
-        QVERIFY(QFile::remove(application));
-        takeServerStartsAndStops();
-        QVERIFY(log.contains("Successfully Deployed Carbon Application : late"));
-        QCOMPARE(run.exitCode, ExitDone);
-        QVERIFY2(run.err.contains("this version cannot index them again"), run.err.constData());
-    }
-
-    void gap_in_the_index_is_recorded_until_it_is_closed()
-    {
-        const auto runAs = [this](const char *version, const QStringList &words) {
-            ClusterPlan plan = m_plan;
-            plan.product = "wso2das-"_L1 + QLatin1StringView(version);
-            m_cluster.createFile(u"cluster.dasplan"_s, planToJson(plan));
-            for (const NodePlan &node : std::as_const(plan.nodes))
-                m_cluster.createFile(node.home + u"/bin/version.txt"_s,
-                                     "WSO2 Data Analytics Server v"_ba + version + '\n');
-            test::SshCluster::chownToServerUser(m_cluster.path(u"homes"_s));
-            const test::CliRun run =
-                test::runCliCommand(words + QStringList{m_cluster.path(u"cluster.dasplan"_s)} +
-                                    m_cluster.optionsFor(words.first()));
-            return QByteArray(run.err + run.out + "exit code " + QByteArray::number(run.exitCode));
-        };
-        // The stand-in has no REST API, so the gap stays open.
-        const QByteArray restart =
-            runAs("3.1.0", {u"restart"_s, u"--yes"_s, u"--node"_s, u"indexer2"_s});
-        const QByteArray status = runAs("3.1.0", {u"status"_s});
-        const QByteArray since = runAs("3.1.0", {u"reindex"_s, u"--since=2020-05-04T11:15"_s});
-        const QByteArray unsupported = runAs("3.0.0", {u"reindex"_s});
-        takeServerStartsAndStops();
-        QVERIFY2(restart.contains("Searches can miss the events") &&
-                     restart.contains("das-setup reindex " +
-                                      m_cluster.path(u"cluster.dasplan"_s).toUtf8()) &&
-                     restart.endsWith("exit code 0"),
-                 restart.constData());
-        QVERIFY2(status.contains("[index.gap]"), status.constData());
-        QVERIFY2(since.contains("Searches can miss the events from 2020-05-04 11:15"),
-                 since.constData());
-        QVERIFY2(unsupported.contains("cannot index stored events again"), unsupported.constData());
-    }
-
-    void leader_restarts_once_if_a_stopping_analyzer_has_ended_its_application()
-    {
-        m_cluster.java.injectServerFailure(u"spark-application"_s,
-                                           m_plan.node(u"analyzer1"_s)->home);
-        const test::CliRun run = restartSecondAnalyzer();
-        m_cluster.java.injectServerFailure(u"spark-application"_s, {});
-        QVERIFY2(
-            run.err.contains("the leader restarts again") &&
-                run.out.contains("analyzer1  restarted, because Spark had lost its application"),
-            (run.out + run.err).constData());
-        QCOMPARE(takeServerStartsAndStops(), u"-indexer2 +indexer2 -analyzer1 +analyzer1"_s);
-    }
-
-    void leader_restarts_if_the_master_has_no_application()
-    {
-        m_cluster.java.loseSparkApplication(2);
-        const test::CliRun run = restartSecondAnalyzer();
-        QVERIFY2(run.exitCode == ExitDone && run.out.contains("Spark had lost its application"),
-                 (run.out + run.err).constData());
-        QCOMPARE(takeServerStartsAndStops(), u"-indexer2 +indexer2 -analyzer1 +analyzer1"_s);
-    }
-
-    void run_fails_if_two_restarts_do_not_bring_the_application_back()
-    {
-        m_cluster.java.loseSparkApplication(4);
-        const test::CliRun run = restartSecondAnalyzer();
-        m_cluster.java.loseSparkApplication(0);
-        const QByteArray output = run.out + run.err;
-        QVERIFY2(run.exitCode != ExitDone && output.contains("Summaries are not being updated") &&
-                     output.contains("stop all analyzers"),
-                 output.constData());
-        QCOMPARE(takeServerStartsAndStops(),
-                 u"-indexer2 +indexer2 -analyzer1 +analyzer1 -analyzer1 +analyzer1"_s);
     }
 
     void new_password_restarts_one_node_after_another()
@@ -275,7 +158,7 @@ private:
         QVERIFY2(deployRun.err.contains("dashboard  restarts: password (master-datasources.xml"),
                  deployRun.err.constData());
         verifyAllNodesRunWithCurrentFiles();
-        QCOMPARE(takeServerStartsAndStops(),
+        QCOMPARE(m_cluster.java.takeStartsAndStops(),
                  u"-dashboard +dashboard -indexer2 +indexer2 -indexer1 +indexer1 "
                  "-analyzer1 +analyzer1 -receiver2 +receiver2 -receiver1 +receiver1"_s);
     }
@@ -295,7 +178,7 @@ private:
         const test::CliRun deployRun = runCommand(u"deploy"_s);
         QVERIFY2(deployRun.exitCode == ExitDone, (deployRun.out + deployRun.err).constData());
         verifyAllNodesRunWithCurrentFiles();
-        QCOMPARE(takeServerStartsAndStops(), u"+indexer3"_s);
+        QCOMPARE(m_cluster.java.takeStartsAndStops(), u"+indexer3"_s);
     }
 
     void one_node_is_replaced_and_one_removed()
@@ -313,13 +196,13 @@ private:
         QCOMPARE(unconfirmedRemovalRun.exitCode, int(ExitUsage));
         QVERIFY2(unconfirmedRemovalRun.err.contains("indexer2 (192.0.2.25)"),
                  unconfirmedRemovalRun.err.constData());
-        QCOMPARE(takeServerStartsAndStops(), QString());
+        QCOMPARE(m_cluster.java.takeStartsAndStops(), QString());
         const test::CliRun deployRun = runCommand(u"deploy"_s, {u"--yes"_s});
         QVERIFY2(deployRun.exitCode == ExitDone, (deployRun.out + deployRun.err).constData());
         QVERIFY2(deployRun.out.contains("removed      receiver2 (192.0.2.21)"),
                  deployRun.out.constData());
         verifyAllNodesRunWithCurrentFiles();
-        QCOMPARE(takeServerStartsAndStops(), u"-receiver2 +receiver2-new -indexer2"_s);
+        QCOMPARE(m_cluster.java.takeStartsAndStops(), u"-receiver2 +receiver2-new -indexer2"_s);
         const QByteArray history = *readFile(m_plan.nodes.first().home + u'/' + kHistoryPath);
         QCOMPARE(history.count("\nremoved="), 2);
         // After several deployments, the files come from das-setup/originals, without their times.
@@ -347,7 +230,7 @@ private:
                                   u"-c"_s, u"sh bin/wso2server.sh -indexerNode start"_s});
         QVERIFY(startAtBootProcess.waitForFinished());
         QTRY_COMPARE_WITH_TIMEOUT(m_cluster.java.runningServerCount(), m_plan.nodes.size(), 60'000);
-        QCOMPARE(takeServerStartsAndStops(), u"+indexer1"_s);
+        QCOMPARE(m_cluster.java.takeStartsAndStops(), u"+indexer1"_s);
     }
 
     void change_that_fails_half_way_can_be_undone()
@@ -362,13 +245,13 @@ private:
         const QStringList updatedNodeIds{u"dashboard"_s, u"indexer3"_s, u"indexer1"_s};
         for (const NodePlan &node : std::as_const(m_plan.nodes))
             QCOMPARE(outdatedFileCount(node) == 0, updatedNodeIds.contains(node.id));
-        takeServerStartsAndStops();
+        m_cluster.java.takeStartsAndStops();
 
         const test::CliRun undoRun = runCommand(u"undo"_s, {u"--yes"_s});
         QVERIFY2(undoRun.exitCode == ExitDone, (undoRun.out + undoRun.err).constData());
         setPassword(previousPassword);
         verifyAllNodesRunWithCurrentFiles();
-        QCOMPARE(takeServerStartsAndStops(),
+        QCOMPARE(m_cluster.java.takeStartsAndStops(),
                  u"-dashboard +dashboard -indexer3 +indexer3 -indexer1 +indexer1"_s);
     }
 
@@ -398,7 +281,7 @@ private:
         m_plan = plan;
         QVERIFY2(undoRun.out.contains("copy  does not change"), undoRun.out.constData());
         QVERIFY2(deployRun.exitCode == ExitDone, (deployRun.out + deployRun.err).constData());
-        QCOMPARE(takeServerStartsAndStops(), u"+copy"_s);
+        QCOMPARE(m_cluster.java.takeStartsAndStops(), u"+copy"_s);
         // A stopping server affects the others until its process has ended. It must not meet a
         // failure that a later step injects.
         const int pid = test::StandInJava::serverProcessId(copiedNode.home);

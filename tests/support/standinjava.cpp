@@ -50,6 +50,15 @@ QStringList StandInJava::startStopHistory() const
     return readLines(m_folder.filePath(u"history"_s));
 }
 
+QString StandInJava::takeStartsAndStops()
+{
+    QStringList events = startStopHistory().mid(m_takenCount);
+    m_takenCount += events.size();
+    for (QString &event : events)
+        event = event.first(1) + event.section(u'/', -1);
+    return events.join(u' ');
+}
+
 int StandInJava::serverProcessId(const QString &home)
 {
     return readLines(home + u"/wso2carbon.pid"_s).value(0).toInt();
@@ -69,6 +78,8 @@ void StandInJava::injectServerFailure(const QString &faultName, const QString &h
 void StandInJava::loseSparkApplication(int stopCount) const
 {
     injectServerFailure(u"lost-application"_s, QString::number(stopCount));
+    // The servers count down in this file, and may run as another user.
+    ::chmod(qPrintable(m_folder.filePath(u"lost-application"_s)), kWorldWritableMode);
 }
 
 } // namespace das::test

@@ -22,6 +22,9 @@ public:
     /// and a stop as "-FOLDER", where FOLDER is the server's installation folder. Its first commit
     /// to Subversion is listed as "=FOLDER".
     QStringList startStopHistory() const;
+    /// Returns the server stops and starts since the last call, with only the last name of each
+    /// folder, such as "-receiver2 +receiver2".
+    QString takeStartsAndStops();
     /// Returns the process ID from wso2carbon.pid in the installation folder `home`, or 0 if there
     /// is none.
     static int serverProcessId(const QString &home);
@@ -48,6 +51,8 @@ public:
 
 private:
     QTemporaryDir m_folder;
+    /// The number of server starts and stops that takeStartsAndStops() has already returned.
+    qsizetype m_takenCount = 0;
 };
 
 } // namespace das::test
