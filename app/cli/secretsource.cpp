@@ -222,8 +222,7 @@ void recordAdminPasswordInPlan(const CommandContext &context)
         saved ? Text::tr("The plan now records that the administrator's password exists. Give your "
                          "colleagues this version, so that they get no second password.")
               : Text::tr("Set security/adminLoginExists in the plan, so that your colleagues get "
-                         "no second "
-                         "administrator's password. The plan could not be saved: %1")
+                         "no second administrator's password. The plan could not be saved: %1")
                     .arg(saved.error().text()));
 }
 
