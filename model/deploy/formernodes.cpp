@@ -21,8 +21,10 @@ bool doStoredPlansLack(const NodeHistory &history, const KnownNode &known)
     return !history.bundles.isEmpty() && std::ranges::all_of(history.bundles, lacksNode);
 }
 
-/// Returns true if `peer` does not list `known`, although it has taken part in the deployments from
-/// which `reporter` claims to know that node. A peer that was added later cannot tell.
+/// Returns true if the history `peer` contradicts the history `reporter`, which lists `known` as a
+/// node of the cluster. That is the case if `peer` lacks the node, although it has finished either
+/// all deployments of `reporter` or one whose stored plan has the node. A peer that joined the
+/// cluster after those deployments never knew the node, so it contradicts nothing.
 bool contradicts(const NodeHistory &peer, const NodeHistory &reporter, const KnownNode &known)
 {
     const auto hasPeerFinished = [&peer](const QString &id) {
