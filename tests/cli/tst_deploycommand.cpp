@@ -32,6 +32,7 @@ namespace {
 const QByteArray kFakeSshScript = R"sh(#!/bin/sh
 folder=${0%/bin/ssh}
 for command; do :; done
+case $command in *bash*) exit 255 ;; esac # There are no services that a tunnel could lead to.
 input=$(mktemp "$folder/input.XXXXXX")
 sed '/^exit$/ { n; /^}$/q; }' >"$input" # The shell code ends with these two lines.
 case " $* " in

@@ -28,6 +28,7 @@ namespace {
 const QByteArray kInterruptingSsh = R"sh(#!/bin/sh
 folder=${0%/bin/ssh}
 for command; do :; done
+case $command in *bash*) exit 255 ;; esac # There are no services that a tunnel could lead to.
 case " $* " in *" -- "*) ;; *) exit 0 ;; esac
 input=$(mktemp "$folder/input.XXXXXX")
 trap 'rm -f "$input"' EXIT
