@@ -75,6 +75,7 @@ add_library(das_testservers STATIC
     support/mariadbserver.cpp
     support/systemdcontainer.cpp
     support/postgresprocess.cpp
+    support/receiverpair.cpp
     support/sshcluster.cpp
     support/sshserver.cpp
     support/standinjava.cpp
@@ -402,6 +403,7 @@ add_dependencies(slow_tests das-setup)
 das_add_test(slow_tests cli/tst_deploycommand)
 das_add_test(slow_tests cli/tst_interruptions EXHAUSTIVE long)
 das_add_test(slow_tests cli/tst_localfaults)
+das_add_test(slow_tests cli/tst_losthosts)
 das_add_test(slow_tests model/tst_installfaults long)
 das_add_test(slow_tests model/tst_hostilevalues long)
 das_add_test(slow_tests servers/tst_clusterlifecycle)
@@ -424,12 +426,13 @@ das_add_test(slow_tests servers/tst_windowdeployment)
 set(port_users tst_probecommand tst_sandbox tst_sandboxwindow tst_passwordleaks)
 execute_process(COMMAND unshare --net --mount true RESULT_VARIABLE unshare_result ERROR_QUIET)
 if(NOT unshare_result EQUAL 0)
-    list(APPEND port_users tst_deployasreviewed tst_timezone tst_planlaw tst_clusterrecords tst_deploycommand tst_interruptions)
+    list(APPEND port_users tst_deployasreviewed tst_timezone tst_planlaw tst_clusterrecords tst_deploycommand tst_losthosts
+                           tst_interruptions)
 endif()
 set_property(TEST ${port_users} APPEND PROPERTY RESOURCE_LOCK product_ports)
 # The longest tests start first, so that a run does not end with one of them alone.
-set_tests_properties(tst_clusterpage tst_deployasreviewed tst_clusterlifecycle tst_deploycommand tst_localfaults tst_service
-                     tst_windowdeployment PROPERTIES COST 1000)
+set_tests_properties(tst_clusterpage tst_deployasreviewed tst_clusterlifecycle tst_deploycommand tst_localfaults tst_losthosts
+                     tst_service tst_windowdeployment PROPERTIES COST 1000)
 # tst_remoteimport searches this computer for running servers. It runs alone, so that it cannot find a server that another test
 # has started.
 set_tests_properties(tst_remoteimport PROPERTIES RUN_SERIAL ON)
