@@ -156,6 +156,8 @@ def restored_host(computer):
     # A node that is restored to the time before an undo has the newest deployment, but is not the reference.
     n1.restore(new_disk)
     cluster.run('start')
+    cluster.run('undo', '--yes')  # n2 has recorded the deployment that repaired n1, and an undo takes back only that one.
+    cluster.expect_passwords('second', n1, n2)
     cluster.run('undo', '--yes')
     n1.restore(new_disk)
     cluster.plan = cluster.plan_for(n1, n2, n3)
