@@ -174,7 +174,8 @@ def only_witness_is_replaced(computer):
     cluster.deploy_passwords('second')
     n1.restore(old_disk)
     cluster.plan = cluster.plan_for(n1, n3)
-    cluster.run('diff', exit_code=1, says=['according to n2 (192.0.2.12)', 'in --secrets FILE'])
+    cluster.run('diff', exit_code=1, says=['only one host lists it'])  # Signing in to n2 needs a confirmation.
+    cluster.deploy('--dry-run', says=['according to n2 (192.0.2.12)', 'in --secrets FILE'])
     cluster.deploy(passwords='second', says=['removed      n2'])
     cluster.expect_passwords('second', n1, n3)
 
