@@ -18,6 +18,7 @@
 
 #include <QAccessible>
 #include <QApplication>
+#include <QBoxLayout>
 #include <QCheckBox>
 #include <QFontInfo>
 #include <QLabel>
@@ -25,6 +26,7 @@
 #include <QRegularExpression>
 #include <QScopeGuard>
 #include <QScrollBar>
+#include <QSignalSpy>
 
 using namespace Qt::StringLiterals;
 
@@ -187,6 +189,30 @@ private slots:
         const auto *body = review.driver.wizard().currentPage()->findChild<PageBody *>(
             {}, Qt::FindDirectChildrenOnly);
         QCOMPARE(body->verticalScrollBar()->maximum(), 0);
+    }
+
+    void scroll_bar_comes_to_rest_if_the_content_is_lower_beside_it()
+    {
+        constexpr int kSide = 200;
+        class Content : public QWidget {
+            bool hasHeightForWidth() const override { return true; }
+            int heightForWidth(int width) const override
+            {
+                return width < kSide ? kSide - 2 : kSide + 2;
+            }
+        };
+        PageBody body;
+        body.contentLayout()->addWidget(new Content);
+        body.resize(kSide, kSide);
+        body.show();
+        const auto processQueuedCalls = [] {
+            for (int pass = 0; pass < 4; ++pass)
+                QCoreApplication::sendPostedEvents();
+        };
+        processQueuedCalls();
+        const QSignalSpy changes(body.verticalScrollBar(), &QScrollBar::rangeChanged);
+        processQueuedCalls();
+        QCOMPARE(changes.size(), 0);
     }
 
     void page_has_few_words_and_none_of_the_command_line()

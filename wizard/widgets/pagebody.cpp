@@ -43,10 +43,15 @@ void PageBody::resizeEvent(QResizeEvent *event)
 void PageBody::resizeContent()
 {
     const QSize viewportSize = viewport()->size();
-    const int minHeight = m_contentLayout->hasHeightForWidth()
-                              ? m_contentLayout->minimumHeightForWidth(viewportSize.width())
-                              : m_contentLayout->minimumSize().height();
-    widget()->resize(viewportSize.width(), std::max(viewportSize.height(), minHeight));
+    const auto minimumHeight = [this](int width) {
+        return m_contentLayout->hasHeightForWidth() ? m_contentLayout->minimumHeightForWidth(width)
+                                                    : m_contentLayout->minimumSize().height();
+    };
+    // Wrapped content can be lower beside the scroll bar than without it. If only that height
+    // counted, the bar would appear and disappear without end.
+    widget()->resize(viewportSize.width(),
+                     std::max({viewportSize.height(), minimumHeight(viewportSize.width()),
+                               minimumHeight(maximumViewportSize().width())}));
 }
 
 void scrollIntoView(const QWidget &widget, const QRect &rect)
