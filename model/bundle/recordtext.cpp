@@ -5,6 +5,7 @@
 #include "pack/drivers.h"
 #include "pack/jars.h"
 #include "plan/databases.h"
+#include "plan/sparklinks.h"
 #include "plan/storedplan.h"
 #include "profile/hostneeds.h"
 #include "profile/startline.h"
