@@ -329,6 +329,13 @@
 <context>
     <name>das::BundlesTarget</name>
     <message numerus="yes">
+        <source>&amp;Create %n bundles anyway</source>
+        <translation>
+            <numerusform>&amp;Create %n bundle anyway</numerusform>
+            <numerusform>&amp;Create %n bundles anyway</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>&amp;Create %n bundles</source>
         <translation>
             <numerusform>&amp;Create %n bundle</numerusform>
@@ -462,6 +469,13 @@
 <context>
     <name>das::DeployPage</name>
     <message numerus="yes">
+        <source>The files were written, but %n errors remain</source>
+        <translation>
+            <numerusform>The files were written, but %n error remains</numerusform>
+            <numerusform>The files were written, but %n errors remain</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>%n files will change</source>
         <translation>
             <numerusform>%n file will change</numerusform>
@@ -569,6 +583,13 @@
 </context>
 <context>
     <name>das::LocalDeployTarget</name>
+    <message numerus="yes">
+        <source>&amp;Write %n folders anyway</source>
+        <translation>
+            <numerusform>&amp;Write %n folder anyway</numerusform>
+            <numerusform>&amp;Write %n folders anyway</numerusform>
+        </translation>
+    </message>
     <message numerus="yes">
         <source>%n nodes cannot be changed</source>
         <translation>
@@ -829,6 +850,13 @@
 </context>
 <context>
     <name>das::SshDeployTarget</name>
+    <message numerus="yes">
+        <source>&amp;Deploy to %n nodes anyway</source>
+        <translation>
+            <numerusform>&amp;Deploy to %n node anyway</numerusform>
+            <numerusform>&amp;Deploy to %n nodes anyway</numerusform>
+        </translation>
+    </message>
     <message numerus="yes">
         <source>&amp;Deploy to %n nodes</source>
         <translation>

@@ -81,6 +81,12 @@ RiskTexts riskTexts(Risk risk)
                                 "from the product pack, it leaves the cluster.")),
             Text::tr("Undo the first deployment of these nodes?"),
             Text::tr("Undo the first deployment of nodes")};
+    case Risk::FailedTest:
+        return {u"failed-test"_s,
+                Text::tr("The servers may fail to start, or may lose events. To avoid this, "
+                         "correct the cause and test again."),
+                Text::tr("Continue although a test has failed?"),
+                Text::tr("Continue although a test has failed")};
     case Risk::RootServer:
         break;
     }

@@ -21,11 +21,13 @@ enum class Risk : quint8 {
     OlderDriver,    ///< A JDBC driver is replaced by one that may be older.
     SharedDriver,   ///< A JDBC driver is replaced that the product's other servers load too.
     RemoveCluster,  ///< An undo takes back the first installation of a node.
+    FailedTest,     ///< The test of a service that the nodes need has failed.
 };
 
 inline constexpr std::array kAllRisks{Risk::RegistryLoss, Risk::RootServer,   Risk::OtherCluster,
                                       Risk::OtherNode,    Risk::KeyChange,    Risk::DataLeftBehind,
-                                      Risk::OlderDriver,  Risk::SharedDriver, Risk::RemoveCluster};
+                                      Risk::OlderDriver,  Risk::SharedDriver, Risk::RemoveCluster,
+                                      Risk::FailedTest};
 /// The subsets that a deployment, an undo, and the export of bundles can have.
 inline constexpr std::array kDeploymentRisks{
     Risk::RegistryLoss, Risk::RootServer,     Risk::OtherCluster, Risk::OtherNode,

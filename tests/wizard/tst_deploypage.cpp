@@ -1,5 +1,6 @@
 #include "connections/connectiontests.h"
 #include "deploy/deploypage.h"
+#include "deploy/readinesspanel.h"
 #include "support/clirun.h"
 #include "support/fixedbundletime.h"
 #include "support/resultmacros.h"
@@ -7,6 +8,7 @@
 #include "support/simulateduser.h"
 #include "support/testmain.h"
 #include "support/wizarddriver.h"
+#include "support/wizardwithfakenodes.h"
 
 #include <QApplication>
 #include <QCheckBox>
@@ -60,6 +62,19 @@ public:
     QString plan;
     WizardDriver driver;
 };
+
+/// Tests the connections with a Subversion server that refuses every password.
+void refuseSubversionPassword(WizardDriver &driver)
+{
+    ConnectionTests &tests = ConnectionTests::of(driver.session());
+    tests.setTaskFactory([](const ProbeInput &) {
+        return QList{
+            test::fakeConnectionTest(u"svn"_s, u"svn"_s, u"deploymentSync/url"_s,
+                                     {{u"Sign-in"_s, ProbeStatus::Failed, u"Access denied"_s}})};
+    });
+    tests.start();
+    driver.waitForDetail(u"Error: Subversion: Access denied"_s);
+}
 
 } // namespace
 
@@ -191,19 +206,57 @@ private slots:
         QVERIFY(QFileInfo::exists(fixture.path(u"receiver1.zip~"_s)));
     }
 
-    void failed_connection_test_is_named_but_does_not_block()
+    void failed_test_is_asked_about_data()
     {
-        SampleWizardFixture fixture;
-        ConnectionTests::of(fixture.driver.session()).setTaskFactory([](const ProbeInput &) {
-            return QList{
-                test::fakeConnectionTest(u"hdfs"_s, u"name:9000"_s, u"eventStore/hdfs"_s,
-                                         {{u"Server"_s, ProbeStatus::Failed, u"No response"_s}})};
-        });
-        fixture.enterPasswords();
-        fixture.page()->testConnections();
-        fixture.driver.waitForDetail(u"Error: HDFS: No response"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(fixture.driver.isNextEnabled(), test::kBackgroundWorkTimeoutMs);
-        QVERIFY(fixture.page()->status().summary.startsWith(u"1 error"_s));
+        QTest::addColumn<QString>("radioButton");
+        QTest::addColumn<QString>("finalHeadline");
+        const QString written = u"The files were written, but 1 error remains"_s;
+        QTest::newRow("bundles") << u"bundlesTargetRadio"_s << written;
+        QTest::newRow("folders") << u"homesTargetRadio"_s << written;
+        QTest::newRow("SSH") << u"rolloutTargetRadio"_s << test::kDeployedHeadline;
+    }
+
+    void failed_test_is_asked_about()
+    {
+        QFETCH(const QString, radioButton);
+        QFETCH(const QString, finalHeadline);
+        test::WizardWithFakeNodes window(false);
+        WizardDriver &driver = window.driver;
+        if (radioButton == "homesTargetRadio"_L1)
+            driver.session().update({}, [&window](ClusterPlan &plan) {
+                plan.nodes.first().localFolder = window.path(u"folder"_s);
+            });
+        driver.click(radioButton);
+        window.enterPasswords();
+        const auto *button = driver.find<QAbstractButton>(u"nextButton"_s);
+        QVERIFY(button->font().bold() && !button->text().contains("anyway"_L1));
+
+        refuseSubversionPassword(driver);
+        QTRY_VERIFY_WITH_TIMEOUT(button->isEnabled(), test::kBackgroundWorkTimeoutMs);
+        QVERIFY(!button->font().bold() && button->text().endsWith(" anyway"_L1));
+        QVERIFY(window.page()->status().summary.startsWith(u"1 error"_s));
+        driver.saveScreenshot(u"review-anyway"_s);
+        driver.dialogs().shouldAcceptQuestions = false;
+        driver.next();
+        QVERIFY(!window.page()->blocksNavigation());
+        window.deployAndExpectHeadline(finalHeadline);
+        QCOMPARE(driver.dialogs().confirmationQuestions,
+                 QStringList(2, u"Continue although a test has failed?"_s));
+    }
+
+    void error_that_disables_the_button_comes_first()
+    {
+        test::WizardWithFakeNodes window(false);
+        window.enterPasswords();
+        window.nodes.setSshError(window.nodeAddress(u"indexer1"_s), "Connection refused");
+        refuseSubversionPassword(window.driver);
+        const CheckList *list = window.page()->findChild<ReadinessPanel *>()->list();
+        window.chooseSsh();
+        QTRY_COMPARE_WITH_TIMEOUT(list->rows().first().title, u"indexer1: Cannot sign in"_s,
+                                  test::kBackgroundWorkTimeoutMs);
+        QVERIFY(QFile::remove(window.path(window.plan().source)));
+        window.driver.click(u"bundlesTargetRadio"_s);
+        QCOMPARE(list->rows().first().title, u"Choose a product pack"_s);
     }
 
     void missing_passwords_are_requested()

@@ -80,7 +80,7 @@ QString BundlesTarget::question() const
 
 QList<CheckRow> BundlesTarget::checkRows()
 {
-    QList<CheckRow> rows = rowsForUncontactedHosts(tr("Each bundle checks its own host."));
+    QList<CheckRow> rows;
     if (isProductPackMissing())
         rows.append({u"comparison"_s,
                      CheckRow::State::Error,
@@ -97,7 +97,7 @@ QList<CheckRow> BundlesTarget::checkRows()
         rows.append({u"replacedBundles"_s, CheckRow::State::Hint,
                      tr("%n bundles of %1 will be replaced", nullptr, int(existing.size()))
                          .arg(existing.first().lastModified().toString(u"yyyy-MM-dd HH:mm"_s))});
-    return rows;
+    return rows + rowsForUncontactedHosts(tr("Each bundle checks its own host."));
 }
 
 PackInspectionResults BundlesTarget::packs() const
@@ -126,8 +126,10 @@ bool BundlesTarget::keepsPasswords(const Review &comparison) const
     });
 }
 
-QString BundlesTarget::nextButtonText() const
+QString BundlesTarget::nextButtonText(bool hasFailedTests) const
 {
+    if (hasFailedTests)
+        return tr("&Create %n bundles anyway", nullptr, count());
     return tr("&Create %n bundles", nullptr, count());
 }
 

@@ -26,7 +26,7 @@ public:
     PackInspectionResults packs() const override;
     Review review() const override;
     bool keepsPasswords(const Review &comparison) const override;
-    QString nextButtonText() const override;
+    QString nextButtonText(bool hasFailedTests) const override;
     void confirm(const std::function<void(bool)> &answer) override;
     void start() override;
     QString progressHeadline(int completedCount) const override;

@@ -49,6 +49,17 @@ StepStatus statusWithProblems(const StepStatus &status, const QList<CheckRow> &p
             .state = counts.errors > 0 ? StepState::Error : StepState::Warning};
 }
 
+/// Adds `needs` to the `result` of a run that has written files. Its headline announces no success
+/// above an error.
+void addUnmetNeeds(DeployResult &result, const QList<CheckRow> &needs)
+{
+    result.problems = needs + result.problems;
+    if (const auto count =
+            int(std::ranges::count(result.problems, CheckRow::State::Error, &CheckRow::state)))
+        result.headline =
+            DeployPage::tr("The files were written, but %n errors remain", nullptr, count);
+}
+
 } // namespace
 
 DeployPage::DeployPage(PlanSession &session)
@@ -254,10 +265,16 @@ QString DeployPage::nextButtonText() const
     if (needsNewReview())
         return tr("Chec&k again");
     if (!isDeployed())
-        return m_target->nextButtonText();
+        return m_target->nextButtonText(continuesAnyway());
     if (opensFolder())
         return tr("&Open folder");
     return DeploymentState::of(session()).isKnownAsDeployed() ? tr("Show &cluster") : QString();
+}
+
+bool DeployPage::continuesAnyway() const
+{
+    return m_phase == DeployPhase::Ready && !isDeployed() &&
+           !m_readinessPanel->failedTests().isEmpty();
 }
 
 std::optional<CheckAction> DeployPage::secondaryAction()
@@ -290,7 +307,7 @@ bool DeployPage::validatePage()
     if (qobject_cast<PasswordField *>(focusWidget()) != nullptr)
         m_readinessPanel->list()->setFocus();
     if (reasonNotReady().isEmpty())
-        savePasswordsAndDeploy();
+        confirmFailedTestsAndDeploy();
     return false;
 }
 
@@ -455,6 +472,17 @@ QString DeployPage::reviewSubtitle() const
         .arg(review->observedAt.toLocalTime().toString(u"HH:mm"_s));
 }
 
+void DeployPage::confirmFailedTestsAndDeploy()
+{
+    if (!continuesAnyway())
+        return savePasswordsAndDeploy();
+    askAboutFailedTests(dialogs(), m_readinessPanel->failedTests(), nextButtonText(),
+                        [this](bool isConfirmed) {
+                            if (isConfirmed)
+                                savePasswordsAndDeploy();
+                        });
+}
+
 /// Saves the generated passwords, and then deploys. Saving first ensures that no node receives a
 /// password of which the user has no copy.
 void DeployPage::savePasswordsAndDeploy()
@@ -507,7 +535,7 @@ void DeployPage::finish(DeployPhase finalPhase, DeployResult result)
     const bool hasSucceeded = finalPhase == DeployPhase::Written;
     // Over SSH, the deployment has seen the servers start, which the tests could only predict.
     if (hasSucceeded && m_target != m_sshMethod)
-        result.problems = m_readinessPanel->unmetNeeds(result.isFirstDeployment) + result.problems;
+        addUnmetNeeds(result, m_readinessPanel->unmetNeeds(result.isFirstDeployment));
     m_phase = finalPhase;
     m_result = std::move(result);
     m_finishedAt = QTime::currentTime();

@@ -42,6 +42,7 @@ public:
     bool blocksNavigation() const override;
     void stopRun() override;
     QString nextButtonText() const override;
+    bool continuesAnyway() const override;
     std::optional<CheckAction> secondaryAction() override;
     /// Handles the main button. Returns true if the Cluster page comes next. Otherwise, opens the
     /// folder with the result or starts the deployment if it is ready, and returns false.
@@ -69,6 +70,7 @@ private:
     QString reviewTitle() const;
     QString reviewSubtitle() const;
     void checkAgain();
+    void confirmFailedTestsAndDeploy();
     void savePasswordsAndDeploy();
     void start();
     void showProgress(int completedCount);

@@ -105,8 +105,9 @@ public:
     /// Returns true if start() would continue the deployment that has just stopped or failed. Any
     /// other deployment needs a new review.
     virtual bool canResume() const { return false; }
-    /// Returns the text of the Next button, such as "Create 7 bundles".
-    virtual QString nextButtonText() const = 0;
+    /// Returns the text of the Next button, such as "Create 7 bundles", or "Create 7 bundles
+    /// anyway" after a failed test.
+    virtual QString nextButtonText(bool hasFailedTests) const = 0;
     /// Asks for any confirmation that the deployment needs, and passes the decision to `answer`.
     virtual void confirm(const std::function<void(bool)> &answer) { answer(true); }
     virtual void start() = 0;

@@ -280,8 +280,10 @@ bool LocalDeployTarget::isAlreadyDeployed() const
            std::ranges::count(rows, DeployState::LeftOut, &DeployRow::state) == rows.size();
 }
 
-QString LocalDeployTarget::nextButtonText() const
+QString LocalDeployTarget::nextButtonText(bool hasFailedTests) const
 {
+    if (hasFailedTests && count() > 0)
+        return tr("&Write %n folders anyway", nullptr, count());
     return count() == 0 ? tr("&Deploy") : tr("&Deploy to %n nodes", nullptr, count());
 }
 

@@ -30,7 +30,7 @@ public:
     QList<CheckRow> checkRows() override;
     QStringList missingPasswords() const override;
     bool isAlreadyDeployed() const override;
-    QString nextButtonText() const override;
+    QString nextButtonText(bool hasFailedTests) const override;
     void start() override;
     QString progressHeadline(int completedCount) const override;
     int count() const override { return int(m_nodesToChange.size()); }

@@ -66,6 +66,12 @@ int countRows(const QList<CheckRow> &rows, RowState state)
     return int(std::ranges::count(rows, state, &CheckRow::state));
 }
 
+QList<CheckRow> errorsAmong(QList<CheckRow> rows)
+{
+    rows.removeIf([](const CheckRow &row) { return row.state != RowState::Error; });
+    return rows;
+}
+
 /// Rows with a field come first, so that arriving results do not move them.
 int displayRank(const CheckRow &row)
 {
@@ -139,8 +145,8 @@ void ReadinessPanel::refresh(DeployTarget &target, const Review *comparison, boo
         if (issue.id == "jar.unreadable"_L1)
             m_needs.append(rowForIssue(issue));
     }
-    // The errors of the plan come before those of the tests, because only they block a deployment.
-    QList<CheckRow> rows = rowsForPlanIssues() + m_needs + rowsForOtherPasswords(m_needs);
+    QList<CheckRow> rows = rowsForIssues(m_session.issues() + m_session.importIssues()) + m_needs +
+                           rowsForOtherPasswords(m_needs);
     if (comparison != nullptr) {
         const QList<CheckRow> passwordRows =
             target.keepsPasswords(*comparison)
@@ -151,13 +157,22 @@ void ReadinessPanel::refresh(DeployTarget &target, const Review *comparison, boo
     }
     const QList<CheckRow> nameRows =
         rowsForFailedChecks(m_page, m_tests.reports({hostsProbe().name}));
-    rows += target.checkRows() + nameRows +
+    const QList<CheckRow> targetRows = target.checkRows();
+    rows += targetRows + nameRows +
             m_risks->rowsFor(target.isAlreadyDeployed() ? Review() : target.review());
-    showRows(withPassedServicesFolded(rows));
+    QList<CheckRow> testRows = serviceRows + nameRows;
+    QList<CheckRow> blockingRows = rowsForIssues(m_session.issues());
+    if (target.reasonNotReady().isEmpty())
+        testRows += targetRows;
+    else
+        blockingRows += targetRows;
+    m_failedTests.clear();
+    for (const CheckRow &row : errorsAmong(testRows))
+        m_failedTests.append(row.title);
+    showRows(errorsAmong(blockingRows), withPassedServicesFolded(rows));
     m_deviations->setDeviations(findDeviations(m_session.plan()));
-    showTestState(countRows(m_problems, RowState::Error) > 0
-                      ? headingForErrors(serviceRows + nameRows)
-                      : headingWithoutErrors(rows, target));
+    showTestState(countRows(m_problems, RowState::Error) > 0 ? headingForErrors(testRows)
+                                                             : headingWithoutErrors(rows, target));
 }
 
 int ReadinessPanel::deviationCount() const
@@ -350,10 +365,10 @@ CheckRow ReadinessPanel::rowForIssue(const Issue &issue)
     return row;
 }
 
-QList<CheckRow> ReadinessPanel::rowsForPlanIssues()
+QList<CheckRow> ReadinessPanel::rowsForIssues(const QList<Issue> &issues)
 {
     QList<CheckRow> rows;
-    for (const Issue &issue : m_session.issues() + m_session.importIssues()) {
+    for (const Issue &issue : issues) {
         if (issue.severity != Severity::Hint)
             rows.append(rowForIssue(issue));
     }
@@ -386,18 +401,20 @@ QList<CheckRow> ReadinessPanel::withPassedServicesFolded(QList<CheckRow> rows)
     return rows;
 }
 
-/// Shows `rows` by their urgency. Rows with the same ID are one row.
-void ReadinessPanel::showRows(QList<CheckRow> rows)
+/// Shows the `blockingRows`, which disable the main button, and then `rows` by their urgency.
+/// Rows with the same ID are one row.
+void ReadinessPanel::showRows(const QList<CheckRow> &blockingRows, QList<CheckRow> rows)
 {
     // Each row has several widgets, so a mistake in hundreds of nodes would block the window.
     constexpr qsizetype kMaxListedRows = 24;
+    std::ranges::stable_sort(rows, {}, displayRank);
+    rows = blockingRows + rows;
     QSet<QString> ids;
     rows.removeIf([&ids](const CheckRow &row) {
         const bool isRepeated = ids.contains(row.id);
         ids.insert(row.id);
         return isRepeated;
     });
-    std::ranges::stable_sort(rows, {}, displayRank);
     m_problems = rows;
     m_problems.removeIf([](const CheckRow &row) { return !row.isProblem(); });
     if (const auto hiddenCount = int(rows.size() - kMaxListedRows); hiddenCount > 0) {
@@ -422,8 +439,9 @@ QString ReadinessPanel::headingForErrors(const QList<CheckRow> &testRows)
     };
     if (hasAllErrors(testRows))
         return tr("%n tests failed", nullptr, count);
-    return hasAllErrors(rowsForPlanIssues()) ? tr("The plan has %n errors", nullptr, count)
-                                             : errorAndWarningCountText({.errors = count});
+    return hasAllErrors(rowsForIssues(m_session.issues() + m_session.importIssues()))
+               ? tr("The plan has %n errors", nullptr, count)
+               : errorAndWarningCountText({.errors = count});
 }
 
 /// Returns the heading for `rows`, of which none is an error.

@@ -37,6 +37,9 @@ public:
     QString reasonNotReady() const;
     /// Returns the errors and warnings of the last refresh(), also those that the list leaves out.
     const QList<CheckRow> &problems() const { return m_problems; }
+    /// Returns the titles of the failed tests. Unlike other errors, they do not disable the main
+    /// button.
+    const QStringList &failedTests() const { return m_failedTests; }
     /// Returns the number of values in "Is this intended?". They are not among the problems().
     int deviationCount() const;
     /// Returns the problems of the services and the jars, without their buttons and fields, and
@@ -58,9 +61,9 @@ private:
     CheckRow rowForPasswordChange();
     QList<CheckRow> rowsForComparison(const Review &comparison, bool showsRemarks);
     CheckRow rowForIssue(const Issue &issue);
-    QList<CheckRow> rowsForPlanIssues();
+    QList<CheckRow> rowsForIssues(const QList<Issue> &issues);
     QList<CheckRow> withPassedServicesFolded(QList<CheckRow> rows);
-    void showRows(QList<CheckRow> rows);
+    void showRows(const QList<CheckRow> &blockingRows, QList<CheckRow> rows);
     QString headingForErrors(const QList<CheckRow> &testRows);
     QString headingWithoutErrors(const QList<CheckRow> &rows, const DeployTarget &target) const;
     void showTestState(const QString &heading);
@@ -79,6 +82,7 @@ private:
     QStringList m_requestedPasswordNames;
     QList<CheckRow> m_needs; ///< The rows of the services and the jars.
     QList<CheckRow> m_problems;
+    QStringList m_failedTests;
     bool m_isTesting = false;
     bool m_showsPassedServices = false;
 };

@@ -218,8 +218,10 @@ bool SshDeployTarget::createsDatabases() const
     return m_createDatabasesCheckBox->isChecked();
 }
 
-QString SshDeployTarget::nextButtonText() const
+QString SshDeployTarget::nextButtonText(bool hasFailedTests) const
 {
+    if (hasFailedTests)
+        return tr("&Deploy to %n nodes anyway", nullptr, count());
     return m_resumeAtNodeId.isEmpty() ? tr("&Deploy to %n nodes", nullptr, count())
                                       : tr("&Resume from %1").arg(m_resumeAtNodeId);
 }

@@ -34,7 +34,7 @@ public:
     bool mayNodesLackJars() const override;
     bool createsDatabases() const override;
     bool canResume() const override { return !m_resumeAtNodeId.isEmpty(); }
-    QString nextButtonText() const override;
+    QString nextButtonText(bool hasFailedTests) const override;
     void start() override;
     void stop() override;
     QString progressHeadline(int completedCount) const override;

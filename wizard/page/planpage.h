@@ -85,6 +85,8 @@ public:
     virtual bool hasFooter() const { return true; }
     /// Returns the text of the Next button, or an empty string for the usual one.
     virtual QString nextButtonText() const { return {}; }
+    /// Returns true if Next would go on in spite of a failure. The button is then not filled.
+    virtual bool continuesAnyway() const { return false; }
     /// Returns a button that takes the place of Back, if the page has one.
     virtual std::optional<CheckAction> secondaryAction() { return std::nullopt; }
 

@@ -154,6 +154,14 @@ Result<QString> InteractiveRun::generateAdminPassword() const
     });
 }
 
+void askAboutFailedTests(Dialogs &dialogs, const QStringList &failures, const QString &acceptText,
+                         const std::function<void(bool)> &answer)
+{
+    const RiskTexts texts = riskTexts(Risk::FailedTest);
+    dialogs.confirm(texts.question, failures.join(u'\n') + u"\n\n"_s + texts.explanation,
+                    acceptText, Text::tr("Cancel"), answer);
+}
+
 QString outcomeText(const Outcome &outcome)
 {
     QStringList lines = QStringList(outcome.cause) + outcome.details;

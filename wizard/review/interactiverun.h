@@ -10,6 +10,7 @@ namespace das {
 
 class ClusterTask;
 class ClusterTasks;
+class Dialogs;
 
 /// A call of deploy() whose questions are dialogs. Use it only in the worker thread of its task.
 class InteractiveRun {
@@ -49,5 +50,9 @@ QString outcomeText(const Outcome &outcome);
 
 /// Returns true if `review` shows that DAS Setup or somebody else has configured a node before.
 bool hasDeployedNodes(const Review &review);
+
+/// Lists `failures`, and asks whether to go on with the button `acceptText`.
+void askAboutFailedTests(Dialogs &dialogs, const QStringList &failures, const QString &acceptText,
+                         const std::function<void(bool)> &answer);
 
 } // namespace das

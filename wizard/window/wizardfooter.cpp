@@ -26,7 +26,6 @@ WizardFooter::WizardFooter()
     m_issueButton->setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Fixed);
     m_issueButton->setMinimumWidth(1); // This button shrinks first when the footer is too narrow.
     m_nextButton->setDefault(true);
-    setEmphasis(*m_nextButton, ButtonEmphasis::Main);
 
     const Grid grid(this);
     auto *row = newLayout<QHBoxLayout>(this);
@@ -97,6 +96,8 @@ void WizardFooter::updateButtonsForPage(const PlanPage &page, const QList<Issue>
 {
     m_backButton->setEnabled(hasPreviousPage && !page.blocksNavigation());
     m_nextButton->setEnabled(page.isComplete());
+    setEmphasis(*m_nextButton,
+                page.continuesAnyway() ? ButtonEmphasis::Normal : ButtonEmphasis::Main);
     const int errorCount = page.blockingErrorCount();
     if (const QString notReadyReason = page.reasonNotReady(); !notReadyReason.isEmpty()) {
         showIssue(notReadyReason, u"hint"_s);
