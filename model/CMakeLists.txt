@@ -351,6 +351,7 @@ das_add_model_library(deploy
     secretdifferences.cpp
     serverphases.cpp
     serverschedule.cpp
+    servicephases.cpp
     signinphase.cpp
     startcommand.cpp
     stepcommands.cpp

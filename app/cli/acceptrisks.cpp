@@ -56,4 +56,11 @@ bool acceptRisks(const QList<Risk> &risks, CommandContext &context)
     return missingOptions.isEmpty();
 }
 
+bool acceptFailedTests(const QStringList &failures, CommandContext &context)
+{
+    for (const QString &failure : failures)
+        context.printMessageRows({{u"failing"_s, {}, failure}});
+    return failures.isEmpty() || acceptRisks({Risk::FailedTest}, context);
+}
+
 } // namespace das

@@ -18,4 +18,7 @@ bool rejectUnknownRiskNames(CommandContext &context);
 /// Otherwise, prints the option that is missing, and sets the exit code to ExitUsage.
 bool acceptRisks(const QList<Risk> &risks, CommandContext &context);
 
+/// Prints `failures`, and returns true if there are none or if the user accepts Risk::FailedTest.
+bool acceptFailedTests(const QStringList &failures, CommandContext &context);
+
 } // namespace das

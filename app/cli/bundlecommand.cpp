@@ -14,6 +14,8 @@
 
 #include <QDir>
 
+#include <algorithm>
+
 namespace das {
 
 namespace {
@@ -45,6 +47,13 @@ bool reviewBundles(DeploymentInput &input, CommandContext &context)
     return passwords.has_value();
 }
 
+bool replacesBundles(const ClusterPlan &plan, const CommandContext &context)
+{
+    const QDir folder(context.text(u"--out"_s));
+    return std::ranges::any_of(
+        plan.nodes, [&folder](const NodePlan &node) { return folder.exists(node.id + u".zip"_s); });
+}
+
 void runBundle(CommandContext &context)
 {
     std::optional<DeploymentInput> input = loadValidPlan(context);
@@ -67,6 +76,9 @@ void runBundle(CommandContext &context)
 
     const Readiness readiness =
         rememberedReadiness(*input, packsBehindBundles(input->plan, *packs));
+    if (replacesBundles(input->plan, context) &&
+        !acceptFailedTests(readiness.describeFailedTests(), context))
+        return;
     const Interruption interruption;
     const auto shouldContinue = [&](int /*doneCount*/) { return !interruption.isStopRequested(); };
     const QString folder = context.text(u"--out"_s);

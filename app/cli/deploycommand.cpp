@@ -144,7 +144,8 @@ Command deployCommand()
                   "removed. With --local: deploys even if a server runs, or if edited values are "
                   "overwritten")},
         {u"--skip-host-checks"_s, OptionKind::Flag,
-         Text::tr("Checks only Java and the installation folder of each host")},
+         Text::tr("Checks only Java and the installation folder of each host, and tests no service "
+                  "before a restart")},
         {u"--give-up"_s, OptionKind::Flag,
          Text::tr("Gives up the nodes that are no longer in the plan and cannot be reached. "
                   "Otherwise, each deployment tries to remove them")},

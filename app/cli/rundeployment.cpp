@@ -248,6 +248,9 @@ void printNodes(const DeploymentResult &result, const RunRequest &request, Comma
             context.printRows({row});
     }
     context.printRows(failureRows(result.nodes));
+    for (const QString &failure :
+         request.kind == DeploymentKind::DryRun ? result.failedTests : QStringList())
+        context.printRows({{u"failing"_s, {}, failure}});
     if (isCheck)
         context.printRows(withEqualRowsMerged(warningRows(result.nodes)));
 }
@@ -359,6 +362,9 @@ std::optional<DeploymentResult> askNodes(DeploymentInput input, RunRequest reque
         return confirmTakeOver(holder, context);
     };
     callbacks.acceptRisks = [&](const QList<Risk> &risks) { return acceptRisks(risks, context); };
+    callbacks.acceptFailedTests = [&](const QStringList &failures) {
+        return acceptFailedTests(failures, context);
+    };
     callbacks.confirmChanges = [&](const Review &review) {
         return confirmChanges(review, context);
     };

@@ -1,5 +1,6 @@
 #include "cli/commands.h"
 
+#include "cli/acceptrisks.h"
 #include "cli/rundeployment.h"
 #include "cli/secretsource.h"
 #include "cli/signin.h"
@@ -90,15 +91,17 @@ Command stopCommand()
 
 Command restartCommand()
 {
-    return {u"restart"_s,
-            Text::tr("Restarts the servers one after another"),
-            Text::tr("It asks first, and changes no files. A server restarts only while the nodes "
-                     "that share its roles are running. Exit code 1: a node failed, or the cluster "
-                     "is not working afterwards."),
-            {u"das-setup restart orders.dasplan"_s,
-             u"das-setup restart orders.dasplan --node indexer1 --yes"_s},
-            serverCommandOptions({skipConfirmationOption(), closeEventPortsOption()}),
-            [](CommandContext &context) { controlServers(DeploymentKind::Restart, context); }};
+    return {
+        u"restart"_s,
+        Text::tr("Restarts the servers one after another"),
+        Text::tr("It asks first, and changes no files. A server restarts only while the nodes "
+                 "that share its roles are running. Exit code 1: a node failed, or the cluster "
+                 "is not working afterwards."),
+        {u"das-setup restart orders.dasplan"_s,
+         u"das-setup restart orders.dasplan --node indexer1 --yes"_s},
+        serverCommandOptions({skipConfirmationOption(), acceptOption(std::array{Risk::FailedTest}),
+                              closeEventPortsOption()}),
+        [](CommandContext &context) { controlServers(DeploymentKind::Restart, context); }};
 }
 
 Command reindexCommand()

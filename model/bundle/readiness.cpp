@@ -123,6 +123,17 @@ QList<ReadinessRow> Readiness::openRows() const
     return open;
 }
 
+QStringList Readiness::describeFailedTests() const
+{
+    using enum ReadinessRow::Observation;
+    QStringList failures;
+    for (const ReadinessRow &row : rows) {
+        if (row.observation == TestFailed || row.observation == SignInRefused)
+            failures.append(Text::tr("%1: %2").arg(row.title(), row.description()));
+    }
+    return failures;
+}
+
 bool Readiness::isReady(ReadinessRow::Subject subject) const
 {
     return std::ranges::count(rows, subject, &ReadinessRow::subject) > 0 &&

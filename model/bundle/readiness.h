@@ -64,6 +64,8 @@ struct Readiness {
 
     /// Returns the rows that are failing or not checked.
     QList<ReadinessRow> openRows() const;
+    /// Returns translated sentences for each service whose connection test has failed.
+    QStringList describeFailedTests() const;
     /// Returns true if there are rows for `subject`, and all of them are ok.
     bool isReady(ReadinessRow::Subject subject) const;
     /// Withdraws the successful tests that rest on one of `passwordNames`, because the nodes keep

@@ -172,7 +172,7 @@ bool NodeClient::areServersUnchanged(const ClusterState &state)
     return areUnchanged;
 }
 
-QList<ServiceState> NodeClient::observeServices(const ClusterState &state)
+QList<ObservingNode> NodeClient::observingNodes(const ClusterState &state)
 {
     QList<ObservingNode> nodes;
     for (const NodeState &reached : state.nodes) {
@@ -190,7 +190,12 @@ QList<ServiceState> NodeClient::observeServices(const ClusterState &state)
         return std::tuple(server.isRunning(), node(observer.id).roles.testFlag(Role::Receiver),
                           server.log && storesEvents(*server.log));
     });
-    return m_serviceObserver.observe(nodes);
+    return nodes;
+}
+
+QList<ServiceState> NodeClient::observeServices(const ClusterState &state)
+{
+    return m_serviceObserver.observe(observingNodes(state));
 }
 
 void NodeClient::observeSpark(ClusterState &state)

@@ -79,7 +79,9 @@ public:
     /// running, and their logs show nothing of importance since. This costs the hosts much less
     /// than observe(). It does not use sudo, so it skips a log that the SSH user cannot read.
     bool areServersUnchanged(const ClusterState &state);
-    /// Asks the services of the plan, from the hosts of the nodes that were reached in `state`.
+    /// Returns the nodes that were reached in `state`, in the order in which they ask a service.
+    QList<ObservingNode> observingNodes(const ClusterState &state);
+    /// Asks the services of the plan, from the hosts of observingNodes().
     QList<ServiceState> observeServices(const ClusterState &state);
     /// Asks the Spark master of each running server in `state`, and sets NodeState::sparkMaster.
     void observeSpark(ClusterState &state);

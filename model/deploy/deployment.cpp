@@ -21,6 +21,7 @@ constexpr const char *kInspecting = QT_TRANSLATE_NOOP("das", "Inspecting the nod
 constexpr const char *kComparing = QT_TRANSLATE_NOOP("das", "Comparing the files");
 constexpr const char *kCheckingHosts = QT_TRANSLATE_NOOP("das", "Checking the hosts");
 constexpr const char *kReviewing = QT_TRANSLATE_NOOP("das", "Reviewing the changes");
+constexpr const char *kTestingServices = QT_TRANSLATE_NOOP("das", "Testing the services");
 constexpr const char *kConfiguring = QT_TRANSLATE_NOOP("das", "Configuring the nodes");
 constexpr const char *kCheckingCluster = QT_TRANSLATE_NOOP("das", "Checking the cluster");
 constexpr const char *kRecording = QT_TRANSLATE_NOOP("das", "Recording the deployment");
@@ -32,7 +33,7 @@ QList<Phase> dryRunPhases()
             {kComparing, scheduleChanges},       {kCheckingHosts, preparePack},
             {kCheckingHosts, checkHosts},        {kCheckingHosts, checkTimeZones},
             {kCheckingHosts, signInToDatabases}, {kCheckingHosts, checkFirewalls},
-            {kReviewing, reviewChanges}};
+            {kReviewing, reviewChanges},         {kTestingServices, testServices}};
 }
 
 QList<Phase> deploymentPhases()
@@ -62,6 +63,7 @@ QList<Phase> undoPhases()
             {kComparing, readFilesToRestore},
             {kCheckingHosts, checkFirewalls},
             {kReviewing, reviewChanges},
+            {kTestingServices, testServices},
             {kConfiguring, changeNodes},
             {kCheckingCluster, repairSpark},
             {kCheckingCluster, repairIndex},
@@ -79,7 +81,8 @@ QList<Phase> folderDryRunPhases()
 
 QList<Phase> folderDeploymentPhases()
 {
-    return folderDryRunPhases() << Phase{kConfiguring, installInFolders};
+    return folderDryRunPhases() << Phase{kReviewing, confirmKnownFailures}
+                                << Phase{kConfiguring, installInFolders};
 }
 
 QList<Phase> folderUndoPhases()
@@ -95,8 +98,9 @@ QList<Phase> serverPhases()
 {
     return {{kInspecting, inspectServers},    {kReviewing, scheduleServers},
             {kCheckingHosts, checkFirewalls}, {kReviewing, reviewChanges},
-            {kConfiguring, changeNodes},      {kCheckingCluster, repairSpark},
-            {kCheckingCluster, repairIndex},  {kCheckingCluster, judgeServers}};
+            {kTestingServices, testServices}, {kConfiguring, changeNodes},
+            {kCheckingCluster, repairSpark},  {kCheckingCluster, repairIndex},
+            {kCheckingCluster, judgeServers}};
 }
 
 /// Checks every host that can be inspected. This is one phase, so that a host that cannot be

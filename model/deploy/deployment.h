@@ -53,6 +53,8 @@ struct RunRequest {
     /// The known state of the databases, the other services and the jars. A deployment in folders
     /// writes it into START-HERE.txt and the runbook.
     Readiness readiness = {};
+    /// The DeploymentResult::failedTests of a dry run, if the user has chosen to go on anyway.
+    QStringList acceptedFailures = {};
 };
 
 /// The questions that a run asks its user, and the reports that it gives. The functions are called
@@ -77,6 +79,9 @@ struct RunCallbacks {
     /// Asks the user to confirm the deployment before anything is changed. If the callback is
     /// empty, the deployment proceeds.
     std::function<bool(const Review &review)> confirmChanges = {};
+    /// Asks the user whether to go on in spite of DeploymentResult::failedTests, before anything is
+    /// changed. If the callback is empty, the answer is no.
+    std::function<bool(const QStringList &failures)> acceptFailedTests = {};
     /// Receives the state of all nodes whenever it changes.
     std::function<void(const QList<NodeProgress> &nodes)> reportProgress = {};
     /// Receives the translated title of each phase that begins, such as "Checking the hosts".
@@ -117,6 +122,8 @@ struct DeploymentResult {
     bool hasFinishedInterruptedChange = false; ///< True if that was done before the review.
     /// The risks that the host check has found. Those of risksOfPlan() are not included.
     QList<Risk> hostRisks = {};
+    /// A translated sentence for each failed test of a service, as found before any change.
+    QStringList failedTests = {};
     /// The diagnosis at the end of a deployment. It has no nodes if the run has ended earlier.
     /// After an undo, it has only the nodes that should be running.
     ClusterDiagnosis diagnosis = {};

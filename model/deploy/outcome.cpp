@@ -159,7 +159,8 @@ Outcome outcomeWithoutWarning(const DeploymentResult &result, const RunRequest &
         return {Outcome::Severity::Incomplete,
                 result.hasFinishedInterruptedChange
                     ? Text::tr("Only the interrupted change was finished")
-                    : Text::tr("Nothing was changed")};
+                    : Text::tr("Nothing was changed"),
+                result.failedTests.join(u'\n')};
     case DeploymentResult::Status::Stopped:
         return {.severity = Outcome::Severity::Incomplete,
                 .headline = Text::tr("Stopped before the end"),

@@ -53,6 +53,16 @@ Result<> reviewChanges(DeploymentRun &run);
 /// whose password or driver is not at hand is left out.
 Result<> signInToDatabases(DeploymentRun &run);
 
+// The phases of servicephases.cpp. They follow the review, so that its question cannot outdate
+// them.
+
+/// Asks the services from the hosts of the nodes if running servers are about to restart. That
+/// needs no password. The user must accept each failure; a service that cannot be asked is none.
+Result<> testServices(DeploymentRun &run);
+/// Lets the user accept the failed tests of RunRequest::readiness if deployed folders are about to
+/// change.
+Result<> confirmKnownFailures(DeploymentRun &run);
+
 // The phases of comparephase.cpp.
 
 /// Compares the nodes with the plan, over SSH or in folders. A deployment also asks for the

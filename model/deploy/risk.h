@@ -30,11 +30,11 @@ inline constexpr std::array kAllRisks{Risk::RegistryLoss, Risk::RootServer,   Ri
                                       Risk::FailedTest};
 /// The subsets that a deployment, an undo, and the export of bundles can have.
 inline constexpr std::array kDeploymentRisks{
-    Risk::RegistryLoss, Risk::RootServer,     Risk::OtherCluster, Risk::OtherNode,
-    Risk::KeyChange,    Risk::DataLeftBehind, Risk::OlderDriver,  Risk::SharedDriver};
-inline constexpr std::array kUndoRisks{Risk::KeyChange, Risk::RemoveCluster};
+    Risk::RegistryLoss,   Risk::RootServer,  Risk::OtherCluster, Risk::OtherNode, Risk::KeyChange,
+    Risk::DataLeftBehind, Risk::OlderDriver, Risk::SharedDriver, Risk::FailedTest};
+inline constexpr std::array kUndoRisks{Risk::KeyChange, Risk::RemoveCluster, Risk::FailedTest};
 inline constexpr std::array kExportRisks{Risk::RegistryLoss, Risk::KeyChange, Risk::OlderDriver,
-                                         Risk::SharedDriver};
+                                         Risk::SharedDriver, Risk::FailedTest};
 
 /// The texts with which the command line and the window ask the user to accept a risk.
 struct RiskTexts {

@@ -168,6 +168,16 @@ Result<QString> testDatabasePasswords(const DeploymentInput &input, const Cancel
                : QString();
 }
 
+QStringList refusedDatabaseSignIns(const ProbeInput &input, const CancelCheck &isCancelled)
+{
+    QStringList refusals;
+    for (const ProbeReport &report : testDatabasesUpTo(u"sign-in"_s, input, isCancelled)) {
+        if (report.status == ProbeStatus::Failed)
+            refusals.append(report.summary);
+    }
+    return refusals;
+}
+
 void rememberDatabaseSignIn(const ProbeInput &input)
 {
     rememberTestResults(input, testDatabasesUpTo(u"sign-in"_s, input, {}));

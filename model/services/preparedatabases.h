@@ -42,6 +42,10 @@ Result<QString> createDatabasesForDeployment(const DeploymentInput &input,
 /// refuses that. Returns a warning if a server could not be asked, and otherwise an empty string.
 Result<QString> testDatabasePasswords(const DeploymentInput &input, const CancelCheck &isCancelled);
 
+/// Signs in to the database servers, and returns a sentence for each one that refuses. A server
+/// that this computer cannot reach is left out.
+QStringList refusedDatabaseSignIns(const ProbeInput &input, const CancelCheck &isCancelled);
+
 /// Signs in to the database servers, and saves that as the result of their connection test. Call it
 /// after creating databases, which discards the previous result.
 void rememberDatabaseSignIn(const ProbeInput &input);

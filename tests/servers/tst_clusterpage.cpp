@@ -397,6 +397,11 @@ private slots:
         DAS_NEEDS_ZOOKEEPER();
         m_services.emplace().configurePlan(m_plan);
         QVERIFY(m_hbase.emplace().start(m_plan));
+        // A restart tests the services that the nodes were deployed with.
+        const QString planFile = test::samplePlanPath(m_folder.path());
+        QVERIFY(writeFile(planFile, planToJson(m_plan), kPublicFileMode));
+        const test::CliRun run = test::runCliCommand({u"deploy"_s, planFile, u"--local"_s});
+        QVERIFY2(run.exitCode == 0, run.err.constData());
         DAS_RUN_STEP(running_cluster_is_green_only_while_it_is_watched());
         DAS_RUN_STEP(killed_node_turns_red_shows_its_log_and_can_be_started());
         DAS_RUN_STEP(restart_asks_for_confirmation());

@@ -68,7 +68,7 @@ private slots:
         m_output = status();
         QVERIFY2(m_output.count(rule) == 1 && m_output.contains("Restart one node at a time"),
                  m_output.constData());
-        DAS_RUN_STEP(control(u"restart --yes --node node1"_s));
+        DAS_RUN_STEP(control(u"restart --yes --node node1 --accept failed-test"_s));
         QCOMPARE(status().count(rule), 0);
 
         m_plan.cluster.timeZone = u"Asia/Tokyo"_s;
@@ -99,7 +99,7 @@ private slots:
         DAS_RUN_STEP(installBundles(nodes));
         const int otherServer = test::StandInJava::serverProcessId(m_plan.nodes.last().home);
 
-        DAS_RUN_STEP(control(u"undo --yes --no-databases"_s));
+        DAS_RUN_STEP(control(u"undo --yes --no-databases --accept failed-test"_s));
         m_plan.nodes.first().heapSize.clear();
         DAS_RUN_STEP(verifyNodes());
         QCOMPARE(test::StandInJava::serverProcessId(m_plan.nodes.last().home), otherServer);

@@ -456,7 +456,8 @@ class TestRandomSequences : public QObject {
             return deploy(isLocal);
         m_log.append(isLocal ? u"undo locally"_s : u"undo over SSH"_s);
         const Command command = [&](const QStringList &options) {
-            return runProgram(u"undo"_s, kAlice, optionsOfRun(isLocal) + options);
+            return runProgram(u"undo"_s, kAlice,
+                              optionsOfRun(isLocal) + m_cluster.optionsFor(u"undo"_s) + options);
         };
         std::array remaining = m_histories;
         QStringList changes;

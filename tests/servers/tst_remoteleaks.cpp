@@ -183,7 +183,8 @@ private slots:
         DAS_RUN_STEP(deployment_leaves_the_nodes_their_secrets(u"useSSL=true"_s));
         const QByteArray datasources = fileOfFirstNode(kDatasources);
         DAS_RUN_STEP(deployment_leaves_the_nodes_their_secrets(u"tcpKeepAlive=true"_s));
-        DAS_RUN_STEP(runWithoutLeak({u"undo"_s, planFile(), u"--yes"_s}));
+        DAS_RUN_STEP(runWithoutLeak(QStringList{u"undo"_s, planFile(), u"--yes"_s} +
+                                    m_cluster.optionsFor(u"undo"_s)));
         QCOMPARE(fileOfFirstNode(kDatasources), datasources);
     }
 };

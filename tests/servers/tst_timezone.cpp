@@ -245,8 +245,9 @@ private slots:
         QVERIFY(!status().contains("cluster.time-zone"));
 
         DAS_RUN_STEP(setHostZones("UTC", "UTC"));
-        const test::CliRun undo = test::runCliCommand(
-            {u"undo"_s, m_pair->path(u"pair.dasplan"_s), u"--yes"_s, u"--no-databases"_s});
+        const test::CliRun undo =
+            test::runCliCommand({u"undo"_s, m_pair->path(u"pair.dasplan"_s), u"--yes"_s,
+                                 u"--no-databases"_s, u"--accept=failed-test"_s});
         QVERIFY2(undo.exitCode == ExitDone && undo.err.simplified().contains(kLoss + "Europe"),
                  undo.err.constData());
         QVERIFY(haveServersRestartedTogether());

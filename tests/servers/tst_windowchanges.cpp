@@ -119,9 +119,97 @@ private slots:
         DAS_RUN_STEP(deployment_by_a_colleague_during_the_review_is_asked_about());
         DAS_RUN_STEP(stop_of_all_servers_needs_a_check_box_and_no_question());
         DAS_RUN_STEP(plan_that_is_behind_takes_over_the_change_of_a_colleague());
+        DAS_RUN_STEP(refused_password_replaces_no_files_unasked());
+        DAS_RUN_STEP(window_asks_if_the_password_of_the_nodes_is_refused());
+        DAS_RUN_STEP(window_asks_if_the_database_stops_during_the_review());
+        DAS_RUN_STEP(no_command_restarts_a_server_unasked_without_its_database());
+        DAS_RUN_STEP(review_names_the_stopped_database_and_asks_once());
     }
 
 private:
+    test::CliRun runAsColleague(const QString &command) const
+    {
+        m_cluster.createFile(u"cluster.dasplan"_s, planToJson(m_cluster.plan));
+        return test::runCliCommand(command.split(u' ') << m_cluster.path(u"cluster.dasplan"_s));
+    }
+
+    void verifyRefusal(const QString &command, const QByteArray &cause)
+    {
+        const test::CliRun run = runAsColleague(command);
+        QVERIFY2(run.exitCode == 2 && run.err.simplified().contains(cause) &&
+                     run.err.contains("use --accept failed-test"),
+                 (command.toUtf8() + run.out + run.err).constData());
+        QCOMPARE(m_cluster.java.takeStartsAndStops(), QString());
+        QVERIFY(hasNodeHeapSize("900m"));
+    }
+
+    void refused_password_replaces_no_files_unasked()
+    {
+        const QString bundle = u"bundle --out "_s + m_cluster.path(u"bundles"_s);
+        m_cluster.java.takeStartsAndStops();
+        qputenv(kDatabasePasswordVariable, "db-Passw0rd");
+        QCOMPARE(runAsColleague(bundle).exitCode, 0);
+        const QString zipPath = m_cluster.path(u"bundles/receiver2.zip"_s);
+        const QByteArray zip = readFile(zipPath).value();
+        m_cluster.plan.nodes[1].heapSize = u"950m"_s;
+        QVERIFY(m_mysql.execute({u"ALTER USER 'das'@'127.0.0.1' IDENTIFIED BY 'another'"_s}));
+        QCOMPARE(runAsColleague(u"test --only databases"_s).exitCode, 1);
+        for (const QString &command : {bundle, u"deploy --local --yes"_s})
+            verifyRefusal(command, "refused the sign-in");
+        QCOMPARE(readFile(zipPath).value(), zip);
+        QCOMPARE(runAsColleague(bundle + u" --accept failed-test"_s).exitCode, 0);
+        qunsetenv(kDatabasePasswordVariable);
+    }
+
+    void deployAndDecline(const QString &cause)
+    {
+        m_driver->dialogs().confirmationQuestions.clear();
+        m_driver->dialogs().shouldAcceptQuestions = false;
+        m_driver->next();
+        QTRY_VERIFY_WITH_TIMEOUT(!m_driver->wizard().isNavigationBlocked(), kTimeoutMs);
+        QCOMPARE(m_driver->headline(), u"Nothing was changed"_s);
+        QVERIFY2(m_driver->detail().contains(cause), qPrintable(m_driver->detail()));
+        QCOMPARE(m_driver->dialogs().confirmationQuestions.size(), 1);
+        QCOMPARE(m_cluster.java.takeStartsAndStops(), QString());
+    }
+
+    void window_asks_if_the_password_of_the_nodes_is_refused()
+    {
+        m_driver->session().setSecret(kDatabasePasswordName, u"db-Passw0rd"_s);
+        reviewHeapSize(u"940m"_s);
+        deployAndDecline(u"Access denied"_s);
+        m_driver->session().setSecrets({});
+    }
+
+    void window_asks_if_the_database_stops_during_the_review()
+    {
+        reviewHeapSize(u"950m"_s);
+        m_mysql.stop();
+        deployAndDecline(u"MySQL is down"_s);
+    }
+
+    void no_command_restarts_a_server_unasked_without_its_database()
+    {
+        QVERIFY(runAsColleague(u"deploy --dry-run"_s).out.contains("MySQL is down"));
+        verifyRefusal(u"deploy --yes"_s, "MySQL is down at database:");
+        m_cluster.plan.connection().host = u"not-deployed"_s;
+        for (const QString &command : {u"undo --yes"_s, u"restart --yes"_s})
+            verifyRefusal(command, "MySQL is down at database:");
+    }
+
+    void review_names_the_stopped_database_and_asks_once()
+    {
+        reviewHeapSize(u"960m"_s);
+        m_driver->saveScreenshot(u"pending-database-down"_s);
+        QVERIFY(m_driver->detail().contains(u"Error: MySQL is down"_s));
+        m_driver->dialogs().confirmationQuestions.clear();
+        m_driver->dialogs().shouldAcceptQuestions = true;
+        m_driver->next();
+        QTRY_VERIFY_WITH_TIMEOUT(!m_driver->wizard().isNavigationBlocked(), kTimeoutMs);
+        QCOMPARE(m_driver->dialogs().confirmationQuestions.size(), 1);
+        QVERIFY(hasNodeHeapSize("960m"));
+    }
+
     void window_stops_being_a_wizard_when_it_sees_the_deployment()
     {
         QSettings().clear();

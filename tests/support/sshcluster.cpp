@@ -102,9 +102,11 @@ void SshCluster::enablePreDeploymentChecks()
 
 QStringList SshCluster::optionsFor(const QString &command) const
 {
-    return command == "deploy"_L1 && m_fakeServiceListeners.empty()
-               ? QStringList{u"--skip-host-checks"_s}
-               : QStringList();
+    if (!m_fakeServiceListeners.empty())
+        return {};
+    if (command == "undo"_L1 || command == "restart"_L1) // The plan's services do not exist.
+        return {u"--accept=failed-test"_s};
+    return command == "deploy"_L1 ? QStringList{u"--skip-host-checks"_s} : QStringList();
 }
 
 void SshCluster::useSshConfiguration()

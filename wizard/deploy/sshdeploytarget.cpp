@@ -154,6 +154,8 @@ QList<CheckRow> SshDeployTarget::checkRows()
                  tr("Servers may fail to start or to join.")}};
     if (const std::optional<CheckAction> skip = skipAction())
         rows.first().actions.append(*skip);
+    for (const QString &failure : m_nodeCheck.result().failedTests)
+        rows.append({u"outage:"_s + failure, CheckRow::State::Error, failure});
     if (m_hasUnreachableFormerNodes)
         rows.append({.id = u"formerNodes"_s,
                      .state = CheckRow::State::Hint,
@@ -232,7 +234,9 @@ RunRequest SshDeployTarget::createRequest(DeploymentKind kind) const
             .skipsHostChecks = m_skipsHostChecks,
             .createsDatabases = createsDatabases(),
             .givesUpFormerNodes = m_giveUpCheckBox->isChecked(),
-            .skippedNodes = m_skippedNodeIds};
+            .skippedNodes = m_skippedNodeIds,
+            .readiness = ConnectionTests::of(session()).readiness(packs()),
+            .acceptedFailures = m_nodeCheck.result().failedTests};
 }
 
 void SshDeployTarget::start()

@@ -54,6 +54,10 @@ DeploymentResult InteractiveRun::deploy(const DeploymentInput &input, const RunR
     };
     callbacks.reportReview = [this](const Review &review) { m_review = review; };
     callbacks.acceptRisks = [this](const QList<Risk> &risks) { return acceptRisks(risks); };
+    // A run in folders knows only the failures about which the Review page has asked.
+    callbacks.acceptFailedTests = [this, &request](const QStringList &failures) {
+        return changesOnlyFiles(request) || acceptFailedTests(failures);
+    };
     if (!callbacks.confirmChanges)
         callbacks.confirmChanges = [this](const Review &review) {
             const bool mustAsk = needsConfirmation(review) &&
@@ -88,6 +92,13 @@ bool InteractiveRun::confirmTakeOver(const QString &holder) const
             Text::tr("Another deployment has not finished: %1").arg(holder),
             Text::tr("Continue only if nobody else is deploying to these nodes now."),
             Text::tr("&Continue anyway"), Text::tr("Cancel"), answer);
+    });
+}
+
+bool InteractiveRun::acceptFailedTests(const QStringList &failures) const
+{
+    return m_task.ask<bool>([&tasks = m_tasks, failures](const auto &answer) {
+        askAboutFailedTests(tasks.dialogs(), failures, Text::tr("&Restart anyway"), answer);
     });
 }
 

@@ -31,6 +31,7 @@ public:
 private:
     bool confirmSignIn(const QStringList &nodes) const;
     bool confirmTakeOver(const QString &holder) const;
+    bool acceptFailedTests(const QStringList &failures) const;
     bool acceptRisks(QList<Risk> risks);
     bool showReview(const QList<Risk> &risks);
     Result<Secrets> requestPasswords(const PasswordRequest &request, const ClusterPlan &plan) const;
