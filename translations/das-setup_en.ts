@@ -670,6 +670,13 @@
 <context>
     <name>das::NodeCheck</name>
     <message numerus="yes">
+        <source>%n hosts were not checked</source>
+        <translation>
+            <numerusform>%n host was not checked</numerusform>
+            <numerusform>%n hosts were not checked</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>All %n hosts</source>
         <translation>
             <numerusform>%n host</numerusform>

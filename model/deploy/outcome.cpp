@@ -127,6 +127,8 @@ Outcome outcomeOfFinishedRun(const DeploymentResult &result, const RunRequest &r
 {
     switch (request.kind) {
     case DeploymentKind::Check:
+        if (request.skipsHostChecks)
+            return {.headline = Text::tr("Only Java and the installation folders were checked")};
         return {.headline = Text::tr("%n nodes are ready", nullptr,
                                      countNodesAt(result, DeploymentStep::Reached))};
     case DeploymentKind::Compare:

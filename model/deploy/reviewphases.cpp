@@ -111,6 +111,14 @@ QStringList jarsInPack(const DeploymentInput &input)
     return pack ? jarPathsIn(**pack, *input.profile) : QStringList();
 }
 
+/// Returns false if only Java and the folder of `node` are checked: the user has turned the host
+/// check off, or a deployment finds the server running.
+bool checksWholeHost(const DeploymentRun &run, const QString &node)
+{
+    return !run.request.skipsHostChecks &&
+           (run.isCheckOnly() || !run.state.find(node)->isRunning());
+}
+
 NodeCommandLine hostCheckCommand(const DeploymentRun &run, const QString &node)
 {
     const NodeState &state = *run.state.find(node);
@@ -119,9 +127,7 @@ NodeCommandLine hostCheckCommand(const DeploymentRun &run, const QString &node)
         requiredFreeMegabytes += run.pack->size / kBytesPerMegabyte;
     QStringList arguments{u"check"_s, u"--message-keys"_s, u"--free-megabytes"_s,
                           QString::number(requiredFreeMegabytes)};
-    // Skip the check of the host's prerequisites if the user has turned it off. A deployment also
-    // skips it for a server that is already running. A check-only run does not.
-    if (run.request.skipsHostChecks || (state.isRunning() && !run.isCheckOnly()))
+    if (!checksWholeHost(run, node))
         arguments.append(u"--no-host-check"_s);
     return {node, arguments};
 }
@@ -375,7 +381,7 @@ Result<> checkHosts(DeploymentRun &run)
         if (!valuesForKey(lines, "removes_folder"_L1).isEmpty())
             announceFolderRemoval(run, node);
         if (!isUndoCheck) {
-            run.progressForNode(node).isHostChecked = true;
+            run.progressForNode(node).isHostChecked = checksWholeHost(run, node);
             run.progressForNode(node).checkMessages = parseHostCheckMessages(outputs[i].output);
         }
         if (!isUndoCheck && (failure || run.isCheckOnly()))

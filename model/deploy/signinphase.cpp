@@ -9,7 +9,7 @@ namespace das {
 
 namespace {
 
-/// Returns the checked nodes that can sign in with the password at hand. In a deployment, these are
+/// Returns the nodes that can sign in with the password at hand. In a deployment, these are
 /// only the nodes that get that password, because the others keep their own.
 QStringList nodesToSignInFrom(DeploymentRun &run)
 {
@@ -17,7 +17,7 @@ QStringList nodesToSignInFrom(DeploymentRun &run)
     nodes.removeIf([&run](const QString &node) {
         const NodeProgress &progress = run.progressForNode(node);
         const ChangeSet changes = run.comparison.pending.value(node).changes;
-        return !progress.isHostChecked || progress.hasFailed ||
+        return progress.hasFailed ||
                (!run.isCheckOnly() && (!changes.isNew || !changes.peerId.isEmpty()));
     });
     return nodes;

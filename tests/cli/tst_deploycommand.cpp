@@ -143,7 +143,8 @@ private slots:
         const test::CliRun checkRun = m_pair->runWithSavedPlan(
             u"deploy"_s, {u"--local"_s, u"--check"_s, u"--skip-host-checks"_s});
         QVERIFY(QFile::remove(m_pair->path(u"lost"_s)));
-        QVERIFY2(checkRun.exitCode == ExitDone && checkRun.out.count("Java 1.8") == 2,
+        QVERIFY2(checkRun.exitCode == ExitDone && checkRun.out.count("Java 1.8") == 2 &&
+                     !checkRun.out.contains("ready"),
                  (checkRun.out + checkRun.err).constData());
     }
 

@@ -199,7 +199,13 @@ private:
 
     void review_names_the_stopped_database_and_asks_once()
     {
+        QVERIFY(m_driver->wizard().goToStep(u"cluster"_s));
+        const PlanPage *clusterPage = m_driver->wizard().currentPage();
+        QTRY_COMPARE_WITH_TIMEOUT(clusterPage->status().state, StepState::Error, kTimeoutMs);
+        m_driver->saveScreenshot(u"cluster-database-down"_s);
         reviewHeapSize(u"960m"_s);
+        QCOMPARE(clusterPage->status().state, StepState::Error);
+        QVERIFY(m_driver->detail().contains(u"The hosts were not checked"_s));
         m_driver->saveScreenshot(u"pending-database-down"_s);
         QVERIFY(m_driver->detail().contains(u"Error: MySQL is down"_s));
         m_driver->dialogs().confirmationQuestions.clear();

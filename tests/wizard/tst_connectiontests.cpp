@@ -238,8 +238,10 @@ private slots:
         fixture.tests().startMissing();
         fixture.session.finishPasswordEntry(kDatabasePasswordName);
         QCOMPARE(fixture.counts().runningCount, 0);
+        fixture.tests().repeat();
+        QCOMPARE(fixture.tests().counts({u"databases"_s}).runningCount, 0);
         fixture.tests().start({u"databases"_s});
-        QCOMPARE(fixture.counts().runningCount, 1);
+        QCOMPARE(fixture.tests().counts({u"databases"_s}).runningCount, 1);
     }
 
     void renewing_discards_what_a_running_test_has_found()

@@ -244,6 +244,17 @@ private slots:
                  QStringList(2, u"Continue although a test has failed?"_s));
     }
 
+    void earlier_host_check_is_not_shown_as_ready()
+    {
+        test::WizardWithFakeNodes window;
+        window.waitUntilNodesAreReady();
+        for (const QString &radioButton : {u"bundlesTargetRadio"_s, u"homesTargetRadio"_s}) {
+            window.driver.click(radioButton);
+            QVERIFY(window.detail().contains(u"The hosts were last checked at"_s));
+            QVERIFY(!window.detail().contains(u"are ready"_s));
+        }
+    }
+
     void error_that_disables_the_button_comes_first()
     {
         test::WizardWithFakeNodes window(false);

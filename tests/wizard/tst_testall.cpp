@@ -257,7 +257,7 @@ private slots:
         QTRY_VERIFY(fixture.statusText().startsWith("Tested at"_L1));
     }
 
-    void entering_the_page_runs_only_the_tests_that_have_not_passed()
+    void entering_the_page_also_repeats_the_tests_that_have_passed()
     {
         test::WizardDriver driver(samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s));
         ConnectionTests &tests = ConnectionTests::of(driver.session());
@@ -269,7 +269,7 @@ private slots:
 
         QVERIFY(driver.wizard().goToStep(u"nodes"_s));
         QVERIFY(driver.wizard().goToStep(u"review"_s));
-        QCOMPARE(tests.counts({u"hbase"_s}).runningCount, 0);
+        QCOMPARE(tests.counts({u"hbase"_s}).runningCount, 1);
         QCOMPARE(tests.counts({u"zookeeper"_s}).runningCount, 3);
     }
 };

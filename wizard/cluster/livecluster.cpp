@@ -189,7 +189,9 @@ void LiveCluster::handlePlanChange()
     if (m_plan == m_session.plan())
         return;
     m_plan = m_session.plan();
-    m_lastKnownDiagnosis = {};
+    // Editing the plan mends nothing, so an error stays until the nodes are observed again.
+    if (clusterStatusMark(m_lastKnownDiagnosis) != StatusMark::Error)
+        m_lastKnownDiagnosis = {};
     restartPolling();
 }
 

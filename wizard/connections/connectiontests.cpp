@@ -209,6 +209,17 @@ void ConnectionTests::startMissing()
         start(probeNames);
 }
 
+void ConnectionTests::repeat()
+{
+    QStringList probeNames = testKindsWithServersToTest({});
+    probeNames.removeIf([this](const QString &name) {
+        return !m_latestRunByTestKind.contains(name) || wasPasswordRefused(name);
+    });
+    if (m_areTestsAutomatic && !probeNames.isEmpty())
+        start(probeNames);
+    startMissing();
+}
+
 void ConnectionTests::renew(const QStringList &probeNames)
 {
     for (const QString &probeName : testKindsWithServersToTest(probeNames)) {

@@ -96,11 +96,13 @@ public:
     /// Starts the tests that have not passed with the current settings, as start() does. A refused
     /// password is not tried again, because a server may lock the user after a few attempts.
     void startMissing();
+    /// Does the same as startMissing(), but also repeats the tests that have passed.
+    void repeat();
     /// Discards the results of the tests named in `probeNames`, and starts them again even if they
     /// are running. Call this after changing a server, for example after creating its databases.
     void renew(const QStringList &probeNames);
-    /// Turns off startMissing() and the test of an entered password, so that no server is contacted
-    /// without a request.
+    /// Turns off startMissing(), repeat() and the test of an entered password, so that no server is
+    /// contacted without a request.
     void disableAutomaticTests() { m_areTestsAutomatic = false; }
     /// Stops the tests immediately and keeps the results received so far.
     void stop(const QStringList &probeNames = {});

@@ -383,7 +383,7 @@ void DeployPage::beginReview()
         changes.invalidate();
     }
     returnToReview();
-    ConnectionTests::of(session()).startMissing();
+    ConnectionTests::of(session()).repeat();
 }
 
 /// Discards the result of the last deployment, which no longer matches the plan or the fields.
@@ -399,6 +399,7 @@ void DeployPage::checkAgain()
 {
     m_target->checkAgain();
     returnToReview();
+    ConnectionTests::of(session()).repeat();
 }
 
 void DeployPage::refresh()

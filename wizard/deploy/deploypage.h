@@ -23,7 +23,7 @@ class ReadinessPanel;
 class ResultView;
 class DeployTargets;
 
-/// The page "Review and deploy". On entering, it runs the missing connection tests and compares the
+/// The page "Review and deploy". On entering, it runs the connection tests and compares the
 /// plan with what the chosen deployment method (a DeployTarget) would change. Its main button then
 /// deploys, and the progress and the result take the place of the review.
 class DeployPage : public PlanPage {

@@ -96,9 +96,14 @@ QList<CheckRow> DeployTarget::rowsForUncontactedHosts(const QString &advice) con
     if (hasOnlySampleNodes(plan()))
         return {};
     NodeCheck &check = NodeCheck::of(m_session, m_page);
-    if (check.checkedAt().isValid())
-        return hostCheckRows(check, m_page);
-    return {{u"hosts"_s, CheckRow::State::NotChecked, tr("The hosts were not checked"), advice}};
+    // The issues of an earlier check may still exist, but its successes are not recent.
+    QList<CheckRow> rows = hostCheckRows(check, m_page);
+    rows.removeIf([](const CheckRow &row) { return !row.isProblem(); });
+    const QString title =
+        std::ranges::any_of(check.hosts(), &CheckedHost::isChecked)
+            ? tr("The hosts were last checked at %1").arg(check.checkedAt().toString(u"HH:mm"_s))
+            : tr("The hosts were not checked");
+    return rows << CheckRow{u"hosts"_s, CheckRow::State::NotChecked, title, advice};
 }
 
 CheckRow DeployTarget::rowForImpossibleComparison(const QString &title) const

@@ -147,7 +147,7 @@ protected:
     bool isStopRequested() const { return *m_isStopRequested; }
 
     /// Returns the rows about the hosts, for a method that does not contact them. `advice` says who
-    /// checks them, and is shown unless the user has done so on the Nodes page.
+    /// checks them.
     QList<CheckRow> rowsForUncontactedHosts(const QString &advice) const;
     /// Returns the row that says why the offline comparison is not possible.
     CheckRow rowForImpossibleComparison(const QString &title) const;

@@ -101,6 +101,10 @@ QList<CheckRow> hostCheckRows(NodeCheck &check, PlanPage &page)
                     {summaryId, Passed, NodeCheck::tr("%n hosts are ready", nullptr, readyCount)});
     else if (errorCount == 0)
         rows.prepend({summaryId, NotChecked, NodeCheck::tr("The hosts were not checked")});
+    if (const int count = int(check.hosts().size()) - readyCount;
+        count > 0 && readyCount > 0 && errorCount == 0)
+        rows.append({u"uncheckedHosts"_s, NotChecked,
+                     NodeCheck::tr("%n hosts were not checked", nullptr, count)});
     return rows;
 }
 

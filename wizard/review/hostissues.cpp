@@ -163,12 +163,8 @@ QList<CheckedHost> checkedHostsOf(const DeploymentResult &result, const ClusterP
         return std::ranges::find(plan.nodes, node, &NodePlan::id) - plan.nodes.begin();
     };
     QList<CheckedHost> hosts;
-    for (const NodeProgress &node : result.nodes) {
-        // A dry run that reaches its end needs no check of a host on which nothing will change.
-        const bool isChecked = node.isHostChecked || (result.outcome.isComplete() &&
-                                                      node.step != DeploymentStep::Waiting);
-        hosts.append({node.node, isChecked, issuesOfHost(node, indexOf(node.node))});
-    }
+    for (const NodeProgress &node : result.nodes)
+        hosts.append({node.node, node.isHostChecked, issuesOfHost(node, indexOf(node.node))});
     std::ranges::stable_sort(hosts, {},
                              [&indexOf](const CheckedHost &host) { return indexOf(host.node); });
     return hosts;
