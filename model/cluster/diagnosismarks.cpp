@@ -170,10 +170,11 @@ StatusMark clusterStatusMark(const ClusterDiagnosis &diagnosis)
 DiagramElementState diagramStateForVerdict(const FunctionVerdict &verdict)
 {
     if (verdict.verdict == Verdict::Ok)
-        return {StatusMark::Passed, Text::tr("Working"), verdict.reason};
+        return {StatusMark::Passed, verdict.reason, verdict.reason};
     if (verdict.verdict == Verdict::Failing)
         return {StatusMark::Error, Text::tr("Failing"), verdict.reason};
-    return {StatusMark::Unknown, Text::tr("Unknown"), verdict.reason};
+    return {StatusMark::Unknown, verdict.reason.isEmpty() ? Text::tr("Unknown") : verdict.reason,
+            verdict.reason};
 }
 
 StatusMark markForEventStepOutcome(TestEventStepOutcome outcome)

@@ -24,7 +24,8 @@ DiagramElementState diagramStateForService(const ServiceState &service,
 /// every verdict has passed, and no service has an issue.
 StatusMark clusterStatusMark(const ClusterDiagnosis &diagnosis);
 
-/// Returns the icon and the word for `verdict`, with its reason as the issue.
+/// Returns the icon for `verdict`, and what was observed. A failure has its reason only as the
+/// issue, because its cause is listed separately.
 DiagramElementState diagramStateForVerdict(const FunctionVerdict &verdict);
 
 StatusMark markForEventStepOutcome(TestEventStepOutcome outcome);

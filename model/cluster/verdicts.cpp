@@ -156,7 +156,7 @@ FunctionVerdict withRecordAge(FunctionVerdict job, const TableMeasurement &table
     const bool isStoring = job.function == ClusterFunction::Storing;
     const TableKind kind = isStoring ? TableKind::Events : TableKind::Summaries;
     if ((!isStoring && job.function != ClusterFunction::Summaries) ||
-        job.verdict == Verdict::Failing ||
+        job.verdict == Verdict::Failing || !tables.time.isValid() ||
         (job.verdict == Verdict::Unknown && !tables.newestAge(kind)))
         return job;
     job.reason += (job.reason.isEmpty() ? QString() : u". "_s) + tables.describeNewest(kind);

@@ -538,8 +538,7 @@ private slots:
     {
         ObservedCluster cluster;
         ClusterState state = cluster.state();
-        QCOMPARE(cluster.diagnose(state).verdicts[1].reason,
-                 u"The event store responds. The age of the events was not measured"_s);
+        QCOMPARE(cluster.diagnose(state).verdicts[1].reason, u"The event store responds"_s);
         const QDateTime now = QDateTime::currentDateTimeUtc();
         state.tables = {.time = now,
                         .tables = {{u"A"_s, TableKind::Events, now.addSecs(-5)},

@@ -22,7 +22,6 @@
 #include "support/standinservices.h"
 #include "support/testmain.h"
 #include "support/wizarddriver.h"
-#include "widgets/elidedlabel.h"
 #include "widgets/issuesview.h"
 
 #include <QApplication>
@@ -444,7 +443,11 @@ private:
         QVERIFY(page.status().state == StepState::Complete);
         QVERIFY(page.driver.find<QLabel>(u"pageSubtitle"_s)->text().contains(u':'));
         QCOMPARE(page.headline(), u"The cluster works"_s);
-        QCOMPARE(page.firstIssueTitle(), u"Receiving"_s);
+        QCOMPARE(page.firstIssueTitle(), u"Dashboard"_s);
+        const DeploymentInput input{m_plan, {}, {}, profileById(m_plan.product)};
+        const ClusterDiagnosis status = ClusterMonitor(input, {.isLocal = true}).refresh();
+        for (const FunctionVerdict &job : status.verdicts)
+            QCOMPARE(page.driver.find<QLabel>(job.name() + u"Verdict"_s)->text(), job.reason);
 
         page.driver.wizard().goToStep(u"nodes"_s);
         QTRY_VERIFY(page.status().state == StepState::NotVisited);
@@ -520,9 +523,9 @@ private:
     {
         ClusterPageFixture page(m_plan);
         const auto storing = [&page] {
-            return page.driver.find<ElidedLabel>(u"storingVerdict"_s)->text();
+            return page.driver.find<QLabel>(u"storingVerdict"_s)->text();
         };
-        QTRY_COMPARE_WITH_TIMEOUT(storing(), u"Working"_s, kCheckTimeoutMs);
+        QTRY_COMPARE_WITH_TIMEOUT(storing(), u"The event store responds"_s, kCheckTimeoutMs);
         m_hbase->regionServer.reset();
         QTRY_COMPARE_WITH_TIMEOUT(storing(), u"Failing"_s, kCheckTimeoutMs);
         QCOMPARE(page.headline(), u"Events are not being stored"_s);

@@ -62,6 +62,15 @@ QString sentenceForCommand(const ServerCommand &command)
                                                 : ClusterPage::tr("A restart is in progress.");
 }
 
+/// Returns an unknown verdict for each job. They have no reason, because the headline gives it.
+QList<FunctionVerdict> unobservedVerdicts(const ClusterPlan &plan)
+{
+    QList<FunctionVerdict> verdicts = judgeFunctions({}, plan, {});
+    for (FunctionVerdict &job : verdicts)
+        job.reason.clear();
+    return verdicts;
+}
+
 } // namespace
 
 ClusterPage::ClusterPage(PlanSession &session)
@@ -235,7 +244,7 @@ void ClusterPage::updateHeader()
 {
     const ClusterDiagnosis &diagnosis = m_cluster->diagnosis();
     m_verdictBar->setVerdicts(diagnosis.isObserved() ? diagnosis.verdicts
-                                                     : judgeFunctions({}, plan(), {}));
+                                                     : unobservedVerdicts(plan()));
     if (hasOnlySampleNodes(plan()))
         return setHeader(
             tr("No servers"),

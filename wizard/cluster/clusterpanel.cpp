@@ -179,7 +179,6 @@ void ClusterPanel::showClusterOverview()
 {
     QList<IssueRow> rows = rowsForCluster(m_cluster.diagnosis());
     QString title = rows.isEmpty() ? tr("Overview") : tr("Issues");
-    rows += rowsForEvidence(m_cluster.diagnosis());
     if (const std::optional<TestEventState> &event = m_cluster.latestEventTest()) {
         rows = rowsForTestEventSteps(event->result.eventSteps) + rows;
         title = event->isRunning

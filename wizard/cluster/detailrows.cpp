@@ -86,19 +86,6 @@ QList<IssueRow> rowsForCluster(const ClusterDiagnosis &cluster)
     return rows;
 }
 
-QList<IssueRow> rowsForEvidence(const ClusterDiagnosis &cluster)
-{
-    if (!cluster.isObserved() || cluster.lacksFirstStart())
-        return {};
-    QList<IssueRow> rows;
-    for (const FunctionVerdict &job : cluster.verdicts) {
-        if (job.verdict != Verdict::Failing) // The cause of a failure has its own row.
-            rows.append(createIssueRow(statusMarkIconName(diagramStateForVerdict(job).mark),
-                                       job.title(), job.reason));
-    }
-    return rows;
-}
-
 QList<IssueRow> rowsForTables(const ClusterDiagnosis &cluster)
 {
     if (!cluster.isObserved() || cluster.lacksFirstStart())

@@ -12,8 +12,6 @@ namespace das {
 /// Returns each error and warning with its cause, its consequences and its remedy. If no node was
 /// observed, returns only the reasons for that, which are not shown as errors of the cluster.
 QList<IssueRow> rowsForCluster(const ClusterDiagnosis &cluster);
-/// Returns the observation on which each verdict rests, except for those that fail.
-QList<IssueRow> rowsForEvidence(const ClusterDiagnosis &cluster);
 /// Returns a summary of the tables, and the age of the newest record in each.
 QList<IssueRow> rowsForTables(const ClusterDiagnosis &cluster);
 /// Returns the rows for all causes that affect `node`, including those outside it.

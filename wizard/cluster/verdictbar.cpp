@@ -5,6 +5,7 @@
 #include "widgets/controls.h"
 #include "widgets/elidedlabel.h"
 #include "widgets/panel.h"
+#include "widgets/secondarylabel.h"
 #include "widgets/stateicon.h"
 
 #include <QGridLayout>
@@ -30,7 +31,7 @@ void VerdictBar::setVerdicts(const QList<FunctionVerdict> &verdicts)
         card.icon->setIcon(statusMarkIconName(state.mark));
         card.panel->setFailed(state.mark == StatusMark::Error);
         card.title->setText(verdicts[i].title());
-        card.state->setText(state.status, state.issue);
+        card.state->setText(state.status);
         card.state->setObjectName(verdicts[i].name() + u"Verdict"_s);
         card.panel->setAccessibleName(verdicts[i].title());
         card.panel->setAccessibleDescription(state.issue);
@@ -41,21 +42,24 @@ VerdictBar::Card VerdictBar::addCard()
 {
     const Card card{new Panel, new StateIcon,
                     new ElidedLabel(1, ElidedLabel::TextColour::Text, QFont::DemiBold),
-                    new ElidedLabel(1, ElidedLabel::TextColour::Secondary)};
+                    new SecondaryLabel};
     const Grid grid(this);
     card.panel->setContentsMargins(grid.lines(0.6), grid.lines(0.6), grid.lines(0.3),
                                    grid.lines(0.6));
     card.icon->setIconSize(grid.lines(1.1));
     card.icon->setAlignedToFirstLine(false);
     card.title->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
-    card.state->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+    card.state->setAlignment(Qt::AlignLeading | Qt::AlignTop);
+    // Most observations take two lines, so the drawing does not move when they arrive.
+    card.state->setMinimumSize(1, grid.lines(2));
     auto *cells = newLayout<QGridLayout>(card.panel, 1.0 / 3);
-    cells->setVerticalSpacing(0);
+    cells->setVerticalSpacing(grid.lines(1.0 / 6));
     cells->addWidget(card.icon, 0, 0);
     cells->addWidget(card.title, 0, 1);
-    cells->addWidget(card.state, 1, 1);
+    cells->addWidget(card.state, 1, 0, 1, 2);
+    cells->setRowStretch(1, 1);
     cells->setColumnStretch(1, 1);
-    layout()->addWidget(card.panel);
+    qobject_cast<QBoxLayout *>(layout())->addWidget(card.panel, 1);
     return card;
 }
 

@@ -8,6 +8,7 @@ namespace das {
 
 class ElidedLabel;
 class Panel;
+class SecondaryLabel;
 class StateIcon;
 
 /// A row of cards, one for each verdict of a diagnosis.
@@ -22,7 +23,7 @@ private:
         Panel *panel;
         StateIcon *icon;
         ElidedLabel *title;
-        ElidedLabel *state;
+        SecondaryLabel *state;
     };
 
     Card addCard();
