@@ -4,6 +4,13 @@
 <context>
     <name>das</name>
     <message numerus="yes">
+        <source>%1 (likewise for %n more servers)</source>
+        <translation>
+            <numerusform>%1 (likewise for %n more server)</numerusform>
+            <numerusform>%1 (likewise for %n more servers)</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>%n other nodes have %1.</source>
         <translation>
             <numerusform>%n other node has %1.</numerusform>

@@ -102,9 +102,8 @@ private slots:
         const QString passed = u"ok|ZooKeeper: test passed"_s;
         QTest::newRow("none fails") << 0 << QStringList{passed};
         QTest::newRow("one fails") << 1 << QStringList{u"error|h0:2181: found 0"_s, passed};
-        QTest::newRow("all fail") << 20
-                                  << QStringList{
-                                         u"error|ZooKeeper: 20 servers have the same issue"_s};
+        QTest::newRow("all fail")
+            << 20 << QStringList{u"error|h0:2181: found 0 (likewise for 19 more servers)"_s};
     }
     void servers_with_the_same_result_share_a_row()
     {
@@ -140,7 +139,8 @@ private slots:
         reports[0].hint = reports[2].hint = u"Start it"_s;
         const QList<ProbeReport> problems = mergedProblems(reports);
         QCOMPARE(problems.size(), 2);
-        QCOMPARE(problems[0].hint, u"zk1:2181: found 0\nzk3:2181: found 0\nStart it"_s);
+        QCOMPARE(problems[0].summary, u"zk1:2181: found 0 (likewise for 1 more server)"_s);
+        QCOMPARE(problems[0].hint, u"zk3:2181: found 0\nStart it"_s);
     }
 
     void databases_that_the_user_can_create_are_not_an_issue()

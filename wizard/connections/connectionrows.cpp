@@ -19,13 +19,6 @@ namespace {
 /// The number of servers that a row names before it only counts the others.
 constexpr qsizetype kMaxNamedServers = 3;
 
-/// Returns the display name of a kind of connection test: "HBase" for "hbase".
-QString connectionTestTitle(const QString &probe)
-{
-    const auto kind = std::ranges::find(probeCatalog(), probe, &Probe::name);
-    return kind == probeCatalog().end() ? probe : kind->title;
-}
-
 bool offersToCreateDatabases(const ProbeReport &report)
 {
     return report.facts.value(kSuggestedFixJsonKey).toString() == kCreateDatabasesFixId;
@@ -58,14 +51,15 @@ QString summaryWithServer(const ProbeReport &report)
                                                   : report.target + u": "_s + report.summary;
 }
 
-/// Returns one report for the servers in `group`. Its hint lists what each of them has reported.
+/// Returns one report for the servers in `group`. Its summary is that of the first, and its hint
+/// lists what the others have reported.
 ProbeReport mergedReport(const QList<ProbeReport> &group)
 {
     ProbeReport merged = group.first();
-    merged.summary = Text::tr("%1: %n servers have the same issue", nullptr, int(group.size()))
-                         .arg(connectionTestTitle(merged.probe));
+    merged.summary = Text::tr("%1 (likewise for %n more servers)", nullptr, int(group.size() - 1))
+                         .arg(summaryWithServer(merged));
     QStringList lines;
-    for (const ProbeReport &report : group.mid(0, kMaxNamedServers))
+    for (const ProbeReport &report : group.mid(1, kMaxNamedServers - 1))
         lines.append(summaryWithServer(report));
     merged.hint = (lines << merged.hint).join(u'\n').trimmed();
     return merged;
