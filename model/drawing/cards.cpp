@@ -49,8 +49,11 @@ QList<Paragraph> cardParagraphs(const Card &card)
     const ColourRole colour = statusMarkColour(state.mark);
     QList<Paragraph> paragraphs = QList<Paragraph>{{{card.name}, state.mark}} + card.lines;
     if (card.isNode) {
-        paragraphs.append(paragraph(
-            joinedByCommas(QStringList{cardStatusText(state)} + state.failoverStates), colour));
+        // The green mark alone says that a test has passed.
+        const QString status =
+            state.mark == StatusMark::Passed ? state.status : cardStatusText(state);
+        paragraphs.append(
+            paragraph(joinedByCommas(QStringList{status} + state.failoverStates), colour));
     } else if (state.mark != StatusMark::Passed && !cardStatusText(state).isEmpty()) {
         paragraphs.first().runs.append({{u" "_s}, {cardStatusText(state), colour}});
     }
