@@ -30,6 +30,7 @@ bool reviewBundles(DeploymentInput &input, CommandContext &context)
         return false;
     }
     Review &review = offline->review;
+    review.risks.removeIf([](Risk risk) { return std::ranges::count(kExportRisks, risk) == 0; });
     review.passwords.missingNames.clear(); // The command asks for missing passwords next.
     for (const QString &line : review.summary())
         context.printMessage(line);
@@ -38,10 +39,10 @@ bool reviewBundles(DeploymentInput &input, CommandContext &context)
     if (context.exitCode != ExitDone || !acceptRisks(review.risks, context))
         return false;
 
-    const Result<Secrets> passwords =
-        requestPasswords(offline->missingPasswords, input.plan, true, context);
+    const PasswordRequest request = passwordRequestFor(input, offline->comparison);
+    const Result<Secrets> passwords = requestPasswords(request, input.plan, true, context);
     if (passwords)
-        addRequestedPasswords(input, offline->missingPasswords, *passwords);
+        addRequestedPasswords(input, request, *passwords);
     else
         context.reportError(ExitUsage, passwords.error());
     return passwords.has_value();

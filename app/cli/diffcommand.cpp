@@ -11,11 +11,9 @@
 #include "rules/validate.h"
 #include "support/text.h"
 
-#include <QFileInfo>
 #include <QJsonObject>
 
 #include <algorithm>
-#include <unistd.h>
 
 namespace das {
 
@@ -33,12 +31,7 @@ QJsonObject toJson(const QString &nodeId, const FileChange &file, const FileDiff
 /// Returns true if node.sh can inspect the folder of each node on this computer.
 bool canInspectFolders(const DeploymentInput &input)
 {
-    return std::ranges::all_of(
-               knownBaselines(input),
-               [](const Baseline &baseline) {
-                   return baseline.kind == BaselineKind::Folder && isPackRoot(baseline.path) &&
-                          (geteuid() == 0 || QFileInfo(baseline.path).ownerId() == geteuid());
-               }) &&
+    return std::ranges::all_of(knownBaselines(input), canInspectFolder) &&
            findPlanErrors(input).isEmpty();
 }
 
@@ -59,6 +52,8 @@ void printDiffs(Review review, const ClusterPlan &plan, const QString &deployCom
     context.printMessage(review.describeBaselines());
     for (const QString &line : review.summary())
         context.printMessage(line);
+    for (const Risk risk : review.hasChanges() ? review.risks : QList<Risk>())
+        context.printMessage(riskTexts(risk).explanation);
     for (const NodePlan &node : plan.nodes) {
         for (const FileChange &file : review.filesByNode.value(node.id).files) {
             const FileDiff diff = unifiedDiff(node.id, file, PasswordVisibility::Masked);

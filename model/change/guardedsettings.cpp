@@ -18,8 +18,6 @@ namespace das {
 
 namespace {
 
-const QString kNoValue = u"-"_s;
-const QString kPasswordPrefix = u"passwords."_s;
 const QString kSubversionPassword = u"passwords.subversion"_s;
 
 QString shortFingerprint(const QByteArray &bytes)
@@ -30,7 +28,8 @@ QString shortFingerprint(const QByteArray &bytes)
 
 QString asGuardedValue(const QString &text)
 {
-    return text.isEmpty() ? kNoValue : QString::fromLatin1(QUrl::toPercentEncoding(text, ":/,@+"));
+    return text.isEmpty() ? kNoGuardedValue
+                          : QString::fromLatin1(QUrl::toPercentEncoding(text, ":/,@+"));
 }
 
 /// A renewed certificate has the same public key.
@@ -40,12 +39,12 @@ QString fingerprintOfKey(const ProductProfile &profile, const PackSource &files)
         inspectKeystoreCached(bytesOrEmpty(files, deployedKeystorePaths(profile).first()), {})
             .certificate;
     return certificate && !certificate->isWso2Default ? shortFingerprint(certificate->publicKey)
-                                                      : kNoValue;
+                                                      : kNoGuardedValue;
 }
 
 QString fingerprintOfPassword(const ConfigValue &password)
 {
-    return password.text.isEmpty() ? kNoValue : shortFingerprint(password.text.toUtf8());
+    return password.text.isEmpty() ? kNoGuardedValue : shortFingerprint(password.text.toUtf8());
 }
 
 /// Returns true if the user has supplied the password of the guarded setting `name`.
@@ -56,7 +55,7 @@ bool isPasswordSupplied(const QString &name, const ClusterPlan &plan, const Chan
     };
     if (name == kSubversionPassword)
         return isWritten(kSvnPasswordName);
-    return isWritten(databasePasswordName(name.sliced(kPasswordPrefix.size()))) ||
+    return isWritten(databasePasswordName(name.sliced(kGuardedPasswordPrefix.size()))) ||
            std::ranges::all_of(databasePasswordNames(plan), isWritten);
 }
 
@@ -92,22 +91,23 @@ QMap<QString, QString> readGuardedValues(const ProductProfile &profile, const Cl
         repository.chop(1);
     QMap<QString, QString> values{
         {u"key"_s, fingerprintOfKey(profile, files)},
-        {u"administrator"_s, adminPassword ? shortFingerprint(adminPassword->toUtf8()) : kNoValue},
+        {u"administrator"_s,
+         adminPassword ? shortFingerprint(adminPassword->toUtf8()) : kNoGuardedValue},
         {kSubversionPassword, repository.isEmpty()
-                                  ? kNoValue
+                                  ? kNoGuardedValue
                                   : fingerprintOfPassword(settings.value(u"sync.password"_s))},
         {u"repository"_s, asGuardedValue(withoutUrlPassword(repository))},
         {u"time-zone"_s, asGuardedValue(settings.value(kServerTimeZoneEditId).text.trimmed())},
         {u"domain"_s, home.isClustered
                           ? asGuardedValue(settings.value(u"clustering.domain"_s).text.trimmed())
-                          : kNoValue}};
+                          : kNoGuardedValue}};
     for (const QString &key : home.datasourceNamesByDatabase.keys()) {
         const InstalledDatasource *source = home.datasourceForDatabase(key);
         if (source == nullptr)
             continue;
-        values.insert(u"database."_s + key, asGuardedValue(placeOfData(*source)));
+        values.insert(kGuardedDatabasePrefix + key, asGuardedValue(placeOfData(*source)));
         if (!isEmbeddedUrl(source->url))
-            values.insert(kPasswordPrefix + key, fingerprintOfPassword(source->password));
+            values.insert(kGuardedPasswordPrefix + key, fingerprintOfPassword(source->password));
     }
     if (recordStoreKind(settings.value(u"store.events.hbase"_s).text) == "hbase"_L1) {
         QStringList quorum = plan.eventStore.zookeeperQuorum;
@@ -129,10 +129,11 @@ QList<GuardedSetting> findGuardedSettings(const ProductProfile &profile, const C
             : readGuardedValues(profile, plan, withChanges(files, changes.files));
     QList<GuardedSetting> settings;
     for (const auto &[name, value] : after.asKeyValueRange()) {
-        settings.append({name, before.value(name, kNoValue), value});
+        settings.append({name, before.value(name, kNoGuardedValue), value});
         // The node can have got another password since the copy was made, which this bundle would
         // reset. A new node takes its passwords from the copy of its peer.
-        if (changes.startsFromCopy && name.startsWith(kPasswordPrefix) && value != kNoValue &&
+        if (changes.startsFromCopy && name.startsWith(kGuardedPasswordPrefix) &&
+            value != kNoGuardedValue &&
             (changes.isNew ? !isPasswordSupplied(name, plan, changes)
                            : value == before.value(name)))
             settings.append({u"kept-"_s + name, value, value});

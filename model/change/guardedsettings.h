@@ -9,6 +9,10 @@
 
 namespace das {
 
+inline const QString kNoGuardedValue = u"-"_s;
+inline const QString kGuardedDatabasePrefix = u"database."_s;
+inline const QString kGuardedPasswordPrefix = u"passwords."_s;
+
 /// Returns these values of `files`, by name. A value has no space, and is "-" if the files lack it
 /// or have the product's default.
 ///

@@ -107,9 +107,12 @@ Result<> finishComparison(DeploymentRun &run)
     if (!run.canContinue())
         return {};
     markMissedDeployments(run.comparison, run.agreement);
-    const bool doPasswordsDiffer = noteDifferingPasswords(run);
+    const QStringList notes = describeDifferingPasswords(run.input, run.baselines, run.comparison);
+    const bool doPasswordsDiffer = !notes.isEmpty();
+    run.notes += notes;
     for (const QString &node : run.nodeIds()) {
         PendingChanges &pending = run.comparison.pending[node];
+        run.restsOnOneNode |= doPasswordsDiffer && !pending.changes.peerId.isEmpty();
         pending.cloneOrigin =
             findCloneOrigin(*run.input.plan.node(node), run.input.plan, run.state);
         QString &reason = pending.changes.refusalReason;

@@ -72,7 +72,9 @@ Result<> inspectFolders(DeploymentRun &run)
     return checkFoldersDiffer(run).map([&run] {
         run.inspect(run.nodeIds());
         run.identifyCluster();
-        run.reportForeignNodes();
+        // The review of a deployment names the folders of other clusters.
+        if (run.isUndo() || run.request.kind == DeploymentKind::History)
+            run.reportForeignNodes();
     });
 }
 

@@ -1,10 +1,19 @@
 #include "deploy/offlinereview.h"
 
+#include "change/guardedsettings.h"
+#include "cluster/nodeclient.h"
+#include "deploy/secretdifferences.h"
 #include "node/previoushome.h"
 #include "pack/packinspection.h"
+#include "rules/validate.h"
+#include "support/oneline.h"
 #include "support/text.h"
 
+#include <QFileInfo>
+#include <QUrl>
+
 #include <algorithm>
+#include <unistd.h>
 
 namespace das {
 
@@ -26,6 +35,38 @@ NodeState stateFromFiles(const Baseline &baseline, const DeploymentInput &input)
     return state;
 }
 
+/// Sets NodeState::otherNode and NodeState::replacedDatabases. The script of a run finds them in a
+/// folder, but is started only if there can be any. For a copy, the rules of a bundle apply.
+void findReplacements(ClusterState &state, const DeploymentInput &input,
+                      const QList<Baseline> &baselines, const Comparison &comparison)
+{
+    QStringList nodesToInspect;
+    for (const Baseline &baseline : baselines) {
+        NodeState &node = *std::ranges::find(state.nodes, baseline.node.id, &NodeState::node);
+        const ChangeSet changes = comparison.pending[node.node].changes;
+        const InstalledBundle installed = node.history.installed();
+        if (node.history.isDeployed() && installed.nodeId != node.node)
+            node.otherNode =
+                oneLine(KnownNode{installed.nodeId, installed.identity.address, {}}.displayName());
+        if (node.hasRun || baseline.kind == BaselineKind::Copy)
+            node.replacedDatabases = findReplacedDatabases(changes.guardedSettings);
+        if (((node.hasRun && !changes.files.isEmpty()) || !node.otherNode.isEmpty()) &&
+            canInspectFolder(baseline))
+            nodesToInspect.append(node.node);
+    }
+    if (nodesToInspect.isEmpty() || std::ranges::count(validate(input.plan, input.profile),
+                                                       Severity::Error, &Issue::severity) > 0)
+        return;
+    NodeClient client(input, {.isLocal = true, .scope = HostScope::Files});
+    for (const NodeState &inspected : client.inspect(nodesToInspect)) {
+        if (inspected.failure)
+            continue;
+        NodeState &node = *std::ranges::find(state.nodes, inspected.node, &NodeState::node);
+        node.otherNode = inspected.otherNode;
+        node.replacedDatabases = inspected.replacedDatabases;
+    }
+}
+
 bool fitsOnlyInstalledNode(const PendingChanges &pending)
 {
     return !pending.changes.fitsProductPack();
@@ -33,35 +74,61 @@ bool fitsOnlyInstalledNode(const PendingChanges &pending)
 
 } // namespace
 
+bool canInspectFolder(const Baseline &baseline)
+{
+    return baseline.kind == BaselineKind::Folder && isPackRoot(baseline.path) &&
+           (geteuid() == 0 || QFileInfo(baseline.path).ownerId() == geteuid());
+}
+
+QList<ReplacedDatabase> findReplacedDatabases(const QList<GuardedSetting> &settings)
+{
+    const auto decoded = [](const QString &value) {
+        return oneLine(QUrl::fromPercentEncoding(value.toUtf8()));
+    };
+    QList<ReplacedDatabase> databases;
+    for (const auto &[name, before, after] : settings) {
+        if (name.startsWith(kGuardedDatabasePrefix) && before != kNoGuardedValue && before != after)
+            databases.append(
+                {name.sliced(kGuardedDatabasePrefix.size()), decoded(before), decoded(after)});
+    }
+    return databases;
+}
+
 Result<OfflineReview> reviewOffline(const DeploymentInput &input, QList<Baseline> baselines,
                                     const ProgressCallback &progress)
 {
-    OfflineReview result{{.isFilesOnly = true}, {}};
+    Review review{.isFilesOnly = true};
     const QHash<QString, QString> otherHomes = findOtherHomes(*input.profile, input.plan);
+    QList<Baseline> known = knownBaselines(input);
     ClusterState state;
     for (const Baseline &baseline : std::as_const(baselines)) {
         state.nodes.append(stateFromFiles(baseline, input));
         state.nodes.last().otherHome = otherHomes.value(baseline.node.id);
-        result.review.nodes.append({.node = baseline.node.id});
+        review.nodes.append({.node = baseline.node.id});
+    }
+    // The other folders show which cluster is meant, and which deployments a node has missed.
+    for (const Baseline &baseline : std::as_const(known)) {
+        if (baseline.kind == BaselineKind::Folder && state.find(baseline.node.id) == nullptr)
+            state.nodes.append(stateFromFiles(baseline, input));
     }
     const NodeAgreement agreement = findAgreement(input.plan, state, NodePlace::Folders);
     if (!agreement.rivalClusters.isEmpty())
         return fail(agreement.rivalsText() + u". "_s + NodeAgreement::rivalsRemedy());
     separateOtherClusters(state, agreement);
-    QList<Baseline> known = knownBaselines(input);
     markBaselines(known, state);
     markBaselines(baselines, state);
     return compareWithPlan(input, baselines, known, state, progress)
         .map([&](Comparison comparison) {
             markMissedDeployments(comparison, agreement);
-            addComparison(result.review, input, state, comparison);
+            findReplacements(state, input, baselines, comparison);
+            review.notes = describeDifferingPasswords(input, known, comparison);
+            addComparison(review, input, state, agreement, comparison);
             if (std::ranges::any_of(comparison.pending, fitsOnlyInstalledNode))
-                result.review.notes.append(
+                review.notes.append(
                     Text::tr("The bundle of an imported node changes its present installation. To "
                              "install a node anew, remove \"importedFrom\", \"imported\" and "
                              "\"localFolder\" from its entry, and name another node in \"like\"."));
-            result.missingPasswords = passwordRequestFor(input, comparison);
-            return result;
+            return OfflineReview{review, comparison};
         });
 }
 

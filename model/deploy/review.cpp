@@ -86,18 +86,18 @@ bool restoresKeystore(const DeploymentRun &run, const NodeStep &step)
         });
 }
 
-/// Returns a sentence for each database that servers have used and that the run replaces.
-QStringList describeReplacedDatabases(const DeploymentRun &run)
+/// Returns a sentence for each database that servers have used and that the plan replaces.
+QStringList describeReplacedDatabases(const ClusterState &state, const Comparison &comparison)
 {
     QStringList sentences;
-    for (const QString &node : run.nodeIds()) {
-        if (run.comparison.pending.value(node).files.isEmpty())
+    for (const NodeState &node : state.nodes) {
+        if (comparison.pending.value(node.node).files.isEmpty())
             continue;
-        for (const ReplacedDatabase &database : run.state.find(node)->replacedDatabases) {
+        for (const ReplacedDatabase &database : node.replacedDatabases) {
             const QString title = databaseTitle(database.purpose);
             sentences.append(database.byteCount > 0
                                  ? Text::tr("%1: %2 replaces the file %3 on %4, which holds %5.")
-                                       .arg(title, database.after, database.before, node,
+                                       .arg(title, database.after, database.before, node.node,
                                             QLocale().formattedDataSize(database.byteCount, 0))
                                  : Text::tr("%1: %2 replaces %3, whose contents are unknown.")
                                        .arg(title, database.after, database.before));
@@ -110,19 +110,26 @@ QStringList describeReplacedDatabases(const DeploymentRun &run)
     return sentences;
 }
 
-/// Returns a sentence for each installation folder of the cluster that the run turns into another
-/// node.
-QStringList describeReplacedNodes(const DeploymentRun &run)
+/// Adds Review::replacementWarnings, with their risks.
+void addReplacements(Review &review, const ClusterState &state, const NodeAgreement &agreement,
+                     const Comparison &comparison)
 {
-    QStringList sentences;
-    for (const QString &node : run.nodeIds()) {
-        const NodeState &state = *run.state.find(node);
-        if (run.comparison.pending.contains(node) && state.history.isDeployed() &&
-            !state.otherNode.isEmpty())
-            sentences.append(
-                Text::tr("The folder of %1 was deployed as %2.").arg(node, state.otherNode));
+    const auto warn = [&review](Risk risk, const QString &sentence) {
+        review.replacementWarnings.append(sentence);
+        if (!review.risks.contains(risk))
+            review.risks.append(risk);
+    };
+    for (const QString &node : agreement.foreignNodes)
+        warn(Risk::OtherCluster,
+             Text::tr("The folder of %1 belongs to another cluster.").arg(node));
+    for (const NodeState &node : state.nodes) {
+        if (comparison.pending.contains(node.node) && node.history.isDeployed() &&
+            !node.otherNode.isEmpty())
+            warn(Risk::OtherNode,
+                 Text::tr("The folder of %1 was deployed as %2.").arg(node.node, node.otherNode));
     }
-    return sentences;
+    for (const QString &sentence : describeReplacedDatabases(state, comparison))
+        warn(Risk::DataLeftBehind, sentence);
 }
 
 /// Returns true if the run takes back the first installation of a node.
@@ -141,12 +148,6 @@ QList<Risk> risksOfRun(const DeploymentRun &run, const QList<Risk> &risksOfChang
     QList<Risk> risks = risksOfChanges;
     if (!run.isUndo())
         risks += run.result.hostRisks;
-    if (!run.isUndo() && !run.agreement.foreignNodes.isEmpty())
-        risks.append(Risk::OtherCluster);
-    if (!describeReplacedNodes(run).isEmpty())
-        risks.append(Risk::OtherNode);
-    if (!describeReplacedDatabases(run).isEmpty())
-        risks.append(Risk::DataLeftBehind);
     const auto restoresKey = [&run](const StepBatch &batch) {
         return std::ranges::any_of(
             batch, [&run](const NodeStep &step) { return restoresKeystore(run, step); });
@@ -349,9 +350,19 @@ void addRestoredNode(Review &review, const DeploymentRun &run, const NodeStep &s
         review.timeZoneWarning = describeTimeZoneChange(*change, review.isFilesOnly);
 }
 
+void noteMissedPasswords(Review &review, const Comparison &comparison)
+{
+    if (std::ranges::any_of(comparison.pending,
+                            [](const PendingChanges &node) { return node.missed.has_value(); }))
+        review.notes = QStringList{Text::tr("A node that has missed a deployment keeps its "
+                                            "passwords, unless you enter others."),
+                                   passwordRepairAdvice()} +
+                       review.notes;
+}
+
 void addComparisonOfRun(Review &review, const DeploymentRun &run)
 {
-    addComparison(review, run.input, run.state, run.comparison);
+    addComparison(review, run.input, run.state, run.agreement, run.comparison);
     review.restsOnOneNode |= run.restsOnOneNode;
     const auto copiesPeer = [](const NodeReview &node) { return !node.peerId.isEmpty(); };
     if (run.input.isPreview && !run.isFilesOnly() &&
@@ -366,7 +377,7 @@ void addComparisonOfRun(Review &review, const DeploymentRun &run)
 } // namespace
 
 void addComparison(Review &review, const DeploymentInput &input, const ClusterState &state,
-                   const Comparison &comparison)
+                   const NodeAgreement &agreement, const Comparison &comparison)
 {
     const QList<PastDeployment> history = historyOfPlanNodes(state, input.plan);
     if (!history.isEmpty())
@@ -409,13 +420,10 @@ void addComparison(Review &review, const DeploymentInput &input, const ClusterSt
             addSettings(review, *stored, input.plan);
         }
     }
-    if (std::ranges::any_of(comparison.pending,
-                            [](const PendingChanges &node) { return node.missed.has_value(); }))
-        review.notes = QStringList{Text::tr("A node that has missed a deployment keeps its "
-                                            "passwords, unless you enter others."),
-                                   passwordRepairAdvice()} +
-                       review.notes;
+    noteMissedPasswords(review, comparison);
     review.changedHomeWarning = changedHomeWarning(changedHomes);
+    addReplacements(review, state, agreement, comparison);
+    std::ranges::sort(review.risks);
     review.revertedKeys = keysThatRevertHistory(review.settings, history);
     review.notes.removeDuplicates();
     noteWhatIsPurged(review, *input.profile);
@@ -428,7 +436,7 @@ Review reviewOfRun(const DeploymentRun &run)
                   .resumesOperation = run.schedule.resumesOperation,
                   .observedAt = run.state.nodes.value(0, {}).observedAt,
                   .nodes = run.result.nodes,
-                  .notes = run.notes + describeReplacedNodes(run) + describeReplacedDatabases(run),
+                  .notes = run.notes,
                   .hasUnreachableFormerNodes = !run.schedule.unreachableFormerNodes.isEmpty(),
                   .stopsServers = run.schedule.stopsServers,
                   .stopsAllServers = run.schedule.stopsAllServers,

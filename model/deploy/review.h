@@ -83,6 +83,9 @@ struct Review {
     QString changedHomeWarning = {};
     /// A warning about Spark's sums if a server that may have run gets another time zone.
     QString timeZoneWarning = {};
+    /// Translated sentences about the databases and the nodes that are replaced, and about the
+    /// nodes that another cluster loses.
+    QStringList replacementWarnings = {};
     /// The nodes whose files change under a running server that the run does not restart.
     QStringList unmanagedServers = {};
     QList<Risk> risks = {}; ///< The dangers that each need their own confirmation.
@@ -110,9 +113,10 @@ struct Review {
     bool isCoveredBy(const Review &shown) const;
 };
 
-/// Adds to `review` what `comparison` has found for its nodes, whose history is in `state`.
+/// Adds to `review` everything that follows from the files of the nodes of `comparison`. Every way
+/// to deploy gets its changes, warnings and risks from this function.
 void addComparison(Review &review, const DeploymentInput &input, const ClusterState &state,
-                   const Comparison &comparison);
+                   const NodeAgreement &agreement, const Comparison &comparison);
 
 /// Returns the review of a run whose actions are scheduled.
 Review reviewOfRun(const DeploymentRun &run);

@@ -219,8 +219,8 @@ QStringList Review::summary() const
     if (newRetentionDays > 0)
         lines.append(Text::tr("Events older than %n days will be deleted every day.", nullptr,
                               newRetentionDays));
-    lines += notes + describePasswordsAtHand(passwords) + describeNodeNotes(*this) +
-             describeActions(*this) + laterSteps;
+    lines += notes + replacementWarnings + describePasswordsAtHand(passwords) +
+             describeNodeNotes(*this) + describeActions(*this) + laterSteps;
     if (!eventLossWarning.isEmpty())
         lines.append(eventLossWarning);
     for (const QString &loss : {changedHomeWarning, timeZoneWarning}) {

@@ -13,29 +13,32 @@ namespace {
 
 /// Returns the passwords that the node of `baseline` has after the run, as installedPasswords()
 /// does. Returns none for a new node, and for a skipped one unless its folder is on this computer.
-Secrets passwordsAfterRun(const DeploymentRun &run, const Baseline &baseline)
+Secrets passwordsAfterRun(const DeploymentInput &input, const Comparison &comparison,
+                          const Baseline &baseline)
 {
-    const ChangeSet changes = run.comparison.pending.value(baseline.node.id).changes;
-    const bool isSkipped = !run.comparison.pending.contains(baseline.node.id);
+    const ChangeSet changes = comparison.pending.value(baseline.node.id).changes;
+    const bool isSkipped = !comparison.pending.contains(baseline.node.id);
     if (isSkipped ? baseline.kind != BaselineKind::Folder : changes.isNew)
         return {};
-    const Result<NodeFiles> files = openBaseline(baseline, *run.input.profile);
+    const Result<NodeFiles> files = openBaseline(baseline, *input.profile);
     if (!files)
         return {};
-    Secrets passwords = installedPasswords(run.input, baseline.node, files->current());
+    Secrets passwords = installedPasswords(input, baseline.node, files->current());
     for (const QString &name : changes.passwords.writtenNames)
-        passwords.insert(name, run.input.secrets.value(name));
+        passwords.insert(name, input.secrets.value(name));
     passwords.remove(databasePasswordName(kLocalRegistryJsonKey)); // Each node can have its own.
     return passwords;
 }
 
 } // namespace
 
-bool noteDifferingPasswords(DeploymentRun &run)
+QStringList describeDifferingPasswords(const DeploymentInput &input,
+                                       const QList<Baseline> &baselines,
+                                       const Comparison &comparison)
 {
     QMap<QString, QHash<QString, QStringList>> nodesByNameAndValue;
-    for (const Baseline &baseline : std::as_const(run.baselines)) {
-        const Secrets passwords = passwordsAfterRun(run, baseline);
+    for (const Baseline &baseline : baselines) {
+        const Secrets passwords = passwordsAfterRun(input, comparison, baseline);
         for (const auto &[name, value] : passwords.asKeyValueRange()) {
             if (!value.isEmpty())
                 nodesByNameAndValue[name][value].append(baseline.node.id);
@@ -51,14 +54,7 @@ bool noteDifferingPasswords(DeploymentRun &run)
             notes.append(Text::tr("The nodes will have different values for %1 (%2).")
                              .arg(name, groups.join(u" | "_s)));
     }
-    if (notes.isEmpty())
-        return false;
-    run.notes += notes << passwordRepairAdvice();
-    run.restsOnOneNode =
-        std::ranges::any_of(run.comparison.pending, [](const PendingChanges &pending) {
-            return !pending.changes.peerId.isEmpty();
-        });
-    return true;
+    return notes.isEmpty() ? notes : notes << passwordRepairAdvice();
 }
 
 QString describeMissedKey(const DeploymentRun &run, const QString &node)

@@ -9,9 +9,11 @@
 
 namespace das {
 
-/// Adds a note to `run` for each password that will differ between the nodes after the changes in
-/// `run.comparison`, and a note that says how to correct that. Returns true if any differs.
-bool noteDifferingPasswords(DeploymentRun &run);
+/// Returns a note for each password that will differ between the nodes of `baselines` after the
+/// changes in `comparison`, and a note that says how to correct that.
+QStringList describeDifferingPasswords(const DeploymentInput &input,
+                                       const QList<Baseline> &baselines,
+                                       const Comparison &comparison);
 
 /// Returns the translated reason why `node` would keep another keystore than a reference node, or
 /// an empty string if it would not.

@@ -172,6 +172,49 @@ private slots:
         QVERIFY2(nextRun.exitCode == ExitDone, nextRun.err.constData());
     }
 
+    void every_preview_has_the_warnings_of_the_deployment_data()
+    {
+        QTest::addColumn<PlanEdit>("edit");
+        QTest::addColumn<QByteArray>("warning");
+        const auto addRow = [](const char *warning, const PlanEdit &edit) {
+            QTest::newRow(warning) << edit << QByteArray(warning);
+        };
+        const PlanEdit exchange = [](ClusterPlan &plan) {
+            std::swap(plan.nodes[0].home, plan.nodes[1].home);
+        };
+        addRow("node1 belongs to another cluster", [](ClusterPlan &plan) {
+            plan.cluster.domain = u"other.domain"_s;
+            plan.nodes[0].ip = u"192.0.2.99"_s;
+        });
+        addRow("node1 was deployed as node2", exchange);
+        addRow("node1 was installed in", exchange);
+        addRow("/other replaces",
+               [](ClusterPlan &plan) { plan.databases.users.name = u"other"_s; });
+        addRow("older than 7 days",
+               [](ClusterPlan &plan) { plan.eventStore.eventRetentionDays = 7; });
+        addRow("deletes its dashboards",
+               [](ClusterPlan &plan) { plan.registry.mount = RegistryMountMode::DiscardExisting; });
+    }
+    void every_preview_has_the_warnings_of_the_deployment()
+    {
+        QFETCH(const PlanEdit, edit);
+        QFETCH(const QByteArray, warning);
+        QVERIFY(QDir().mkpath(m_pair->path(u"node1/repository/logs"_s)));
+        QVERIFY_OK(writeFile(m_pair->path(u"node1/repository/logs/wso2carbon.log"_s), "started",
+                             kPublicFileMode));
+        edit(m_pair->plan);
+        for (NodePlan &node : m_pair->plan.nodes) // The bundles then start from the folders too.
+            node.importedFrom = node.home;
+        for (const QString &way :
+             {u"diff"_s, u"diff|--offline"_s, u"diff|--node|node1"_s, u"diff|--json"_s,
+              QString(u"bundle|--out|"_s + m_pair->path(u"zips"_s)), u"deploy|--local"_s}) {
+            const QStringList words = way.split(u'|');
+            const CliRun run = m_pair->run(words.first(), words.mid(1));
+            QVERIFY2(run.err.simplified().contains(warning),
+                     (way.toUtf8() + '\n' + run.err).constData());
+        }
+    }
+
     void exchanged_folders_need_their_own_confirmation()
     {
         std::swap(m_pair->plan.nodes[0].home, m_pair->plan.nodes[1].home);

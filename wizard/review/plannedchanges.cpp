@@ -103,7 +103,7 @@ Result<PlannedChanges::OfflineResult> PlannedChanges::compute(const DeploymentIn
         const OfflineReview bundles = ownReview.value_or(known);
         return OfflineResult{known.review,
                              diffsOfReview(known.review),
-                             bundles.missingPasswords.requiredNames,
+                             bundles.review.passwords.missingNames,
                              bundles.review.risks,
                              findCopiedPeers(input, bundleBaselines(input)),
                              ownReview ? QString() : ownReview.error().text()};
