@@ -42,6 +42,23 @@ Readiness rememberedReadiness(const DeploymentInput &input, const PackInspection
     return assessReadiness(probeInput, packs, rememberedTestResults(probeInput));
 }
 
+QStringList describeHandover(const ClusterPlan &plan, const RemainingWork &work)
+{
+    QStringList lines{QString(), Text::tr("Who gets what, in this order")};
+    int number = 0;
+    for (const HandoverStep &step : handoverSteps(plan, work)) {
+        if (step.isDone())
+            continue;
+        lines.append(u"%1. %2: %3"_s.arg(QString::number(++number), step.recipient, step.task));
+        QStringList files = step.clusterFiles;
+        for (const QString &id : step.nodes)
+            files.append(handedOverPath(*plan.node(id), work.delivery));
+        if (!files.isEmpty())
+            lines.append(u"   "_s + files.join(u", "_s));
+    }
+    return lines;
+}
+
 void printOpenRows(const Readiness &readiness, const CommandContext &context)
 {
     const QList<ReadinessRow> rows = readiness.openRows();

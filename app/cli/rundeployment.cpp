@@ -293,14 +293,19 @@ void printResult(const DeploymentResult &result, const RunRequest &request,
     if (result.status != DeploymentResult::Status::Failed)
         context.printRows(formatCauses(result.diagnosis, ReportLength::Short));
     context.print(result.outcome.headline);
-    for (const QString &sentence : result.outcome.details + result.outcome.handover)
+    for (const QString &sentence : result.outcome.details)
         context.print(sentence);
+    if (const auto &[work, runbookPath] = result.handover; !runbookPath.isEmpty()) {
+        context.print(Text::tr("The runbook is %1").arg(runbookPath));
+        for (const QString &line : describeHandover(input.plan, work))
+            context.print(line);
+    }
     if (!result.outcome.isComplete())
         context.exitCode = ExitIssuesFound;
     else if (request.kind == DeploymentKind::Deploy && !request.isLocal)
         printNextSteps(input, context);
     else
-        printOpenRows(result.handover.readiness, context);
+        printOpenRows(result.handover.work.readiness, context);
 }
 
 } // namespace

@@ -11,6 +11,8 @@
 #include "support/oneline.h"
 #include "support/text.h"
 
+#include <QDir>
+
 namespace das {
 
 namespace {
@@ -27,41 +29,75 @@ QStringList creationSqlFileNames(const ClusterPlan &originalPlan)
     return names;
 }
 
+/// Adds `step` with its `tasks`, and with one for each warning in the tests of its `subjects`. A
+/// step without any task is left out.
+void addServiceStep(QList<HandoverStep> &steps, HandoverStep step, QStringList tasks,
+                    const QList<ReadinessRow::Subject> &subjects, const Readiness &readiness)
+{
+    tasks.removeAll(QString());
+    if (tasks.isEmpty())
+        step = {u"readiness"_s, step.recipient, {}};
+    for (const ReadinessRow &row : readiness.rows) {
+        if (!subjects.contains(row.subject))
+            continue;
+        if (row.advisedMaxConnections > 0)
+            tasks.append(Text::tr("Sets max_connections to %1 on %2.")
+                             .arg(row.advisedMaxConnections)
+                             .arg(row.address));
+        if (row.observation == ReadinessRow::Observation::ReadyWithWarnings)
+            tasks.append(Text::tr("Resolves the warnings of the connection test."));
+    }
+    tasks.removeDuplicates();
+    step.task = tasks.join(u' ');
+    step.clusterFiles.prepend(kRunbookFileName);
+    if (!tasks.isEmpty())
+        steps.append(step);
+}
+
 QList<HandoverStep> stepsForServices(const ClusterPlan &plan, const RemainingWork &work)
 {
+    using enum ReadinessRow::Subject;
     QList<HandoverStep> steps;
     if (work.areDatabasesDone)
         steps.append({{},
                       Text::tr("Databases"),
-                      work.hasDatabaseWarnings
-                          ? Text::tr("The test found all of them, but check its warnings.")
-                          : Text::tr("Nothing is left to do. The test found all of them.")});
+                      Text::tr("Nothing is left to do. The test found all of them.")});
     if (!work.startGroups.isEmpty())
         steps.append({u"firewall"_s,
                       Text::tr("Firewall administrator"),
                       Text::tr("Opens the ports of the nodes and the services."),
                       {u"ports.csv"_s}});
-    if (work.needsDatabases)
-        steps.append(
-            {u"databases"_s, Text::tr("Database administrator"),
-             Text::tr("Creates the databases and their tables."),
-             QStringList{kRunbookFileName, kDatabaseScriptFileName} + creationSqlFileNames(plan)});
-    QStringList hadoopTasks;
-    if (work.needsHBase)
-        hadoopTasks.append(Text::tr("Starts HBase."));
-    if (work.needsHdfsFolder)
-        hadoopTasks.append(Text::tr("Creates the index folder in HDFS."));
-    if (!hadoopTasks.isEmpty())
-        steps.append({u"hadoop"_s,
-                      Text::tr("Hadoop administrator"),
-                      hadoopTasks.join(u' '),
-                      {kRunbookFileName}});
-    if (work.needsSubversion)
-        steps.append({u"subversion"_s,
-                      Text::tr("Subversion administrator"),
-                      Text::tr("Provides an empty folder in a repository."),
-                      {kRunbookFileName}});
+    addServiceStep(
+        steps,
+        {u"databases"_s,
+         Text::tr("Database administrator"),
+         {},
+         QStringList{kDatabaseScriptFileName} + creationSqlFileNames(plan)},
+        {work.needsDatabases ? Text::tr("Creates the databases and their tables.") : QString()},
+        {Databases}, work.readiness);
+    addServiceStep(
+        steps, {u"hadoop"_s, Text::tr("Hadoop administrator"), {}},
+        {work.needsHBase ? Text::tr("Starts HBase.") : QString(),
+         work.needsHdfsFolder ? Text::tr("Creates the index folder in HDFS.") : QString()},
+        {ZooKeeper, HBase, Hdfs}, work.readiness);
+    addServiceStep(
+        steps, {u"subversion"_s, Text::tr("Subversion administrator"), {}},
+        {work.needsSubversion ? Text::tr("Provides an empty folder in a repository.") : QString()},
+        {Subversion}, work.readiness);
     return steps;
+}
+
+/// Returns the installation folders of those `nodes` that were written under another path.
+QStringList homesElsewhere(const ClusterPlan &plan, const QStringList &nodes, Delivery delivery)
+{
+    QStringList homes;
+    for (const NodePlan &node : plan.nodes) {
+        if (delivery == Delivery::Folder && nodes.contains(node.id) && !node.home.isEmpty() &&
+            QDir::cleanPath(node.home) != QDir::cleanPath(node.folderOnThisComputer()))
+            homes.append(node.home);
+    }
+    homes.removeDuplicates();
+    return homes;
 }
 
 QString taskOfStartGroup(const ClusterPlan &plan, const QStringList &group, bool isFirst)
@@ -82,18 +118,25 @@ QList<HandoverStep> stepsForNodes(const ClusterPlan &plan, const RemainingWork &
     constexpr qsizetype kMaxNamedNodes = 4;
     QList<HandoverStep> steps;
     if (!work.existingNodes.isEmpty())
-        steps.append({.section = u"existing"_s,
+        steps.append({.section = u"change"_s,
                       .recipient = Text::tr("Administrators of the existing nodes"),
                       .task = Text::tr("Change and restart one node at a time. For another time "
                                        "zone or cluster domain, stop all nodes first."),
                       .nodes = work.existingNodes});
+    if (!homesElsewhere(plan, work.existingNodes, work.delivery).isEmpty())
+        steps.last().task +=
+            u' ' + Text::tr("A server that runs in a copy of its folder needs a bundle instead.");
     for (const QStringList &group : work.startGroups) {
         const QString recipient =
             group.size() == 1 ? Text::tr("Administrator of %1") : Text::tr("Administrators of %1");
-        steps.append({.section = u"start-"_s + group.first(),
+        steps.append({.section = u"start"_s,
                       .recipient = recipient.arg(joinNamesUpTo(group, kMaxNamedNodes)),
                       .task = taskOfStartGroup(plan, group, work.isNewCluster && steps.isEmpty()),
                       .nodes = group});
+        if (const QStringList homes = homesElsewhere(plan, group, work.delivery); !homes.isEmpty())
+            steps.last().task.prepend(Text::tr("First copy each folder to its host, as %1.")
+                                          .arg(joinNamesUpTo(homes, kMaxNamedNodes)) +
+                                      u' ');
     }
     return steps;
 }
@@ -129,17 +172,16 @@ RemainingWork remainingWork(const ProductProfile &profile, const ClusterPlan &pl
     using enum ReadinessRow::Subject;
     RemainingWork work{.existingNodes = existingNodes,
                        .isNewCluster = existingNodes.isEmpty(),
-                       .areDatabasesDone = readiness.isReady(Databases)};
-    work.hasDatabaseWarnings = std::ranges::any_of(readiness.rows, [](const ReadinessRow &row) {
-        return row.subject == Databases &&
-               row.observation == ReadinessRow::Observation::ReadyWithWarnings;
-    });
+                       .readiness = readiness};
+    work.areDatabasesDone =
+        readiness.isReady(Databases) &&
+        std::ranges::count(readiness.openRows(), Databases, &ReadinessRow::subject) == 0;
     for (QStringList group : firstStartOrder(plan)) {
         group.removeIf([&existingNodes](const QString &id) { return existingNodes.contains(id); });
         if (!group.isEmpty())
             work.startGroups.append(group);
     }
-    work.needsDatabases = !work.startGroups.isEmpty() && !work.areDatabasesDone &&
+    work.needsDatabases = !work.startGroups.isEmpty() && !readiness.isReady(Databases) &&
                           !creationSqlFileNames(plan).isEmpty();
     const bool usesHadoop = work.isNewCluster && plan.eventStore.kind == EventStoreKind::HBase;
     work.needsHBase = usesHadoop && !(readiness.isReady(HBase) && readiness.isReady(ZooKeeper));
@@ -157,6 +199,11 @@ QList<HandoverStep> handoverSteps(const ClusterPlan &plan, const RemainingWork &
     if (!plan.nodesWith(Role::Receiver).isEmpty())
         steps.append(stepForPublishers(plan));
     return steps;
+}
+
+QString handedOverPath(const NodePlan &node, Delivery delivery)
+{
+    return delivery == Delivery::Folder ? node.folderOnThisComputer() : node.id + u".zip"_s;
 }
 
 } // namespace das

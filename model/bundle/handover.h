@@ -17,11 +17,12 @@ struct RemainingWork {
     QList<QStringList> startGroups = {};
     bool isNewCluster = false;
     bool areDatabasesDone = false;
-    bool hasDatabaseWarnings = false;
     bool needsDatabases = false;
     bool needsHBase = false;
     bool needsHdfsFolder = false;
     bool needsSubversion = false;
+    Readiness readiness = {}; ///< Each of its warnings is a task for the service's administrator.
+    Delivery delivery = Delivery::Bundle;
 };
 
 /// Returns the IDs of the nodes that are installed already, as far as `plan` alone tells.
@@ -45,5 +46,8 @@ struct HandoverStep {
 };
 
 QList<HandoverStep> handoverSteps(const ClusterPlan &plan, const RemainingWork &work);
+
+/// Returns the written folder of `node`, or the name of its zip.
+QString handedOverPath(const NodePlan &node, Delivery delivery);
 
 } // namespace das

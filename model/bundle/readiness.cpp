@@ -79,7 +79,8 @@ ReadinessRow::Action ReadinessRow::action() const
 QString ReadinessRow::stateKeyword() const
 {
     static const QStringList keywords{u"ok"_s, u"failing"_s, u"not checked"_s};
-    return keywords[qsizetype(state())];
+    return observation == Observation::ReadyWithWarnings ? u"warning"_s
+                                                         : keywords[qsizetype(state())];
 }
 
 QString ReadinessRow::title() const
@@ -119,7 +120,9 @@ QString ReadinessRow::description() const
 QList<ReadinessRow> Readiness::openRows() const
 {
     QList<ReadinessRow> open = rows;
-    open.removeIf([](const ReadinessRow &row) { return row.state() == ReadinessRow::State::Ok; });
+    open.removeIf([](const ReadinessRow &row) {
+        return row.observation == ReadinessRow::Observation::Ready;
+    });
     return open;
 }
 
@@ -137,7 +140,9 @@ QStringList Readiness::describeFailedTests() const
 bool Readiness::isReady(ReadinessRow::Subject subject) const
 {
     return std::ranges::count(rows, subject, &ReadinessRow::subject) > 0 &&
-           std::ranges::count(openRows(), subject, &ReadinessRow::subject) == 0;
+           std::ranges::all_of(rows, [subject](const ReadinessRow &row) {
+               return row.subject != subject || row.state() == ReadinessRow::State::Ok;
+           });
 }
 
 void Readiness::distrustPasswords(const QStringList &passwordNames)

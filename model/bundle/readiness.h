@@ -50,7 +50,7 @@ struct ReadinessRow {
 
     State state() const;
     Action action() const;
-    /// Returns "ok", "failing" or "not checked". The keyword is not translated.
+    /// Returns "ok", "warning", "failing" or "not checked". The keyword is not translated.
     QString stateKeyword() const;
     /// Returns the translated name of the subject, such as "Database server 192.0.2.53:3306".
     QString title() const;
@@ -62,7 +62,7 @@ struct Readiness {
     QList<ReadinessRow> rows;
     TopologyState drawing = {}; ///< The test results as marks for the drawing of the cluster.
 
-    /// Returns the rows that are failing or not checked.
+    /// Returns the rows that are failing, not checked or have warnings.
     QList<ReadinessRow> openRows() const;
     /// Returns translated sentences for each service whose connection test has failed.
     QStringList describeFailedTests() const;

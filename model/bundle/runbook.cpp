@@ -20,7 +20,6 @@
 #include "rules/ruletools.h"
 #include "rules/validate.h"
 #include "support/languages.h"
-#include "support/oneline.h"
 #include "support/shellquote.h"
 
 #include <QUrl>
@@ -54,7 +53,7 @@ QVariantList nodeTableValues(const ProductProfile &profile, const ClusterPlan &p
             {u"ports"_s, portSummary(portsToOpen(profile, plan, node), node)},
             {u"home"_s, node.home},
             {u"logOption"_s, shellQuoted(node.id) + u'=' + shellQuoted(node.id + u".log"_s)},
-            {u"startCommand"_s, startCommandLine(profile, node, areRolesInScript)}});
+            {u"startWords"_s, startCommandLine(profile, node, areRolesInScript).split(u' ')}});
     }
     return rows;
 }
@@ -147,7 +146,7 @@ QVariantMap serviceStepValues(const ProductProfile &profile, const ClusterPlan &
 }
 
 /// Returns the rows of "Who gets what, in this order".
-QVariantList handoverValues(const ClusterPlan &plan, const RemainingWork &work, Delivery delivery)
+QVariantList handoverValues(const ClusterPlan &plan, const RemainingWork &work)
 {
     QVariantList rows;
     for (const HandoverStep &step : handoverSteps(plan, work)) {
@@ -157,10 +156,8 @@ QVariantList handoverValues(const ClusterPlan &plan, const RemainingWork &work, 
         for (const QString &id : step.nodes) {
             const NodePlan &node = *plan.node(id);
             const QStringList roles = roleNames(node.roles);
-            files.append(
-                QVariantMap{{u"file"_s, delivery == Delivery::Folder ? node.folderOnThisComputer()
-                                                                     : id + u".zip"_s},
-                            {u"role"_s, roles.size() == 1 ? roles.first() : QString()}});
+            files.append(QVariantMap{{u"file"_s, handedOverPath(node, work.delivery)},
+                                     {u"role"_s, roles.size() == 1 ? roles.first() : QString()}});
         }
         rows.append(QVariantMap{{u"isDone"_s, step.isDone()},
                                 {u"section"_s, step.section},
@@ -171,21 +168,6 @@ QVariantList handoverValues(const ClusterPlan &plan, const RemainingWork &work, 
     return rows;
 }
 
-QVariantList startGroupValues(const ClusterPlan &plan, const RemainingWork &work)
-{
-    QVariantList groups;
-    for (const QStringList &ids : work.startGroups) {
-        const bool isFirst = groups.isEmpty() && work.isNewCluster;
-        groups.append(
-            QVariantMap{{u"names"_s, joinNamesUpTo(ids, 4)},
-                        {u"leader"_s, ids.first()},
-                        {u"isSingle"_s, ids.size() == 1},
-                        {u"isFirst"_s, isFirst},
-                        {u"makesFirstCommit"_s, isFirst && ids.first() == firstCommitterId(plan)}});
-    }
-    return groups;
-}
-
 /// Returns the steps of the nodes' administrators, and those that must come before them.
 QVariantMap stepValues(const ProductProfile &profile, const ClusterPlan &plan,
                        const RemainingWork &work)
@@ -193,8 +175,7 @@ QVariantMap stepValues(const ProductProfile &profile, const ClusterPlan &plan,
     QVariantMap values = serviceStepValues(profile, plan, work);
     values.insert({{u"hasNewNodes"_s, !work.startGroups.isEmpty()},
                    {u"isNewCluster"_s, work.isNewCluster},
-                   {u"startGroups"_s, startGroupValues(plan, work)},
-                   {u"hasExistingNodes"_s, !work.isNewCluster}});
+                   {u"firstCommitter"_s, firstCommitterId(plan)}});
     return values;
 }
 
@@ -270,10 +251,10 @@ QByteArray runbook(const ProductProfile &profile, const ClusterPlan &originalPla
         {u"hasServices"_s, !services.isEmpty()},
         {u"services"_s, services}};
     values.insert(settingValues(profile, plan));
-    const RemainingWork work =
-        remainingWork(profile, plan, details.readiness, existingNodesOfPlan(plan));
+    RemainingWork work = remainingWork(profile, plan, details.readiness, existingNodesOfPlan(plan));
+    work.delivery = details.delivery;
     values.insert(stepValues(profile, plan, work));
-    values.insert(u"handover"_s, handoverValues(plan, work, details.delivery));
+    values.insert(u"handover"_s, handoverValues(plan, work));
     return renderDocument(kRunbookFileName, values);
 }
 

@@ -4,7 +4,7 @@
 /// Deploys a plan, undoes the last deployment, and starts and stops servers. The command line and
 /// the window both call deploy(). deployment.cpp lists the phases of each kind of run.
 
-#include "bundle/readiness.h"
+#include "bundle/handover.h"
 #include "change/deploymentinput.h"
 #include "cluster/diagnosis.h"
 #include "deploy/outcome.h"
@@ -96,10 +96,8 @@ bool changesOnlyFiles(const RunRequest &request);
 
 /// Describes the next steps after a deployment in folders, for the closing message of the run.
 struct FolderHandover {
-    Readiness readiness = {};
+    RemainingWork work = {};  ///< It names only the nodes whose folders were changed.
     QString runbookPath = {}; ///< Empty if no folder was changed.
-    /// The IDs of the nodes that were configured for the first time, in groups that start together.
-    QList<QStringList> startOrder = {};
 };
 
 struct DeploymentResult {

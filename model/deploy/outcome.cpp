@@ -79,30 +79,26 @@ Outcome outcomeInFolders(const DeploymentResult &result)
     Outcome outcome{
         .headline = Text::tr("%n nodes configured", nullptr, changedCount),
         .details = {Text::tr("A backup is kept in each folder. No server was started.")}};
-    const FolderHandover &handover = result.handover;
-    if (std::ranges::count(handover.readiness.rows, ReadinessRow::State::Failing,
+    const RemainingWork &work = result.handover.work;
+    if (std::ranges::count(work.readiness.rows, ReadinessRow::State::Failing,
                            &ReadinessRow::state) > 0)
         outcome.severity = Outcome::Severity::Warning;
-    if (!handover.runbookPath.isEmpty())
-        outcome.handover.append(
-            Text::tr("Continue with START-HERE.txt in each changed folder. The runbook is %1")
-                .arg(handover.runbookPath));
-    QStringList groups;
-    for (const QStringList &group : handover.startOrder)
-        groups.append(u"(%1) %2"_s.arg(groups.size() + 1).arg(joinNamesUpTo(group, 4)));
     const bool changesTimeZone = result.review && !result.review->timeZoneWarning.isEmpty();
     if (changesTimeZone)
         outcome.details.append(
             Text::tr("The time zone has changed, so first stop the servers of all nodes: %1")
                 .arg(u"sh das-setup/node.sh stop"_s));
-    outcome.details.append(
-        groups.isEmpty() && !changesTimeZone
-            ? Text::tr("To restart a running node, follow the first steps of its START-HERE.txt.")
-            : Text::tr("To start a node with its roles, run this in its folder on its host: %1")
-                  .arg(u"sh das-setup/node.sh start"_s));
-    if (!groups.isEmpty())
-        outcome.handover.append(
-            Text::tr("Start the nodes in this order: %1").arg(groups.join(u"; "_s)));
+    if (!work.existingNodes.isEmpty())
+        outcome.details.append(
+            changesTimeZone
+                ? Text::tr("To start a node with its roles, run this in its folder on its host: %1")
+                      .arg(u"sh das-setup/node.sh start"_s)
+                : Text::tr(
+                      "To restart a running node, follow the first steps of its START-HERE.txt."));
+    if (!work.startGroups.isEmpty())
+        outcome.details.append(Text::tr("To prepare the host of a new node and start it, follow "
+                                        "\"%1\" in its START-HERE.txt.")
+                                   .arg(u"The first installation"_s));
     return outcome;
 }
 

@@ -22,9 +22,6 @@ struct Outcome {
     /// The cause of an error, with the node that has it. It is empty for the other severities.
     QString cause = {};
     QStringList details = {}; ///< Translated sentences about the consequences and the next step.
-    /// Translated sentences that name the instructions and the start order of written folders. The
-    /// window lists the steps of the hand-over instead.
-    QStringList handover = {};
 
     bool isComplete() const { return severity <= Severity::Warning; }
 };

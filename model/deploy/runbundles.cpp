@@ -2,7 +2,6 @@
 
 #include "bundle/bundle.h"
 #include "pack/packarchive.h"
-#include "profile/startline.h"
 
 #include <QFileInfo>
 
@@ -17,7 +16,7 @@ const QString kClusterFolderInInstallation = u"das-setup/cluster/"_s;
 Result<> prepareFolderDocuments(DeploymentRun &run)
 {
     const ClusterPlan &plan = run.input.plan;
-    Readiness &readiness = run.result.handover.readiness = run.request.readiness;
+    Readiness &readiness = run.result.handover.work.readiness = run.request.readiness;
     QList<ChangeSet> changes;
     for (const PendingChanges &pending : std::as_const(run.comparison.pending)) {
         readiness.distrustPasswords(pending.changes.passwords.differingNames);
@@ -54,11 +53,18 @@ QByteArray bundleArchive(const DeploymentRun &run, const QString &node, RestartN
 void describeFolderHandover(DeploymentRun &run, const QStringList &newNodes)
 {
     FolderHandover &handover = run.result.handover;
-    for (QStringList group : firstStartOrder(run.input.plan)) {
+    QStringList existingNodes = run.nodeIds();
+    existingNodes.removeIf([&newNodes](const QString &node) { return newNodes.contains(node); });
+    RemainingWork &work = handover.work;
+    work = remainingWork(*run.input.profile, run.input.plan, work.readiness, existingNodes);
+    work.delivery = Delivery::Folder;
+    // The folders that were skipped or are unchanged need not be handed over.
+    for (QStringList &group : work.startGroups)
         group.removeIf([&newNodes](const QString &node) { return !newNodes.contains(node); });
-        if (!group.isEmpty())
-            handover.startOrder.append(group);
-    }
+    work.startGroups.removeAll(QStringList());
+    work.existingNodes.removeIf([&run](const QString &node) {
+        return run.progressForNode(node).step != DeploymentStep::Configured;
+    });
     // Only a folder that this run has changed has the newest runbook.
     for (const NodeProgress &node : std::as_const(run.result.nodes)) {
         const QString path = run.input.plan.node(node.node)->folderOnThisComputer() + u'/' +

@@ -101,8 +101,9 @@ private slots:
         const test::CliRun run = m_pair->deploy();
         const QString runbook = path(u"node1/das-setup/cluster/runbook.html"_s);
         for (const QString &text :
-             {u"The runbook is "_s + runbook, u"in this order: (1) node1, node2\n"_s,
-              u"sh das-setup/node.sh start\n"_s, u"not checked  Database server"_s})
+             {u"The runbook is "_s + runbook, u"node1 starts first"_s, path(u"node2\n"_s),
+              u"\"The first installation\" in its START-HERE.txt"_s,
+              u"not checked  Database server"_s})
             VERIFY_RESULT(run, ExitDone, text);
         QVERIFY(readFile(runbook)->contains(path(u"node2"_s).toUtf8()));
         QVERIFY(readFile(path(u"node2/START-HERE.txt"_s))->startsWith("Node node2 of the cluster"));

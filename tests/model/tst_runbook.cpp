@@ -41,10 +41,12 @@ QStringList capturedTexts(const QString &pattern, const QString &html)
     return texts;
 }
 
-/// Returns the IDs of the numbered steps, in order.
+/// Returns the sections to which the rows of the hand-over lead, in order.
 QStringList stepsOf(const QString &html)
 {
-    return capturedTexts(u"<h3 class=\"step\" id=\"([^\"]*)\""_s, html);
+    QStringList sections = capturedTexts(u"<b><a href=\"#([^\"]*)\""_s, html);
+    sections.removeDuplicates();
+    return sections;
 }
 
 } // namespace
@@ -95,10 +97,9 @@ private slots:
     void hand_over_and_steps_have_the_same_order()
     {
         const QString html = htmlOf(m_plan);
-        QCOMPARE(stepsOf(html), u"firewall databases hadoop subversion start-receiver1 "
-                                "start-receiver2 start-analyzer1 start-indexer1 start-dashboard "
-                                "clients"_s.split(u' '));
-        QCOMPARE(capturedTexts(u"<b><a href=\"#([^\"]*)\""_s, html), stepsOf(html));
+        QCOMPARE(stepsOf(html),
+                 u"firewall databases hadoop subversion start clients"_s.split(u' '));
+        QCOMPARE(capturedTexts(u"<h3 class=\"step\" id=\"([^\"]*)\""_s, html), stepsOf(html));
     }
 
     void steps_that_are_done_are_left_out()
@@ -108,15 +109,47 @@ private slots:
         RunbookDetails details;
         for (const ReadinessRow::Subject subject : {Databases, ZooKeeper, HBase, Subversion})
             details.readiness.rows.append({subject, ReadinessRow::Observation::Ready});
-        QCOMPARE(stepsOf(htmlOf(plan, details)).first(2),
-                 QStringList({u"firewall"_s, u"start-receiver1"_s}));
+        QCOMPARE(stepsOf(htmlOf(plan, details)).first(2), QStringList({u"firewall"_s, u"start"_s}));
         QVERIFY(textOf(plan, details).contains("Nothing is left to do"_L1));
-        details.readiness.rows[0].observation = ReadinessRow::Observation::ReadyWithWarnings;
-        QVERIFY(!textOf(plan, details).contains("Nothing is left to do"_L1));
-        QVERIFY(textOf(plan, details).contains("check its warnings"_L1));
         details.readiness.rows[0].observation = ReadinessRow::Observation::NotChecked;
         QVERIFY(stepsOf(htmlOf(plan, details)).contains("databases"_L1));
         QVERIFY(!textOf(plan, details).contains("Nothing is left to do"_L1));
+    }
+
+    void warning_of_any_service_is_a_step_and_is_never_green()
+    {
+        using enum ReadinessRow::Subject;
+        const QMap<ReadinessRow::Subject, QString> recipients{{Databases, u"Database"_s},
+                                                              {ZooKeeper, u"Hadoop"_s},
+                                                              {HBase, u"Hadoop"_s},
+                                                              {Hdfs, u"Hadoop"_s},
+                                                              {Subversion, u"Subversion"_s}};
+        const ClusterPlan plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.1.0"_s);
+        RunbookDetails details;
+        for (const ReadinessRow::Subject subject : recipients.keys())
+            details.readiness.rows.append({subject, ReadinessRow::Observation::Ready, u"db:1"_s});
+        for (qsizetype i = 0; i < recipients.size(); ++i) {
+            RunbookDetails warned = details;
+            ReadinessRow &row = warned.readiness.rows[i];
+            row.observation = ReadinessRow::Observation::ReadyWithWarnings;
+            row.advisedMaxConnections = row.subject == Databases ? 1750 : 0;
+            const QString html = htmlOf(plan, warned);
+            QVERIFY(html.contains(u"#readiness\">%1 administrator"_s.arg(recipients[row.subject])));
+            QCOMPARE(html.count("state ok"_L1), recipients.size() - 1);
+            QCOMPARE(html.contains("<li class=\"done\""_L1), row.subject != Databases);
+            QCOMPARE(html.contains("Sets max_connections to 1750 on db:1"_L1),
+                     row.subject == Databases);
+        }
+    }
+
+    void only_a_folder_under_another_path_must_be_copied()
+    {
+        ClusterPlan plan = m_plan;
+        const QString copy = u"First copy each folder to its host, as "_s + plan.nodes[0].home;
+        QVERIFY(!textOf(plan, {Delivery::Folder}).contains(copy));
+        plan.nodes[0].localFolder = u"/srv/demo/a"_s;
+        QCOMPARE(textOf(plan, {Delivery::Folder}).count(copy), 1);
+        QVERIFY(!textOf(plan).contains(copy));
     }
 
     void node_table_has_both_ports_of_the_spark_block_manager()
@@ -129,10 +162,9 @@ private slots:
         ClusterPlan plan = m_plan;
         for (NodePlan &node : plan.nodes)
             node.importedFrom = u"/nowhere"_s;
-        QCOMPARE(stepsOf(htmlOf(plan)), QStringList({u"existing"_s, u"clients"_s}));
+        QCOMPARE(stepsOf(htmlOf(plan)), QStringList({u"change"_s, u"clients"_s}));
         plan.nodes.last().importedFrom.clear();
-        QCOMPARE(stepsOf(htmlOf(plan)),
-                 u"firewall databases existing start-dashboard clients"_s.split(u' '));
+        QCOMPARE(stepsOf(htmlOf(plan)), u"firewall databases change start clients"_s.split(u' '));
     }
 
     void every_connection_pool_is_counted_data()

@@ -40,7 +40,7 @@ private slots:
         fixture.driver.saveScreenshot(u"write-homes-done"_s);
         QCOMPARE(fixture.page()->nextButtonText(), u"&Open folder"_s);
         QVERIFY2(fixture.detail().contains(u"Administrator of receiver1. Starts alone"_s) &&
-                     fixture.detail().contains(u"sh das-setup/node.sh start"_s),
+                     fixture.detail().contains(u"START-HERE.txt"_s),
                  qPrintable(fixture.detail()));
         qputenv("DAS_SETUP_MYSQL_PASSWORD", "mysql-pass");
         qputenv("DAS_SETUP_SVN_PASSWORD", "svn-pass");

@@ -396,25 +396,8 @@ void LocalDeployTarget::finish(const DeploymentResult &deployment)
 
 void LocalDeployTarget::addNextSteps(DeployResult &result, const DeploymentResult &deployment)
 {
-    QStringList changedNodes;
-    for (const NodeProgress &node : deployment.nodes) {
-        if (node.step == DeploymentStep::Configured)
-            changedNodes.append(node.node);
-    }
     const FolderHandover &handover = deployment.handover;
-    QStringList existingNodes;
-    for (const NodePlan &node : plan().nodes) {
-        const auto hasNode = [&node](const QStringList &group) { return group.contains(node.id); };
-        if (std::ranges::none_of(handover.startOrder, hasNode) &&
-            !m_nodesWithoutFolder.contains(node.id))
-            existingNodes.append(node.id);
-    }
-    RemainingWork work =
-        remainingWork(*session().profile(), plan(), handover.readiness, existingNodes);
-    // The folders that were skipped or are unchanged need not be handed over.
-    work.startGroups = handover.startOrder;
-    work.existingNodes.removeIf([&](const QString &id) { return !changedNodes.contains(id); });
-    addHandover(result, work, handover.runbookPath, [this](const NodePlan &node) {
+    addHandover(result, handover.work, handover.runbookPath, [this](const NodePlan &node) {
         return Chip{node.id, node.roles, session().resolvePath(node.folderOnThisComputer())};
     });
 }
