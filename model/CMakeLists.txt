@@ -216,7 +216,6 @@ das_add_model_library(bundle
     readiness.cpp
     readscript.cpp
     recordtext.cpp
-    replacedsecrets.cpp
     rootfiles.cpp
     runbook.cpp
     samplepackzip.cpp
@@ -323,6 +322,7 @@ target_link_libraries(das_cluster
 
 das_add_model_library(deploy
     batches.cpp
+    bundlereview.cpp
     changephases.cpp
     clones.cpp
     comparephase.cpp

@@ -350,6 +350,21 @@
         </translation>
     </message>
     <message numerus="yes">
+        <source>Create %n bundles with %1 for %2?</source>
+        <comment>with 3 changes</comment>
+        <translation>
+            <numerusform>Create %n bundle with %1 for %2?</numerusform>
+            <numerusform>Create %n bundles with %1 for %2?</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n changes</source>
+        <translation>
+            <numerusform>%n change</numerusform>
+            <numerusform>%n changes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>Create %n bundles for %1?</source>
         <translation>
             <numerusform>Create %n bundle for %1?</numerusform>

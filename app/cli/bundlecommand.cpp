@@ -1,7 +1,6 @@
 #include "cli/commands.h"
 
 #include "bundle/bundle.h"
-#include "bundle/replacedsecrets.h"
 #include "bundle/wholepack.h"
 #include "change/computechanges.h"
 #include "cli/acceptrisks.h"
@@ -9,7 +8,7 @@
 #include "cli/interruption.h"
 #include "cli/printreadiness.h"
 #include "cli/secretsource.h"
-#include "deploy/offlinereview.h"
+#include "deploy/bundlereview.h"
 #include "support/text.h"
 
 #include <QDir>
@@ -20,32 +19,55 @@ namespace das {
 
 namespace {
 
-/// Prints the review of the bundles, and asks about its risks and for the passwords that `input`
-/// lacks. Returns false after an error, or if the user declines.
-bool reviewBundles(DeploymentInput &input, CommandContext &context)
+/// Prints the lines of the review that are not in `printedLines` yet, and adds them there.
+std::optional<BundleReview> printBundleReview(const DeploymentInput &input,
+                                              QStringList &printedLines, CommandContext &context)
 {
-    Result<OfflineReview> offline = reviewOffline(input, bundleBaselines(input));
-    if (!offline) {
-        context.reportError(offline.error());
-        return false;
+    Result<BundleReview> bundles = reviewBundles(input, context.text(u"--out"_s));
+    if (!bundles) {
+        context.reportError(bundles.error());
+        return std::nullopt;
     }
-    Review &review = offline->review;
-    review.risks.removeIf([](Risk risk) { return std::ranges::count(kExportRisks, risk) == 0; });
+    Review &review = bundles->review;
     review.passwords.missingNames.clear(); // The command asks for missing passwords next.
-    for (const QString &line : review.summary())
-        context.printMessage(line);
-    if (review.hasRefusedNodes())
-        context.exitCode = ExitUsage;
-    if (context.exitCode != ExitDone || !acceptRisks(review.risks, context))
-        return false;
+    QStringList lines = review.summary();
+    if (review.earlierBundlesTime.isValid() && bundles->missingPasswords.requiredNames.isEmpty()) {
+        lines.prepend(review.describeBaselines());
+        for (const auto &[id, node] : review.filesByNode.asKeyValueRange()) {
+            QStringList names;
+            for (const FileChange &file : std::as_const(node.files))
+                names.append(file.path.section(u'/', -1));
+            if (!names.isEmpty() && !node.isNew)
+                lines.append(Text::tr("Changed files of %1: %2").arg(id, names.join(u", "_s)));
+        }
+    }
+    for (const QString &line : std::as_const(lines)) {
+        if (!printedLines.contains(line))
+            context.printMessage(line);
+    }
+    printedLines += lines;
+    return *bundles;
+}
 
-    const PasswordRequest request = passwordRequestFor(input, offline->comparison);
-    const Result<Secrets> passwords = requestPasswords(request, input.plan, true, context);
-    if (passwords)
-        addRequestedPasswords(input, request, *passwords);
-    else
+/// Prints the review of the bundles, and asks about its risks and for the passwords that `input`
+/// lacks. Returns std::nullopt after an error, or if the user declines.
+std::optional<BundleReview> confirmBundles(DeploymentInput &input, CommandContext &context)
+{
+    QStringList printedLines;
+    const std::optional<BundleReview> bundles = printBundleReview(input, printedLines, context);
+    if (bundles && bundles->review.hasRefusedNodes())
+        context.exitCode = ExitUsage;
+    if (!bundles || context.exitCode != ExitDone || !acceptRisks(bundles->review.risks, context))
+        return std::nullopt;
+
+    const Result<Secrets> passwords =
+        requestPasswords(bundles->missingPasswords, input.plan, true, context);
+    if (!passwords) {
         context.reportError(ExitUsage, passwords.error());
-    return passwords.has_value();
+        return std::nullopt;
+    }
+    addRequestedPasswords(input, bundles->missingPasswords, *passwords);
+    return passwords->isEmpty() ? bundles : printBundleReview(input, printedLines, context);
 }
 
 bool replacesBundles(const ClusterPlan &plan, const CommandContext &context)
@@ -72,7 +94,8 @@ void runBundle(CommandContext &context)
     if (!packs || !fetchMissingJars(*input, context))
         return;
     printPackWarnings(*input, *packs, context);
-    if (!reviewBundles(*input, context))
+    const std::optional<BundleReview> bundles = confirmBundles(*input, context);
+    if (!bundles)
         return;
 
     const Readiness readiness =
@@ -83,22 +106,27 @@ void runBundle(CommandContext &context)
     const Interruption interruption;
     const auto shouldContinue = [&](int /*doneCount*/) { return !interruption.isStopRequested(); };
     const QString folder = context.text(u"--out"_s);
-    const SecretFingerprints earlierSecrets = readKnownSecretFingerprints(*input, folder);
-    const Result<QStringList> paths =
-        writeBundles(*input, folder, shouldContinue,
-                     wantsFullBundles ? BundleKind::WholePack : BundleKind::ChangedFiles,
-                     ForeignExportPolicy::Refuse, readiness);
+    const Result<QStringList> paths = writeBundles(
+        *input, folder, shouldContinue,
+        wantsFullBundles ? BundleKind::WholePack : BundleKind::ChangedFiles,
+        ForeignExportPolicy::Refuse, {.readiness = readiness, .earlier = bundles->earlier});
     if (!paths && interruption.isStopRequested())
         return context.reportError(ExitFailure, paths.error());
     if (!paths)
         return context.reportError(paths.error());
     context.printWrittenPaths(*paths);
     recordAdminPasswordInPlan(context);
-    for (const QString &warning : describeReplacedSecrets(earlierSecrets, folder))
+    for (const QString &warning : bundles->secretWarnings)
         context.printMessage(warning);
     context.printMessage(
         Text::tr("The bundles were created. Open this page in a browser to continue: %1")
             .arg(QDir(folder).filePath(u"cluster/"_s + kRunbookFileName)));
+    if (bundles->earlier) {
+        const RemainingWork work =
+            workForBundles(*input->profile, input->plan, readiness, bundles->earlier);
+        for (const QString &line : describeHandover(input->plan, work))
+            context.printMessage(line);
+    }
     printOpenRows(readiness, context);
 }
 

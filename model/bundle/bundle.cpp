@@ -93,7 +93,7 @@ PackInspectionResults packsBehindBundles(const ClusterPlan &plan, PackInspection
 Result<QStringList> writeBundles(const DeploymentInput &input, const QString &folder,
                                  const ProgressCallback &progress, BundleKind kind,
                                  ForeignExportPolicy foreignExportPolicy,
-                                 const Readiness &readiness)
+                                 const RunbookDetails &details)
 {
     std::optional<ProductPackZip> pack;
     if (kind == BundleKind::WholePack) {
@@ -160,8 +160,8 @@ Result<QStringList> writeBundles(const DeploymentInput &input, const QString &fo
             pack ? checkPackUnchanged(*pack, bundlesSummary.originalFiles) : Result<>();
         !unchanged)
         return tl::unexpected(unchanged.error());
-    for (const BundleFile &file : clusterWideFiles(
-             *input.profile, input.plan, bundlesSummary.changes, {.readiness = readiness}))
+    for (const BundleFile &file :
+         clusterWideFiles(*input.profile, input.plan, bundlesSummary.changes, details))
         stage.add(kClusterFolderName + u'/' + file.path, file.bytes);
     stage.markFilesAsOutdated({}, u"*.zip"_s); // Any other zip is the bundle of a removed node.
     // Version 3.0 wrote the last two files, which runbook.html has replaced.

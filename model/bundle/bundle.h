@@ -71,7 +71,7 @@ enum class BundleKind : quint8 { ChangedFiles, WholePack };
 
 /// Writes a NODE.zip with mode 0600 for each node, and the folder cluster/, into `folder`. Creates
 /// `folder` if necessary. The files are staged in a hidden folder first, so a failed or cancelled
-/// export leaves nothing behind. The runbook shows `readiness`. Returns the paths of the written
+/// export leaves nothing behind. The runbook shows `details`. Returns the paths of the written
 /// files.
 ///
 /// Fails if a node's changes cannot be computed, if a node's name is not a unique and valid file
@@ -84,6 +84,6 @@ Result<QStringList>
 writeBundles(const DeploymentInput &input, const QString &folder,
              const ProgressCallback &progress = {}, BundleKind kind = BundleKind::ChangedFiles,
              ForeignExportPolicy foreignExportPolicy = ForeignExportPolicy::Refuse,
-             const Readiness &readiness = {});
+             const RunbookDetails &details = {});
 
 } // namespace das

@@ -7,11 +7,14 @@
 #include "pack/keystoreinspection.h"
 #include "pack/keytool.h"
 #include "plan/databaseservers.h"
+#include "plan/hdfs.h"
 #include "profile/startline.h"
 #include "support/oneline.h"
 #include "support/text.h"
 
 #include <QDir>
+
+#include <algorithm>
 
 namespace das {
 
@@ -62,7 +65,7 @@ QList<HandoverStep> stepsForServices(const ClusterPlan &plan, const RemainingWor
         steps.append({{},
                       Text::tr("Databases"),
                       Text::tr("Nothing is left to do. The test found all of them.")});
-    if (!work.startGroups.isEmpty())
+    if (work.needsFirewall)
         steps.append({u"firewall"_s,
                       Text::tr("Firewall administrator"),
                       Text::tr("Opens the ports of the nodes and the services."),
@@ -118,7 +121,7 @@ QList<HandoverStep> stepsForNodes(const ClusterPlan &plan, const RemainingWork &
     constexpr qsizetype kMaxNamedNodes = 4;
     QList<HandoverStep> steps;
     if (!work.existingNodes.isEmpty())
-        steps.append({.section = u"change"_s,
+        steps.append({.section = u"restart"_s,
                       .recipient = Text::tr("Administrators of the existing nodes"),
                       .task = Text::tr("Change and restart one node at a time. For another time "
                                        "zone or cluster domain, stop all nodes first."),
@@ -181,6 +184,8 @@ RemainingWork remainingWork(const ProductProfile &profile, const ClusterPlan &pl
         if (!group.isEmpty())
             work.startGroups.append(group);
     }
+    work.needsFirewall = !work.startGroups.isEmpty();
+    work.needsPublishers = !plan.nodesWith(Role::Receiver).isEmpty();
     work.needsDatabases = !work.startGroups.isEmpty() && !readiness.isReady(Databases) &&
                           !creationSqlFileNames(plan).isEmpty();
     const bool usesHadoop = work.isNewCluster && plan.eventStore.kind == EventStoreKind::HBase;
@@ -193,11 +198,60 @@ RemainingWork remainingWork(const ProductProfile &profile, const ClusterPlan &pl
     return work;
 }
 
+RemainingWork workForBundles(const ProductProfile &profile, const ClusterPlan &plan,
+                             const Readiness &readiness,
+                             const std::optional<EarlierHandover> &earlier)
+{
+    if (!earlier)
+        return remainingWork(profile, plan, readiness, existingNodesOfPlan(plan));
+    const ClusterPlan &before = earlier->plan;
+    const auto isNodeOf = [](const ClusterPlan &cluster, const NodePlan &node) {
+        return std::ranges::any_of(cluster.nodes, [&node](const NodePlan &other) {
+            return other.id == node.id || other.endpoint() == node.endpoint(); // It may be renamed.
+        });
+    };
+    QStringList existingNodes;
+    for (const NodePlan &node : plan.nodes) {
+        if (node.wasImported() || isNodeOf(before, node))
+            existingNodes.append(node.id);
+    }
+    RemainingWork work = remainingWork(profile, plan, readiness, existingNodes);
+    for (const NodePlan &node : before.nodes) {
+        if (!isNodeOf(plan, node))
+            work.removedNodes.append(oneLine(node.id));
+    }
+    const auto hasChanged = [&earlier](const QString &name) {
+        return !earlier->unchangedFiles.contains(name);
+    };
+    const RemainingWork first = remainingWork(profile, plan, readiness, {});
+    const EventStorePlan &store = plan.eventStore;
+    const bool hasOtherStore = store.kind != before.eventStore.kind ||
+                               store.zookeeperQuorum != before.eventStore.zookeeperQuorum;
+    work.areDatabasesDone = false;
+    work.needsFirewall = hasChanged(u"ports.csv"_s);
+    work.needsPublishers &= std::ranges::any_of(stepForPublishers(plan).clusterFiles, hasChanged);
+    work.needsDatabases =
+        first.needsDatabases &&
+        (std::ranges::any_of(creationSqlFileNames(plan) << kDatabaseScriptFileName, hasChanged) ||
+         std::ranges::count(readiness.rows, ReadinessRow::Observation::DatabasesMissing,
+                            &ReadinessRow::observation) > 0);
+    work.needsHBase = first.needsHBase && hasOtherStore;
+    work.needsHdfsFolder =
+        first.needsHdfsFolder &&
+        (hasOtherStore || hdfsFileSystemUrl(store) != hdfsFileSystemUrl(before.eventStore));
+    work.needsSubversion =
+        first.needsSubversion && before.deploymentSync.kind != DeploymentSyncKind::Svn;
+    return work;
+}
+
 QList<HandoverStep> handoverSteps(const ClusterPlan &plan, const RemainingWork &work)
 {
     QList<HandoverStep> steps = stepsForServices(plan, work) + stepsForNodes(plan, work);
-    if (!plan.nodesWith(Role::Receiver).isEmpty())
+    if (work.needsPublishers)
         steps.append(stepForPublishers(plan));
+    for (const QString &node : work.removedNodes)
+        steps.append({u"restart"_s, Text::tr("Administrator of %1").arg(node),
+                      Text::tr("Stops the server for good, because the plan no longer has it.")});
     return steps;
 }
 

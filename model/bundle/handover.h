@@ -7,6 +7,8 @@
 #include "bundle/readiness.h"
 #include "bundle/starthere.h"
 
+#include <optional>
+
 namespace das {
 
 /// Describes what people must still do before the nodes run with the written files.
@@ -15,8 +17,11 @@ struct RemainingWork {
     QStringList existingNodes = {};
     /// The nodes that start for the first time, in groups that start together.
     QList<QStringList> startGroups = {};
+    QStringList removedNodes = {}; ///< The nodes that have left the plan.
     bool isNewCluster = false;
     bool areDatabasesDone = false;
+    bool needsFirewall = false;
+    bool needsPublishers = false;
     bool needsDatabases = false;
     bool needsHBase = false;
     bool needsHdfsFolder = false;
@@ -32,6 +37,17 @@ QStringList existingNodesOfPlan(const ClusterPlan &plan);
 /// that `readiness` shows to be ready needs no work.
 RemainingWork remainingWork(const ProductProfile &profile, const ClusterPlan &plan,
                             const Readiness &readiness, const QStringList &existingNodes);
+
+/// Describes the bundles that a new set replaces in its output folder.
+struct EarlierHandover {
+    ClusterPlan plan;
+    QStringList unchangedFiles; ///< The names of the files beside the runbook that stay the same.
+};
+
+/// Returns the work for the bundles of `plan`. After `earlier` ones, it is that of the change.
+RemainingWork workForBundles(const ProductProfile &profile, const ClusterPlan &plan,
+                             const Readiness &readiness,
+                             const std::optional<EarlierHandover> &earlier);
 
 /// One row of "Who gets what, in this order". The texts are translated.
 struct HandoverStep {

@@ -168,14 +168,26 @@ QVariantList handoverValues(const ClusterPlan &plan, const RemainingWork &work)
     return rows;
 }
 
-/// Returns the steps of the nodes' administrators, and those that must come before them.
+/// Returns the hand-over and its steps. After earlier bundles, that of the first installation stays
+/// on the page, because they may not be installed.
 QVariantMap stepValues(const ProductProfile &profile, const ClusterPlan &plan,
-                       const RemainingWork &work)
+                       const RunbookDetails &details)
 {
-    QVariantMap values = serviceStepValues(profile, plan, work);
-    values.insert({{u"hasNewNodes"_s, !work.startGroups.isEmpty()},
-                   {u"isNewCluster"_s, work.isNewCluster},
-                   {u"firstCommitter"_s, firstCommitterId(plan)}});
+    RemainingWork work = workForBundles(profile, plan, details.readiness, details.earlier);
+    work.delivery = details.delivery;
+    const RemainingWork first = workForBundles(profile, plan, details.readiness, {});
+    QVariantMap values{{u"handover"_s, handoverValues(plan, work)},
+                       {u"isChange"_s, details.earlier.has_value()},
+                       {u"hasNewNodes"_s, !first.startGroups.isEmpty()},
+                       {u"needsFirewall"_s, first.needsFirewall || work.needsFirewall},
+                       {u"isNewCluster"_s, first.isNewCluster},
+                       {u"firstCommitter"_s, firstCommitterId(plan)}};
+    QVariantList firstInstallation;
+    if (details.earlier && !first.startGroups.isEmpty())
+        firstInstallation.append(QVariantMap{{u"handover"_s, handoverValues(plan, first)}});
+    values.insert(u"firstInstallation"_s, firstInstallation);
+    work.needsDatabases |= first.needsDatabases;
+    values.insert(serviceStepValues(profile, plan, first.isNewCluster ? first : work));
     return values;
 }
 
@@ -214,6 +226,11 @@ QVariantMap settingValues(const ProductProfile &profile, const ClusterPlan &plan
 
 } // namespace
 
+bool isRunbookOfChange(const QByteArray &page)
+{
+    return page.contains("<h2 id=\"running-nodes\">");
+}
+
 TopologyState drawingState(const ProductProfile &profile, const ClusterPlan &plan,
                            const Readiness &readiness)
 {
@@ -251,10 +268,7 @@ QByteArray runbook(const ProductProfile &profile, const ClusterPlan &originalPla
         {u"hasServices"_s, !services.isEmpty()},
         {u"services"_s, services}};
     values.insert(settingValues(profile, plan));
-    RemainingWork work = remainingWork(profile, plan, details.readiness, existingNodesOfPlan(plan));
-    work.delivery = details.delivery;
-    values.insert(stepValues(profile, plan, work));
-    values.insert(u"handover"_s, handoverValues(plan, work));
+    values.insert(stepValues(profile, plan, details));
     return renderDocument(kRunbookFileName, values);
 }
 

@@ -4,8 +4,7 @@
 /// Generates runbook.html, the page for the people who coordinate the work on a cluster. Every
 /// export and every written folder has it.
 
-#include "bundle/readiness.h"
-#include "bundle/starthere.h"
+#include "bundle/handover.h"
 
 namespace das {
 
@@ -15,6 +14,8 @@ inline const QString kRunbookFileName = u"runbook.html"_s;
 struct RunbookDetails {
     Delivery delivery = Delivery::Bundle;
     Readiness readiness = {};
+    /// If this is set, the runbook begins with the steps of the change.
+    std::optional<EarlierHandover> earlier = {};
 };
 
 /// Returns a self-contained HTML page with the drawing of the cluster, who gets what in which
@@ -22,6 +23,9 @@ struct RunbookDetails {
 /// passwords, and can be printed.
 QByteArray runbook(const ProductProfile &profile, const ClusterPlan &plan,
                    const QList<ChangeSet> &changes, const RunbookDetails &details = {});
+
+/// Returns true if the runbook `page` begins with the steps of a change.
+bool isRunbookOfChange(const QByteArray &page);
 
 /// Returns the state for a drawing of `plan`, with its issues and the test results of `readiness`.
 TopologyState drawingState(const ProductProfile &profile, const ClusterPlan &plan,

@@ -25,20 +25,6 @@ PendingFileChange describeFileChange(const FileChange &file, const SettingEffect
     return pending;
 }
 
-PendingChanges pendingChangesOf(const DeploymentInput &input, const Baseline &baseline,
-                                const ChangeSet &changes, const NodeState &state)
-{
-    const ProductProfile &profile = *input.profile;
-    PendingChanges pending{.changes = changes, .baseline = baseline.kind};
-    for (const FileChange &file : changes.files)
-        pending.files.append(describeFileChange(file, changes.effects));
-    pending.startCommand = findStartCommandChange(profile, baseline.node, changes,
-                                                  state.history.startCommand(), !changes.isNew);
-    if (!changes.isNew || state.hasRun)
-        pending.timeZoneChange = findTimeZoneChange(profile, changes.files, state, input.plan);
-    return pending;
-}
-
 /// Returns the value of Baseline::unconfirmedPaths. The server's user can forge a node's records,
 /// so the other nodes are asked too.
 QStringList findUnconfirmedPaths(const NodeState &node, const ClusterState &state)
@@ -69,6 +55,20 @@ QStringList findUnconfirmedPaths(const NodeState &node, const ClusterState &stat
 bool PendingChanges::hasEffect(EditEffect effect) const
 {
     return std::ranges::find(files, effect, &PendingFileChange::effect) != files.end();
+}
+
+PendingChanges pendingChangesOf(const DeploymentInput &input, const Baseline &baseline,
+                                const ChangeSet &changes, const NodeState &state)
+{
+    const ProductProfile &profile = *input.profile;
+    PendingChanges pending{.changes = changes, .baseline = baseline.kind};
+    for (const FileChange &file : changes.files)
+        pending.files.append(describeFileChange(file, changes.effects));
+    pending.startCommand = findStartCommandChange(profile, baseline.node, changes,
+                                                  state.history.startCommand(), !changes.isNew);
+    if (!changes.isNew || state.hasRun)
+        pending.timeZoneChange = findTimeZoneChange(profile, changes.files, state, input.plan);
+    return pending;
 }
 
 PasswordRequest passwordRequestFor(const DeploymentInput &input, const Comparison &comparison)

@@ -41,6 +41,10 @@ struct PendingChanges {
     bool changesNode() const { return !files.isEmpty() || changesStartCommand() || cloneOrigin; }
 };
 
+/// Returns what `changes` mean for the node of `baseline`, which is in `state`.
+PendingChanges pendingChangesOf(const DeploymentInput &input, const Baseline &baseline,
+                                const ChangeSet &changes, const NodeState &state);
+
 /// The result of comparing nodes with the plan.
 struct Comparison {
     QHash<QString, PendingChanges> pending = {}; ///< The pending changes, by node ID.

@@ -62,6 +62,7 @@ void describeFolderHandover(DeploymentRun &run, const QStringList &newNodes)
     for (QStringList &group : work.startGroups)
         group.removeIf([&newNodes](const QString &node) { return !newNodes.contains(node); });
     work.startGroups.removeAll(QStringList());
+    work.needsFirewall = !work.startGroups.isEmpty();
     work.existingNodes.removeIf([&run](const QString &node) {
         return run.progressForNode(node).step != DeploymentStep::Configured;
     });

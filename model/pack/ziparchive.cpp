@@ -14,12 +14,13 @@ namespace das {
 namespace {
 
 /// Returns the zip's folder that contains bin/version.txt, such as "wso2das-3.0.0/". Returns an
-/// empty string if that file is at the top level or the zip is a jar, and std::nullopt if the zip
-/// is neither a product pack nor a jar.
+/// empty string if that file is at the top level or the zip is a jar or a node bundle, and
+/// std::nullopt for any other zip.
 std::optional<QString> findPackRoot(const QHash<QString, zip_uint64_t> &entries)
 {
     const QString versionFilePath = u"bin/version.txt"_s;
-    if (entries.contains(versionFilePath) || entries.contains(u"META-INF/MANIFEST.MF"_s))
+    if (entries.contains(versionFilePath) || entries.contains(u"META-INF/MANIFEST.MF"_s) ||
+        entries.contains(u"das-setup/node.txt"_s))
         return QString();
     if (entries.isEmpty())
         return std::nullopt;

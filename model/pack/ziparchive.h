@@ -37,8 +37,8 @@ struct ZipIndex {
 /// Opens a zip for reading. Fails if the file is unreadable or not a zip.
 Result<ZipArchive> openZip(const QString &path);
 
-/// Builds the index of `archive`, which was opened from `path`. Fails if the zip is neither a
-/// product pack nor a jar, or has unsafe, duplicate or inconsistent entries.
+/// Builds the index of `archive`, which was opened from `path`. Fails if the zip is not a
+/// product pack, a jar or a node bundle, or has unsafe, duplicate or inconsistent entries.
 Result<ZipIndex> buildZipIndex(zip_t *archive, const QString &path);
 
 } // namespace das

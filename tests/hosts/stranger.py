@@ -215,7 +215,7 @@ class Runbook:
     def __init__(self, computer):
         self.folder = computer.work / 'bundles/cluster'
         self.body = ElementTree.parse(self.folder / 'runbook.html').find('body')
-        rows = self.body.findall("ol[@class='order']/li")
+        rows = self.body.findall("ol[@class='order']")[-1]  # The steps of a change come before those of the first installation.
         self.files_in_order = [[span.text for span in row.iter('span') if span.get('class').startswith('file')] for row in rows]
 
     def commands_below(self, heading_id):

@@ -162,9 +162,9 @@ private slots:
         ClusterPlan plan = m_plan;
         for (NodePlan &node : plan.nodes)
             node.importedFrom = u"/nowhere"_s;
-        QCOMPARE(stepsOf(htmlOf(plan)), QStringList({u"change"_s, u"clients"_s}));
+        QCOMPARE(stepsOf(htmlOf(plan)), QStringList({u"restart"_s, u"clients"_s}));
         plan.nodes.last().importedFrom.clear();
-        QCOMPARE(stepsOf(htmlOf(plan)), u"firewall databases change start clients"_s.split(u' '));
+        QCOMPARE(stepsOf(htmlOf(plan)), u"firewall databases restart start clients"_s.split(u' '));
     }
 
     void every_connection_pool_is_counted_data()

@@ -418,7 +418,7 @@ private slots:
         }
     }
 
-    void plan_change_marks_the_bundles_as_outdated()
+    void later_bundles_take_two_clicks_and_show_only_the_change()
     {
         SampleWizardFixture fixture;
         fixture.driver.fill(u"writeFolderEdit"_s, fixture.path(u"out"_s));
@@ -427,11 +427,29 @@ private slots:
         fixture.page()->validatePage();
         QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"7 bundles are ready to hand over"_s,
                                   test::kBackgroundWorkTimeoutMs);
-        fixture.driver.session().update(
-            u"domain"_s, [](ClusterPlan &plan) { plan.cluster.domain = u"other"_s; });
-        QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"Create 7 bundles for sample?"_s,
-                                  test::kBackgroundWorkTimeoutMs);
-        QVERIFY(fixture.driver.detail().contains(u"will be replaced"_s));
+        WizardDriver &driver = fixture.driver;
+        driver.session().update({},
+                                [](ClusterPlan &plan) { plan.eventStore.eventRetentionDays = 30; });
+        const QString question = u"Create 7 bundles with 1 change for sample?"_s;
+        QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), question, test::kBackgroundWorkTimeoutMs);
+        driver.fill(u"writeFolderEdit"_s, fixture.path(u"elsewhere"_s));
+        QTRY_VERIFY_WITH_TIMEOUT(driver.isNextEnabled(), test::kBackgroundWorkTimeoutMs);
+        QCOMPARE(fixture.headline(), u"Create 7 bundles for sample?"_s);
+        driver.fill(u"writeFolderEdit"_s, fixture.path(u"out"_s));
+
+        QVERIFY(driver.wizard().goToStep(u"event-store"_s));
+        QVERIFY(driver.wizard().goToStep(u"review"_s));
+        QTRY_VERIFY_WITH_TIMEOUT(driver.isNextEnabled(), test::kBackgroundWorkTimeoutMs);
+        driver.saveScreenshot(u"later-bundles"_s);
+        QCOMPARE(fixture.headline(), question);
+        QVERIFY(driver.find(u"reviewChanges"_s)->isVisible());
+        QVERIFY(driver.find(u"reviewChanges"_s)->accessibleDescription().endsWith(u"→ 30."_s));
+        QCOMPARE(driver.find<QAbstractButton>(u"showChangesButton"_s)->text(),
+                 u"&Show the 7 changed files"_s);
+        driver.next();
+        driver.waitForDetail(u"Administrators of the existing nodes"_s);
+        driver.saveScreenshot(u"later-bundles-done"_s);
+        QVERIFY(!driver.detail().contains(u"Firewall"_s));
     }
 };
 

@@ -95,13 +95,13 @@ public:
     /// Reviews and deploys the plan, and verifies that exactly the reviewed files were written.
     void deployAndVerifyReviewedFiles(const QString &targetName)
     {
-        collectReviewedFiles();
-        QVERIFY(!reviewedFiles.isEmpty());
         const Files filesBefore = productFiles();
         QVERIFY(driver.wizard().goToStep(u"review"_s));
         driver.click(targetName + u"TargetRadio"_s);
         if (targetName == "bundles"_L1)
             driver.fill(u"writeFolderEdit"_s, path(u"bundles"_s));
+        collectReviewedFiles();
+        QVERIFY(!reviewedFiles.isEmpty());
         startDeployment();
         if (targetName == "bundles"_L1)
             installBundles();
@@ -332,9 +332,11 @@ private slots:
         QCOMPARE(window.driver.wizard().currentPage()->status().state, StepState::Warning);
         window.driver.saveScreenshot(u"review-other-password"_s);
         window.driver.click(u"bundlesTargetRadio"_s);
-        window.driver.waitForDetail(u"Warning: The bundles get another MySQL"_s);
+        window.driver.waitForDetail(u"another database or Subversion password than the folders"_s);
         QVERIFY(!window.driver.detail().contains(u"The nodes keep"_s));
+        QCOMPARE(window.changes().review().filesByNode.first().baseline, BaselineKind::Pack);
         window.driver.click(u"homesTargetRadio"_s);
+        window.driver.waitForDetail(u"The nodes keep another MySQL"_s);
         window.driver.click(u"deployPasswordButton"_s);
         window.deployAndVerifyReviewedFiles(u"homes"_s);
         const QByteArray contents = window.productFiles().values().join();

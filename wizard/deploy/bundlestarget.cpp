@@ -1,7 +1,6 @@
 #include "deploy/bundlestarget.h"
 
 #include "bundle/bundle.h"
-#include "bundle/replacedsecrets.h"
 #include "change/changecalculator.h"
 #include "connections/connectiontests.h"
 #include "review/plannedchanges.h"
@@ -37,6 +36,14 @@ const QString kBundleFoldersSettingsKey = u"write/writeFolderEdit"_s;
 
 } // namespace
 
+QString rememberedBundleFolder(const PlanSession &session)
+{
+    const QString defaultFolder = session.defaultPlanFolder() + u"/bundles"_s;
+    const QVariantMap folders = QSettings().value(kBundleFoldersSettingsKey).toMap();
+    return session.resolvePath(
+        folders.value(session.filePath(), defaultFolder).toString().trimmed());
+}
+
 BundlesTarget::BundlesTarget(PlanPage &page, PlanSession &session)
     : DeployTarget(page, session,
                    {u"bundles"_s, tr("Node bund&les"), tr("One zip for each administrator.")})
@@ -52,6 +59,8 @@ QCheckBox *BundlesTarget::rareOption()
 void BundlesTarget::refresh()
 {
     prefillOutputFolder();
+    // All folders without bundles have the same review, so typing a path does not repeat it.
+    changes().requestFor(Delivery::Bundle, existingBundles().isEmpty() ? QString() : folder());
     // The option "Include the whole product" copies entries directly from WSO2's zip file into each
     // bundle. It is therefore disabled if the user has chosen an unpacked folder instead.
     const QFileInfo source(session().resolvePath(plan().source));
@@ -66,7 +75,7 @@ QString BundlesTarget::reasonNotReady() const
 {
     if (isProductPackMissing())
         return tr("Choose a product pack");
-    if (!changes().error().message.isEmpty() || !changes().errorOfBundles().isEmpty())
+    if (!changes().error().message.isEmpty())
         return tr("The bundles cannot be created yet");
     if (folder().isEmpty())
         return tr("Choose a folder");
@@ -75,6 +84,11 @@ QString BundlesTarget::reasonNotReady() const
 
 QString BundlesTarget::question() const
 {
+    const Review &planned = changes().review();
+    if (const auto changeCount = int(planned.settings.size() + planned.changedPasswordNames.size());
+        changeCount > 0)
+        return tr("Create %n bundles with %1 for %2?", "with 3 changes", count())
+            .arg(tr("%n changes", nullptr, changeCount), session().name());
     return tr("Create %n bundles for %1?", nullptr, count()).arg(session().name());
 }
 
@@ -90,40 +104,34 @@ QList<CheckRow> BundlesTarget::checkRows()
                        [this] { emit page().stepRequested(u"start"_s); }}}});
     else if (!changes().error().message.isEmpty())
         rows.append(rowForImpossibleComparison(tr("The bundles cannot be created yet")));
-    else if (!changes().errorOfBundles().isEmpty())
-        rows.append({u"comparison"_s, CheckRow::State::Error,
-                     tr("The bundles cannot be created yet"), changes().errorOfBundles()});
-    if (const QFileInfoList existing = existingBundles(); !existing.isEmpty())
+    if (const QFileInfoList existing = existingBundles();
+        !existing.isEmpty() && !changes().review().earlierBundlesTime.isValid())
         rows.append({u"replacedBundles"_s, CheckRow::State::Hint,
                      tr("%n bundles of %1 will be replaced", nullptr, int(existing.size()))
                          .arg(existing.first().lastModified().toString(u"yyyy-MM-dd HH:mm"_s))});
-    return rows + rowsForUncontactedHosts(tr("Each bundle checks its own host."));
+    return rows + rowsForSecretWarnings() +
+           rowsForUncontactedHosts(tr("Each bundle checks its own host."));
+}
+
+QList<CheckRow> BundlesTarget::rowsForSecretWarnings() const
+{
+    QList<CheckRow> rows;
+    for (const QString &warning : changes().details().secretWarnings)
+        rows.append({u"replacedSecret%1"_s.arg(rows.size()), CheckRow::State::Warning,
+                     tr("The bundles replace a password or the key"), warning});
+    return rows;
 }
 
 PackInspectionResults BundlesTarget::packs() const
 {
     PackInspectionResults packs = packsBehindBundles(plan(), session().packs());
-    packs.peers = changes().peersOfBundles();
+    packs.peers = changes().peers();
     return packs;
 }
 
 Review BundlesTarget::review() const
 {
-    Review review = DeployTarget::review();
-    for (const Risk risk : {Risk::KeyChange, Risk::OlderDriver, Risk::SharedDriver}) {
-        if (changes().risksOfBundles().contains(risk))
-            review.risks.append(risk);
-    }
-    return review;
-}
-
-/// Only the bundle of an imported node starts from its folder, and has that folder's passwords.
-bool BundlesTarget::keepsPasswords(const Review &comparison) const
-{
-    return std::ranges::none_of(plan().nodes, [&comparison](const NodePlan &node) {
-        return !node.wasImported() &&
-               comparison.filesByNode.value(node.id).baseline == BaselineKind::Folder;
-    });
+    return {.risks = risksOfPlan(plan()) + changes().review().risks};
 }
 
 QString BundlesTarget::nextButtonText(bool hasFailedTests) const
@@ -162,18 +170,14 @@ void BundlesTarget::start()
     QSettings().setValue(kBundleFoldersSettingsKey, folders);
     const bool includesProductFiles =
         m_includeProductCheckBox->isChecked() && m_includeProductCheckBox->isEnabled();
-    m_replacedSecrets = std::make_shared<QStringList>();
-    m_readiness = ConnectionTests::of(session()).readiness(packs());
-    startWriting([input = deploymentInputFromSession(session()), warnings = m_replacedSecrets,
-                  path = folder(), readiness = m_readiness,
-                  foreignExportPolicy = m_foreignFileOverwritePolicy,
+    m_secretWarnings = rowsForSecretWarnings();
+    m_runbookDetails = {.readiness = ConnectionTests::of(session()).readiness(packs()),
+                        .earlier = changes().details().earlier};
+    startWriting([input = deploymentInputFromSession(session()), path = folder(),
+                  details = m_runbookDetails, foreignExportPolicy = m_foreignFileOverwritePolicy,
                   kind = includesProductFiles ? BundleKind::WholePack : BundleKind::ChangedFiles](
                      const ProgressCallback &progress) {
-        const SecretFingerprints earlierSecrets = readKnownSecretFingerprints(input, path);
-        Result<QStringList> paths =
-            writeBundles(input, path, progress, kind, foreignExportPolicy, readiness);
-        *warnings = describeReplacedSecrets(earlierSecrets, path);
-        return paths;
+        return writeBundles(input, path, progress, kind, foreignExportPolicy, details);
     });
 }
 
@@ -211,15 +215,11 @@ void BundlesTarget::addFields()
     m_fields = newFolderFieldRow(tr("Folder for the bundles"), m_folder, chooseButton);
 }
 
-/// Prefills the output folder with the one that was last used for this plan's bundles, or else with
-/// a folder that is named after the plan.
 void BundlesTarget::prefillOutputFolder()
 {
     if (m_folder->text() != m_prefilledOutputFolder)
         return;
-    const QString defaultBundleFolder = session().defaultPlanFolder() + u"/bundles"_s;
-    const QVariantMap folders = QSettings().value(kBundleFoldersSettingsKey).toMap();
-    m_prefilledOutputFolder = folders.value(session().filePath(), defaultBundleFolder).toString();
+    m_prefilledOutputFolder = rememberedBundleFolder(session());
     const QSignalBlocker blocker(m_folder);
     if (m_folder->text() != m_prefilledOutputFolder) // Setting a text discards the selection.
         m_folder->setText(m_prefilledOutputFolder);
@@ -270,19 +270,18 @@ DeployResult BundlesTarget::resultForBundles(const QStringList &paths) const
     if (std::ranges::any_of(paths,
                             [](const QString &path) { return path.endsWith(kBackupCopySuffix); }))
         sentences.append(tr("Replaced files are kept, with ~ at the end of their names."));
+    if (m_runbookDetails.earlier && existingNodesOfPlan(plan()).isEmpty())
+        sentences.append(tr("If the nodes are not installed yet, follow the runbook instead."));
     DeployResult result{tr("%n bundles are ready to hand over", nullptr, count()),
                         sentences.join(u' ')};
-    for (const QString &warning : std::as_const(*m_replacedSecrets))
-        result.problems.append({u"replacedSecret%1"_s.arg(result.problems.size()),
-                                CheckRow::State::Warning, tr("Some nodes may refuse their bundle"),
-                                warning});
-    addHandover(
-        result,
-        remainingWork(*session().profile(), plan(), m_readiness, existingNodesOfPlan(plan())),
-        folder() + u"/cluster/"_s + kRunbookFileName, [this](const NodePlan &node) {
-            const QString name = node.id + u".zip"_s;
-            return Chip{name, node.roles, folder() + u'/' + name};
-        });
+    result.problems = m_secretWarnings;
+    addHandover(result,
+                workForBundles(*session().profile(), plan(), m_runbookDetails.readiness,
+                               m_runbookDetails.earlier),
+                folder() + u"/cluster/"_s + kRunbookFileName, [this](const NodePlan &node) {
+                    const QString name = node.id + u".zip"_s;
+                    return Chip{name, node.roles, folder() + u'/' + name};
+                });
     return result;
 }
 

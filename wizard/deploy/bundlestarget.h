@@ -1,5 +1,6 @@
 #pragma once
 
+#include "bundle/runbook.h"
 #include "bundle/stagedfolder.h"
 #include "deploy/deploytarget.h"
 
@@ -8,6 +9,10 @@
 namespace das {
 
 class WrappingCheckBox;
+
+/// Returns the folder in which the bundles of the session's plan were last created, or else a
+/// folder that is named after the plan.
+QString rememberedBundleFolder(const PlanSession &session);
 
 /// The deployment method that creates a zip file (bundle) for each node, and a "cluster" folder
 /// with the shared files, as `das-setup bundle` does.
@@ -25,7 +30,6 @@ public:
     QList<CheckRow> checkRows() override;
     PackInspectionResults packs() const override;
     Review review() const override;
-    bool keepsPasswords(const Review &comparison) const override;
     QString nextButtonText(bool hasFailedTests) const override;
     void confirm(const std::function<void(bool)> &answer) override;
     void start() override;
@@ -38,6 +42,7 @@ private:
     void prefillOutputFolder();
     QStringList outputFileNames() const;
     QFileInfoList existingBundles() const;
+    QList<CheckRow> rowsForSecretWarnings() const;
     bool isProductPackMissing() const;
     void finishWriting(const Result<QStringList> &paths) override;
     DeployResult resultForBundles(const QStringList &paths) const;
@@ -45,10 +50,9 @@ private:
     QWidget *m_fields = nullptr;
     QLineEdit *m_folder = nullptr;
     WrappingCheckBox *m_includeProductCheckBox = nullptr;
-    /// The result of describeReplacedSecrets() for the last bundles. The worker thread sets it.
-    std::shared_ptr<QStringList> m_replacedSecrets;
-    /// The readiness that was written into the last bundles.
-    Readiness m_readiness;
+    /// The warnings about the last bundles, and what their runbook was told.
+    QList<CheckRow> m_secretWarnings;
+    RunbookDetails m_runbookDetails;
     /// The output folder that was last filled in automatically. If the folder field has a different
     /// text, the user has changed it.
     QString m_prefilledOutputFolder;

@@ -429,15 +429,15 @@ void DeployPage::refresh()
 
 void DeployPage::refreshReview()
 {
+    m_deployMethodChooser->setOffered(m_sshMethod, !hasOnlySampleNodes(plan()));
+    m_deployMethodChooser->setChosen(m_target);
+    m_target->refresh();
     {
         // The signal of this request would only repeat the refresh that is under way.
         PlannedChanges &changes = PlannedChanges::of(session());
         const QSignalBlocker blocker(changes);
         changes.request();
     }
-    m_deployMethodChooser->setOffered(m_sshMethod, !hasOnlySampleNodes(plan()));
-    m_deployMethodChooser->setChosen(m_target);
-    m_target->refresh();
     m_reviewView->refresh(hasComparison(), m_target == m_localFoldersMethod &&
                                                m_localFoldersMethod->isTableRequested());
     m_readinessPanel->refresh(*m_target, comparison(), !m_reviewView->describesChange());

@@ -83,7 +83,7 @@ QStringList DeployTarget::missingPasswords() const
 {
     return changes().state() == PlannedChanges::State::NotPossible
                ? missingRequiredPasswordNames(plan(), m_session.secrets())
-               : changes().passwordsMissingForBundles();
+               : changes().review().passwords.missingNames;
 }
 
 void DeployTarget::checkAgain()

@@ -87,9 +87,6 @@ public:
     virtual PackInspectionResults packs() const { return m_session.packs(); }
     /// Returns false if the nodes have their jars, whatever packs() contains.
     virtual bool mayNodesLackJars() const { return true; }
-    /// Returns false if this method writes the passwords of this computer, although `comparison`
-    /// has found that the nodes keep theirs.
-    virtual bool keepsPasswords(const Review & /*comparison*/) const { return true; }
     /// Returns true if the deployment creates the databases that are missing.
     virtual bool createsDatabases() const { return false; }
     /// Returns the names of the passwords that the user must enter first.

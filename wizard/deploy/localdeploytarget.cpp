@@ -73,7 +73,8 @@ bool hasChosenFolder(const NodePlan &node, const NodeReview *preview)
         return true;
     return preview != nullptr
                ? preview->baseline == BaselineKind::Folder
-               : !node.wasImportedFromElsewhere() && QFileInfo(node.folderOnThisComputer()).isDir();
+               : !node.wasImportedFromElsewhere() && !isCopyOfConfiguration(node.localFolder) &&
+                     QFileInfo(node.folderOnThisComputer()).isDir();
 }
 
 /// Returns true if the deployment would write exactly what the Review page has `shown`.
@@ -119,6 +120,7 @@ bool LocalDeployTarget::isTableRequested() const
 
 void LocalDeployTarget::refresh()
 {
+    changes().requestFor(Delivery::Folder);
     if (isReading())
         return;
     m_nodesToChange.clear();
@@ -143,7 +145,8 @@ void LocalDeployTarget::addRowForNode(const NodePlan &node, QList<DeployRow> &ro
     const bool needsPack = needsUnpacking(node);
     if (!hasChosenFolder(node, preview)) {
         m_nodesWithoutFolder.append(node.id);
-        const bool hasCopy = preview != nullptr && preview->baseline == BaselineKind::Copy;
+        const bool hasCopy = isCopyOfConfiguration(folder) ||
+                             (preview != nullptr && preview->baseline == BaselineKind::Copy);
         return rows.append({node.id,
                             hasCopy ? tr("only a copy; create bundles") : tr("no folder chosen"),
                             {},

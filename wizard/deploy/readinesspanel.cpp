@@ -45,22 +45,6 @@ QString passwordLabel(const ClusterPlan &plan, const QString &name)
                : ReadinessPanel::tr("%1 password").arg(serviceTitlesForPasswords(plan, {name}));
 }
 
-/// Returns a warning for each password in which the bundles differ from the folders.
-QList<CheckRow> rowsForReplacedPasswords(const ClusterPlan &plan, const Review &comparison)
-{
-    QList<CheckRow> rows;
-    for (const QString &name : comparison.passwords.differingNames) {
-        rows.append(
-            {u"otherPassword:"_s + name, RowState::Warning,
-             name == kAdminPasswordName
-                 ? ReadinessPanel::tr(
-                       "The bundles get another administrator password than the folders have")
-                 : ReadinessPanel::tr("The bundles get another %1 password than the folders have")
-                       .arg(serviceTitlesForPasswords(plan, {name}))});
-    }
-    return rows;
-}
-
 int countRows(const QList<CheckRow> &rows, RowState state)
 {
     return int(std::ranges::count(rows, state, &CheckRow::state));
@@ -148,10 +132,7 @@ void ReadinessPanel::refresh(DeployTarget &target, const Review *comparison, boo
     QList<CheckRow> rows = rowsForIssues(m_session.issues() + m_session.importIssues()) + m_needs +
                            rowsForOtherPasswords(m_needs);
     if (comparison != nullptr) {
-        const QList<CheckRow> passwordRows =
-            target.keepsPasswords(*comparison)
-                ? rowsForPasswordsOfNodes(readiness, *comparison)
-                : rowsForReplacedPasswords(m_session.plan(), *comparison);
+        const QList<CheckRow> passwordRows = rowsForPasswordsOfNodes(readiness, *comparison);
         m_needs += passwordRows;
         rows = passwordRows + rowsForComparison(*comparison, showsRemarks) + rows;
     }
@@ -343,11 +324,6 @@ QList<CheckRow> ReadinessPanel::rowsForComparison(const Review &comparison, bool
                             }}};
         rows.append(row);
     }
-    if (const auto count = int(m_session.plan().nodes.size() - comparison.nodes.size());
-        count > 0 && comparison.isFilesOnly)
-        rows.append({u"uncompared"_s, RowState::NotChecked,
-                     tr("%n nodes were not compared, because the product pack is missing", nullptr,
-                        count)});
     for (const QString &remark : showsRemarks ? describeRemarks(comparison) : QStringList())
         rows.append({u"remark:"_s + remark, RowState::Hint, remark});
     return rows;

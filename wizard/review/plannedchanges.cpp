@@ -30,6 +30,26 @@ QString stepOfSetting(const QString &planKey)
     return step.isEmpty() ? u"start"_s : step;
 }
 
+/// Returns the baselines of the nodes that have a folder, or get one from the product pack. If no
+/// node has one, returns all whose files are known, as a preview.
+QList<Baseline> baselinesOfChosenFolders(const DeploymentInput &input)
+{
+    QList<Baseline> known = knownBaselines(input);
+    known.removeIf(lacksFiles);
+    if (!QFileInfo::exists(input.source) && !std::ranges::all_of(known, needsPack))
+        known.removeIf(needsPack);
+    QList<Baseline> chosen = known;
+    chosen.removeIf([](const Baseline &baseline) {
+        return baseline.kind != BaselineKind::Folder && !needsUnpacking(baseline.node);
+    });
+    return chosen.isEmpty() ? known : chosen;
+}
+
+BundleReview withoutBundleDetails(const OfflineReview &folders)
+{
+    return {folders.review};
+}
+
 } // namespace
 
 PlannedChanges &PlannedChanges::of(PlanSession &session)
@@ -75,39 +95,36 @@ void PlannedChanges::request()
     if (const auto missing = std::ranges::find_if(baselines, lacksFiles);
         missing != baselines.end())
         m_error = missingFilesError(missing->node);
-    if (std::ranges::all_of(baselines, lacksFiles))
+    if (m_delivery == Delivery::Folder ? std::ranges::all_of(baselines, lacksFiles)
+                                       : !m_error.message.isEmpty())
         return setPreviewError(m_error, {});
     m_state = State::Running;
-    m_watcher.setFuture(QtConcurrent::run([input](QPromise<Result<OfflineResult>> &promise) {
-        promise.addResult(
-            compute(input, [&promise](int /*node*/) { return !promise.isCanceled(); }));
-    }));
+    m_watcher.setFuture(
+        QtConcurrent::run([input, isForFolders = m_delivery == Delivery::Folder,
+                           folder = m_bundleFolder](QPromise<Result<OfflineResult>> &promise) {
+            const auto progress = [&promise](int /*node*/) { return !promise.isCanceled(); };
+            const QList<Baseline> chosen =
+                isForFolders ? baselinesOfChosenFolders(input) : bundleBaselines(input);
+            const Result<BundleReview> result =
+                isForFolders ? reviewOffline(input, chosen, progress).map(withoutBundleDetails)
+                             : reviewBundles(input, folder, progress);
+            promise.addResult(result.map([&](const BundleReview &planned) {
+                return OfflineResult{planned, diffsOfReview(planned.review),
+                                     isForFolders ? QHash<QString, CopiedPeer>()
+                                                  : findCopiedPeers(input, chosen)};
+            }));
+        }));
     emit changed();
 }
 
-/// Reviews the plan for the newest files that are known of each node. Imported nodes without files
-/// are left out, and so are the nodes that would need a missing product pack.
-Result<PlannedChanges::OfflineResult> PlannedChanges::compute(const DeploymentInput &input,
-                                                              const ProgressCallback &progress)
+void PlannedChanges::requestFor(Delivery delivery, const QString &bundleFolder)
 {
-    const bool hasPack = QFileInfo::exists(input.source);
-    QList<Baseline> baselines = knownBaselines(input);
-    baselines.removeIf(lacksFiles);
-    if (!hasPack && !std::ranges::all_of(baselines, needsPack))
-        baselines.removeIf(needsPack);
-    return reviewOffline(input, baselines, progress).map([&](const OfflineReview &known) {
-        const bool hasFolders =
-            std::ranges::count(baselines, BaselineKind::Folder, &Baseline::kind) > 0;
-        const Result<OfflineReview> ownReview =
-            hasPack && hasFolders ? reviewOffline(input, bundleBaselines(input), progress) : known;
-        const OfflineReview bundles = ownReview.value_or(known);
-        return OfflineResult{known.review,
-                             diffsOfReview(known.review),
-                             bundles.review.passwords.missingNames,
-                             bundles.review.risks,
-                             findCopiedPeers(input, bundleBaselines(input)),
-                             ownReview ? QString() : ownReview.error().text()};
-    });
+    const QSignalBlocker blocker(this);
+    if (delivery != m_delivery || bundleFolder != m_bundleFolder)
+        invalidate();
+    m_delivery = delivery;
+    m_bundleFolder = bundleFolder;
+    request();
 }
 
 void PlannedChanges::invalidate()

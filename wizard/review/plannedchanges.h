@@ -1,6 +1,6 @@
 #pragma once
 
-#include "deploy/review.h"
+#include "deploy/bundlereview.h"
 #include "pack/packinspection.h"
 #include "review/reviewdiffs.h"
 #include "support/progresscallbacks.h"
@@ -12,9 +12,8 @@ namespace das {
 
 class PlanSession;
 
-/// Holds the offline review of the plan with the files on this computer. A deployment into
-/// folders and the bundles are based on it, and the Review page shows it unless it has asked the
-/// nodes. It is computed in a worker thread when a page calls request().
+/// Holds the review of what a deployment into folders, or a set of bundles, will write. It is
+/// computed in a worker thread when the chosen deployment method requests it.
 class PlannedChanges : public QObject {
     Q_OBJECT
 
@@ -28,25 +27,21 @@ public:
     /// Starts computing which files the next deployment will change, unless an up-to-date result
     /// exists or is being computed.
     void request();
+    /// Calls request() for the nodes' folders, or for bundles that replace those in `bundleFolder`.
+    /// The caller is refreshing the page, so changed() is not emitted before the result arrives.
+    void requestFor(Delivery delivery, const QString &bundleFolder = {});
     /// Discards the computed list of file changes, so that request() computes it again. Call this
     /// when the files of the nodes may have changed.
     void invalidate();
 
     State state() const { return m_state; }
     /// Returns the pending changes and their diffs. They are empty unless the state is Ready.
-    const Review &review() const { return m_result.review; }
+    const Review &review() const { return m_result.planned.review; }
     const ReviewDiffs &diffs() const { return m_result.diffs; }
-    /// Returns the names of the passwords that bundles need. Bundles can need more than review(),
-    /// because they do not start from the folders on this computer.
-    const QStringList &passwordsMissingForBundles() const
-    {
-        return m_result.passwordsMissingForBundles;
-    }
-    /// Returns why no bundles can be created although review() exists, or an empty string.
-    const QString &errorOfBundles() const { return m_result.errorOfBundles; }
-    /// Returns the risks of the bundles, and the peers that they copy.
-    const QList<Risk> &risksOfBundles() const { return m_result.risksOfBundles; }
-    const QHash<QString, CopiedPeer> &peersOfBundles() const { return m_result.peersOfBundles; }
+    /// Returns review() with the details that only bundles have.
+    const BundleReview &details() const { return m_result.planned; }
+    /// Returns the peers that the bundles of new nodes copy, by node ID.
+    const QHash<QString, CopiedPeer> &peers() const { return m_result.peers; }
     /// Returns why the changes cannot be computed, or why review() lacks an imported node. Its
     /// message is empty if there is no such problem.
     const Error &error() const { return m_error; }
@@ -59,16 +54,10 @@ signals:
 
 private:
     struct OfflineResult {
-        Review review;
+        BundleReview planned;
         ReviewDiffs diffs;
-        QStringList passwordsMissingForBundles;
-        QList<Risk> risksOfBundles;
-        QHash<QString, CopiedPeer> peersOfBundles;
-        QString errorOfBundles;
+        QHash<QString, CopiedPeer> peers;
     };
-
-    static Result<OfflineResult> compute(const DeploymentInput &input,
-                                         const ProgressCallback &progress);
 
     explicit PlannedChanges(PlanSession &session);
     void finish();
@@ -78,6 +67,8 @@ private:
     /// Delivers the result of the latest background computation of the file changes.
     QFutureWatcher<Result<OfflineResult>> m_watcher;
     State m_state = State::Outdated;
+    Delivery m_delivery = Delivery::Bundle;
+    QString m_bundleFolder;
     OfflineResult m_result;
     /// The path of the plan file when the changes were computed. If the plan is saved elsewhere,
     /// its relative paths change their meaning, so the changes must be computed again.
