@@ -74,6 +74,14 @@ void waitUntilPageIsLoaded(const das::SetupWizard &wizard)
     QApplication::processEvents();
 }
 
+void showPage(das::SetupWizard &wizard, const QString &id)
+{
+    if (id == das::kStartPageId)
+        wizard.showStartPage();
+    else
+        wizard.goToStep(id);
+}
+
 /// Saves a screenshot of every page as NN-ID.png in `folder`. Returns the program's exit code.
 int writeScreenshots(das::SetupWizard &wizard, const QString &folder)
 {
@@ -94,12 +102,8 @@ int writeScreenshots(das::SetupWizard &wizard, const QString &folder)
     wizard.show();
     waitForWindowLoop.exec();
     int screenshotNumber = 0;
-    const QString startPageName = u"all-clusters"_s;
-    for (const QString &id : QStringList(startPageName) + wizard.stepIds()) {
-        if (id == startPageName)
-            wizard.showStartPage();
-        else
-            wizard.goToStep(id);
+    for (const QString &id : das::windowPageIds()) {
+        showPage(wizard, id);
         waitUntilPageIsLoaded(wizard);
         const QString path =
             folder + u"/%1-%2.png"_s.arg(screenshotNumber++, 2, 10, QLatin1Char('0')).arg(id);
@@ -146,10 +150,12 @@ int main(int argc, char *argv[])
         return print(QApplication::applicationName() + u' ' + QApplication::applicationVersion() +
                      u'\n');
     parser.process(application); // Handles --help-all.
-    if (parser.isSet(pageOptionName) && !das::stepIds().contains(parser.value(pageOptionName)))
-        return printError(das::Text::tr("Unknown page %1. Pages: %2.")
-                              .arg(parser.value(pageOptionName), das::stepIds().join(u", "_s)),
-                          ExitUsage);
+    if (parser.isSet(pageOptionName) &&
+        !das::windowPageIds().contains(parser.value(pageOptionName)))
+        return printError(
+            das::Text::tr("Unknown page %1. Pages: %2.")
+                .arg(parser.value(pageOptionName), das::windowPageIds().join(u", "_s)),
+            ExitUsage);
 
     das::DesktopKeyring keyring(kKeyringTimeout);
     das::PlanSession session;
@@ -173,7 +179,7 @@ int main(int argc, char *argv[])
     if (hasPlanFile)
         das::addRecentPlan(session.filePath());
     if (parser.isSet(pageOptionName))
-        wizard.goToStep(parser.value(pageOptionName));
+        showPage(wizard, parser.value(pageOptionName));
     else if (!hasPlanFile)
         wizard.showStartPage();
     QObject::connect(&wizard, &das::SetupWizard::opened, &wizard, [&] {

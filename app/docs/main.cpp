@@ -61,7 +61,7 @@ FileFromTemplate commandLineManPage(const Program &program)
 FileFromTemplate wizardManPage(const Program &program)
 {
     QList<HelpRow> wizardPageRows;
-    for (const QString &id : stepIds())
+    for (const QString &id : windowPageIds())
         wizardPageRows.append({id, stepTitle(id)});
     return {u"das-setup-wizard.1"_s,
             u"das-setup-wizard.1.in"_s,

@@ -217,7 +217,7 @@ class Bench:
                        diff=lambda: self.measure(self.programs[0], "diff", self.write_cluster_plan(700)))
         # The benchmark types into each wizard page, which makes the plan invalid. The pages that need a valid plan are
         # therefore measured first.
-        pages = ["review", "cluster", "history", "security", "start", "databases", "event-store", "nodes", "deployment-synchronizer"]
+        pages = ["review", "cluster", "history", "security", "product", "databases", "event-store", "nodes", "deployment-synchronizer"]
         runs = [subprocess.run([typing, self.write_cluster_plan(40), *pages], env=self.environment, check=True, text=True,
                                stdout=subprocess.PIPE).stdout.split()[1::2] for _ in range(self.runs)]
         for page, times in zip(pages, zip(*runs)):

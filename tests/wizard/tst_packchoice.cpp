@@ -145,10 +145,10 @@ void TestPackChoice::product_zip_can_be_chosen_by_drag_and_drop()
     mimeData.setUrls({QUrl::fromLocalFile(*zip)});
     QDragEnterEvent dragEnterEvent(QPoint(5, 5), Qt::CopyAction, &mimeData, Qt::LeftButton,
                                    Qt::NoModifier);
-    QApplication::sendEvent(driver.wizard().page(u"start"_s), &dragEnterEvent);
+    QApplication::sendEvent(driver.wizard().page(u"product"_s), &dragEnterEvent);
     QVERIFY(dragEnterEvent.isAccepted());
     QDropEvent dropEvent(QPointF(5, 5), Qt::CopyAction, &mimeData, Qt::LeftButton, Qt::NoModifier);
-    QApplication::sendEvent(driver.wizard().page(u"start"_s), &dropEvent);
+    QApplication::sendEvent(driver.wizard().page(u"product"_s), &dropEvent);
     QVERIFY(dropEvent.isAccepted());
     QTRY_COMPARE(driver.session().plan().product, kSamplePackProductId);
     QCOMPARE(driver.session().plan().source, *zip);
@@ -161,7 +161,7 @@ void TestPackChoice::plan_file_is_not_taken_as_a_pack()
     mimeData.setUrls({QUrl::fromLocalFile(u"/somewhere/orders.dasplan"_s)});
     QDragEnterEvent dragEnterEvent(QPoint(5, 5), Qt::CopyAction, &mimeData, Qt::LeftButton,
                                    Qt::NoModifier);
-    QApplication::sendEvent(driver.wizard().page(u"start"_s), &dragEnterEvent);
+    QApplication::sendEvent(driver.wizard().page(u"product"_s), &dragEnterEvent);
     QVERIFY(driver.session().plan().source.isEmpty());
     QVERIFY(driver.find<QLineEdit>(u"sourceEdit"_s)->text().isEmpty());
 }
@@ -199,7 +199,7 @@ void TestPackChoice::unusable_product_pack_disables_the_next_button()
     QVERIFY(!driver.isNextEnabled());
     QVERIFY(!driver.reason().isEmpty());
     QCOMPARE(driver.session().plan().product, u"wso2das-3.0.0"_s);
-    QCOMPARE(driver.wizard().page(u"start"_s)->status().state, StepState::Error);
+    QCOMPARE(driver.wizard().page(u"product"_s)->status().state, StepState::Error);
 }
 
 void TestPackChoice::pack_without_a_version_asks_for_the_version()
@@ -223,7 +223,7 @@ void TestPackChoice::missing_pack_is_a_warning()
     QTRY_COMPARE(packIssueTexts(driver, &CheckRow::title),
                  QStringList{u"/nowhere/wso2das-3.1.0.zip does not exist"_s});
     QVERIFY(driver.isNextEnabled());
-    QCOMPARE(driver.wizard().page(u"start"_s)->status().state, StepState::Warning);
+    QCOMPARE(driver.wizard().page(u"product"_s)->status().state, StepState::Warning);
 }
 
 void TestPackChoice::window_can_close_while_a_pack_is_inspected()
@@ -293,7 +293,7 @@ void TestPackChoice::traces_of_an_earlier_server_run_are_reported()
     const QStringList noticeTitles = packIssueTexts(driver, &CheckRow::title);
     QCOMPARE_EQ(noticeTitles.size(), notice.isEmpty() ? 0 : 1);
     QVERIFY(driver.isNextEnabled());
-    const QList<Issue> pageIssues = driver.wizard().page(u"start"_s)->pageIssues();
+    const QList<Issue> pageIssues = driver.wizard().page(u"product"_s)->pageIssues();
     QCOMPARE_EQ(pageIssues.size(), noticeTitles.size());
     if (notice.isEmpty())
         return;
@@ -303,7 +303,7 @@ void TestPackChoice::traces_of_an_earlier_server_run_are_reported()
     // From another page, F8 leads to the warning about the product pack.
     QVERIFY(driver.wizard().goToStep(u"history"_s));
     driver.wizard().goToAdjacentIssue(true);
-    QCOMPARE(driver.wizard().currentStepId(), u"start"_s);
+    QCOMPARE(driver.wizard().currentStepId(), u"product"_s);
 }
 
 void TestPackChoice::jars_that_the_deployment_downloads_are_no_issue()

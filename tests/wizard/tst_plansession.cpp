@@ -420,8 +420,8 @@ private slots:
         const QTemporaryDir folder;
         const QString path = folder.filePath(u"a.dasplan"_s);
         PlanSession session;
-        session.markStepVisited(u"start"_s);
-        QVERIFY(session.isStepVisited(u"start"_s));
+        session.markStepVisited(u"product"_s);
+        QVERIFY(session.isStepVisited(u"product"_s));
         QVERIFY(!session.isStepVisited(u"cluster"_s));
         QVERIFY_OK(session.save(path));
         QVERIFY_OK(session.open(path));

@@ -71,7 +71,7 @@ private slots:
         test::WizardDriver driver(initialPlanWithPattern(Pattern::MinimumHa));
         QVERIFY(driver.find<QRadioButton>(u"minimum-haRadio"_s)->isChecked());
         QVERIFY(!driver.find<QRadioButton>(u"fully-distributedRadio"_s)->isChecked());
-        driver.saveScreenshot(u"start"_s);
+        driver.saveScreenshot(u"product"_s);
     }
 
     void choosing_a_card_starts_a_plan_with_that_pattern()
@@ -170,7 +170,7 @@ private slots:
         driver.click(u"chooseZipButton"_s);
         QTRY_COMPARE(driver.session().plan().product, kSamplePackProductId);
         QCOMPARE(driver.session().plan().source, *zip);
-        QCOMPARE(driver.step(), u"start"_s);
+        QCOMPARE(driver.step(), u"product"_s);
         QCOMPARE(driver.session().undoStack().count(), 1);
     }
 

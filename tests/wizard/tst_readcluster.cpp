@@ -105,7 +105,7 @@ private slots:
 
         driver.click(u"readingReviewButton"_s);
         QCOMPARE(driver.step(), u"review"_s);
-        QVERIFY(driver.wizard().goToStep(u"start"_s));
+        QVERIFY(driver.wizard().goToStep(u"product"_s));
         QVERIFY(driver.find(u"reading"_s)->isVisible());
         driver.saveScreenshot(u"start-cluster-was-read"_s);
         driver.click(u"showReadingButton"_s);
@@ -211,7 +211,7 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(driver.session().plan() == asReadFromFolders(m_plan),
                                  kBackgroundWorkTimeoutMs);
         QTest::keyClick(driver.find(u"readingList"_s), Qt::Key_Escape);
-        QCOMPARE(driver.step(), u"start"_s);
+        QCOMPARE(driver.step(), u"product"_s);
     }
 
     void modified_plan_is_kept_if_the_user_cancels()

@@ -379,7 +379,7 @@ private slots:
         // Simulate a program that was killed during a deployment, which leaves this setting behind.
         QSettings().setValue(u"rollout/underWay"_s, plan);
         fixture.driver.session().start({});
-        fixture.driver.wizard().goToStep(u"start"_s);
+        fixture.driver.wizard().goToStep(u"product"_s);
         fixture.driver.wizard().offerRecovery();
         QCOMPARE(shownDialogTexts, QStringList{u"DAS Setup closed during a deployment"_s});
         QCOMPARE(fixture.driver.session().filePath(), plan);
@@ -392,9 +392,9 @@ private slots:
         // Open a plan with unsaved changes. When the wizard then reports the interrupted
         // deployment, it must not switch to that deployment's plan.
         fixture.driver.session().start(unsavedPlan, true);
-        fixture.driver.wizard().goToStep(u"start"_s);
+        fixture.driver.wizard().goToStep(u"product"_s);
         fixture.driver.wizard().offerRecovery();
-        QCOMPARE(fixture.driver.step(), u"start"_s);
+        QCOMPARE(fixture.driver.step(), u"product"_s);
     }
 
     void removing_a_node_needs_confirmation()

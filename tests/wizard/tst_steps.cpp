@@ -27,7 +27,7 @@ Issue issueWithSeverity(Severity severity)
 
 QList<Step> sampleSteps()
 {
-    return {{.id = u"start"_s, .title = u"Start"_s, .isReachable = true},
+    return {{.id = u"product"_s, .title = u"Start"_s, .isReachable = true},
             {.id = u"cluster"_s,
              .title = u"Cluster"_s,
              .status = {.summary = u"1 error"_s, .state = StepState::Error},

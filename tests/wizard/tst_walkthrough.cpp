@@ -160,7 +160,7 @@ void TestWalkthrough::going_back_and_forward_keeps_every_input()
         m_user->press(Qt::Key_Left, Qt::AltModifier);
         QCOMPARE(m_user->plan(), m_samplePlan);
     }
-    QCOMPARE(m_user->driver().step(), u"start"_s);
+    QCOMPARE(m_user->driver().step(), u"product"_s);
     for (qsizetype i = 1; i <= ids.indexOf(u"review"_s); ++i) {
         m_user->press(Qt::Key_Right, Qt::AltModifier);
         QCOMPARE(m_user->driver().step(), ids[i]);
@@ -172,7 +172,7 @@ void TestWalkthrough::going_back_and_forward_keeps_every_input()
 
 void TestWalkthrough::choosePattern()
 {
-    QCOMPARE(m_user->driver().step(), u"start"_s);
+    QCOMPARE(m_user->driver().step(), u"product"_s);
     m_user->fill(u"clusterNameEdit"_s, m_samplePlan.name);
     m_user->click(u"minimum-haRadio"_s);
     QCOMPARE(m_user->plan().pattern, Pattern::MinimumHa);

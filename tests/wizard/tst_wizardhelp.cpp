@@ -33,7 +33,7 @@ ProcessOutput runWizard(const QStringList &arguments)
 
 QStringList pageIds()
 {
-    QStringList ids;
+    QStringList ids{u"start"_s};
     for (const PageEntry &entry : pageTable())
         ids.append(entry.id);
     return ids;
@@ -84,7 +84,7 @@ void TestWizardHelp::usage_error_is_explained()
 {
     const ProcessOutput outputForUnknownPage = runWizard({u"--page"_s, u"nonsense"_s});
     QCOMPARE(outputForUnknownPage.exitCode, 2);
-    QVERIFY(outputForUnknownPage.err.contains(u"Unknown page nonsense. Pages: start, nodes, "_s));
+    QVERIFY(outputForUnknownPage.err.contains(u"Unknown page nonsense. Pages: start, product, "_s));
     const ProcessOutput outputForUnknownOption = runWizard({u"--frob"_s});
     QCOMPARE(outputForUnknownOption.exitCode, 2);
     QVERIFY(outputForUnknownOption.err.contains(u"frob"_s));

@@ -100,8 +100,8 @@ QList<CheckRow> BundlesTarget::checkRows()
                      CheckRow::State::Error,
                      tr("Choose a product pack"),
                      tr("Bundles are created from the original files."),
-                     {{tr("Go to %1").arg(stepTitle(u"start"_s)), u"goToStepButton"_s,
-                       [this] { emit page().stepRequested(u"start"_s); }}}});
+                     {{tr("Go to %1").arg(stepTitle(u"product"_s)), u"goToStepButton"_s,
+                       [this] { emit page().stepRequested(u"product"_s); }}}});
     else if (!changes().error().message.isEmpty())
         rows.append(rowForImpossibleComparison(tr("The bundles cannot be created yet")));
     if (const QFileInfoList existing = existingBundles();

@@ -27,7 +27,7 @@ bool lacksFiles(const Baseline &baseline)
 QString stepOfSetting(const QString &planKey)
 {
     const QString step = stepForPlanKey(planKey);
-    return step.isEmpty() ? u"start"_s : step;
+    return step.isEmpty() ? u"product"_s : step;
 }
 
 /// Returns the baselines of the nodes that have a folder, or get one from the product pack. If no

@@ -45,7 +45,7 @@ QString draggedProductPackPath(const QMimeData &data)
 } // namespace
 
 ProductPage::ProductPage(PlanSession &session)
-    : PlanPage(session, u"start"_s,
+    : PlanPage(session, u"product"_s,
                tr("Name the cluster, and choose its product and its deployment pattern."))
 {
     const Grid grid(this);

@@ -19,7 +19,8 @@ struct StepInfo {
     QLatin1StringView keys = {};
 };
 constexpr std::array kStepInfos{
-    StepInfo{"start"_L1, QT_TRANSLATE_NOOP("das::StepNames", "Product"),
+    StepInfo{kStartPageId, QT_TRANSLATE_NOOP("das::StepNames", "All clusters")},
+    StepInfo{"product"_L1, QT_TRANSLATE_NOOP("das::StepNames", "Product"),
              "name source product pattern"_L1},
     StepInfo{"nodes"_L1, QT_TRANSLATE_NOOP("das::StepNames", "Nodes"),
              "nodes cluster spark eventProcessor ssh"_L1},
@@ -45,7 +46,7 @@ const StepInfo &stepInfoForId(const QString &id)
 
 } // namespace
 
-QStringList stepIds()
+QStringList windowPageIds()
 {
     QStringList ids;
     for (const StepInfo &step : kStepInfos)

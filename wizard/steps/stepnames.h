@@ -8,8 +8,11 @@ namespace das {
 /// deploying it, or for operating the cluster.
 enum class StepSection : quint8 { Plan, Review, Operate };
 
-/// Returns the IDs of all steps, in their order.
-QStringList stepIds();
+/// The ID of the start page, which is not a step of a plan.
+inline constexpr QLatin1StringView kStartPageId("start");
+
+/// Returns the ID of the start page, followed by those of all steps in their order.
+QStringList windowPageIds();
 
 /// Returns the translated title of a step, such as "Event store" for "event-store".
 QString stepTitle(const QString &id);

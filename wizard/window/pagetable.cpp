@@ -26,7 +26,7 @@ PageEntry makePageEntry(const QString &id, StepSection section, const QString &i
 const QList<PageEntry> &pageTable()
 {
     static const QList<PageEntry> pages{
-        makePageEntry<ProductPage>(u"start"_s, StepSection::Plan, u"package"_s),
+        makePageEntry<ProductPage>(u"product"_s, StepSection::Plan, u"package"_s),
         makePageEntry<NodesPage>(u"nodes"_s, StepSection::Plan, u"server"_s),
         makePageEntry<DatabasesPage>(u"databases"_s, StepSection::Plan, u"database"_s),
         makePageEntry<EventStorePage>(u"event-store"_s, StepSection::Plan, u"disks"_s),
