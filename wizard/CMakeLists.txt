@@ -139,6 +139,7 @@ add_library(das_wizard STATIC
     widgets/statedelegate.cpp
     widgets/stateicon.cpp
     widgets/steplist.cpp
+    widgets/wheelguard.cpp
     widgets/whybutton.cpp
     widgets/wrappingcheckbox.cpp
     widgets/wrappingrow.cpp

@@ -18,6 +18,7 @@
 #include "widgets/screenreader.h"
 #include "widgets/sidepanel.h"
 #include "widgets/steplist.h"
+#include "widgets/wheelguard.h"
 #include "window/pendingbar.h"
 #include "window/planfiles.h"
 #include "window/sandboxbanner.h"
@@ -49,6 +50,7 @@ SetupWizard::SetupWizard(PlanSession &session, const QList<PageEntry> &pages)
       m_pendingBar(new PendingBar)
 {
     installAccessibilityWorkarounds();
+    new WheelGuard(this);
     useRemediesOfWindow();
     // Creating GeneratedPasswords loads the saved passwords, which any page may need.
     GeneratedPasswords::of(session);

@@ -1,0 +1,100 @@
+#include "plan/sampleplan.h"
+#include "support/pagewalker.h"
+#include "support/simulateduser.h"
+#include "support/testmain.h"
+#include "widgets/chevronbutton.h"
+#include "widgets/pagebody.h"
+
+#include <QApplication>
+#include <QScrollBar>
+#include <QSpinBox>
+#include <QTest>
+#include <QWheelEvent>
+
+using namespace Qt::StringLiterals;
+
+namespace das::tst_inputrules {
+
+namespace {
+
+ClusterPlan sevenNodes()
+{
+    return samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
+}
+
+/// Calls `inspect` for each usable widget of the type `Widget` on every page, with all advanced
+/// rows open.
+template <typename Widget>
+void forEachOnAllPages(test::SimulatedUser &user, const auto &inspect)
+{
+    SetupWizard &wizard = user.driver().wizard();
+    int count = 0;
+    for (const QString &step : wizard.stepIds()) {
+        QVERIFY(wizard.goToStep(step));
+        for (auto *button : wizard.currentPage()->findChildren<ChevronButton *>())
+            button->setChecked(true);
+        test::settleLayouts();
+        const QList<Widget *> found = wizard.currentPage()->findChildren<Widget *>();
+        for (const auto &widget : QList<QPointer<Widget>>(found.begin(), found.end())) {
+            if (widget == nullptr || !widget->isVisible() || !widget->isEnabled())
+                continue;
+            inspect(*widget);
+            QVERIFY2(!QTest::currentTestFailed(), qPrintable(step + u' ' + widget->objectName()));
+            ++count;
+        }
+    }
+    QVERIFY(count > 0);
+}
+
+void turnWheel(QWidget &widget, int notches)
+{
+    const QPoint centre = widget.rect().center();
+    QWheelEvent event(centre, widget.mapToGlobal(centre), {},
+                      {0, notches * QWheelEvent::DefaultDeltasPerStep}, {}, {}, Qt::NoScrollPhase,
+                      false);
+    // Only an event from the window system moves the focus and reaches the parent widgets.
+    QSpontaneKeyEvent::setSpontaneous(&event);
+    qApp->notify(&widget, &event);
+}
+
+} // namespace
+
+/// Walks over all pages to verify that the plan changes only on purpose, and at once.
+class TestInputRules : public QObject {
+    Q_OBJECT
+
+private slots:
+    void wheel_scrolls_the_page_and_changes_no_field()
+    {
+        ClusterPlan plan = sevenNodes();
+        plan.connections.append(plan.connection());
+        plan.connections.last().name = u"second"_s;
+        test::SimulatedUser user(plan);
+        SetupWizard &wizard = user.driver().wizard();
+        wizard.resize(1024, 700);
+        int scrollCount = 0;
+        forEachOnAllPages<QWidget>(user, [&](QWidget &widget) {
+            QScrollBar *bar = wizard.currentPage()->findChild<PageBody *>()->verticalScrollBar();
+            const QWidget *focus = QApplication::focusWidget();
+            const QVariant choice = widget.property("currentIndex");
+            bar->setValue(0);
+            for (const int notches : {1, -1}) {
+                turnWheel(widget, notches);
+                QCOMPARE(user.plan(), plan);
+                QCOMPARE(widget.property("currentIndex"), choice);
+                QCOMPARE(QApplication::focusWidget(), focus);
+            }
+            if (bar->maximum() > 0 && (choice.isValid() || widget.inherits("QSpinBox"))) {
+                QVERIFY(bar->value() > 0);
+                ++scrollCount;
+            }
+        });
+        QVERIFY(scrollCount > 0);
+    }
+};
+
+const test::Registration<TestInputRules, QApplication> registration;
+
+} // namespace das::tst_inputrules
+
+#include "tst_inputrules.moc"
