@@ -128,6 +128,7 @@ add_library(das_wizard STATIC
     widgets/panel.cpp
     widgets/passwordfield.cpp
     widgets/pathlist.cpp
+    widgets/plancelldelegate.cpp
     widgets/planissuelist.cpp
     widgets/plantable.cpp
     widgets/popover.cpp

@@ -1,4 +1,6 @@
+#include "databases/databaseedits.h"
 #include "plan/sampleplan.h"
+#include "session/startplan.h"
 #include "support/pagewalker.h"
 #include "support/simulateduser.h"
 #include "support/testmain.h"
@@ -6,8 +8,10 @@
 #include "widgets/pagebody.h"
 
 #include <QApplication>
+#include <QLineEdit>
 #include <QScrollBar>
 #include <QSpinBox>
+#include <QTableView>
 #include <QTest>
 #include <QWheelEvent>
 
@@ -57,6 +61,24 @@ void turnWheel(QWidget &widget, int notches)
     qApp->notify(&widget, &event);
 }
 
+void typeInCellAndCancel(test::SimulatedUser &user, QTableView &table, int column)
+{
+    const PlanSession &session = user.driver().session();
+    const auto input = [&session] { return std::pair(session.plan(), session.secrets()); };
+    const auto before = input();
+    user.clickCell(&table, 0, column);
+    user.type(u"71"_s);
+    const auto typed = input();
+    QVERIFY(typed != before);
+    user.press(Qt::Key_Escape);
+    QVERIFY(input() == before);
+    user.type(u"71"_s);
+    user.press(Qt::Key_Return);
+    QVERIFY(input() == typed);
+    user.press(Qt::Key_Z, Qt::ControlModifier);
+    QCOMPARE(session.plan(), before.first);
+}
+
 } // namespace
 
 /// Walks over all pages to verify that the plan changes only on purpose, and at once.
@@ -90,6 +112,44 @@ private slots:
             }
         });
         QVERIFY(scrollCount > 0);
+    }
+
+    void every_cell_counts_without_enter_and_escape_takes_it_back()
+    {
+        ClusterPlan plan = sevenNodes();
+        setPerDatabaseUsers(plan, true);
+        test::SimulatedUser user(plan);
+        const auto typeInEachColumn = [&user](QTableView &table) {
+            for (int column = 0; column < table.model()->columnCount(); ++column) {
+                if (!table.isColumnHidden(column) &&
+                    table.model()->index(0, column).flags().testFlag(Qt::ItemIsEditable))
+                    typeInCellAndCancel(user, table, column);
+            }
+        };
+        forEachOnAllPages<QTableView>(user, typeInEachColumn);
+        user.driver().wizard().goToStep(u"nodes"_s);
+        user.click(u"nodeColumnsButton"_s);
+        typeInEachColumn(*user.driver().find<QTableView>(u"nodesTable"_s));
+    }
+
+    void half_typed_range_leaves_no_trace_and_the_first_click_continues()
+    {
+        const ClusterPlan plan = createStartPlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s);
+        test::SimulatedUser user(plan);
+        user.driver().wizard().goToStep(u"nodes"_s);
+        user.type(u"192."_s);
+        QVERIFY(!user.driver().find(u"nodesFindings"_s)->isVisible());
+        user.press(Qt::Key_Z, Qt::ControlModifier);
+        QCOMPARE(user.plan(), plan);
+        user.type(u"192.0.2.[1-5]"_s);
+        QCOMPARE(user.plan().nodes.size(), 5);
+        user.press(Qt::Key_Backspace);
+        user.press(Qt::Key_Backspace);
+        user.type(u"2]"_s);
+        user.click(u"nextButton"_s);
+        QCOMPARE(user.driver().step(), u"databases"_s);
+        QCOMPARE(user.plan().nodes.last().ip, u"192.0.2.2"_s);
+        QCOMPARE(user.plan().pattern, Pattern::MinimumHa);
     }
 };
 

@@ -28,6 +28,11 @@ StateText noSetupNeededStateText()
     return {{}, DatabaseModel::tr("Needs no setup")};
 }
 
+std::optional<QString> passwordUnlessEmpty(const QString &text)
+{
+    return text.isEmpty() ? std::nullopt : std::optional(text);
+}
+
 bool isEditable(const DatabaseRow &row, int column)
 {
     // For embedded H2 databases and for the nodes' own registry databases, the user can edit only
@@ -74,6 +79,8 @@ DatabaseModel::DatabaseModel(PlanSession &session, QObject *parent)
     connect(&session, &PlanSession::planChanged, this, &DatabaseModel::reload);
     connect(&session, &PlanSession::secretsChanged, this, &DatabaseModel::reload);
     connect(&ConnectionTests::of(session), &ConnectionTests::changed, this, &DatabaseModel::reload);
+    connect(&session, &PlanSession::typingInCellFinished, this,
+            &DatabaseModel::finishPasswordEntry);
     reload();
 }
 
@@ -281,14 +288,23 @@ void DatabaseModel::renameDatabase(const SharedDatabase &sharedDatabase, const Q
 
 void DatabaseModel::setPassword(const DatabaseRow &row, const QString &password)
 {
-    Secrets secrets = m_session.secrets();
     const QString name = databasePasswordName(row.databaseJsonKey);
-    if (password.isEmpty())
-        secrets.remove(name);
+    if (std::exchange(m_typedPasswordName, name) != name)
+        m_passwordBeforeTyping = m_session.secrets().value(name);
+    m_session.setSecret(name, passwordUnlessEmpty(password));
+}
+
+/// Has the typed password tested, now that it is complete, or restores the previous one.
+void DatabaseModel::finishPasswordEntry(bool isKept)
+{
+    const QString name = std::exchange(m_typedPasswordName, {});
+    const QString previous = std::exchange(m_passwordBeforeTyping, {});
+    if (name.isEmpty())
+        return;
+    if (isKept)
+        m_session.finishPasswordEntry(name);
     else
-        secrets.insert(name, password);
-    m_session.setSecrets(secrets);
-    m_session.finishPasswordEntry(name);
+        m_session.setSecret(name, passwordUnlessEmpty(previous));
 }
 
 } // namespace das

@@ -71,9 +71,12 @@ private:
     void moveToStorageLocation(const DatabaseRow &row, int locationIndex);
     void renameDatabase(const SharedDatabase &sharedDatabase, const QString &name);
     void setPassword(const DatabaseRow &row, const QString &password);
+    void finishPasswordEntry(bool isKept);
 
     PlanSession &m_session;
     bool m_isCreating = false;
+    QString m_typedPasswordName; ///< Empty unless the user is typing in a password cell.
+    QString m_passwordBeforeTyping;
 };
 
 } // namespace das

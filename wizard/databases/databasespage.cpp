@@ -18,6 +18,7 @@
 #include "widgets/elidedlabel.h"
 #include "widgets/fieldhelp.h"
 #include "widgets/form.h"
+#include "widgets/plancelldelegate.h"
 #include "widgets/plantable.h"
 #include "widgets/popover.h"
 #include "widgets/screenreader.h"
@@ -236,6 +237,7 @@ void DatabasesPage::addDatabaseTable()
     m_table = new PlanTable(u"databasesTable"_s);
     m_table->setAccessibleName(tr("Databases"));
     m_table->setModel(m_model);
+    m_table->setItemDelegate(new PlanCellDelegate(session(), m_table));
     m_table->setVisibleRowRange(1);
     QList<qreal> minColumnWidths(m_model->columnCount());
     minColumnWidths[DatabaseModel::StateColumn] = kDatabaseStateWidthChars;
@@ -298,8 +300,10 @@ void DatabasesPage::loadDatabaseTable(const ClusterPlan &plan)
 {
     m_model->reload();
     for (const auto column : {DatabaseModel::ConnectionColumn, DatabaseModel::NameColumn,
-                              DatabaseModel::UserColumn, DatabaseModel::PasswordColumn})
-        m_table->setColumnHidden(column, !m_model->shouldShowColumn(column));
+                              DatabaseModel::UserColumn, DatabaseModel::PasswordColumn}) {
+        if (!session().isTypingInCell()) // The edited column must not vanish.
+            m_table->setColumnHidden(column, !m_model->shouldShowColumn(column));
+    }
     m_table->fitColumnsToWidth();
     m_table->updateGeometry();
     loadDatabaseTableHeader(plan);

@@ -22,6 +22,7 @@ HostsModel::HostsModel(PlanSession &session, QObject *parent)
       m_session(session)
 {
     connect(&session, &PlanSession::planChanged, this, &HostsModel::reload);
+    connect(&session, &PlanSession::typingInCellFinished, this, &HostsModel::reload);
     reload();
 }
 
@@ -85,6 +86,9 @@ void HostsModel::removeHosts(const QList<int> &rowNumbers)
 
 void HostsModel::reload()
 {
+    // The rows are sorted by their names, and must not move away from under the editor.
+    if (m_session.isTypingInCell())
+        return;
     const QList<HadoopHost> hadoopServiceHosts =
         hadoopHosts(m_session.plan(), usesHdfs(m_session.profile()));
     QList<HadoopHost> rows;

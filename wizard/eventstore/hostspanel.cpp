@@ -5,6 +5,7 @@
 #include "session/plansession.h"
 #include "widgets/controls.h"
 #include "widgets/elidedlabel.h"
+#include "widgets/plancelldelegate.h"
 #include "widgets/plantable.h"
 
 #include <QClipboard>
@@ -34,6 +35,7 @@ HostsPanel::HostsPanel(PlanSession &session)
     m_table->setAccessibleName(tr("Host names"));
     m_table->setMinColumnWidthsInChars({22, 19.5, 20});
     m_table->setModel(m_model);
+    m_table->setItemDelegate(new PlanCellDelegate(session, m_table));
     layout->addWidget(m_table);
     m_table->setVisibleRowRange(kMinHostRows);
     connect(m_table, &PlanTable::removeRequested, this, &HostsPanel::removeSelectedHosts);

@@ -187,13 +187,15 @@ void NodeDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
     painter->restore();
 }
 
-QWidget *NodeDelegate::createEditor(QWidget *parent, const QStyleOptionViewItem & /*option*/,
+QWidget *NodeDelegate::createEditor(QWidget *parent, const QStyleOptionViewItem &option,
                                     const QModelIndex &index) const
 {
     const NodeColumn column = NodeTableModel::columnAt(index.column());
-    auto *lineEdit = new QLineEdit(parent);
+    auto *lineEdit =
+        static_cast<QLineEdit *>(PlanCellDelegate::createEditor(parent, option, index));
     lineEdit->setObjectName(u"nodeCellEdit"_s);
     lineEdit->setAccessibleName(columnTitle(column));
+    lineEdit->setFrame(true);
     lineEdit->setAutoFillBackground(true);
     if (isNumberColumn(column)) {
         // Let the user type any number of up to six digits. If the number is out of range, the
@@ -205,22 +207,9 @@ QWidget *NodeDelegate::createEditor(QWidget *parent, const QStyleOptionViewItem 
     return lineEdit;
 }
 
-void NodeDelegate::setEditorData(QWidget *editor, const QModelIndex &index) const
+void NodeDelegate::storeText(const QModelIndex &index, const QString &text) const
 {
-    auto *lineEdit = qobject_cast<QLineEdit *>(editor);
-    // Qt calls this function again when the model changes. Keep the text that the user has typed
-    // or selected.
-    const QString text = index.data(Qt::EditRole).toString();
-    if (lineEdit != nullptr && !lineEdit->isModified() && lineEdit->text() != text)
-        lineEdit->setText(text);
-}
-
-void NodeDelegate::setModelData(QWidget *editor, QAbstractItemModel * /*model*/,
-                                const QModelIndex &index) const
-{
-    const auto *lineEdit = qobject_cast<const QLineEdit *>(editor);
-    if (lineEdit != nullptr && lineEdit->isModified())
-        emit textEdited(index.row(), NodeTableModel::columnAt(index.column()), lineEdit->text());
+    emit textEdited(index.row(), NodeTableModel::columnAt(index.column()), text);
 }
 
 void NodeDelegate::updateEditorGeometry(QWidget *editor, const QStyleOptionViewItem &option,

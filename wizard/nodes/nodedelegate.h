@@ -1,8 +1,7 @@
 #pragma once
 
 #include "nodes/nodecolumns.h"
-
-#include <QStyledItemDelegate>
+#include "widgets/plancelldelegate.h"
 
 namespace das {
 
@@ -10,11 +9,11 @@ namespace das {
 ///
 /// The delegate emits signals instead of writing to the model, so that NodeActions can apply one
 /// edit to all selected rows.
-class NodeDelegate : public QStyledItemDelegate {
+class NodeDelegate : public PlanCellDelegate {
     Q_OBJECT
 
 public:
-    using QStyledItemDelegate::QStyledItemDelegate;
+    using PlanCellDelegate::PlanCellDelegate;
 
     /// Returns the width in pixels that an issue icon and its gap take in a cell.
     static int issueIconWidth(const QFont &font);
@@ -23,19 +22,19 @@ public:
                const QModelIndex &index) const override;
     QWidget *createEditor(QWidget *parent, const QStyleOptionViewItem &option,
                           const QModelIndex &index) const override;
-    void setEditorData(QWidget *editor, const QModelIndex &index) const override;
-    void setModelData(QWidget *editor, QAbstractItemModel *model,
-                      const QModelIndex &index) const override;
     void updateEditorGeometry(QWidget *editor, const QStyleOptionViewItem &option,
                               const QModelIndex &index) const override;
     bool editorEvent(QEvent *event, QAbstractItemModel *model, const QStyleOptionViewItem &option,
                      const QModelIndex &index) override;
 
 signals:
-    /// Emitted when the user commits changed text in a cell editor.
+    /// Emitted when the user changes the text in a cell editor.
     void textEdited(int row, NodeColumn column, const QString &text) const;
     /// Emitted when the user toggles a role check box with the mouse or the Space key.
     void roleToggled(int row, NodeColumn column);
+
+protected:
+    void storeText(const QModelIndex &index, const QString &text) const override;
 };
 
 } // namespace das

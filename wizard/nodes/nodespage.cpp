@@ -30,7 +30,7 @@ NodesPage::NodesPage(PlanSession &session)
                tr("One row per node. A range such as 192.0.2.[21-27] in a cell fills the rows "
                   "below it.")),
       m_model(new NodeTableModel(session, this)),
-      m_table(new NodeTable(*m_model)),
+      m_table(new NodeTable(session, *m_model)),
       m_nodeActions(new NodeActions(session, *m_model, *m_table)),
       m_hostCheck(NodeCheck::of(session, *this))
 {
@@ -102,7 +102,8 @@ void NodesPage::load(const ClusterPlan &plan)
     if (isEmptyOnAllNodes(&NodePlan::templateNodeId) &&
         std::ranges::none_of(plan.nodes, &NodePlan::wasImported))
         inapplicableColumns.append(NodeColumn::TemplateNodeId);
-    m_table->setInapplicableColumns(inapplicableColumns);
+    if (!session().isTypingInCell()) // The edited column must not vanish.
+        m_table->setInapplicableColumns(inapplicableColumns);
     m_emptyTablePlaceholder->setVisible(plan.nodes.isEmpty());
     m_nodeActions->updateActionsEnabled();
     m_form->load(plan);

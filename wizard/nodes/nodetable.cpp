@@ -29,7 +29,9 @@ bool needsSpaceForIssueIcon(NodeColumn column)
 
 } // namespace
 
-NodeTable::NodeTable(NodeTableModel &nodes) : m_model(nodes), m_delegate(new NodeDelegate(this))
+NodeTable::NodeTable(PlanSession &session, NodeTableModel &nodes)
+    : m_model(nodes),
+      m_delegate(new NodeDelegate(session, this))
 {
     setObjectName(u"nodesTable"_s);
     setAccessibleName(tr("Nodes"));

@@ -8,6 +8,7 @@ namespace das {
 
 class NodeDelegate;
 class NodeTableModel;
+class PlanSession;
 
 /// The table view of the Nodes page. It shows one of two sets of columns (NodeColumnSet) over the
 /// same rows and selection. It reports edits through signals, and NodeActions changes the plan.
@@ -15,7 +16,7 @@ class NodeTable : public QTableView {
     Q_OBJECT
 
 public:
-    explicit NodeTable(NodeTableModel &nodes);
+    NodeTable(PlanSession &session, NodeTableModel &nodes);
 
     /// Returns the delegate, whose signals report the user's cell edits.
     NodeDelegate *nodeDelegate() const { return m_delegate; }

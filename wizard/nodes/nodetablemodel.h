@@ -3,6 +3,7 @@
 #include "nodes/nodecolumns.h"
 #include "session/plansession.h"
 #include "steps/stepstatus.h"
+#include "widgets/celldelegate.h"
 
 #include <QAbstractTableModel>
 #include <QHash>
@@ -20,7 +21,7 @@ class NodeTableModel : public QAbstractTableModel {
 public:
     /// The item data role for the Severity of a cell's issue, as an int. The value is an invalid
     /// QVariant if the cell has no issue.
-    static constexpr int SeverityRole = Qt::UserRole + 1;
+    static constexpr int SeverityRole = CellDelegate::IsPasswordRole + 1;
 
     explicit NodeTableModel(PlanSession &session, QObject *parent = nullptr);
 

@@ -181,6 +181,30 @@ void PlanSession::endUndoMerging()
     ++m_undoMergeGroupId;
 }
 
+void PlanSession::typeInCell(const std::function<void()> &store)
+{
+    const bool replacesText = m_isTypingInCell && m_undoIndexOfTypedCell == m_undoStack.index();
+    m_isTypingInCell = true;
+    if (replacesText) {
+        const QSignalBlocker blocker(this); // The pages need not show the plan in between.
+        m_undoStack.undo();
+    }
+    const int indexBefore = m_undoStack.index();
+    store();
+    m_undoIndexOfTypedCell = m_undoStack.index() > indexBefore ? m_undoStack.index() : -1;
+    if (replacesText && m_undoIndexOfTypedCell < 0)
+        emit planChanged();
+}
+
+void PlanSession::finishTypingInCell(bool isKept)
+{
+    if (!std::exchange(m_isTypingInCell, false))
+        return;
+    if (!isKept && m_undoIndexOfTypedCell == m_undoStack.index())
+        m_undoStack.undo();
+    emit typingInCellFinished(isKept);
+}
+
 const QList<Issue> &PlanSession::issues() const
 {
     if (!m_isIssueCacheValid && !m_isValidationDeferred) {
@@ -382,6 +406,7 @@ QString PlanSession::resolvePath(const QString &path) const
 
 void PlanSession::start(const ClusterPlan &plan, bool hasUnsavedChanges, const QString &filePath)
 {
+    finishTypingInCell(true);
     m_undoStack.clear();
     if (hasUnsavedChanges)
         m_undoStack.resetClean();

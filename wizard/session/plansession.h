@@ -38,6 +38,12 @@ public:
     /// Makes the next update() a separate undo step. Call this when a field loses the focus.
     void endUndoMerging();
     QUndoStack &undoStack() { return m_undoStack; }
+    /// Calls `store`, which passes the text that is being typed in a table cell to update(). The
+    /// previous text is undone first, so that a half-typed name or range leaves no trace.
+    void typeInCell(const std::function<void()> &store);
+    /// Ends the typing in a cell, and undoes it unless `isKept` is true.
+    void finishTypingInCell(bool isKept);
+    bool isTypingInCell() const { return m_isTypingInCell; }
 
     /// Returns the latest results of inspecting the product pack, installation folders and jars.
     const PackInspectionResults &packs() const { return m_packInspectionResults; }
@@ -173,6 +179,7 @@ signals:
     /// Emitted when the plan's file path or modified state changes, and after each save.
     void fileStateChanged();
     void visitedStepsChanged();
+    void typingInCellFinished(bool isKept);
 
 private:
     friend class PlanCommand;
@@ -196,6 +203,9 @@ private:
     bool m_areAllStepsVisited = false;
     bool m_shouldRecomputeDefaults = true;
     int m_undoMergeGroupId = 0;
+    bool m_isTypingInCell = false;
+    /// The index of the undo stack after typeInCell(), or -1 if that has not changed the plan.
+    int m_undoIndexOfTypedCell = -1;
     /// The paths of all text settings that have had a value at some time, such as "cluster/domain".
     /// If the user clears one of these, its error is shown at once, even in a new plan.
     QSet<QString> m_settingsEverFilledIn;

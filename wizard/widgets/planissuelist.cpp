@@ -9,6 +9,7 @@
 
 #include <QLayout>
 #include <QPushButton>
+#include <QTimer>
 
 #include <algorithm>
 
@@ -49,12 +50,27 @@ PlanIssueList::PlanIssueList(PlanSession &session, QStringList settingPathPrefix
     });
     connect(&session, &PlanSession::planChanged, this, &PlanIssueList::showIssues);
     connect(&session, &PlanSession::issuesChanged, this, &PlanIssueList::showIssues);
+    connect(&session, &PlanSession::typingInCellFinished, this,
+            &PlanIssueList::showIssuesAfterClick);
     showIssues();
+}
+
+/// Waits until a click has ended, because new rows would move its target.
+void PlanIssueList::showIssuesAfterClick()
+{
+    if (QApplication::mouseButtons() == Qt::NoButton)
+        showIssues();
+    else
+        QTimer::singleShot(std::chrono::milliseconds(100), this,
+                           &PlanIssueList::showIssuesAfterClick);
 }
 
 void PlanIssueList::showIssues()
 {
     QList<Issue> issues = m_session.issuesForSettings(m_settingPathPrefixes);
+    if (m_session.isTypingInCell()) // A half-typed value is not a mistake yet.
+        issues.removeIf(
+            [this](const Issue &issue) { return !m_announcedMessages.contains(issue.message); });
     std::ranges::stable_sort(issues, std::ranges::greater(), &Issue::severity);
     if (issues.size() <= kMaxVisibleIssues)
         m_showsAllIssues = false;

@@ -29,6 +29,7 @@ signals:
 
 private:
     void showIssues();
+    void showIssuesAfterClick();
     QList<CheckAction> actionsFor(const Issue &issue, qsizetype row);
     void applyFix(const Issue &issue, qsizetype row);
 
