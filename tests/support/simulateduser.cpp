@@ -74,7 +74,7 @@ void SimulatedUser::advanceToPage(const QString &step)
     QTRY_VERIFY2_WITH_TIMEOUT(m_driver.isNextEnabled(), qPrintable(m_driver.reason()),
                               kBackgroundWorkTimeoutMs);
     click(u"nextButton"_s);
-    QCOMPARE(m_driver.step(), step);
+    QTRY_COMPARE_WITH_TIMEOUT(m_driver.step(), step, kBackgroundWorkTimeoutMs);
 }
 
 void SimulatedUser::clickAt(QWidget *widget, const QPoint &clickPosition)

@@ -1,3 +1,4 @@
+#include "bundle/samplepackzip.h"
 #include "databases/databaseedits.h"
 #include "plan/sampleplan.h"
 #include "session/startplan.h"
@@ -150,6 +151,58 @@ private slots:
         QCOMPARE(user.driver().step(), u"databases"_s);
         QCOMPARE(user.plan().nodes.last().ip, u"192.0.2.2"_s);
         QCOMPARE(user.plan().pattern, Pattern::MinimumHa);
+    }
+
+    void every_field_takes_typing_and_counts_without_enter()
+    {
+        test::SimulatedUser user(sevenNodes());
+        PlanSession &session = user.driver().session();
+        forEachOnAllPages<QLineEdit>(user, [&](QLineEdit &edit) {
+            const auto before = std::pair(session.plan(), session.secrets());
+            const QString text = edit.parent()->inherits("QSpinBox") ? u"7"_s : u"h[1-2]"_s;
+            edit.setFocus();
+            edit.selectAll();
+            user.type(text);
+            QCOMPARE(edit.text(), text);
+            const auto typed = std::pair(session.plan(), session.secrets());
+            // The folder for the bundles is not a part of the plan.
+            QVERIFY(typed != before || edit.objectName() == "writeFolderEdit"_L1);
+            edit.clearFocus();
+            QCOMPARE(session.plan(), typed.first);
+            session.undoStack().setIndex(0);
+        });
+    }
+
+    void optional_number_takes_digits_after_a_click_and_can_be_erased()
+    {
+        test::SimulatedUser user(sevenNodes());
+        forEachOnAllPages<QSpinBox>(user, [&user](QSpinBox &box) {
+            if (box.specialValueText().isEmpty())
+                return;
+            user.click(box.objectName());
+            user.type(u"30"_s);
+            QCOMPARE(box.value(), 30);
+            user.press(Qt::Key_Backspace);
+            user.press(Qt::Key_Backspace);
+            QCOMPARE(user.plan(), sevenNodes());
+        });
+    }
+
+    void next_waits_for_a_pack_that_was_just_typed()
+    {
+        test::SimulatedUser user(createDefaultPlan());
+        user.fill(u"clusterNameEdit"_s, u"Orders"_s);
+        const QString pack = writeSamplePack(user.path(u"packs"_s)).value();
+        user.type(user.path({}));
+        user.click(u"nextButton"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(!user.driver().isNextEnabled(), test::kBackgroundWorkTimeoutMs);
+        QCOMPARE(user.driver().step(), u"product"_s);
+        user.click(u"sourceEdit"_s);
+        user.press(Qt::Key_A, Qt::ControlModifier);
+        user.type(pack);
+        user.click(u"nextButton"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(user.driver().step(), u"nodes"_s, test::kBackgroundWorkTimeoutMs);
+        QCOMPARE(user.plan().product, kSamplePackProductId);
     }
 };
 

@@ -116,8 +116,8 @@ void TestPackChoice::choosing_a_pack_sets_source_and_product_in_one_step()
     QVERIFY_OK(zip);
     driver.dialogs().path = *zip;
     driver.click(u"chooseZipButton"_s);
-    QVERIFY(!driver.isNextEnabled()); // The pack is still being read.
-    QTRY_VERIFY(driver.isNextEnabled());
+    QCOMPARE(driver.wizard().currentPage()->status().state, StepState::Running);
+    QTRY_COMPARE(driver.wizard().currentPage()->status().state, StepState::Complete);
     QCOMPARE(driver.session().plan().source, *zip);
     QCOMPARE(driver.session().plan().product, kSamplePackProductId);
     QTRY_COMPARE(packStatus(driver), u"WSO2 Data Analytics Server 3.0.0"_s);

@@ -136,9 +136,9 @@ void ServerRows::addHostRow()
     m_hostRow->addLineEdit({.fieldKey = connectionPlanKey("host"_L1),
                             .objectName = u"mysqlHostEdit"_s,
                             .width = kNoWidthLimit,
-                            .onEditingFinished = [this](ClusterPlan &plan) {
-                                QString &host = connectionNamed(plan, m_connectionName).host;
-                                host = withRangesExpanded(host);
+                            .write = [this](ClusterPlan &plan, const QString &text) {
+                                connectionNamed(plan, m_connectionName).host =
+                                    withRangesExpanded(text);
                             }});
     m_hostRow->addSpinBox(connectionPlanKey("port"_L1), u"mysqlPortEdit"_s);
     m_hostRow->addLineEdit(
@@ -152,14 +152,10 @@ void ServerRows::addHostRow()
              },
          .write =
              [this](ClusterPlan &plan, const QString &text) {
-                 connectionNamed(plan, m_connectionName).sid.clear();
-                 connectionNamed(plan, m_connectionName).service = text;
-             },
-         .onEditingFinished =
-             [this](ClusterPlan &plan) {
                  DatabaseConnection &connection = connectionNamed(plan, m_connectionName);
-                 if (connection.service.startsWith(u':'))
-                     connection.sid = std::exchange(connection.service, {}).sliced(1);
+                 const bool isSid = text.startsWith(u':');
+                 connection.sid = isSid ? text.sliced(1) : QString();
+                 connection.service = isSid ? QString() : text;
              }});
     m_hostRow->addLineEdit(
         {connectionPlanKey("instance"_L1), u"databaseInstanceEdit"_s, kServiceFieldWidthChars});

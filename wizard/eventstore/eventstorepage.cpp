@@ -136,21 +136,17 @@ void EventStorePage::addStoreKindCards()
 
 void EventStorePage::addNameNodesRow()
 {
-    // The field keeps its text while that lists the plan's NameNodes, so that a comma can be typed.
-    const auto read = [this](const ClusterPlan &plan) {
-        const QStringList &nameNodes = plan.eventStore.nameNodes;
-        return splitHostNames(m_nameNodesEdit->text()) == nameNodes ? m_nameNodesEdit->text()
-                                                                    : nameNodes.join(u", "_s);
+    const auto read = [](const ClusterPlan &plan) {
+        return plan.eventStore.nameNodes.join(u", "_s);
     };
     m_nameNodesRow = m_form->addAdvancedRow();
-    m_nameNodesEdit =
-        m_nameNodesRow->addLineEdit({.fieldKey = u"eventStore/nameNodes"_s,
-                                     .objectName = u"nameNodesEdit"_s,
-                                     .placeholder = tr("optional: host:port, host:port"),
-                                     .read = read,
-                                     .write = [](ClusterPlan &plan, const QString &text) {
-                                         plan.eventStore.nameNodes = splitHostNames(text);
-                                     }});
+    m_nameNodesRow->addLineEdit({.fieldKey = u"eventStore/nameNodes"_s,
+                                 .objectName = u"nameNodesEdit"_s,
+                                 .placeholder = tr("optional: host:port, host:port"),
+                                 .read = read,
+                                 .write = [](ClusterPlan &plan, const QString &text) {
+                                     plan.eventStore.nameNodes = splitHostNames(text);
+                                 }});
 }
 
 void EventStorePage::addZooKeeperQuorumRow()

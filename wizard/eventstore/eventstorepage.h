@@ -5,8 +5,6 @@
 
 #include "page/planpage.h"
 
-class QLineEdit;
-
 namespace das {
 
 class ChoiceCard;
@@ -47,7 +45,6 @@ private:
     FormRow *m_useInnoDbRow = nullptr;
     QWidget *m_advancedSection = nullptr;
     FormRow *m_nameNodesRow = nullptr;
-    QLineEdit *m_nameNodesEdit = nullptr;
     FormRow *m_dataFolderRow = nullptr;
     HostsPanel *m_hostsPanel;
     ConnectionPanel *m_connectionTestPanel = nullptr;

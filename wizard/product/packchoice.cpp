@@ -76,7 +76,7 @@ StepStatus PackChoice::status() const
 QString PackChoice::reasonNotReady() const
 {
     if (!m_packInspection)
-        return m_inspectedPath.isEmpty() ? QString() : tr("Reading the product pack");
+        return {};
     if (m_packInspection->profile != nullptr && m_packInspection->profile->id != plan().product)
         return tr("Choose a pack of the planned version");
     return m_packInspection->reasonNotReady;
@@ -156,6 +156,9 @@ void PackChoice::onPathTyped(const QString &text)
     const QUrl url(text);
     m_typingDelayTimer.start();
     setPackPath(url.isLocalFile() ? url.toLocalFile() : text);
+    // The verdict on the previous path must neither disable Next nor let the new one pass.
+    if (!std::exchange(m_inspectedPath, {}).isEmpty())
+        startPackInspection();
 }
 
 void PackChoice::setPackPath(const QString &path)

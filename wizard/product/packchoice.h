@@ -33,6 +33,8 @@ public:
     /// Returns why the user cannot continue with the chosen product pack, or an empty string if the
     /// user can continue.
     QString reasonNotReady() const;
+    /// Returns true while the plan has a pack whose inspection has not ended.
+    bool isReading() const { return !plan().source.isEmpty() && !m_packInspection; }
 
 private:
     QLayout *createPackPathRow();

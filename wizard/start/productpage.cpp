@@ -55,6 +55,7 @@ ProductPage::ProductPage(PlanSession &session)
     addDeploymentPatternCards();
     body()->addStretch(1);
     connect(&session, &PlanSession::issuesChanged, this, &ProductPage::addDeferredWidgets);
+    connect(this, &PlanPage::statusChanged, this, &ProductPage::continueIfPackIsRead);
     addDeferredWidgets();
 }
 
@@ -70,6 +71,20 @@ QString ProductPage::reasonNotReady() const
     const bool isBlankPlan = session().isNew() && session().filePath().isEmpty() &&
                              std::ranges::all_of(plan().nodes, &QString::isEmpty, &NodePlan::ip);
     return isBlankPlan && plan().name.isEmpty() ? tr("Enter a name for the cluster") : QString();
+}
+
+bool ProductPage::validatePage()
+{
+    m_awaitedPack = m_pack != nullptr && m_pack->isReading() ? plan().source : QString();
+    return m_awaitedPack.isEmpty();
+}
+
+void ProductPage::continueIfPackIsRead()
+{
+    if (m_awaitedPack.isEmpty() || m_pack->isReading())
+        return;
+    if (std::exchange(m_awaitedPack, {}) == plan().source && isVisible() && isComplete())
+        emit stepRequested(u"nodes"_s);
 }
 
 bool ProductPage::focusField(const QString &settingPath)

@@ -27,6 +27,8 @@ public:
 
     StepStatus status() const override;
     QString reasonNotReady() const override;
+    /// Returns false while the pack is being read. The page then continues by itself afterwards.
+    bool validatePage() override;
     bool focusField(const QString &settingPath) override;
     QString helpText() const override;
     /// Lists the issues of the import from which the open plan has just been created. If
@@ -40,6 +42,7 @@ protected:
 
 private:
     void addDeferredWidgets();
+    void continueIfPackIsRead();
     QWidget *createClusterNameRow();
     void addDeploymentPatternCards();
     void addImportPanel();
@@ -50,6 +53,8 @@ private:
 
     QLineEdit *m_clusterNameEdit = nullptr;
     PackChoice *m_pack = nullptr;
+    /// The pack that was being read when the user clicked Next, or an empty string.
+    QString m_awaitedPack;
     ProductChoice *m_productChoice = nullptr;
     QMap<Pattern, ChoiceCard *> m_cards;
     /// The popover that lists the issues found while importing a cluster. It is null until first

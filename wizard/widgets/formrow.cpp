@@ -24,6 +24,9 @@
 #include <QSpinBox>
 #include <QStyle>
 
+#include <memory>
+#include <optional>
+
 namespace das {
 
 namespace {
@@ -83,32 +86,40 @@ QLineEdit *FormRow::addLineEdit(const LineEditSpec &field)
 {
     auto *edit = new QLineEdit;
     edit->setPlaceholderText(field.placeholder);
-    addSettingField(field.fieldKey, field.objectName, edit, field.width,
-                    [this, edit, field](const ClusterPlan &plan) {
-                        const QSignalBlocker blocker(edit);
-                        const QString text = field.read
-                                                 ? field.read(plan)
-                                                 : settingValue(plan, field.fieldKey).toString();
-                        if (edit->text() != text)
-                            edit->setText(text);
-                    });
+    const auto read = [this, field](const ClusterPlan &plan) {
+        return field.read ? field.read(plan) : settingValue(plan, field.fieldKey).toString();
+    };
+    // The plan may spell the typed text differently, such as a range of hosts. The field keeps the
+    // user's spelling while the plan has this value, until the user leaves it.
+    const auto typedValue = std::make_shared<std::optional<QString>>();
+    const auto load = [edit, read, typedValue](const ClusterPlan &plan) {
+        const QSignalBlocker blocker(edit);
+        if (const QString text = read(plan); text != *typedValue && text != edit->text()) {
+            typedValue->reset();
+            edit->setText(text);
+        }
+    };
+    addSettingField(field.fieldKey, field.objectName, edit, field.width, load);
     // Connect to textChanged(), because Qt does not emit textEdited() for text that comes from
     // dictation or completion.
-    connect(edit, &QLineEdit::textChanged, this, [this, field](const QString &text) {
+    connect(edit, &QLineEdit::textChanged, this, [=, this](const QString &text) {
         const QString planKey = m_form.withActualConnectionName(field.fieldKey);
         const auto write = [&](ClusterPlan &plan) {
             if (field.write)
                 field.write(plan, text);
             else
                 setValueAt(plan, planKey, text);
+            *typedValue = read(plan);
         };
         m_form.session().update(undoTextForSetting(planKey), write, planKey);
     });
-    connect(edit, &QLineEdit::editingFinished, this, [this, field] {
+    connect(edit, &QLineEdit::editingFinished, this, [=, this] {
         if (field.onEditingFinished)
             m_form.session().update(undoTextForSetting(field.fieldKey), field.onEditingFinished,
                                     m_form.withActualConnectionName(field.fieldKey));
         m_form.session().endUndoMerging();
+        typedValue->reset();
+        load(m_form.session().plan());
     });
     return edit;
 }
@@ -133,6 +144,11 @@ QSpinBox *FormRow::addSpinBox(const QString &fieldKey, const QString &objectName
         m_form.session().update(
             undoTextForSetting(planKey),
             [&](ClusterPlan &plan) { setValueAt(plan, planKey, value); }, planKey);
+    });
+    // Qt would return to the last number when the user leaves an emptied box: 30 would become 3.
+    connect(box->findChild<QLineEdit *>(), &QLineEdit::textEdited, box, [box](const QString &text) {
+        if (text.isEmpty() && !box->specialValueText().isEmpty())
+            box->setValue(box->minimum());
     });
     connect(box, &QSpinBox::editingFinished, this, [this] { m_form.session().endUndoMerging(); });
     return box;
@@ -243,10 +259,14 @@ QWidget *FormRow::fieldForKey(const QString &fieldKey) const
 }
 
 /// Tells the form when the user begins and ends typing in a field.
-bool FormRow::eventFilter(QObject * /*watched*/, QEvent *event)
+bool FormRow::eventFilter(QObject *watched, QEvent *event)
 {
     const QString text =
         event->type() == QEvent::KeyPress ? static_cast<QKeyEvent *>(event)->text() : QString();
+    // A spin box would refuse a digit beside a text such as "Not set".
+    if (auto *box = qobject_cast<QSpinBox *>(watched);
+        box != nullptr && !text.isEmpty() && box->text() == box->specialValueText())
+        box->selectAll();
     if (m_form.m_isUserTyping && (event->type() == QEvent::FocusOut || text == u"\r"))
         m_form.endTyping();
     else if (event->type() == QEvent::KeyPress || event->type() == QEvent::InputMethod)

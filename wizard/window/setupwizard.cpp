@@ -469,7 +469,9 @@ void SetupWizard::goToAdjacentStep(bool forward)
         const QModelIndex row = m_stepModel->indexOfStep(currentStepId());
         return goToListedStep(row.isValid() ? row.row() + (forward ? 1 : -1) : 0);
     }
-    if (forward && !currentPage()->isComplete())
+    // On Review, validatePage() would start the deployment.
+    const bool isForm = m_pages->entries()[m_pages->currentId()].section == StepSection::Plan;
+    if (forward && (!currentPage()->isComplete() || (isForm && !currentPage()->validatePage())))
         return;
     const int id = m_pages->adjacentPageId(m_pages->currentId(), forward);
     if (id >= 0)
