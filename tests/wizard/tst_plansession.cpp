@@ -415,7 +415,7 @@ private slots:
         QVERIFY(session.secrets().isEmpty());
     }
 
-    void steps_of_an_opened_plan_count_as_visited()
+    void all_steps_count_as_visited_once_a_plan_is_edited_elsewhere()
     {
         const QTemporaryDir folder;
         const QString path = folder.filePath(u"a.dasplan"_s);
@@ -424,6 +424,9 @@ private slots:
         QVERIFY(session.isStepVisited(u"product"_s));
         QVERIFY(!session.isStepVisited(u"cluster"_s));
         QVERIFY_OK(session.save(path));
+        QVERIFY_OK(session.open(path));
+        QVERIFY(!session.isStepVisited(u"cluster"_s));
+        QVERIFY_OK(writeFile(path, readFile(path).value() + '\n', kPublicFileMode));
         QVERIFY_OK(session.open(path));
         QVERIFY(session.isStepVisited(u"cluster"_s));
     }

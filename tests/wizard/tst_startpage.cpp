@@ -7,6 +7,8 @@
 #include "support/resultmacros.h"
 #include "support/testmain.h"
 #include "support/wizarddriver.h"
+#include "window/planfiles.h"
+#include "window/wizardpages.h"
 
 #include <QApplication>
 #include <QTest>
@@ -117,6 +119,32 @@ private slots:
         driver.click(u"openPlanButton"_s);
         QCOMPARE(driver.session().plan(), m_pair);
         QCOMPARE(recentPlanPaths(), QStringList{driver.dialogs().path});
+    }
+
+    void plan_reopens_on_the_step_where_it_was_left()
+    {
+        test::WizardDriver driver;
+        SetupWizard &wizard = driver.wizard();
+        const QStringList ids = wizard.stepIds();
+        const QString path = driver.files().path(u"begun.dasplan"_s);
+        const auto leaveAndReopen = [&](const ClusterPlan &plan, qsizetype lastStep) {
+            wizard.showStartPage();
+            driver.session().start(plan);
+            QVERIFY_OK(driver.session().save(path));
+            for (const QString &id : ids.first(lastStep + 1))
+                wizard.goToStep(id);
+            wizard.newPlan();
+            wizard.files().open(path);
+            for (const Step &step : wizard.findChild<WizardPages *>()->steps().mid(lastStep + 1))
+                QVERIFY2(step.status.state == StepState::NotVisited, qPrintable(step.id));
+        };
+        for (qsizetype step = 0; step <= ids.indexOf(u"review"_s); ++step) {
+            leaveAndReopen(m_pair, step);
+            QCOMPARE(driver.step(), ids[step]);
+        }
+        leaveAndReopen(createDefaultPlan(), ids.indexOf(u"databases"_s));
+        QCOMPARE(driver.step(), u"nodes"_s); // The addresses are missing.
+        QCOMPARE(countIssues(driver.session().issues()).errors, 0);
     }
 };
 

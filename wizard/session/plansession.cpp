@@ -414,16 +414,16 @@ void PlanSession::start(const ClusterPlan &plan, bool hasUnsavedChanges, const Q
     m_currentPlanId = QUuid::createUuid().toString(QUuid::WithoutBraces);
     m_savedFileContent =
         filePath.isEmpty() ? QByteArray() : readRegularFile(filePath).value_or(QByteArray());
-    m_visitedStepIds.clear();
     m_settingsEverFilledIn.clear();
     m_jarSettingsClearedByUser.clear();
     m_filledInDriverPaths.clear();
     m_connectionTestIssues.clear();
     m_importIssues.clear();
     m_shouldReportEmptyRequiredFields = false;
-    m_areAllStepsVisited = !filePath.isEmpty() || hasUnsavedChanges;
-    m_shouldRecomputeDefaults =
-        !m_areAllStepsVisited || wasCreatedInWizard(filePath, m_savedFileContent);
+    m_isNew = filePath.isEmpty() && !hasUnsavedChanges;
+    m_shouldRecomputeDefaults = m_isNew || wasCreatedInWizard(filePath, m_savedFileContent);
+    m_visitedStepIds = m_shouldRecomputeDefaults ? rememberedVisitedSteps(filePath) : QStringList();
+    m_areAllStepsVisited = !m_isNew && m_visitedStepIds.isEmpty();
     clearNewPasswordNames();
     setSecrets({});
     emit planReplaced();
@@ -470,6 +470,7 @@ Result<> PlanSession::save(const QString &path)
     m_filePath = absolutePath;
     m_savedFileContent = bytes;
     setCreatedInWizard(absolutePath, bytes, m_shouldRecomputeDefaults);
+    rememberVisitedSteps(absolutePath, m_visitedStepIds);
     endUndoMerging();
     m_undoStack.setClean();
     emit fileStateChanged();
@@ -483,7 +484,7 @@ Result<> PlanSession::save(const QString &path)
 /// or recovered.
 bool PlanSession::shouldDomainFollowClusterName() const
 {
-    return !isStepVisited(u"review"_s) &&
+    return isNew() && !isStepVisited(u"review"_s) &&
            m_plan.cluster.domain == clusteringDomainForName(m_plan.name);
 }
 
@@ -501,7 +502,8 @@ void PlanSession::markStepVisited(const QString &stepId)
 {
     if (isStepVisited(stepId))
         return;
-    m_visitedStepIds.insert(stepId);
+    m_visitedStepIds.append(stepId);
+    rememberVisitedSteps(m_filePath, m_visitedStepIds);
     emit visitedStepsChanged();
 }
 
@@ -515,8 +517,9 @@ void PlanSession::rememberFilledInSettings()
 
 bool PlanSession::isMissingValueIssue(const Issue &issue) const
 {
-    // Only a new plan has "missing value" issues. They concern text fields that the user has never
-    // filled in. An issue about the files inside the product zip is always an ordinary issue.
+    // Only a plan that was begun here has "missing value" issues. They concern text fields that the
+    // user has never filled in. An issue about the files inside the product zip is always an
+    // ordinary issue.
     if (m_areAllStepsVisited || m_shouldReportEmptyRequiredFields ||
         m_settingsEverFilledIn.contains(issue.where) || isPackContentRule(issue.id))
         return false;

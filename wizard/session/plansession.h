@@ -128,7 +128,7 @@ public:
     QString defaultPlanFolder() const;
     /// Returns whether the user started the plan from scratch, as opposed to opening, importing or
     /// recovering it.
-    bool isNew() const { return !m_areAllStepsVisited; }
+    bool isNew() const { return m_isNew; }
     /// Returns whether computed defaults, such as node host names, are updated when the plan is
     /// edited. This is true for plans created in the wizard, and false for imported plans.
     bool shouldRecomputeDefaults() const { return m_shouldRecomputeDefaults; }
@@ -159,8 +159,8 @@ public:
     /// Fails if a file cannot be written.
     Result<> save(const QString &path);
 
-    /// Returns whether the user has seen this wizard step. Always returns true for a plan that was
-    /// opened, imported or recovered.
+    /// Returns whether the user has seen this wizard step, also before the plan was last closed.
+    /// Always returns true for a plan that was imported, or was created or edited elsewhere.
     bool isStepVisited(const QString &stepId) const;
     void markStepVisited(const QString &stepId);
 
@@ -199,7 +199,8 @@ private:
     QString m_currentPlanId;
     /// The content of the plan file when it was last read or written.
     QByteArray m_savedFileContent;
-    QSet<QString> m_visitedStepIds;
+    bool m_isNew = true;
+    QStringList m_visitedStepIds;
     bool m_areAllStepsVisited = false;
     bool m_shouldRecomputeDefaults = true;
     int m_undoMergeGroupId = 0;

@@ -18,6 +18,24 @@ constexpr qsizetype kMaxRecentPlans = 10;
 const QString kRecentPlansKey = u"recentPlans"_s;
 const QString kClusterStatesKey = u"clusterStates"_s;
 const QString kPlansCreatedInWizardKey = u"begunPlans"_s;
+const QString kVisitedStepsKey = u"visitedSteps"_s;
+
+QVariant valueForPlanFile(const QString &settingsKey, const QString &path)
+{
+    return QSettings().value(settingsKey).toMap().value(path);
+}
+
+/// Stores `value` for the plan file `path`, and forgets the values of files that no longer exist.
+void setValueForPlanFile(const QString &settingsKey, const QString &path, const QVariant &value)
+{
+    QSettings settings;
+    QVariantMap values = settings.value(settingsKey).toMap();
+    if (path.isEmpty() || values.value(path) == value)
+        return;
+    values.removeIf([](auto entry) { return !QFile::exists(entry.key()); });
+    values.insert(path, value);
+    settings.setValue(settingsKey, values);
+}
 
 QString relativeDateText(const QDateTime &timestamp, const QDateTime &now)
 {
@@ -74,13 +92,7 @@ void rememberClusterState(const QString &path, const ClusterPlan &plan, StatusMa
     const QVariantMap state{{u"mark"_s, int(mark)},
                             {u"minute"_s, observedAt.toSecsSinceEpoch() / 60},
                             {u"addresses"_s, addressesOfNodes(plan)}};
-    QSettings settings;
-    QVariantMap states = settings.value(kClusterStatesKey).toMap();
-    if (path.isEmpty() || states.value(path).toMap() == state)
-        return;
-    states.removeIf([](auto entry) { return !QFile::exists(entry.key()); });
-    states.insert(path, state);
-    settings.setValue(kClusterStatesKey, states);
+    setValueForPlanFile(kClusterStatesKey, path, state);
 }
 
 RecentPlan describeRecentPlan(const QString &path, const QDateTime &now)
@@ -97,7 +109,7 @@ RecentPlan describeRecentPlan(const QString &path, const QDateTime &now)
     const ProductProfile *profile = profileById(plan->product);
     row.description = Text::tr("%1, %n nodes", nullptr, int(plan->nodes.size()))
                           .arg(profile != nullptr ? profile->title : plan->product);
-    const QVariantMap state = QSettings().value(kClusterStatesKey).toMap().value(path).toMap();
+    const QVariantMap state = valueForPlanFile(kClusterStatesKey, path).toMap();
     if (state.isEmpty() || state[u"addresses"_s].toStringList() != addressesOfNodes(*plan))
         return row;
     const auto observedAt = QDateTime::fromSecsSinceEpoch(state[u"minute"_s].toLongLong() * 60);
@@ -111,20 +123,24 @@ RecentPlan describeRecentPlan(const QString &path, const QDateTime &now)
 
 bool wasCreatedInWizard(const QString &path, const QByteArray &fileContent)
 {
-    const QVariantMap contentHashByPath = QSettings().value(kPlansCreatedInWizardKey).toMap();
-    return contentHashByPath.contains(path) &&
-           contentHashByPath[path].toString() == sha256HexDigest(fileContent);
+    return valueForPlanFile(kPlansCreatedInWizardKey, path).toString() ==
+           sha256HexDigest(fileContent);
 }
 
 void setCreatedInWizard(const QString &path, const QByteArray &fileContent, bool isCreatedInWizard)
 {
-    QSettings settings;
-    QVariantMap contentHashByPath = settings.value(kPlansCreatedInWizardKey).toMap();
-    contentHashByPath.removeIf([](auto entry) { return !QFile::exists(entry.key()); });
-    contentHashByPath.remove(path);
-    if (isCreatedInWizard)
-        contentHashByPath.insert(path, sha256HexDigest(fileContent));
-    settings.setValue(kPlansCreatedInWizardKey, contentHashByPath);
+    setValueForPlanFile(kPlansCreatedInWizardKey, path,
+                        isCreatedInWizard ? QVariant(sha256HexDigest(fileContent)) : QVariant());
+}
+
+QStringList rememberedVisitedSteps(const QString &path)
+{
+    return valueForPlanFile(kVisitedStepsKey, path).toStringList();
+}
+
+void rememberVisitedSteps(const QString &path, const QStringList &stepIds)
+{
+    setValueForPlanFile(kVisitedStepsKey, path, stepIds);
 }
 
 } // namespace das

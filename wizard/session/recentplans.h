@@ -39,4 +39,9 @@ RecentPlan describeRecentPlan(const QString &path, const QDateTime &now);
 bool wasCreatedInWizard(const QString &path, const QByteArray &fileContent);
 void setCreatedInWizard(const QString &path, const QByteArray &fileContent, bool isCreatedInWizard);
 
+/// Returns the IDs of the steps that the user has seen of the plan in the file `path`. The list is
+/// empty if that is not known.
+QStringList rememberedVisitedSteps(const QString &path);
+void rememberVisitedSteps(const QString &path, const QStringList &stepIds);
+
 } // namespace das

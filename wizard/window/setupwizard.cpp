@@ -139,13 +139,10 @@ void SetupWizard::goToField(const QString &settingPath)
 
 void SetupWizard::showOpenedPlan()
 {
-    const QList<NodePlan> &nodes = m_session.plan().nodes;
     if (DeploymentState::of(m_session).isKnownAsDeployed())
         goToStep(u"cluster"_s);
-    else if (!nodes.isEmpty() && std::ranges::none_of(nodes, &QString::isEmpty, &NodePlan::ip))
-        goToStep(u"review"_s);
     else
-        goToStep(stepIds().first());
+        goToStep(stepIds()[m_pages->firstUnfinishedPageId()]);
 }
 
 void SetupWizard::showStartPage()
@@ -486,7 +483,7 @@ void SetupWizard::next()
     if (!currentPage()->validatePage())
         return;
     const int nextId = m_pages->nextPageId(m_pages->currentId());
-    for (int id = m_pages->currentId() + 1; id < nextId; ++id)
+    for (int id = m_pages->currentId(); id < nextId; ++id)
         m_session.markStepVisited(stepIds()[id]);
     goToStep(stepIds().value(nextId));
 }

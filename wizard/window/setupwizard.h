@@ -50,8 +50,7 @@ public:
     /// field.
     void goToField(const QString &settingPath);
     /// Goes to the Cluster page if the opened plan was deployed over SSH, and otherwise to the
-    /// Review page. A plan without nodes, or with a node that has no address, begins on the first
-    /// page.
+    /// first step that is not finished.
     void showOpenedPlan();
     /// Shows the start page in place of the open plan, until the next call of goToStep(). Does
     /// nothing while navigation is blocked.

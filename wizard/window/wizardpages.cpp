@@ -166,6 +166,21 @@ int WizardPages::nextPageId(int id)
     return hasNothingToAsk ? adjacentPageId(nextId, true) : nextId;
 }
 
+int WizardPages::firstUnfinishedPageId()
+{
+    const auto isVisited = [this](const PageEntry &entry) {
+        return m_session.isStepVisited(entry.id);
+    };
+    int id = 0;
+    for (; m_pageEntries[id].section == StepSection::Plan; ++id) {
+        const PlanPage *page = ensurePage(id);
+        if (page->blockingErrorCount() + countIssues(page->missingValueIssues()).errors > 0 ||
+            std::ranges::none_of(m_pageEntries.sliced(id + 1), isVisited))
+            break;
+    }
+    return id;
+}
+
 QString WizardPages::adjacentIssueKey(bool forward)
 {
     QList<Issue> issues = m_pages[m_currentId]->pageIssues();

@@ -53,6 +53,9 @@ public:
     /// Returns the ID of the page to which the Next button on page `id` leads, or -1. It skips
     /// Event store for a pair that keeps its events in the database, unless that page has issues.
     int nextPageId(int id);
+    /// Returns the ID of the first page that has an error or lacks a value, or beyond which the
+    /// user has never gone. That is Review at the latest.
+    int firstUnfinishedPageId();
     /// Returns the plan key of the next or previous issue of the current page, or of any page if
     /// the current one has none. Returns an empty string if there is no issue.
     QString adjacentIssueKey(bool forward);
