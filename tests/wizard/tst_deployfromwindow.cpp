@@ -1,4 +1,5 @@
 #include "review/reviewdialog.h"
+#include "session/recentplans.h"
 #include "support/clirun.h"
 #include "support/localdeploymentfixture.h"
 #include "support/rundialogs.h"
@@ -48,6 +49,8 @@ private slots:
         qunsetenv("DAS_SETUP_MYSQL_PASSWORD");
         qunsetenv("DAS_SETUP_SVN_PASSWORD");
         QVERIFY2(run.exitCode == 0, run.out.constData());
+        QVERIFY(describeRecentPlan(fixture.driver.session().filePath(), {})
+                    .lastOutput.startsWith("Folders of "_L1));
     }
 
     void restore_asks_for_confirmation_and_can_be_repeated()
@@ -100,6 +103,8 @@ private slots:
         QVERIFY(fixture.cardLabel(u"receiver1"_s).contains(u"Running"_s));
         QVERIFY(fixture.detail().contains(u"Send a test event"_s));
         fixture.driver.saveScreenshot(u"ssh-done"_s);
+        QVERIFY(describeRecentPlan(fixture.driver.session().filePath(), {})
+                    .lastOutput.startsWith("Deployment of "_L1));
         fixture.driver.next();
         QCOMPARE(fixture.driver.step(), u"cluster"_s);
     }

@@ -56,6 +56,7 @@ private slots:
         rememberClusterState(old, m_pair, StatusMark::Passed,
                              QDateTime::currentDateTime().addDays(-9));
         rememberClusterState(path, m_pair, StatusMark::Error, QDateTime::currentDateTime());
+        rememberLastOutput(path, PlanOutput::Ssh);
         for (const QString &file : {savePair(driver, u"Payments"_s), old, path})
             addRecentPlan(file);
         driver.wizard().resize(1200, 780);

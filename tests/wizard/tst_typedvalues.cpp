@@ -113,6 +113,9 @@ private slots:
         QCOMPARE(plan.spark.masterCount, referencePlan.spark.masterCount);
         const QList<Issue> issues = driver.session().issues();
         QVERIFY2(countIssues(issues).errors == 0, qPrintable(issues.value(0).message));
+        driver.wizard().showStartPage();
+        QVERIFY(
+            driver.find(u"recentPlanButton"_s)->accessibleDescription().contains("Bundles of "_L1));
     }
 };
 

@@ -18,6 +18,7 @@
 #include "session/clusterkeys.h"
 #include "session/deploymentstate.h"
 #include "session/generatedpasswords.h"
+#include "session/recentplans.h"
 #include "session/sandboxrun.h"
 #include "widgets/controls.h"
 #include "widgets/passwordfield.h"
@@ -540,6 +541,10 @@ void DeployPage::finish(DeployPhase finalPhase, DeployResult result)
     m_phase = finalPhase;
     m_result = std::move(result);
     m_finishedAt = QTime::currentTime();
+    if (hasSucceeded)
+        rememberLastOutput(session().filePath(), m_target == m_bundlesMethod ? PlanOutput::Bundles
+                                                 : m_target == m_sshMethod   ? PlanOutput::Ssh
+                                                                             : PlanOutput::Folders);
     const bool hadFocus = m_progressPanel->hasFocus() || m_sshMethod->progressView()->hasFocus();
     if (hasSucceeded && m_target != m_bundlesMethod) {
         // Importing the cluster may have reported issues in the nodes' configuration files. The

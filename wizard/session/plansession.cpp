@@ -467,7 +467,8 @@ Result<> PlanSession::save(const QString &path)
     const QByteArray bytes = planToJson(savedPlan);
     if (Result<> written = writeFile(absolutePath, bytes, kPublicFileMode); !written)
         return written;
-    m_filePath = absolutePath;
+    if (std::exchange(m_filePath, absolutePath) != absolutePath)
+        rememberLastOutput(absolutePath, PlanOutput::None); // Another plan may have had this path.
     m_savedFileContent = bytes;
     setCreatedInWizard(absolutePath, bytes, m_shouldRecomputeDefaults);
     rememberVisitedSteps(absolutePath, m_visitedStepIds);

@@ -18,6 +18,7 @@ constexpr qsizetype kMaxRecentPlans = 10;
 const QString kRecentPlansKey = u"recentPlans"_s;
 const QString kClusterStatesKey = u"clusterStates"_s;
 const QString kPlansCreatedInWizardKey = u"begunPlans"_s;
+const QString kLastOutputsKey = u"lastOutputs"_s;
 const QString kVisitedStepsKey = u"visitedSteps"_s;
 
 QVariant valueForPlanFile(const QString &settingsKey, const QString &path)
@@ -68,6 +69,27 @@ QString lastKnownStateText(StatusMark mark, bool isPast)
     return mark == StatusMark::Busy ? Text::tr("Servers were starting") : Text::tr("Not observed");
 }
 
+QString lastOutputText(const QString &path, const QDateTime &now)
+{
+    const QVariantMap record = valueForPlanFile(kLastOutputsKey, path).toMap();
+    const QDateTime writtenAt = record[u"time"_s].toDateTime().toLocalTime();
+    const QString time = QLocale().toString(
+        writtenAt, writtenAt.date() == now.date() ? u"HH:mm"_s : u"d MMM yyyy"_s);
+    switch (PlanOutput(record[u"output"_s].toInt())) {
+    case PlanOutput::Bundles:
+        return Text::tr("Bundles of %1").arg(time);
+    case PlanOutput::Folders:
+        return Text::tr("Folders of %1").arg(time);
+    case PlanOutput::Ssh:
+        return Text::tr("Deployment of %1").arg(time);
+    case PlanOutput::Undo:
+        return Text::tr("Undo of %1").arg(time);
+    case PlanOutput::None:
+        break;
+    }
+    return {};
+}
+
 } // namespace
 
 QStringList recentPlanPaths()
@@ -95,6 +117,13 @@ void rememberClusterState(const QString &path, const ClusterPlan &plan, StatusMa
     setValueForPlanFile(kClusterStatesKey, path, state);
 }
 
+void rememberLastOutput(const QString &path, PlanOutput output)
+{
+    setValueForPlanFile(
+        kLastOutputsKey, path,
+        QVariantMap{{u"output"_s, int(output)}, {u"time"_s, QDateTime::currentDateTimeUtc()}});
+}
+
 RecentPlan describeRecentPlan(const QString &path, const QDateTime &now)
 {
     const Result<QByteArray> fileContent = readFile(path);
@@ -109,6 +138,7 @@ RecentPlan describeRecentPlan(const QString &path, const QDateTime &now)
     const ProductProfile *profile = profileById(plan->product);
     row.description = Text::tr("%1, %n nodes", nullptr, int(plan->nodes.size()))
                           .arg(profile != nullptr ? profile->title : plan->product);
+    row.lastOutput = lastOutputText(path, now);
     const QVariantMap state = valueForPlanFile(kClusterStatesKey, path).toMap();
     if (state.isEmpty() || state[u"addresses"_s].toStringList() != addressesOfNodes(*plan))
         return row;

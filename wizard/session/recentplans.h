@@ -23,12 +23,19 @@ struct RecentPlan {
     /// The icon of that state. It is StatusMark::Unknown if the state is older than a day.
     StatusMark mark = StatusMark::Unknown;
     QString observedAt = {}; ///< The time of that state, such as "today 14:02". May be empty.
+    QString lastOutput = {}; ///< What was last written, such as "Bundles of 10:35". May be empty.
     bool operator==(const RecentPlan &) const = default;
 };
 /// Remembers the state of the cluster of `plan`, whose file is `path`, for the list of recent
 /// plans. It is only displayed, and only while the plan has the same addresses.
 void rememberClusterState(const QString &path, const ClusterPlan &plan, StatusMark mark,
                           const QDateTime &observedAt);
+
+/// What the window has written for a plan. The numbers are stored in the settings.
+enum class PlanOutput : quint8 { None, Bundles, Folders, Ssh, Undo };
+/// Remembers for the list of recent plans that `output` has just been written for the plan file
+/// `path`. It replaces the previous record.
+void rememberLastOutput(const QString &path, PlanOutput output);
 
 /// Reads a plan file and returns the texts that describe it in the list of recent plans. `now` is
 /// needed to format the time as, for example, "today 14:02".

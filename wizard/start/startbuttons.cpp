@@ -10,6 +10,7 @@
 
 #include <QBoxLayout>
 #include <QStylePainter>
+#include <QVBoxLayout>
 
 namespace das {
 
@@ -122,7 +123,7 @@ RecentPlanButton::RecentPlanButton(const RecentPlan &plan)
     setAutoDefault(false);
     setToolTip(plan.path);
     setAccessibleName(plan.name);
-    QStringList facts{plan.description, plan.state, plan.observedAt};
+    QStringList facts{plan.description, plan.state, plan.observedAt, plan.lastOutput};
     facts.removeAll(QString());
     setAccessibleDescription(facts.join(u", "_s));
 
@@ -131,9 +132,14 @@ RecentPlanButton::RecentPlanButton(const RecentPlan &plan)
     cells->addWidget(newClusterCell(plan.description), 1, 0);
     const auto stateColour = plan.mark == StatusMark::Unknown ? ElidedLabel::TextColour::Secondary
                                                               : ElidedLabel::TextColour::Text;
-    const QList<QWidget *> others{
-        new StateIcon(statusMarkIconName(plan.mark)), newClusterCell(plan.state, stateColour),
-        newClusterCell(plan.observedAt), new StateIcon(u"chevronright"_s)};
+    auto *state = new QWidget;
+    auto *stateLines = newLayout<QVBoxLayout>(state, 0);
+    if (!plan.lastOutput.isEmpty())
+        stateLines->addWidget(newClusterCell(plan.lastOutput, ElidedLabel::TextColour::Text));
+    stateLines->addWidget(newClusterCell(plan.state, stateColour));
+    const QList<QWidget *> others{new StateIcon(statusMarkIconName(plan.mark)), state,
+                                  newClusterCell(plan.observedAt),
+                                  new StateIcon(u"chevronright"_s)};
     for (int column = 1; QWidget * cell : others)
         cells->addWidget(cell, 0, column++, 2, 1, Qt::AlignVCenter);
 }
