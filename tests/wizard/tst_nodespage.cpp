@@ -470,6 +470,8 @@ void TestNodesPage::proposed_jdk_is_used_before_the_plan_is_complete()
     QCOMPARE(hostRowTitles(), QStringList(u"All 7 hosts: Java is not suitable"_s));
     for (const NodePlan &node : plan().nodes)
         hosts.setCommandFailure(node.ip, u"check"_s, {});
+    m_driver->fill(u"sshUserEdit"_s, u"admin"_s); // The button outlasts another correction.
+    m_driver->saveScreenshot(u"nodes-outdated"_s);
     clickAndWaitForHostCheck(u"useJdkButton"_s);
     QCOMPARE(m_driver->find<QLineEdit>(u"javaHomeEdit"_s)->text(), u"/opt/jdk8"_s);
     QCOMPARE(hostRowTitles(), QStringList(u"7 hosts are ready"_s));
@@ -486,7 +488,10 @@ void TestNodesPage::host_results_stay_until_a_setting_of_the_hosts_changes()
     QVERIFY(m_driver->session().findChild<NodeCheck *>()->needsDryRun());
     m_driver->fill(u"sshUserEdit"_s, u"admin"_s);
     QCOMPARE(hostState(0), u"Not checked"_s);
-    QVERIFY(!m_driver->find(u"hostCheckList"_s)->isVisible());
+    QVERIFY(m_driver->find(u"hostCheckList"_s)->isVisible());
+    QCOMPARE(hostRowTitles(), QStringList({u"The hosts were not checked after your change"_s,
+                                           u"receiver1: Cannot sign in"_s}));
+    QVERIFY(hostRows().last().state == CheckRow::State::NotChecked);
 }
 
 void TestNodesPage::no_message_of_the_host_check_names_an_option_or_a_plan_key()

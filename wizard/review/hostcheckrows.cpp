@@ -87,9 +87,18 @@ QList<CheckRow> hostCheckRows(NodeCheck &check, PlanPage &page)
     if (check.state() == NodeCheck::State::Running)
         return {{summaryId, Running, NodeCheck::tr("Checking the hosts")}};
     QList<CheckRow> rows;
-    for (const HostIssueGroup &group : groupHostIssues(check.hosts())) {
+    for (const HostIssueGroup &group : groupHostIssues(check.hosts() + check.outdatedHosts())) {
         rows.append(rowForHostIssueGroup(group, check, page));
         rows.last().id = u"hostIssue%1"_s.arg(rows.size());
+        if (check.hosts().isEmpty())
+            rows.last().state = NotChecked;
+    }
+    if (check.hosts().isEmpty() && !rows.isEmpty()) {
+        rows.prepend({summaryId, NotChecked,
+                      NodeCheck::tr("The hosts were not checked after your change"),
+                      NodeCheck::tr("The check at %1 found the following issues.")
+                          .arg(check.checkedAt().toString(u"HH:mm"))});
+        return rows;
     }
     const auto errorCount = std::ranges::count(rows, Error, &CheckRow::state);
     const auto readyCount = int(std::ranges::count_if(check.hosts(), &CheckedHost::isReady));

@@ -53,6 +53,7 @@ NodeCheck::NodeCheck(PlanSession &session, PlanPage &page)
     connect(&session, &PlanSession::planReplaced, this, [this] {
         m_trustedHostKeys.clear();
         m_hosts.clear();
+        m_outdatedHosts.clear();
     });
     connect(&session, &PlanSession::planChanged, this, &NodeCheck::discardOutdatedResults);
     connect(&session, &PlanSession::newPasswordNamesChanged, this, &NodeCheck::invalidate);
@@ -72,6 +73,7 @@ void NodeCheck::start(const RunRequest &request)
     m_isDryRun = request.kind == DeploymentKind::DryRun;
     m_result = {};
     m_hosts.clear();
+    m_outdatedHosts.clear();
     m_checkedPlan = m_session.plan();
     m_tasks.start([this, request, trustedKeys = m_trustedHostKeys,
                    input = deploymentInputFromSession(m_session)](
@@ -115,7 +117,7 @@ void NodeCheck::invalidate()
 void NodeCheck::applyRemedyAndCheckAgain(HostIssue::Remedy remedy)
 {
     QMap<QString, QString> valueByNode;
-    for (const CheckedHost &host : std::as_const(m_hosts)) {
+    for (const CheckedHost &host : m_hosts + m_outdatedHosts) {
         for (const HostIssue &issue : host.issues) {
             if (issue.remedy == remedy)
                 valueByNode.insert(host.node, issue.remedyValue);
@@ -137,15 +139,24 @@ void NodeCheck::discardOutdatedResults()
     const bool dependsOnServices = std::ranges::any_of(m_hosts, [](const CheckedHost &host) {
         return std::ranges::any_of(host.issues, &HostIssue::dependsOnServices);
     });
-    if (dependsOnServices || !haveSameHostSettings(m_checkedPlan, m_session.plan()))
-        discardAllResults();
-    else
+    const bool areHostsOutdated =
+        !m_hosts.isEmpty() &&
+        (dependsOnServices || !haveSameHostSettings(m_checkedPlan, m_session.plan()));
+    if (areHostsOutdated)
+        m_outdatedHosts = std::exchange(m_hosts, {});
+    const auto removedCount = m_outdatedHosts.removeIf(
+        [this](const CheckedHost &host) { return m_session.plan().node(host.node) == nullptr; });
+    if (m_state != State::NotAsked)
         invalidate();
+    else if (areHostsOutdated || removedCount > 0)
+        emit changed();
 }
 
 void NodeCheck::discardAllResults()
 {
-    const bool hadHosts = !std::exchange(m_hosts, {}).isEmpty();
+    const bool hadHosts = !m_hosts.isEmpty() || !m_outdatedHosts.isEmpty();
+    m_hosts.clear();
+    m_outdatedHosts.clear();
     if (m_state != State::NotAsked)
         invalidate();
     else if (hadHosts)

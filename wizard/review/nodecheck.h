@@ -54,6 +54,9 @@ public:
     /// Returns what the last run has found on each host. A change of the plan discards result(),
     /// but keeps this list unless the change concerns the hosts.
     const QList<CheckedHost> &hosts() const { return m_hosts; }
+    /// Returns what hosts() was before a change of the plan, until the next run. The user can thus
+    /// resolve one issue after the other.
+    const QList<CheckedHost> &outdatedHosts() const { return m_outdatedHosts; }
     QTime checkedAt() const { return m_checkedAt; }
 
 signals:
@@ -70,6 +73,7 @@ private:
     State m_state = State::NotAsked;
     bool m_isDryRun = false;
     QList<CheckedHost> m_hosts;
+    QList<CheckedHost> m_outdatedHosts;
     ClusterPlan m_checkedPlan; ///< The plan for which m_hosts was found.
     QTime m_checkedAt;
     QMetaObject::Connection m_pageConnection;
