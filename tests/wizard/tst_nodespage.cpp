@@ -492,6 +492,12 @@ void TestNodesPage::host_results_stay_until_a_setting_of_the_hosts_changes()
     QCOMPARE(hostRowTitles(), QStringList({u"The hosts were not checked after your change"_s,
                                            u"receiver1: Cannot sign in"_s}));
     QVERIFY(hostRows().last().state == CheckRow::State::NotChecked);
+
+    hosts.setSshError(plan().nodes[0].ip, {});
+    QTest::keyClick(QApplication::focusWidget(), Qt::Key_Return);
+    QCOMPARE(m_driver->step(), u"nodes"_s);
+    QTRY_COMPARE_WITH_TIMEOUT(hostRowTitles(), QStringList(u"7 hosts are ready"_s),
+                              test::kBackgroundWorkTimeoutMs);
 }
 
 void TestNodesPage::no_message_of_the_host_check_names_an_option_or_a_plan_key()

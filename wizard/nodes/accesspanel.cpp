@@ -8,6 +8,7 @@
 #include "widgets/secondarylabel.h"
 
 #include <QBoxLayout>
+#include <QKeyEvent>
 #include <QPainter>
 #include <QPushButton>
 #include <QSpinBox>
@@ -36,7 +37,7 @@ AccessPanel::AccessPanel(PlanSession &session, PlanPage &page, NodeCheck &hostCh
     connect(&hostCheck, &NodeCheck::changed, this, [this] {
         showResults();
         // The results may be below the visible part of the page, where the user waits for them.
-        if (!m_hostCheck.hosts().isEmpty() && (m_checkButton->hasFocus() || m_list->hasFocus()))
+        if (!m_hostCheck.hosts().isEmpty() && isAncestorOf(QApplication::focusWidget()))
             m_form->scrollTo(this);
     });
 }
@@ -45,6 +46,14 @@ void AccessPanel::load()
 {
     m_form->load(m_form->session().plan());
     showResults();
+}
+
+void AccessPanel::keyPressEvent(QKeyEvent *event)
+{
+    if (event->key() != Qt::Key_Return && event->key() != Qt::Key_Enter)
+        return Panel::keyPressEvent(event);
+    auto *focusedButton = qobject_cast<QAbstractButton *>(focusWidget());
+    (focusedButton != nullptr ? focusedButton : m_checkButton)->click();
 }
 
 void AccessPanel::paintEvent(QPaintEvent *event)

@@ -26,6 +26,8 @@ public:
     void load();
 
 protected:
+    /// Makes Enter check the hosts, instead of leaving the page.
+    void keyPressEvent(QKeyEvent *event) override;
     void paintEvent(QPaintEvent *event) override;
 
 private:
