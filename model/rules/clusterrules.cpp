@@ -4,6 +4,7 @@
 #include "profile/templatevariables.h"
 #include "rules/rules.h"
 #include "rules/ruletools.h"
+#include "support/frontend.h"
 #include "support/text.h"
 
 #include <QUrl>
@@ -54,12 +55,15 @@ void checkDeploymentPatternSupported(const RuleInput &input, Issues &issues)
         input.profile->patterns.contains(input.plan.pattern))
         return;
     const Pattern supportedPattern = input.profile->patterns.first();
-    issues.add(u"pattern"_s,
-               Text::tr("%1 does not support the pattern %2")
-                   .arg(input.profile->title, patternName(input.plan.pattern)),
-               Text::tr("Its guides describe other patterns."),
-               {Text::tr("Switch to %1").arg(patternName(supportedPattern)),
-                [supportedPattern](ClusterPlan &plan) { plan.pattern = supportedPattern; }});
+    issues.add(
+        u"pattern"_s,
+        remedyText(
+            Text::tr("%1 does not support the pattern %2")
+                .arg(input.profile->title, patternName(input.plan.pattern)),
+            Text::tr("%1 does not support this deployment pattern").arg(input.profile->title)),
+        Text::tr("Its guides describe other patterns."),
+        {Text::tr("Switch to %1").arg(patternName(supportedPattern)),
+         [supportedPattern](ClusterPlan &plan) { plan.pattern = supportedPattern; }});
 }
 
 void checkMissingProductPack(const RuleInput &input, Issues &issues)

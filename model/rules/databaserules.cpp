@@ -3,6 +3,7 @@
 #include "rules/rules.h"
 #include "rules/ruletools.h"
 #include "rules/urlproblems.h"
+#include "support/frontend.h"
 #include "support/text.h"
 
 #include <algorithm>
@@ -16,6 +17,11 @@ Fix makeDefaultDatabaseNameFix(const SharedDatabase &database)
     return {Text::tr("Use %1").arg(database.defaultDatabaseName), [&database](ClusterPlan &plan) {
                 (plan.databases.*database.member).name = database.defaultDatabaseName;
             }};
+}
+
+QString purposeInMessage(const SharedDatabase &database)
+{
+    return remedyText(database.key, Text::tr(database.title));
 }
 
 /// Runs `check` only for a cluster, because a standalone server may keep its embedded databases.
@@ -32,7 +38,8 @@ void checkMissingDatabaseNames(const RuleInput &input, Issues &issues)
         if (!database.isEventStoreDatabase && database.isNeededBy(input.plan) &&
             !(input.plan.databases.*database.member).isPlanned())
             issues.add(database.planKeyOfDatabaseName(),
-                       Text::tr("The name of the database \"%1\" is missing").arg(database.key),
+                       Text::tr("The name of the database \"%1\" is missing")
+                           .arg(purposeInMessage(database)),
                        (database.tables == TableCreationMethod::ScheduledSparkScripts
                             ? Text::tr("API Manager and all nodes share it, so it must be on %1.")
                             : Text::tr("All nodes share it, so it must be on %1."))
@@ -78,13 +85,14 @@ void checkSharedDatabasesNotEmbedded(const RuleInput &input, Issues &issues)
     for (const SharedDatabase &database : sharedDatabases())
         if ((input.plan.databases.*database.member).isEmbedded &&
             database.existsInProduct(input.plan.product) && !database.mayUseEmbeddedH2Database)
-            issues.add(
-                database.planKeyOfDatabaseName(),
-                Text::tr("The database \"%1\" is a separate file on each node").arg(database.key),
-                Text::tr("Other nodes cannot read it."),
-                {Text::tr("Move it to the database server"), [&database](ClusterPlan &plan) {
-                     plan.databases.*database.member = {.name = database.defaultDatabaseName};
-                 }});
+            issues.add(database.planKeyOfDatabaseName(),
+                       Text::tr("The database \"%1\" is a separate file on each node")
+                           .arg(purposeInMessage(database)),
+                       Text::tr("Other nodes cannot read it."),
+                       {Text::tr("Move it to the database server"), [&database](ClusterPlan &plan) {
+                            plan.databases.*
+                                database.member = {.name = database.defaultDatabaseName};
+                        }});
 }
 
 /// Reports one database that is used for two kinds of data, such as users and registry. Such a
@@ -105,7 +113,8 @@ void checkDuplicateDatabaseNames(const RuleInput &input, Issues &issues)
             continue;
         issues.add(sharedDatabaseAt(j).planKeyOfDatabaseName(),
                    Text::tr("%1 and %2 use the same database, %3")
-                       .arg(sharedDatabaseAt(i).key, sharedDatabaseAt(j).key, names[j]),
+                       .arg(purposeInMessage(sharedDatabaseAt(i)),
+                            purposeInMessage(sharedDatabaseAt(j)), names[j]),
                    Text::tr("You cannot back up or move them separately."),
                    manualFix(Text::tr("Use separate databases only for a new cluster")));
     }

@@ -106,13 +106,15 @@ KeystoreProblems findSkippedKeystoreChecks(const RuleInput & /*input*/,
         !findKeystoreProblems(inspectedKeystore).isEmpty())
         return {};
     const Result<QString> keytool = findKeytool();
-    return {{inspectedKeystore.certificate
-                 ? Text::tr("The password of the key is not tested")
-                 : Text::tr("The contents of the keystore are not checked"),
-             Text::tr("This needs the keystore password and Java's keytool."),
-             keytool ? Text::tr("Enter the keystore password, which is called %1 in a secrets file")
-                           .arg(kKeystorePasswordName)
-                     : keytool.error().message}};
+    return {
+        {inspectedKeystore.certificate ? Text::tr("The password of the key is not tested")
+                                       : Text::tr("The contents of the keystore are not checked"),
+         Text::tr("This needs the keystore password and Java's keytool."),
+         keytool ? remedyText(
+                       Text::tr("Enter the keystore password, which is called %1 in a secrets file")
+                           .arg(kKeystorePasswordName),
+                       Text::tr("Enter the keystore password"))
+                 : keytool.error().message}};
 }
 
 template <KeystoreProblemFinder findProblems>

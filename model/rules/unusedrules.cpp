@@ -1,7 +1,9 @@
 #include "plan/databases.h"
 #include "plan/planvalues.h"
+#include "plan/storedplan.h"
 #include "rules/rules.h"
 #include "rules/ruletools.h"
+#include "support/frontend.h"
 #include "support/text.h"
 
 namespace das {
@@ -50,7 +52,7 @@ QStringList keysUnusedByPlan(const ClusterPlan &plan)
 }
 
 /// Adds one issue for all values that begin with one of `prefixes` and differ from their defaults.
-/// Their keys replace %1 in `message`.
+/// Their keys, or in the window their titles, replace %1 in `message`.
 void reportValues(ClusterPlan plan, const QStringList &prefixes, const QString &message,
                   Issues &issues)
 {
@@ -74,9 +76,18 @@ void reportValues(ClusterPlan plan, const QStringList &prefixes, const QString &
                 setValueAt(changed, value.key, value.value);
         }
     };
-    if (!keys.isEmpty())
-        issues.add(keys.first(), message.arg(keys.join(u", "_s)), {},
-                   {Text::tr("Remove the value"), reset});
+    if (keys.isEmpty())
+        return;
+    ClusterPlan planAfterReset = plan;
+    reset(planAfterReset);
+    QStringList titles;
+    for (const SettingChange &change : changedSettings(plan, planAfterReset))
+        titles.append(u'"' + change.title + u'"');
+    const QString windowMessage = titles.isEmpty()
+                                      ? Text::tr("The plan has a value that it does not use")
+                                      : message.arg(titles.join(u", "_s));
+    issues.add(keys.first(), remedyText(message.arg(keys.join(u", "_s)), windowMessage), {},
+               {Text::tr("Remove the value"), reset});
 }
 
 void checkKeysUnusedByProduct(const RuleInput &input, Issues &issues)

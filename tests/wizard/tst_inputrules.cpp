@@ -1,7 +1,9 @@
 #include "bundle/samplepackzip.h"
 #include "databases/databaseedits.h"
+#include "plan/planvalues.h"
 #include "plan/sampleplan.h"
 #include "session/startplan.h"
+#include "support/frontend.h"
 #include "support/pagewalker.h"
 #include "support/simulateduser.h"
 #include "support/testmain.h"
@@ -10,6 +12,7 @@
 
 #include <QApplication>
 #include <QLineEdit>
+#include <QRegularExpression>
 #include <QScrollBar>
 #include <QSpinBox>
 #include <QTableView>
@@ -203,6 +206,39 @@ private slots:
         user.click(u"nextButton"_s);
         QTRY_COMPARE_WITH_TIMEOUT(user.driver().step(), u"nodes"_s, test::kBackgroundWorkTimeoutMs);
         QCOMPARE(user.plan().product, kSamplePackProductId);
+    }
+
+    void no_wrong_value_is_explained_with_a_plan_key_or_a_command()
+    {
+        const test::TemporarySettings settings;
+        useRemediesOfWindow();
+        ClusterPlan withUnusedValues = sevenNodes();
+        withUnusedValues.product = u"wso2am-analytics-2.2.0"_s;
+        withUnusedValues.eventStore.kind = EventStoreKind::Database;
+        withUnusedValues.deploymentSync.kind = DeploymentSyncKind::None;
+        QStringList forbidden{
+            u"das-setup [a-z]| --[a-z]|`|secrets file|minimum-ha|fully-distributed"_s};
+        QStringList texts;
+        PlanSession session;
+        for (const ClusterPlan &plan : {sevenNodes(), withUnusedValues}) {
+            for (const PlanValue &value : allPlanValues(plan)) {
+                // A key that is one word in lower case, such as "name", is also ordinary English.
+                forbidden +=
+                    (value.key.split(u'/') << value.key).filter(QRegularExpression(u"[A-Z/]"_s));
+                for (const QVariant &wrong : QVariantList{u""_s, u"a b"_s, -1, true}) {
+                    if (wrong.typeId() != value.value.typeId())
+                        continue;
+                    ClusterPlan changed = plan;
+                    setValueAt(changed, value.key, wrong);
+                    session.start(changed, true);
+                    for (const Issue &issue : session.issues())
+                        texts += {issue.message, issue.detail, issue.fix.label};
+                }
+            }
+        }
+        texts.removeDuplicates();
+        QVERIFY(texts.size() > 100);
+        test::failIfNotEmpty(texts.filter(QRegularExpression(forbidden.join(u'|'))).join(u'\n'));
     }
 };
 

@@ -183,6 +183,15 @@ private slots:
         driver.click(u"chooseZipButton"_s);
         QTRY_COMPARE(driver.reason(), u"Choose another pack"_s);
     }
+
+    void pair_does_not_inherit_the_svn_libraries_of_another_pattern()
+    {
+        ClusterPlan plan = createStartPlan(Pattern::FullyDistributed, u"wso2das-3.1.0"_s);
+        plan.deploymentSync.clientJars = {u"/srv/svnkit.jar"_s};
+        QVERIFY(isUneditedInitialPlan(plan));
+        QVERIFY(
+            recreatePlanForPattern(plan, Pattern::MinimumHa).deploymentSync.clientJars.isEmpty());
+    }
 };
 
 const test::Registration<TestProductPage, QApplication> registration;

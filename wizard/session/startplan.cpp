@@ -18,7 +18,8 @@ void copyJarSettings(const ClusterPlan &previousPlan, ClusterPlan &plan)
 {
     plan.connection().driverJar = previousPlan.connection().driverJar;
     plan.connection().driverClass = previousPlan.connection().driverClass;
-    plan.deploymentSync.clientJars = previousPlan.deploymentSync.clientJars;
+    if (plan.deploymentSync.kind == DeploymentSyncKind::Svn)
+        plan.deploymentSync.clientJars = previousPlan.deploymentSync.clientJars;
 }
 
 /// Returns the deployment patterns that the product supports, with the default pattern first.

@@ -75,6 +75,11 @@ constexpr std::array kWindowRemedies{
                      "das", "Renew or replace the certificate on the Security page, then deploy")},
     WindowRemedy{"keystore.missing",
                  QT_TRANSLATE_NOOP("das", "Copy the keystore to this computer")},
+    WindowRemedy{"pattern.unsupported", QT_TRANSLATE_NOOP("das", "Use a supported pattern")},
+    WindowRemedy{
+        "pack.membership",
+        QT_TRANSLATE_NOOP(
+            "das", "On the Nodes page, let each new node take the settings of a running node")},
     WindowRemedy{"import.unconfirmed",
                  QT_TRANSLATE_NOOP(
                      "das", "Check their addresses, and review the cluster when they respond")},
