@@ -40,6 +40,7 @@ void TestDeploymentSyncPage::choosing_none_hides_the_subversion_fields()
     QVERIFY(fixture.session.plan().deploymentSync.kind == DeploymentSyncKind::None);
     QVERIFY(!fixture.find<QLineEdit>("svnUrlEdit")->isVisible());
     QVERIFY(!fixture.find<QComboBox>("committerBox")->isVisible());
+    QVERIFY(!fixture.find<QWidget>("testConnection")->isVisible());
     QCOMPARE(fixture.page->status().summary, u"None"_s);
     fixture.session.undoStack().undo();
     QVERIFY(fixture.find<QRadioButton>("svnRadio")->isChecked());

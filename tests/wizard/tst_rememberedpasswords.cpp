@@ -88,7 +88,6 @@ void TestRememberedPasswords::remember_checkbox_is_hidden_without_a_keyring()
     QVERIFY(!pageWithoutKeyring.find<QCheckBox>("mysqlRememberCheck")->isVisible());
     const DatabasesFixture unavailableKeyringPage({}, KeyringReply::NoKeyring);
     QVERIFY(!unavailableKeyringPage.screen.find<QCheckBox>("mysqlRememberCheck")->isVisible());
-    QVERIFY(unavailableKeyringPage.showsText(u"are not stored in the plan"_s));
 }
 
 void TestRememberedPasswords::keyring_fills_the_passwords_of_both_pages()

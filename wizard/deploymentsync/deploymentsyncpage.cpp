@@ -55,7 +55,6 @@ DeploymentSyncPage::DeploymentSyncPage(PlanSession &session)
     m_missingJars = new MissingJars(*this, session, MissingJars::Kind::SvnLibraries);
     m_missingJars->reportIn(*m_connectionTestPanel);
     // The panel lists the issues of the client libraries, so that they do not open "More options".
-    m_connectionTestPanel->setIssueSettings({kSyncKindKey, kClientJarsKey});
     m_form->setIssueExclusionFilter(
         [](const Issue &issue) { return issue.where == kClientJarsKey; });
     body()->addStretch(1);
@@ -98,6 +97,8 @@ void DeploymentSyncPage::load(const ClusterPlan &plan)
     for (QWidget *widget : std::as_const(m_svnWidgets))
         widget->setVisible(isSvn);
     m_connectionTestPanel->setServiceUsed(isSvn);
+    m_connectionTestPanel->setIssueSettings(isSvn ? QStringList{kSyncKindKey, kClientJarsKey}
+                                                  : QStringList());
     m_form->load(plan);
 }
 

@@ -36,8 +36,7 @@ QString RememberPasswordCheckBox::explanation() const
         return tr("The keyring is locked or unavailable. The password was not saved.");
     if (m_rememberedPasswords.isStoredInKeyring(m_passwordName))
         return tr("The password is saved in the keyring, not in the plan.");
-    return m_rememberedPasswords.isKeyringAvailable() ? QString()
-                                                      : tr("Passwords are not stored in the plan.");
+    return {};
 }
 
 void RememberPasswordCheckBox::load()
