@@ -29,14 +29,14 @@ SandboxRun::~SandboxRun()
     m_threadPool.waitForDone();
 }
 
-void SandboxRun::start(const QString &folder, const QString &pack)
+void SandboxRun::start(const QString &folder)
 {
     stop();
     setState(State::Starting, tr("Starting the sandbox..."));
-    m_run = QtConcurrent::run(
-        &m_threadPool, [this, runId = m_currentRunId, folder, pack](QPromise<void> &promise) {
-            runInThread(promise, runId, folder, pack);
-        });
+    m_run = QtConcurrent::run(&m_threadPool,
+                              [this, runId = m_currentRunId, folder](QPromise<void> &promise) {
+                                  runInThread(promise, runId, folder);
+                              });
 }
 
 void SandboxRun::openPlan()
@@ -61,8 +61,7 @@ void SandboxRun::stop()
 /// Starts the trial cluster (sandbox) on this computer, and blocks until `promise` is cancelled or
 /// a server fails. Blocking is necessary, because the server processes are terminated when the
 /// thread that started them ends.
-void SandboxRun::runInThread(QPromise<void> &promise, int runId, const QString &folder,
-                             const QString &pack)
+void SandboxRun::runInThread(QPromise<void> &promise, int runId, const QString &folder)
 {
     const auto postToGuiThread = [this, runId](const std::function<void()> &report) {
         QMetaObject::invokeMethod(this, [this, runId, report] {
@@ -73,7 +72,7 @@ void SandboxRun::runInThread(QPromise<void> &promise, int runId, const QString &
     const auto reportStep = [this, &postToGuiThread](const QString &step) {
         postToGuiThread([this, step] { setState(State::Starting, step); });
     };
-    Sandbox sandbox({folder, pack, reportStep, [&promise] { return promise.isCanceled(); }});
+    Sandbox sandbox({folder, {}, reportStep, [&promise] { return promise.isCanceled(); }});
     if (const Result<> started = sandbox.start(); !started)
         return postToGuiThread(
             [this, reason = started.error().text()] { setState(State::Failed, reason); });

@@ -29,9 +29,8 @@ public:
     static SandboxRun &of(PlanSession &session);
     ~SandboxRun() override;
 
-    /// Starts the trial cluster (sandbox) in `folder`. `pack` is the path of the product zip from
-    /// WSO2. If `pack` is empty, the built-in sample product is used.
-    void start(const QString &folder, const QString &pack = {});
+    /// Starts the trial cluster (sandbox) in `folder`. A new one has the sample pack.
+    void start(const QString &folder);
     /// Opens the plan and passwords of the running trial cluster in the wizard.
     void openPlan();
     /// Asks the local trial cluster to stop, and returns without waiting for its servers to exit.
@@ -51,8 +50,7 @@ signals:
 
 private:
     explicit SandboxRun(PlanSession &session);
-    void runInThread(QPromise<void> &promise, int runId, const QString &folder,
-                     const QString &pack);
+    void runInThread(QPromise<void> &promise, int runId, const QString &folder);
     void setState(State state, const QString &message = {});
 
     PlanSession &m_session;

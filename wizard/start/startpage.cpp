@@ -1,6 +1,5 @@
 #include "start/startpage.h"
 
-#include "pack/jardownloads.h"
 #include "session/plansession.h"
 #include "session/sandboxrun.h"
 #include "start/readclusterpopover.h"
@@ -194,17 +193,9 @@ void StartPage::listClusters()
     m_list->show();
 }
 
-/// Starts the sandbox with the product zip of the open plan, or else with the built-in sample.
 void StartPage::startSandbox()
 {
-    const QString folder = QDir::homePath() + u"/das-setup/sandbox-"_s;
-    const ClusterPlan &plan = m_session.plan();
-    const std::optional<PackInspectionResult> &pack = m_session.packs().source;
-    const QString packPath = m_session.resolvePath(plan.source);
-    if (pack && pack->isUsable() && QFileInfo(packPath).isFile() && !usesSamplePack(plan))
-        SandboxRun::of(m_session).start(folder + pack->productId, packPath);
-    else
-        SandboxRun::of(m_session).start(folder + u"sample"_s);
+    SandboxRun::of(m_session).start(QDir::homePath() + u"/das-setup/sandbox-sample"_s);
 }
 
 } // namespace das
