@@ -4,6 +4,7 @@
 #include "session/recentplans.h"
 #include "session/startplan.h"
 #include "support/fileio.h"
+#include "support/pagewalker.h"
 #include "support/resultmacros.h"
 #include "support/testmain.h"
 #include "support/wizarddriver.h"
@@ -146,6 +147,18 @@ private slots:
         leaveAndReopen(createDefaultPlan(), ids.indexOf(u"databases"_s));
         QCOMPARE(driver.step(), u"nodes"_s); // The addresses are missing.
         QCOMPARE(countIssues(driver.session().issues()).errors, 0);
+    }
+
+    void import_leaves_the_title_in_sight()
+    {
+        test::WizardDriver driver;
+        driver.wizard().resize(1024, 640);
+        driver.wizard().showStartPage();
+        test::settleLayouts();
+        driver.click(u"readClusterButton"_s);
+        driver.saveScreenshot(u"start-import"_s);
+        QCOMPARE_GE(driver.find(u"readClusterPopover"_s)->mapToGlobal(QPoint()).y(),
+                    driver.find(u"readClusterButton"_s)->mapToGlobal(QPoint()).y());
     }
 };
 

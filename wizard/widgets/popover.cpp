@@ -59,9 +59,12 @@ void Popover::openAt(QWidget *anchor, int width)
     const int heightWithShadow = std::min(preferredHeight, coveredWidget->height());
     resize(widthWithShadow, heightWithShadow);
     const QPoint anchorBottomLeft = anchor->mapTo(coveredWidget, QPoint(0, anchor->height()));
-    const int top = anchorBottomLeft.y() + heightWithShadow <= coveredWidget->height()
-                        ? anchorBottomLeft.y()
-                        : anchorBottomLeft.y() - anchor->height() - heightWithShadow;
+    const int lowestTop = coveredWidget->height() - heightWithShadow;
+    const int topIfAbove = anchorBottomLeft.y() - anchor->height() - heightWithShadow;
+    // If neither side has room, the popover covers its anchor rather than the title of the page.
+    const int top = anchorBottomLeft.y() > lowestTop && topIfAbove >= 0
+                        ? topIfAbove
+                        : std::min(anchorBottomLeft.y(), lowestTop);
     move(std::clamp(anchorBottomLeft.x() - kShadowWidth, 0,
                     coveredWidget->width() - widthWithShadow),
          std::max(0, top));
