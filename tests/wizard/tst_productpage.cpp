@@ -128,6 +128,10 @@ private slots:
         QCOMPARE(driver.session().plan(),
                  createStartPlan(Pattern::MinimumHa, u"wso2am-analytics-2.2.0"_s));
         QVERIFY(!driver.find(u"fully-distributedRadio"_s)->isEnabled());
+        QVERIFY(driver.find(u"fully-distributedRadio"_s)
+                    ->accessibleDescription()
+                    .contains("does not support"_L1));
+        driver.saveScreenshot(u"product-unsupported-pattern"_s);
         versionBox->setFocus();
         QTest::keyClick(versionBox, Qt::Key_End);
         QCOMPARE(driver.session().plan().product, u"wso2am-analytics-2.0.0"_s);

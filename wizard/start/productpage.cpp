@@ -132,7 +132,7 @@ void ProductPage::load(const ClusterPlan &plan)
         card->setChosen(pattern == plan.pattern);
         const bool isSupported = profile == nullptr || profile->patterns.contains(pattern);
         card->setEnabled(pattern == plan.pattern || isSupported);
-        card->setToolTip(
+        card->setReasonUnavailable(
             isSupported ? QString()
                         : tr("%1 does not support this deployment pattern.").arg(profile->title));
     }

@@ -17,7 +17,8 @@ ChoiceCard::ChoiceCard(const QString &title, const QString &explanation, const Q
                        QWidget *picture, QWidget *parent)
     : Panel(parent),
       m_radioButton(new QRadioButton(title)),
-      m_explanation(new SecondaryLabel(explanation))
+      m_explanation(new SecondaryLabel(explanation)),
+      m_explanationText(explanation)
 {
     const Grid grid(this);
     m_radioButton->setObjectName(objectName);
@@ -62,6 +63,15 @@ bool ChoiceCard::isChosen() const
 void ChoiceCard::setChosen(bool checked)
 {
     m_radioButton->setChecked(checked);
+}
+
+void ChoiceCard::setReasonUnavailable(const QString &reason)
+{
+    const QString text = reason.isEmpty() ? m_explanationText : reason;
+    if (text == m_explanation->text())
+        return;
+    m_explanation->setText(text);
+    m_radioButton->setAccessibleDescription(text);
 }
 
 void ChoiceCard::mousePressEvent(QMouseEvent *event)

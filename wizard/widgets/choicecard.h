@@ -22,6 +22,8 @@ public:
 
     bool isChosen() const;
     void setChosen(bool checked);
+    /// Shows `reason` in place of the explanation, or the explanation again if it is empty.
+    void setReasonUnavailable(const QString &reason);
     QRadioButton *button() const { return m_radioButton; }
 
 signals:
@@ -34,6 +36,7 @@ protected:
 private:
     QRadioButton *m_radioButton;
     QLabel *m_explanation;
+    QString m_explanationText;
 };
 
 } // namespace das
