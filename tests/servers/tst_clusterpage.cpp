@@ -6,6 +6,7 @@
 #include "page/planpage.h"
 #include "plan/planjson.h"
 #include "plan/sampleplan.h"
+#include "plan/secrets.h"
 #include "profile/profilecatalog.h"
 #include "session/deploymentstate.h"
 #include "support/clirun.h"
@@ -13,6 +14,7 @@
 #include "support/fakenodes.h"
 #include "support/fileio.h"
 #include "support/networksandbox.h"
+#include "support/resultmacros.h"
 #include "support/samplehomes.h"
 #include "support/scenario.h"
 #include "support/serverprocess.h"
@@ -397,10 +399,10 @@ private slots:
         m_services.emplace().configurePlan(m_plan);
         QVERIFY(m_hbase.emplace().start(m_plan));
         // A restart tests the services that the nodes were deployed with.
-        const QString planFile = test::samplePlanPath(m_folder.path());
-        QVERIFY(writeFile(planFile, planToJson(m_plan), kPublicFileMode));
-        const test::CliRun run = test::runCliCommand({u"deploy"_s, planFile, u"--local"_s});
-        QVERIFY2(run.exitCode == 0, run.err.constData());
+        const Result<DeploymentResult> result = deploy(
+            {m_plan, secretsFromEnvironment(), {}, profileById(m_plan.product)}, {.isLocal = true});
+        QVERIFY_OK(result);
+        QVERIFY2(result->outcome.isComplete(), qPrintable(result->outcome.cause));
         DAS_RUN_STEP(running_cluster_is_green_only_while_it_is_watched());
         DAS_RUN_STEP(killed_node_turns_red_shows_its_log_and_can_be_started());
         DAS_RUN_STEP(restart_asks_for_confirmation());

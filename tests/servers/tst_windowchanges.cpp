@@ -171,6 +171,8 @@ private:
         QVERIFY2(m_driver->detail().contains(cause), qPrintable(m_driver->detail()));
         QCOMPARE(m_driver->dialogs().confirmationQuestions.size(), 1);
         QCOMPARE(m_cluster.java.takeStartsAndStops(), QString());
+        QVERIFY(m_driver->wizard().goToStep(u"cluster"_s));
+        QTRY_COMPARE_WITH_TIMEOUT(pendingText(), u"1 change is not deployed yet."_s, kTimeoutMs);
     }
 
     void window_asks_if_the_password_of_the_nodes_is_refused()
@@ -199,7 +201,6 @@ private:
 
     void review_names_the_stopped_database_and_asks_once()
     {
-        QVERIFY(m_driver->wizard().goToStep(u"cluster"_s));
         const PlanPage *clusterPage = m_driver->wizard().currentPage();
         QTRY_COMPARE_WITH_TIMEOUT(clusterPage->status().state, StepState::Error, kTimeoutMs);
         m_driver->saveScreenshot(u"cluster-database-down"_s);
