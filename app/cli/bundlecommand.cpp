@@ -9,6 +9,7 @@
 #include "cli/printreadiness.h"
 #include "cli/secretsource.h"
 #include "deploy/bundlereview.h"
+#include "services/preparedatabases.h"
 #include "support/text.h"
 
 #include <QDir>
@@ -70,11 +71,22 @@ std::optional<BundleReview> confirmBundles(DeploymentInput &input, CommandContex
     return passwords->isEmpty() ? bundles : printBundleReview(input, printedLines, context);
 }
 
-bool replacesBundles(const ClusterPlan &plan, const CommandContext &context)
+/// Returns the failed tests that speak against replacing the earlier bundles in `folder`, if it has
+/// any. A new database password is tried now, unless a test has done so.
+QStringList failuresAgainstReplacing(const QDir &folder, const DeploymentInput &input,
+                                     const Review &review, const Readiness &readiness)
 {
-    const QDir folder(context.text(u"--out"_s));
-    return std::ranges::any_of(
-        plan.nodes, [&folder](const NodePlan &node) { return folder.exists(node.id + u".zip"_s); });
+    if (std::ranges::none_of(input.plan.nodes, [&folder](const NodePlan &node) {
+            return folder.exists(node.id + u".zip"_s);
+        }))
+        return {};
+    const bool isUntested = std::ranges::any_of(readiness.rows, [](const ReadinessRow &row) {
+        return row.subject == ReadinessRow::Subject::Databases && !row.testedAt.isValid();
+    });
+    QStringList failures = readiness.describeFailedTests();
+    if (isUntested && review.changedPasswordNames.contains(kDatabasePasswordName))
+        failures += refusedDatabaseSignIns({input.plan, input.profile, input.secrets}, {});
+    return failures;
 }
 
 void runBundle(CommandContext &context)
@@ -100,12 +112,12 @@ void runBundle(CommandContext &context)
 
     const Readiness readiness =
         rememberedReadiness(*input, packsBehindBundles(input->plan, *packs));
-    if (replacesBundles(input->plan, context) &&
-        !acceptFailedTests(readiness.describeFailedTests(), context))
+    const QString folder = context.text(u"--out"_s);
+    if (!acceptFailedTests(failuresAgainstReplacing(folder, *input, bundles->review, readiness),
+                           context))
         return;
     const Interruption interruption;
     const auto shouldContinue = [&](int /*doneCount*/) { return !interruption.isStopRequested(); };
-    const QString folder = context.text(u"--out"_s);
     const Result<QStringList> paths = writeBundles(
         *input, folder, shouldContinue,
         wantsFullBundles ? BundleKind::WholePack : BundleKind::ChangedFiles,

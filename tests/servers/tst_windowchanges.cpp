@@ -152,6 +152,9 @@ private:
         const QString zipPath = m_cluster.path(u"bundles/receiver2.zip"_s);
         const QByteArray zip = readFile(zipPath).value();
         m_cluster.plan.nodes[1].heapSize = u"950m"_s;
+        qputenv(kDatabasePasswordVariable, "mistyped");
+        verifyRefusal(bundle, "Access denied");
+        qputenv(kDatabasePasswordVariable, "db-Passw0rd");
         QVERIFY(m_mysql.execute({u"ALTER USER 'das'@'127.0.0.1' IDENTIFIED BY 'another'"_s}));
         QCOMPARE(runAsColleague(u"test --only databases"_s).exitCode, 1);
         for (const QString &command : {bundle, u"deploy --local --yes"_s})
