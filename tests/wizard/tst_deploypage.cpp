@@ -354,9 +354,12 @@ private slots:
         auto *field = fixture.driver.find<QLineEdit>(u"writeSvnPasswordEdit"_s);
         field->setFocus();
         QTest::keyClicks(field, u"mistyped"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(fixture.page()->isComplete(), test::kBackgroundWorkTimeoutMs);
-        fixture.page()->validatePage(); // A shortcut does not take the focus from the field.
+        QTRY_VERIFY_WITH_TIMEOUT(fixture.driver.isNextEnabled(), test::kBackgroundWorkTimeoutMs);
+        fixture.driver.dialogs().shouldAcceptQuestions = false;
+        fixture.driver.next(); // This one click starts the test, and continues after it.
         fixture.driver.waitForDetail(u"Error: Subversion: Access denied"_s);
+        QTRY_COMPARE(fixture.driver.dialogs().confirmationQuestions,
+                     QStringList(u"Continue although a test has failed?"_s));
         QVERIFY(!QFileInfo::exists(fixture.path(u"out"_s)));
         QVERIFY(field->isVisible());
 

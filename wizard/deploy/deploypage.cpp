@@ -136,6 +136,8 @@ void DeployPage::connectWidgets()
 
 void DeployPage::connectSession()
 {
+    connect(&ConnectionTests::of(session()), &ConnectionTests::changed, this,
+            &DeployPage::deployIfTestsHaveEnded, Qt::QueuedConnection);
     connect(&session(), &PlanSession::planChanged, this, &DeployPage::returnToReview);
     // A change of the plan on this page, such as a new driver, can outdate the test results.
     const auto renewTests = [this] {
@@ -304,12 +306,26 @@ bool DeployPage::validatePage()
         focusInitialField();
         return false;
     }
-    // A shortcut leaves the focus where it is, but a password is tested when its field loses it.
-    if (qobject_cast<PasswordField *>(focusWidget()) != nullptr)
+    // The button leaves the focus where it is, but a password is tested when its field loses it.
+    const bool isTypingPassword = qobject_cast<PasswordField *>(focusWidget()) != nullptr;
+    if (isTypingPassword)
         m_readinessPanel->list()->setFocus();
     if (reasonNotReady().isEmpty())
         confirmFailedTestsAndDeploy();
+    else // Over SSH, the password leads to a new review, which the user must see first.
+        m_deploysAfterTests = isTypingPassword && m_target != m_sshMethod;
     return false;
+}
+
+void DeployPage::deployIfTestsHaveEnded()
+{
+    const ConnectionTests &tests = ConnectionTests::of(session());
+    if (!m_deploysAfterTests || tests.counts().runningCount > 0)
+        return;
+    m_deploysAfterTests = false;
+    if (tests.counts().stoppedCount == 0 && isVisible() && m_phase == DeployPhase::Ready &&
+        reasonNotReady().isEmpty())
+        confirmFailedTestsAndDeploy();
 }
 
 void DeployPage::showEvent(QShowEvent *event)
@@ -390,6 +406,7 @@ void DeployPage::beginReview()
 /// Discards the result of the last deployment, which no longer matches the plan or the fields.
 void DeployPage::returnToReview()
 {
+    m_deploysAfterTests = false;
     if (m_phase == DeployPhase::Writing)
         return;
     m_phase = DeployPhase::Ready;
@@ -476,6 +493,7 @@ QString DeployPage::reviewSubtitle() const
 
 void DeployPage::confirmFailedTestsAndDeploy()
 {
+    refresh(); // The panel learns of a result only after a delay.
     if (!continuesAnyway())
         return savePasswordsAndDeploy();
     askAboutFailedTests(dialogs(), m_readinessPanel->failedTests(), nextButtonText(),

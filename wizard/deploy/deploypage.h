@@ -70,6 +70,7 @@ private:
     QString reviewTitle() const;
     QString reviewSubtitle() const;
     void checkAgain();
+    void deployIfTestsHaveEnded();
     void confirmFailedTestsAndDeploy();
     void savePasswordsAndDeploy();
     void start();
@@ -111,6 +112,8 @@ private:
     int m_deployedItemCount = 0;
     QTimer m_doubleClickGuard; ///< Keeps the click that has opened the page from also deploying.
     FolderOpener m_openFolder;
+    /// True while a click on the main button waits for the test of the password just typed.
+    bool m_deploysAfterTests = false;
 };
 
 } // namespace das

@@ -26,6 +26,8 @@ WizardFooter::WizardFooter()
     m_issueButton->setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Fixed);
     m_issueButton->setMinimumWidth(1); // This button shrinks first when the footer is too narrow.
     m_nextButton->setDefault(true);
+    // Leaving a field can start a test, which would disable the button before the click has ended.
+    m_nextButton->setFocusPolicy(Qt::TabFocus);
 
     const Grid grid(this);
     auto *row = newLayout<QHBoxLayout>(this);
