@@ -6,7 +6,7 @@
 #include <QApplication>
 #include <QCheckBox>
 #include <QComboBox>
-#include <QListWidget>
+#include <QPlainTextEdit>
 #include <QRadioButton>
 
 using namespace Qt::StringLiterals;
@@ -109,13 +109,12 @@ void TestDeploymentSyncPage::jars_are_added_and_removed()
     fixture.click("addClientJarButton");
     QCOMPARE(fixture.session.plan().deploymentSync.clientJars,
              QStringList({u"/srv/svnkit.jar"_s, u"/srv/trilead.jar"_s}));
-    auto *list = fixture.find<QListWidget>("clientJarsList");
-    QCOMPARE(list->count(), 2);
-    QVERIFY(!fixture.find<QAbstractButton>("removeClientJarButton")->isEnabled());
-    list->setCurrentRow(0);
-    fixture.click("removeClientJarButton");
-    QCOMPARE(fixture.session.plan().deploymentSync.clientJars, QStringList{u"/srv/trilead.jar"_s});
-    QCOMPARE(list->count(), 1);
+    auto *list = fixture.find<QPlainTextEdit>("clientJarsList");
+    QCOMPARE(list->toPlainText(), u"/srv/svnkit.jar\n/srv/trilead.jar"_s);
+    list->selectAll();
+    QTest::keyClicks(list, u"/my jars/a.jar\r/b.jar\r"_s);
+    QCOMPARE(fixture.session.plan().deploymentSync.clientJars,
+             QStringList({u"/my jars/a.jar"_s, u"/b.jar"_s}));
 }
 
 void TestDeploymentSyncPage::same_jar_is_added_only_once()

@@ -15,8 +15,8 @@
 #include <QClipboard>
 #include <QDragEnterEvent>
 #include <QLabel>
-#include <QListWidget>
 #include <QMimeData>
+#include <QPlainTextEdit>
 #include <QPushButton>
 #include <QTest>
 
@@ -183,20 +183,18 @@ private slots:
         QCOMPARE(driver.session().plan(), planBefore);
     }
 
-    void folders_are_added_by_drop_and_removed_by_delete_key()
+    void folders_are_added_by_drop_and_by_typing()
     {
         WizardDriver driver(newInitialPlan());
         driver.wizard().showStartPage();
         dropFolders(driver.find(u"startPage"_s),
                     {m_plan.nodes[0].home, m_plan.nodes[1].home, m_plan.nodes[0].home + u'/'});
-        auto *list = driver.find<QListWidget>(u"homesList"_s);
+        auto *list = driver.find<QPlainTextEdit>(u"homesList"_s);
         QVERIFY(list->isVisible());
-        QCOMPARE(list->count(), 2);
-        QVERIFY(!driver.find(u"removeHomeButton"_s)->isEnabled());
-        list->setCurrentRow(0);
-        QTest::keyClick(list, Qt::Key_Delete);
-        QCOMPARE(list->count(), 1);
-        QCOMPARE(list->item(0)->text(), m_plan.nodes[1].home);
+        QCOMPARE(list->toPlainText(), m_plan.nodes[0].home + u'\n' + m_plan.nodes[1].home);
+        QTest::keyClicks(list, u'\r' + m_plan.nodes[2].home);
+        driver.saveScreenshot(u"start-typed-folders"_s);
+        QCOMPARE(driver.find(u"readHomesButton"_s)->property("text"), u"Import 3 nodes"_s);
         QTest::keyClick(list, Qt::Key_Escape);
         QVERIFY(!list->isVisible());
     }
@@ -207,7 +205,7 @@ private slots:
         driver.click(u"allClustersButton"_s);
         driver.click(u"readClusterButton"_s);
         dropFolders(driver.find(u"homesList"_s)->parentWidget(), homePaths(m_plan));
-        QTest::keyClick(driver.find(u"homesList"_s), Qt::Key_Return);
+        QTest::keyClick(QApplication::focusWidget(), Qt::Key_Return);
         QTRY_VERIFY_WITH_TIMEOUT(driver.session().plan() == asReadFromFolders(m_plan),
                                  kBackgroundWorkTimeoutMs);
         QTest::keyClick(driver.find(u"readingList"_s), Qt::Key_Escape);

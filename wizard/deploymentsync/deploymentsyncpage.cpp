@@ -147,13 +147,11 @@ void DeploymentSyncPage::addJarRow()
     row->setExplanation(tr("The Review page downloads them. Without a network, choose them here."));
     connect(m_svnLibraryList, &PathList::addPathRequested, this,
             &DeploymentSyncPage::addSvnClientLibrary);
-    connect(m_svnLibraryList, &PathList::pathsRemoved, this,
-            [this](const QStringList &remainingJars) {
-                session().update(tr("removal of an SVN client library"),
-                                 [&remainingJars](ClusterPlan &plan) {
-                                     plan.deploymentSync.clientJars = remainingJars;
-                                 });
-            });
+    connect(m_svnLibraryList, &PathList::pathsEdited, this, [this](const QStringList &jars) {
+        session().update(
+            tr("change of the SVN client libraries"),
+            [&jars](ClusterPlan &plan) { plan.deploymentSync.clientJars = jars; }, kClientJarsKey);
+    });
 }
 
 void DeploymentSyncPage::addSvnCommitNodeRow()

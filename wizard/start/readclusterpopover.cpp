@@ -1,5 +1,6 @@
 #include "start/readclusterpopover.h"
 
+#include "change/planpaths.h"
 #include "look/appstyle.h"
 #include "widgets/controls.h"
 #include "widgets/fieldhelp.h"
@@ -35,10 +36,9 @@ Result<ImportedCluster> importFromFolders(const QStringList &homes)
 
 ReadClusterPopover::ReadClusterPopover(QWidget *host)
     : Popover(host),
-      m_installationFolderList(new PathList(u"home"_s, kMaxVisibleFolderRows,
-                                            {.accessibleName = tr("Installation folders"),
-                                             .addButtonText = tr("&Add folder..."),
-                                             .iconName = u"folder"_s}))
+      m_installationFolderList(new PathList(
+          u"home"_s, kMaxVisibleFolderRows,
+          {.accessibleName = tr("Installation folders"), .addButtonText = tr("&Add folder...")}))
 {
     setObjectName(u"readClusterPopover"_s);
     setAcceptDrops(true);
@@ -54,7 +54,7 @@ ReadClusterPopover::ReadClusterPopover(QWidget *host)
     layout->addLayout(buildFooter(), 1);
     connect(m_installationFolderList, &PathList::addPathRequested, this,
             &ReadClusterPopover::addFolderRequested);
-    connect(m_installationFolderList, &PathList::pathsRemoved, this,
+    connect(m_installationFolderList, &PathList::pathsEdited, this,
             &ReadClusterPopover::resetImport);
     connect(&m_watcher, &QFutureWatcherBase::finished, this, &ReadClusterPopover::finishImport);
     connect(this, &Popover::closed, this, &ReadClusterPopover::resetImport);
@@ -72,7 +72,7 @@ void ReadClusterPopover::openWithFolders(const QStringList &homes, QWidget *anch
     if (isHidden())
         openAt(anchor, Grid(this).chars(kImportPopoverWidthChars));
     if (!homes.isEmpty())
-        m_installationFolderList->setFocus();
+        m_importButton->setFocus();
 }
 
 void ReadClusterPopover::addInstallationFolders(const QStringList &homes)
@@ -181,9 +181,11 @@ void ReadClusterPopover::accept()
 
 void ReadClusterPopover::runImport(const RemoteImport &remote)
 {
+    QStringList paths;
+    for (const QString &path : m_installationFolderList->paths())
+        paths.append(QDir(resolvePlanPath(path, {})).absolutePath());
     m_watcher.setFuture(QtConcurrent::run(
-        [remote, isRemote = !addresses().isEmpty(),
-         paths = m_installationFolderList->paths()](QPromise<ImportAttempt> &promise) {
+        [remote, isRemote = !addresses().isEmpty(), paths](QPromise<ImportAttempt> &promise) {
             ImportAttempt attempt{remote, {}};
             if (!isRemote)
                 attempt.cluster = importFromFolders(paths);

@@ -3,12 +3,11 @@
 #include <QStringList>
 #include <QWidget>
 
-class QListWidget;
-class QPushButton;
+class QPlainTextEdit;
 
 namespace das {
 
-/// The texts and the icon of a PathList.
+/// The texts of a PathList.
 struct PathListTexts {
     /// The name that screen readers announce for the list.
     QString accessibleName;
@@ -16,18 +15,15 @@ struct PathListTexts {
     /// The name that screen readers announce for the add button. If empty, they read its text.
     QString addButtonAccessibleName = {};
     QString help = {};
-    /// The name of the icon shown before each path. If empty, there is no icon.
-    QString iconName = {};
 };
 
-/// A list of files or folders with buttons to add and remove entries. The Delete key also removes
-/// the selected entries.
+/// A field with one file or folder on each line, and a button that chooses another one.
 class PathList : public QWidget {
     Q_OBJECT
 
 public:
     /// Creates a list that is `visibleRowCount` rows tall. The child widgets' object names are
-    /// built from `id`: "home" yields "homesList", "addHomeButton" and "removeHomeButton".
+    /// built from `id`: "home" yields "homesList" and "addHomeButton".
     PathList(const QString &id, int visibleRowCount, const PathListTexts &texts,
              QWidget *parent = nullptr);
 
@@ -36,15 +32,11 @@ public:
 
 signals:
     void addPathRequested();
-    /// Emitted after the user has removed entries from the list.
-    void pathsRemoved(const QStringList &remainingPaths);
+    /// Emitted for each change by the user, but not for setPaths().
+    void pathsEdited(const QStringList &paths);
 
 private:
-    void removeSelectedPaths();
-
-    QString m_iconName;
-    QListWidget *m_list;
-    QPushButton *m_removeButton;
+    QPlainTextEdit *m_list;
 };
 
 } // namespace das
