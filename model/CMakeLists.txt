@@ -360,7 +360,7 @@ das_add_model_library(deploy
 )
 target_link_libraries(das_deploy
     PUBLIC das_plan das_profile das_change das_drawing das_bundle das_transport das_cluster
-    PRIVATE das_support das_pack das_node das_services)
+    PRIVATE das_support das_pack das_node das_rules das_services)
 
 # The programs and the tests use nearly all folders, so they link them through this one target.
 add_library(das_model INTERFACE)
