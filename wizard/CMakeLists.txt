@@ -62,15 +62,17 @@ add_library(das_wizard STATIC
     product/packchoice.cpp
     product/packinspection.cpp
     product/packview.cpp
-    review/changesummary.cpp
+    review/changelist.cpp
     review/changesview.cpp
     review/changetexts.cpp
     review/changetree.cpp
     review/changetreemodel.cpp
+    review/consequencesview.cpp
     review/diffview.cpp
     review/hostcheckrows.cpp
     review/hostissues.cpp
     review/interactiverun.cpp
+    review/lossbox.cpp
     review/nodecheck.cpp
     review/passwordchange.cpp
     review/plannedchanges.cpp

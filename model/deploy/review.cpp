@@ -279,9 +279,7 @@ QString changedHomeWarning(QStringList sentences)
 
 void noteWhatIsPurged(Review &review, const ProductProfile &profile)
 {
-    if (review.newRetentionDays > 0 && plannedPurgedTables(profile) == kPurgeAllTablesPatterns)
-        review.notes.prepend(Text::tr("That includes the results of your Spark scripts, unless "
-                                      "analytics-config.xml has its own list of tables."));
+    review.purgesSparkResults = plannedPurgedTables(profile) == kPurgeAllTablesPatterns;
 }
 
 /// Returns the deployments that are in effect on the nodes of `plan`.

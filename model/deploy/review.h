@@ -65,7 +65,8 @@ struct Review {
     /// The age in days from which events will be deleted, if the run turns purging on or shortens
     /// that time. Otherwise 0.
     int newRetentionDays = 0;
-    QList<NodeProgress> nodes = {}; ///< The planned action of each node, in the order of the run.
+    bool purgesSparkResults = false; ///< True if that purging covers all tables.
+    QList<NodeProgress> nodes = {};  ///< The planned action of each node, in the order of the run.
     QMap<QString, NodeReview> filesByNode = {};
     QStringList notes = {}; ///< Translated sentences about what stays as it is.
     /// Translated sentences about the repairs that follow the planned actions of the nodes.
@@ -101,6 +102,13 @@ struct Review {
     QString describeBaselines() const;
     /// Returns a translated sentence for each node on which an edited value is overwritten.
     QStringList describeOverwrittenEdits() const;
+    /// Returns a translated line for each start command and each password that changes.
+    QStringList describeChangesBesidesSettings() const;
+    /// Returns a translated paragraph for each thing that may be lost. A front end must show all of
+    /// them before the user confirms.
+    QStringList losses() const;
+    /// Returns translated sentences about what else the user should know.
+    QStringList remarks() const;
     /// Returns the review in plain words, as translated lines. The diffs are not included.
     QStringList summary() const;
     /// Returns the translated question with which the user confirms the run, or an empty string if

@@ -20,6 +20,19 @@ QString describePasswordChange(const QString &name)
                                     : Text::tr("The database password changes.");
 }
 
+QString describePurging(const Review &review)
+{
+    if (review.newRetentionDays == 0)
+        return {};
+    QStringList sentences{Text::tr("Events older than %n days will be deleted every day.", nullptr,
+                                   review.newRetentionDays)};
+    if (review.purgesSparkResults)
+        sentences.append(Text::tr("That includes the results of your Spark scripts, unless "
+                                  "analytics-config.xml has its own list of tables."));
+    sentences.append(Text::tr("An undo does not bring them back."));
+    return sentences.join(u' ');
+}
+
 QStringList describeLastDeployment(const Review &review)
 {
     if (!review.lastDeployment)
@@ -202,37 +215,50 @@ QStringList Review::describeOverwrittenEdits() const
     return lines;
 }
 
-QStringList Review::summary() const
+QStringList Review::describeChangesBesidesSettings() const
 {
-    QStringList lines = describeLastDeployment(*this);
-    if (resumesOperation)
-        lines.prepend(kind == DeploymentKind::Undo
-                          ? Text::tr("An undo was interrupted. This run only finishes it.")
-                          : Text::tr("A restart was interrupted. This run only finishes it."));
-    if (!revertedKeys.isEmpty())
-        lines.append(Text::tr("This plan lacks a change that a deployment has made. If that is not "
-                              "intended, get the current plan, or import it from the nodes."));
-    for (const SettingChange &setting : settings)
-        lines.append(setting.text());
-    lines += describeRestoredValues(*this);
+    QStringList lines;
     for (const auto &[node, changes] : filesByNode.asKeyValueRange()) {
         if (changes.startCommand)
             lines.append(changes.startCommand->describe(node));
     }
     for (const QString &name : changedPasswordNames)
         lines.append(describePasswordChange(name));
-    if (newRetentionDays > 0)
-        lines.append(Text::tr("Events older than %n days will be deleted every day.", nullptr,
-                              newRetentionDays));
-    lines += notes + replacementWarnings + describePasswordsAtHand(passwords) +
-             describeNodeNotes(*this) + describeActions(*this) + laterSteps;
-    if (!eventLossWarning.isEmpty())
-        lines.append(eventLossWarning);
-    for (const QString &loss : {changedHomeWarning, timeZoneWarning}) {
-        if (!loss.isEmpty())
-            lines.append(Text::tr("What may be lost: %1").arg(loss));
-    }
-    return lines + describeEditedFiles(*this) + describeOverwrittenEdits();
+    return lines;
+}
+
+QStringList Review::losses() const
+{
+    QStringList paragraphs{describePurging(*this), eventLossWarning, changedHomeWarning,
+                           timeZoneWarning, replacementWarnings.join(u' ')};
+    paragraphs.removeAll(QString());
+    return paragraphs + describeOverwrittenEdits();
+}
+
+QStringList Review::remarks() const
+{
+    QStringList lines;
+    if (resumesOperation)
+        lines.append(kind == DeploymentKind::Undo
+                         ? Text::tr("An undo was interrupted. This run only finishes it.")
+                         : Text::tr("A restart was interrupted. This run only finishes it."));
+    return lines + describeRestoredValues(*this) + notes + describeNodeNotes(*this) +
+           describeEditedFiles(*this);
+}
+
+QStringList Review::summary() const
+{
+    QStringList lines = describeLastDeployment(*this);
+    if (!revertedKeys.isEmpty())
+        lines.append(Text::tr("This plan lacks a change that a deployment has made. If that is not "
+                              "intended, get the current plan, or import it from the nodes."));
+    for (const SettingChange &setting : settings)
+        lines.append(setting.text());
+    lines += describeChangesBesidesSettings() + remarks() + describePasswordsAtHand(passwords) +
+             describeActions(*this) + laterSteps;
+    for (const QString &loss : losses())
+        lines.append(Text::tr("What may be lost: %1").arg(loss));
+    return lines;
 }
 
 QString Review::question() const

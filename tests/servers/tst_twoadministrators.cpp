@@ -254,9 +254,10 @@ private:
         m_bob.plan.eventStore.eventRetentionDays = 30;
         const test::CliRun unconfirmedRun = run(m_bob, u"deploy"_s);
         VERIFY_EXIT(unconfirmedRun, ExitUsage);
-        VERIFY_PRINTS(unconfirmedRun, "Days to keep events: none → 30\n"
-                                      "Events older than 30 days will be deleted every day.\n"
-                                      "That includes the results of your Spark scripts");
+        VERIFY_PRINTS(unconfirmedRun, "Days to keep events: none → 30\n");
+        VERIFY_PRINTS(unconfirmedRun,
+                      "What may be lost: Events older than 30 days will be deleted every day. "
+                      "That includes the results of your Spark scripts");
         VERIFY_PRINTS(unconfirmedRun, "1. receiver2  restarts: analytics-config.xml");
         VERIFY_PRINTS(unconfirmedRun, "+++ b/receiver1/" + kAnalyticsConfiguration.toUtf8());
         QCOMPARE(startAndStopCount(), countBefore);

@@ -187,8 +187,6 @@ QString WizardDriver::detail()
             texts.append(widget->accessibleDescription());
         else if (labelNames.contains(widget->objectName()))
             texts.append(widget->property("text").toString());
-        else if (widget->objectName() == "reviewSummary"_L1)
-            texts.append(widget->property("plainText").toString());
     }
     return texts.join(u'\n');
 }

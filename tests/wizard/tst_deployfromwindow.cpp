@@ -162,7 +162,7 @@ private slots:
         fixture.checkAgain();
         QVERIFY(
             fixture.driver.find(u"restartOrder"_s)->accessibleName().startsWith(u"dashboard, "_s));
-        QVERIFY2(fixture.detail().contains(u": restarts, because its files have changed"_s),
+        QVERIFY2(fixture.detail().contains(u"Restarts, because its files have changed"_s),
                  qPrintable(fixture.detail()));
         auto *firewall = fixture.driver.find<QCheckBox>(u"sshDeployEventPortsCheck"_s);
         QVERIFY(firewall->isVisible() && !firewall->isChecked());

@@ -484,10 +484,10 @@ QString DeployPage::reviewSubtitle() const
 {
     const Review *review = comparison();
     if (review == nullptr || !hasDeployedNodes(*review))
-        return tr("This review changes nothing on the nodes.");
+        return {};
     if (review->isFilesOnly)
         return review->describeBaselines();
-    return tr("Compared with the nodes at %1. This review changes nothing on them.")
+    return tr("Compared with the nodes at %1.")
         .arg(review->observedAt.toLocalTime().toString(u"HH:mm"_s));
 }
 

@@ -324,7 +324,7 @@ QList<CheckRow> ReadinessPanel::rowsForComparison(const Review &comparison, bool
                             }}};
         rows.append(row);
     }
-    for (const QString &remark : showsRemarks ? describeRemarks(comparison) : QStringList())
+    for (const QString &remark : showsRemarks ? comparison.remarks() : QStringList())
         rows.append({u"remark:"_s + remark, RowState::Hint, remark});
     return rows;
 }

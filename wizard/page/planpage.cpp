@@ -144,6 +144,8 @@ void PlanPage::setHeader(const QString &title, const QString &subtitle)
         announce(*m_titleLabel, title);
     m_titleLabel->setText(title);
     m_subtitleLabel->setText(subtitle);
+    m_subtitleLabel->setVisible(
+        !subtitle.isEmpty()); // A screen reader would stop at an empty label.
 }
 
 Form *PlanPage::addForm(QVBoxLayout *layout)
@@ -203,6 +205,9 @@ void PlanPage::buildHeader()
     m_subtitleLabel = new SecondaryLabel(m_subtitle);
     m_subtitleLabel->setObjectName(u"pageSubtitle"_s);
     m_subtitleLabel->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    QSizePolicy policy = m_subtitleLabel->sizePolicy();
+    policy.setRetainSizeWhenHidden(true);
+    m_subtitleLabel->setSizePolicy(policy);
     m_headerTextLayout->addWidget(m_subtitleLabel);
     headerLayout->addLayout(m_headerTextLayout, 1);
     m_headerButtonLayout = new QHBoxLayout;

@@ -95,32 +95,6 @@ QStringList describeChangesWithoutStoredPlan(const Review &review)
     return texts;
 }
 
-QStringList describeRemarks(Review review)
-{
-    review.lastDeployment.reset();
-    review.settings.clear();
-    review.revertedKeys.clear();
-    review.passwords = {};
-    review.newRetentionDays = 0;
-    review.eventLossWarning.clear();
-    review.changedHomeWarning.clear();
-    review.timeZoneWarning.clear();
-    // Nodes with the same action share a line. The page draws their order.
-    QStringList actions;
-    QHash<QString, QStringList> nodesByAction;
-    for (const NodeProgress &node : std::exchange(review.nodes, {})) {
-        if (node.plannedAction.isEmpty() || review.isFilesOnly)
-            continue;
-        actions.append(node.plannedAction);
-        nodesByAction[node.plannedAction].append(node.node);
-    }
-    actions.removeDuplicates();
-    for (QString &action : actions)
-        action = Text::tr("%1: %2").arg(nodesByAction[action].join(u", "_s), action);
-    actions += std::exchange(review.laterSteps, {});
-    return review.summary() + actions;
-}
-
 QString restartRequirementText(const Review &review)
 {
     QList<EditEffect> effects;

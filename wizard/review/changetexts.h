@@ -19,7 +19,4 @@ QStringList describeChangesWithoutStoredPlan(const Review &review);
 /// node changes.
 QString restartRequirementText(const Review &review);
 
-/// Returns the lines of Review::summary() for which the Review page has no place of their own.
-QStringList describeRemarks(Review review);
-
 } // namespace das

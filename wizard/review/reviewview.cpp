@@ -2,9 +2,11 @@
 
 #include "diagram/plandrawing.h"
 #include "page/planpage.h"
-#include "review/changesummary.h"
+#include "review/changelist.h"
 #include "review/changesview.h"
+#include "review/consequencesview.h"
 #include "review/interactiverun.h"
+#include "review/lossbox.h"
 #include "review/nodecheck.h"
 #include "review/plannedchanges.h"
 #include "session/deploymentstate.h"
@@ -21,8 +23,11 @@ ReviewView::ReviewView(PlanSession &session, PlanPage &page, const NodeCheck &no
       m_changes(PlannedChanges::of(session)),
       m_nodeCheck(nodeCheck),
       m_drawing(new PlanDrawing(session, page)),
-      m_summary(new ChangeSummary(session)),
-      m_summaryArea(new PageBody),
+      m_changeList(new ChangeList(session)),
+      m_changeListArea(PageBody::around(m_changeList)),
+      m_lossBox(new LossBox(session)),
+      m_consequences(new ConsequencesView),
+      m_detailsArea(PageBody::around(m_consequences)),
       m_changesView(new ChangesView),
       m_links(new QWidget),
       m_toggleDiffButton(newLinkButton({}, u"showChangesButton"_s)),
@@ -30,10 +35,12 @@ ReviewView::ReviewView(PlanSession &session, PlanPage &page, const NodeCheck &no
 {
     constexpr qreal kMinDiffHeightLines = 18;
     m_changesView->setMinimumHeight(Grid(this).lines(kMinDiffHeightLines));
-    m_summaryArea->contentLayout()->addWidget(m_summary);
     auto *column = newLayout<QVBoxLayout>(this);
-    for (QWidget *part : std::initializer_list<QWidget *>{m_drawing, m_summaryArea, m_changesView})
+    column->addWidget(m_changeListArea, 1);
+    column->addWidget(m_lossBox);
+    for (QWidget *part : std::initializer_list<QWidget *>{m_drawing, m_changesView, m_detailsArea})
         column->addWidget(part, 1);
+    column->addStretch();
     auto *links = newLayout<QHBoxLayout>(m_links);
     for (QPushButton *link : {m_toggleDiffButton, m_toggleDrawingButton, m_drawing->exportButton()})
         links->addWidget(link);
@@ -49,14 +56,13 @@ ReviewView::ReviewView(PlanSession &session, PlanPage &page, const NodeCheck &no
 void ReviewView::addTable(QWidget *table)
 {
     m_table = table;
-    static_cast<QBoxLayout *>(layout())->addWidget(table, 1);
-    showChosenPart();
+    m_detailsArea->contentLayout()->insertWidget(0, table);
 }
 
 void ReviewView::refresh(bool hasComparison, bool showsTable)
 {
     m_drawing->reload();
-    m_isTableShown = showsTable;
+    m_table->setVisible(showsTable);
     showComparison(hasComparison ? review() : nullptr,
                    m_nodeCheck.state() == NodeCheck::State::Running ||
                        (hasComparison && m_changes.state() != PlannedChanges::State::NotPossible));
@@ -68,6 +74,17 @@ void ReviewView::reset()
     m_prefersDrawing = false;
     m_isDiffShown = false;
     showComparison(nullptr, false);
+}
+
+/// Returns what follows from the plan alone, and from the plan that the nodes were seen to have.
+Review ReviewView::reviewWithoutFiles() const
+{
+    const DeploymentState &state = DeploymentState::of(m_session);
+    const bool isPurgingNew = !state.isKnownAsDeployed() ||
+                              std::ranges::count(state.pendingSettings(), u"eventStore/keepDays"_s,
+                                                 &SettingChange::key) > 0;
+    return {.settings = state.pendingSettings(),
+            .newRetentionDays = isPurgingNew ? m_session.plan().eventStore.eventRetentionDays : 0};
 }
 
 /// Shows `comparison`, which may be nullptr. If one `isExpected` shortly, the previous summary
@@ -82,15 +99,16 @@ void ReviewView::showComparison(const Review *comparison, bool isExpected)
         m_changesView->setDiffs(diffs == nullptr ? ReviewDiffs() : *diffs);
     if (comparison == nullptr && isExpected)
         return;
-    // Before the nodes have responded, the settings are known from the plan that they have stored.
-    const Review shown = comparison != nullptr
-                             ? *comparison
-                             : Review{.settings = DeploymentState::of(m_session).pendingSettings()};
+    const Review shown = comparison != nullptr ? *comparison : reviewWithoutFiles();
     const bool hasExistingNodes = hasDeployedNodes(shown) || !shown.changedHomeWarning.isEmpty() ||
                                   !shown.timeZoneWarning.isEmpty();
     m_describesChange =
         (comparison == nullptr || hasExistingNodes) && (shown.hasChanges() || shown.stopsServers);
-    m_summary->showReview(m_describesChange ? shown : Review());
+    m_prefersDrawing = m_prefersDrawing && m_describesChange;
+    const Review change = m_describesChange ? shown : Review();
+    m_changeList->showReview(change);
+    m_consequences->showReview(change, m_session.plan());
+    m_lossBox->showReview(shown);
     m_changedFileCount = shown.changedFileCount();
     if (m_changedFileCount == 0)
         setDiffShown(false);
@@ -98,20 +116,19 @@ void ReviewView::showComparison(const Review *comparison, bool isExpected)
 
 void ReviewView::showChosenPart()
 {
-    const bool showsTable = m_isTableShown && !m_isDiffShown;
-    const bool showsOverview = !m_isTableShown && !m_isDiffShown;
-    const bool showsDrawing = showsOverview && (!m_describesChange || m_prefersDrawing);
+    const bool hasDetails = m_describesChange || (m_table != nullptr && !m_table->isHidden());
+    const bool showsDetails = hasDetails && !m_isDiffShown && !m_prefersDrawing;
+    const bool showsDrawing = !m_isDiffShown && (!m_describesChange || m_prefersDrawing);
+    m_changeListArea->setVisible(showsDetails && !m_changeList->rows().isEmpty());
     m_drawing->setVisible(showsDrawing);
-    m_summaryArea->setVisible(showsOverview && !showsDrawing);
     m_changesView->setVisible(m_isDiffShown);
-    if (m_table != nullptr)
-        m_table->setVisible(showsTable);
+    m_detailsArea->setVisible(showsDetails);
     m_toggleDiffButton->setText(
         m_isDiffShown ? tr("Hide the changed file&s")
                       : tr("&Show the %n changed files", nullptr, m_changedFileCount));
     m_toggleDiffButton->setVisible(m_changedFileCount > 0);
     m_toggleDrawingButton->setText(m_prefersDrawing ? tr("Show summary") : tr("Show drawing"));
-    m_toggleDrawingButton->setVisible(showsOverview && m_describesChange);
+    m_toggleDrawingButton->setVisible(m_describesChange && !m_isDiffShown);
     m_drawing->exportButton()->setVisible(showsDrawing);
 }
 

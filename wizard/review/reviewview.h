@@ -6,8 +6,10 @@ class QPushButton;
 
 namespace das {
 
-class ChangeSummary;
+class ChangeList;
 class ChangesView;
+class ConsequencesView;
+class LossBox;
 class NodeCheck;
 class PageBody;
 class PlanDrawing;
@@ -18,7 +20,8 @@ struct Review;
 struct ReviewDiffs;
 
 /// The main area of the Review page. It shows the drawing of a new cluster, or the summary of the
-/// changes to a deployed one. On request, the diff or a table takes their place.
+/// changes to a deployed one. On request, the diff takes their place. These parts scroll by
+/// themselves, so that "What may be lost" always stays in sight.
 ///
 /// The view shows the review of a NodeCheck if there is one, and otherwise the offline comparison.
 class ReviewView : public QWidget {
@@ -50,6 +53,7 @@ signals:
     void diffShownChanged();
 
 private:
+    Review reviewWithoutFiles() const;
     void showComparison(const Review *comparison, bool isExpected);
     void showChosenPart();
 
@@ -57,8 +61,11 @@ private:
     PlannedChanges &m_changes;
     const NodeCheck &m_nodeCheck;
     PlanDrawing *m_drawing;
-    ChangeSummary *m_summary;
-    PageBody *m_summaryArea;
+    ChangeList *m_changeList;
+    PageBody *m_changeListArea;
+    LossBox *m_lossBox;
+    ConsequencesView *m_consequences;
+    PageBody *m_detailsArea; ///< Contains the table and the consequences.
     ChangesView *m_changesView;
     QWidget *m_table = nullptr;
     QWidget *m_links;
@@ -70,7 +77,6 @@ private:
     bool m_describesChange = false;
     bool m_prefersDrawing = false;
     bool m_isDiffShown = false;
-    bool m_isTableShown = false;
 };
 
 } // namespace das

@@ -94,7 +94,7 @@ public:
     explicit RowWidget(CheckList *list)
         : QWidget(list),
           m_isFramed(list->m_appearance == Appearance::Framed),
-          m_isWide(list->m_appearance == Appearance::Wide)
+          m_isWide(list->m_appearance != Appearance::Narrow)
     {
         auto *layout = newLayout<QHBoxLayout>(this, m_isFramed ? 3.0 / 4 : 4.0 / 9);
         layout->addWidget(m_icon, 0, m_isFramed ? Qt::AlignVCenter : Qt::AlignTop);

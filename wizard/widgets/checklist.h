@@ -60,8 +60,8 @@ public:
     enum class Appearance : quint8 {
         Narrow, ///< The buttons of a row are below its text.
         Wide,   ///< The buttons of a row are beside its text.
-        /// The list has a frame, and lines between its rows. The rows that have the state
-        /// NotChecked and no icon are steps that remain to be done, and are numbered.
+        /// The list is wide, and has a frame and lines between its rows. The rows that have the
+        /// state NotChecked and no icon are steps that remain to be done, and are numbered.
         Framed,
     };
 

@@ -23,6 +23,14 @@ PageBody::PageBody()
             });
 }
 
+PageBody *PageBody::around(QWidget *content)
+{
+    auto *area = new PageBody;
+    area->m_fitsContent = true;
+    area->m_contentLayout->addWidget(content);
+    return area;
+}
+
 bool PageBody::eventFilter(QObject *watched, QEvent *event)
 {
     if (watched == widget() && event->type() == QEvent::LayoutRequest)
@@ -49,9 +57,11 @@ void PageBody::resizeContent()
     };
     // Wrapped content can be lower beside the scroll bar than without it. If only that height
     // counted, the bar would appear and disappear without end.
-    widget()->resize(viewportSize.width(),
-                     std::max({viewportSize.height(), minimumHeight(viewportSize.width()),
-                               minimumHeight(maximumViewportSize().width())}));
+    const int contentHeight =
+        std::max(minimumHeight(viewportSize.width()), minimumHeight(maximumViewportSize().width()));
+    widget()->resize(viewportSize.width(), std::max(viewportSize.height(), contentHeight));
+    if (m_fitsContent)
+        setMaximumHeight(contentHeight);
 }
 
 void scrollIntoView(const QWidget &widget, const QRect &rect)

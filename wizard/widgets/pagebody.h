@@ -16,6 +16,9 @@ public:
 
     QVBoxLayout *contentLayout() const { return m_contentLayout; }
 
+    /// Returns an area that shows `content`, and is never taller than it.
+    static PageBody *around(QWidget *content);
+
 protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
     void resizeEvent(QResizeEvent *event) override;
@@ -24,6 +27,7 @@ private:
     void resizeContent();
 
     QVBoxLayout *m_contentLayout;
+    bool m_fitsContent = false;
 };
 
 /// Scrolls the page that contains `widget` until `rect` is visible, or else its top edge. `rect` is
