@@ -20,7 +20,6 @@ add_library(das_wizard STATIC
     deploy/deploytarget.cpp
     deploy/deploytargets.cpp
     deploy/deviationlist.cpp
-    deploy/folderrun.cpp
     deploy/historypage.cpp
     deploy/localdeploytarget.cpp
     deploy/interruptionmarker.cpp
@@ -28,6 +27,7 @@ add_library(das_wizard STATIC
     deploy/resultview.cpp
     deploy/servicerows.cpp
     deploy/sshdeploytarget.cpp
+    deploy/undotarget.cpp
     deploymentsync/deploymentsyncpage.cpp
     diagram/accessiblediagram.cpp
     diagram/diagramexport.cpp
@@ -76,9 +76,7 @@ add_library(das_wizard STATIC
     review/nodecheck.cpp
     review/passwordchange.cpp
     review/plannedchanges.cpp
-    review/reviewdialog.cpp
     review/reviewdiffs.cpp
-    review/reviewsummaryview.cpp
     review/reviewview.cpp
     review/worddiff.cpp
     security/keypairrows.cpp

@@ -35,6 +35,8 @@ struct RunRequest {
     bool allowsMissingDriver = false;
     /// True to let an undo also replace files that were edited since. Their backup keeps a copy.
     bool restoresEditedFiles = false;
+    /// Like `restoresEditedFiles`, but only on the nodes whose edits the review has named.
+    bool restoresReviewedEdits = false;
     /// Has the effect of ClusterSettings::closesEventPorts for this run.
     bool closesEventPorts = false;
     /// True to create missing databases and tables, which also tests the database passwords. It has

@@ -33,10 +33,15 @@ QStringList PastDeployment::describeChanges() const
     if (!hasBackups)
         return {Text::tr(
             "This deployment has no backup. An undo can only restore the original files.")};
+    if (isFirst)
+        return {Text::tr("The first deployment of the plan.")};
     QStringList lines;
     for (const SettingChange &setting : settings)
         lines.append(setting.text());
-    if (!lines.isEmpty() && !hasChangedFiles)
+    if (lines.isEmpty())
+        lines.append(hasChangedFiles ? Text::tr("Files were changed, but no setting of the plan.")
+                                     : Text::tr("No configuration file was changed."));
+    else if (!hasChangedFiles)
         lines.append(Text::tr("The plan was stored, but no configuration file was changed."));
     return lines;
 }
@@ -58,6 +63,7 @@ QList<PastDeployment> deploymentHistory(const ClusterState &state)
             history.isEmpty() ? std::nullopt : history.last().plan;
         if (previous && deployment.plan)
             deployment.settings = changedSettings(*previous, *deployment.plan);
+        deployment.isFirst = history.isEmpty();
         history.append(deployment);
     }
     return history;

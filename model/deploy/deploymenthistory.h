@@ -21,11 +21,12 @@ struct PastDeployment {
     /// The settings that it has changed. The list is empty unless it and the deployment before it
     /// have both stored their plan.
     QList<SettingChange> settings = {};
+    bool isFirst = false;         ///< True if no deployment is known before it.
     bool hasChangedFiles = false; ///< False if it has only stored its plan.
 
     /// Returns the local time and the author, such as "2026-12-29 08:34, by alice@desk".
     QString timeAndAuthor() const;
-    /// Returns a translated line for each changed setting, and one more if no file has changed.
+    /// Returns translated lines that say what the deployment has changed.
     QStringList describeChanges() const;
 };
 

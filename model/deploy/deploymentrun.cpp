@@ -41,10 +41,11 @@ StopRequest DeploymentRun::stopRequest() const
     return callbacks.stopRequest ? callbacks.stopRequest() : StopRequest::None;
 }
 
-QStringList DeploymentRun::undoOptions() const
+QStringList DeploymentRun::undoOptions(const QString &node) const
 {
     QStringList options;
-    if (request.restoresEditedFiles)
+    if (request.restoresEditedFiles ||
+        (request.restoresReviewedEdits && !state.find(node)->editedPaths().isEmpty()))
         options.append(u"--force"_s);
     if (isUndo() && isFilesOnly())
         options.append(u"--remove-folder"_s);

@@ -83,7 +83,7 @@ struct DeploymentRun {
     StopRequest stopRequest() const;
     /// Returns the options with which node.sh also restores edited files, if the user wants that,
     /// and with which an undo on this computer removes the folders that the deployment created.
-    QStringList undoOptions() const;
+    QStringList undoOptions(const QString &node) const;
 
     NodeProgress &progressForNode(const QString &node);
     /// Displays the progress text `activity`, such as "Checking...", for each of `nodes`, and

@@ -115,8 +115,8 @@ struct Review {
     /// the run stops no server and replaces nobody's work.
     QString question() const;
     /// Returns the translated text of a check box if a click on "Deploy" is not enough: the run
-    /// removes a node, stops all servers or changes an edited file. Returns an empty string
-    /// otherwise.
+    /// removes a node, stops all servers, or changes an edited file or one in use. Returns an empty
+    /// string otherwise.
     QString consent() const;
     /// Returns true if a user who has confirmed `shown` need not be asked about this review. Both
     /// must say the same and have the same diffs.

@@ -142,7 +142,7 @@ QList<NodeCommandLine> hostCheckCommands(const DeploymentRun &run)
             const QString restoreTo = backupNameToRestoreTo(action);
             if (!restoreTo.isEmpty())
                 checks.append({node, QStringList{u"undo"_s, u"--check"_s, u"--to"_s, restoreTo} +
-                                         run.undoOptions()});
+                                         run.undoOptions(node)});
             else if (std::holds_alternative<InstallFiles>(action) ||
                      std::holds_alternative<RestartServer>(action))
                 checks.append(hostCheckCommand(run, node));

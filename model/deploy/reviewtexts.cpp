@@ -165,6 +165,26 @@ QString questionOfDeployment(const Review &review)
     return replacesOtherWork ? Text::tr("Deploy these changes?") : QString();
 }
 
+bool hasNoFurtherLosses(const Review &review, const Review &shown)
+{
+    return std::ranges::all_of(review.losses(), [known = shown.losses()](const QString &loss) {
+        return known.contains(loss);
+    });
+}
+
+bool changesFilesAsShown(const Review &review, const Review &shown)
+{
+    const auto isSameChange = [](const FileChange &change, const FileChange &other) {
+        return change.path == other.path && change.before == other.before &&
+               change.after == other.after;
+    };
+    return std::ranges::all_of(review.nodes, [&](const NodeProgress &node) {
+        return shown.filesByNode.contains(node.node) &&
+               std::ranges::equal(review.filesByNode.value(node.node).files,
+                                  shown.filesByNode[node.node].files, isSameChange);
+    });
+}
+
 } // namespace
 
 bool Review::hasChanges() const
@@ -211,6 +231,10 @@ QStringList Review::describeOverwrittenEdits() const
         if (!files.overwrittenPaths.isEmpty())
             lines.append(Text::tr("The plan overwrites values that were edited on %1, in: %2")
                              .arg(node, files.overwrittenPaths.join(u", "_s)));
+        else if (kind == DeploymentKind::Undo && changesEditedFile(files))
+            lines.append(Text::tr("The undo replaces files that were edited on %1. The edited "
+                                  "versions are kept in das-setup-backup.")
+                             .arg(node));
     }
     return lines;
 }
@@ -271,7 +295,7 @@ QString Review::question() const
         questions.append(Text::tr("Deploy to the new installation folders?"));
     if (!timeZoneWarning.isEmpty() && (isFilesOnly || kind != DeploymentKind::Undo))
         questions.append(Text::tr("Change the time zone?"));
-    if (!describeOverwrittenEdits().isEmpty())
+    if (!std::ranges::all_of(filesByNode, &QStringList::isEmpty, &NodeReview::overwrittenPaths))
         questions.append(Text::tr("Overwrite the edited values?"));
     if (!questions.isEmpty() && stopsServers)
         questions.append(questionOfDeployment(*this));
@@ -304,6 +328,10 @@ QString Review::consent() const
         sentences.append(Text::tr("Stop all servers at the same time."));
     if (std::ranges::any_of(filesByNode, changesEditedFile))
         sentences.append(Text::tr("Change files that were edited on the nodes."));
+    if (!unmanagedServers.isEmpty())
+        sentences.append(Text::tr("Change the files of running servers, which then use old and new "
+                                  "values at once: %1.")
+                             .arg(unmanagedServers.join(u", "_s)));
     if (restsOnOneNode)
         sentences.append(Text::tr("Copy what only one node confirms."));
     return sentences.join(u' ');
@@ -311,6 +339,10 @@ QString Review::consent() const
 
 bool Review::isCoveredBy(const Review &shown) const
 {
+    if (isFilesOnly) // The user has seen a review that was made without a run.
+        return changesFilesAsShown(*this, shown) && hasNoFurtherLosses(*this, shown) &&
+               consent() == shown.consent();
+
     const auto visibleText = [](const Review &review) {
         QStringList lines = review.summary() + QStringList(review.question());
         for (const NodeProgress &node : review.nodes) {

@@ -133,7 +133,8 @@ QStringList beginOperationArguments(const DeploymentRun &run, const QString &nod
 NodeCommandLine commandForStep(DeploymentRun &run, const QString &node,
                                const NodeActionDetails &details)
 {
-    NodeCommandLine command{node, details.arguments + lockArguments(run, node) + run.undoOptions()};
+    NodeCommandLine command{node,
+                            details.arguments + lockArguments(run, node) + run.undoOptions(node)};
     command.arguments += {u"--job"_s,        u"%1.%2"_s.arg(run.identity.id()).arg(run.batchCount),
                           u"--deployment"_s, run.schedule.deployment,
                           u"--by"_s,         run.identity.holder()};

@@ -310,7 +310,7 @@ private:
         m_cluster.plan.nodes[1].heapSize = u"800m"_s;
         deployAsColleague();
         m_driver->click(u"nextButton"_s);
-        QVERIFY(test::answerReview(false, kTimeoutMs).contains(u"800m → 700m"_s));
+        QVERIFY(test::answerReview(*m_driver, false, kTimeoutMs).contains(u"800m → 700m"_s));
         QTRY_VERIFY_WITH_TIMEOUT(!m_driver->wizard().isNavigationBlocked(), kTimeoutMs);
         QVERIFY(hasNodeHeapSize("800m"));
         QVERIFY(m_driver->wizard().goToStep(u"cluster"_s));

@@ -334,11 +334,9 @@ private:
         QTRY_VERIFY_WITH_TIMEOUT(driver().find(u"undoDeploymentButton"_s)->isEnabled(),
                                  kDeploymentTimeoutMs);
         press(Qt::Key_U, Qt::AltModifier);
-        auto *review = test::waitForDialog<ReviewDialog>(kDeploymentTimeoutMs);
-        QVERIFY(review != nullptr);
-        QTest::keyClick(review->findChild<QAbstractButton *>(u"reviewRiskCheck-remove-cluster"_s),
-                        Qt::Key_Space);
-        QVERIFY(test::answerReview(true).contains(u"This undoes the deployment of"_s));
+        QTRY_COMPARE(driver().step(), u"review"_s);
+        QVERIFY(test::consentToRemoval(driver()));
+        QVERIFY(test::answerReview(driver(), true).contains(u"Last deployment: "_s));
         waitForEndOfRun(u"7 nodes restored"_s);
         QCOMPARE(m_java.runningServerCount(), 0);
         // An undo does not remove the folders that the deployment has created.
@@ -391,7 +389,7 @@ private:
                                  kDeploymentTimeoutMs);
         driver().saveScreenshot(u"history-nodes"_s);
         driver().click(u"undoDeploymentButton"_s);
-        const QString review = test::answerReview(true, kDeploymentTimeoutMs);
+        const QString review = test::answerReview(driver(), true, kDeploymentTimeoutMs);
         QVERIFY2(review.contains(u"640m →"_s), qPrintable(review));
         waitForEndOfRun(u"7 nodes restored"_s);
         QCOMPARE(filesWrittenSince(m_snapshotBeforeColleague), QStringList());

@@ -47,18 +47,16 @@ public:
     {
         clickUndo();
         if (isFirstDeployment)
-            QVERIFY(consentToRemoval());
-        QVERIFY(answerReview(true).startsWith(u"Undo this deployment?"_s));
+            QVERIFY(consentToRemoval(driver));
+        QVERIFY(answerReview(driver, true).startsWith(u"Undo the last deployment of"_s));
         waitForEndOfRun();
     }
 
-    void clickUndo(bool restoresEditedFiles = false)
+    void clickUndo()
     {
         QVERIFY(driver.wizard().goToStep(u"history"_s));
         QTRY_VERIFY2_WITH_TIMEOUT(driver.find(u"undoDeploymentButton"_s)->isEnabled(),
                                   qPrintable(headline() + detail()), kBackgroundWorkTimeoutMs);
-        if (restoresEditedFiles)
-            driver.click(u"restoreEditedCheck"_s);
         driver.saveScreenshot(u"history-folders"_s);
         driver.click(u"undoDeploymentButton"_s);
     }

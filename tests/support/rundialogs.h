@@ -1,19 +1,15 @@
 #pragma once
 
 /// \file
-/// Answers the dialogs in which a run asks its questions, while the run waits in its worker thread.
+/// Answers the questions of a run, while the run waits in its worker thread.
 
-#include "review/reviewdialog.h"
 #include "support/literals.h"
 #include "support/simulateduser.h"
 
 #include <QApplication>
-#include <QDir>
+#include <QCheckBox>
 #include <QInputDialog>
-#include <QLabel>
-#include <QPushButton>
 #include <QTest>
-#include <QTextEdit>
 
 namespace das::test {
 
@@ -25,47 +21,41 @@ Dialog *waitForDialog(int timeoutMs = kBackgroundWorkTimeoutMs)
     return QTest::qWaitFor([&find] { return find() != nullptr; }, timeoutMs) ? find() : nullptr;
 }
 
-/// Returns the summary that the Review page or the review dialog `parent` shows.
-inline QString reviewSummaryIn(const QWidget &parent)
+/// Waits until the run that has just begun asks on the Review page. Returns the title and the texts
+/// of the page, or an empty string if the run ends without a question.
+inline QString waitForReview(WizardDriver &driver, int timeoutMs = kBackgroundWorkTimeoutMs)
 {
-    return parent.findChild<QTextEdit *>(u"reviewSummary"_s)->toPlainText();
+    const bool isAsking =
+        QTest::qWaitFor([&driver] { return !driver.wizard().isNavigationBlocked(); }, timeoutMs) &&
+        driver.wizard().findChild<QWidget *>(u"cancelReviewButton"_s) != nullptr &&
+        !driver.find(u"readiness"_s)->isVisible();
+    return isAsking ? driver.headline() + u'\n' + driver.detail() : QString();
 }
 
-/// Saves a screenshot of `dialog` as screenshots/NAME.png in the working folder.
-inline void saveDialogScreenshot(QDialog &dialog, const QString &name)
+/// Waits for the review of a run, and answers it. Returns what waitForReview() returns.
+inline QString answerReview(WizardDriver &driver, bool accepts,
+                            int timeoutMs = kBackgroundWorkTimeoutMs)
 {
-    QCoreApplication::processEvents();
-    QDir().mkpath(u"screenshots"_s);
-    dialog.grab().save(u"screenshots/%1.png"_s.arg(name));
-}
-
-/// Waits for the review of a run, and answers it with the keyboard. Returns its question and its
-/// summary, or an empty string if no review is shown.
-inline QString answerReview(bool accepts, int timeoutMs = kBackgroundWorkTimeoutMs)
-{
-    auto *dialog = waitForDialog<ReviewDialog>(timeoutMs);
-    if (dialog == nullptr)
-        return {};
-    const QString text =
-        dialog->findChild<QLabel *>(u"reviewQuestion"_s)->text() + u'\n' + reviewSummaryIn(*dialog);
-    if (accepts)
-        QTest::keyClick(dialog->findChild<QPushButton *>(u"acceptReviewButton"_s), Qt::Key_Space);
-    else
-        QTest::keyClick(dialog, Qt::Key_Return); // The default button must be the one that cancels.
+    const QString text = waitForReview(driver, timeoutMs);
+    if (!text.isEmpty())
+        driver.click(accepts ? u"nextButton"_s : u"cancelReviewButton"_s);
     return text;
 }
 
-/// Waits for the review of an undo, and selects its consent to undo a first deployment. Returns
-/// false if the review does not ask for that.
-inline bool consentToRemoval()
+/// Waits for the review of a run, and selects its check box `name`. Returns false unless the review
+/// has that box, and cannot be confirmed so far.
+inline bool giveConsent(WizardDriver &driver, const QString &name)
 {
-    const auto *dialog = waitForDialog<ReviewDialog>();
-    auto *consent = dialog == nullptr
-                        ? nullptr
-                        : dialog->findChild<QAbstractButton *>(u"reviewRiskCheck-remove-cluster"_s);
-    if (consent != nullptr)
-        consent->click();
-    return consent != nullptr;
+    auto *consent = driver.find(u"runConsents"_s)->findChild<QCheckBox *>(name);
+    if (waitForReview(driver).isEmpty() || !consent->isVisible() || driver.isNextEnabled())
+        return false;
+    QTest::keyClick(consent, Qt::Key_Space);
+    return true;
+}
+
+inline bool consentToRemoval(WizardDriver &driver)
+{
+    return giveConsent(driver, u"acceptRiskCheck-remove-cluster"_s);
 }
 
 /// Waits for a question for a password, and enters `password`, or cancels if that is empty. Returns

@@ -1,4 +1,3 @@
-#include "review/reviewdialog.h"
 #include "session/recentplans.h"
 #include "support/clirun.h"
 #include "support/localdeploymentfixture.h"
@@ -73,11 +72,13 @@ private slots:
         {
             const test::StandInServer server(fixture.home(u"receiver1"_s));
             fixture.clickUndo();
-            QVERIFY(test::answerReview(false).contains(u"1 server is running: receiver1"_s));
-            fixture.waitForEndOfRun();
+            QVERIFY(test::waitForReview(fixture.driver).contains(u"other → "_s));
+            QVERIFY(fixture.driver.reason().contains(u"at once: receiver1"_s));
+            fixture.driver.saveScreenshot(u"undo-folders"_s);
+            test::answerReview(fixture.driver, false);
         }
         QFile::remove(fixture.home(u"receiver1"_s) + u"/wso2carbon.pid"_s);
-        QCOMPARE(fixture.headline(), u"Nothing was changed"_s);
+        QCOMPARE(fixture.driver.step(), u"history"_s);
         for (const test::FolderSnapshot &expected :
              {afterFirstDeployment, fixture.initialSnapshot}) {
             fixture.undo(expected == fixture.initialSnapshot);
@@ -87,7 +88,7 @@ private slots:
                          test::withoutScriptCopies(expected)),
                      QString());
         }
-        fixture.driver.click(u"writeRemedyButton"_s);
+        fixture.driver.next();
         QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"No deployment to undo"_s,
                                   test::kBackgroundWorkTimeoutMs);
         QVERIFY(!fixture.driver.find(u"undoDeploymentButton"_s)->isEnabled());
@@ -126,13 +127,12 @@ private slots:
         QVERIFY(fixture.driver.find(u"pastDeployment"_s)->isVisible());
         fixture.driver.click(u"undoDeploymentButton"_s);
         // This is the first deployment, so the user must agree to remove the cluster.
-        auto *review = test::waitForDialog<ReviewDialog>();
-        QVERIFY(review != nullptr);
-        QVERIFY(!review->findChild<QPushButton *>(u"acceptReviewButton"_s)->isEnabled());
-        review->findChild<QCheckBox *>(u"reviewRiskCheck-remove-cluster"_s)->click();
-        QVERIFY(test::answerReview(true).startsWith(u"Undo this deployment?"_s));
+        QVERIFY(test::consentToRemoval(fixture.driver));
+        fixture.driver.saveScreenshot(u"undo-ssh"_s);
+        QVERIFY(
+            test::answerReview(fixture.driver, true).startsWith(u"Undo the last deployment of"_s));
         fixture.waitForHeadline(u"7 nodes restored"_s);
-        fixture.driver.click(u"writeRemedyButton"_s);
+        fixture.driver.next();
         fixture.waitForHeadline(u"No deployment to undo"_s);
 
         // The plan still opens on the Cluster page.
@@ -147,13 +147,10 @@ private slots:
         fixture.enterPasswords();
         fixture.nodes.simulateServersNeedingRestart(fixture.plan());
         fixture.page()->validatePage();
-        auto *dialog = test::waitForDialog<ReviewDialog>();
-        QVERIFY(dialog != nullptr);
-        test::saveDialogScreenshot(*dialog, u"review-dialog-restarts"_s);
-        const QString review = test::answerReview(false);
-        QVERIFY2(review.contains(u"1. dashboard  restarts, because its files have changed"_s),
+        const QString review = test::answerReview(fixture.driver, false);
+        QVERIFY2(review.contains(
+                     u"Restarts, because its files have changed since it started. indexer2."_s),
                  qPrintable(review));
-        fixture.waitForEndOfRun(u"Nothing was changed"_s);
         QVERIFY(!fixture.hasRun(fixture.nodeAddress(u"dashboard"_s), u"restart"_s));
 
         fixture.nodes.setCommandFailure(fixture.nodeAddress(u"indexer2"_s), u"restart"_s,

@@ -58,8 +58,9 @@ private slots:
             readFile(home + u"/repository/conf/carbon.xml"_s)->contains("receiver1.example.com"));
 
         fixture.clickUndo();
-        QVERIFY(test::consentToRemoval());
-        QVERIFY(test::answerReview(true).contains(u"created are deleted, or renamed"_s));
+        QVERIFY(test::consentToRemoval(fixture.driver));
+        QVERIFY(test::answerReview(fixture.driver, true)
+                    .contains(u"created are deleted, or renamed"_s));
         fixture.waitForEndOfRun();
         fixture.driver.saveScreenshot(u"history-removed-folder"_s);
         QVERIFY2(!QFileInfo::exists(home), qPrintable(fixture.detail()));
@@ -137,19 +138,32 @@ private slots:
         const QByteArray editedContent = readFile(carbonXmlPath).value() + "<!-- by hand -->\n";
         QVERIFY_OK(writeFile(carbonXmlPath, editedContent, kPublicFileMode));
         fixture.clickUndo();
-        fixture.waitForEndOfRun();
-        QVERIFY2(fixture.detail().contains(u"carbon.xml"_s), qPrintable(fixture.detail()));
-        QVERIFY2(fixture.detail().contains(u"revert the edits first"_s) &&
-                     !fixture.detail().contains(u"--force"_s),
+        QVERIFY(test::consentToRemoval(fixture.driver));
+        QVERIFY2(fixture.detail().contains(u"carbon.xml"_s) &&
+                     fixture.detail().contains(u"replaces files that were edited on receiver1"_s),
                  qPrintable(fixture.detail()));
-        fixture.driver.saveScreenshot(u"history-edited"_s);
+        fixture.driver.saveScreenshot(u"undo-edited"_s);
         QCOMPARE(readFile(carbonXmlPath).value(), editedContent);
-
-        fixture.clickUndo(true);
-        QVERIFY(test::consentToRemoval());
-        QVERIFY(test::answerReview(true).contains(u"Edited on receiver1"_s));
+        QVERIFY(test::giveConsent(fixture.driver, u"consentCheck"_s));
+        QVERIFY(test::answerReview(fixture.driver, true).contains(u"Edited on receiver1"_s));
         fixture.waitForEndOfRun();
         QCOMPARE(fixture.firstChangeSinceSnapshot(), QString());
+    }
+
+    void undo_keeps_a_file_that_is_edited_during_its_review()
+    {
+        LocalDeploymentFixture fixture;
+        fixture.enterPasswords();
+        fixture.deployAndWait();
+        fixture.clickUndo();
+        QVERIFY(test::consentToRemoval(fixture.driver));
+        const QString path = fixture.home(u"receiver1"_s) + u"/repository/conf/carbon.xml"_s;
+        const QByteArray edited = readFile(path).value() + "<!-- by hand -->\n";
+        QVERIFY_OK(writeFile(path, edited, kPublicFileMode));
+        fixture.driver.next();
+        fixture.waitForEndOfRun();
+        QCOMPARE(fixture.headline(), u"Failed on receiver1"_s);
+        QCOMPARE(readFile(path).value(), edited);
     }
 
     void restore_preview_shows_every_file_without_passwords()
@@ -158,14 +172,13 @@ private slots:
         fixture.enterPasswords();
         fixture.deployAndWait();
         fixture.clickUndo();
-        auto *dialog = test::waitForDialog<ReviewDialog>();
-        QVERIFY(dialog != nullptr);
-        dialog->findChild<QPushButton *>(u"reviewChangesButton"_s)->click();
+        QVERIFY(!test::waitForReview(fixture.driver).isEmpty());
+        fixture.driver.click(u"showChangesButton"_s);
         QString allDiffs;
         constexpr int kMoreThanTheChangesOfOneNode = 100;
         for (int i = 0; i < kMoreThanTheChangesOfOneNode; ++i) {
-            dialog->findChild<ChangesView *>()->goToNextChange(true);
-            allDiffs += dialog->findChild<DiffView *>()->toPlainText();
+            fixture.page()->findChild<ChangesView *>()->goToNextChange(true);
+            allDiffs += fixture.page()->findChild<DiffView *>()->toPlainText();
         }
         QVERIFY(allDiffs.contains(u"jdbc:mysql://"_s));
         QVERIFY(!allDiffs.contains(u"mysql-pass"_s));
@@ -185,13 +198,14 @@ private slots:
             {}, [](ClusterPlan &plan) { plan.cluster.domain = u"changed.domain"_s; });
         QTRY_COMPARE_WITH_TIMEOUT(fixture.page()->nextButtonText(), u"&Deploy to 3 nodes"_s,
                                   test::kBackgroundWorkTimeoutMs);
-        QTRY_VERIFY_WITH_TIMEOUT(fixture.page()->isComplete(), test::kBackgroundWorkTimeoutMs);
-        fixture.driver.dialogs().shouldAcceptQuestions = false;
+        fixture.driver.waitForDetail(u"The plan overwrites values that were edited on receiver1"_s);
+        QTRY_VERIFY(fixture.driver.reason().contains(u"Change files that were edited"_s));
         QVERIFY(!fixture.page()->validatePage());
-        fixture.waitForEndOfRun();
-        QCOMPARE(fixture.driver.dialogs().confirmationQuestions,
-                 QStringList{u"Overwrite the edited values?"_s});
+        QVERIFY(!fixture.page()->blocksNavigation());
         QCOMPARE(readFile(file).value(), edited);
+        fixture.driver.click(u"consentCheck"_s);
+        fixture.deployAndWait();
+        QVERIFY(readFile(file).value() != edited);
     }
 
     void running_server_needs_confirmation()
@@ -202,31 +216,20 @@ private slots:
         // The wizard must still notice it and ask before deploying.
         const test::StandInServer server(fixture.home(u"receiver1"_s));
         fixture.initialSnapshot = test::snapshotTree(fixture.homesFolder());
-        const auto leaveDataBehind = [] {
-            auto *dialog = test::waitForDialog<ReviewDialog>();
-            QVERIFY(dialog != nullptr);
-            dialog->findChild<QCheckBox *>(u"reviewRiskCheck-data-left-behind"_s)->click();
-            QVERIFY(test::answerReview(true).contains(u"copies no data"_s));
-        };
-        fixture.driver.dialogs().shouldAcceptQuestions = false;
         QVERIFY(!fixture.page()->validatePage());
-        leaveDataBehind();
-        QTRY_VERIFY_WITH_TIMEOUT(!fixture.page()->blocksNavigation(),
-                                 test::kBackgroundWorkTimeoutMs);
-        QVERIFY(fixture.driver.dialogs().confirmationQuestions.value(0).contains(
-            u"1 server is running"_s));
+        QVERIFY(test::giveConsent(fixture.driver, u"acceptRiskCheck-data-left-behind"_s));
+        QVERIFY2(fixture.driver.reason().contains(u"running servers"_s),
+                 qPrintable(fixture.driver.reason()));
+        fixture.driver.saveScreenshot(u"folders-running-server"_s);
         QCOMPARE(fixture.firstChangeSinceSnapshot(), QString());
-        fixture.driver.dialogs().shouldAcceptQuestions = true;
-        fixture.driver.click(u"returnToReviewButton"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(fixture.page()->isComplete(), test::kBackgroundWorkTimeoutMs);
-        QVERIFY(!fixture.page()->validatePage());
-        leaveDataBehind();
-        QTRY_VERIFY_WITH_TIMEOUT(!fixture.page()->blocksNavigation(),
-                                 test::kBackgroundWorkTimeoutMs);
+
+        QVERIFY(test::giveConsent(fixture.driver, u"consentCheck"_s));
+        QVERIFY(test::answerReview(fixture.driver, true).contains(u"copies no data"_s));
+        fixture.waitForEndOfRun();
         QVERIFY(!fixture.firstChangeSinceSnapshot().isEmpty());
     }
 
-    void deployment_refuses_a_file_that_changed_after_it_was_read()
+    void deployment_asks_again_about_a_file_that_changed_after_it_was_read()
     {
         LocalDeploymentFixture fixture;
         fixture.enterPasswords();
@@ -236,14 +239,8 @@ private slots:
         QVERIFY_OK(writeFile(carbonXmlPath, editedContent, kPublicFileMode));
         fixture.initialSnapshot = test::snapshotTree(fixture.homesFolder());
         QVERIFY(!fixture.page()->validatePage());
-        QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"Nothing was changed"_s,
-                                  test::kBackgroundWorkTimeoutMs);
-        QVERIFY2(fixture.detail().contains(u"have changed since"_s), qPrintable(fixture.detail()));
+        QVERIFY(test::answerReview(fixture.driver, false).startsWith(u"Review this again"_s));
         QCOMPARE(fixture.firstChangeSinceSnapshot(), QString());
-        fixture.driver.saveScreenshot(u"write-homes-failed"_s);
-        // The main button must not deploy what the user has not seen.
-        fixture.driver.next();
-        QVERIFY(!fixture.page()->blocksNavigation());
         QVERIFY(fixture.driver.find(u"homesTargetRadio"_s)->isVisible());
         QTRY_VERIFY_WITH_TIMEOUT(fixture.page()->isComplete(), test::kBackgroundWorkTimeoutMs);
         fixture.deployAndWait();

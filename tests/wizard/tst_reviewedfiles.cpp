@@ -4,7 +4,6 @@
 #include "page/planpage.h"
 #include "plan/secretsfile.h"
 #include "review/plannedchanges.h"
-#include "review/reviewdialog.h"
 #include "support/clirun.h"
 #include "support/configurationcopy.h"
 #include "support/fileio.h"
@@ -426,15 +425,11 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(hasKeystoreFile(session.plan()), kBackgroundWorkTimeoutMs);
         QVERIFY(window.driver.wizard().goToStep(u"review"_s));
         window.driver.click(u"homesTargetRadio"_s);
-        QTRY_VERIFY2_WITH_TIMEOUT(window.driver.isNextEnabled(), qPrintable(window.driver.detail()),
+        QTRY_COMPARE_WITH_TIMEOUT(window.driver.reason(),
+                                  u"Select \"Replace the key of the nodes\" to continue"_s,
                                   kBackgroundWorkTimeoutMs);
         window.driver.next();
-        auto *dialog = test::waitForDialog<ReviewDialog>();
-        QVERIFY2(dialog != nullptr, qPrintable(window.driver.detail()));
-        QVERIFY(dialog->findChild<QWidget *>(u"reviewRiskCheck-key-change"_s) != nullptr);
-        dialog->reject();
-        QTRY_COMPARE_WITH_TIMEOUT(window.driver.headline(), u"Nothing was changed"_s,
-                                  kBackgroundWorkTimeoutMs);
+        QVERIFY(!window.driver.wizard().isNavigationBlocked());
         QVERIFY(window.productFiles() == filesWithOwnKey);
     }
 

@@ -4,7 +4,6 @@
 #include "diagram/diagramview.h"
 #include "plan/secretsfile.h"
 #include "review/changesview.h"
-#include "review/reviewdialog.h"
 #include "session/deploymentstate.h"
 #include "session/sessioninput.h"
 #include "support/clirun.h"
@@ -131,19 +130,13 @@ private slots:
             fixture.nodeAddress(u"receiver1"_s),
             "runs_as_root=yes\nwarning=/opt/das belongs to root, so the server will run as root\n");
         fixture.page()->validatePage();
-        auto *dialog = test::waitForDialog<ReviewDialog>();
-        QVERIFY(dialog != nullptr);
-        const auto *acceptButton = dialog->findChild<QPushButton *>(u"acceptReviewButton"_s);
-        QVERIFY(!acceptButton->isEnabled());
-        test::saveDialogScreenshot(*dialog, u"review-dialog-risk"_s);
-        dialog->findChild<QCheckBox *>(u"reviewRiskCheck-root"_s)->click();
-        QVERIFY(acceptButton->isEnabled());
-        dialog->findChild<QPushButton *>(u"reviewChangesButton"_s)->click();
-        QVERIFY(dialog->findChild<ChangesView *>()->isVisible());
-        QVERIFY(test::duplicateMnemonics(*dialog).isEmpty());
-        test::saveDialogScreenshot(*dialog, u"review-dialog-changes"_s);
-        test::answerReview(false);
-        fixture.waitForEndOfRun(u"Nothing was changed"_s);
+        QVERIFY(test::giveConsent(fixture.driver, u"acceptRiskCheck-root"_s));
+        QVERIFY(fixture.driver.isNextEnabled());
+        fixture.driver.saveScreenshot(u"review-late-risk"_s);
+        fixture.driver.click(u"showChangesButton"_s);
+        QVERIFY(fixture.page()->findChild<ChangesView *>()->isVisible());
+        QVERIFY(test::duplicateMnemonics(fixture.driver.wizard()).isEmpty());
+        test::answerReview(fixture.driver, false);
 
         fixture.checkAgain();
         QTRY_COMPARE_WITH_TIMEOUT(fixture.page()->reasonNotReady(),
@@ -292,7 +285,7 @@ private slots:
     {
         WizardWithFakeNodes fixture(false);
         QVERIFY(fixture.driver.wizard().goToStep(u"history"_s));
-        QCOMPARE(fixture.headline(), u"The nodes were not asked yet"_s);
+        fixture.waitForHeadline(u"The nodes were not asked yet"_s);
         QVERIFY(!fixture.nodes.wasContactedSinceLastCall());
         fixture.driver.click(u"writeRemedyButton"_s);
         QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"No deployment to undo"_s,
@@ -412,8 +405,9 @@ private slots:
 
         fixture.driver.dialogs().shouldAcceptQuestions = true;
         fixture.page()->validatePage();
-        const QString review = test::answerReview(true);
-        QVERIFY2(review.startsWith(u"1 node is not in the plan"_s), qPrintable(review));
+        QVERIFY(test::giveConsent(fixture.driver, u"consentCheck"_s));
+        const QString review = test::answerReview(fixture.driver, true);
+        QVERIFY2(review.contains(u"Is no longer in the plan"_s), qPrintable(review));
         fixture.waitForEndOfRun(kDeployedHeadline);
     }
 

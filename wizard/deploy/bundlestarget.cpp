@@ -46,7 +46,8 @@ QString rememberedBundleFolder(const PlanSession &session)
 
 BundlesTarget::BundlesTarget(PlanPage &page, PlanSession &session)
     : DeployTarget(page, session,
-                   {u"bundles"_s, tr("Node bund&les"), tr("One zip for each administrator.")})
+                   {u"bundles"_s, PlanOutput::Bundles, tr("Node bund&les"),
+                    tr("One zip for each administrator.")})
 {
     addFields();
 }

@@ -7,18 +7,32 @@
 
 namespace das {
 
+namespace {
+
+/// Returns true if `review` has something important that the user has not `confirmed`.
+bool needsConfirmation(const Review &review, const Review &confirmed)
+{
+    if (review.kind == DeploymentKind::Undo)
+        return true;
+    const bool hasNewRisk = !std::ranges::all_of(
+        review.risks, [&confirmed](Risk risk) { return confirmed.risks.contains(risk); });
+    const bool isImportant = review.isFilesOnly || !review.question().isEmpty() ||
+                             (hasDeployedNodes(review) && review.hasChanges());
+    return hasNewRisk || (isImportant && !review.isCoveredBy(confirmed));
+}
+
+} // namespace
+
 ClusterRun::ClusterRun(PlanSession &session, PlanPage &page)
     : QObject(&page),
       m_tasks(session, page)
 {
 }
 
-void ClusterRun::start(const RunRequest &request, const QList<Risk> &acceptedRisks,
-                       const std::optional<Review> &confirmedReview)
+void ClusterRun::start(const RunRequest &request, const Review &confirmedReview)
 {
     m_nodes.clear();
     m_phaseTitle = Text::tr("Inspecting the nodes");
-    m_isRunning = true;
     m_isStopping = false;
     m_interruptionMarker.begin(m_tasks.session().filePath());
     m_tasks.start([=, this, input = deploymentInputFromSession(m_tasks.session())](
@@ -30,10 +44,14 @@ void ClusterRun::start(const RunRequest &request, const QList<Risk> &acceptedRis
         callbacks.stopRequest = [this, &task] {
             return m_isStopping || task.isCancelled() ? StopRequest::AfterStep : StopRequest::None;
         };
+        // The risks are confirmed together with the changes.
+        callbacks.acceptRisks = [](const QList<Risk> & /*risks*/) { return true; };
+        callbacks.confirmChanges = [&](const Review &review) {
+            return !needsConfirmation(review, confirmedReview) || askToConfirm(task, review);
+        };
         reportProgressTo(task, callbacks);
         const DeploymentResult result =
-            InteractiveRun(m_tasks, task, acceptedRisks, confirmedReview)
-                .deploy(input, signedInRequest, callbacks);
+            InteractiveRun(m_tasks, task).deploy(input, signedInRequest, callbacks);
         task.postToGuiThread([this, result] { finish(result); });
     });
     emit progressChanged();
@@ -64,6 +82,25 @@ QString ClusterRun::headline() const
                            : tr("Starting group %1 of %2").arg(busyNode->group).arg(groupCount);
 }
 
+/// Blocks the worker thread until the user has answered. No node is locked or half changed
+/// meanwhile.
+bool ClusterRun::askToConfirm(ClusterTask &task, const Review &review)
+{
+    return task.ask<bool>(
+        [this, review, diffs = diffsOfReview(review)](const std::function<void(bool)> &answer) {
+            if (m_isStopping)
+                return answer(false);
+            m_interruptionMarker.end();
+            emit questionAsked({review, diffs, [this, answer](bool isConfirmed) {
+                                    if (isConfirmed)
+                                        m_interruptionMarker.begin(m_tasks.session().filePath());
+                                    else
+                                        m_tasks.cancelAll();
+                                    answer(isConfirmed);
+                                }});
+        });
+}
+
 void ClusterRun::reportProgressTo(ClusterTask &task, RunCallbacks &callbacks)
 {
     callbacks.reportProgress = [this, &task](const QList<NodeProgress> &nodes) {
@@ -87,7 +124,6 @@ void ClusterRun::finish(const DeploymentResult &result)
     if (std::ranges::any_of(result.nodes, &NodeProgress::isUnreachable))
         state.forgetPasswords(); // One of them may be mistyped.
     emit state.nodesChanged();
-    m_isRunning = false;
     emit finished(result);
 }
 

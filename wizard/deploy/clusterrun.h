@@ -3,6 +3,7 @@
 #include "deploy/deployment.h"
 #include "deploy/interruptionmarker.h"
 #include "page/clustertasks.h"
+#include "review/runquestion.h"
 
 namespace das {
 
@@ -10,21 +11,18 @@ class ClusterTask;
 class PlanPage;
 class PlanSession;
 
-/// Carries out a deployment or an undo in a worker thread, and describes its progress. The run asks
-/// its questions in dialogs (see InteractiveRun).
+/// Carries out a deployment or an undo in a worker thread, and describes its progress.
 class ClusterRun : public QObject {
     Q_OBJECT
 
 public:
     ClusterRun(PlanSession &session, PlanPage &page);
 
-    /// Starts a run with the open plan, and adds the sign-in to `request`. The run asks neither
-    /// about `acceptedRisks` nor about a review that equals `confirmedReview`.
-    void start(const RunRequest &request, const QList<Risk> &acceptedRisks = {},
-               const std::optional<Review> &confirmedReview = {});
+    /// Starts a run with the open plan, and adds the sign-in to `request`. The run emits
+    /// questionAsked() unless `confirmedReview` covers what it finds.
+    void start(const RunRequest &request, const Review &confirmedReview = {});
     /// Ends the run after its current step.
     void stop();
-    bool isRunning() const { return m_isRunning; }
     bool isStopping() const { return m_isStopping; }
 
     /// Returns the progress of the nodes in the current or last run.
@@ -34,15 +32,16 @@ public:
 
 signals:
     void progressChanged();
+    void questionAsked(const das::RunQuestion &question);
     void finished(const das::DeploymentResult &result);
 
 private:
+    bool askToConfirm(ClusterTask &task, const Review &review);
     void reportProgressTo(ClusterTask &task, RunCallbacks &callbacks);
     void finish(const DeploymentResult &result);
 
     QList<NodeProgress> m_nodes;
     QString m_phaseTitle;
-    bool m_isRunning = false;
     std::atomic_bool m_isStopping = false;
     InterruptionMarker m_interruptionMarker;
     /// This member is declared last so that its worker thread ends before the others are destroyed.

@@ -4,11 +4,13 @@
 #include "deploy/bundlestarget.h"
 #include "deploy/deployment.h"
 #include "deploy/deploypanel.h"
+#include "deploy/deployrisks.h"
 #include "deploy/deploytargets.h"
 #include "deploy/localdeploytarget.h"
 #include "deploy/readinesspanel.h"
 #include "deploy/resultview.h"
 #include "deploy/sshdeploytarget.h"
+#include "deploy/undotarget.h"
 #include "pack/jardownloads.h"
 #include "review/changetexts.h"
 #include "review/interactiverun.h"
@@ -69,11 +71,14 @@ DeployPage::DeployPage(PlanSession &session)
       m_sshMethod(new SshDeployTarget(*this, session, *m_nodeCheck)),
       m_localFoldersMethod(new LocalDeployTarget(*this, session)),
       m_bundlesMethod(new BundlesTarget(*this, session)),
+      m_undo(new UndoTarget(*this, session)),
       m_target(m_bundlesMethod),
       m_reviewView(new ReviewView(session, *this, *m_nodeCheck)),
       m_readinessPanel(new ReadinessPanel(session, *this)),
       m_reviewArea(new QWidget),
       m_deployMethodChooser(new DeployTargets(deployMethods())),
+      m_consentList(new CheckList(u"runConsents"_s, tr("Confirmations"))),
+      m_consents(new DeployRisks(*m_consentList)),
       m_progressPanel(new DeployPanel),
       m_resultView(new ResultView(session)),
       m_returnButton(newLinkButton(tr("Return to the revie&w"), u"returnToReviewButton"_s)),
@@ -102,6 +107,7 @@ void DeployPage::arrangeWidgets()
     columns->addWidget(m_readinessPanel);
     body()->addWidget(m_reviewArea, 1);
     body()->addWidget(m_deployMethodChooser);
+    body()->addWidget(m_consentList);
     body()->addWidget(m_progressPanel);
     body()->addWidget(m_resultView);
     body()->addWidget(m_sshMethod->progressView(), 1);
@@ -113,12 +119,14 @@ void DeployPage::connectWidgets()
     connect(m_deployMethodChooser, &DeployTargets::chosen, this, &DeployPage::chooseDeployMethod);
     connect(m_localFoldersMethod, &LocalDeployTarget::bundlesRequested, this,
             [this] { chooseDeployMethod(m_bundlesMethod); });
-    for (const DeployTarget *target : deployMethods()) {
+    for (const DeployTarget *target : deployMethods() + QList<DeployTarget *>{m_undo}) {
         connect(target, &DeployTarget::changed, this, &DeployPage::refresh);
         connect(target, &DeployTarget::deploymentResultOutdated, this, &DeployPage::returnToReview);
+        connect(target, &DeployTarget::questionAsked, this, &DeployPage::showQuestion);
         connect(target, &DeployTarget::progressChanged, this, &DeployPage::showProgress);
         connect(target, &DeployTarget::finished, this, &DeployPage::finish);
     }
+    connect(m_consents, &DeployRisks::changed, this, &PlanPage::statusChanged);
     connect(m_progressPanel, &DeployPanel::stopRequested, this, &DeployPage::stopRun);
     connect(m_returnButton, &QPushButton::clicked, this, [this] {
         checkAgain();
@@ -166,8 +174,10 @@ StepStatus DeployPage::status() const
     if (m_phase == DeployPhase::Writing)
         return {.summary = tr("%1 of %2").arg(m_deployedItemCount).arg(m_target->count()),
                 .state = StepState::Running};
-    if (m_phase != DeployPhase::Ready && m_result.hasFailed)
+    if (hasEnded() && m_result.hasFailed)
         return {.summary = tr("Failed"), .state = StepState::Error};
+    if (m_phase == DeployPhase::Asking || isUndoing())
+        return {.state = StepState::NotVisited};
     if (m_phase != DeployPhase::Written)
         return statusOfReview();
     return statusWithProblems({.summary = tr("Done at %1").arg(m_finishedAt.toString(u"HH:mm"_s))},
@@ -201,7 +211,9 @@ StepStatus DeployPage::statusOfReview() const
 QString DeployPage::reasonNotReady() const
 {
     if (m_phase == DeployPhase::Writing)
-        return tr("Deployment in progress");
+        return isUndoing() ? tr("Undo in progress") : tr("Deployment in progress");
+    if (m_phase == DeployPhase::Asking)
+        return m_consents->reasonNotReady();
     if (isDeployed() || needsNewReview())
         return {};
     if (hasPlanErrors())
@@ -265,6 +277,8 @@ bool DeployPage::blocksNavigation() const
 
 QString DeployPage::nextButtonText() const
 {
+    if (isUndoing() && hasEnded())
+        return tr("&Show history");
     if (needsNewReview())
         return tr("Chec&k again");
     if (!isDeployed())
@@ -284,7 +298,14 @@ std::optional<CheckAction> DeployPage::secondaryAction()
 {
     if (m_phase == DeployPhase::Writing)
         return std::nullopt;
-    if (m_phase != DeployPhase::Ready)
+    if (m_phase == DeployPhase::Asking)
+        return CheckAction{tr("Cancel"), u"cancelReviewButton"_s, [this] {
+                               if (isUndoing())
+                                   emit stepRequested(u"history"_s);
+                               else
+                                   checkAgain();
+                           }};
+    if (hasEnded())
         return m_result.secondaryAction;
     if (!DeploymentState::of(session()).isKnownAsDeployed() || isDeployed())
         return std::nullopt;
@@ -294,6 +315,15 @@ std::optional<CheckAction> DeployPage::secondaryAction()
 
 bool DeployPage::validatePage()
 {
+    if (m_phase == DeployPhase::Asking) {
+        if (reasonNotReady().isEmpty())
+            answerQuestion(true);
+        return false;
+    }
+    if (isUndoing()) {
+        emit stepRequested(u"history"_s);
+        return false;
+    }
     if (opensFolder()) {
         m_openFolder(QUrl::fromLocalFile(m_target->folder()));
         return false;
@@ -338,8 +368,11 @@ void DeployPage::showEvent(QShowEvent *event)
 void DeployPage::hideEvent(QHideEvent *event)
 {
     PlanPage::hideEvent(event);
-    if (!event->spontaneous())
-        m_sshMethod->checkAgain(); // The nodes may change before the user returns.
+    if (event->spontaneous())
+        return;
+    if (m_phase == DeployPhase::Asking)
+        returnToReview();
+    m_sshMethod->checkAgain(); // The nodes may change before the user returns.
 }
 
 void DeployPage::load(const ClusterPlan & /*plan*/)
@@ -403,13 +436,20 @@ void DeployPage::beginReview()
     ConnectionTests::of(session()).repeat();
 }
 
-/// Discards the result of the last deployment, which no longer matches the plan or the fields.
+/// Discards the question or the result of the last run, which no longer matches the plan or the
+/// fields.
 void DeployPage::returnToReview()
 {
     m_deploysAfterTests = false;
     if (m_phase == DeployPhase::Writing)
         return;
+    if (m_phase == DeployPhase::Asking)
+        answerQuestion(false);
     m_phase = DeployPhase::Ready;
+    if (isUndoing()) {
+        m_target = defaultDeployMethod();
+        m_doubleClickGuard.start(); // A click that was meant for the undo must not deploy.
+    }
     refresh();
 }
 
@@ -425,24 +465,39 @@ void DeployPage::refresh()
     if (!isVisible())
         return emit statusChanged();
     const bool isReviewing = m_phase == DeployPhase::Ready;
-    const bool hasEnded = !isReviewing && m_phase != DeployPhase::Writing;
+    const bool isAsking = m_phase == DeployPhase::Asking;
     if (isReviewing)
         refreshReview();
-    else if (hasEnded)
-        setHeader(m_result.headline, m_result.summary);
     else
-        setHeader(tr("Deployment in progress"),
-                  withoutMnemonic(m_target->methodDescription().title));
+        showHeaderOfRun();
+    const bool showsReview = isReviewing || isAsking;
     const bool showsDiff = m_reviewView->isDiffShown(); // The diff needs all the room.
-    m_reviewView->links()->setVisible(isReviewing);
-    m_reviewArea->setVisible(isReviewing);
-    m_readinessPanel->setVisible(!showsDiff);
+    m_reviewView->links()->setVisible(showsReview);
+    m_reviewArea->setVisible(showsReview);
+    m_readinessPanel->setVisible(isReviewing && !showsDiff);
     m_deployMethodChooser->setVisible(isReviewing && !showsDiff);
+    m_consentList->setVisible(isAsking && !m_consentList->rows().isEmpty());
     m_progressPanel->setVisible(m_phase == DeployPhase::Writing);
-    m_resultView->setVisible(hasEnded);
-    m_returnButton->setVisible(hasEnded);
-    m_sshMethod->progressView()->setVisible(!isReviewing && m_target == m_sshMethod);
+    m_resultView->setVisible(hasEnded());
+    m_returnButton->setVisible(hasEnded() && !isUndoing());
+    m_sshMethod->progressView()->setVisible(!showsReview && m_target == m_sshMethod);
     emit statusChanged();
+}
+
+void DeployPage::showHeaderOfRun()
+{
+    const std::optional<PastDeployment> &undone = m_question.review.lastDeployment;
+    if (hasEnded())
+        setHeader(m_result.headline, m_result.summary);
+    else if (m_phase == DeployPhase::Writing)
+        setHeader(reasonNotReady(), withoutMnemonic(m_target->methodDescription().title));
+    else if (isUndoing())
+        setHeader(m_target->question(),
+                  undone ? tr("Last deployment: %1.").arg(undone->timeAndAuthor()) : QString());
+    else
+        setHeader(tr("Review this again before you deploy"),
+                  tr("The deployment has found something that the review did not show, and waits "
+                     "for you."));
 }
 
 void DeployPage::refreshReview()
@@ -526,7 +581,40 @@ void DeployPage::savePasswordsAndDeploy()
     });
 }
 
+void DeployPage::startUndo(const RunRequest &request)
+{
+    m_undo->setRequest(request);
+    m_target = m_undo;
+    start();
+}
+
 void DeployPage::start()
+{
+    enterWritingPhase();
+    m_target->start();
+    showProgress(0);
+}
+
+void DeployPage::showQuestion(const RunQuestion &question)
+{
+    m_phase = DeployPhase::Asking;
+    m_question = question;
+    m_reviewView->showQuestion(m_question);
+    m_consentList->setRows(m_consents->rowsFor(m_question.review));
+    refresh();
+    m_reviewView->setFocus(); // With the focus on a button, Enter would confirm.
+}
+
+void DeployPage::answerQuestion(bool isConfirmed)
+{
+    std::exchange(m_question, {}).answer(isConfirmed);
+    m_consentList->setRows(m_consents->rowsFor({}));
+    m_reviewView->reset();
+    if (isConfirmed)
+        enterWritingPhase();
+}
+
+void DeployPage::enterWritingPhase()
 {
     m_phase = DeployPhase::Writing;
     m_reviewView->setDiffShown(false);
@@ -534,8 +622,6 @@ void DeployPage::start()
     // The main button is disabled now. The focus must not move on to the Stop button, where a
     // second key press would stop the deployment.
     (m_target == m_sshMethod ? m_sshMethod->progressView() : m_progressPanel)->setFocus();
-    m_target->start();
-    showProgress(0);
 }
 
 void DeployPage::showProgress(int completedCount)
@@ -554,17 +640,31 @@ void DeployPage::finish(DeployPhase finalPhase, DeployResult result)
 {
     const bool hasSucceeded = finalPhase == DeployPhase::Written;
     // Over SSH, the deployment has seen the servers start, which the tests could only predict.
-    if (hasSucceeded && m_target != m_sshMethod)
+    if (hasSucceeded && m_target != m_sshMethod && !isUndoing())
         addUnmetNeeds(result, m_readinessPanel->unmetNeeds(result.isFirstDeployment));
     m_phase = finalPhase;
     m_result = std::move(result);
     m_finishedAt = QTime::currentTime();
     if (hasSucceeded)
-        rememberLastOutput(session().filePath(), m_target == m_bundlesMethod ? PlanOutput::Bundles
-                                                 : m_target == m_sshMethod   ? PlanOutput::Ssh
-                                                                             : PlanOutput::Folders);
+        rememberLastOutput(session().filePath(), m_target->methodDescription().output);
     const bool hadFocus = m_progressPanel->hasFocus() || m_sshMethod->progressView()->hasFocus();
-    if (hasSucceeded && m_target != m_bundlesMethod) {
+    if (hasSucceeded && !isUndoing())
+        recordSuccess();
+    // Compare again, because the folders may have changed.
+    PlannedChanges::of(session()).invalidate();
+    PlannedChanges::of(session()).request();
+    m_resultView->showResult(m_result);
+    refresh();
+    if (hadFocus && (hasSucceeded || isUndoing()))
+        emit nextButtonFocusRequested();
+    else if (hadFocus)
+        m_returnButton->setFocus();
+}
+
+/// Updates the session after a deployment that has succeeded.
+void DeployPage::recordSuccess()
+{
+    if (m_target != m_bundlesMethod) {
         // Importing the cluster may have reported issues in the nodes' configuration files. The
         // deployment has just replaced those files, so clear the issues.
         session().setImportIssues({});
@@ -575,19 +675,15 @@ void DeployPage::finish(DeployPhase finalPhase, DeployResult result)
     // Saving records in the plan file that the password exists. If it fails, the nodes still refuse
     // another one.
     if (const SecurityPlan &security = plan().security;
-        hasSucceeded && security.hasCustomAdminPassword && !security.adminPasswordExists &&
+        security.hasCustomAdminPassword && !security.adminPasswordExists &&
         !session().filePath().isEmpty() && !session().isModified() &&
         !session().hasFileChangedOnDisk())
         std::ignore = session().save(session().filePath());
-    // Compare again, because the folders may have changed.
-    PlannedChanges::of(session()).invalidate();
-    PlannedChanges::of(session()).request();
-    m_resultView->showResult(m_result);
-    refresh();
-    if (hadFocus && hasSucceeded)
-        emit nextButtonFocusRequested();
-    else if (hadFocus)
-        m_returnButton->setFocus();
+}
+
+bool DeployPage::isUndoing() const
+{
+    return m_target == m_undo;
 }
 
 bool DeployPage::isComparing() const

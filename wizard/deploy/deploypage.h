@@ -21,11 +21,17 @@ class SshDeployTarget;
 class DeployPanel;
 class ReadinessPanel;
 class ResultView;
+class DeployRisks;
 class DeployTargets;
+class UndoTarget;
+struct RunRequest;
 
 /// The page "Review and deploy". On entering, it runs the connection tests and compares the
 /// plan with what the chosen deployment method (a DeployTarget) would change. Its main button then
 /// deploys, and the progress and the result take the place of the review.
+///
+/// If a run finds something that the user has not seen, the page shows that run's review, and the
+/// run waits for the main button. An undo always takes this way.
 class DeployPage : public PlanPage {
     Q_OBJECT
 
@@ -47,6 +53,9 @@ public:
     /// Handles the main button. Returns true if the Cluster page comes next. Otherwise, opens the
     /// folder with the result or starts the deployment if it is ready, and returns false.
     bool validatePage() override;
+
+    /// Begins the undo `request`, which changes nothing before the user has confirmed it here.
+    void startUndo(const RunRequest &request);
 
     /// Sets the function that opens a folder, so that tests do not start a real file manager.
     void setFolderOpener(const FolderOpener &opener) { m_openFolder = opener; }
@@ -74,6 +83,11 @@ private:
     void confirmFailedTestsAndDeploy();
     void savePasswordsAndDeploy();
     void start();
+    void showQuestion(const RunQuestion &question);
+    void answerQuestion(bool isConfirmed);
+    void enterWritingPhase();
+    void showHeaderOfRun();
+    void recordSuccess();
     void showProgress(int completedCount);
     void finish(DeployPhase finalPhase, DeployResult result);
     StepStatus statusOfReview() const;
@@ -90,23 +104,29 @@ private:
     /// Returns true if the last deployment has not succeeded, and cannot be resumed.
     bool needsNewReview() const;
     bool hasPlanErrors() const;
+    bool isUndoing() const;
+    bool hasEnded() const { return m_phase >= DeployPhase::Written; }
 
     NodeCheck *m_nodeCheck;
     SshDeployTarget *m_sshMethod;
     LocalDeployTarget *m_localFoldersMethod;
     DeployTarget *m_bundlesMethod;
-    DeployTarget *m_target; ///< The chosen deployment method.
+    UndoTarget *m_undo;
+    DeployTarget *m_target; ///< The chosen deployment method, or m_undo.
     bool m_hasUserChosenDeployMethod = false;
 
     ReviewView *m_reviewView;
     ReadinessPanel *m_readinessPanel;
     QWidget *m_reviewArea;
     DeployTargets *m_deployMethodChooser;
+    CheckList *m_consentList; ///< The confirmations that m_question needs.
+    DeployRisks *m_consents;
     DeployPanel *m_progressPanel;
     ResultView *m_resultView;
     QPushButton *m_returnButton;
 
     DeployPhase m_phase = DeployPhase::Ready;
+    RunQuestion m_question; ///< Valid in the phase Asking.
     DeployResult m_result;
     QTime m_finishedAt;
     int m_deployedItemCount = 0;

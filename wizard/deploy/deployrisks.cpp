@@ -51,7 +51,7 @@ QList<CheckRow> DeployRisks::rowsFor(const Review &review)
         m_consentCheckBox->setChecked(false);
     m_consentCheckBox->setLabel(m_consent);
     if (!m_consent.isEmpty())
-        addRow(m_consentCheckBox, tr("This deployment needs your consent"), {});
+        addRow(m_consentCheckBox, tr("Your consent is needed"), {});
     return rows;
 }
 

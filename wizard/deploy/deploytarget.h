@@ -4,7 +4,9 @@
 #include "deploy/review.h"
 #include "deploy/risk.h"
 #include "page/planpage.h"
+#include "review/runquestion.h"
 #include "session/plansession.h"
+#include "session/recentplans.h"
 #include "support/progresscallbacks.h"
 #include "widgets/checklist.h"
 
@@ -46,13 +48,14 @@ QWidget *newFolderFieldRow(const QString &name, QLineEdit *field, QWidget *choos
 /// Describes the button with which the user chooses a deployment method.
 struct DeployMethodDescription {
     QString id; ///< An ID such as "bundles", which is used in object names and in the settings.
+    PlanOutput output;
     QString title;
     QString explanation = {};
 };
 
-/// The phase of a deployment: not started (Ready), in progress (Writing), succeeded (Written),
-/// stopped or failed.
-enum class DeployPhase : quint8 { Ready, Writing, Written, Stopped, Failed };
+/// The phase of a deployment: not started (Ready), in progress (Writing), waiting for the
+/// answer to a RunQuestion (Asking), succeeded (Written), stopped or failed.
+enum class DeployPhase : quint8 { Ready, Writing, Asking, Written, Stopped, Failed };
 
 /// The base class of a deployment method, such as SSH or node bundles. Each method has its own
 /// fields, rows in the ReadinessPanel and result. The Review page provides everything else.
@@ -68,19 +71,19 @@ public:
     const DeployMethodDescription &methodDescription() const { return m_methodDescription; }
 
     /// Returns the widget with this deployment method's input fields, which is one line high. The
-    /// page owns it.
-    virtual QWidget *fields() = 0;
+    /// page owns it. Returns nullptr if there are no such fields.
+    virtual QWidget *fields() { return nullptr; }
     /// Returns the check box behind "More options", or nullptr. The page owns it.
     virtual QCheckBox *rareOption() { return nullptr; }
     /// Updates the fields and the table from the plan. Called while the page shows this target.
     virtual void refresh() {}
     /// Returns the reason why this deployment method cannot start, or an empty string if it can.
     /// Errors in the plan and missing passwords are not included; the Review page checks those.
-    virtual QString reasonNotReady() const = 0;
+    virtual QString reasonNotReady() const { return {}; }
     /// Returns the title of the page for a new cluster, such as "Create 7 bundles for Orders?".
     virtual QString question() const = 0;
     /// Returns what this method adds to the ReadinessPanel.
-    virtual QList<CheckRow> checkRows() = 0;
+    virtual QList<CheckRow> checkRows() { return {}; }
     /// Discards what is known about the nodes or folders, so that refresh() reads them again.
     virtual void checkAgain();
     /// Returns the packs and folders whose jars the nodes will have.
@@ -128,6 +131,7 @@ signals:
     /// of the last deployment.
     void deploymentResultOutdated();
     void progressChanged(int completedCount);
+    void questionAsked(const das::RunQuestion &question);
     void finished(das::DeployPhase end, const das::DeployResult &result);
 
 protected:

@@ -1,52 +1,51 @@
 #pragma once
 
 #include "deploy/deployment.h"
-#include "deploy/deploymentkind.h"
 #include "deploy/deploypanel.h"
 #include "page/clustertasks.h"
 #include "page/planpage.h"
 
-class QCheckBox;
 class QPushButton;
-class QTabBar;
 
 namespace das {
 
-class ClusterRun;
-
-/// Lists the deployments that are in effect, as `das-setup undo --list` does, and undoes the last
-/// one. The page reads them from the nodes, or from the installation folders on this computer.
+/// Lists the deployments that are in effect on the nodes and in the folders on this computer, as
+/// `das-setup undo --list` does, and offers to undo the newest one.
 class HistoryPage : public PlanPage {
     Q_OBJECT
 
 public:
     explicit HistoryPage(PlanSession &session);
 
-    StepStatus status() const override;
+    StepStatus status() const override { return {.state = StepState::NotVisited}; }
     bool hasFooter() const override { return false; }
-    bool blocksNavigation() const override;
-    void stopRun() override;
     QString helpText() const override;
+
+signals:
+    /// Asks the window to show the undo `request` on the Review page.
+    void undoRequested(const das::RunRequest &request);
 
 protected:
     void load(const ClusterPlan &plan) override;
     void hideEvent(QHideEvent *event) override;
 
 private:
-    QStringList nodesWithoutFolder() const;
-    void showChosenPlace();
-    RunRequest createRequest(DeploymentKind kind) const;
-    void readHistory(const std::optional<DeployMessage> &resultOfUndo = {});
-    DeployMessage messageForHistory(const DeploymentResult &result) const;
-    void showHistory(const QList<PastDeployment> &history, const DeployMessage &message);
-    void showProgress();
+    /// What was read from each place. A place that was not asked has no value.
+    struct Histories {
+        std::optional<DeploymentResult> ofNodes;
+        std::optional<DeploymentResult> ofFolders;
+    };
 
-    ClusterRun *m_undo;
+    RunRequest requestForFolders(DeploymentKind kind) const;
+    QString reasonNotToAskNodes() const;
+    void readHistories(bool asksNodes);
+    void showHistories(const Histories &histories);
+    void showCards(const Histories &histories);
+
     DeployPanel *m_panel;
     QPushButton *m_undoButton;
-    QCheckBox *m_restoreEditedCheckBox;
-    QTabBar *m_placeTabs; ///< Chooses between the hosts and the folders, if the plan has both.
     QWidget *m_list = nullptr;
+    bool m_isNewestInFolders = false;
     std::optional<ClusterPlan> m_listedPlan; ///< The plan whose history the visible page shows.
     /// This member is declared last so that its worker thread ends before the others are destroyed.
     ClusterTasks m_tasks;

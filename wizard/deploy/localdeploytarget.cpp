@@ -1,7 +1,7 @@
 #include "deploy/localdeploytarget.h"
 
 #include "connections/connectiontests.h"
-#include "deploy/folderrun.h"
+#include "deploy/clusterrun.h"
 #include "pack/jardownloads.h"
 #include "pack/packarchive.h"
 #include "pack/packsource.h"
@@ -77,27 +77,13 @@ bool hasChosenFolder(const NodePlan &node, const NodeReview *preview)
                      QFileInfo(node.folderOnThisComputer()).isDir();
 }
 
-/// Returns true if the deployment would write exactly what the Review page has `shown`.
-bool changesFilesAsShown(const Review &review, const Review &shown)
-{
-    const auto isSameChange = [](const FileChange &change, const FileChange &other) {
-        return change.path == other.path && change.before == other.before &&
-               change.after == other.after;
-    };
-    return std::ranges::all_of(review.nodes, [&](const NodeProgress &node) {
-        return shown.filesByNode.contains(node.node) &&
-               std::ranges::equal(review.filesByNode.value(node.node).files,
-                                  shown.filesByNode[node.node].files, isSameChange);
-    });
-}
-
 } // namespace
 
 LocalDeployTarget::LocalDeployTarget(PlanPage &page, PlanSession &session)
-    : DeployTarget(
-          page, session,
-          {u"homes"_s, tr("&Into DAS_HOME folders"), tr("Write to folders on this computer.")}),
-      m_run(new FolderRun(session, page, this)),
+    : DeployTarget(page, session,
+                   {u"homes"_s, PlanOutput::Folders, tr("&Into DAS_HOME folders"),
+                    tr("Write to folders on this computer.")}),
+      m_run(new ClusterRun(session, page)),
       m_model(new DeployModel(this)),
       m_table(newReadOnlyTable(m_model, u"homesTable"_s, tr("Nodes"), {14, 22, 7, 0, 13},
                                DeployModel::PathColumn))
@@ -105,7 +91,8 @@ LocalDeployTarget::LocalDeployTarget(PlanPage &page, PlanSession &session)
     addFields();
     connect(m_table, &PlanTable::activated, this,
             [this](const QModelIndex &index) { chooseFolder(index.row()); });
-    connect(m_run, &FolderRun::finished, this, &LocalDeployTarget::finish);
+    connect(m_run, &ClusterRun::questionAsked, this, &DeployTarget::questionAsked);
+    connect(m_run, &ClusterRun::finished, this, &LocalDeployTarget::finish);
 }
 
 QWidget *LocalDeployTarget::table() const
@@ -290,20 +277,23 @@ QString LocalDeployTarget::nextButtonText(bool hasFailedTests) const
     return count() == 0 ? tr("&Deploy") : tr("&Deploy to %n nodes", nullptr, count());
 }
 
+Review LocalDeployTarget::review() const
+{
+    return changes().state() == PlannedChanges::State::Ready ? changes().review()
+                                                             : DeployTarget::review();
+}
+
 void LocalDeployTarget::start()
 {
-    m_deploymentInProgressMarker.begin(session().filePath());
-    m_run->start(
-        deploymentInputFromSession(session()),
-        {.isLocal = true,
-         .skippedNodes = m_nodesWithoutFolder,
-         .readiness = ConnectionTests::of(session()).readiness(session().packs())},
-        {.confirmChanges = [shown = changes().review()](
-                               const Review &review) { return changesFilesAsShown(review, shown); },
-         .stopRequest =
-             [isStopped = resetStopAndCreateCancelCheck()] {
-                 return isStopped() ? StopRequest::AfterStep : StopRequest::None;
-             }});
+    m_run->start({.isLocal = true,
+                  .skippedNodes = m_nodesWithoutFolder,
+                  .readiness = ConnectionTests::of(session()).readiness(session().packs())},
+                 review());
+}
+
+void LocalDeployTarget::stop()
+{
+    m_run->stop();
 }
 
 QString LocalDeployTarget::progressHeadline(int /*completedCount*/) const
@@ -379,7 +369,6 @@ QString LocalDeployTarget::folder() const
 
 void LocalDeployTarget::finish(const DeploymentResult &deployment)
 {
-    m_deploymentInProgressMarker.end();
     DeployResult result = resultForOutcome(deployment.outcome);
     if (!deployment.outcome.isComplete())
         return emit finished(result.hasFailed ? DeployPhase::Failed : DeployPhase::Stopped, result);

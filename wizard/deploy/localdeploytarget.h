@@ -2,16 +2,15 @@
 
 #include "deploy/deploymodel.h"
 #include "deploy/deploytarget.h"
-#include "deploy/interruptionmarker.h"
 
 namespace das {
 
 class PlanTable;
-class FolderRun;
+class ClusterRun;
 struct DeploymentResult;
 
 /// The deployment method that writes the reviewed changes into installation folders on this
-/// computer, as `das-setup deploy --local` does. The deployment fails if a file was edited after
+/// computer, as `das-setup deploy --local` does. The run asks again if a file was edited after
 /// the user reviewed it.
 class LocalDeployTarget : public DeployTarget {
     Q_OBJECT
@@ -31,7 +30,9 @@ public:
     QStringList missingPasswords() const override;
     bool isAlreadyDeployed() const override;
     QString nextButtonText(bool hasFailedTests) const override;
+    Review review() const override;
     void start() override;
+    void stop() override;
     QString progressHeadline(int completedCount) const override;
     int count() const override { return int(m_nodesToChange.size()); }
     QString folder() const override;
@@ -53,7 +54,7 @@ private:
     void finish(const DeploymentResult &deployment);
     void addNextSteps(DeployResult &result, const DeploymentResult &deployment);
 
-    FolderRun *m_run;
+    ClusterRun *m_run;
     DeployModel *m_model;
     QWidget *m_fields = nullptr;
     PlanTable *m_table;
@@ -64,7 +65,6 @@ private:
     int m_countOfFoldersToUnpack = 0;
     /// The reason why the product pack cannot be copied into missing folders, or an empty string.
     QString m_packRefusalReason;
-    InterruptionMarker m_deploymentInProgressMarker;
 };
 
 } // namespace das

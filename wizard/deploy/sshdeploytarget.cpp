@@ -39,8 +39,9 @@ void openLogOfFailure(const NodeProgress &node, QWidget *window)
 } // namespace
 
 SshDeployTarget::SshDeployTarget(PlanPage &page, PlanSession &session, NodeCheck &nodeCheck)
-    : DeployTarget(page, session,
-                   {u"rollout"_s, tr("Over SSH"), tr("Configure and start the nodes.")}),
+    : DeployTarget(
+          page, session,
+          {u"rollout"_s, PlanOutput::Ssh, tr("Over SSH"), tr("Configure and start the nodes.")}),
       m_nodeCheck(nodeCheck),
       m_run(new ClusterRun(session, page)),
       m_fields(new QWidget),
@@ -55,6 +56,7 @@ SshDeployTarget::SshDeployTarget(PlanPage &page, PlanSession &session, NodeCheck
         m_skipsHostChecks = false;
     });
     connect(m_run, &ClusterRun::progressChanged, this, &SshDeployTarget::showNodeProgress);
+    connect(m_run, &ClusterRun::questionAsked, this, &DeployTarget::questionAsked);
     connect(m_run, &ClusterRun::finished, this, &SshDeployTarget::finish);
 }
 
@@ -243,7 +245,7 @@ void SshDeployTarget::start()
 {
     if (std::exchange(m_resumeAtNodeId, {}).isEmpty())
         m_confirmedReview = review();
-    m_run->start(createRequest(DeploymentKind::Deploy), m_confirmedReview.risks, m_confirmedReview);
+    m_run->start(createRequest(DeploymentKind::Deploy), m_confirmedReview);
 }
 
 void SshDeployTarget::stop()

@@ -73,6 +73,11 @@ QString pendingChangesHeadline(const Review &review)
 
 QStringList describeChangesWithoutStoredPlan(const Review &review)
 {
+    if (review.kind ==
+        DeploymentKind::Undo) // An undo restores whole files, and knows no single edits.
+        return review.settings.isEmpty() && review.changedFileCount() > 0
+                   ? QStringList(pendingChangesHeadline(review))
+                   : QStringList();
     QStringList texts;
     QHash<QString, QStringList> nodeIdsByText;
     for (const auto &[id, node] : review.filesByNode.asKeyValueRange()) {

@@ -5,8 +5,6 @@
 #include "page/clustertasks.h"
 #include "page/dialogs.h"
 #include "plan/secretsfile.h"
-#include "review/reviewdialog.h"
-#include "review/reviewdiffs.h"
 #include "session/generatedpasswords.h"
 #include "session/plansession.h"
 #include "support/text.h"
@@ -16,12 +14,6 @@
 namespace das {
 
 namespace {
-
-bool needsConfirmation(const Review &review)
-{
-    return review.kind == DeploymentKind::Undo || !review.question().isEmpty() ||
-           (hasDeployedNodes(review) && review.hasChanges());
-}
 
 QString passwordPrompt(const QString &name, const ClusterPlan &plan)
 {
@@ -34,15 +26,6 @@ QString passwordPrompt(const QString &name, const ClusterPlan &plan)
 
 } // namespace
 
-InteractiveRun::InteractiveRun(const ClusterTasks &tasks, ClusterTask &task,
-                               QList<Risk> acceptedRisks, std::optional<Review> confirmedReview)
-    : m_tasks(tasks),
-      m_task(task),
-      m_acceptedRisks(std::move(acceptedRisks)),
-      m_confirmedReview(std::move(confirmedReview))
-{
-}
-
 DeploymentResult InteractiveRun::deploy(const DeploymentInput &input, const RunRequest &request,
                                         RunCallbacks callbacks)
 {
@@ -52,18 +35,10 @@ DeploymentResult InteractiveRun::deploy(const DeploymentInput &input, const RunR
     callbacks.requestPasswords = [this, &input](const PasswordRequest &passwords) {
         return requestPasswords(passwords, input.plan);
     };
-    callbacks.reportReview = [this](const Review &review) { m_review = review; };
-    callbacks.acceptRisks = [this](const QList<Risk> &risks) { return acceptRisks(risks); };
     // A run in folders knows only the failures about which the Review page has asked.
     callbacks.acceptFailedTests = [this, &request](const QStringList &failures) {
         return changesOnlyFiles(request) || acceptFailedTests(failures);
     };
-    if (!callbacks.confirmChanges)
-        callbacks.confirmChanges = [this](const Review &review) {
-            const bool mustAsk = needsConfirmation(review) &&
-                                 !(m_confirmedReview && review.isCoveredBy(*m_confirmedReview));
-            return m_isReviewConfirmed || !mustAsk || showReview({});
-        };
     if (!callbacks.stopRequest)
         callbacks.stopRequest = [this] {
             return m_task.isCancelled() ? StopRequest::Now : StopRequest::None;
@@ -100,25 +75,6 @@ bool InteractiveRun::acceptFailedTests(const QStringList &failures) const
     return m_task.ask<bool>([&tasks = m_tasks, failures](const auto &answer) {
         askAboutFailedTests(tasks.dialogs(), failures, Text::tr("&Restart anyway"), answer);
     });
-}
-
-bool InteractiveRun::acceptRisks(QList<Risk> risks)
-{
-    risks.removeIf([this](Risk risk) { return m_acceptedRisks.contains(risk); });
-    return risks.isEmpty() || showReview(risks);
-}
-
-bool InteractiveRun::showReview(const QList<Risk> &risks)
-{
-    m_isReviewConfirmed =
-        m_task.ask<bool>([&tasks = m_tasks, review = m_review, diffs = diffsOfReview(m_review),
-                          risks](const std::function<void(bool)> &answer) {
-            auto *dialog = new ReviewDialog(review, diffs, risks, tasks.window());
-            QObject::connect(dialog, &QDialog::finished, dialog,
-                             [answer](int result) { answer(result == QDialog::Accepted); });
-            dialog->open();
-        });
-    return m_isReviewConfirmed;
 }
 
 /// Asks for the required passwords. They are used for this run only, so that the next run asks

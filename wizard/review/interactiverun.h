@@ -15,14 +15,11 @@ class Dialogs;
 /// A call of deploy() whose questions are dialogs. Use it only in the worker thread of its task.
 class InteractiveRun {
 public:
-    /// `acceptedRisks` are those that the user has accepted before the run, and is not asked about.
-    /// Likewise, the run does not show a review that `confirmedReview` covers.
-    InteractiveRun(const ClusterTasks &tasks, ClusterTask &task, QList<Risk> acceptedRisks = {},
-                   std::optional<Review> confirmedReview = {});
+    InteractiveRun(const ClusterTasks &tasks, ClusterTask &task) : m_tasks(tasks), m_task(task) {}
 
-    /// Calls deploy(), and asks about sign-ins to former nodes, another deployment, passwords and
-    /// risks. It also shows the review, unless `callbacks.confirmChanges` is set. Without
-    /// `callbacks.stopRequest`, the run stops when its task is cancelled.
+    /// Calls deploy(), and asks about sign-ins to former nodes, another deployment and passwords.
+    /// The caller shows the review. Without `callbacks.stopRequest`, the run stops when its task is
+    /// cancelled.
     ///
     /// A problem on this computer is returned as a failed result, so there is always an outcome.
     DeploymentResult deploy(const DeploymentInput &input, const RunRequest &request,
@@ -32,18 +29,12 @@ private:
     bool confirmSignIn(const QStringList &nodes) const;
     bool confirmTakeOver(const QString &holder) const;
     bool acceptFailedTests(const QStringList &failures) const;
-    bool acceptRisks(QList<Risk> risks);
-    bool showReview(const QList<Risk> &risks);
     Result<Secrets> requestPasswords(const PasswordRequest &request, const ClusterPlan &plan) const;
     Result<QString> askForPassword(const QString &name, const ClusterPlan &plan) const;
     Result<QString> generateAdminPassword() const;
 
     const ClusterTasks &m_tasks;
     ClusterTask &m_task;
-    QList<Risk> m_acceptedRisks;
-    std::optional<Review> m_confirmedReview;
-    Review m_review;
-    bool m_isReviewConfirmed = false;
 };
 
 /// Returns the cause and the details of `outcome`, each on a line of its own.

@@ -9,6 +9,7 @@
 #include "review/lossbox.h"
 #include "review/nodecheck.h"
 #include "review/plannedchanges.h"
+#include "review/runquestion.h"
 #include "session/deploymentstate.h"
 #include "widgets/controls.h"
 #include "widgets/pagebody.h"
@@ -69,6 +70,17 @@ void ReviewView::refresh(bool hasComparison, bool showsTable)
     showChosenPart();
 }
 
+void ReviewView::showQuestion(const RunQuestion &question)
+{
+    reset();
+    m_drawing->reload();
+    m_table->hide();
+    m_diffsInView = &question.diffs;
+    m_changesView->setDiffs(question.diffs);
+    showSummary(question.review, true);
+    showChosenPart();
+}
+
 void ReviewView::reset()
 {
     m_prefersDrawing = false;
@@ -102,14 +114,19 @@ void ReviewView::showComparison(const Review *comparison, bool isExpected)
     const Review shown = comparison != nullptr ? *comparison : reviewWithoutFiles();
     const bool hasExistingNodes = hasDeployedNodes(shown) || !shown.changedHomeWarning.isEmpty() ||
                                   !shown.timeZoneWarning.isEmpty();
-    m_describesChange =
-        (comparison == nullptr || hasExistingNodes) && (shown.hasChanges() || shown.stopsServers);
-    m_prefersDrawing = m_prefersDrawing && m_describesChange;
-    const Review change = m_describesChange ? shown : Review();
+    showSummary(shown, (comparison == nullptr || hasExistingNodes) &&
+                           (shown.hasChanges() || shown.stopsServers));
+}
+
+void ReviewView::showSummary(const Review &review, bool describesChange)
+{
+    m_describesChange = describesChange;
+    m_prefersDrawing = m_prefersDrawing && describesChange;
+    const Review change = describesChange ? review : Review();
     m_changeList->showReview(change);
     m_consequences->showReview(change, m_session.plan());
-    m_lossBox->showReview(shown);
-    m_changedFileCount = shown.changedFileCount();
+    m_lossBox->showReview(review);
+    m_changedFileCount = review.changedFileCount();
     if (m_changedFileCount == 0)
         setDiffShown(false);
 }

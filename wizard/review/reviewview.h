@@ -18,6 +18,7 @@ class PlanSession;
 class PlannedChanges;
 struct Review;
 struct ReviewDiffs;
+struct RunQuestion;
 
 /// The main area of the Review page. It shows the drawing of a new cluster, or the summary of the
 /// changes to a deployed one. On request, the diff takes their place. These parts scroll by
@@ -37,6 +38,8 @@ public:
     /// Shows the current plan and comparison. Pass false for `hasComparison` while the way to
     /// deploy needs another comparison than the one that is at hand.
     void refresh(bool hasComparison, bool showsTable);
+    /// Shows what a run has found, until the next refresh().
+    void showQuestion(const RunQuestion &question);
     /// Forgets the last comparison, and what the user has chosen to see.
     void reset();
 
@@ -55,6 +58,7 @@ signals:
 private:
     Review reviewWithoutFiles() const;
     void showComparison(const Review *comparison, bool isExpected);
+    void showSummary(const Review &review, bool describesChange);
     void showChosenPart();
 
     PlanSession &m_session;

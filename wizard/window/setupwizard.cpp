@@ -2,6 +2,7 @@
 
 #include "connections/connectiontests.h"
 #include "deploy/deploypage.h"
+#include "deploy/historypage.h"
 #include "deploy/interruptionmarker.h"
 #include "product/folderscanner.h"
 #include "profile/productprofile.h"
@@ -326,6 +327,11 @@ void SetupWizard::connectPage(PlanPage &page)
             [this] { m_footer->buttonToFocus()->setFocus(); });
     connect(&page, &PlanPage::goToFieldRequested, this, &SetupWizard::goToField);
     connect(&page, &PlanPage::stepRequested, this, &SetupWizard::goToStep);
+    if (auto *history = qobject_cast<HistoryPage *>(&page))
+        connect(history, &HistoryPage::undoRequested, this, [this](const RunRequest &request) {
+            qobject_cast<DeployPage *>(this->page(u"review"_s))->startUndo(request);
+            goToStep(u"review"_s);
+        });
 }
 
 void SetupWizard::addSidePanel()
