@@ -137,6 +137,7 @@ das_add_model_library(change
     driverchanges.cpp
     fileeditor.cpp
     fileedits.cpp
+    findfolders.cpp
     guardedsettings.cpp
     keypair.cpp
     knownfiles.cpp

@@ -606,10 +606,38 @@
 <context>
     <name>das::LocalDeployTarget</name>
     <message numerus="yes">
+        <source>Write %n changes into the folders of %1?</source>
+        <translation>
+            <numerusform>Write %n change into the folders of %1?</numerusform>
+            <numerusform>Write %n changes into the folders of %1?</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>&amp;Write %n folders anyway</source>
         <translation>
             <numerusform>&amp;Write %n folder anyway</numerusform>
             <numerusform>&amp;Write %n folders anyway</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %n folders written</source>
+        <translation>
+            <numerusform>%1 of %n folder written</numerusform>
+            <numerusform>%1 of %n folders written</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n files change</source>
+        <translation>
+            <numerusform>%n file changes</numerusform>
+            <numerusform>%n files change</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Write %n folders</source>
+        <translation>
+            <numerusform>&amp;Write %n folder</numerusform>
+            <numerusform>&amp;Write %n folders</numerusform>
         </translation>
     </message>
     <message numerus="yes">

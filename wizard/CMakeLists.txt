@@ -13,13 +13,13 @@ add_library(das_wizard STATIC
     databases/sqlview.cpp
     deploy/bundlestarget.cpp
     deploy/clusterrun.cpp
-    deploy/deploymodel.cpp
     deploy/deploypage.cpp
     deploy/deploypanel.cpp
     deploy/deployrisks.cpp
     deploy/deploytarget.cpp
     deploy/deploytargets.cpp
     deploy/deviationlist.cpp
+    deploy/foldertable.cpp
     deploy/historypage.cpp
     deploy/localdeploytarget.cpp
     deploy/interruptionmarker.cpp

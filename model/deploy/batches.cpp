@@ -111,6 +111,20 @@ void recordStepResult(DeploymentRun &run, const NodeStep &step, const NodeOutput
     run.state.update(state);
 }
 
+QList<NodeOutput> runAndRecordSteps(DeploymentRun &run, const StepBatch &batch)
+{
+    const bool isDivided =
+        run.request.writesInPortions && std::holds_alternative<InstallFiles>(batch.first().action);
+    const qsizetype portionSize = isDivided ? (batch.size() + 3) / 4 : batch.size();
+    QList<NodeOutput> outputs;
+    for (qsizetype i = 0; i < batch.size(); ++i) {
+        if (i % portionSize == 0)
+            outputs += runStepsInParallel(run, batch.mid(i, portionSize));
+        recordStepResult(run, batch[i], outputs[i]);
+    }
+    return outputs;
+}
+
 /// Called when installing the files has failed on one node of `batch`. Rolls back every node on
 /// which the batch has changed files.
 void revertInstallation(DeploymentRun &run, const StepBatch &batch,
@@ -365,9 +379,7 @@ void runBatch(DeploymentRun &run, const StepBatch &batch)
 {
     if (!areFailoverNodesRunning(run, batch.first()) || !areFormerNodesUnlocked(run, batch))
         return;
-    const QList<NodeOutput> outputs = runStepsInParallel(run, batch);
-    for (qsizetype i = 0; i < batch.size(); ++i)
-        recordStepResult(run, batch[i], outputs[i]);
+    const QList<NodeOutput> outputs = runAndRecordSteps(run, batch);
     reviveFailoverNodes(run, batch.first(), outputs.first());
     const bool hasFailed = run.result.status == DeploymentResult::Status::Failed;
     if (!hasFailed && actionDetails(batch.first()).startsServer)

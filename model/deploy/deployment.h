@@ -45,6 +45,10 @@ struct RunRequest {
     /// True to drop the records of the nodes that have left the plan and cannot be reached.
     /// Otherwise, each deployment tries to remove them.
     bool givesUpFormerNodes = false;
+    /// True to write a quarter of the folders at a time, for a progress bar. Folders that are
+    /// written
+    /// together also finish together.
+    bool writesInPortions = false;
     /// The IDs of the nodes that the user has excluded from this deployment.
     QStringList skippedNodes = {};
     /// The only node to start, stop or restart. If it is empty, all nodes are meant.

@@ -1,3 +1,4 @@
+#include "change/baseline.h"
 #include "pack/drivers.h"
 #include "pack/vaultinspection.h"
 #include "plan/databases.h"
@@ -135,12 +136,15 @@ void checkProductIsInstalled(const RuleInput &input, Issues &issues)
             home->isUsable() && home->productId != input.plan.product;
         if (home->isUsable() && !differsFromPlannedProduct && home->missingFiles.isEmpty())
             continue;
+        if (needsUnpacking(input.plan.nodes[i]))
+            continue;
         const QString reason =
             !home->isUsable() ? home->problem
             : differsFromPlannedProduct
                 ? Text::tr("It contains %1.").arg(displayNameForProductId(home->productId))
                 : Text::tr("%1 is missing.").arg(joinFirstFewNames(home->missingFiles));
-        issues.add(nodePlanKey(i, "home"_L1),
+        issues.add(nodePlanKey(i, input.plan.nodes[i].localFolder.isEmpty() ? "home"_L1
+                                                                            : "localFolder"_L1),
                    Text::tr("The installation folder of %1 does not contain %2")
                        .arg(nodeLabel(input.plan, i), displayNameForProductId(input.plan.product)),
                    reason, manualFix(Text::tr("Unpack the product pack there")));

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "deploy/deploymodel.h"
 #include "deploy/deploypage.h"
+#include "deploy/foldertable.h"
 #include "support/fileio.h"
 #include "support/resultmacros.h"
 #include "support/rundialogs.h"
@@ -10,7 +10,6 @@
 #include "support/treesnapshot.h"
 
 #include <QDir>
-#include <QTableView>
 
 namespace das::test {
 
@@ -74,11 +73,7 @@ public:
     QString detail() { return driver.detail(); }
     QString nodeStateText(int row)
     {
-        return driver.find<QTableView>(u"homesTable"_s)
-            ->model()
-            ->index(row, DeployModel::StateColumn)
-            .data()
-            .toString();
+        return driver.find<FolderTable>(u"homesTable"_s)->rows().value(row).text;
     }
     /// Describes the first difference between the installation folders and their initial snapshot.
     /// Returns an empty string if there is none.

@@ -6,7 +6,6 @@
 #include "support/testmain.h"
 #include "support/wizardwithfakenodes.h"
 
-#include <QAbstractItemModelTester>
 #include <QApplication>
 #include <QCheckBox>
 #include <QPushButton>
@@ -30,10 +29,8 @@ private slots:
     void local_deployment_matches_the_command_line()
     {
         LocalDeploymentFixture fixture;
-        const QAbstractItemModelTester tester(
-            fixture.driver.find<QTableView>(u"homesTable"_s)->model());
         fixture.enterPasswords();
-        QCOMPARE(fixture.page()->nextButtonText(), u"&Deploy to 3 nodes"_s);
+        QCOMPARE(fixture.page()->nextButtonText(), u"&Write 3 folders"_s);
         fixture.driver.saveScreenshot(u"write-homes-ready"_s);
         QCOMPARE(fixture.firstChangeSinceSnapshot(), QString());
         fixture.deployAndWait();
@@ -60,10 +57,10 @@ private slots:
         const test::FolderSnapshot afterFirstDeployment = test::snapshotTree(fixture.homesFolder());
         fixture.driver.session().update(
             u"domain"_s, [](ClusterPlan &plan) { plan.cluster.domain = u"other"_s; });
-        QTRY_COMPARE_WITH_TIMEOUT(fixture.page()->nextButtonText(), u"&Deploy to 3 nodes"_s,
+        QTRY_COMPARE_WITH_TIMEOUT(fixture.page()->nextButtonText(), u"&Write 3 folders"_s,
                                   test::kBackgroundWorkTimeoutMs);
         QTRY_VERIFY_WITH_TIMEOUT(fixture.page()->isComplete(), test::kBackgroundWorkTimeoutMs);
-        QCOMPARE(fixture.headline(), u"Deploy 1 change to cluster?"_s);
+        QCOMPARE(fixture.headline(), u"Write 1 change into the folders of cluster?"_s);
         fixture.driver.saveScreenshot(u"homes-change"_s);
         fixture.deployAndWait();
         QVERIFY2(fixture.detail().contains(u"Change and restart one node at a time"_s) &&

@@ -109,7 +109,7 @@ private slots:
                 ++tableCount;
             }
         }
-        QVERIFY2(tableCount >= 4, qPrintable(QString::number(tableCount)));
+        QVERIFY2(tableCount >= 3, qPrintable(QString::number(tableCount)));
     }
 
     void f1_explains_the_page_and_the_fields_on_screen()

@@ -49,7 +49,8 @@ private slots:
 
         QVERIFY(QFile::remove(pack + u"/wso2carbon.pid"_s));
         fixture.driver.click(u"testAllButton"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(fixture.nodeStateText(0), u"will be unpacked"_s,
+        QTRY_COMPARE_WITH_TIMEOUT(fixture.nodeStateText(0),
+                                  u"The pack is unpacked and configured"_s,
                                   test::kBackgroundWorkTimeoutMs);
         fixture.enterPasswords();
         fixture.driver.saveScreenshot(u"homes-unpacked-pack"_s);
@@ -86,7 +87,8 @@ private slots:
         fixture.driver.click(u"takeOverChangeButton"_s);
         QCOMPARE(session.plan().nodes[1].heapSize, u"640m"_s);
         QCOMPARE(session.plan().cluster.domain, u"own.domain"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"Deploy 1 change to cluster?"_s,
+        QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(),
+                                  u"Write 1 change into the folders of cluster?"_s,
                                   test::kBackgroundWorkTimeoutMs);
     }
 
@@ -196,7 +198,7 @@ private slots:
         QVERIFY_OK(writeFile(file, edited, kPrivateFileMode));
         fixture.driver.session().update(
             {}, [](ClusterPlan &plan) { plan.cluster.domain = u"changed.domain"_s; });
-        QTRY_COMPARE_WITH_TIMEOUT(fixture.page()->nextButtonText(), u"&Deploy to 3 nodes"_s,
+        QTRY_COMPARE_WITH_TIMEOUT(fixture.page()->nextButtonText(), u"&Write 3 folders"_s,
                                   test::kBackgroundWorkTimeoutMs);
         fixture.driver.waitForDetail(u"The plan overwrites values that were edited on receiver1"_s);
         QTRY_VERIFY(fixture.driver.reason().contains(u"Change files that were edited"_s));
@@ -254,10 +256,10 @@ private slots:
         fixture.driver.session().update(u"home"_s,
                                         [](ClusterPlan &plan) { plan.nodes[0].home.clear(); });
         fixture.enterPasswords();
-        QTRY_COMPARE_WITH_TIMEOUT(fixture.page()->nextButtonText(), u"&Deploy to 1 node"_s,
+        QTRY_COMPARE_WITH_TIMEOUT(fixture.page()->nextButtonText(), u"&Write 1 folder"_s,
                                   test::kBackgroundWorkTimeoutMs);
-        QCOMPARE(fixture.nodeStateText(0), u"no folder chosen"_s);
-        QCOMPARE(fixture.nodeStateText(2), u"no folder chosen"_s);
+        QCOMPARE(fixture.nodeStateText(0), u"No folder is chosen"_s);
+        QCOMPARE(fixture.nodeStateText(2), u"No folder is chosen"_s);
         fixture.driver.saveScreenshot(u"write-homes-elsewhere"_s);
     }
 
@@ -270,7 +272,7 @@ private slots:
         QTRY_VERIFY2_WITH_TIMEOUT(fixture.nodeStateText(1).contains(u"3.1.0"_s),
                                   qPrintable(fixture.nodeStateText(1)),
                                   test::kBackgroundWorkTimeoutMs);
-        QCOMPARE(fixture.nodeStateText(0), u"not compared"_s);
+        QCOMPARE(fixture.nodeStateText(0), u"Not compared"_s);
         fixture.driver.saveScreenshot(u"folders-wrong"_s);
         QVERIFY(!fixture.page()->isComplete());
     }

@@ -484,6 +484,7 @@ private slots:
         window.driver.saveScreenshot(u"folders-none"_s);
         window.driver.dialogs().path = window.path(u"homes"_s);
         window.driver.click(u"chooseParentFolderButton"_s);
+        QTRY_VERIFY(!window.driver.session().plan().nodes.first().localFolder.isEmpty());
         window.driver.dialogs().path = window.path(u"empty"_s);
         QVERIFY(QDir().mkpath(window.driver.dialogs().path));
         window.driver.click(u"chooseNodeFolderButton2"_s);

@@ -184,8 +184,10 @@ private slots:
         QCOMPARE(review.places(), firstPlaces);
         for (const QString &way : {u"homes"_s, u"bundles"_s}) {
             review.driver.click(way + u"TargetRadio"_s);
-            QCOMPARE(review.places(), firstPlaces);
+            QCOMPARE(review.places().sliced(1),
+                     firstPlaces.sliced(1)); // The folders scroll the drawing.
         }
+        QCOMPARE(review.places(), firstPlaces);
         const auto *body = review.driver.wizard().currentPage()->findChild<PageBody *>(
             {}, Qt::FindDirectChildrenOnly);
         QCOMPARE(body->verticalScrollBar()->maximum(), 0);
@@ -247,7 +249,6 @@ private slots:
         review.reopen();
         const QList<QRect> places = review.places();
         const QMap<QString, QString> fieldsByWay{{u"rollout"_s, u"sshDeployDatabasesCheck"_s},
-                                                 {u"homes"_s, u"parentFolderEdit"_s},
                                                  {u"bundles"_s, u"writeFolderEdit"_s}};
         for (const auto &[way, name] : fieldsByWay.asKeyValueRange()) {
             review.driver.click(way + u"TargetRadio"_s);
@@ -270,7 +271,7 @@ private slots:
         bundles->setFocus();
         QTest::keyClick(bundles, Qt::Key_Left);
         QVERIFY(!bundles->isChecked());
-        QVERIFY(review.driver.find(u"parentFolderEdit"_s)->isVisible());
+        QVERIFY(review.driver.find(u"homesTable"_s)->isVisible());
         const QAccessibleInterface *chosen =
             QAccessible::queryAccessibleInterface(QApplication::focusWidget());
         QCOMPARE(chosen->role(), QAccessible::RadioButton);
@@ -297,8 +298,7 @@ private slots:
         review.driver.saveScreenshot(u"review-more-options"_s);
         review.driver.click(u"homesTargetRadio"_s);
         QVERIFY(!option->isVisible());
-        QVERIFY(review.driver.find(u"showFoldersCheck"_s)->isVisible());
-        QCOMPARE(review.places(), places);
+        QCOMPARE(review.places().last(), places.last());
     }
 
     void passed_services_are_one_line_until_their_results_are_requested()

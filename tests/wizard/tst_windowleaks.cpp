@@ -351,14 +351,8 @@ void TestWindowLeaks::deployment_leaks_no_password(const QString &target)
     goTo(u"security"_s); // This leaves the result of an earlier deployment.
     goTo(u"review"_s);
     m_user->click(target + u"TargetRadio"_s);
-    const auto edits = m_user->driver().wizard().currentPage()->findChildren<QLineEdit *>();
-    for (QLineEdit *edit : edits) {
-        if (!edit->isVisible() || qobject_cast<PasswordField *>(edit) != nullptr)
-            continue;
-        edit->selectAll();
-        QTest::keyClicks(edit, m_root.filePath(u"out/"_s + target));
-        QTest::keyClick(edit, Qt::Key_Tab);
-    }
+    if (target == "bundles"_L1)
+        m_user->fill(u"writeFolderEdit"_s, m_root.filePath(u"out/"_s + target));
     QTRY_VERIFY2_WITH_TIMEOUT(m_user->driver().isNextEnabled(),
                               qPrintable(m_user->driver().reason()), kBackgroundWorkTimeoutMs);
     m_user->click(u"nextButton"_s);

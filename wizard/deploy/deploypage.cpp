@@ -251,6 +251,14 @@ QString DeployPage::helpText() const
         .join(u"\n\n"_s);
 }
 
+/// The only settings on this page are the folders, whose keys have the form "nodes/1/localFolder".
+bool DeployPage::focusField(const QString &planKey)
+{
+    chooseDeployMethod(m_localFoldersMethod);
+    m_localFoldersMethod->focusFolder(planKey.section(u'/', 1, 1).toInt());
+    return true;
+}
+
 bool DeployPage::goToNextItem(bool forward)
 {
     return m_reviewView->goToNextChange(forward);
@@ -421,6 +429,7 @@ void DeployPage::beginReview()
 {
     if (!isVisible() || m_phase == DeployPhase::Writing)
         return;
+    emit folderScanRequested();
     if (!m_hasUserChosenDeployMethod)
         m_target = defaultDeployMethod();
     m_doubleClickGuard.start();
@@ -455,6 +464,7 @@ void DeployPage::returnToReview()
 
 void DeployPage::checkAgain()
 {
+    emit folderScanRequested();
     m_target->checkAgain();
     returnToReview();
     ConnectionTests::of(session()).repeat();
@@ -511,8 +521,7 @@ void DeployPage::refreshReview()
         const QSignalBlocker blocker(changes);
         changes.request();
     }
-    m_reviewView->refresh(hasComparison(), m_target == m_localFoldersMethod &&
-                                               m_localFoldersMethod->isTableRequested());
+    m_reviewView->refresh(hasComparison(), m_target == m_localFoldersMethod);
     m_readinessPanel->refresh(*m_target, comparison(), !m_reviewView->describesChange());
     setHeader(reviewTitle(), reviewSubtitle());
 }
@@ -522,7 +531,7 @@ QString DeployPage::reviewTitle() const
     const Review *review = comparison();
     if (m_target == m_bundlesMethod)
         return m_target->question();
-    if (m_reviewView->describesChange()) {
+    if (m_target == m_sshMethod && m_reviewView->describesChange()) {
         const auto count =
             int(review != nullptr ? review->settings.size()
                                   : DeploymentState::of(session()).pendingSettings().size());
@@ -540,6 +549,9 @@ QString DeployPage::reviewSubtitle() const
     const Review *review = comparison();
     if (review == nullptr || !hasDeployedNodes(*review))
         return {};
+    if (m_target == m_localFoldersMethod && review->lastDeployment)
+        return tr("Compared with the folders, which were last written on %1.")
+            .arg(review->lastDeployment->timeAndAuthor());
     if (review->isFilesOnly)
         return review->describeBaselines();
     return tr("Compared with the nodes at %1.")
@@ -653,6 +665,7 @@ void DeployPage::finish(DeployPhase finalPhase, DeployResult result)
     // Compare again, because the folders may have changed.
     PlannedChanges::of(session()).invalidate();
     PlannedChanges::of(session()).request();
+    emit folderScanRequested();
     m_resultView->showResult(m_result);
     refresh();
     if (hadFocus && (hasSucceeded || isUndoing()))

@@ -43,6 +43,7 @@ public:
     StepStatus status() const override;
     QString reasonNotReady() const override;
     QString helpText() const override;
+    bool focusField(const QString &planKey) override;
     bool goToNextItem(bool forward) override;
     void testConnections() override;
     bool blocksNavigation() const override;
@@ -59,6 +60,10 @@ public:
 
     /// Sets the function that opens a folder, so that tests do not start a real file manager.
     void setFolderOpener(const FolderOpener &opener) { m_openFolder = opener; }
+
+signals:
+    /// Emitted when the installation folders should be inspected again for the issues of the plan.
+    void folderScanRequested();
 
 protected:
     void showEvent(QShowEvent *event) override;

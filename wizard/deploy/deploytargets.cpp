@@ -65,11 +65,15 @@ QWidget *DeployTargets::createFieldsArea()
 {
     auto *area = new QWidget;
     auto *column = newLayout<QVBoxLayout>(area, 1.0 / 4);
-    auto *fields = newLayout<QHBoxLayout>();
+    auto *fieldLine = new QWidget;
+    auto *fields = newLayout<QHBoxLayout>(fieldLine);
     auto *options = newLayout<QHBoxLayout>(m_optionLine);
-    column->addLayout(fields);
+    fieldLine->setMinimumHeight(Grid(this).controlHeight());
+    column->addWidget(fieldLine);
     int minimumWidth = 0;
     for (DeployTarget *method : std::as_const(m_deployMethods)) {
+        if (method->fields() == nullptr)
+            continue;
         fields->addWidget(method->fields(), 1);
         int width = method->fields()->minimumSizeHint().width();
         if (QCheckBox *option = method->rareOption()) {
@@ -112,7 +116,8 @@ void DeployTargets::showFieldsOfChosenMethod()
     bool hasOption = false;
     bool isAnyOptionChecked = false;
     for (DeployTarget *method : std::as_const(m_deployMethods)) {
-        method->fields()->setVisible(method == m_chosenMethod);
+        if (QWidget *fields = method->fields())
+            fields->setVisible(method == m_chosenMethod);
         if (QCheckBox *option = method->rareOption()) {
             option->setVisible(method == m_chosenMethod);
             hasOption = hasOption || method == m_chosenMethod;

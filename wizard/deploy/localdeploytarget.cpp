@@ -1,5 +1,6 @@
 #include "deploy/localdeploytarget.h"
 
+#include "change/findfolders.h"
 #include "connections/connectiontests.h"
 #include "deploy/clusterrun.h"
 #include "pack/jardownloads.h"
@@ -10,15 +11,13 @@
 #include "session/sessioninput.h"
 #include "support/oneline.h"
 #include "widgets/controls.h"
-#include "widgets/fieldhelp.h"
-#include "widgets/plantable.h"
-#include "widgets/wrappingcheckbox.h"
+#include "widgets/secondarylabel.h"
 
-#include <QCheckBox>
+#include <QBoxLayout>
 #include <QDir>
 #include <QFileInfo>
-#include <QLineEdit>
 #include <QPushButton>
+#include <QtConcurrentRun>
 
 #include <algorithm>
 
@@ -26,26 +25,7 @@ namespace das {
 
 namespace {
 
-/// Assigns each node a subfolder of `parent` as its installation folder on this computer.
-///
-/// For the node "indexer1" with the installation path /opt/das, the function looks for an existing
-/// installation in "indexer1" and then in "indexer1/das". It also tries "das" if no other node's
-/// path ends in that name. If it finds no installation, it assigns "indexer1".
-void assignLocalFolders(ClusterPlan &plan, const QString &parent)
-{
-    const auto homeName = [](const NodePlan &node) { return QDir(node.home).dirName(); };
-    const QDir folder(parent);
-    for (NodePlan &node : plan.nodes) {
-        QStringList candidates{node.id, node.id + u'/' + homeName(node)};
-        if (std::ranges::count(plan.nodes, homeName(node), homeName) == 1)
-            candidates.append(homeName(node));
-        const auto found = std::ranges::find_if(candidates, [&folder](const QString &name) {
-            return isPackRoot(folder.filePath(name));
-        });
-        node.localFolder =
-            QDir::cleanPath(folder.filePath(found == candidates.end() ? node.id : *found));
-    }
-}
+using FolderState = FolderRow::State;
 
 /// Returns the reason why the product pack cannot fill the missing folders of `input`, or an empty
 /// string if it can or if no folder is missing.
@@ -65,16 +45,39 @@ QString packRefusalReason(const DeploymentInput &input)
     return checked ? QString() : checked.error().text();
 }
 
-/// Returns true if `node` has a folder on this computer, or gets one from the product pack.
-/// `preview` is nullptr if the node was not compared.
-bool hasChosenFolder(const NodePlan &node, const NodeReview *preview)
+/// Returns the folder that a deployment would write for `node`, or an empty string. `preview` is
+/// nullptr if the node was not compared.
+QString chosenFolderOf(const NodePlan &node, const NodeReview *preview)
 {
-    if (needsUnpacking(node))
-        return true;
-    return preview != nullptr
-               ? preview->baseline == BaselineKind::Folder
-               : !node.wasImportedFromElsewhere() && !isCopyOfConfiguration(node.localFolder) &&
-                     QFileInfo(node.folderOnThisComputer()).isDir();
+    const bool isHomeHere = preview != nullptr
+                                ? preview->baseline == BaselineKind::Folder
+                                : !node.wasImportedFromElsewhere() && QFileInfo(node.home).isDir();
+    return isHomeHere ? node.folderOnThisComputer() : node.localFolder;
+}
+
+/// Returns why the chosen `folder` of `node` cannot be written, as far as no comparison is needed.
+QString folderRefusalReason(const NodePlan &node, const QString &folder, const QString &packRefusal)
+{
+    if (!QDir::isAbsolutePath(folder))
+        return LocalDeployTarget::tr("Enter the full path of the folder");
+    QFileInfo existing(folder);
+    while (!existing.exists())
+        existing = QFileInfo(existing.path());
+    if (!existing.isDir() || !existing.isWritable())
+        return LocalDeployTarget::tr("Choose another folder, because you cannot write into %1")
+            .arg(existing.filePath());
+    if (!needsUnpacking(node))
+        return {};
+    return node.wasImported() && node.templateNodeId.isEmpty()
+               ? LocalDeployTarget::tr(
+                     "Choose a folder that contains the configuration of this node")
+               : packRefusal;
+}
+
+bool runsInOtherFolder(const NodePlan &node)
+{
+    return !node.localFolder.isEmpty() && !node.wasImported() &&
+           node.localFolder != QDir::cleanPath(node.home);
 }
 
 } // namespace
@@ -84,87 +87,110 @@ LocalDeployTarget::LocalDeployTarget(PlanPage &page, PlanSession &session)
                    {u"homes"_s, PlanOutput::Folders, tr("&Into DAS_HOME folders"),
                     tr("Write to folders on this computer.")}),
       m_run(new ClusterRun(session, page)),
-      m_model(new DeployModel(this)),
-      m_table(newReadOnlyTable(m_model, u"homesTable"_s, tr("Nodes"), {14, 22, 7, 0, 13},
-                               DeployModel::PathColumn))
+      m_table(new FolderTable),
+      m_section(new QWidget),
+      m_otherFoldersNote(new QWidget)
 {
-    addFields();
-    connect(m_table, &PlanTable::activated, this,
-            [this](const QModelIndex &index) { chooseFolder(index.row()); });
+    arrangeSection();
+    connect(m_table, &FolderTable::pathEdited, this, &LocalDeployTarget::setFolder);
+    connect(m_table, &FolderTable::editingFinished, &session, &PlanSession::endUndoMerging);
+    connect(m_table, &FolderTable::chooseRequested, this, &LocalDeployTarget::chooseFolder);
+    connect(m_run, &ClusterRun::progressChanged, this, [this] {
+        emit progressChanged(int(std::ranges::count_if(
+            m_run->nodes(), [changing = nodesIn(FolderState::Changed)](const NodeProgress &node) {
+                return node.step == DeploymentStep::Configured && changing.contains(node.node);
+            })));
+    });
     connect(m_run, &ClusterRun::questionAsked, this, &DeployTarget::questionAsked);
     connect(m_run, &ClusterRun::finished, this, &LocalDeployTarget::finish);
 }
 
-QWidget *LocalDeployTarget::table() const
+void LocalDeployTarget::arrangeSection()
 {
-    return m_table;
-}
+    QPushButton *findButton =
+        newLinkButton(tr("&Find them in one folder..."), u"chooseParentFolderButton"_s);
+    findButton->setToolTip(
+        tr("Gives each node one of the unpacked packs in that folder, or a new folder there."));
+    connect(findButton, &QPushButton::clicked, this, [this] {
+        page().dialogs().chooseFolder(tr("Parent folder of the installation folders"), u"homes"_s,
+                                      [this](const QString &path) { findFoldersIn(path); });
+    });
+    auto *header = newLayout<QHBoxLayout>();
+    header->addWidget(newHeading(tr("Folders"), 1.15), 1);
+    header->addWidget(findButton);
 
-bool LocalDeployTarget::isTableRequested() const
-{
-    return m_showFoldersCheckBox->isChecked();
+    QPushButton *runHereButton =
+        newLinkButton(tr("Run them in these folders"), u"runInFoldersButton"_s);
+    connect(runHereButton, &QPushButton::clicked, this, &LocalDeployTarget::runNodesInTheirFolders);
+    auto *note = newLayout<QHBoxLayout>(m_otherFoldersNote);
+    note->addWidget(new SecondaryLabel(tr("The nodes run in other folders than these.")), 1);
+    note->addWidget(runHereButton);
+
+    auto *column = newLayout<QVBoxLayout>(m_section, 1.0 / 6);
+    column->addLayout(header);
+    column->addWidget(m_table);
+    column->addWidget(m_otherFoldersNote);
 }
 
 void LocalDeployTarget::refresh()
 {
     changes().requestFor(Delivery::Folder);
-    if (isReading())
-        return;
-    m_nodesToChange.clear();
-    m_nodesWithoutFolder.clear();
-    m_countOfFoldersToUnpack = 0;
     const DeploymentInput input = deploymentInputFromSession(session());
-    m_packRefusalReason = packRefusalReason(input);
-    QList<DeployRow> rows;
+    const QString packRefusal = isReading() ? QString() : packRefusalReason(input);
+    QList<FolderRow> rows;
     for (const NodePlan &node : input.plan.nodes)
-        addRowForNode(node, rows);
-    m_model->setRows(rows);
-    m_parentFolderEdit->setText(hasNoFolder() ? QString() : withTildeForHome(folder()));
-    m_table->fitColumnsToWidth();
-    addChooseFolderButtons();
+        rows.append(rowForNode(node, packRefusal));
+    m_table->setRows(rows);
+    m_otherFoldersNote->setVisible(std::ranges::any_of(input.plan.nodes, runsInOtherFolder));
 }
 
-void LocalDeployTarget::addRowForNode(const NodePlan &node, QList<DeployRow> &rows)
+FolderRow LocalDeployTarget::rowForNode(const NodePlan &node, const QString &packRefusal) const
 {
     const QMap<QString, NodeReview> &reviews = changes().review().filesByNode;
     const NodeReview *preview = reviews.contains(node.id) ? &*reviews.find(node.id) : nullptr;
-    const QString folder = node.folderOnThisComputer();
-    const bool needsPack = needsUnpacking(node);
-    if (!hasChosenFolder(node, preview)) {
-        m_nodesWithoutFolder.append(node.id);
-        const bool hasCopy = isCopyOfConfiguration(folder) ||
-                             (preview != nullptr && preview->baseline == BaselineKind::Copy);
-        return rows.append({node.id,
-                            hasCopy ? tr("only a copy; create bundles") : tr("no folder chosen"),
-                            {},
-                            0,
-                            DeployState::LeftOut});
-    }
-    const auto addRow = [&](DeployState state, const QString &text) {
-        rows.append({node.id, text, folder, preview != nullptr ? preview->files.size() : 0, state});
-        if (state == DeployState::Planned)
-            m_nodesToChange.append(node.id);
+    const QString folder = chosenFolderOf(node, preview);
+    const auto row = [&](FolderState state, const QString &text) {
+        return FolderRow{node.id, folder, state, text, node.ip, node.home};
     };
-    if (needsPack && node.wasImported() && node.templateNodeId.isEmpty())
-        return addRow(DeployState::Failed,
-                      tr("Choose a folder that contains the configuration of this node"));
-    if (needsPack && !m_packRefusalReason.isEmpty())
-        return addRow(DeployState::Failed, m_packRefusalReason);
+    if (folder.isEmpty())
+        return row(FolderState::NotChosen, tr("No folder is chosen"));
+    if (isCopyOfConfiguration(folder))
+        return row(FolderState::NotChosen, tr("Only a copy; create bundles"));
+    if (const QString reason = folderRefusalReason(node, folder, packRefusal); !reason.isEmpty())
+        return row(FolderState::Refused, reason);
     if (preview == nullptr) {
         const Error &error = changes().error();
-        const bool isCause =
-            QString(QDir::cleanPath(error.file) + u'/').startsWith(QDir::cleanPath(folder) + u'/');
-        return isCause ? addRow(DeployState::Failed, error.text())
-                       : addRow(DeployState::NotCompared, tr("not compared"));
+        if (QString(QDir::cleanPath(error.file) + u'/').startsWith(QDir::cleanPath(folder) + u'/'))
+            return row(FolderState::Refused, error.text());
+        return row(FolderState::NotCompared, isReading() ? tr("Reading...") : tr("Not compared"));
     }
     if (!preview->refusalReason.isEmpty())
-        return addRow(DeployState::Failed, preview->refusalReason);
-    m_countOfFoldersToUnpack += isMissingOrEmpty(folder) ? 1 : 0;
-    if (needsPack)
-        return addRow(DeployState::Planned, tr("will be unpacked"));
-    if (preview->files.isEmpty() && !preview->changesStartCommand())
-        return addRow(DeployState::LeftOut, tr("up to date"));
-    addRow(DeployState::Planned, tr("will be changed"));
+        return row(FolderState::Refused, preview->refusalReason);
+    if (needsUnpacking(node))
+        return row(FolderState::Changed, tr("The pack is unpacked and configured"));
+    if (!preview->files.isEmpty())
+        return row(FolderState::Changed,
+                   tr("%n files change", nullptr, int(preview->files.size())));
+    if (preview->changesStartCommand())
+        return row(FolderState::Changed, tr("The start command changes"));
+    return preview->isOutOfStep || !changes().review().settings.isEmpty()
+               ? row(FolderState::Changed, tr("Only its record changes"))
+               : row(FolderState::UpToDate, tr("Up to date"));
+}
+
+QStringList LocalDeployTarget::nodesIn(FolderState state) const
+{
+    QStringList nodes;
+    for (const FolderRow &row : m_table->rows()) {
+        if (row.state == state)
+            nodes.append(row.node);
+    }
+    return nodes;
+}
+
+int LocalDeployTarget::count() const
+{
+    return int(nodesIn(FolderState::Changed).size());
 }
 
 bool LocalDeployTarget::isReading() const
@@ -175,42 +201,42 @@ bool LocalDeployTarget::isReading() const
 
 bool LocalDeployTarget::hasNoFolder() const
 {
-    return m_nodesWithoutFolder.size() == m_model->rows().size();
+    return nodesIn(FolderState::NotChosen).size() == m_table->rows().size();
 }
 
 QString LocalDeployTarget::reasonNotReady() const
 {
     if (isReading())
         return tr("Reading the installation folders");
-    if (const auto count =
-            int(std::ranges::count(m_model->rows(), DeployState::Failed, &DeployRow::state)))
+    if (const auto count = int(nodesIn(FolderState::Refused).size()))
         return tr("%n nodes cannot be changed", nullptr, count);
     if (hasNoFolder())
         return tr("Choose the folders");
-    return m_nodesToChange.isEmpty() ? tr("The changes cannot be computed yet") : QString();
+    return count() == 0 ? tr("The changes cannot be computed yet") : QString();
 }
 
 QString LocalDeployTarget::question() const
 {
-    return tr("Write the folders of %1?").arg(session().name());
+    const Review &planned = changes().review();
+    const auto changeCount = int(planned.settings.size() + planned.changedPasswordNames.size());
+    return (changeCount == 0 ? tr("Write the folders of %1?")
+                             : tr("Write %n changes into the folders of %1?", nullptr, changeCount))
+        .arg(session().name());
 }
 
 QList<CheckRow> LocalDeployTarget::checkRows()
 {
     QList<CheckRow> rows = rowsForRefusedFolders();
-    if (rows.isEmpty() && !isReading()) {
-        if (hasNoFolder())
-            rows.append({u"noFolders"_s,
-                         CheckRow::State::Warning,
-                         tr("Choose the folders"),
-                         tr("Choose their parent folder below. The paths on the hosts stay as they "
-                            "are in the plan."),
-                         {showTableAction()}});
-        else if (changes().state() == PlannedChanges::State::NotPossible)
-            rows.append(rowForImpossibleComparison(tr("The changes cannot be computed yet")));
-    }
-    return rows + rowsForPlannedChanges() +
-           rowsForUncontactedHosts(tr("Each folder has a script that checks its host."));
+    if (rows.isEmpty() && !hasNoFolder() && changes().state() == PlannedChanges::State::NotPossible)
+        rows.append(rowForImpossibleComparison(tr("The changes cannot be computed yet")));
+    if (const QStringList skipped = nodesIn(FolderState::NotChosen);
+        !skipped.isEmpty() && !hasNoFolder())
+        rows.append({u"skippedFolders"_s,
+                     CheckRow::State::Warning,
+                     tr("%n nodes have no folder and are skipped", nullptr, int(skipped.size())),
+                     {},
+                     {goToFolderAction(skipped.first())}});
+    return rows + rowsForUncontactedHosts(tr("Each folder has a script that checks its host."));
 }
 
 /// Returns a row for each reason why folders cannot be changed, with the nodes that it concerns.
@@ -218,9 +244,9 @@ QList<CheckRow> LocalDeployTarget::rowsForRefusedFolders()
 {
     constexpr qsizetype kMaxNamedNodes = 3;
     QMap<QString, QStringList> nodesByReason;
-    for (const DeployRow &row : m_model->rows()) {
-        if (row.state == DeployState::Failed)
-            nodesByReason[row.text].append(row.name);
+    for (const FolderRow &row : m_table->rows()) {
+        if (row.state == FolderState::Refused)
+            nodesByReason[row.text].append(row.node);
     }
     QList<CheckRow> rows;
     for (const auto &[reason, nodes] : nodesByReason.asKeyValueRange())
@@ -228,34 +254,17 @@ QList<CheckRow> LocalDeployTarget::rowsForRefusedFolders()
                      CheckRow::State::Error,
                      tr("Cannot change %1").arg(joinNamesUpTo(nodes, kMaxNamedNodes)),
                      reason,
-                     {showTableAction()}});
+                     {goToFolderAction(nodes.first())}});
     return rows;
 }
 
-QList<CheckRow> LocalDeployTarget::rowsForPlannedChanges()
+CheckAction LocalDeployTarget::goToFolderAction(const QString &node)
 {
-    QList<CheckRow> rows;
-    if (!m_nodesWithoutFolder.isEmpty() && !hasNoFolder())
-        rows.append({u"skippedFolders"_s,
-                     CheckRow::State::Warning,
-                     tr("%n nodes have no folder and are skipped", nullptr,
-                        int(m_nodesWithoutFolder.size())),
-                     {},
-                     {showTableAction()}});
-    if (m_countOfFoldersToUnpack > 0)
-        rows.append({u"unpackedFolders"_s, CheckRow::State::Hint,
-                     tr("The product pack is unpacked into %n folders first", nullptr,
-                        m_countOfFoldersToUnpack)});
-    return rows;
-}
-
-CheckAction LocalDeployTarget::showTableAction()
-{
-    return {tr("Show the folders"), u"showFoldersButton"_s, [this] {
-                m_showFoldersCheckBox->setChecked(true);
-                emit changed();
-                m_table->setFocus();
-            }};
+    const qsizetype row =
+        std::ranges::find(m_table->rows(), node, &FolderRow::node) - m_table->rows().begin();
+    return {tr("Go to the folder"), u"goToFolderButton"_s,
+            [this, row] { emit page().goToFieldRequested(u"nodes/%1/localFolder"_s.arg(row)); },
+            true};
 }
 
 QStringList LocalDeployTarget::missingPasswords() const
@@ -265,16 +274,16 @@ QStringList LocalDeployTarget::missingPasswords() const
 
 bool LocalDeployTarget::isAlreadyDeployed() const
 {
-    const QList<DeployRow> &rows = m_model->rows();
     return changes().state() == PlannedChanges::State::Ready && !hasNoFolder() &&
-           std::ranges::count(rows, DeployState::LeftOut, &DeployRow::state) == rows.size();
+           (nodesIn(FolderState::UpToDate) + nodesIn(FolderState::NotChosen)).size() ==
+               m_table->rows().size();
 }
 
 QString LocalDeployTarget::nextButtonText(bool hasFailedTests) const
 {
     if (hasFailedTests && count() > 0)
         return tr("&Write %n folders anyway", nullptr, count());
-    return count() == 0 ? tr("&Deploy") : tr("&Deploy to %n nodes", nullptr, count());
+    return count() == 0 ? tr("&Write folders") : tr("&Write %n folders", nullptr, count());
 }
 
 Review LocalDeployTarget::review() const
@@ -286,7 +295,8 @@ Review LocalDeployTarget::review() const
 void LocalDeployTarget::start()
 {
     m_run->start({.isLocal = true,
-                  .skippedNodes = m_nodesWithoutFolder,
+                  .writesInPortions = true,
+                  .skippedNodes = nodesIn(FolderState::NotChosen),
                   .readiness = ConnectionTests::of(session()).readiness(session().packs())},
                  review());
 }
@@ -296,75 +306,79 @@ void LocalDeployTarget::stop()
     m_run->stop();
 }
 
-QString LocalDeployTarget::progressHeadline(int /*completedCount*/) const
+QString LocalDeployTarget::progressHeadline(int completedCount) const
 {
-    return tr("Writing the files of %n nodes", nullptr, count());
+    return tr("%1 of %n folders written", nullptr, count()).arg(completedCount);
 }
 
-void LocalDeployTarget::addFields()
+QString LocalDeployTarget::progressDetail() const
 {
-    m_parentFolderEdit = new QLineEdit;
-    m_parentFolderEdit->setObjectName(u"parentFolderEdit"_s);
-    m_parentFolderEdit->setReadOnly(true);
-    setHelp(*m_parentFolderEdit,
-            tr("Each node uses the folder with its name in it. Missing folders "
-               "are unpacked from the product pack."));
-    QPushButton *chooseButton = newButton(tr("Ch&oose..."), u"chooseParentFolderButton"_s);
-    connect(chooseButton, &QPushButton::clicked, this, &LocalDeployTarget::chooseParentFolder);
-    m_showFoldersCheckBox =
-        new WrappingCheckBox(tr("Show the folder of each node"), u"showFoldersCheck"_s,
-                             tr("Press Enter in a row to choose its folder."));
-    connect(m_showFoldersCheckBox, &QCheckBox::clicked, this, &DeployTarget::changed);
-    m_fields = newFolderFieldRow(tr("Parent folder of the installation folders"),
-                                 m_parentFolderEdit, chooseButton);
+    return m_run->headline();
 }
 
-/// Adds a "Choose..." button to each row. The buttons take no focus, because Enter in the table has
-/// the same effect.
-void LocalDeployTarget::addChooseFolderButtons()
+void LocalDeployTarget::setFolder(qsizetype row, const QString &path)
 {
-    for (int row = 0; row < m_model->rowCount(); ++row) {
-        const QModelIndex cell = m_model->index(row, DeployModel::ChooseColumn);
-        if (m_table->indexWidget(cell) != nullptr)
-            continue;
-        QPushButton *button = newButton(tr("Choose..."), u"chooseNodeFolderButton%1"_s.arg(row));
-        button->setFocusPolicy(Qt::NoFocus);
-        connect(button, &QPushButton::clicked, this, [this, row] { chooseFolder(row); });
-        m_table->setIndexWidget(cell, button);
-    }
+    const QString folder = QDir::cleanPath(session().resolvePath(path.trimmed()));
+    session().update(
+        tr("change of %1").arg(plan().nodes[row].id),
+        [&](ClusterPlan &plan) {
+            plan.nodes[row].localFolder =
+                QDir::isAbsolutePath(folder) ? nearestPackRoot(folder) : folder;
+        },
+        u"nodes/%1/localFolder"_s.arg(row));
 }
 
-void LocalDeployTarget::chooseFolder(int row)
+void LocalDeployTarget::chooseFolder(qsizetype row)
 {
-    if (page().blocksNavigation())
+    page().dialogs().chooseFolder(
+        tr("Installation folder (DAS_HOME) of %1").arg(plan().nodes[row].id), u"homes"_s,
+        [this, row](const QString &path) {
+            setFolder(row, path);
+            session().endUndoMerging();
+        });
+}
+
+void LocalDeployTarget::findFoldersIn(const QString &parent)
+{
+    if (session().profile() == nullptr)
         return;
-    const QString nodeId = m_model->rows()[row].name;
-    page().dialogs().chooseFolder(
-        tr("Installation folder (DAS_HOME) of %1").arg(nodeId), u"homes"_s,
-        [this, nodeId](const QString &path) {
-            session().update(tr("change of %1").arg(nodeId), [&](ClusterPlan &plan) {
-                const auto node = std::ranges::find(plan.nodes, nodeId, &NodePlan::id);
-                if (node != plan.nodes.end())
-                    node->localFolder = nearestPackRoot(path);
-            });
-        });
+    auto *search = new QFutureWatcher<QHash<QString, QString>>(this);
+    connect(search, &QFutureWatcherBase::finished, this, [this, search, nodes = plan().nodes] {
+        search->deleteLater();
+        if (plan().nodes != nodes || page().blocksNavigation())
+            return; // The user has not waited for the search.
+        session().update(tr("change of the folders"),
+                         [folders = search->result()](ClusterPlan &plan) {
+                             for (NodePlan &node : plan.nodes)
+                                 node.localFolder = folders.value(node.id);
+                         });
+    });
+    search->setFuture(
+        QtConcurrent::run(findNodeFolders, deploymentInputFromSession(session()), parent));
 }
 
-void LocalDeployTarget::chooseParentFolder()
+void LocalDeployTarget::runNodesInTheirFolders()
 {
-    page().dialogs().chooseFolder(
-        tr("Parent folder of the installation folders"), u"homes"_s, [this](const QString &path) {
-            session().update(tr("change of the folders"),
-                             [&path](ClusterPlan &plan) { assignLocalFolders(plan, path); });
-        });
+    session().update(tr("change of the folders"), [](ClusterPlan &plan) {
+        for (NodePlan &node : plan.nodes) {
+            if (runsInOtherFolder(node))
+                node.home = node.localFolder;
+        }
+    });
 }
 
+/// Returns the innermost folder that contains all chosen folders.
 QString LocalDeployTarget::folder() const
 {
-    QSet<QString> parents;
-    for (const NodePlan &node : plan().nodes)
-        parents.insert(QFileInfo(session().resolvePath(node.folderOnThisComputer())).path());
-    return parents.size() == 1 ? *parents.cbegin() : QString();
+    QString common;
+    for (const FolderRow &row : m_table->rows()) {
+        if (!QDir::isAbsolutePath(row.path))
+            continue;
+        common = common.isEmpty() ? row.path : common;
+        while (!QDir(common).isRoot() && !QString(row.path + u'/').startsWith(common + u'/'))
+            common = QFileInfo(common).path();
+    }
+    return common;
 }
 
 void LocalDeployTarget::finish(const DeploymentResult &deployment)
@@ -389,6 +403,14 @@ void LocalDeployTarget::finish(const DeploymentResult &deployment)
 void LocalDeployTarget::addNextSteps(DeployResult &result, const DeploymentResult &deployment)
 {
     const FolderHandover &handover = deployment.handover;
+    constexpr qsizetype kMaxNamedFolders = 7;
+    QStringList folders;
+    for (const FolderRow &row : m_table->rows()) {
+        if (row.state == FolderState::Changed)
+            folders.append(tr("%1 (%2)").arg(withTildeForHome(row.path), row.node));
+    }
+    result.summary.prepend(tr("Written to %1.").arg(joinNamesUpTo(folders, kMaxNamedFolders)) +
+                           u'\n');
     addHandover(result, handover.work, handover.runbookPath, [this](const NodePlan &node) {
         return Chip{node.id, node.roles, session().resolvePath(node.folderOnThisComputer())};
     });

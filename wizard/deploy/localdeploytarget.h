@@ -1,11 +1,10 @@
 #pragma once
 
-#include "deploy/deploymodel.h"
 #include "deploy/deploytarget.h"
+#include "deploy/foldertable.h"
 
 namespace das {
 
-class PlanTable;
 class ClusterRun;
 struct DeploymentResult;
 
@@ -18,11 +17,11 @@ class LocalDeployTarget : public DeployTarget {
 public:
     LocalDeployTarget(PlanPage &page, PlanSession &session);
 
-    QWidget *fields() override { return m_fields; }
-    QCheckBox *rareOption() override { return m_showFoldersCheckBox; }
-    /// Returns the table with the folder of each node. The page owns it.
-    QWidget *table() const;
-    bool isTableRequested() const;
+    /// Returns the table with the folder of each node, with its heading and links. The page owns
+    /// it.
+    QWidget *table() const { return m_section; }
+    void focusFolder(qsizetype nodeIndex) { m_table->focusRow(nodeIndex); }
+
     void refresh() override;
     QString reasonNotReady() const override;
     QString question() const override;
@@ -34,37 +33,32 @@ public:
     void start() override;
     void stop() override;
     QString progressHeadline(int completedCount) const override;
-    int count() const override { return int(m_nodesToChange.size()); }
+    QString progressDetail() const override;
+    int count() const override;
     QString folder() const override;
 
 signals:
     void bundlesRequested();
 
 private:
-    void addFields();
-    void addChooseFolderButtons();
-    void chooseFolder(int row);
-    void chooseParentFolder();
-    void addRowForNode(const NodePlan &node, QList<DeployRow> &rows);
+    void arrangeSection();
+    void setFolder(qsizetype row, const QString &path);
+    void chooseFolder(qsizetype row);
+    void findFoldersIn(const QString &parent);
+    void runNodesInTheirFolders();
+    FolderRow rowForNode(const NodePlan &node, const QString &packRefusal) const;
+    QStringList nodesIn(FolderRow::State state) const;
     bool isReading() const;
     bool hasNoFolder() const;
     QList<CheckRow> rowsForRefusedFolders();
-    QList<CheckRow> rowsForPlannedChanges();
-    CheckAction showTableAction();
+    CheckAction goToFolderAction(const QString &node);
     void finish(const DeploymentResult &deployment);
     void addNextSteps(DeployResult &result, const DeploymentResult &deployment);
 
     ClusterRun *m_run;
-    DeployModel *m_model;
-    QWidget *m_fields = nullptr;
-    PlanTable *m_table;
-    QCheckBox *m_showFoldersCheckBox = nullptr;
-    QLineEdit *m_parentFolderEdit = nullptr;
-    QStringList m_nodesToChange;
-    QStringList m_nodesWithoutFolder;
-    int m_countOfFoldersToUnpack = 0;
-    /// The reason why the product pack cannot be copied into missing folders, or an empty string.
-    QString m_packRefusalReason;
+    FolderTable *m_table;
+    QWidget *m_section;
+    QWidget *m_otherFoldersNote; ///< Says that the nodes run in other folders than the chosen ones.
 };
 
 } // namespace das

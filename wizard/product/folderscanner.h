@@ -24,10 +24,12 @@ class FolderScanner : public QObject {
 public:
     explicit FolderScanner(PlanSession &session, QObject *parent = nullptr);
 
+    /// Scans now, even if the plan has not changed.
+    void startFolderAndJarScan();
+
 private:
     JarSearchPaths pathsToScan() const;
     void scheduleFolderScanIfNeeded();
-    void startFolderAndJarScan();
 
     PlanSession &m_session;
     QTimer m_scanDelayTimer; ///< Delays the scan until the user pauses typing.

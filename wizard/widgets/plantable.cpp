@@ -165,18 +165,4 @@ void PlanTable::updateSizesFromFont()
     horizontalHeader()->setFixedHeight(rowHeight);
 }
 
-PlanTable *newReadOnlyTable(QAbstractItemModel *model, const QString &objectName,
-                            const QString &accessibleName,
-                            const QList<qreal> &minColumnWidthsInChars, int stretchColumnIndex)
-{
-    auto *table = new PlanTable(objectName);
-    table->setAccessibleName(accessibleName);
-    table->setModel(model);
-    table->setEditTriggers(QAbstractItemView::NoEditTriggers);
-    table->setMinColumnWidthsInChars(minColumnWidthsInChars);
-    table->horizontalHeader()->setStretchLastSection(false);
-    table->horizontalHeader()->setSectionResizeMode(stretchColumnIndex, QHeaderView::Stretch);
-    return table;
-}
-
 } // namespace das

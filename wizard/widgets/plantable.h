@@ -63,10 +63,4 @@ private:
     int m_maxVisibleRowCount = 0;
 };
 
-/// Creates a table whose rows can be selected but not edited. The column at `stretchColumnIndex`
-/// takes the width that the other columns leave.
-PlanTable *newReadOnlyTable(QAbstractItemModel *model, const QString &objectName,
-                            const QString &accessibleName,
-                            const QList<qreal> &minColumnWidthsInChars, int stretchColumnIndex);
-
 } // namespace das

@@ -327,6 +327,9 @@ void SetupWizard::connectPage(PlanPage &page)
             [this] { m_footer->buttonToFocus()->setFocus(); });
     connect(&page, &PlanPage::goToFieldRequested, this, &SetupWizard::goToField);
     connect(&page, &PlanPage::stepRequested, this, &SetupWizard::goToStep);
+    if (auto *review = qobject_cast<DeployPage *>(&page))
+        connect(review, &DeployPage::folderScanRequested, m_installationFolderWatcher.get(),
+                &FolderScanner::startFolderAndJarScan);
     if (auto *history = qobject_cast<HistoryPage *>(&page))
         connect(history, &HistoryPage::undoRequested, this, [this](const RunRequest &request) {
             qobject_cast<DeployPage *>(this->page(u"review"_s))->startUndo(request);

@@ -131,6 +131,8 @@ QList<Issue> WizardPages::issuesForStep(int id)
 
 int WizardPages::pageIdForSetting(const QString &settingPath)
 {
+    if (matchesAnySettingPrefix(settingPath, {u"nodes/*/localFolder"_s}))
+        return pageIdForStep(u"review"_s);
     const QList<PlanPage *> pages = ensureAllPages();
     const auto page = std::ranges::find_if(pages, [&settingPath](const PlanPage *candidate) {
         return matchesAnySettingPrefix(settingPath, candidate->settingPathPrefixes());

@@ -1,0 +1,71 @@
+#pragma once
+
+#include <QWidget>
+
+class QGridLayout;
+class QLabel;
+class QLineEdit;
+class QPushButton;
+
+namespace das {
+
+class SecondaryLabel;
+
+/// The installation folder of a node, and what a deployment does with it.
+struct FolderRow {
+    enum class State : quint8 { NotChosen, NotCompared, Refused, UpToDate, Changed };
+
+    QString node;
+    QString path; ///< The folder on this computer. It is empty if none is chosen.
+    State state = State::NotChosen;
+    QString text = {};    ///< The planned action, or the reason for the refusal.
+    QString address = {}; ///< The address of the node's host.
+    QString home = {};    ///< The installation folder on that host.
+
+    bool operator==(const FolderRow &) const = default;
+};
+
+/// The table in which the user types or chooses the folder of each node. If it is too narrow for
+/// all columns, the texts of a row move below its field.
+class FolderTable : public QWidget {
+    Q_OBJECT
+
+public:
+    FolderTable();
+
+    /// Shows `rows`. A field keeps its text while the user is typing in it.
+    void setRows(const QList<FolderRow> &rows);
+    const QList<FolderRow> &rows() const { return m_rows; }
+    void focusRow(qsizetype row);
+
+signals:
+    void pathEdited(qsizetype row, const QString &text);
+    void editingFinished();
+    void chooseRequested(qsizetype row);
+
+protected:
+    void keyPressEvent(QKeyEvent *event) override;
+    void resizeEvent(QResizeEvent *event) override;
+    void paintEvent(QPaintEvent *event) override;
+
+private:
+    struct RowWidgets {
+        QLabel *name;
+        QLineEdit *field;
+        QPushButton *chooseButton;
+        SecondaryLabel *action;
+        SecondaryLabel *place;
+    };
+
+    void addRowWidgets();
+    void showRow(qsizetype index);
+    void arrangeCells();
+
+    QGridLayout *m_grid;
+    QList<QLabel *> m_headers;
+    QList<FolderRow> m_rows;
+    QList<RowWidgets> m_rowWidgets;
+    bool m_isWide = true;
+};
+
+} // namespace das
