@@ -8,6 +8,7 @@
 
 #include <QApplication>
 #include <QCheckBox>
+#include <QLabel>
 #include <QPushButton>
 
 using namespace Qt::StringLiterals;
@@ -89,6 +90,23 @@ private slots:
         QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"No deployment to undo"_s,
                                   test::kBackgroundWorkTimeoutMs);
         QVERIFY(!fixture.driver.find(u"undoDeploymentButton"_s)->isEnabled());
+    }
+
+    void history_lists_the_last_bundles()
+    {
+        WizardWithFakeNodes fixture(false);
+        fixture.driver.click(u"bundlesTargetRadio"_s);
+        fixture.driver.fill(u"writeFolderEdit"_s, fixture.path(u"zips"_s));
+        fixture.enterPasswords();
+        fixture.deployAndExpectHeadline(u"7 bundles are ready to hand over"_s);
+        QVERIFY(fixture.driver.wizard().goToStep(u"history"_s));
+        fixture.waitForHeadline(u"The nodes were not asked yet"_s);
+        const QList<QLabel *> labels =
+            fixture.driver.find(u"pastDeployment"_s)->findChildren<QLabel *>();
+        QVERIFY(labels.first()->text().startsWith(u"Bundles of "_s));
+        QVERIFY(labels.last()->text().contains(fixture.path(u"zips"_s)));
+        QVERIFY(!fixture.driver.find(u"undoDeploymentButton"_s)->isEnabled());
+        fixture.driver.saveScreenshot(u"history-bundles"_s);
     }
 
     void one_click_deploys_and_the_result_leads_to_the_cluster()

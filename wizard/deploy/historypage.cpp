@@ -1,5 +1,7 @@
 #include "deploy/historypage.h"
 
+#include "deploy/bundlereview.h"
+#include "deploy/bundlestarget.h"
 #include "review/interactiverun.h"
 #include "session/deploymentstate.h"
 #include "widgets/controls.h"
@@ -17,15 +19,12 @@ namespace das {
 
 namespace {
 
-/// Returns a card for `deployment`. In `placeText`, %1 stands for its nodes.
-QWidget *newDeploymentCard(const PastDeployment &deployment, const QString &placeText)
+QWidget *newDeploymentCard(const QString &title, const QStringList &lines)
 {
-    QStringList lines = deployment.describeChanges();
-    lines.append(placeText.arg(deployment.backups.keys().join(u", "_s)));
     auto *card = new Panel;
     card->setObjectName(u"pastDeployment"_s);
     auto *column = newLayout<QVBoxLayout>(card, 1.0 / 6);
-    QLabel *heading = newHeading(deployment.timeAndAuthor());
+    QLabel *heading = newHeading(title);
     heading->setWordWrap(true);
     column->addWidget(heading);
     column->addWidget(new SecondaryLabel(lines.join(u'\n')));
@@ -60,7 +59,8 @@ bool hasNewerDeployment(const DeploymentResult &folders, const DeploymentResult 
 } // namespace
 
 HistoryPage::HistoryPage(PlanSession &session)
-    : PlanPage(session, u"history"_s, tr("The deployments that are in effect, newest first.")),
+    : PlanPage(session, u"history"_s,
+               tr("The deployments that are in effect and the last bundles, newest first.")),
       m_panel(new DeployPanel),
       m_undoButton(newButton(tr("&Undo last deployment..."), u"undoDeploymentButton"_s)),
       m_tasks(session, *this)
@@ -122,10 +122,13 @@ void HistoryPage::readHistories(bool asksNodes)
     m_tasks.cancelAll();
     if (session().profile() == nullptr)
         return showHistories({});
-    m_tasks.start([this, asksNodes, folders = requestForFolders(DeploymentKind::History)](
+    m_tasks.start([this, asksNodes,
+                   bundleFolder = session().resolvePath(rememberedBundleFolder(session())),
+                   folders = requestForFolders(DeploymentKind::History)](
                       ClusterTask &task, const DeploymentInput &input, const NodeAccess &access) {
         InteractiveRun run(m_tasks, task);
         Histories histories;
+        histories.lastBundles = deploymentOfBundles(input.plan, bundleFolder);
         if (asksNodes)
             histories.ofNodes =
                 run.deploy(input, {.kind = DeploymentKind::History, .access = access.access},
@@ -174,13 +177,24 @@ void HistoryPage::showCards(const Histories &histories)
         const auto listed = cards; // The folders may be those of the nodes.
         for (const PastDeployment &deployment : history) {
             if (!listed.contains(deployment.time))
-                cards.emplace(deployment.time, newDeploymentCard(deployment, placeText));
+                cards.emplace(deployment.time,
+                              newDeploymentCard(deployment.timeAndAuthor(),
+                                                deployment.describeChanges() << placeText.arg(
+                                                    deployment.backups.keys().join(u", "_s))));
         }
     };
     if (histories.ofNodes)
         addCards(histories.ofNodes->history, tr("Nodes: %1"));
     if (histories.ofFolders)
         addCards(histories.ofFolders->history, tr("Folders on this computer: %1"));
+    if (const auto &bundles = histories.lastBundles; bundles && !cards.contains(bundles->time))
+        cards.emplace(
+            bundles->time,
+            newDeploymentCard(tr("Bundles of %1")
+                                  .arg(bundles->time.toLocalTime().toString(u"yyyy-MM-dd HH:mm"_s)),
+                              {tr("They are in %1. No node was seen to have installed them.")
+                                   .arg(rememberedBundleFolder(session())),
+                               tr("Nodes: %1").arg(bundles->backups.keys().join(u", "_s))}));
     delete std::exchange(m_list, new QWidget);
     auto *column = newLayout<QVBoxLayout>(m_list);
     for (const auto &[time, card] : cards)

@@ -10,7 +10,7 @@ class QPushButton;
 namespace das {
 
 /// Lists the deployments that are in effect on the nodes and in the folders on this computer, as
-/// `das-setup undo --list` does, and offers to undo the newest one.
+/// `das-setup undo --list` does, and offers to undo the newest one. It also lists the last bundles.
 class HistoryPage : public PlanPage {
     Q_OBJECT
 
@@ -34,6 +34,7 @@ private:
     struct Histories {
         std::optional<DeploymentResult> ofNodes;
         std::optional<DeploymentResult> ofFolders;
+        std::optional<PastDeployment> lastBundles;
     };
 
     RunRequest requestForFolders(DeploymentKind kind) const;

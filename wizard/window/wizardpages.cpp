@@ -1,5 +1,6 @@
 #include "window/wizardpages.h"
 
+#include "deploy/bundlestarget.h"
 #include "node/nodefiles.h"
 #include "session/deploymentstate.h"
 #include "widgets/controls.h"
@@ -13,11 +14,13 @@ namespace das {
 
 namespace {
 
-/// Returns true if a deployment has written into the folder of a node on this computer.
-bool hasDeployedFolder(const ClusterPlan &plan)
+/// Returns true if a node has a written folder or a bundle on this computer.
+bool hasWrittenFiles(const PlanSession &session)
 {
-    return std::ranges::any_of(plan.nodes, [](const NodePlan &node) {
-        return QFileInfo::exists(node.folderOnThisComputer() + u'/' + kRecordPath);
+    const QString bundleFolder = session.resolvePath(rememberedBundleFolder(session));
+    return std::ranges::any_of(session.plan().nodes, [&bundleFolder](const NodePlan &node) {
+        return QFileInfo::exists(node.folderOnThisComputer() + u'/' + kRecordPath) ||
+               QFileInfo::exists(bundleFolder + u'/' + node.id + u".zip"_s);
     });
 }
 
@@ -86,7 +89,7 @@ QList<Step> WizardPages::steps()
     QList<Step> settings = stepsOfSection(StepSection::Plan);
     if (!isDeployed) {
         const bool listsOperation =
-            currentSection == StepSection::Operate || hasDeployedFolder(m_session.plan());
+            currentSection == StepSection::Operate || hasWrittenFiles(m_session);
         return settings + stepsOfSection(StepSection::Review) +
                (listsOperation ? stepsOfSection(StepSection::Operate) : QList<Step>());
     }
