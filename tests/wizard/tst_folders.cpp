@@ -144,6 +144,8 @@ private slots:
         driver.dialogs().path = fixture.homesFolder();
         driver.click(u"chooseParentFolderButton"_s);
         QTRY_VERIFY_WITH_TIMEOUT(hasWarning(), kBackgroundWorkTimeoutMs);
+        QTRY_VERIFY(fixture.nodeStateText(1).endsWith(u"It contains WSO2 DAS 3.1.0."_s));
+        QVERIFY(!driver.isNextEnabled());
         driver.saveScreenshot(u"folders-refused"_s);
 
         QVERIFY_OK(writeFile(versionFile, version, kPublicFileMode));

@@ -74,6 +74,12 @@ QString folderRefusalReason(const NodePlan &node, const QString &folder, const Q
                : packRefusal;
 }
 
+QString folderKeyOf(const ClusterPlan &plan, const QString &node)
+{
+    return u"nodes/%1/localFolder"_s.arg(std::ranges::find(plan.nodes, node, &NodePlan::id) -
+                                         plan.nodes.begin());
+}
+
 bool runsInOtherFolder(const NodePlan &node)
 {
     return !node.localFolder.isEmpty() && !node.wasImported() &&
@@ -158,10 +164,15 @@ FolderRow LocalDeployTarget::rowForNode(const NodePlan &node, const QString &pac
         return row(FolderState::NotChosen, tr("Only a copy; create bundles"));
     if (const QString reason = folderRefusalReason(node, folder, packRefusal); !reason.isEmpty())
         return row(FolderState::Refused, reason);
+    const Issue issue = session().issuesForSettings({folderKeyOf(plan(), node.id)}).value(0);
+    const QString issueText =
+        issue.message.isEmpty() ? QString() : withFullStop(issue.message) + u' ' + issue.detail;
+    if (!issueText.isEmpty() && issue.severity == Severity::Error)
+        return row(FolderState::Refused, issueText);
     if (preview == nullptr) {
         const Error &error = changes().error();
         if (QString(QDir::cleanPath(error.file) + u'/').startsWith(QDir::cleanPath(folder) + u'/'))
-            return row(FolderState::Refused, error.text());
+            return row(FolderState::Refused, issueText.isEmpty() ? error.text() : issueText);
         return row(FolderState::NotCompared, isReading() ? tr("Reading...") : tr("Not compared"));
     }
     if (!preview->refusalReason.isEmpty())
@@ -227,7 +238,8 @@ QString LocalDeployTarget::question() const
 QList<CheckRow> LocalDeployTarget::checkRows()
 {
     QList<CheckRow> rows = rowsForRefusedFolders();
-    if (rows.isEmpty() && !hasNoFolder() && changes().state() == PlannedChanges::State::NotPossible)
+    if (nodesIn(FolderState::Refused).isEmpty() && !hasNoFolder() &&
+        changes().state() == PlannedChanges::State::NotPossible)
         rows.append(rowForImpossibleComparison(tr("The changes cannot be computed yet")));
     if (const QStringList skipped = nodesIn(FolderState::NotChosen);
         !skipped.isEmpty() && !hasNoFolder())
@@ -245,7 +257,9 @@ QList<CheckRow> LocalDeployTarget::rowsForRefusedFolders()
     constexpr qsizetype kMaxNamedNodes = 3;
     QMap<QString, QStringList> nodesByReason;
     for (const FolderRow &row : m_table->rows()) {
-        if (row.state == FolderState::Refused)
+        // The panel lists the issues of the plan by itself.
+        if (row.state == FolderState::Refused &&
+            session().issuesForSettings({folderKeyOf(plan(), row.node)}).isEmpty())
             nodesByReason[row.text].append(row.node);
     }
     QList<CheckRow> rows;
@@ -260,11 +274,8 @@ QList<CheckRow> LocalDeployTarget::rowsForRefusedFolders()
 
 CheckAction LocalDeployTarget::goToFolderAction(const QString &node)
 {
-    const qsizetype row =
-        std::ranges::find(m_table->rows(), node, &FolderRow::node) - m_table->rows().begin();
     return {tr("Go to the folder"), u"goToFolderButton"_s,
-            [this, row] { emit page().goToFieldRequested(u"nodes/%1/localFolder"_s.arg(row)); },
-            true};
+            [this, node] { emit page().goToFieldRequested(folderKeyOf(plan(), node)); }, true};
 }
 
 QStringList LocalDeployTarget::missingPasswords() const
@@ -325,7 +336,7 @@ void LocalDeployTarget::setFolder(qsizetype row, const QString &path)
             plan.nodes[row].localFolder =
                 QDir::isAbsolutePath(folder) ? nearestPackRoot(folder) : folder;
         },
-        u"nodes/%1/localFolder"_s.arg(row));
+        folderKeyOf(plan(), plan().nodes[row].id));
 }
 
 void LocalDeployTarget::chooseFolder(qsizetype row)

@@ -129,7 +129,7 @@ QWidget *ChangesView::createDiffPane()
             &ChangesView::populateChangeTree);
     m_changedLineCountLabel = new ElidedLabel(1, ElidedLabel::TextColour::Secondary);
     m_changedLineCountLabel->setObjectName(u"changesCounts"_s);
-    m_showPasswordsCheckBox = new QCheckBox(tr("Show pass&words"));
+    m_showPasswordsCheckBox = new QCheckBox(tr("Show passw&ords"));
     m_showPasswordsCheckBox->setObjectName(u"showPasswordsCheck"_s);
     setHelp(*m_showPasswordsCheckBox, tr("Passwords are hidden again when you leave the page."));
     connect(m_showPasswordsCheckBox, &QCheckBox::toggled, this, &ChangesView::showSelectedFileDiff);
