@@ -72,6 +72,7 @@ private slots:
             fixture.clickUndo();
             QVERIFY(test::waitForReview(fixture.driver).contains(u"other → "_s));
             QVERIFY(fixture.driver.reason().contains(u"at once: receiver1"_s));
+            QVERIFY(fixture.detail().contains(u"files are restored. receiver1."_s));
             fixture.driver.saveScreenshot(u"undo-folders"_s);
             test::answerReview(fixture.driver, false);
         }

@@ -11,10 +11,12 @@ namespace das {
 
 namespace {
 
-/// Returns the nodes for whose servers the run has an action.
-QList<NodeProgress> nodesWithServerAction(const Review &review)
+/// Returns the nodes for which the run has an action. Folders to be written have their own table.
+QList<NodeProgress> nodesWithAction(const Review &review)
 {
-    QList<NodeProgress> nodes = review.isFilesOnly ? QList<NodeProgress>() : review.nodes;
+    QList<NodeProgress> nodes = review.isFilesOnly && review.kind != DeploymentKind::Undo
+                                    ? QList<NodeProgress>()
+                                    : review.nodes;
     nodes.removeIf([](const NodeProgress &node) { return node.plannedAction.isEmpty(); });
     return nodes;
 }
@@ -31,7 +33,7 @@ QList<Chip> chipsInRestartOrder(const Review &review, const ClusterPlan &plan)
 {
     QList<Chip> chips;
     int previousGroup = 0;
-    for (const NodeProgress &node : nodesWithServerAction(review)) {
+    for (const NodeProgress &node : nodesWithAction(review)) {
         if (node.group == 0 || review.kind == DeploymentKind::Undo)
             continue;
         chips.append(chipOfNode(node, plan));
@@ -61,10 +63,10 @@ bool restartsForItsChanges(const NodeProgress &node, const Review &review)
 }
 
 /// Returns a row for each action that needs words, with the nodes that it concerns.
-QList<CheckRow> rowsOfServerActions(const Review &review, const ClusterPlan &plan)
+QList<CheckRow> rowsOfActions(const Review &review, const ClusterPlan &plan)
 {
     QList<CheckRow> rows;
-    for (const NodeProgress &node : nodesWithServerAction(review)) {
+    for (const NodeProgress &node : nodesWithAction(review)) {
         if (restartsForItsChanges(node, review))
             continue;
         const QString title = node.plannedAction.first(1).toUpper() + node.plannedAction.sliced(1);
@@ -106,7 +108,7 @@ void ConsequencesView::showReview(const Review &review, const ClusterPlan &plan)
     m_restartLabel->setText(chips.isEmpty() ? restartRequirementText(review)
                                             : restartOrderText(review));
     m_restartLabel->setVisible(!m_restartLabel->text().isEmpty());
-    QList<CheckRow> rows = rowsOfServerActions(review, plan);
+    QList<CheckRow> rows = rowsOfActions(review, plan);
     for (const QString &remark : review.remarks() + review.laterSteps)
         rows.append({u"remark%1"_s.arg(rows.size()), CheckRow::State::Hint, remark});
     m_remarks->setRows(rows);
