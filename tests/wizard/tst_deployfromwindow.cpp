@@ -93,7 +93,7 @@ private slots:
         QVERIFY(!fixture.driver.find(u"undoDeploymentButton"_s)->isEnabled());
     }
 
-    void history_lists_the_last_bundles()
+    void history_and_review_remember_the_last_bundles()
     {
         WizardWithFakeNodes fixture(false);
         fixture.driver.click(u"bundlesTargetRadio"_s);
@@ -108,6 +108,13 @@ private slots:
         QVERIFY(labels.last()->text().contains(fixture.path(u"zips"_s)));
         QVERIFY(!fixture.driver.find(u"undoDeploymentButton"_s)->isEnabled());
         fixture.driver.saveScreenshot(u"history-bundles"_s);
+
+        QVERIFY(fixture.driver.wizard().goToStep(u"review"_s));
+        fixture.driver.click(
+            u"homesTargetRadio"_s); // The last choice may be that for another plan.
+        QVERIFY_OK(fixture.driver.session().open(fixture.path(u"sample.dasplan"_s)));
+        QCoreApplication::processEvents();
+        QVERIFY(fixture.driver.find(u"writeFolderEdit"_s)->isVisible());
     }
 
     void one_click_deploys_and_the_result_leads_to_the_cluster()

@@ -388,11 +388,16 @@ void DeployPage::load(const ClusterPlan & /*plan*/)
     refresh();
 }
 
-/// Returns the deployment method to preselect. What the plan says about its nodes comes before the
-/// user's last choice. A plan without SSH settings contacts no host unless the user has chosen
-/// SSH before.
+/// Returns the deployment method to preselect for the plan. Its last way and what it says about its
+/// nodes come before the user's last choice. A plan without SSH settings contacts no host unless
+/// the user has chosen SSH before.
 DeployTarget *DeployPage::defaultDeployMethod() const
 {
+    for (DeployTarget *method : deployMethods()) {
+        if (method != m_sshMethod &&
+            method->methodDescription().output == rememberedLastOutput(session().filePath()))
+            return method;
+    }
     const bool hasSsh =
         !QStandardPaths::findExecutable(u"ssh"_s).isEmpty() && checkSshDeploymentSupport(plan());
     if (hasSsh && DeploymentState::of(session()).isKnownAsDeployed())

@@ -122,8 +122,7 @@ void HistoryPage::readHistories(bool asksNodes)
     m_tasks.cancelAll();
     if (session().profile() == nullptr)
         return showHistories({});
-    m_tasks.start([this, asksNodes,
-                   bundleFolder = session().resolvePath(rememberedBundleFolder(session())),
+    m_tasks.start([this, asksNodes, bundleFolder = rememberedBundleFolder(session()),
                    folders = requestForFolders(DeploymentKind::History)](
                       ClusterTask &task, const DeploymentInput &input, const NodeAccess &access) {
         InteractiveRun run(m_tasks, task);

@@ -75,7 +75,7 @@ QString lastOutputText(const QString &path, const QDateTime &now)
     const QDateTime writtenAt = record[u"time"_s].toDateTime().toLocalTime();
     const QString time = QLocale().toString(
         writtenAt, writtenAt.date() == now.date() ? u"HH:mm"_s : u"d MMM yyyy"_s);
-    switch (PlanOutput(record[u"output"_s].toInt())) {
+    switch (rememberedLastOutput(path)) {
     case PlanOutput::Bundles:
         return Text::tr("Bundles of %1").arg(time);
     case PlanOutput::Folders:
@@ -122,6 +122,11 @@ void rememberLastOutput(const QString &path, PlanOutput output)
     setValueForPlanFile(
         kLastOutputsKey, path,
         QVariantMap{{u"output"_s, int(output)}, {u"time"_s, QDateTime::currentDateTimeUtc()}});
+}
+
+PlanOutput rememberedLastOutput(const QString &path)
+{
+    return PlanOutput(valueForPlanFile(kLastOutputsKey, path).toMap().value(u"output"_s).toInt());
 }
 
 RecentPlan describeRecentPlan(const QString &path, const QDateTime &now)

@@ -36,6 +36,7 @@ enum class PlanOutput : quint8 { None, Bundles, Folders, Ssh, Undo };
 /// Remembers for the list of recent plans that `output` has just been written for the plan file
 /// `path`. It replaces the previous record.
 void rememberLastOutput(const QString &path, PlanOutput output);
+PlanOutput rememberedLastOutput(const QString &path);
 
 /// Reads a plan file and returns the texts that describe it in the list of recent plans. `now` is
 /// needed to format the time as, for example, "today 14:02".

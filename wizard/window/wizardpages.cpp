@@ -17,7 +17,7 @@ namespace {
 /// Returns true if a node has a written folder or a bundle on this computer.
 bool hasWrittenFiles(const PlanSession &session)
 {
-    const QString bundleFolder = session.resolvePath(rememberedBundleFolder(session));
+    const QString bundleFolder = rememberedBundleFolder(session);
     return std::ranges::any_of(session.plan().nodes, [&bundleFolder](const NodePlan &node) {
         return QFileInfo::exists(node.folderOnThisComputer() + u'/' + kRecordPath) ||
                QFileInfo::exists(bundleFolder + u'/' + node.id + u".zip"_s);
