@@ -8618,10 +8618,6 @@
         <translation>يثبّت الملفات فقط في مجلدات على هذا الحاسوب. لا يفحص أي مضيف، ولا يشغّل أي خادم، ولا يغيّر شيئًا خارج المجلدات</translation>
     </message>
     <message>
-        <source>Checks only Java and the installation folder of each host</source>
-        <translation>يفحص فقط Java ومجلد التثبيت على كل مضيف</translation>
-    </message>
-    <message>
         <source>Stop these servers?</source>
         <translation>هل تريد إيقاف هذه الخوادم؟</translation>
     </message>
@@ -9350,10 +9346,6 @@
     <message>
         <source>Start failed</source>
         <translation>فشل التشغيل</translation>
-    </message>
-    <message>
-        <source>Working</source>
-        <translation>يعمل</translation>
     </message>
     <message>
         <source>Failing</source>
@@ -10865,10 +10857,6 @@
         <translation>لبدء عقدة بأدوارها، شغّل هذا في مجلدها على مضيفها: %1</translation>
     </message>
     <message>
-        <source>Start the nodes in this order: %1</source>
-        <translation>ابدأ العقد بهذا الترتيب: %1</translation>
-    </message>
-    <message>
         <source>The folders that this deployment created are deleted, or renamed if they contain more than the product pack.</source>
         <translation>تُحذف المجلدات التي أنشأتها عملية النشر هذه، أو تُعاد تسميتها إذا احتوت على أكثر من حزمة المنتج.</translation>
     </message>
@@ -10903,10 +10891,6 @@
     <message>
         <source>Remove Secure Vault from the plan</source>
         <translation>أزل Secure Vault من الخطة</translation>
-    </message>
-    <message>
-        <source>Continue with START-HERE.txt in each changed folder. The runbook is %1</source>
-        <translation>تابع مع START-HERE.txt في كل مجلد تغيّر. دليل التشغيل هو %1</translation>
     </message>
     <message>
         <source>Run `das-setup databases --create --tables`</source>
@@ -11131,17 +11115,6 @@
     <message>
         <source>Enter the SSH user, which is empty. If %1 is the right user: %2</source>
         <translation>أدخل مستخدم SSH، فهو فارغ. إذا كان %1 هو المستخدم الصحيح: %2</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1: %n servers have the same issue</source>
-        <translation>
-            <numerusform>%1: لا خوادم لديها المشكلة نفسها</numerusform>
-            <numerusform>%1: خادم واحد لديه المشكلة نفسها</numerusform>
-            <numerusform>%1: خادمان لديهما المشكلة نفسها</numerusform>
-            <numerusform>%1: %n خوادم لديها المشكلة نفسها</numerusform>
-            <numerusform>%1: %n خادمًا لديها المشكلة نفسها</numerusform>
-            <numerusform>%1: %n خادم لديها المشكلة نفسها</numerusform>
-        </translation>
     </message>
     <message>
         <source>The user can sign in and create the databases</source>
@@ -12155,10 +12128,6 @@
         <translation>--out: أدخل اسم ملف. الاسم &quot;-&quot; للإخراج القياسي غير مدعوم</translation>
     </message>
     <message>
-        <source>The test found all of them, but check its warnings.</source>
-        <translation>وجدها الاختبار كلها، لكن راجع تحذيراته.</translation>
-    </message>
-    <message>
         <source>The empty file %1 is not copied; copy it from %2</source>
         <translation>لا يُنسخ الملف الفارغ %1؛ انسخه من %2</translation>
     </message>
@@ -13117,6 +13086,157 @@
         <extracomment>%1 is like &quot;indexer2 is in another network&quot;, and %2 is a sentence about the other nodes.</extracomment>
         <translation>%1. %2 هل هذا مقصود؟</translation>
     </message>
+    <message>
+        <source>Changed files of %1: %2</source>
+        <translation>الملفات المتغيرة في %1: %2</translation>
+    </message>
+    <message>
+        <source>Checks only Java and the installation folder of each host, and tests no service before a restart</source>
+        <translation>يفحص فقط Java ومجلد التثبيت على كل مضيف، ولا يختبر أي خدمة قبل إعادة التشغيل</translation>
+    </message>
+    <message>
+        <source>Who gets what, in this order</source>
+        <translation>من يستلم ماذا، بهذا الترتيب</translation>
+    </message>
+    <message>
+        <source>The runbook is %1</source>
+        <translation>دليل التشغيل هو %1</translation>
+    </message>
+    <message>
+        <source>Sets max_connections to %1 on %2.</source>
+        <translation>يضبط max_connections على %1 في %2.</translation>
+    </message>
+    <message>
+        <source>Resolves the warnings of the connection test.</source>
+        <translation>يعالج تحذيرات اختبار الاتصال.</translation>
+    </message>
+    <message>
+        <source>A server that runs in a copy of its folder needs a bundle instead.</source>
+        <translation>الخادم الذي يعمل في نسخة من مجلده يحتاج إلى رزمة بدلًا من ذلك.</translation>
+    </message>
+    <message>
+        <source>First copy each folder to its host, as %1.</source>
+        <translation>انسخ أولًا كل مجلد إلى مضيفه بالمسار %1.</translation>
+    </message>
+    <message>
+        <source>Stops the server for good, because the plan no longer has it.</source>
+        <translation>يوقف الخادم نهائيًا لأنه لم يعد في الخطة.</translation>
+    </message>
+    <message>
+        <source>Its earlier bundle is missing or damaged, so all its files count as changed</source>
+        <translation>رزمتها السابقة مفقودة أو تالفة، لذا تُعدّ كل ملفاتها متغيرة</translation>
+    </message>
+    <message>
+        <source>These bundles have another database or Subversion password than the folders of: %1.</source>
+        <translation>في هذه الرزم كلمة مرور لقاعدة البيانات أو Subversion تختلف عن الموجودة في مجلدات: %1.</translation>
+    </message>
+    <message>
+        <source>Testing the services</source>
+        <translation>جارٍ اختبار الخدمات</translation>
+    </message>
+    <message>
+        <source>The first deployment of the plan.</source>
+        <translation>عملية النشر الأولى للخطة.</translation>
+    </message>
+    <message>
+        <source>Files were changed, but no setting of the plan.</source>
+        <translation>تغيّرت ملفات، لكن لم يتغير أي إعداد في الخطة.</translation>
+    </message>
+    <message>
+        <source>No configuration file was changed.</source>
+        <translation>لم يتغير أي ملف إعدادات.</translation>
+    </message>
+    <message>
+        <source>To prepare the host of a new node and start it, follow &quot;%1&quot; in its START-HERE.txt.</source>
+        <translation>لتجهيز مضيف عقدة جديدة وتشغيلها، اتبع &quot;%1&quot; في ملف START-HERE.txt الخاص بها.</translation>
+    </message>
+    <message>
+        <source>Only Java and the installation folders were checked</source>
+        <translation>لم يُفحص سوى Java ومجلدات التثبيت</translation>
+    </message>
+    <message>
+        <source>The folder of %1 belongs to another cluster.</source>
+        <translation>ينتمي مجلد %1 إلى عنقود آخر.</translation>
+    </message>
+    <message>
+        <source>An undo does not bring them back.</source>
+        <translation>التراجع لا يعيدها.</translation>
+    </message>
+    <message>
+        <source>Compared with the bundles of %1. A node that has not installed those also gets their changes.</source>
+        <translation>تمت المقارنة بالرزم المنشأة في %1. العقدة التي لم تثبّتها تحصل على تغييراتها أيضًا.</translation>
+    </message>
+    <message>
+        <source>Nothing differs from the bundles of %1.</source>
+        <translation>لا اختلاف عن الرزم المنشأة في %1.</translation>
+    </message>
+    <message>
+        <source>The undo replaces files that were edited on %1. The edited versions are kept in das-setup-backup.</source>
+        <translation>يستبدل التراجع ملفات عُدّلت على %1. تُحفظ النسخ المعدّلة في das-setup-backup.</translation>
+    </message>
+    <message>
+        <source>Change the files of running servers, which then use old and new values at once: %1.</source>
+        <translation>تغيير ملفات خوادم عاملة، فتستخدم القيم القديمة والجديدة في آن واحد: %1.</translation>
+    </message>
+    <message>
+        <source>The servers may fail to start, or may lose events. To avoid this, correct the cause and test again.</source>
+        <translation>قد يتعذر تشغيل الخوادم أو قد تفقد أحداثًا. لتجنب ذلك، عالج السبب وأعد الاختبار.</translation>
+    </message>
+    <message>
+        <source>Continue although a test has failed?</source>
+        <translation>هل تريد المتابعة رغم فشل اختبار؟</translation>
+    </message>
+    <message>
+        <source>Continue although a test has failed</source>
+        <translation>المتابعة رغم فشل اختبار</translation>
+    </message>
+    <message>
+        <source>%1 does not support this deployment pattern</source>
+        <translation>لا يدعم %1 نمط النشر هذا</translation>
+    </message>
+    <message>
+        <source>The plan has a value that it does not use</source>
+        <translation>في الخطة قيمة لا تستخدمها</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 (likewise for %n more servers)</source>
+        <translation>
+            <numerusform>%1 (وكذلك في %n خادم آخر)</numerusform>
+            <numerusform>%1 (وكذلك في خادم واحد آخر)</numerusform>
+            <numerusform>%1 (وكذلك في خادمين آخرين)</numerusform>
+            <numerusform>%1 (وكذلك في %n خوادم أخرى)</numerusform>
+            <numerusform>%1 (وكذلك في %n خادمًا آخر)</numerusform>
+            <numerusform>%1 (وكذلك في %n خادم آخر)</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>&amp;Restart anyway</source>
+        <translation>إعادة التشغيل على أي حال(&amp;R)</translation>
+    </message>
+    <message>
+        <source>Bundles of %1</source>
+        <translation>الرزم: %1</translation>
+    </message>
+    <message>
+        <source>Folders of %1</source>
+        <translation>المجلدات: %1</translation>
+    </message>
+    <message>
+        <source>Deployment of %1</source>
+        <translation>النشر: %1</translation>
+    </message>
+    <message>
+        <source>Undo of %1</source>
+        <translation>التراجع: %1</translation>
+    </message>
+    <message>
+        <source>Use a supported pattern</source>
+        <translation>استخدم نمطًا مدعومًا</translation>
+    </message>
+    <message>
+        <source>On the Nodes page, let each new node take the settings of a running node</source>
+        <translation>في صفحة العقد، اجعل كل عقدة جديدة تأخذ إعدادات عقدة عاملة</translation>
+    </message>
 </context>
 <context>
     <name>das::AccessPanel</name>
@@ -13303,51 +13423,62 @@
         <source>Include the whole product (about %1 each)</source>
         <translation>تضمين المنتج كاملًا (نحو %1 لكل رزمة)</translation>
     </message>
+    <message numerus="yes">
+        <source>Create %n bundles with %1 for %2?</source>
+        <comment>with 3 changes</comment>
+        <translation>
+            <numerusform>هل تريد إنشاء %n رزمة مع %1 للعنقود %2؟</numerusform>
+            <numerusform>هل تريد إنشاء رزمة واحدة مع %1 للعنقود %2؟</numerusform>
+            <numerusform>هل تريد إنشاء رزمتين مع %1 للعنقود %2؟</numerusform>
+            <numerusform>هل تريد إنشاء %n رزم مع %1 للعنقود %2؟</numerusform>
+            <numerusform>هل تريد إنشاء %n رزمة مع %1 للعنقود %2؟</numerusform>
+            <numerusform>هل تريد إنشاء %n رزمة مع %1 للعنقود %2؟</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n changes</source>
+        <translation>
+            <numerusform>%n تغيير</numerusform>
+            <numerusform>تغيير واحد</numerusform>
+            <numerusform>تغييرين</numerusform>
+            <numerusform>%n تغييرات</numerusform>
+            <numerusform>%n تغييرًا</numerusform>
+            <numerusform>%n تغيير</numerusform>
+        </translation>
+    </message>
     <message>
-        <source>Some nodes may refuse their bundle</source>
-        <translation>قد ترفض بعض العقد رزمها</translation>
+        <source>The bundles replace a password or the key</source>
+        <translation>تستبدل الرزم كلمة مرور أو المفتاح</translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Create %n bundles anyway</source>
+        <translation>
+            <numerusform>إنشاء %n رزمة على أي حال(&amp;C)</numerusform>
+            <numerusform>إنشاء رزمة واحدة على أي حال(&amp;C)</numerusform>
+            <numerusform>إنشاء رزمتين على أي حال(&amp;C)</numerusform>
+            <numerusform>إنشاء %n رزم على أي حال(&amp;C)</numerusform>
+            <numerusform>إنشاء %n رزمة على أي حال(&amp;C)</numerusform>
+            <numerusform>إنشاء %n رزمة على أي حال(&amp;C)</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>If the nodes are not installed yet, follow the runbook instead.</source>
+        <translation>إذا لم تكن العقد مثبّتة بعد، فاتبع دليل التشغيل بدلًا من ذلك.</translation>
     </message>
 </context>
 <context>
-    <name>das::ChangeSummary</name>
-    <message>
-        <source>All servers stop, and then start in this order.</source>
-        <translation>تتوقف كل الخوادم، ثم تبدأ بهذا الترتيب.</translation>
-    </message>
-    <message>
-        <source>The servers start in this order.</source>
-        <translation>تبدأ الخوادم بهذا الترتيب.</translation>
-    </message>
-    <message>
-        <source>The nodes change one at a time, in this order. If one does not join again, it gets its old files back and the deployment stops.</source>
-        <translation>تتغير العقد واحدة تلو الأخرى بهذا الترتيب. إذا لم تنضم إحداها من جديد، تُعاد إليها ملفاتها القديمة ويتوقف النشر.</translation>
-    </message>
+    <name>das::ChangeList</name>
     <message>
         <source>Changes</source>
         <translation>التغييرات</translation>
     </message>
     <message>
-        <source>What will happen</source>
-        <translation>ما سيحدث</translation>
+        <source>Discard this change</source>
+        <translation>تجاهل هذا التغيير</translation>
     </message>
     <message>
-        <source>change of the event ports</source>
-        <translation>تغيير منافذ الأحداث</translation>
-    </message>
-    <message>
-        <source>What may be lost</source>
-        <translation>ما قد يُفقد</translation>
-    </message>
-    <message numerus="yes">
-        <source>Events older than %n days will be deleted every day. An undo does not bring them back.</source>
-        <translation>
-            <numerusform>ستُحذف كل يوم الأحداث الأقدم من %n يوم. التراجع لا يعيدها.</numerusform>
-            <numerusform>ستُحذف كل يوم الأحداث الأقدم من يوم واحد. التراجع لا يعيدها.</numerusform>
-            <numerusform>ستُحذف كل يوم الأحداث الأقدم من يومين. التراجع لا يعيدها.</numerusform>
-            <numerusform>ستُحذف كل يوم الأحداث الأقدم من %n أيام. التراجع لا يعيدها.</numerusform>
-            <numerusform>ستُحذف كل يوم الأحداث الأقدم من %n يومًا. التراجع لا يعيدها.</numerusform>
-            <numerusform>ستُحذف كل يوم الأحداث الأقدم من %n يوم. التراجع لا يعيدها.</numerusform>
-        </translation>
+        <source>return to the deployed value</source>
+        <translation>العودة إلى القيمة المنشورة</translation>
     </message>
 </context>
 <context>
@@ -13435,10 +13566,6 @@ before: %2</source>
         <translation>تجميع حسب الملف</translation>
     </message>
     <message>
-        <source>Show pass&amp;words</source>
-        <translation>إظهار كلمات المرور(&amp;W)</translation>
-    </message>
-    <message>
         <source>Passwords are hidden again when you leave the page.</source>
         <translation>تُخفى كلمات المرور من جديد عند مغادرة الصفحة.</translation>
     </message>
@@ -13488,6 +13615,10 @@ before: %2</source>
     <message>
         <source>This file is moved into the backup.</source>
         <translation>يُنقل هذا الملف إلى النسخة الاحتياطية.</translation>
+    </message>
+    <message>
+        <source>Show passw&amp;ords</source>
+        <translation>إظهار كلمات المرور(&amp;V)</translation>
     </message>
 </context>
 <context>
@@ -13846,6 +13977,29 @@ before: %2</source>
     </message>
 </context>
 <context>
+    <name>das::ConsequencesView</name>
+    <message>
+        <source>All servers stop, and then start in this order.</source>
+        <translation>تتوقف كل الخوادم، ثم تبدأ بهذا الترتيب.</translation>
+    </message>
+    <message>
+        <source>The servers start in this order.</source>
+        <translation>تبدأ الخوادم بهذا الترتيب.</translation>
+    </message>
+    <message>
+        <source>The nodes change one at a time, in this order. If one does not join again, it gets its old files back and the deployment stops.</source>
+        <translation>تتغير العقد واحدة تلو الأخرى بهذا الترتيب. إذا لم تنضم إحداها من جديد، تُعاد إليها ملفاتها القديمة ويتوقف النشر.</translation>
+    </message>
+    <message>
+        <source>What will happen</source>
+        <translation>ما سيحدث</translation>
+    </message>
+    <message>
+        <source>Afterwards</source>
+        <translation>بعد ذلك</translation>
+    </message>
+</context>
+<context>
     <name>das::DatabaseCreation</name>
     <message>
         <source>Creating the databases...</source>
@@ -14137,25 +14291,6 @@ If the databases are on several servers, add connections under &quot;More option
     </message>
 </context>
 <context>
-    <name>das::DeployModel</name>
-    <message>
-        <source>State</source>
-        <translation>الحالة</translation>
-    </message>
-    <message>
-        <source>Node</source>
-        <translation>العقدة</translation>
-    </message>
-    <message>
-        <source>Files</source>
-        <translation>الملفات</translation>
-    </message>
-    <message>
-        <source>Folder on this computer</source>
-        <translation>المجلد على هذا الحاسوب</translation>
-    </message>
-</context>
-<context>
     <name>das::DeployPage</name>
     <message>
         <source>%1 of %2</source>
@@ -14259,14 +14394,6 @@ If the databases are on several servers, add connections under &quot;More option
         <source>Chec&amp;k again</source>
         <translation>إعادة الفحص(&amp;K)</translation>
     </message>
-    <message>
-        <source>This review changes nothing on the nodes.</source>
-        <translation>لا تغيّر هذه المراجعة شيئًا في العقد.</translation>
-    </message>
-    <message>
-        <source>Compared with the nodes at %1. This review changes nothing on them.</source>
-        <translation>تمت المقارنة بالعقد في %1. لا تغيّر هذه المراجعة شيئًا فيها.</translation>
-    </message>
     <message numerus="yes">
         <source>%n values differ</source>
         <translation>
@@ -14289,6 +14416,49 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>The drawing shows the plan, and its arrows show the flow of events. Double-click a card to change its values, and click a range of nodes to unfold it.</source>
         <translation>يعرض الرسم الخطة، وتبيّن أسهمه مسار الأحداث. انقر بطاقة نقرًا مزدوجًا لتغيير قيمها، وانقر نطاق عقد لعرض عقده.</translation>
+    </message>
+    <message numerus="yes">
+        <source>The files were written, but %n errors remain</source>
+        <translation>
+            <numerusform>كُتبت الملفات، ولم يبقَ أي خطأ</numerusform>
+            <numerusform>كُتبت الملفات، لكن بقي خطأ واحد</numerusform>
+            <numerusform>كُتبت الملفات، لكن بقي خطآن</numerusform>
+            <numerusform>كُتبت الملفات، لكن بقيت %n أخطاء</numerusform>
+            <numerusform>كُتبت الملفات، لكن بقي %n خطأً</numerusform>
+            <numerusform>كُتبت الملفات، لكن بقي %n خطأ</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Confirmations</source>
+        <translation>التأكيدات</translation>
+    </message>
+    <message>
+        <source>Undo in progress</source>
+        <translation>جارٍ التراجع</translation>
+    </message>
+    <message>
+        <source>&amp;Show history</source>
+        <translation>عرض المحفوظات(&amp;Y)</translation>
+    </message>
+    <message>
+        <source>Last deployment: %1.</source>
+        <translation>آخر عملية نشر: %1.</translation>
+    </message>
+    <message>
+        <source>Review this again before you deploy</source>
+        <translation>راجع هذا مجددًا قبل النشر</translation>
+    </message>
+    <message>
+        <source>The deployment has found something that the review did not show, and waits for you.</source>
+        <translation>وجدت عملية النشر أمرًا لم تُظهره المراجعة، وهي بانتظارك.</translation>
+    </message>
+    <message>
+        <source>Compared with the folders, which were last written on %1.</source>
+        <translation>تمت المقارنة بالمجلدات التي كُتبت آخر مرة في %1.</translation>
+    </message>
+    <message>
+        <source>Compared with the nodes at %1.</source>
+        <translation>تمت المقارنة بالعقد عند %1.</translation>
     </message>
 </context>
 <context>
@@ -14313,8 +14483,8 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>يذكر الملخص العقد والملفات.</translation>
     </message>
     <message>
-        <source>This deployment needs your consent</source>
-        <translation>يحتاج هذا النشر إلى موافقتك</translation>
+        <source>Your consent is needed</source>
+        <translation>موافقتك مطلوبة</translation>
     </message>
 </context>
 <context>
@@ -14338,6 +14508,10 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>Open &amp;runbook</source>
         <translation>فتح دليل التشغيل(&amp;R)</translation>
+    </message>
+    <message>
+        <source>The hosts were last checked at %1</source>
+        <translation>فُحصت المضيفات آخر مرة عند %1</translation>
     </message>
 </context>
 <context>
@@ -14453,10 +14627,6 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>SVNKit وTrilead (ملفات jar). لا تتضمنهما حزم المنتج.</translation>
     </message>
     <message>
-        <source>removal of an SVN client library</source>
-        <translation>إزالة مكتبة عميل SVN</translation>
-    </message>
-    <message>
         <source>Simplest option. You deploy each artifact on every node.</source>
         <translation>أبسط خيار. تنشر بنفسك كل عنصر برمجي على كل عقدة.</translation>
     </message>
@@ -14467,6 +14637,10 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>Tenant folders, client libraries</source>
         <translation>مجلدات المستأجرين، مكتبات العميل</translation>
+    </message>
+    <message>
+        <source>change of the SVN client libraries</source>
+        <translation>تغيير مكتبات عميل SVN</translation>
     </message>
 </context>
 <context>
@@ -14646,37 +14820,34 @@ If the databases are on several servers, add connections under &quot;More option
     </message>
 </context>
 <context>
-    <name>das::FolderRun</name>
+    <name>das::FolderTable</name>
     <message>
-        <source>The folders have changed since they were read, so the files that you have seen are out of date.</source>
-        <translation>تغيرت المجلدات منذ قراءتها، لذا لم تعد الملفات التي رأيتها محدَّثة.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n servers are running</source>
-        <translation>
-            <numerusform>لا يعمل أي خادم</numerusform>
-            <numerusform>خادم واحد قيد التشغيل</numerusform>
-            <numerusform>خادمان قيد التشغيل</numerusform>
-            <numerusform>%n خوادم قيد التشغيل</numerusform>
-            <numerusform>%n خادمًا قيد التشغيل</numerusform>
-            <numerusform>%n خادم قيد التشغيل</numerusform>
-        </translation>
+        <source>Node</source>
+        <translation>العقدة</translation>
     </message>
     <message>
-        <source>%1. Stop them first: a running server would use old and new values at once.</source>
-        <translation>%1. أوقف الخوادم أولًا: فالخادم العامل سيستخدم القيم القديمة والجديدة في آن واحد.</translation>
+        <source>Folder on this computer</source>
+        <translation>المجلد على هذا الحاسوب</translation>
     </message>
     <message>
-        <source>&amp;Continue anyway</source>
-        <translation>متابعة على أي حال(&amp;C)</translation>
+        <source>What happens</source>
+        <translation>ما يحدث</translation>
     </message>
     <message>
-        <source>Cancel</source>
-        <translation>إلغاء</translation>
+        <source>Where it runs</source>
+        <translation>مكان التشغيل</translation>
     </message>
     <message>
-        <source>&amp;Overwrite</source>
-        <translation>ا&amp;ستبدال</translation>
+        <source>Choose...</source>
+        <translation>اختيار...</translation>
+    </message>
+    <message>
+        <source>The unpacked product pack that gets the files of this node. A missing or empty folder gets the product pack first.</source>
+        <translation>حزمة المنتج المفكوكة التي تتلقى ملفات هذه العقدة. المجلد المفقود أو الفارغ يتلقى حزمة المنتج أولًا.</translation>
+    </message>
+    <message>
+        <source>Folder of %1</source>
+        <translation>مجلد %1</translation>
     </message>
 </context>
 <context>
@@ -14750,20 +14921,8 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>العقد: %1</translation>
     </message>
     <message>
-        <source>The deployments that are in effect, newest first.</source>
-        <translation>عمليات النشر السارية، الأحدث أولًا.</translation>
-    </message>
-    <message>
         <source>&amp;Undo last deployment...</source>
         <translation>التراجع عن آخر نشر(&amp;U)...</translation>
-    </message>
-    <message>
-        <source>Also restore files that were edited since</source>
-        <translation>استعادة الملفات التي عُدّلت لاحقًا أيضًا</translation>
-    </message>
-    <message>
-        <source>The edited versions are kept in das-setup-backup.</source>
-        <translation>تُحفظ النسخ المعدّلة في das-setup-backup.</translation>
     </message>
     <message>
         <source>The nodes were not asked yet</source>
@@ -14809,18 +14968,6 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>قُرئت القائمة من العقد.</translation>
     </message>
     <message>
-        <source>View</source>
-        <translation>طريقة العرض</translation>
-    </message>
-    <message>
-        <source>Over SSH</source>
-        <translation>عبر SSH</translation>
-    </message>
-    <message>
-        <source>Into DAS_HOME folders</source>
-        <translation>في مجلدات DAS_HOME</translation>
-    </message>
-    <message>
         <source>The last undo is not finished</source>
         <translation>لم يكتمل التراجع الأخير</translation>
     </message>
@@ -14839,6 +14986,22 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>To return to earlier settings, deploy an earlier plan.</source>
         <translation>للعودة إلى إعدادات سابقة، انشر خطة أقدم.</translation>
+    </message>
+    <message>
+        <source>The deployments that are in effect and the last bundles, newest first.</source>
+        <translation>عمليات النشر السارية وآخر الرزم، الأحدث أولًا.</translation>
+    </message>
+    <message>
+        <source>Folders on this computer: %1</source>
+        <translation>المجلدات على هذا الحاسوب: %1</translation>
+    </message>
+    <message>
+        <source>Bundles of %1</source>
+        <translation>الرزم: %1</translation>
+    </message>
+    <message>
+        <source>They are in %1. No node was seen to have installed them.</source>
+        <translation>توجد في %1. لم يُرصد تثبيتها على أي عقدة.</translation>
     </message>
 </context>
 <context>
@@ -15130,24 +15293,8 @@ If the databases are on several servers, add connections under &quot;More option
 <context>
     <name>das::LocalDeployTarget</name>
     <message>
-        <source>up to date</source>
-        <translation>محدَّثة</translation>
-    </message>
-    <message>
-        <source>will be changed</source>
-        <translation>ستتغير</translation>
-    </message>
-    <message>
-        <source>Nodes</source>
-        <translation>العقد</translation>
-    </message>
-    <message>
         <source>Reading the installation folders</source>
         <translation>جارٍ قراءة مجلدات التثبيت</translation>
-    </message>
-    <message>
-        <source>&amp;Deploy</source>
-        <translation>نشر(&amp;D)</translation>
     </message>
     <message numerus="yes">
         <source>%n nodes cannot be changed</source>
@@ -15160,40 +15307,13 @@ If the databases are on several servers, add connections under &quot;More option
             <numerusform>يتعذر تغيير %n عقدة</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>&amp;Deploy to %n nodes</source>
-        <translation>
-            <numerusform>نشر(&amp;D)</numerusform>
-            <numerusform>نشر على عقدة واحدة(&amp;D)</numerusform>
-            <numerusform>نشر على عقدتين(&amp;D)</numerusform>
-            <numerusform>نشر على %n عقد(&amp;D)</numerusform>
-            <numerusform>نشر على %n عقدة(&amp;D)</numerusform>
-            <numerusform>نشر على %n عقدة(&amp;D)</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Choose a folder that contains the configuration of this node</source>
         <translation>اختر مجلدًا يحتوي على تكوين هذه العقدة</translation>
     </message>
     <message>
-        <source>no folder chosen</source>
-        <translation>لم يُختر مجلد</translation>
-    </message>
-    <message>
-        <source>will be unpacked</source>
-        <translation>سيُفك الضغط</translation>
-    </message>
-    <message>
         <source>Choose the folders</source>
         <translation>اختر المجلدات</translation>
-    </message>
-    <message>
-        <source>Each node uses the folder with its name in it. Missing folders are unpacked from the product pack.</source>
-        <translation>تستخدم كل عقدة المجلد الذي يحمل اسمها داخله. تُنشأ المجلدات المفقودة بفك ضغط حزمة المنتج.</translation>
-    </message>
-    <message>
-        <source>Choose...</source>
-        <translation>اختيار...</translation>
     </message>
     <message>
         <source>Installation folder (DAS_HOME) of %1</source>
@@ -15211,17 +15331,6 @@ If the databases are on several servers, add connections under &quot;More option
         <source>change of the folders</source>
         <translation>تغيير المجلدات</translation>
     </message>
-    <message numerus="yes">
-        <source>Writing the files of %n nodes</source>
-        <translation>
-            <numerusform>جارٍ كتابة ملفات العقد</numerusform>
-            <numerusform>جارٍ كتابة ملفات عقدة واحدة</numerusform>
-            <numerusform>جارٍ كتابة ملفات عقدتين</numerusform>
-            <numerusform>جارٍ كتابة ملفات %n عقد</numerusform>
-            <numerusform>جارٍ كتابة ملفات %n عقدة</numerusform>
-            <numerusform>جارٍ كتابة ملفات %n عقدة</numerusform>
-        </translation>
-    </message>
     <message>
         <source>%1: %2</source>
         <translation>%1: %2</translation>
@@ -15235,20 +15344,8 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>في مجلدات DAS_HOME(&amp;I)</translation>
     </message>
     <message>
-        <source>not compared</source>
-        <translation>لم تُقارَن</translation>
-    </message>
-    <message>
         <source>The changes cannot be computed yet</source>
         <translation>لا يمكن حساب التغييرات بعد</translation>
-    </message>
-    <message>
-        <source>Show the folder of each node</source>
-        <translation>عرض مجلد كل عقدة</translation>
-    </message>
-    <message>
-        <source>Press Enter in a row to choose its folder.</source>
-        <translation>اضغط Enter في صف لاختيار مجلده.</translation>
     </message>
     <message>
         <source>Choose the product pack, which is needed to fill this folder</source>
@@ -15257,10 +15354,6 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>Write to folders on this computer.</source>
         <translation>الكتابة في مجلدات على هذا الحاسوب.</translation>
-    </message>
-    <message>
-        <source>Choose their parent folder below. The paths on the hosts stay as they are in the plan.</source>
-        <translation>اختر مجلدها الأب أدناه. تبقى المسارات على المضيفات كما هي في الخطة.</translation>
     </message>
     <message>
         <source>Each folder has a script that checks its host.</source>
@@ -15281,32 +15374,140 @@ If the databases are on several servers, add connections under &quot;More option
             <numerusform>%n عقدة بلا مجلد وسيتم تخطيها</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>The product pack is unpacked into %n folders first</source>
-        <translation>
-            <numerusform>يُفك ضغط حزمة المنتج أولًا في %n مجلد</numerusform>
-            <numerusform>يُفك ضغط حزمة المنتج أولًا في مجلد واحد</numerusform>
-            <numerusform>يُفك ضغط حزمة المنتج أولًا في مجلدين</numerusform>
-            <numerusform>يُفك ضغط حزمة المنتج أولًا في %n مجلدات</numerusform>
-            <numerusform>يُفك ضغط حزمة المنتج أولًا في %n مجلدًا</numerusform>
-            <numerusform>يُفك ضغط حزمة المنتج أولًا في %n مجلد</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Show the folders</source>
-        <translation>عرض المجلدات</translation>
-    </message>
-    <message>
-        <source>Ch&amp;oose...</source>
-        <translation>اختيار(&amp;O)...</translation>
-    </message>
     <message>
         <source>Write the folders of %1?</source>
         <translation>هل تريد كتابة مجلدات %1؟</translation>
     </message>
     <message>
-        <source>only a copy; create bundles</source>
+        <source>Enter the full path of the folder</source>
+        <translation>أدخل المسار الكامل للمجلد</translation>
+    </message>
+    <message>
+        <source>Choose another folder, because you cannot write into %1</source>
+        <translation>اختر مجلدًا آخر، إذ لا يمكنك الكتابة في %1</translation>
+    </message>
+    <message>
+        <source>&amp;Find them in one folder...</source>
+        <translation>البحث عنها في مجلد واحد(&amp;F)...</translation>
+    </message>
+    <message>
+        <source>Gives each node one of the unpacked packs in that folder, or a new folder there.</source>
+        <translation>يخصص لكل عقدة إحدى الحزم المفكوكة في ذلك المجلد، أو مجلدًا جديدًا فيه.</translation>
+    </message>
+    <message>
+        <source>Folders</source>
+        <translation>المجلدات</translation>
+    </message>
+    <message>
+        <source>Run them in these folders</source>
+        <translation>تشغيلها في هذه المجلدات</translation>
+    </message>
+    <message>
+        <source>The nodes run in other folders than these.</source>
+        <translation>تعمل العقد في مجلدات غير هذه.</translation>
+    </message>
+    <message>
+        <source>No folder is chosen</source>
+        <translation>لم يُختر مجلد</translation>
+    </message>
+    <message>
+        <source>Only a copy; create bundles</source>
         <translation>مجرد نسخة؛ أنشئ رزمًا</translation>
+    </message>
+    <message>
+        <source>Reading...</source>
+        <translation>جارٍ القراءة...</translation>
+    </message>
+    <message>
+        <source>Not compared</source>
+        <translation>لم تُقارَن</translation>
+    </message>
+    <message>
+        <source>The pack is unpacked and configured</source>
+        <translation>يُفك ضغط الحزمة وتُضبط</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n files change</source>
+        <translation>
+            <numerusform>لن يتغير أي ملف</numerusform>
+            <numerusform>سيتغير ملف واحد</numerusform>
+            <numerusform>سيتغير ملفان</numerusform>
+            <numerusform>ستتغير %n ملفات</numerusform>
+            <numerusform>سيتغير %n ملفًا</numerusform>
+            <numerusform>سيتغير %n ملف</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The start command changes</source>
+        <translation>سيتغير أمر التشغيل</translation>
+    </message>
+    <message>
+        <source>Only its record changes</source>
+        <translation>سيتغير سجلها فقط</translation>
+    </message>
+    <message>
+        <source>Up to date</source>
+        <translation>محدَّثة</translation>
+    </message>
+    <message numerus="yes">
+        <source>Write %n changes into the folders of %1?</source>
+        <translation>
+            <numerusform>هل تريد كتابة %n تغيير في مجلدات %1؟</numerusform>
+            <numerusform>هل تريد كتابة تغيير واحد في مجلدات %1؟</numerusform>
+            <numerusform>هل تريد كتابة تغييرين في مجلدات %1؟</numerusform>
+            <numerusform>هل تريد كتابة %n تغييرات في مجلدات %1؟</numerusform>
+            <numerusform>هل تريد كتابة %n تغييرًا في مجلدات %1؟</numerusform>
+            <numerusform>هل تريد كتابة %n تغيير في مجلدات %1؟</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Go to the folder</source>
+        <translation>الانتقال إلى المجلد</translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Write %n folders anyway</source>
+        <translation>
+            <numerusform>كتابة %n مجلد على أي حال(&amp;W)</numerusform>
+            <numerusform>كتابة مجلد واحد على أي حال(&amp;W)</numerusform>
+            <numerusform>كتابة مجلدين على أي حال(&amp;W)</numerusform>
+            <numerusform>كتابة %n مجلدات على أي حال(&amp;W)</numerusform>
+            <numerusform>كتابة %n مجلدًا على أي حال(&amp;W)</numerusform>
+            <numerusform>كتابة %n مجلد على أي حال(&amp;W)</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>&amp;Write folders</source>
+        <translation>كتابة المجلدات(&amp;W)</translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Write %n folders</source>
+        <translation>
+            <numerusform>كتابة %n مجلد(&amp;W)</numerusform>
+            <numerusform>كتابة مجلد واحد(&amp;W)</numerusform>
+            <numerusform>كتابة مجلدين(&amp;W)</numerusform>
+            <numerusform>كتابة %n مجلدات(&amp;W)</numerusform>
+            <numerusform>كتابة %n مجلدًا(&amp;W)</numerusform>
+            <numerusform>كتابة %n مجلد(&amp;W)</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %n folders written</source>
+        <translation>
+            <numerusform>تمت كتابة %1 من %n مجلد</numerusform>
+            <numerusform>تمت كتابة %1 من مجلد واحد</numerusform>
+            <numerusform>تمت كتابة %1 من مجلدين</numerusform>
+            <numerusform>تمت كتابة %1 من %n مجلدات</numerusform>
+            <numerusform>تمت كتابة %1 من %n مجلدًا</numerusform>
+            <numerusform>تمت كتابة %1 من %n مجلد</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 (%2)</source>
+        <translation>%1 (%2)</translation>
+    </message>
+    <message>
+        <source>Written to %1.</source>
+        <translation>تمت الكتابة في %1.</translation>
     </message>
 </context>
 <context>
@@ -15338,6 +15539,17 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>New lines appear as the server writes them.</source>
         <translation>تظهر الأسطر الجديدة عندما يكتبها الخادم.</translation>
+    </message>
+</context>
+<context>
+    <name>das::LossBox</name>
+    <message>
+        <source>What may be lost</source>
+        <translation>ما قد يُفقد</translation>
+    </message>
+    <message>
+        <source>change of the event ports</source>
+        <translation>تغيير منافذ الأحداث</translation>
     </message>
 </context>
 <context>
@@ -15561,6 +15773,25 @@ If the databases are on several servers, add connections under &quot;More option
         <source>The hosts were not checked</source>
         <translation>لم تُفحص المضيفات</translation>
     </message>
+    <message>
+        <source>The hosts were not checked after your change</source>
+        <translation>لم تُفحص المضيفات بعد تغييرك</translation>
+    </message>
+    <message>
+        <source>The check at %1 found the following issues.</source>
+        <translation>وجد الفحص عند %1 المشكلات التالية.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n hosts were not checked</source>
+        <translation>
+            <numerusform>لم يُفحص %n مضيف</numerusform>
+            <numerusform>لم يُفحص مضيف واحد</numerusform>
+            <numerusform>لم يُفحص مضيفان</numerusform>
+            <numerusform>لم تُفحص %n مضيفات</numerusform>
+            <numerusform>لم يُفحص %n مضيفًا</numerusform>
+            <numerusform>لم يُفحص %n مضيف</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>das::NodeTable</name>
@@ -15746,10 +15977,6 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>إصدار الحزمة خاطئ</translation>
     </message>
     <message>
-        <source>Reading the product pack</source>
-        <translation>جارٍ قراءة حزمة المنتج</translation>
-    </message>
-    <message>
         <source>Choose a pack of the planned version</source>
         <translation>اختر حزمة بالإصدار المحدد في الخطة</translation>
     </message>
@@ -15906,8 +16133,8 @@ If the databases are on several servers, add connections under &quot;More option
 <context>
     <name>das::PathList</name>
     <message>
-        <source>Re&amp;move</source>
-        <translation>إزالة(&amp;M)</translation>
+        <source>One path per line</source>
+        <translation>مسار واحد في كل سطر</translation>
     </message>
 </context>
 <context>
@@ -16436,17 +16663,6 @@ If the databases are on several servers, add connections under &quot;More option
         <source>change of the last deployment</source>
         <translation>تغيير آخر نشر</translation>
     </message>
-    <message numerus="yes">
-        <source>%n nodes were not compared, because the product pack is missing</source>
-        <translation>
-            <numerusform>لم تُقارن %n عقدة، لأن حزمة المنتج مفقودة</numerusform>
-            <numerusform>لم تُقارن عقدة واحدة، لأن حزمة المنتج مفقودة</numerusform>
-            <numerusform>لم تُقارن عقدتان، لأن حزمة المنتج مفقودة</numerusform>
-            <numerusform>لم تُقارن %n عقد، لأن حزمة المنتج مفقودة</numerusform>
-            <numerusform>لم تُقارن %n عقدة، لأن حزمة المنتج مفقودة</numerusform>
-            <numerusform>لم تُقارن %n عقدة، لأن حزمة المنتج مفقودة</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Apply fix</source>
         <translation>تطبيق الإصلاح</translation>
@@ -16483,16 +16699,8 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>اختبار الكل(&amp;T)</translation>
     </message>
     <message>
-        <source>The bundles get another %1 password than the folders have</source>
-        <translation>ستحصل الرزم على كلمة مرور %1 تختلف عن الموجودة في المجلدات</translation>
-    </message>
-    <message>
         <source>Not everything was tested</source>
         <translation>لم يُختبر كل شيء</translation>
-    </message>
-    <message>
-        <source>The bundles get another administrator password than the folders have</source>
-        <translation>ستحصل الرزم على كلمة مرور للمسؤول تختلف عن الموجودة في المجلدات</translation>
     </message>
     <message>
         <source>Enter the cluster&apos;s existing administrator password</source>
@@ -16601,10 +16809,6 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>كلمة المرور محفوظة في حلقة المفاتيح، لا في الخطة.</translation>
     </message>
     <message>
-        <source>Passwords are not stored in the plan.</source>
-        <translation>لا تُخزَّن كلمات المرور في الخطة.</translation>
-    </message>
-    <message>
         <source>Save the password in the &amp;keyring</source>
         <translation>حفظ كلمة المرور في حلقة المفاتيح(&amp;K)</translation>
     </message>
@@ -16634,67 +16838,6 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>The cluster&apos;s key is in %1. Back up that folder.</source>
         <translation>مفتاح العنقود في %1. احتفظ بنسخة احتياطية من ذلك المجلد.</translation>
-    </message>
-</context>
-<context>
-    <name>das::ReviewDialog</name>
-    <message>
-        <source>Undo this deployment?</source>
-        <translation>هل تريد التراجع عن عملية النشر هذه؟</translation>
-    </message>
-    <message>
-        <source>Deploy these changes?</source>
-        <translation>هل تريد نشر هذه التغييرات؟</translation>
-    </message>
-    <message>
-        <source>&amp;Show changes</source>
-        <translation>عرض التغييرات(&amp;S)</translation>
-    </message>
-    <message>
-        <source>&amp;Undo deployment</source>
-        <translation>التراجع عن النشر(&amp;U)</translation>
-    </message>
-    <message>
-        <source>&amp;Deploy</source>
-        <translation>نشر(&amp;D)</translation>
-    </message>
-    <message>
-        <source>Review</source>
-        <translation>المراجعة</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>إلغاء</translation>
-    </message>
-    <message>
-        <source>&amp;Hide changes</source>
-        <translation>إخفاء التغييرات(&amp;H)</translation>
-    </message>
-    <message>
-        <source>%1. Stop them first: a running server would use old and new values at once.</source>
-        <translation>%1. أوقف الخوادم أولًا: فالخادم العامل سيستخدم القيم القديمة والجديدة في آن واحد.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n servers are running</source>
-        <translation>
-            <numerusform>لا يعمل أي خادم</numerusform>
-            <numerusform>خادم واحد قيد التشغيل</numerusform>
-            <numerusform>خادمان قيد التشغيل</numerusform>
-            <numerusform>%n خوادم قيد التشغيل</numerusform>
-            <numerusform>%n خادمًا قيد التشغيل</numerusform>
-            <numerusform>%n خادم قيد التشغيل</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>das::ReviewSummaryView</name>
-    <message>
-        <source>Summary</source>
-        <translation>الملخص</translation>
-    </message>
-    <message>
-        <source>What will change on the nodes, and which servers will restart.</source>
-        <translation>ما سيتغير على العقد، والخوادم التي سيُعاد تشغيلها.</translation>
     </message>
 </context>
 <context>
@@ -17161,6 +17304,17 @@ If the databases are on several servers, add connections under &quot;More option
         <source>Some removed nodes cannot be reached</source>
         <translation>يتعذر الوصول إلى بعض العقد المزالة</translation>
     </message>
+    <message numerus="yes">
+        <source>&amp;Deploy to %n nodes anyway</source>
+        <translation>
+            <numerusform>نشر على %n عقدة رغم ذلك(&amp;D)</numerusform>
+            <numerusform>نشر على عقدة واحدة رغم ذلك(&amp;D)</numerusform>
+            <numerusform>نشر على عقدتين رغم ذلك(&amp;D)</numerusform>
+            <numerusform>نشر على %n عقد رغم ذلك(&amp;D)</numerusform>
+            <numerusform>نشر على %n عقدة رغم ذلك(&amp;D)</numerusform>
+            <numerusform>نشر على %n عقدة رغم ذلك(&amp;D)</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>das::StartPage</name>
@@ -17268,6 +17422,25 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>History</source>
         <translation>المحفوظات</translation>
+    </message>
+    <message>
+        <source>All clusters</source>
+        <translation>كل العناقيد</translation>
+    </message>
+</context>
+<context>
+    <name>das::UndoTarget</name>
+    <message>
+        <source>Undo the last deployment</source>
+        <translation>التراجع عن آخر عملية نشر</translation>
+    </message>
+    <message>
+        <source>Undo the last deployment of %1?</source>
+        <translation>هل تريد التراجع عن آخر عملية نشر للعنقود %1؟</translation>
+    </message>
+    <message>
+        <source>&amp;Undo deployment</source>
+        <translation>التراجع عن النشر(&amp;U)</translation>
     </message>
 </context>
 <context>

@@ -8538,10 +8538,6 @@
         <translation>Installiert nur die Dateien in Ordner auf diesem Computer. Prüft keinen Host, startet keinen Server und ändert nichts außerhalb der Ordner</translation>
     </message>
     <message>
-        <source>Checks only Java and the installation folder of each host</source>
-        <translation>Prüft nur Java und den Installationsordner jedes Hosts</translation>
-    </message>
-    <message>
         <source>Stop these servers?</source>
         <translation>Diese Server stoppen?</translation>
     </message>
@@ -9246,10 +9242,6 @@
     <message>
         <source>Start failed</source>
         <translation>Start fehlgeschlagen</translation>
-    </message>
-    <message>
-        <source>Working</source>
-        <translation>Funktioniert</translation>
     </message>
     <message>
         <source>Failing</source>
@@ -10741,10 +10733,6 @@
         <translation>Um einen Knoten mit seinen Rollen zu starten, führen Sie auf seinem Host in seinem Ordner aus: %1</translation>
     </message>
     <message>
-        <source>Start the nodes in this order: %1</source>
-        <translation>Starten Sie die Knoten in dieser Reihenfolge: %1</translation>
-    </message>
-    <message>
         <source>The folders that this deployment created are deleted, or renamed if they contain more than the product pack.</source>
         <translation>Die Ordner, die diese Bereitstellung angelegt hat, werden gelöscht, oder umbenannt, falls sie mehr als das Produktpaket enthalten.</translation>
     </message>
@@ -10779,10 +10767,6 @@
     <message>
         <source>Remove Secure Vault from the plan</source>
         <translation>Secure Vault aus dem Plan entfernen</translation>
-    </message>
-    <message>
-        <source>Continue with START-HERE.txt in each changed folder. The runbook is %1</source>
-        <translation>Fahren Sie mit START-HERE.txt in jedem geänderten Ordner fort. Das Runbook ist %1</translation>
     </message>
     <message>
         <source>Run `das-setup databases --create --tables`</source>
@@ -11007,13 +10991,6 @@
     <message>
         <source>Enter the SSH user, which is empty. If %1 is the right user: %2</source>
         <translation>Geben Sie den SSH-Benutzer ein, der noch fehlt. Falls %1 der richtige Benutzer ist: %2</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1: %n servers have the same issue</source>
-        <translation>
-            <numerusform>%1: %n Server hat dasselbe Problem</numerusform>
-            <numerusform>%1: %n Server haben dasselbe Problem</numerusform>
-        </translation>
     </message>
     <message>
         <source>The user can sign in and create the databases</source>
@@ -12007,10 +11984,6 @@
         <translation>--out: Geben Sie einen Dateinamen an. Der Name „-“ für die Standardausgabe wird nicht unterstützt</translation>
     </message>
     <message>
-        <source>The test found all of them, but check its warnings.</source>
-        <translation>Der Test hat alle gefunden, aber prüfen Sie seine Warnungen.</translation>
-    </message>
-    <message>
         <source>The empty file %1 is not copied; copy it from %2</source>
         <translation>Die leere Datei %1 wird nicht kopiert; kopieren Sie sie von %2</translation>
     </message>
@@ -12933,6 +12906,153 @@
         <extracomment>%1 is like &quot;indexer2 is in another network&quot;, and %2 is a sentence about the other nodes.</extracomment>
         <translation>%1. %2 Ist das beabsichtigt?</translation>
     </message>
+    <message>
+        <source>Changed files of %1: %2</source>
+        <translation>Geänderte Dateien von %1: %2</translation>
+    </message>
+    <message>
+        <source>Checks only Java and the installation folder of each host, and tests no service before a restart</source>
+        <translation>Prüft nur Java und den Installationsordner jedes Hosts und testet vor einem Neustart keinen Dienst</translation>
+    </message>
+    <message>
+        <source>Who gets what, in this order</source>
+        <translation>Wer was erhält, in dieser Reihenfolge</translation>
+    </message>
+    <message>
+        <source>The runbook is %1</source>
+        <translation>Das Runbook ist %1</translation>
+    </message>
+    <message>
+        <source>Sets max_connections to %1 on %2.</source>
+        <translation>Setzt max_connections auf %1 (Server %2).</translation>
+    </message>
+    <message>
+        <source>Resolves the warnings of the connection test.</source>
+        <translation>Behebt die Warnungen des Verbindungstests.</translation>
+    </message>
+    <message>
+        <source>A server that runs in a copy of its folder needs a bundle instead.</source>
+        <translation>Ein Server, der in einer Kopie seines Ordners läuft, braucht stattdessen ein Bundle.</translation>
+    </message>
+    <message>
+        <source>First copy each folder to its host, as %1.</source>
+        <translation>Kopieren Sie zuerst jeden Ordner als %1 auf seinen Host.</translation>
+    </message>
+    <message>
+        <source>Stops the server for good, because the plan no longer has it.</source>
+        <translation>Stoppt den Server endgültig, da er nicht mehr im Plan enthalten ist.</translation>
+    </message>
+    <message>
+        <source>Its earlier bundle is missing or damaged, so all its files count as changed</source>
+        <translation>Sein früheres Bundle fehlt oder ist beschädigt, daher gelten alle seine Dateien als geändert</translation>
+    </message>
+    <message>
+        <source>These bundles have another database or Subversion password than the folders of: %1.</source>
+        <translation>Diese Bundles haben ein anderes Datenbank- oder Subversion-Passwort als die Ordner von: %1.</translation>
+    </message>
+    <message>
+        <source>Testing the services</source>
+        <translation>Dienste werden getestet</translation>
+    </message>
+    <message>
+        <source>The first deployment of the plan.</source>
+        <translation>Die erste Bereitstellung des Plans.</translation>
+    </message>
+    <message>
+        <source>Files were changed, but no setting of the plan.</source>
+        <translation>Dateien wurden geändert, aber keine Einstellung des Plans.</translation>
+    </message>
+    <message>
+        <source>No configuration file was changed.</source>
+        <translation>Keine Konfigurationsdatei wurde geändert.</translation>
+    </message>
+    <message>
+        <source>To prepare the host of a new node and start it, follow &quot;%1&quot; in its START-HERE.txt.</source>
+        <translation>Um den Host eines neuen Knotens vorzubereiten und den Knoten zu starten, folgen Sie „%1“ in seiner START-HERE.txt.</translation>
+    </message>
+    <message>
+        <source>Only Java and the installation folders were checked</source>
+        <translation>Nur Java und die Installationsordner wurden geprüft</translation>
+    </message>
+    <message>
+        <source>The folder of %1 belongs to another cluster.</source>
+        <translation>Der Ordner von %1 gehört zu einem anderen Cluster.</translation>
+    </message>
+    <message>
+        <source>An undo does not bring them back.</source>
+        <translation>Rückgängigmachen bringt sie nicht zurück.</translation>
+    </message>
+    <message>
+        <source>Compared with the bundles of %1. A node that has not installed those also gets their changes.</source>
+        <translation>Mit den Bundles vom %1 verglichen. Ein Knoten, der diese nicht installiert hat, erhält auch deren Änderungen.</translation>
+    </message>
+    <message>
+        <source>Nothing differs from the bundles of %1.</source>
+        <translation>Nichts weicht von den Bundles vom %1 ab.</translation>
+    </message>
+    <message>
+        <source>The undo replaces files that were edited on %1. The edited versions are kept in das-setup-backup.</source>
+        <translation>Das Rückgängigmachen ersetzt Dateien, die auf %1 bearbeitet wurden. Die bearbeiteten Fassungen bleiben in das-setup-backup erhalten.</translation>
+    </message>
+    <message>
+        <source>Change the files of running servers, which then use old and new values at once: %1.</source>
+        <translation>Dateien laufender Server ändern, die dann alte und neue Werte zugleich verwenden: %1.</translation>
+    </message>
+    <message>
+        <source>The servers may fail to start, or may lose events. To avoid this, correct the cause and test again.</source>
+        <translation>Die Server starten möglicherweise nicht oder verlieren Ereignisse. Um das zu vermeiden, beheben Sie die Ursache und testen Sie erneut.</translation>
+    </message>
+    <message>
+        <source>Continue although a test has failed?</source>
+        <translation>Trotz eines fehlgeschlagenen Tests fortfahren?</translation>
+    </message>
+    <message>
+        <source>Continue although a test has failed</source>
+        <translation>Trotz eines fehlgeschlagenen Tests fortfahren</translation>
+    </message>
+    <message>
+        <source>%1 does not support this deployment pattern</source>
+        <translation>%1 unterstützt dieses Bereitstellungsmuster nicht</translation>
+    </message>
+    <message>
+        <source>The plan has a value that it does not use</source>
+        <translation>Der Plan enthält einen Wert, den er nicht verwendet</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 (likewise for %n more servers)</source>
+        <translation>
+            <numerusform>%1 (ebenso bei %n weiteren Server)</numerusform>
+            <numerusform>%1 (ebenso bei %n weiteren Servern)</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>&amp;Restart anyway</source>
+        <translation>Trotzdem &amp;neu starten</translation>
+    </message>
+    <message>
+        <source>Bundles of %1</source>
+        <translation>Bundles: %1</translation>
+    </message>
+    <message>
+        <source>Folders of %1</source>
+        <translation>Ordner: %1</translation>
+    </message>
+    <message>
+        <source>Deployment of %1</source>
+        <translation>Bereitgestellt: %1</translation>
+    </message>
+    <message>
+        <source>Undo of %1</source>
+        <translation>Rückgängig: %1</translation>
+    </message>
+    <message>
+        <source>Use a supported pattern</source>
+        <translation>Verwenden Sie ein unterstütztes Muster</translation>
+    </message>
+    <message>
+        <source>On the Nodes page, let each new node take the settings of a running node</source>
+        <translation>Lassen Sie auf der Seite „Knoten“ jeden neuen Knoten die Einstellungen eines laufenden Knotens übernehmen</translation>
+    </message>
 </context>
 <context>
     <name>das::AccessPanel</name>
@@ -13103,47 +13223,50 @@
         <source>Include the whole product (about %1 each)</source>
         <translation>Gesamtes Produkt aufnehmen (je etwa %1)</translation>
     </message>
+    <message numerus="yes">
+        <source>Create %n bundles with %1 for %2?</source>
+        <comment>with 3 changes</comment>
+        <translation>
+            <numerusform>%n Bundle mit %1 für %2 erstellen?</numerusform>
+            <numerusform>%n Bundles mit %1 für %2 erstellen?</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n changes</source>
+        <translation>
+            <numerusform>%n Änderung</numerusform>
+            <numerusform>%n Änderungen</numerusform>
+        </translation>
+    </message>
     <message>
-        <source>Some nodes may refuse their bundle</source>
-        <translation>Einige Knoten lehnen ihr Bundle möglicherweise ab</translation>
+        <source>The bundles replace a password or the key</source>
+        <translation>Die Bundles ersetzen ein Passwort oder den Schlüssel</translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Create %n bundles anyway</source>
+        <translation>
+            <numerusform>Trotzdem %n Bundle &amp;erstellen</numerusform>
+            <numerusform>Trotzdem %n Bundles &amp;erstellen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>If the nodes are not installed yet, follow the runbook instead.</source>
+        <translation>Wenn die Knoten noch nicht installiert sind, folgen Sie stattdessen dem Runbook.</translation>
     </message>
 </context>
 <context>
-    <name>das::ChangeSummary</name>
-    <message>
-        <source>All servers stop, and then start in this order.</source>
-        <translation>Alle Server werden gestoppt und starten dann in dieser Reihenfolge.</translation>
-    </message>
-    <message>
-        <source>The servers start in this order.</source>
-        <translation>Die Server starten in dieser Reihenfolge.</translation>
-    </message>
-    <message>
-        <source>The nodes change one at a time, in this order. If one does not join again, it gets its old files back and the deployment stops.</source>
-        <translation>Die Knoten werden einzeln in dieser Reihenfolge geändert. Tritt einer nicht wieder bei, erhält er seine alten Dateien zurück, und die Bereitstellung stoppt.</translation>
-    </message>
+    <name>das::ChangeList</name>
     <message>
         <source>Changes</source>
         <translation>Änderungen</translation>
     </message>
     <message>
-        <source>What will happen</source>
-        <translation>Was geschehen wird</translation>
+        <source>Discard this change</source>
+        <translation>Änderung verwerfen</translation>
     </message>
     <message>
-        <source>change of the event ports</source>
-        <translation>Änderung der Ereignis-Ports</translation>
-    </message>
-    <message>
-        <source>What may be lost</source>
-        <translation>Was verloren gehen kann</translation>
-    </message>
-    <message numerus="yes">
-        <source>Events older than %n days will be deleted every day. An undo does not bring them back.</source>
-        <translation>
-            <numerusform>Ereignisse, die älter als %n Tag sind, werden täglich gelöscht. Rückgängigmachen bringt sie nicht zurück.</numerusform>
-            <numerusform>Ereignisse, die älter als %n Tage sind, werden täglich gelöscht. Rückgängigmachen bringt sie nicht zurück.</numerusform>
-        </translation>
+        <source>return to the deployed value</source>
+        <translation>Rückkehr zum bereitgestellten Wert</translation>
     </message>
 </context>
 <context>
@@ -13223,10 +13346,6 @@ vorher: %2</translation>
         <translation>Nach Datei gruppieren</translation>
     </message>
     <message>
-        <source>Show pass&amp;words</source>
-        <translation>&amp;Passwörter anzeigen</translation>
-    </message>
-    <message>
         <source>Passwords are hidden again when you leave the page.</source>
         <translation>Passwörter werden wieder ausgeblendet, wenn Sie die Seite verlassen.</translation>
     </message>
@@ -13272,6 +13391,10 @@ vorher: %2</translation>
     <message>
         <source>This file is moved into the backup.</source>
         <translation>Diese Datei wird in die Sicherung verschoben.</translation>
+    </message>
+    <message>
+        <source>Show passw&amp;ords</source>
+        <translation>&amp;Passwörter anzeigen</translation>
     </message>
 </context>
 <context>
@@ -13622,6 +13745,29 @@ vorher: %2</translation>
     </message>
 </context>
 <context>
+    <name>das::ConsequencesView</name>
+    <message>
+        <source>All servers stop, and then start in this order.</source>
+        <translation>Alle Server werden gestoppt und starten dann in dieser Reihenfolge.</translation>
+    </message>
+    <message>
+        <source>The servers start in this order.</source>
+        <translation>Die Server starten in dieser Reihenfolge.</translation>
+    </message>
+    <message>
+        <source>The nodes change one at a time, in this order. If one does not join again, it gets its old files back and the deployment stops.</source>
+        <translation>Die Knoten werden einzeln in dieser Reihenfolge geändert. Tritt einer nicht wieder bei, erhält er seine alten Dateien zurück, und die Bereitstellung stoppt.</translation>
+    </message>
+    <message>
+        <source>What will happen</source>
+        <translation>Was geschehen wird</translation>
+    </message>
+    <message>
+        <source>Afterwards</source>
+        <translation>Danach</translation>
+    </message>
+</context>
+<context>
     <name>das::DatabaseCreation</name>
     <message>
         <source>Creating the databases...</source>
@@ -13889,25 +14035,6 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
     </message>
 </context>
 <context>
-    <name>das::DeployModel</name>
-    <message>
-        <source>State</source>
-        <translation>Zustand</translation>
-    </message>
-    <message>
-        <source>Node</source>
-        <translation>Knoten</translation>
-    </message>
-    <message>
-        <source>Files</source>
-        <translation>Dateien</translation>
-    </message>
-    <message>
-        <source>Folder on this computer</source>
-        <translation>Ordner auf diesem Computer</translation>
-    </message>
-</context>
-<context>
     <name>das::DeployPage</name>
     <message>
         <source>%1 of %2</source>
@@ -14003,14 +14130,6 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
         <source>Chec&amp;k again</source>
         <translation>Erneut prü&amp;fen</translation>
     </message>
-    <message>
-        <source>This review changes nothing on the nodes.</source>
-        <translation>Diese Übersicht ändert nichts auf den Knoten.</translation>
-    </message>
-    <message>
-        <source>Compared with the nodes at %1. This review changes nothing on them.</source>
-        <translation>Um %1 mit den Knoten verglichen. Diese Übersicht ändert dort nichts.</translation>
-    </message>
     <message numerus="yes">
         <source>%n values differ</source>
         <translation>
@@ -14029,6 +14148,45 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
     <message>
         <source>The drawing shows the plan, and its arrows show the flow of events. Double-click a card to change its values, and click a range of nodes to unfold it.</source>
         <translation>Das Diagramm zeigt den Plan, und seine Pfeile zeigen den Weg der Ereignisse. Doppelklicken Sie auf eine Karte, um ihre Werte zu ändern, und klicken Sie auf einen Bereich von Knoten, um ihn aufzuklappen.</translation>
+    </message>
+    <message numerus="yes">
+        <source>The files were written, but %n errors remain</source>
+        <translation>
+            <numerusform>Die Dateien wurden geschrieben, aber %n Fehler bleibt</numerusform>
+            <numerusform>Die Dateien wurden geschrieben, aber %n Fehler bleiben</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Confirmations</source>
+        <translation>Bestätigungen</translation>
+    </message>
+    <message>
+        <source>Undo in progress</source>
+        <translation>Wird rückgängig gemacht</translation>
+    </message>
+    <message>
+        <source>&amp;Show history</source>
+        <translation>&amp;Verlauf anzeigen</translation>
+    </message>
+    <message>
+        <source>Last deployment: %1.</source>
+        <translation>Letzte Bereitstellung: %1.</translation>
+    </message>
+    <message>
+        <source>Review this again before you deploy</source>
+        <translation>Prüfen Sie dies vor dem Bereitstellen erneut</translation>
+    </message>
+    <message>
+        <source>The deployment has found something that the review did not show, and waits for you.</source>
+        <translation>Die Bereitstellung hat etwas gefunden, das die Überprüfung nicht gezeigt hat, und wartet auf Sie.</translation>
+    </message>
+    <message>
+        <source>Compared with the folders, which were last written on %1.</source>
+        <translation>Mit den Ordnern verglichen, zuletzt geschrieben am %1.</translation>
+    </message>
+    <message>
+        <source>Compared with the nodes at %1.</source>
+        <translation>Um %1 mit den Knoten verglichen.</translation>
     </message>
 </context>
 <context>
@@ -14053,8 +14211,8 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
         <translation>Die Zusammenfassung nennt die Knoten und Dateien.</translation>
     </message>
     <message>
-        <source>This deployment needs your consent</source>
-        <translation>Diese Bereitstellung braucht Ihre Zustimmung</translation>
+        <source>Your consent is needed</source>
+        <translation>Ihre Zustimmung ist nötig</translation>
     </message>
 </context>
 <context>
@@ -14078,6 +14236,10 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
     <message>
         <source>Open &amp;runbook</source>
         <translation>&amp;Runbook öffnen</translation>
+    </message>
+    <message>
+        <source>The hosts were last checked at %1</source>
+        <translation>Die Hosts wurden zuletzt um %1 geprüft</translation>
     </message>
 </context>
 <context>
@@ -14193,10 +14355,6 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
         <translation>SVNKit und Trilead (JAR-Dateien). Produktpakete enthalten sie nicht.</translation>
     </message>
     <message>
-        <source>removal of an SVN client library</source>
-        <translation>Entfernen einer SVN-Clientbibliothek</translation>
-    </message>
-    <message>
         <source>Simplest option. You deploy each artifact on every node.</source>
         <translation>Einfachste Option. Sie stellen jedes Artefakt auf jedem Knoten bereit.</translation>
     </message>
@@ -14207,6 +14365,10 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
     <message>
         <source>Tenant folders, client libraries</source>
         <translation>Mandantenordner, Bibliotheken</translation>
+    </message>
+    <message>
+        <source>change of the SVN client libraries</source>
+        <translation>Änderung der SVN-Clientbibliotheken</translation>
     </message>
 </context>
 <context>
@@ -14378,33 +14540,34 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
     </message>
 </context>
 <context>
-    <name>das::FolderRun</name>
+    <name>das::FolderTable</name>
     <message>
-        <source>The folders have changed since they were read, so the files that you have seen are out of date.</source>
-        <translation>Die Ordner haben sich seit dem Lesen geändert, daher sind die Dateien, die Sie gesehen haben, veraltet.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n servers are running</source>
-        <translation>
-            <numerusform>%n Server läuft</numerusform>
-            <numerusform>%n Server laufen</numerusform>
-        </translation>
+        <source>Node</source>
+        <translation>Knoten</translation>
     </message>
     <message>
-        <source>%1. Stop them first: a running server would use old and new values at once.</source>
-        <translation>%1. Stoppen Sie sie zuerst: Ein laufender Server würde alte und neue Werte zugleich verwenden.</translation>
+        <source>Folder on this computer</source>
+        <translation>Ordner auf diesem Computer</translation>
     </message>
     <message>
-        <source>&amp;Continue anyway</source>
-        <translation>Trotzd&amp;em fortfahren</translation>
+        <source>What happens</source>
+        <translation>Was geschieht</translation>
     </message>
     <message>
-        <source>Cancel</source>
-        <translation>Abbrechen</translation>
+        <source>Where it runs</source>
+        <translation>Wo er läuft</translation>
     </message>
     <message>
-        <source>&amp;Overwrite</source>
-        <translation>Über&amp;schreiben</translation>
+        <source>Choose...</source>
+        <translation>Wählen...</translation>
+    </message>
+    <message>
+        <source>The unpacked product pack that gets the files of this node. A missing or empty folder gets the product pack first.</source>
+        <translation>Das entpackte Produktpaket, das die Dateien dieses Knotens erhält. Ein fehlender oder leerer Ordner erhält zuerst das Produktpaket.</translation>
+    </message>
+    <message>
+        <source>Folder of %1</source>
+        <translation>Ordner von %1</translation>
     </message>
 </context>
 <context>
@@ -14478,20 +14641,8 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
         <translation>Knoten: %1</translation>
     </message>
     <message>
-        <source>The deployments that are in effect, newest first.</source>
-        <translation>Die wirksamen Bereitstellungen, die neueste zuerst.</translation>
-    </message>
-    <message>
         <source>&amp;Undo last deployment...</source>
         <translation>&amp;Letzte Bereitstellung rückgängig machen...</translation>
-    </message>
-    <message>
-        <source>Also restore files that were edited since</source>
-        <translation>Auch seither bearbeitete Dateien wiederherstellen</translation>
-    </message>
-    <message>
-        <source>The edited versions are kept in das-setup-backup.</source>
-        <translation>Die bearbeiteten Fassungen bleiben in das-setup-backup erhalten.</translation>
     </message>
     <message>
         <source>The nodes were not asked yet</source>
@@ -14533,18 +14684,6 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
         <translation>Die Liste wurde von den Knoten gelesen.</translation>
     </message>
     <message>
-        <source>View</source>
-        <translation>Ansicht</translation>
-    </message>
-    <message>
-        <source>Over SSH</source>
-        <translation>Über SSH</translation>
-    </message>
-    <message>
-        <source>Into DAS_HOME folders</source>
-        <translation>In DAS_HOME-Ordner</translation>
-    </message>
-    <message>
         <source>The last undo is not finished</source>
         <translation>Das letzte Rückgängigmachen ist nicht abgeschlossen</translation>
     </message>
@@ -14563,6 +14702,22 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
     <message>
         <source>To return to earlier settings, deploy an earlier plan.</source>
         <translation>Um zu früheren Einstellungen zurückzukehren, stellen Sie einen früheren Plan bereit.</translation>
+    </message>
+    <message>
+        <source>The deployments that are in effect and the last bundles, newest first.</source>
+        <translation>Die wirksamen Bereitstellungen und die letzten Bundles, die neuesten zuerst.</translation>
+    </message>
+    <message>
+        <source>Folders on this computer: %1</source>
+        <translation>Ordner auf diesem Computer: %1</translation>
+    </message>
+    <message>
+        <source>Bundles of %1</source>
+        <translation>Bundles: %1</translation>
+    </message>
+    <message>
+        <source>They are in %1. No node was seen to have installed them.</source>
+        <translation>Sie liegen in %1. Auf keinem Knoten wurde ihre Installation festgestellt.</translation>
     </message>
 </context>
 <context>
@@ -14834,24 +14989,8 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
 <context>
     <name>das::LocalDeployTarget</name>
     <message>
-        <source>up to date</source>
-        <translation>aktuell</translation>
-    </message>
-    <message>
-        <source>will be changed</source>
-        <translation>wird geändert</translation>
-    </message>
-    <message>
-        <source>Nodes</source>
-        <translation>Knoten</translation>
-    </message>
-    <message>
         <source>Reading the installation folders</source>
         <translation>Installationsordner werden gelesen</translation>
-    </message>
-    <message>
-        <source>&amp;Deploy</source>
-        <translation>Berei&amp;tstellen</translation>
     </message>
     <message numerus="yes">
         <source>%n nodes cannot be changed</source>
@@ -14860,36 +14999,13 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
             <numerusform>%n Knoten können nicht geändert werden</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>&amp;Deploy to %n nodes</source>
-        <translation>
-            <numerusform>Auf %n Kno&amp;ten bereitstellen</numerusform>
-            <numerusform>Auf %n Kno&amp;ten bereitstellen</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Choose a folder that contains the configuration of this node</source>
         <translation>Wählen Sie einen Ordner, der die Konfiguration dieses Knotens enthält</translation>
     </message>
     <message>
-        <source>no folder chosen</source>
-        <translation>kein Ordner gewählt</translation>
-    </message>
-    <message>
-        <source>will be unpacked</source>
-        <translation>wird entpackt</translation>
-    </message>
-    <message>
         <source>Choose the folders</source>
         <translation>Wählen Sie die Ordner</translation>
-    </message>
-    <message>
-        <source>Each node uses the folder with its name in it. Missing folders are unpacked from the product pack.</source>
-        <translation>Jeder Knoten verwendet darin den Ordner mit seinem Namen. Fehlende Ordner werden aus dem Produktpaket entpackt.</translation>
-    </message>
-    <message>
-        <source>Choose...</source>
-        <translation>Wählen...</translation>
     </message>
     <message>
         <source>Installation folder (DAS_HOME) of %1</source>
@@ -14907,13 +15023,6 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
         <source>change of the folders</source>
         <translation>Änderung der Ordner</translation>
     </message>
-    <message numerus="yes">
-        <source>Writing the files of %n nodes</source>
-        <translation>
-            <numerusform>Dateien von %n Knoten werden geschrieben</numerusform>
-            <numerusform>Dateien von %n Knoten werden geschrieben</numerusform>
-        </translation>
-    </message>
     <message>
         <source>%1: %2</source>
         <translation>%1: %2</translation>
@@ -14927,20 +15036,8 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
         <translation>In DAS_HO&amp;ME-Ordner</translation>
     </message>
     <message>
-        <source>not compared</source>
-        <translation>nicht verglichen</translation>
-    </message>
-    <message>
         <source>The changes cannot be computed yet</source>
         <translation>Die Änderungen können noch nicht berechnet werden</translation>
-    </message>
-    <message>
-        <source>Show the folder of each node</source>
-        <translation>Ordner jedes Knotens anzeigen</translation>
-    </message>
-    <message>
-        <source>Press Enter in a row to choose its folder.</source>
-        <translation>Drücken Sie in einer Zeile die Eingabetaste, um ihren Ordner zu wählen.</translation>
     </message>
     <message>
         <source>Choose the product pack, which is needed to fill this folder</source>
@@ -14949,10 +15046,6 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
     <message>
         <source>Write to folders on this computer.</source>
         <translation>Ordner auf diesem Computer.</translation>
-    </message>
-    <message>
-        <source>Choose their parent folder below. The paths on the hosts stay as they are in the plan.</source>
-        <translation>Wählen Sie unten ihren übergeordneten Ordner. Die Pfade auf den Hosts bleiben wie im Plan angegeben.</translation>
     </message>
     <message>
         <source>Each folder has a script that checks its host.</source>
@@ -14969,28 +15062,120 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
             <numerusform>%n Knoten haben keinen Ordner und werden übersprungen</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>The product pack is unpacked into %n folders first</source>
-        <translation>
-            <numerusform>Das Produktpaket wird zuerst in %n Ordner entpackt</numerusform>
-            <numerusform>Das Produktpaket wird zuerst in %n Ordner entpackt</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Show the folders</source>
-        <translation>Ordner anzeigen</translation>
-    </message>
-    <message>
-        <source>Ch&amp;oose...</source>
-        <translation>&amp;Wählen...</translation>
-    </message>
     <message>
         <source>Write the folders of %1?</source>
         <translation>Ordner von %1 schreiben?</translation>
     </message>
     <message>
-        <source>only a copy; create bundles</source>
-        <translation>nur eine Kopie; erstellen Sie Bundles</translation>
+        <source>Enter the full path of the folder</source>
+        <translation>Geben Sie den vollständigen Pfad des Ordners ein</translation>
+    </message>
+    <message>
+        <source>Choose another folder, because you cannot write into %1</source>
+        <translation>Wählen Sie einen anderen Ordner, da Sie in %1 nicht schreiben können</translation>
+    </message>
+    <message>
+        <source>&amp;Find them in one folder...</source>
+        <translation>In einem Or&amp;dner suchen...</translation>
+    </message>
+    <message>
+        <source>Gives each node one of the unpacked packs in that folder, or a new folder there.</source>
+        <translation>Gibt jedem Knoten eines der entpackten Pakete in diesem Ordner oder dort einen neuen Ordner.</translation>
+    </message>
+    <message>
+        <source>Folders</source>
+        <translation>Ordner</translation>
+    </message>
+    <message>
+        <source>Run them in these folders</source>
+        <translation>In diesen Ordnern ausführen</translation>
+    </message>
+    <message>
+        <source>The nodes run in other folders than these.</source>
+        <translation>Die Knoten laufen in anderen Ordnern.</translation>
+    </message>
+    <message>
+        <source>No folder is chosen</source>
+        <translation>Kein Ordner gewählt</translation>
+    </message>
+    <message>
+        <source>Only a copy; create bundles</source>
+        <translation>Nur eine Kopie; erstellen Sie Bundles</translation>
+    </message>
+    <message>
+        <source>Reading...</source>
+        <translation>Wird gelesen...</translation>
+    </message>
+    <message>
+        <source>Not compared</source>
+        <translation>Nicht verglichen</translation>
+    </message>
+    <message>
+        <source>The pack is unpacked and configured</source>
+        <translation>Paket wird entpackt und konfiguriert</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n files change</source>
+        <translation>
+            <numerusform>%n Datei ändert sich</numerusform>
+            <numerusform>%n Dateien ändern sich</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The start command changes</source>
+        <translation>Der Startbefehl ändert sich</translation>
+    </message>
+    <message>
+        <source>Only its record changes</source>
+        <translation>Nur sein Eintrag ändert sich</translation>
+    </message>
+    <message>
+        <source>Up to date</source>
+        <translation>Aktuell</translation>
+    </message>
+    <message numerus="yes">
+        <source>Write %n changes into the folders of %1?</source>
+        <translation>
+            <numerusform>%n Änderung in die Ordner von %1 schreiben?</numerusform>
+            <numerusform>%n Änderungen in die Ordner von %1 schreiben?</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Go to the folder</source>
+        <translation>Zum Ordner</translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Write %n folders anyway</source>
+        <translation>
+            <numerusform>Trotzdem %n Ordner schr&amp;eiben</numerusform>
+            <numerusform>Trotzdem %n Ordner schr&amp;eiben</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>&amp;Write folders</source>
+        <translation>Ordner schr&amp;eiben</translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Write %n folders</source>
+        <translation>
+            <numerusform>%n Ordner schr&amp;eiben</numerusform>
+            <numerusform>%n Ordner schr&amp;eiben</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %n folders written</source>
+        <translation>
+            <numerusform>%1 von %n Ordner geschrieben</numerusform>
+            <numerusform>%1 von %n Ordnern geschrieben</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 (%2)</source>
+        <translation>%1 (%2)</translation>
+    </message>
+    <message>
+        <source>Written to %1.</source>
+        <translation>Geschrieben nach %1.</translation>
     </message>
 </context>
 <context>
@@ -15022,6 +15207,17 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
     <message>
         <source>New lines appear as the server writes them.</source>
         <translation>Neue Zeilen erscheinen, sobald der Server sie schreibt.</translation>
+    </message>
+</context>
+<context>
+    <name>das::LossBox</name>
+    <message>
+        <source>What may be lost</source>
+        <translation>Was verloren gehen kann</translation>
+    </message>
+    <message>
+        <source>change of the event ports</source>
+        <translation>Änderung der Ereignis-Ports</translation>
     </message>
 </context>
 <context>
@@ -15217,6 +15413,21 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
         <source>The hosts were not checked</source>
         <translation>Die Hosts wurden nicht geprüft</translation>
     </message>
+    <message>
+        <source>The hosts were not checked after your change</source>
+        <translation>Die Hosts wurden nach Ihrer Änderung nicht geprüft</translation>
+    </message>
+    <message>
+        <source>The check at %1 found the following issues.</source>
+        <translation>Die Prüfung um %1 hat folgende Probleme gefunden.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n hosts were not checked</source>
+        <translation>
+            <numerusform>%n Host wurde nicht geprüft</numerusform>
+            <numerusform>%n Hosts wurden nicht geprüft</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>das::NodeTable</name>
@@ -15386,10 +15597,6 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
         <translation>Falsche Paketversion</translation>
     </message>
     <message>
-        <source>Reading the product pack</source>
-        <translation>Produktpaket wird gelesen</translation>
-    </message>
-    <message>
         <source>Choose a pack of the planned version</source>
         <translation>Wählen Sie ein Paket der geplanten Version</translation>
     </message>
@@ -15546,8 +15753,8 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
 <context>
     <name>das::PathList</name>
     <message>
-        <source>Re&amp;move</source>
-        <translation>&amp;Entfernen</translation>
+        <source>One path per line</source>
+        <translation>Ein Pfad pro Zeile</translation>
     </message>
 </context>
 <context>
@@ -16048,13 +16255,6 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
         <source>change of the last deployment</source>
         <translation>Änderung der letzten Bereitstellung</translation>
     </message>
-    <message numerus="yes">
-        <source>%n nodes were not compared, because the product pack is missing</source>
-        <translation>
-            <numerusform>%n Knoten wurde nicht verglichen, da das Produktpaket fehlt</numerusform>
-            <numerusform>%n Knoten wurden nicht verglichen, da das Produktpaket fehlt</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Apply fix</source>
         <translation>Korrektur anwenden</translation>
@@ -16076,7 +16276,7 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
     </message>
     <message>
         <source>S&amp;top test</source>
-        <translation>&amp;Test stoppen</translation>
+        <translation>Test st&amp;oppen</translation>
     </message>
     <message>
         <source>&amp;Test again</source>
@@ -16087,16 +16287,8 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
         <translation>&amp;Alle testen</translation>
     </message>
     <message>
-        <source>The bundles get another %1 password than the folders have</source>
-        <translation>Die Bundles erhalten ein anderes %1-Passwort als die Ordner</translation>
-    </message>
-    <message>
         <source>Not everything was tested</source>
         <translation>Nicht alles wurde getestet</translation>
-    </message>
-    <message>
-        <source>The bundles get another administrator password than the folders have</source>
-        <translation>Die Bundles erhalten ein anderes Administratorpasswort als die Ordner</translation>
     </message>
     <message>
         <source>Enter the cluster&apos;s existing administrator password</source>
@@ -16185,10 +16377,6 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
         <translation>Das Passwort ist im Schlüsselbund gespeichert, nicht im Plan.</translation>
     </message>
     <message>
-        <source>Passwords are not stored in the plan.</source>
-        <translation>Passwörter werden nicht im Plan gespeichert.</translation>
-    </message>
-    <message>
         <source>Save the password in the &amp;keyring</source>
         <translation>Passwort &amp;im Schlüsselbund speichern</translation>
     </message>
@@ -16218,63 +16406,6 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
     <message>
         <source>The cluster&apos;s key is in %1. Back up that folder.</source>
         <translation>Der Schlüssel des Clusters liegt in %1. Sichern Sie diesen Ordner.</translation>
-    </message>
-</context>
-<context>
-    <name>das::ReviewDialog</name>
-    <message>
-        <source>Undo this deployment?</source>
-        <translation>Diese Bereitstellung rückgängig machen?</translation>
-    </message>
-    <message>
-        <source>Deploy these changes?</source>
-        <translation>Diese Änderungen bereitstellen?</translation>
-    </message>
-    <message>
-        <source>&amp;Show changes</source>
-        <translation>Ä&amp;nderungen anzeigen</translation>
-    </message>
-    <message>
-        <source>&amp;Undo deployment</source>
-        <translation>Bereitstellung &amp;rückgängig machen</translation>
-    </message>
-    <message>
-        <source>&amp;Deploy</source>
-        <translation>Berei&amp;tstellen</translation>
-    </message>
-    <message>
-        <source>Review</source>
-        <translation>Überprüfung</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>Abbrechen</translation>
-    </message>
-    <message>
-        <source>&amp;Hide changes</source>
-        <translation>Ä&amp;nderungen ausblenden</translation>
-    </message>
-    <message>
-        <source>%1. Stop them first: a running server would use old and new values at once.</source>
-        <translation>%1. Stoppen Sie sie zuerst: Ein laufender Server würde alte und neue Werte zugleich verwenden.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n servers are running</source>
-        <translation>
-            <numerusform>%n Server läuft</numerusform>
-            <numerusform>%n Server laufen</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>das::ReviewSummaryView</name>
-    <message>
-        <source>Summary</source>
-        <translation>Zusammenfassung</translation>
-    </message>
-    <message>
-        <source>What will change on the nodes, and which servers will restart.</source>
-        <translation>Was sich auf den Knoten ändern wird und welche Server neu starten werden.</translation>
     </message>
 </context>
 <context>
@@ -16602,7 +16733,7 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
     </message>
     <message>
         <source>&amp;Resume from %1</source>
-        <translation>Ab %1 fo&amp;rtsetzen</translation>
+        <translation>Ab %1 for&amp;tsetzen</translation>
     </message>
     <message>
         <source>Stops after the current step. Running servers keep running.</source>
@@ -16721,6 +16852,13 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
         <source>Some removed nodes cannot be reached</source>
         <translation>Einige entfernte Knoten sind nicht erreichbar</translation>
     </message>
+    <message numerus="yes">
+        <source>&amp;Deploy to %n nodes anyway</source>
+        <translation>
+            <numerusform>Trotzdem auf %n Kno&amp;ten bereitstellen</numerusform>
+            <numerusform>Trotzdem auf %n Kno&amp;ten bereitstellen</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>das::StartPage</name>
@@ -16828,6 +16966,25 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
     <message>
         <source>History</source>
         <translation>Verlauf</translation>
+    </message>
+    <message>
+        <source>All clusters</source>
+        <translation>Alle Cluster</translation>
+    </message>
+</context>
+<context>
+    <name>das::UndoTarget</name>
+    <message>
+        <source>Undo the last deployment</source>
+        <translation>Letzte Bereitstellung rückgängig machen</translation>
+    </message>
+    <message>
+        <source>Undo the last deployment of %1?</source>
+        <translation>Letzte Bereitstellung von %1 rückgängig machen?</translation>
+    </message>
+    <message>
+        <source>&amp;Undo deployment</source>
+        <translation>Berei&amp;tstellung rückgängig machen</translation>
     </message>
 </context>
 <context>

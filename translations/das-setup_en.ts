@@ -277,13 +277,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%1: %n servers have the same issue</source>
-        <translation>
-            <numerusform>%1: %n server has the same issue</numerusform>
-            <numerusform>%1: %n servers have the same issue</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>Exists, with %n tables</source>
         <translation>
             <numerusform>Exists, with %n table</numerusform>
@@ -383,16 +376,6 @@
         <translation>
             <numerusform>%n bundle is ready to hand over</numerusform>
             <numerusform>%n bundles are ready to hand over</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>das::ChangeSummary</name>
-    <message numerus="yes">
-        <source>Events older than %n days will be deleted every day. An undo does not bring them back.</source>
-        <translation>
-            <numerusform>Events older than %n day will be deleted every day. An undo does not bring them back.</numerusform>
-            <numerusform>Events older than %n days will be deleted every day. An undo does not bring them back.</numerusform>
         </translation>
     </message>
 </context>
@@ -540,16 +523,6 @@
     </message>
 </context>
 <context>
-    <name>das::FolderRun</name>
-    <message numerus="yes">
-        <source>%n servers are running</source>
-        <translation>
-            <numerusform>%n server is running</numerusform>
-            <numerusform>%n servers are running</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>das::HistoryPage</name>
     <message numerus="yes">
         <source>%n deployments can be undone</source>
@@ -648,31 +621,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>&amp;Deploy to %n nodes</source>
-        <translation>
-            <numerusform>&amp;Deploy to %n node</numerusform>
-            <numerusform>&amp;Deploy to %n nodes</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Writing the files of %n nodes</source>
-        <translation>
-            <numerusform>Writing the files of %n node</numerusform>
-            <numerusform>Writing the files of %n nodes</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n nodes have no folder and are skipped</source>
         <translation>
             <numerusform>%n node has no folder and is skipped</numerusform>
             <numerusform>%n nodes have no folder and are skipped</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>The product pack is unpacked into %n folders first</source>
-        <translation>
-            <numerusform>The product pack is unpacked into %n folder first</numerusform>
-            <numerusform>The product pack is unpacked into %n folders first</numerusform>
         </translation>
     </message>
 </context>
@@ -836,13 +788,6 @@
 <context>
     <name>das::ReadinessPanel</name>
     <message numerus="yes">
-        <source>%n nodes were not compared, because the product pack is missing</source>
-        <translation>
-            <numerusform>%n node was not compared, because the product pack is missing</numerusform>
-            <numerusform>%n nodes were not compared, because the product pack is missing</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n more rows follow when those above are resolved</source>
         <translation>
             <numerusform>%n more row follows when those above are resolved</numerusform>
@@ -882,16 +827,6 @@
         <translation>
             <numerusform>%n password is missing</numerusform>
             <numerusform>%n passwords are missing</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>das::ReviewDialog</name>
-    <message numerus="yes">
-        <source>%n servers are running</source>
-        <translation>
-            <numerusform>%n server is running</numerusform>
-            <numerusform>%n servers are running</numerusform>
         </translation>
     </message>
 </context>

@@ -8538,10 +8538,6 @@
         <translation>Solo instala los archivos en carpetas de este equipo. No comprueba ningún host, no inicia ningún servidor ni cambia nada fuera de las carpetas</translation>
     </message>
     <message>
-        <source>Checks only Java and the installation folder of each host</source>
-        <translation>Comprueba solo Java y la carpeta de instalación de cada host</translation>
-    </message>
-    <message>
         <source>Stop these servers?</source>
         <translation>¿Detener estos servidores?</translation>
     </message>
@@ -9246,10 +9242,6 @@
     <message>
         <source>Start failed</source>
         <translation>Inicio fallido</translation>
-    </message>
-    <message>
-        <source>Working</source>
-        <translation>Funciona</translation>
     </message>
     <message>
         <source>Failing</source>
@@ -10741,10 +10733,6 @@
         <translation>Para iniciar un nodo con sus roles, ejecute esto en su carpeta, en su host: %1</translation>
     </message>
     <message>
-        <source>Start the nodes in this order: %1</source>
-        <translation>Inicie los nodos en este orden: %1</translation>
-    </message>
-    <message>
         <source>The folders that this deployment created are deleted, or renamed if they contain more than the product pack.</source>
         <translation>Las carpetas que creó este despliegue se eliminan, o se renombran si contienen algo más que la distribución del producto.</translation>
     </message>
@@ -10779,10 +10767,6 @@
     <message>
         <source>Remove Secure Vault from the plan</source>
         <translation>Quitar Secure Vault del plan</translation>
-    </message>
-    <message>
-        <source>Continue with START-HERE.txt in each changed folder. The runbook is %1</source>
-        <translation>Continúe con START-HERE.txt en cada carpeta modificada. El runbook es %1</translation>
     </message>
     <message>
         <source>Run `das-setup databases --create --tables`</source>
@@ -11007,13 +10991,6 @@
     <message>
         <source>Enter the SSH user, which is empty. If %1 is the right user: %2</source>
         <translation>Introduzca el usuario SSH, que está vacío. Si %1 es el usuario correcto: %2</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1: %n servers have the same issue</source>
-        <translation>
-            <numerusform>%1: %n servidor tiene el mismo problema</numerusform>
-            <numerusform>%1: %n servidores tienen el mismo problema</numerusform>
-        </translation>
     </message>
     <message>
         <source>The user can sign in and create the databases</source>
@@ -12007,10 +11984,6 @@
         <translation>--out: indique un nombre de archivo. No se admite el nombre «-» para la salida estándar</translation>
     </message>
     <message>
-        <source>The test found all of them, but check its warnings.</source>
-        <translation>La prueba las encontró todas, pero revise sus advertencias.</translation>
-    </message>
-    <message>
         <source>The empty file %1 is not copied; copy it from %2</source>
         <translation>El archivo vacío %1 no se copia; cópielo de %2</translation>
     </message>
@@ -12933,6 +12906,153 @@
         <extracomment>%1 is like &quot;indexer2 is in another network&quot;, and %2 is a sentence about the other nodes.</extracomment>
         <translation>%1. %2 ¿Es intencionado?</translation>
     </message>
+    <message>
+        <source>Changed files of %1: %2</source>
+        <translation>Archivos cambiados de %1: %2</translation>
+    </message>
+    <message>
+        <source>Checks only Java and the installation folder of each host, and tests no service before a restart</source>
+        <translation>Comprueba solo Java y la carpeta de instalación de cada host, y no prueba ningún servicio antes de un reinicio</translation>
+    </message>
+    <message>
+        <source>Who gets what, in this order</source>
+        <translation>Quién recibe qué, en este orden</translation>
+    </message>
+    <message>
+        <source>The runbook is %1</source>
+        <translation>El runbook es %1</translation>
+    </message>
+    <message>
+        <source>Sets max_connections to %1 on %2.</source>
+        <translation>Establece max_connections en %1 en %2.</translation>
+    </message>
+    <message>
+        <source>Resolves the warnings of the connection test.</source>
+        <translation>Resuelve las advertencias de la prueba de conexión.</translation>
+    </message>
+    <message>
+        <source>A server that runs in a copy of its folder needs a bundle instead.</source>
+        <translation>Un servidor que se ejecuta en una copia de su carpeta necesita un paquete en su lugar.</translation>
+    </message>
+    <message>
+        <source>First copy each folder to its host, as %1.</source>
+        <translation>Copie primero cada carpeta a su host, como %1.</translation>
+    </message>
+    <message>
+        <source>Stops the server for good, because the plan no longer has it.</source>
+        <translation>Detiene el servidor definitivamente, porque ya no está en el plan.</translation>
+    </message>
+    <message>
+        <source>Its earlier bundle is missing or damaged, so all its files count as changed</source>
+        <translation>Su paquete anterior falta o está dañado, así que todos sus archivos cuentan como cambiados</translation>
+    </message>
+    <message>
+        <source>These bundles have another database or Subversion password than the folders of: %1.</source>
+        <translation>Estos paquetes tienen una contraseña de base de datos o de Subversion distinta de la de las carpetas de: %1.</translation>
+    </message>
+    <message>
+        <source>Testing the services</source>
+        <translation>Probando los servicios</translation>
+    </message>
+    <message>
+        <source>The first deployment of the plan.</source>
+        <translation>El primer despliegue del plan.</translation>
+    </message>
+    <message>
+        <source>Files were changed, but no setting of the plan.</source>
+        <translation>Se modificaron archivos, pero ningún ajuste del plan.</translation>
+    </message>
+    <message>
+        <source>No configuration file was changed.</source>
+        <translation>No se modificó ningún archivo de configuración.</translation>
+    </message>
+    <message>
+        <source>To prepare the host of a new node and start it, follow &quot;%1&quot; in its START-HERE.txt.</source>
+        <translation>Para preparar el host de un nodo nuevo e iniciarlo, siga &quot;%1&quot; en su START-HERE.txt.</translation>
+    </message>
+    <message>
+        <source>Only Java and the installation folders were checked</source>
+        <translation>Solo se comprobaron Java y las carpetas de instalación</translation>
+    </message>
+    <message>
+        <source>The folder of %1 belongs to another cluster.</source>
+        <translation>La carpeta de %1 pertenece a otro clúster.</translation>
+    </message>
+    <message>
+        <source>An undo does not bring them back.</source>
+        <translation>Deshacer no los recupera.</translation>
+    </message>
+    <message>
+        <source>Compared with the bundles of %1. A node that has not installed those also gets their changes.</source>
+        <translation>Comparado con los paquetes del %1. Un nodo que no los haya instalado recibe también sus cambios.</translation>
+    </message>
+    <message>
+        <source>Nothing differs from the bundles of %1.</source>
+        <translation>Nada difiere de los paquetes del %1.</translation>
+    </message>
+    <message>
+        <source>The undo replaces files that were edited on %1. The edited versions are kept in das-setup-backup.</source>
+        <translation>Al deshacer se reemplazan archivos editados en %1. Las versiones editadas se conservan en das-setup-backup.</translation>
+    </message>
+    <message>
+        <source>Change the files of running servers, which then use old and new values at once: %1.</source>
+        <translation>Cambiar los archivos de servidores en ejecución, que usarán valores antiguos y nuevos a la vez: %1.</translation>
+    </message>
+    <message>
+        <source>The servers may fail to start, or may lose events. To avoid this, correct the cause and test again.</source>
+        <translation>Los servidores podrían no iniciarse o perder eventos. Para evitarlo, corrija la causa y repita la prueba.</translation>
+    </message>
+    <message>
+        <source>Continue although a test has failed?</source>
+        <translation>¿Continuar aunque haya fallado una prueba?</translation>
+    </message>
+    <message>
+        <source>Continue although a test has failed</source>
+        <translation>Continuar aunque haya fallado una prueba</translation>
+    </message>
+    <message>
+        <source>%1 does not support this deployment pattern</source>
+        <translation>%1 no admite este patrón de despliegue</translation>
+    </message>
+    <message>
+        <source>The plan has a value that it does not use</source>
+        <translation>El plan tiene un valor que no usa</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 (likewise for %n more servers)</source>
+        <translation>
+            <numerusform>%1 (igual en %n servidor más)</numerusform>
+            <numerusform>%1 (igual en %n servidores más)</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>&amp;Restart anyway</source>
+        <translation>&amp;Reiniciar de todos modos</translation>
+    </message>
+    <message>
+        <source>Bundles of %1</source>
+        <translation>Paquetes: %1</translation>
+    </message>
+    <message>
+        <source>Folders of %1</source>
+        <translation>Carpetas: %1</translation>
+    </message>
+    <message>
+        <source>Deployment of %1</source>
+        <translation>Despliegue: %1</translation>
+    </message>
+    <message>
+        <source>Undo of %1</source>
+        <translation>Deshecho: %1</translation>
+    </message>
+    <message>
+        <source>Use a supported pattern</source>
+        <translation>Use un patrón admitido</translation>
+    </message>
+    <message>
+        <source>On the Nodes page, let each new node take the settings of a running node</source>
+        <translation>En la página Nodos, haga que cada nodo nuevo tome la configuración de un nodo en ejecución</translation>
+    </message>
 </context>
 <context>
     <name>das::AccessPanel</name>
@@ -13103,47 +13223,50 @@
         <source>Include the whole product (about %1 each)</source>
         <translation>Incluir el producto completo (unos %1 cada uno)</translation>
     </message>
+    <message numerus="yes">
+        <source>Create %n bundles with %1 for %2?</source>
+        <comment>with 3 changes</comment>
+        <translation>
+            <numerusform>¿Crear %n paquete con %1 para %2?</numerusform>
+            <numerusform>¿Crear %n paquetes con %1 para %2?</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n changes</source>
+        <translation>
+            <numerusform>%n cambio</numerusform>
+            <numerusform>%n cambios</numerusform>
+        </translation>
+    </message>
     <message>
-        <source>Some nodes may refuse their bundle</source>
-        <translation>Algunos nodos podrían rechazar su paquete</translation>
+        <source>The bundles replace a password or the key</source>
+        <translation>Los paquetes reemplazan una contraseña o la clave</translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Create %n bundles anyway</source>
+        <translation>
+            <numerusform>&amp;Crear %n paquete igualmente</numerusform>
+            <numerusform>&amp;Crear %n paquetes igualmente</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>If the nodes are not installed yet, follow the runbook instead.</source>
+        <translation>Si los nodos aún no están instalados, siga el runbook en su lugar.</translation>
     </message>
 </context>
 <context>
-    <name>das::ChangeSummary</name>
-    <message>
-        <source>All servers stop, and then start in this order.</source>
-        <translation>Todos los servidores se detienen y después se inician en este orden.</translation>
-    </message>
-    <message>
-        <source>The servers start in this order.</source>
-        <translation>Los servidores se inician en este orden.</translation>
-    </message>
-    <message>
-        <source>The nodes change one at a time, in this order. If one does not join again, it gets its old files back and the deployment stops.</source>
-        <translation>Los nodos cambian de uno en uno, en este orden. Si uno no vuelve a unirse, recupera sus archivos anteriores y el despliegue se detiene.</translation>
-    </message>
+    <name>das::ChangeList</name>
     <message>
         <source>Changes</source>
         <translation>Cambios</translation>
     </message>
     <message>
-        <source>What will happen</source>
-        <translation>Qué va a ocurrir</translation>
+        <source>Discard this change</source>
+        <translation>Descartar cambio</translation>
     </message>
     <message>
-        <source>change of the event ports</source>
-        <translation>cambio de los puertos de eventos</translation>
-    </message>
-    <message>
-        <source>What may be lost</source>
-        <translation>Qué se puede perder</translation>
-    </message>
-    <message numerus="yes">
-        <source>Events older than %n days will be deleted every day. An undo does not bring them back.</source>
-        <translation>
-            <numerusform>Los eventos de más de %n día se eliminarán cada día. Deshacer no los recupera.</numerusform>
-            <numerusform>Los eventos de más de %n días se eliminarán cada día. Deshacer no los recupera.</numerusform>
-        </translation>
+        <source>return to the deployed value</source>
+        <translation>vuelta al valor desplegado</translation>
     </message>
 </context>
 <context>
@@ -13223,10 +13346,6 @@ antes: %2</translation>
         <translation>Agrupar por archivo</translation>
     </message>
     <message>
-        <source>Show pass&amp;words</source>
-        <translation>Most&amp;rar contraseñas</translation>
-    </message>
-    <message>
         <source>Passwords are hidden again when you leave the page.</source>
         <translation>Las contraseñas se vuelven a ocultar al salir de la página.</translation>
     </message>
@@ -13272,6 +13391,10 @@ antes: %2</translation>
     <message>
         <source>This file is moved into the backup.</source>
         <translation>Este archivo se mueve a la copia de seguridad.</translation>
+    </message>
+    <message>
+        <source>Show passw&amp;ords</source>
+        <translation>&amp;Mostrar contraseñas</translation>
     </message>
 </context>
 <context>
@@ -13622,6 +13745,29 @@ antes: %2</translation>
     </message>
 </context>
 <context>
+    <name>das::ConsequencesView</name>
+    <message>
+        <source>All servers stop, and then start in this order.</source>
+        <translation>Todos los servidores se detienen y después se inician en este orden.</translation>
+    </message>
+    <message>
+        <source>The servers start in this order.</source>
+        <translation>Los servidores se inician en este orden.</translation>
+    </message>
+    <message>
+        <source>The nodes change one at a time, in this order. If one does not join again, it gets its old files back and the deployment stops.</source>
+        <translation>Los nodos cambian de uno en uno, en este orden. Si uno no vuelve a unirse, recupera sus archivos anteriores y el despliegue se detiene.</translation>
+    </message>
+    <message>
+        <source>What will happen</source>
+        <translation>Qué va a ocurrir</translation>
+    </message>
+    <message>
+        <source>Afterwards</source>
+        <translation>Después</translation>
+    </message>
+</context>
+<context>
     <name>das::DatabaseCreation</name>
     <message>
         <source>Creating the databases...</source>
@@ -13889,25 +14035,6 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
     </message>
 </context>
 <context>
-    <name>das::DeployModel</name>
-    <message>
-        <source>State</source>
-        <translation>Estado</translation>
-    </message>
-    <message>
-        <source>Node</source>
-        <translation>Nodo</translation>
-    </message>
-    <message>
-        <source>Files</source>
-        <translation>Archivos</translation>
-    </message>
-    <message>
-        <source>Folder on this computer</source>
-        <translation>Carpeta en este equipo</translation>
-    </message>
-</context>
-<context>
     <name>das::DeployPage</name>
     <message>
         <source>%1 of %2</source>
@@ -14003,14 +14130,6 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
         <source>Chec&amp;k again</source>
         <translation>&amp;Volver a comprobar</translation>
     </message>
-    <message>
-        <source>This review changes nothing on the nodes.</source>
-        <translation>Esta revisión no cambia nada en los nodos.</translation>
-    </message>
-    <message>
-        <source>Compared with the nodes at %1. This review changes nothing on them.</source>
-        <translation>Comparado con los nodos a las %1. Esta revisión no cambia nada en ellos.</translation>
-    </message>
     <message numerus="yes">
         <source>%n values differ</source>
         <translation>
@@ -14029,6 +14148,45 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
     <message>
         <source>The drawing shows the plan, and its arrows show the flow of events. Double-click a card to change its values, and click a range of nodes to unfold it.</source>
         <translation>El diagrama muestra el plan, y sus flechas muestran el flujo de eventos. Haga doble clic en una tarjeta para cambiar sus valores, y haga clic en un rango de nodos para desplegarlo.</translation>
+    </message>
+    <message numerus="yes">
+        <source>The files were written, but %n errors remain</source>
+        <translation>
+            <numerusform>Se escribieron los archivos, pero queda %n error</numerusform>
+            <numerusform>Se escribieron los archivos, pero quedan %n errores</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Confirmations</source>
+        <translation>Confirmaciones</translation>
+    </message>
+    <message>
+        <source>Undo in progress</source>
+        <translation>Deshaciendo</translation>
+    </message>
+    <message>
+        <source>&amp;Show history</source>
+        <translation>Mostrar h&amp;istorial</translation>
+    </message>
+    <message>
+        <source>Last deployment: %1.</source>
+        <translation>Último despliegue: %1.</translation>
+    </message>
+    <message>
+        <source>Review this again before you deploy</source>
+        <translation>Revise esto de nuevo antes de desplegar</translation>
+    </message>
+    <message>
+        <source>The deployment has found something that the review did not show, and waits for you.</source>
+        <translation>El despliegue encontró algo que la revisión no mostraba y espera su respuesta.</translation>
+    </message>
+    <message>
+        <source>Compared with the folders, which were last written on %1.</source>
+        <translation>Comparado con las carpetas, escritas por última vez el %1.</translation>
+    </message>
+    <message>
+        <source>Compared with the nodes at %1.</source>
+        <translation>Comparado con los nodos a las %1.</translation>
     </message>
 </context>
 <context>
@@ -14053,8 +14211,8 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
         <translation>El resumen indica los nodos y los archivos.</translation>
     </message>
     <message>
-        <source>This deployment needs your consent</source>
-        <translation>Este despliegue necesita su consentimiento</translation>
+        <source>Your consent is needed</source>
+        <translation>Se necesita su consentimiento</translation>
     </message>
 </context>
 <context>
@@ -14078,6 +14236,10 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
     <message>
         <source>Open &amp;runbook</source>
         <translation>Abrir &amp;runbook</translation>
+    </message>
+    <message>
+        <source>The hosts were last checked at %1</source>
+        <translation>Los hosts se comprobaron por última vez a las %1</translation>
     </message>
 </context>
 <context>
@@ -14193,10 +14355,6 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
         <translation>SVNKit y Trilead (archivos jar). Las distribuciones del producto no los incluyen.</translation>
     </message>
     <message>
-        <source>removal of an SVN client library</source>
-        <translation>eliminación de una biblioteca cliente de SVN</translation>
-    </message>
-    <message>
         <source>Simplest option. You deploy each artifact on every node.</source>
         <translation>La opción más sencilla. Usted despliega cada artefacto en todos los nodos.</translation>
     </message>
@@ -14207,6 +14365,10 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
     <message>
         <source>Tenant folders, client libraries</source>
         <translation>Carpetas de inquilinos, bibliotecas</translation>
+    </message>
+    <message>
+        <source>change of the SVN client libraries</source>
+        <translation>cambio de las bibliotecas cliente de SVN</translation>
     </message>
 </context>
 <context>
@@ -14378,33 +14540,34 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
     </message>
 </context>
 <context>
-    <name>das::FolderRun</name>
+    <name>das::FolderTable</name>
     <message>
-        <source>The folders have changed since they were read, so the files that you have seen are out of date.</source>
-        <translation>Las carpetas cambiaron desde que se leyeron, por lo que los archivos que vio están desactualizados.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n servers are running</source>
-        <translation>
-            <numerusform>Hay %n servidor en ejecución</numerusform>
-            <numerusform>Hay %n servidores en ejecución</numerusform>
-        </translation>
+        <source>Node</source>
+        <translation>Nodo</translation>
     </message>
     <message>
-        <source>%1. Stop them first: a running server would use old and new values at once.</source>
-        <translation>%1. Deténgalos primero: un servidor en ejecución usaría valores antiguos y nuevos a la vez.</translation>
+        <source>Folder on this computer</source>
+        <translation>Carpeta en este equipo</translation>
     </message>
     <message>
-        <source>&amp;Continue anyway</source>
-        <translation>&amp;Continuar de todos modos</translation>
+        <source>What happens</source>
+        <translation>Qué ocurre</translation>
     </message>
     <message>
-        <source>Cancel</source>
-        <translation>Cancelar</translation>
+        <source>Where it runs</source>
+        <translation>Se ejecuta en</translation>
     </message>
     <message>
-        <source>&amp;Overwrite</source>
-        <translation>&amp;Sobrescribir</translation>
+        <source>Choose...</source>
+        <translation>Elegir...</translation>
+    </message>
+    <message>
+        <source>The unpacked product pack that gets the files of this node. A missing or empty folder gets the product pack first.</source>
+        <translation>La distribución del producto descomprimida que recibe los archivos de este nodo. Una carpeta inexistente o vacía recibe primero la distribución.</translation>
+    </message>
+    <message>
+        <source>Folder of %1</source>
+        <translation>Carpeta de %1</translation>
     </message>
 </context>
 <context>
@@ -14478,20 +14641,8 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
         <translation>Nodos: %1</translation>
     </message>
     <message>
-        <source>The deployments that are in effect, newest first.</source>
-        <translation>Los despliegues vigentes, empezando por el más reciente.</translation>
-    </message>
-    <message>
         <source>&amp;Undo last deployment...</source>
         <translation>&amp;Deshacer el último despliegue...</translation>
-    </message>
-    <message>
-        <source>Also restore files that were edited since</source>
-        <translation>Restaurar también los archivos editados desde entonces</translation>
-    </message>
-    <message>
-        <source>The edited versions are kept in das-setup-backup.</source>
-        <translation>Las versiones editadas se conservan en das-setup-backup.</translation>
     </message>
     <message>
         <source>The nodes were not asked yet</source>
@@ -14533,18 +14684,6 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
         <translation>La lista se leyó de los nodos.</translation>
     </message>
     <message>
-        <source>View</source>
-        <translation>Vista</translation>
-    </message>
-    <message>
-        <source>Over SSH</source>
-        <translation>Por SSH</translation>
-    </message>
-    <message>
-        <source>Into DAS_HOME folders</source>
-        <translation>En carpetas DAS_HOME</translation>
-    </message>
-    <message>
         <source>The last undo is not finished</source>
         <translation>La última reversión no ha terminado</translation>
     </message>
@@ -14563,6 +14702,22 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
     <message>
         <source>To return to earlier settings, deploy an earlier plan.</source>
         <translation>Para volver a ajustes anteriores, despliegue un plan anterior.</translation>
+    </message>
+    <message>
+        <source>The deployments that are in effect and the last bundles, newest first.</source>
+        <translation>Los despliegues vigentes y los últimos paquetes, empezando por lo más reciente.</translation>
+    </message>
+    <message>
+        <source>Folders on this computer: %1</source>
+        <translation>Carpetas en este equipo: %1</translation>
+    </message>
+    <message>
+        <source>Bundles of %1</source>
+        <translation>Paquetes: %1</translation>
+    </message>
+    <message>
+        <source>They are in %1. No node was seen to have installed them.</source>
+        <translation>Están en %1. No consta que ningún nodo los haya instalado.</translation>
     </message>
 </context>
 <context>
@@ -14834,24 +14989,8 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
 <context>
     <name>das::LocalDeployTarget</name>
     <message>
-        <source>up to date</source>
-        <translation>actualizado</translation>
-    </message>
-    <message>
-        <source>will be changed</source>
-        <translation>se cambiará</translation>
-    </message>
-    <message>
-        <source>Nodes</source>
-        <translation>Nodos</translation>
-    </message>
-    <message>
         <source>Reading the installation folders</source>
         <translation>Leyendo las carpetas de instalación</translation>
-    </message>
-    <message>
-        <source>&amp;Deploy</source>
-        <translation>Desp&amp;legar</translation>
     </message>
     <message numerus="yes">
         <source>%n nodes cannot be changed</source>
@@ -14860,36 +14999,13 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
             <numerusform>No se pueden cambiar %n nodos</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>&amp;Deploy to %n nodes</source>
-        <translation>
-            <numerusform>Desp&amp;legar en %n nodo</numerusform>
-            <numerusform>Desp&amp;legar en %n nodos</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Choose a folder that contains the configuration of this node</source>
         <translation>Elija una carpeta que contenga la configuración de este nodo</translation>
     </message>
     <message>
-        <source>no folder chosen</source>
-        <translation>sin carpeta elegida</translation>
-    </message>
-    <message>
-        <source>will be unpacked</source>
-        <translation>se descomprimirá</translation>
-    </message>
-    <message>
         <source>Choose the folders</source>
         <translation>Elija las carpetas</translation>
-    </message>
-    <message>
-        <source>Each node uses the folder with its name in it. Missing folders are unpacked from the product pack.</source>
-        <translation>Cada nodo usa la subcarpeta que lleva su nombre. Las carpetas que faltan se descomprimen desde la distribución del producto.</translation>
-    </message>
-    <message>
-        <source>Choose...</source>
-        <translation>Elegir...</translation>
     </message>
     <message>
         <source>Installation folder (DAS_HOME) of %1</source>
@@ -14907,13 +15023,6 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
         <source>change of the folders</source>
         <translation>cambio de las carpetas</translation>
     </message>
-    <message numerus="yes">
-        <source>Writing the files of %n nodes</source>
-        <translation>
-            <numerusform>Escribiendo los archivos de %n nodo</numerusform>
-            <numerusform>Escribiendo los archivos de %n nodos</numerusform>
-        </translation>
-    </message>
     <message>
         <source>%1: %2</source>
         <translation>%1: %2</translation>
@@ -14927,20 +15036,8 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
         <translation>En carpetas DAS_&amp;HOME</translation>
     </message>
     <message>
-        <source>not compared</source>
-        <translation>sin comparar</translation>
-    </message>
-    <message>
         <source>The changes cannot be computed yet</source>
         <translation>Aún no se pueden calcular los cambios</translation>
-    </message>
-    <message>
-        <source>Show the folder of each node</source>
-        <translation>Mostrar la carpeta de cada nodo</translation>
-    </message>
-    <message>
-        <source>Press Enter in a row to choose its folder.</source>
-        <translation>Pulse Intro en una fila para elegir su carpeta.</translation>
     </message>
     <message>
         <source>Choose the product pack, which is needed to fill this folder</source>
@@ -14949,10 +15046,6 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
     <message>
         <source>Write to folders on this computer.</source>
         <translation>Escribir en carpetas de este equipo.</translation>
-    </message>
-    <message>
-        <source>Choose their parent folder below. The paths on the hosts stay as they are in the plan.</source>
-        <translation>Elija abajo su carpeta superior. Las rutas en los hosts quedan como están en el plan.</translation>
     </message>
     <message>
         <source>Each folder has a script that checks its host.</source>
@@ -14969,28 +15062,120 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
             <numerusform>%n nodos no tienen carpeta y se omiten</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>The product pack is unpacked into %n folders first</source>
-        <translation>
-            <numerusform>Primero se descomprime la distribución del producto en %n carpeta</numerusform>
-            <numerusform>Primero se descomprime la distribución del producto en %n carpetas</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Show the folders</source>
-        <translation>Mostrar las carpetas</translation>
-    </message>
-    <message>
-        <source>Ch&amp;oose...</source>
-        <translation>Ele&amp;gir...</translation>
-    </message>
     <message>
         <source>Write the folders of %1?</source>
         <translation>¿Escribir las carpetas de %1?</translation>
     </message>
     <message>
-        <source>only a copy; create bundles</source>
-        <translation>solo una copia; cree paquetes</translation>
+        <source>Enter the full path of the folder</source>
+        <translation>Introduzca la ruta completa de la carpeta</translation>
+    </message>
+    <message>
+        <source>Choose another folder, because you cannot write into %1</source>
+        <translation>Elija otra carpeta, porque no puede escribir en %1</translation>
+    </message>
+    <message>
+        <source>&amp;Find them in one folder...</source>
+        <translation>&amp;Buscarlas en una carpeta...</translation>
+    </message>
+    <message>
+        <source>Gives each node one of the unpacked packs in that folder, or a new folder there.</source>
+        <translation>Asigna a cada nodo una de las distribuciones descomprimidas de esa carpeta, o una carpeta nueva en ella.</translation>
+    </message>
+    <message>
+        <source>Folders</source>
+        <translation>Carpetas</translation>
+    </message>
+    <message>
+        <source>Run them in these folders</source>
+        <translation>Ejecutarlos en estas carpetas</translation>
+    </message>
+    <message>
+        <source>The nodes run in other folders than these.</source>
+        <translation>Los nodos se ejecutan en otras carpetas.</translation>
+    </message>
+    <message>
+        <source>No folder is chosen</source>
+        <translation>Sin carpeta elegida</translation>
+    </message>
+    <message>
+        <source>Only a copy; create bundles</source>
+        <translation>Solo una copia; cree paquetes</translation>
+    </message>
+    <message>
+        <source>Reading...</source>
+        <translation>Leyendo...</translation>
+    </message>
+    <message>
+        <source>Not compared</source>
+        <translation>Sin comparar</translation>
+    </message>
+    <message>
+        <source>The pack is unpacked and configured</source>
+        <translation>Se descomprime y se configura</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n files change</source>
+        <translation>
+            <numerusform>Cambia %n archivo</numerusform>
+            <numerusform>Cambian %n archivos</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The start command changes</source>
+        <translation>Cambia el comando de inicio</translation>
+    </message>
+    <message>
+        <source>Only its record changes</source>
+        <translation>Solo cambia su registro</translation>
+    </message>
+    <message>
+        <source>Up to date</source>
+        <translation>Actualizado</translation>
+    </message>
+    <message numerus="yes">
+        <source>Write %n changes into the folders of %1?</source>
+        <translation>
+            <numerusform>¿Escribir %n cambio en las carpetas de %1?</numerusform>
+            <numerusform>¿Escribir %n cambios en las carpetas de %1?</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Go to the folder</source>
+        <translation>Ir a la carpeta</translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Write %n folders anyway</source>
+        <translation>
+            <numerusform>&amp;Escribir %n carpeta igualmente</numerusform>
+            <numerusform>&amp;Escribir %n carpetas igualmente</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>&amp;Write folders</source>
+        <translation>&amp;Escribir carpetas</translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Write %n folders</source>
+        <translation>
+            <numerusform>&amp;Escribir %n carpeta</numerusform>
+            <numerusform>&amp;Escribir %n carpetas</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %n folders written</source>
+        <translation>
+            <numerusform>%1 de %n carpeta escrita</numerusform>
+            <numerusform>%1 de %n carpetas escritas</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 (%2)</source>
+        <translation>%1 (%2)</translation>
+    </message>
+    <message>
+        <source>Written to %1.</source>
+        <translation>Escrito en %1.</translation>
     </message>
 </context>
 <context>
@@ -15022,6 +15207,17 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
     <message>
         <source>New lines appear as the server writes them.</source>
         <translation>Las líneas nuevas aparecen a medida que el servidor las escribe.</translation>
+    </message>
+</context>
+<context>
+    <name>das::LossBox</name>
+    <message>
+        <source>What may be lost</source>
+        <translation>Qué se puede perder</translation>
+    </message>
+    <message>
+        <source>change of the event ports</source>
+        <translation>cambio de los puertos de eventos</translation>
     </message>
 </context>
 <context>
@@ -15217,6 +15413,21 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
         <source>The hosts were not checked</source>
         <translation>No se comprobaron los hosts</translation>
     </message>
+    <message>
+        <source>The hosts were not checked after your change</source>
+        <translation>No se comprobaron los hosts tras su cambio</translation>
+    </message>
+    <message>
+        <source>The check at %1 found the following issues.</source>
+        <translation>La comprobación de las %1 encontró los siguientes problemas.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n hosts were not checked</source>
+        <translation>
+            <numerusform>No se comprobó %n host</numerusform>
+            <numerusform>No se comprobaron %n hosts</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>das::NodeTable</name>
@@ -15386,10 +15597,6 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
         <translation>Versión de distribución incorrecta</translation>
     </message>
     <message>
-        <source>Reading the product pack</source>
-        <translation>Leyendo la distribución del producto</translation>
-    </message>
-    <message>
         <source>Choose a pack of the planned version</source>
         <translation>Elija una distribución de la versión del plan</translation>
     </message>
@@ -15546,8 +15753,8 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
 <context>
     <name>das::PathList</name>
     <message>
-        <source>Re&amp;move</source>
-        <translation>&amp;Quitar</translation>
+        <source>One path per line</source>
+        <translation>Una ruta por línea</translation>
     </message>
 </context>
 <context>
@@ -16022,7 +16229,7 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
     </message>
     <message>
         <source>Keep old &amp;password</source>
-        <translation>Mantener &amp;contraseña anterior</translation>
+        <translation>Ma&amp;ntener contraseña anterior</translation>
     </message>
     <message>
         <source>The nodes keep their passwords</source>
@@ -16030,7 +16237,7 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
     </message>
     <message>
         <source>Change &amp;password...</source>
-        <translation>&amp;Cambiar contraseña...</translation>
+        <translation>Cambiar co&amp;ntraseña...</translation>
     </message>
     <message>
         <source>This plan lacks a deployed change</source>
@@ -16047,13 +16254,6 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
     <message>
         <source>change of the last deployment</source>
         <translation>cambio del último despliegue</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes were not compared, because the product pack is missing</source>
-        <translation>
-            <numerusform>No se comparó %n nodo porque falta la distribución del producto</numerusform>
-            <numerusform>No se compararon %n nodos porque falta la distribución del producto</numerusform>
-        </translation>
     </message>
     <message>
         <source>Apply fix</source>
@@ -16087,16 +16287,8 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
         <translation>&amp;Probar todo</translation>
     </message>
     <message>
-        <source>The bundles get another %1 password than the folders have</source>
-        <translation>Los paquetes reciben una contraseña de %1 distinta de la de las carpetas</translation>
-    </message>
-    <message>
         <source>Not everything was tested</source>
         <translation>No se ha probado todo</translation>
-    </message>
-    <message>
-        <source>The bundles get another administrator password than the folders have</source>
-        <translation>Los paquetes reciben una contraseña del administrador distinta de la de las carpetas</translation>
     </message>
     <message>
         <source>Enter the cluster&apos;s existing administrator password</source>
@@ -16185,10 +16377,6 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
         <translation>La contraseña está guardada en el llavero, no en el plan.</translation>
     </message>
     <message>
-        <source>Passwords are not stored in the plan.</source>
-        <translation>Las contraseñas no se guardan en el plan.</translation>
-    </message>
-    <message>
         <source>Save the password in the &amp;keyring</source>
         <translation>Guardar la contraseña &amp;en el llavero</translation>
     </message>
@@ -16218,63 +16406,6 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
     <message>
         <source>The cluster&apos;s key is in %1. Back up that folder.</source>
         <translation>La clave del clúster está en %1. Haga una copia de seguridad de esa carpeta.</translation>
-    </message>
-</context>
-<context>
-    <name>das::ReviewDialog</name>
-    <message>
-        <source>Undo this deployment?</source>
-        <translation>¿Deshacer este despliegue?</translation>
-    </message>
-    <message>
-        <source>Deploy these changes?</source>
-        <translation>¿Desplegar estos cambios?</translation>
-    </message>
-    <message>
-        <source>&amp;Show changes</source>
-        <translation>&amp;Mostrar cambios</translation>
-    </message>
-    <message>
-        <source>&amp;Undo deployment</source>
-        <translation>&amp;Deshacer despliegue</translation>
-    </message>
-    <message>
-        <source>&amp;Deploy</source>
-        <translation>Desp&amp;legar</translation>
-    </message>
-    <message>
-        <source>Review</source>
-        <translation>Revisión</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>Cancelar</translation>
-    </message>
-    <message>
-        <source>&amp;Hide changes</source>
-        <translation>&amp;Ocultar cambios</translation>
-    </message>
-    <message>
-        <source>%1. Stop them first: a running server would use old and new values at once.</source>
-        <translation>%1. Deténgalos primero: un servidor en ejecución usaría valores antiguos y nuevos a la vez.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n servers are running</source>
-        <translation>
-            <numerusform>Hay %n servidor en ejecución</numerusform>
-            <numerusform>Hay %n servidores en ejecución</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>das::ReviewSummaryView</name>
-    <message>
-        <source>Summary</source>
-        <translation>Resumen</translation>
-    </message>
-    <message>
-        <source>What will change on the nodes, and which servers will restart.</source>
-        <translation>Qué cambiará en los nodos y qué servidores se reiniciarán.</translation>
     </message>
 </context>
 <context>
@@ -16721,6 +16852,13 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
         <source>Some removed nodes cannot be reached</source>
         <translation>No se puede acceder a algunos nodos eliminados</translation>
     </message>
+    <message numerus="yes">
+        <source>&amp;Deploy to %n nodes anyway</source>
+        <translation>
+            <numerusform>Desp&amp;legar en %n nodo igualmente</numerusform>
+            <numerusform>Desp&amp;legar en %n nodos igualmente</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>das::StartPage</name>
@@ -16828,6 +16966,25 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
     <message>
         <source>History</source>
         <translation>Historial</translation>
+    </message>
+    <message>
+        <source>All clusters</source>
+        <translation>Todos los clústeres</translation>
+    </message>
+</context>
+<context>
+    <name>das::UndoTarget</name>
+    <message>
+        <source>Undo the last deployment</source>
+        <translation>Deshacer el último despliegue</translation>
+    </message>
+    <message>
+        <source>Undo the last deployment of %1?</source>
+        <translation>¿Deshacer el último despliegue de %1?</translation>
+    </message>
+    <message>
+        <source>&amp;Undo deployment</source>
+        <translation>D&amp;eshacer despliegue</translation>
     </message>
 </context>
 <context>

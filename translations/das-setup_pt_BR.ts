@@ -8538,10 +8538,6 @@
         <translation>Apenas instala os arquivos em pastas deste computador. Não verifica nenhum host, não inicia nenhum servidor e não altera nada fora das pastas</translation>
     </message>
     <message>
-        <source>Checks only Java and the installation folder of each host</source>
-        <translation>Verifica apenas o Java e a pasta de instalação de cada host</translation>
-    </message>
-    <message>
         <source>Stop these servers?</source>
         <translation>Parar estes servidores?</translation>
     </message>
@@ -9246,10 +9242,6 @@
     <message>
         <source>Start failed</source>
         <translation>Falha ao iniciar</translation>
-    </message>
-    <message>
-        <source>Working</source>
-        <translation>Funcionando</translation>
     </message>
     <message>
         <source>Failing</source>
@@ -10741,10 +10733,6 @@
         <translation>Para iniciar um nó com suas funções, execute isto na pasta dele, no host dele: %1</translation>
     </message>
     <message>
-        <source>Start the nodes in this order: %1</source>
-        <translation>Inicie os nós nesta ordem: %1</translation>
-    </message>
-    <message>
         <source>The folders that this deployment created are deleted, or renamed if they contain more than the product pack.</source>
         <translation>As pastas que esta implantação criou são excluídas, ou renomeadas se contiverem mais do que o pacote do produto.</translation>
     </message>
@@ -10779,10 +10767,6 @@
     <message>
         <source>Remove Secure Vault from the plan</source>
         <translation>Remover o Secure Vault do plano</translation>
-    </message>
-    <message>
-        <source>Continue with START-HERE.txt in each changed folder. The runbook is %1</source>
-        <translation>Continue com o START-HERE.txt de cada pasta alterada. O runbook é %1</translation>
     </message>
     <message>
         <source>Run `das-setup databases --create --tables`</source>
@@ -11007,13 +10991,6 @@
     <message>
         <source>Enter the SSH user, which is empty. If %1 is the right user: %2</source>
         <translation>Informe o usuário SSH, que está vazio. Se %1 for o usuário correto: %2</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1: %n servers have the same issue</source>
-        <translation>
-            <numerusform>%1: %n servidor tem o mesmo problema</numerusform>
-            <numerusform>%1: %n servidores têm o mesmo problema</numerusform>
-        </translation>
     </message>
     <message>
         <source>The user can sign in and create the databases</source>
@@ -12007,10 +11984,6 @@
         <translation>--out: informe um nome de arquivo. O nome “-” para a saída padrão não é aceito</translation>
     </message>
     <message>
-        <source>The test found all of them, but check its warnings.</source>
-        <translation>O teste encontrou todos, mas verifique os avisos.</translation>
-    </message>
-    <message>
         <source>The empty file %1 is not copied; copy it from %2</source>
         <translation>O arquivo vazio %1 não é copiado; copie-o de %2</translation>
     </message>
@@ -12933,6 +12906,153 @@
         <extracomment>%1 is like &quot;indexer2 is in another network&quot;, and %2 is a sentence about the other nodes.</extracomment>
         <translation>%1. %2 Isso é intencional?</translation>
     </message>
+    <message>
+        <source>Changed files of %1: %2</source>
+        <translation>Arquivos alterados de %1: %2</translation>
+    </message>
+    <message>
+        <source>Checks only Java and the installation folder of each host, and tests no service before a restart</source>
+        <translation>Verifica apenas o Java e a pasta de instalação de cada host e não testa nenhum serviço antes de reiniciar</translation>
+    </message>
+    <message>
+        <source>Who gets what, in this order</source>
+        <translation>Quem recebe o quê, nesta ordem</translation>
+    </message>
+    <message>
+        <source>The runbook is %1</source>
+        <translation>O runbook é %1</translation>
+    </message>
+    <message>
+        <source>Sets max_connections to %1 on %2.</source>
+        <translation>Define max_connections como %1 em %2.</translation>
+    </message>
+    <message>
+        <source>Resolves the warnings of the connection test.</source>
+        <translation>Resolve os avisos do teste de conexão.</translation>
+    </message>
+    <message>
+        <source>A server that runs in a copy of its folder needs a bundle instead.</source>
+        <translation>Já um servidor executado em uma cópia da sua pasta precisa de um bundle.</translation>
+    </message>
+    <message>
+        <source>First copy each folder to its host, as %1.</source>
+        <translation>Primeiro, copie cada pasta para o respectivo host, como %1.</translation>
+    </message>
+    <message>
+        <source>Stops the server for good, because the plan no longer has it.</source>
+        <translation>Para o servidor definitivamente, pois ele não está mais no plano.</translation>
+    </message>
+    <message>
+        <source>Its earlier bundle is missing or damaged, so all its files count as changed</source>
+        <translation>Seu bundle anterior está ausente ou danificado, por isso todos os seus arquivos contam como alterados</translation>
+    </message>
+    <message>
+        <source>These bundles have another database or Subversion password than the folders of: %1.</source>
+        <translation>Estes bundles têm uma senha do banco de dados ou do Subversion diferente da que está nas pastas de: %1.</translation>
+    </message>
+    <message>
+        <source>Testing the services</source>
+        <translation>Testando os serviços</translation>
+    </message>
+    <message>
+        <source>The first deployment of the plan.</source>
+        <translation>A primeira implantação do plano.</translation>
+    </message>
+    <message>
+        <source>Files were changed, but no setting of the plan.</source>
+        <translation>Foram alterados arquivos, mas nenhuma configuração do plano.</translation>
+    </message>
+    <message>
+        <source>No configuration file was changed.</source>
+        <translation>Nenhum arquivo de configuração foi alterado.</translation>
+    </message>
+    <message>
+        <source>To prepare the host of a new node and start it, follow &quot;%1&quot; in its START-HERE.txt.</source>
+        <translation>Para preparar o host de um novo nó e iniciá-lo, siga &quot;%1&quot; no START-HERE.txt dele.</translation>
+    </message>
+    <message>
+        <source>Only Java and the installation folders were checked</source>
+        <translation>Apenas o Java e as pastas de instalação foram verificados</translation>
+    </message>
+    <message>
+        <source>The folder of %1 belongs to another cluster.</source>
+        <translation>A pasta de %1 pertence a outro cluster.</translation>
+    </message>
+    <message>
+        <source>An undo does not bring them back.</source>
+        <translation>Desfazer não os recupera.</translation>
+    </message>
+    <message>
+        <source>Compared with the bundles of %1. A node that has not installed those also gets their changes.</source>
+        <translation>Comparado com os bundles de %1. Um nó que não os instalou também recebe as alterações deles.</translation>
+    </message>
+    <message>
+        <source>Nothing differs from the bundles of %1.</source>
+        <translation>Nada difere dos bundles de %1.</translation>
+    </message>
+    <message>
+        <source>The undo replaces files that were edited on %1. The edited versions are kept in das-setup-backup.</source>
+        <translation>Desfazer substitui arquivos editados em %1. As versões editadas são mantidas em das-setup-backup.</translation>
+    </message>
+    <message>
+        <source>Change the files of running servers, which then use old and new values at once: %1.</source>
+        <translation>Alterar os arquivos de servidores em execução, que usarão valores antigos e novos ao mesmo tempo: %1.</translation>
+    </message>
+    <message>
+        <source>The servers may fail to start, or may lose events. To avoid this, correct the cause and test again.</source>
+        <translation>Os servidores podem não iniciar ou perder eventos. Para evitar isso, corrija a causa e teste de novo.</translation>
+    </message>
+    <message>
+        <source>Continue although a test has failed?</source>
+        <translation>Continuar mesmo com falha em um teste?</translation>
+    </message>
+    <message>
+        <source>Continue although a test has failed</source>
+        <translation>Continuar mesmo com falha em um teste</translation>
+    </message>
+    <message>
+        <source>%1 does not support this deployment pattern</source>
+        <translation>%1 não oferece suporte a este modelo de implantação</translation>
+    </message>
+    <message>
+        <source>The plan has a value that it does not use</source>
+        <translation>O plano tem um valor que não usa</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 (likewise for %n more servers)</source>
+        <translation>
+            <numerusform>%1 (o mesmo para mais %n servidor)</numerusform>
+            <numerusform>%1 (o mesmo para mais %n servidores)</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>&amp;Restart anyway</source>
+        <translation>&amp;Reiniciar mesmo assim</translation>
+    </message>
+    <message>
+        <source>Bundles of %1</source>
+        <translation>Bundles: %1</translation>
+    </message>
+    <message>
+        <source>Folders of %1</source>
+        <translation>Pastas: %1</translation>
+    </message>
+    <message>
+        <source>Deployment of %1</source>
+        <translation>Implantação: %1</translation>
+    </message>
+    <message>
+        <source>Undo of %1</source>
+        <translation>Desfeito: %1</translation>
+    </message>
+    <message>
+        <source>Use a supported pattern</source>
+        <translation>Use um modelo com suporte</translation>
+    </message>
+    <message>
+        <source>On the Nodes page, let each new node take the settings of a running node</source>
+        <translation>Na página Nós, faça cada novo nó receber as configurações de um nó em execução</translation>
+    </message>
 </context>
 <context>
     <name>das::AccessPanel</name>
@@ -13103,47 +13223,50 @@
         <source>Include the whole product (about %1 each)</source>
         <translation>Incluir o produto completo (cerca de %1 cada)</translation>
     </message>
+    <message numerus="yes">
+        <source>Create %n bundles with %1 for %2?</source>
+        <comment>with 3 changes</comment>
+        <translation>
+            <numerusform>Criar %n bundle com %1 para %2?</numerusform>
+            <numerusform>Criar %n bundles com %1 para %2?</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n changes</source>
+        <translation>
+            <numerusform>%n alteração</numerusform>
+            <numerusform>%n alterações</numerusform>
+        </translation>
+    </message>
     <message>
-        <source>Some nodes may refuse their bundle</source>
-        <translation>Alguns nós podem recusar seu bundle</translation>
+        <source>The bundles replace a password or the key</source>
+        <translation>Os bundles substituem uma senha ou a chave</translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Create %n bundles anyway</source>
+        <translation>
+            <numerusform>Criar %n bund&amp;le mesmo assim</numerusform>
+            <numerusform>Criar %n bund&amp;les mesmo assim</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>If the nodes are not installed yet, follow the runbook instead.</source>
+        <translation>Se os nós ainda não estiverem instalados, siga o runbook em vez disso.</translation>
     </message>
 </context>
 <context>
-    <name>das::ChangeSummary</name>
-    <message>
-        <source>All servers stop, and then start in this order.</source>
-        <translation>Todos os servidores param e depois iniciam nesta ordem.</translation>
-    </message>
-    <message>
-        <source>The servers start in this order.</source>
-        <translation>Os servidores iniciam nesta ordem.</translation>
-    </message>
-    <message>
-        <source>The nodes change one at a time, in this order. If one does not join again, it gets its old files back and the deployment stops.</source>
-        <translation>Os nós são alterados um de cada vez, nesta ordem. Se um deles não voltar ao cluster, recebe de volta os arquivos antigos e a implantação para.</translation>
-    </message>
+    <name>das::ChangeList</name>
     <message>
         <source>Changes</source>
         <translation>Alterações</translation>
     </message>
     <message>
-        <source>What will happen</source>
-        <translation>O que vai acontecer</translation>
+        <source>Discard this change</source>
+        <translation>Descartar alteração</translation>
     </message>
     <message>
-        <source>change of the event ports</source>
-        <translation>alteração das portas de eventos</translation>
-    </message>
-    <message>
-        <source>What may be lost</source>
-        <translation>O que pode ser perdido</translation>
-    </message>
-    <message numerus="yes">
-        <source>Events older than %n days will be deleted every day. An undo does not bring them back.</source>
-        <translation>
-            <numerusform>Os eventos com mais de %n dia serão excluídos todos os dias. Desfazer não os traz de volta.</numerusform>
-            <numerusform>Os eventos com mais de %n dias serão excluídos todos os dias. Desfazer não os traz de volta.</numerusform>
-        </translation>
+        <source>return to the deployed value</source>
+        <translation>retorno ao valor implantado</translation>
     </message>
 </context>
 <context>
@@ -13223,10 +13346,6 @@ antes: %2</translation>
         <translation>Agrupar por arquivo</translation>
     </message>
     <message>
-        <source>Show pass&amp;words</source>
-        <translation>Mostrar se&amp;nhas</translation>
-    </message>
-    <message>
         <source>Passwords are hidden again when you leave the page.</source>
         <translation>As senhas voltam a ser ocultadas quando você sai da página.</translation>
     </message>
@@ -13272,6 +13391,10 @@ antes: %2</translation>
     <message>
         <source>This file is moved into the backup.</source>
         <translation>Este arquivo é movido para o backup.</translation>
+    </message>
+    <message>
+        <source>Show passw&amp;ords</source>
+        <translation>M&amp;ostrar senhas</translation>
     </message>
 </context>
 <context>
@@ -13622,6 +13745,29 @@ antes: %2</translation>
     </message>
 </context>
 <context>
+    <name>das::ConsequencesView</name>
+    <message>
+        <source>All servers stop, and then start in this order.</source>
+        <translation>Todos os servidores param e depois iniciam nesta ordem.</translation>
+    </message>
+    <message>
+        <source>The servers start in this order.</source>
+        <translation>Os servidores iniciam nesta ordem.</translation>
+    </message>
+    <message>
+        <source>The nodes change one at a time, in this order. If one does not join again, it gets its old files back and the deployment stops.</source>
+        <translation>Os nós são alterados um de cada vez, nesta ordem. Se um deles não voltar ao cluster, recebe de volta os arquivos antigos e a implantação para.</translation>
+    </message>
+    <message>
+        <source>What will happen</source>
+        <translation>O que vai acontecer</translation>
+    </message>
+    <message>
+        <source>Afterwards</source>
+        <translation>Depois</translation>
+    </message>
+</context>
+<context>
     <name>das::DatabaseCreation</name>
     <message>
         <source>Creating the databases...</source>
@@ -13889,25 +14035,6 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
     </message>
 </context>
 <context>
-    <name>das::DeployModel</name>
-    <message>
-        <source>State</source>
-        <translation>Estado</translation>
-    </message>
-    <message>
-        <source>Node</source>
-        <translation>Nó</translation>
-    </message>
-    <message>
-        <source>Files</source>
-        <translation>Arquivos</translation>
-    </message>
-    <message>
-        <source>Folder on this computer</source>
-        <translation>Pasta neste computador</translation>
-    </message>
-</context>
-<context>
     <name>das::DeployPage</name>
     <message>
         <source>%1 of %2</source>
@@ -14003,14 +14130,6 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
         <source>Chec&amp;k again</source>
         <translation>Veri&amp;ficar de novo</translation>
     </message>
-    <message>
-        <source>This review changes nothing on the nodes.</source>
-        <translation>Esta revisão não altera nada nos nós.</translation>
-    </message>
-    <message>
-        <source>Compared with the nodes at %1. This review changes nothing on them.</source>
-        <translation>Comparado com os nós às %1. Esta revisão não altera nada neles.</translation>
-    </message>
     <message numerus="yes">
         <source>%n values differ</source>
         <translation>
@@ -14029,6 +14148,45 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
     <message>
         <source>The drawing shows the plan, and its arrows show the flow of events. Double-click a card to change its values, and click a range of nodes to unfold it.</source>
         <translation>O diagrama mostra o plano, e as setas mostram o fluxo dos eventos. Clique duas vezes em um cartão para alterar os valores, e clique em um intervalo de nós para expandi-lo.</translation>
+    </message>
+    <message numerus="yes">
+        <source>The files were written, but %n errors remain</source>
+        <translation>
+            <numerusform>Os arquivos foram gravados, mas resta %n erro</numerusform>
+            <numerusform>Os arquivos foram gravados, mas restam %n erros</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Confirmations</source>
+        <translation>Confirmações</translation>
+    </message>
+    <message>
+        <source>Undo in progress</source>
+        <translation>Desfazendo</translation>
+    </message>
+    <message>
+        <source>&amp;Show history</source>
+        <translation>Mostrar históri&amp;co</translation>
+    </message>
+    <message>
+        <source>Last deployment: %1.</source>
+        <translation>Última implantação: %1.</translation>
+    </message>
+    <message>
+        <source>Review this again before you deploy</source>
+        <translation>Revise isto de novo antes de implantar</translation>
+    </message>
+    <message>
+        <source>The deployment has found something that the review did not show, and waits for you.</source>
+        <translation>A implantação encontrou algo que a revisão não mostrou e aguarda sua resposta.</translation>
+    </message>
+    <message>
+        <source>Compared with the folders, which were last written on %1.</source>
+        <translation>Comparado com as pastas, gravadas pela última vez em %1.</translation>
+    </message>
+    <message>
+        <source>Compared with the nodes at %1.</source>
+        <translation>Comparado com os nós às %1.</translation>
     </message>
 </context>
 <context>
@@ -14053,8 +14211,8 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
         <translation>O resumo indica os nós e os arquivos.</translation>
     </message>
     <message>
-        <source>This deployment needs your consent</source>
-        <translation>Esta implantação precisa do seu consentimento</translation>
+        <source>Your consent is needed</source>
+        <translation>Seu consentimento é necessário</translation>
     </message>
 </context>
 <context>
@@ -14078,6 +14236,10 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
     <message>
         <source>Open &amp;runbook</source>
         <translation>Abrir runboo&amp;k</translation>
+    </message>
+    <message>
+        <source>The hosts were last checked at %1</source>
+        <translation>Os hosts foram verificados pela última vez às %1</translation>
     </message>
 </context>
 <context>
@@ -14193,10 +14355,6 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
         <translation>SVNKit e Trilead (arquivos jar). Os pacotes do produto não os incluem.</translation>
     </message>
     <message>
-        <source>removal of an SVN client library</source>
-        <translation>remoção de uma biblioteca cliente do SVN</translation>
-    </message>
-    <message>
         <source>Simplest option. You deploy each artifact on every node.</source>
         <translation>A opção mais simples. Você implanta cada artefato em todos os nós.</translation>
     </message>
@@ -14207,6 +14365,10 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
     <message>
         <source>Tenant folders, client libraries</source>
         <translation>Pastas de tenants, bibliotecas</translation>
+    </message>
+    <message>
+        <source>change of the SVN client libraries</source>
+        <translation>alteração das bibliotecas cliente do SVN</translation>
     </message>
 </context>
 <context>
@@ -14378,33 +14540,34 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
     </message>
 </context>
 <context>
-    <name>das::FolderRun</name>
+    <name>das::FolderTable</name>
     <message>
-        <source>The folders have changed since they were read, so the files that you have seen are out of date.</source>
-        <translation>As pastas mudaram desde que foram lidas, por isso os arquivos que você viu estão desatualizados.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n servers are running</source>
-        <translation>
-            <numerusform>%n servidor está em execução</numerusform>
-            <numerusform>%n servidores estão em execução</numerusform>
-        </translation>
+        <source>Node</source>
+        <translation>Nó</translation>
     </message>
     <message>
-        <source>%1. Stop them first: a running server would use old and new values at once.</source>
-        <translation>%1. Pare-os primeiro: um servidor em execução usaria valores antigos e novos ao mesmo tempo.</translation>
+        <source>Folder on this computer</source>
+        <translation>Pasta neste computador</translation>
     </message>
     <message>
-        <source>&amp;Continue anyway</source>
-        <translation>Continuar &amp;mesmo assim</translation>
+        <source>What happens</source>
+        <translation>O que acontece</translation>
     </message>
     <message>
-        <source>Cancel</source>
-        <translation>Cancelar</translation>
+        <source>Where it runs</source>
+        <translation>Onde executa</translation>
     </message>
     <message>
-        <source>&amp;Overwrite</source>
-        <translation>&amp;Sobrescrever</translation>
+        <source>Choose...</source>
+        <translation>Escolher...</translation>
+    </message>
+    <message>
+        <source>The unpacked product pack that gets the files of this node. A missing or empty folder gets the product pack first.</source>
+        <translation>O pacote do produto descompactado que recebe os arquivos deste nó. Uma pasta inexistente ou vazia recebe primeiro o pacote do produto.</translation>
+    </message>
+    <message>
+        <source>Folder of %1</source>
+        <translation>Pasta de %1</translation>
     </message>
 </context>
 <context>
@@ -14478,20 +14641,8 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
         <translation>Nós: %1</translation>
     </message>
     <message>
-        <source>The deployments that are in effect, newest first.</source>
-        <translation>As implantações em vigor, da mais recente à mais antiga.</translation>
-    </message>
-    <message>
         <source>&amp;Undo last deployment...</source>
         <translation>&amp;Desfazer a última implantação...</translation>
-    </message>
-    <message>
-        <source>Also restore files that were edited since</source>
-        <translation>Restaurar também os arquivos editados desde então</translation>
-    </message>
-    <message>
-        <source>The edited versions are kept in das-setup-backup.</source>
-        <translation>As versões editadas são mantidas em das-setup-backup.</translation>
     </message>
     <message>
         <source>The nodes were not asked yet</source>
@@ -14533,18 +14684,6 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
         <translation>A lista foi lida dos nós.</translation>
     </message>
     <message>
-        <source>View</source>
-        <translation>Exibição</translation>
-    </message>
-    <message>
-        <source>Over SSH</source>
-        <translation>Via SSH</translation>
-    </message>
-    <message>
-        <source>Into DAS_HOME folders</source>
-        <translation>Em pastas DAS_HOME</translation>
-    </message>
-    <message>
         <source>The last undo is not finished</source>
         <translation>A última reversão não foi concluída</translation>
     </message>
@@ -14563,6 +14702,22 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
     <message>
         <source>To return to earlier settings, deploy an earlier plan.</source>
         <translation>Para voltar a configurações anteriores, implante um plano anterior.</translation>
+    </message>
+    <message>
+        <source>The deployments that are in effect and the last bundles, newest first.</source>
+        <translation>As implantações em vigor e os últimos bundles, a partir do mais recente.</translation>
+    </message>
+    <message>
+        <source>Folders on this computer: %1</source>
+        <translation>Pastas neste computador: %1</translation>
+    </message>
+    <message>
+        <source>Bundles of %1</source>
+        <translation>Bundles: %1</translation>
+    </message>
+    <message>
+        <source>They are in %1. No node was seen to have installed them.</source>
+        <translation>Eles estão em %1. Não se constatou a instalação deles em nenhum nó.</translation>
     </message>
 </context>
 <context>
@@ -14834,24 +14989,8 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
 <context>
     <name>das::LocalDeployTarget</name>
     <message>
-        <source>up to date</source>
-        <translation>atualizado</translation>
-    </message>
-    <message>
-        <source>will be changed</source>
-        <translation>será alterado</translation>
-    </message>
-    <message>
-        <source>Nodes</source>
-        <translation>Nós</translation>
-    </message>
-    <message>
         <source>Reading the installation folders</source>
         <translation>Lendo as pastas de instalação</translation>
-    </message>
-    <message>
-        <source>&amp;Deploy</source>
-        <translation>Impla&amp;ntar</translation>
     </message>
     <message numerus="yes">
         <source>%n nodes cannot be changed</source>
@@ -14860,36 +14999,13 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
             <numerusform>Não é possível alterar %n nós</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>&amp;Deploy to %n nodes</source>
-        <translation>
-            <numerusform>Implantar em %n &amp;nó</numerusform>
-            <numerusform>Implantar em %n &amp;nós</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Choose a folder that contains the configuration of this node</source>
         <translation>Escolha uma pasta que contenha a configuração deste nó</translation>
     </message>
     <message>
-        <source>no folder chosen</source>
-        <translation>nenhuma pasta escolhida</translation>
-    </message>
-    <message>
-        <source>will be unpacked</source>
-        <translation>será descompactado</translation>
-    </message>
-    <message>
         <source>Choose the folders</source>
         <translation>Escolha as pastas</translation>
-    </message>
-    <message>
-        <source>Each node uses the folder with its name in it. Missing folders are unpacked from the product pack.</source>
-        <translation>Cada nó usa a subpasta que tem o seu nome. As pastas que faltam são descompactadas do pacote do produto.</translation>
-    </message>
-    <message>
-        <source>Choose...</source>
-        <translation>Escolher...</translation>
     </message>
     <message>
         <source>Installation folder (DAS_HOME) of %1</source>
@@ -14907,13 +15023,6 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
         <source>change of the folders</source>
         <translation>alteração das pastas</translation>
     </message>
-    <message numerus="yes">
-        <source>Writing the files of %n nodes</source>
-        <translation>
-            <numerusform>Gravando os arquivos de %n nó</numerusform>
-            <numerusform>Gravando os arquivos de %n nós</numerusform>
-        </translation>
-    </message>
     <message>
         <source>%1: %2</source>
         <translation>%1: %2</translation>
@@ -14927,20 +15036,8 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
         <translation>Em pastas DAS_&amp;HOME</translation>
     </message>
     <message>
-        <source>not compared</source>
-        <translation>não comparado</translation>
-    </message>
-    <message>
         <source>The changes cannot be computed yet</source>
         <translation>Ainda não é possível calcular as alterações</translation>
-    </message>
-    <message>
-        <source>Show the folder of each node</source>
-        <translation>Mostrar a pasta de cada nó</translation>
-    </message>
-    <message>
-        <source>Press Enter in a row to choose its folder.</source>
-        <translation>Pressione Enter em uma linha para escolher a pasta.</translation>
     </message>
     <message>
         <source>Choose the product pack, which is needed to fill this folder</source>
@@ -14949,10 +15046,6 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
     <message>
         <source>Write to folders on this computer.</source>
         <translation>Gravar em pastas deste computador.</translation>
-    </message>
-    <message>
-        <source>Choose their parent folder below. The paths on the hosts stay as they are in the plan.</source>
-        <translation>Escolha abaixo a pasta pai delas. Os caminhos nos hosts permanecem como estão no plano.</translation>
     </message>
     <message>
         <source>Each folder has a script that checks its host.</source>
@@ -14969,28 +15062,120 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
             <numerusform>%n nós não têm pasta e são ignorados</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>The product pack is unpacked into %n folders first</source>
-        <translation>
-            <numerusform>Primeiro, o pacote do produto é descompactado em %n pasta</numerusform>
-            <numerusform>Primeiro, o pacote do produto é descompactado em %n pastas</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Show the folders</source>
-        <translation>Mostrar as pastas</translation>
-    </message>
-    <message>
-        <source>Ch&amp;oose...</source>
-        <translation>Esc&amp;olher...</translation>
-    </message>
     <message>
         <source>Write the folders of %1?</source>
         <translation>Gravar as pastas de %1?</translation>
     </message>
     <message>
-        <source>only a copy; create bundles</source>
-        <translation>apenas uma cópia; crie bundles</translation>
+        <source>Enter the full path of the folder</source>
+        <translation>Informe o caminho completo da pasta</translation>
+    </message>
+    <message>
+        <source>Choose another folder, because you cannot write into %1</source>
+        <translation>Escolha outra pasta, pois você não pode gravar em %1</translation>
+    </message>
+    <message>
+        <source>&amp;Find them in one folder...</source>
+        <translation>&amp;Procurar em uma pasta...</translation>
+    </message>
+    <message>
+        <source>Gives each node one of the unpacked packs in that folder, or a new folder there.</source>
+        <translation>Atribui a cada nó um dos pacotes descompactados dessa pasta ou uma nova pasta dentro dela.</translation>
+    </message>
+    <message>
+        <source>Folders</source>
+        <translation>Pastas</translation>
+    </message>
+    <message>
+        <source>Run them in these folders</source>
+        <translation>Executá-los nestas pastas</translation>
+    </message>
+    <message>
+        <source>The nodes run in other folders than these.</source>
+        <translation>Os nós são executados em outras pastas.</translation>
+    </message>
+    <message>
+        <source>No folder is chosen</source>
+        <translation>Nenhuma pasta escolhida</translation>
+    </message>
+    <message>
+        <source>Only a copy; create bundles</source>
+        <translation>Apenas uma cópia; crie bundles</translation>
+    </message>
+    <message>
+        <source>Reading...</source>
+        <translation>Lendo...</translation>
+    </message>
+    <message>
+        <source>Not compared</source>
+        <translation>Não comparado</translation>
+    </message>
+    <message>
+        <source>The pack is unpacked and configured</source>
+        <translation>Descompacta e configura o pacote</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n files change</source>
+        <translation>
+            <numerusform>%n arquivo a alterar</numerusform>
+            <numerusform>%n arquivos a alterar</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The start command changes</source>
+        <translation>O comando de inicialização muda</translation>
+    </message>
+    <message>
+        <source>Only its record changes</source>
+        <translation>Só o registro muda</translation>
+    </message>
+    <message>
+        <source>Up to date</source>
+        <translation>Atualizado</translation>
+    </message>
+    <message numerus="yes">
+        <source>Write %n changes into the folders of %1?</source>
+        <translation>
+            <numerusform>Gravar %n alteração nas pastas de %1?</numerusform>
+            <numerusform>Gravar %n alterações nas pastas de %1?</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Go to the folder</source>
+        <translation>Ir para a pasta</translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Write %n folders anyway</source>
+        <translation>
+            <numerusform>&amp;Gravar %n pasta mesmo assim</numerusform>
+            <numerusform>&amp;Gravar %n pastas mesmo assim</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>&amp;Write folders</source>
+        <translation>&amp;Gravar pastas</translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Write %n folders</source>
+        <translation>
+            <numerusform>&amp;Gravar %n pasta</numerusform>
+            <numerusform>&amp;Gravar %n pastas</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %n folders written</source>
+        <translation>
+            <numerusform>%1 de %n pasta gravada</numerusform>
+            <numerusform>%1 de %n pastas gravadas</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 (%2)</source>
+        <translation>%1 (%2)</translation>
+    </message>
+    <message>
+        <source>Written to %1.</source>
+        <translation>Gravado em %1.</translation>
     </message>
 </context>
 <context>
@@ -15022,6 +15207,17 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
     <message>
         <source>New lines appear as the server writes them.</source>
         <translation>Novas linhas aparecem à medida que o servidor as grava.</translation>
+    </message>
+</context>
+<context>
+    <name>das::LossBox</name>
+    <message>
+        <source>What may be lost</source>
+        <translation>O que pode ser perdido</translation>
+    </message>
+    <message>
+        <source>change of the event ports</source>
+        <translation>alteração das portas de eventos</translation>
     </message>
 </context>
 <context>
@@ -15217,6 +15413,21 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
         <source>The hosts were not checked</source>
         <translation>Os hosts não foram verificados</translation>
     </message>
+    <message>
+        <source>The hosts were not checked after your change</source>
+        <translation>Os hosts não foram verificados após sua alteração</translation>
+    </message>
+    <message>
+        <source>The check at %1 found the following issues.</source>
+        <translation>A verificação das %1 encontrou os seguintes problemas.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n hosts were not checked</source>
+        <translation>
+            <numerusform>%n host não foi verificado</numerusform>
+            <numerusform>%n hosts não foram verificados</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>das::NodeTable</name>
@@ -15386,10 +15597,6 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
         <translation>Versão errada do pacote</translation>
     </message>
     <message>
-        <source>Reading the product pack</source>
-        <translation>Lendo o pacote do produto</translation>
-    </message>
-    <message>
         <source>Choose a pack of the planned version</source>
         <translation>Escolha um pacote da versão planejada</translation>
     </message>
@@ -15546,8 +15753,8 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
 <context>
     <name>das::PathList</name>
     <message>
-        <source>Re&amp;move</source>
-        <translation>&amp;Remover</translation>
+        <source>One path per line</source>
+        <translation>Um caminho por linha</translation>
     </message>
 </context>
 <context>
@@ -16030,7 +16237,7 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
     </message>
     <message>
         <source>Change &amp;password...</source>
-        <translation>Alterar &amp;senha...</translation>
+        <translation>Alte&amp;rar senha...</translation>
     </message>
     <message>
         <source>This plan lacks a deployed change</source>
@@ -16047,13 +16254,6 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
     <message>
         <source>change of the last deployment</source>
         <translation>alteração da última implantação</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes were not compared, because the product pack is missing</source>
-        <translation>
-            <numerusform>%n nó não foi comparado, porque falta o pacote do produto</numerusform>
-            <numerusform>%n nós não foram comparados, porque falta o pacote do produto</numerusform>
-        </translation>
     </message>
     <message>
         <source>Apply fix</source>
@@ -16087,16 +16287,8 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
         <translation>&amp;Testar tudo</translation>
     </message>
     <message>
-        <source>The bundles get another %1 password than the folders have</source>
-        <translation>Os bundles recebem uma senha do %1 diferente da que as pastas têm</translation>
-    </message>
-    <message>
         <source>Not everything was tested</source>
         <translation>Nem tudo foi testado</translation>
-    </message>
-    <message>
-        <source>The bundles get another administrator password than the folders have</source>
-        <translation>Os bundles recebem uma senha do administrador diferente da que as pastas têm</translation>
     </message>
     <message>
         <source>Enter the cluster&apos;s existing administrator password</source>
@@ -16185,10 +16377,6 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
         <translation>A senha está salva no chaveiro, não no plano.</translation>
     </message>
     <message>
-        <source>Passwords are not stored in the plan.</source>
-        <translation>As senhas não são armazenadas no plano.</translation>
-    </message>
-    <message>
         <source>Save the password in the &amp;keyring</source>
         <translation>&amp;Salvar a senha no chaveiro</translation>
     </message>
@@ -16218,63 +16406,6 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
     <message>
         <source>The cluster&apos;s key is in %1. Back up that folder.</source>
         <translation>A chave do cluster está em %1. Faça backup dessa pasta.</translation>
-    </message>
-</context>
-<context>
-    <name>das::ReviewDialog</name>
-    <message>
-        <source>Undo this deployment?</source>
-        <translation>Desfazer esta implantação?</translation>
-    </message>
-    <message>
-        <source>Deploy these changes?</source>
-        <translation>Implantar estas alterações?</translation>
-    </message>
-    <message>
-        <source>&amp;Show changes</source>
-        <translation>M&amp;ostrar alterações</translation>
-    </message>
-    <message>
-        <source>&amp;Undo deployment</source>
-        <translation>Des&amp;fazer implantação</translation>
-    </message>
-    <message>
-        <source>&amp;Deploy</source>
-        <translation>Impla&amp;ntar</translation>
-    </message>
-    <message>
-        <source>Review</source>
-        <translation>Revisão</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>Cancelar</translation>
-    </message>
-    <message>
-        <source>&amp;Hide changes</source>
-        <translation>&amp;Ocultar alterações</translation>
-    </message>
-    <message>
-        <source>%1. Stop them first: a running server would use old and new values at once.</source>
-        <translation>%1. Pare-os primeiro: um servidor em execução usaria valores antigos e novos ao mesmo tempo.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n servers are running</source>
-        <translation>
-            <numerusform>%n servidor está em execução</numerusform>
-            <numerusform>%n servidores estão em execução</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>das::ReviewSummaryView</name>
-    <message>
-        <source>Summary</source>
-        <translation>Resumo</translation>
-    </message>
-    <message>
-        <source>What will change on the nodes, and which servers will restart.</source>
-        <translation>O que será alterado nos nós e quais servidores serão reiniciados.</translation>
     </message>
 </context>
 <context>
@@ -16721,6 +16852,13 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
         <source>Some removed nodes cannot be reached</source>
         <translation>Alguns nós removidos estão inacessíveis</translation>
     </message>
+    <message numerus="yes">
+        <source>&amp;Deploy to %n nodes anyway</source>
+        <translation>
+            <numerusform>Implantar em %n &amp;nó mesmo assim</numerusform>
+            <numerusform>Implantar em %n &amp;nós mesmo assim</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>das::StartPage</name>
@@ -16828,6 +16966,25 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
     <message>
         <source>History</source>
         <translation>Histórico</translation>
+    </message>
+    <message>
+        <source>All clusters</source>
+        <translation>Todos os clusters</translation>
+    </message>
+</context>
+<context>
+    <name>das::UndoTarget</name>
+    <message>
+        <source>Undo the last deployment</source>
+        <translation>Desfazer a última implantação</translation>
+    </message>
+    <message>
+        <source>Undo the last deployment of %1?</source>
+        <translation>Desfazer a última implantação de %1?</translation>
+    </message>
+    <message>
+        <source>&amp;Undo deployment</source>
+        <translation>Des&amp;fazer implantação</translation>
     </message>
 </context>
 <context>

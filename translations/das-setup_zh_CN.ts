@@ -8518,10 +8518,6 @@
         <translation>仅将文件安装到本机的目录中。不检查主机，不启动服务器，也不更改这些目录之外的任何内容</translation>
     </message>
     <message>
-        <source>Checks only Java and the installation folder of each host</source>
-        <translation>仅检查每台主机的 Java 和安装目录</translation>
-    </message>
-    <message>
         <source>Stop these servers?</source>
         <translation>要停止这些服务器吗？</translation>
     </message>
@@ -9220,10 +9216,6 @@
     <message>
         <source>Start failed</source>
         <translation>启动失败</translation>
-    </message>
-    <message>
-        <source>Working</source>
-        <translation>正常</translation>
     </message>
     <message>
         <source>Failing</source>
@@ -10710,10 +10702,6 @@
         <translation>要按角色启动节点，请在其主机上的文件夹中运行：%1</translation>
     </message>
     <message>
-        <source>Start the nodes in this order: %1</source>
-        <translation>请按此顺序启动节点：%1</translation>
-    </message>
-    <message>
         <source>The folders that this deployment created are deleted, or renamed if they contain more than the product pack.</source>
         <translation>此次部署创建的目录将被删除；若其中不止有产品包，则改为重命名。</translation>
     </message>
@@ -10748,10 +10736,6 @@
     <message>
         <source>Remove Secure Vault from the plan</source>
         <translation>从方案中移除 Secure Vault</translation>
-    </message>
-    <message>
-        <source>Continue with START-HERE.txt in each changed folder. The runbook is %1</source>
-        <translation>请按每个已更改文件夹中的 START-HERE.txt 继续。操作手册为 %1</translation>
     </message>
     <message>
         <source>Run `das-setup databases --create --tables`</source>
@@ -10976,12 +10960,6 @@
     <message>
         <source>Enter the SSH user, which is empty. If %1 is the right user: %2</source>
         <translation>请输入 SSH 用户，该项目前为空。如果 %1 是正确的用户：%2</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1: %n servers have the same issue</source>
-        <translation>
-            <numerusform>%1：%n 台服务器有相同的问题</numerusform>
-        </translation>
     </message>
     <message>
         <source>The user can sign in and create the databases</source>
@@ -11970,10 +11948,6 @@
         <translation>--out：请输入文件名。不支持用“-”表示标准输出</translation>
     </message>
     <message>
-        <source>The test found all of them, but check its warnings.</source>
-        <translation>测试已找到全部数据库，但请检查其警告。</translation>
-    </message>
-    <message>
         <source>The empty file %1 is not copied; copy it from %2</source>
         <translation>不会复制空文件 %1；请从 %2 复制它</translation>
     </message>
@@ -12887,6 +12861,152 @@
         <extracomment>%1 is like &quot;indexer2 is in another network&quot;, and %2 is a sentence about the other nodes.</extracomment>
         <translation>%1。%2这是有意的吗？</translation>
     </message>
+    <message>
+        <source>Changed files of %1: %2</source>
+        <translation>%1 中更改的文件：%2</translation>
+    </message>
+    <message>
+        <source>Checks only Java and the installation folder of each host, and tests no service before a restart</source>
+        <translation>仅检查每台主机的 Java 和安装目录，重启前不测试任何服务</translation>
+    </message>
+    <message>
+        <source>Who gets what, in this order</source>
+        <translation>交付对象及内容（按此顺序）</translation>
+    </message>
+    <message>
+        <source>The runbook is %1</source>
+        <translation>操作手册位于 %1</translation>
+    </message>
+    <message>
+        <source>Sets max_connections to %1 on %2.</source>
+        <translation>在 %2 上将 max_connections 设为 %1。</translation>
+    </message>
+    <message>
+        <source>Resolves the warnings of the connection test.</source>
+        <translation>处理连接测试的警告。</translation>
+    </message>
+    <message>
+        <source>A server that runs in a copy of its folder needs a bundle instead.</source>
+        <translation>在目录副本中运行的服务器需要改用节点包。</translation>
+    </message>
+    <message>
+        <source>First copy each folder to its host, as %1.</source>
+        <translation>请先将每个目录复制到其主机，路径为 %1。</translation>
+    </message>
+    <message>
+        <source>Stops the server for good, because the plan no longer has it.</source>
+        <translation>永久停止该服务器，因为它已不在方案中。</translation>
+    </message>
+    <message>
+        <source>Its earlier bundle is missing or damaged, so all its files count as changed</source>
+        <translation>其先前的节点包缺失或已损坏，因此其所有文件均视为已更改</translation>
+    </message>
+    <message>
+        <source>These bundles have another database or Subversion password than the folders of: %1.</source>
+        <translation>这些节点包的数据库或 Subversion 密码与以下节点目录中的不同：%1。</translation>
+    </message>
+    <message>
+        <source>Testing the services</source>
+        <translation>正在测试服务</translation>
+    </message>
+    <message>
+        <source>The first deployment of the plan.</source>
+        <translation>方案的首次部署。</translation>
+    </message>
+    <message>
+        <source>Files were changed, but no setting of the plan.</source>
+        <translation>更改了文件，但未更改方案的任何设置。</translation>
+    </message>
+    <message>
+        <source>No configuration file was changed.</source>
+        <translation>未更改任何配置文件。</translation>
+    </message>
+    <message>
+        <source>To prepare the host of a new node and start it, follow &quot;%1&quot; in its START-HERE.txt.</source>
+        <translation>要准备新节点的主机并启动节点，请按其 START-HERE.txt 中的“%1”操作。</translation>
+    </message>
+    <message>
+        <source>Only Java and the installation folders were checked</source>
+        <translation>仅检查了 Java 和安装目录</translation>
+    </message>
+    <message>
+        <source>The folder of %1 belongs to another cluster.</source>
+        <translation>%1 的目录属于另一个集群。</translation>
+    </message>
+    <message>
+        <source>An undo does not bring them back.</source>
+        <translation>撤销无法将其恢复。</translation>
+    </message>
+    <message>
+        <source>Compared with the bundles of %1. A node that has not installed those also gets their changes.</source>
+        <translation>已与 %1 的节点包比较。未安装那些节点包的节点也会获得其中的更改。</translation>
+    </message>
+    <message>
+        <source>Nothing differs from the bundles of %1.</source>
+        <translation>与 %1 的节点包没有差异。</translation>
+    </message>
+    <message>
+        <source>The undo replaces files that were edited on %1. The edited versions are kept in das-setup-backup.</source>
+        <translation>撤销会替换在 %1 上编辑过的文件。编辑过的版本保留在 das-setup-backup 中。</translation>
+    </message>
+    <message>
+        <source>Change the files of running servers, which then use old and new values at once: %1.</source>
+        <translation>更改运行中服务器的文件，这些服务器将混用新旧值：%1。</translation>
+    </message>
+    <message>
+        <source>The servers may fail to start, or may lose events. To avoid this, correct the cause and test again.</source>
+        <translation>服务器可能无法启动或丢失事件。为避免这种情况，请排除原因后重新测试。</translation>
+    </message>
+    <message>
+        <source>Continue although a test has failed?</source>
+        <translation>有测试未通过，仍要继续吗？</translation>
+    </message>
+    <message>
+        <source>Continue although a test has failed</source>
+        <translation>即使有测试未通过也继续</translation>
+    </message>
+    <message>
+        <source>%1 does not support this deployment pattern</source>
+        <translation>%1 不支持此部署模式</translation>
+    </message>
+    <message>
+        <source>The plan has a value that it does not use</source>
+        <translation>方案中有一个未使用的值</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 (likewise for %n more servers)</source>
+        <translation>
+            <numerusform>%1（另有 %n 台服务器也是如此）</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>&amp;Restart anyway</source>
+        <translation>仍然重启(&amp;R)</translation>
+    </message>
+    <message>
+        <source>Bundles of %1</source>
+        <translation>节点包：%1</translation>
+    </message>
+    <message>
+        <source>Folders of %1</source>
+        <translation>目录：%1</translation>
+    </message>
+    <message>
+        <source>Deployment of %1</source>
+        <translation>部署：%1</translation>
+    </message>
+    <message>
+        <source>Undo of %1</source>
+        <translation>撤销：%1</translation>
+    </message>
+    <message>
+        <source>Use a supported pattern</source>
+        <translation>请使用支持的模式</translation>
+    </message>
+    <message>
+        <source>On the Nodes page, let each new node take the settings of a running node</source>
+        <translation>请在“节点”页面让每个新节点沿用某个运行中节点的设置</translation>
+    </message>
 </context>
 <context>
     <name>das::AccessPanel</name>
@@ -13053,46 +13173,47 @@
         <source>Include the whole product (about %1 each)</source>
         <translation>包含完整产品（每个约 %1）</translation>
     </message>
+    <message numerus="yes">
+        <source>Create %n bundles with %1 for %2?</source>
+        <comment>with 3 changes</comment>
+        <translation>
+            <numerusform>为 %2 创建包含 %1的 %n 个节点包？</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n changes</source>
+        <translation>
+            <numerusform>%n 处更改</numerusform>
+        </translation>
+    </message>
     <message>
-        <source>Some nodes may refuse their bundle</source>
-        <translation>部分节点可能会拒绝其节点包</translation>
+        <source>The bundles replace a password or the key</source>
+        <translation>节点包将替换密码或密钥</translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Create %n bundles anyway</source>
+        <translation>
+            <numerusform>仍然创建 %n 个节点包(&amp;C)</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>If the nodes are not installed yet, follow the runbook instead.</source>
+        <translation>如果节点尚未安装，请改按操作手册操作。</translation>
     </message>
 </context>
 <context>
-    <name>das::ChangeSummary</name>
-    <message>
-        <source>All servers stop, and then start in this order.</source>
-        <translation>所有服务器先停止，再按此顺序启动。</translation>
-    </message>
-    <message>
-        <source>The servers start in this order.</source>
-        <translation>服务器按此顺序启动。</translation>
-    </message>
-    <message>
-        <source>The nodes change one at a time, in this order. If one does not join again, it gets its old files back and the deployment stops.</source>
-        <translation>节点按此顺序逐个更改。如果某个节点未能重新加入，将还原其旧文件并停止部署。</translation>
-    </message>
+    <name>das::ChangeList</name>
     <message>
         <source>Changes</source>
         <translation>更改</translation>
     </message>
     <message>
-        <source>What will happen</source>
-        <translation>将执行的操作</translation>
+        <source>Discard this change</source>
+        <translation>放弃此更改</translation>
     </message>
     <message>
-        <source>change of the event ports</source>
-        <translation>更改事件端口</translation>
-    </message>
-    <message>
-        <source>What may be lost</source>
-        <translation>可能丢失的内容</translation>
-    </message>
-    <message numerus="yes">
-        <source>Events older than %n days will be deleted every day. An undo does not bring them back.</source>
-        <translation>
-            <numerusform>每天将删除超过 %n 天的事件。撤销无法恢复它们。</numerusform>
-        </translation>
+        <source>return to the deployed value</source>
+        <translation>恢复为已部署的值</translation>
     </message>
 </context>
 <context>
@@ -13170,10 +13291,6 @@ before: %2</source>
         <translation>按文件分组</translation>
     </message>
     <message>
-        <source>Show pass&amp;words</source>
-        <translation>显示密码(&amp;W)</translation>
-    </message>
-    <message>
         <source>Passwords are hidden again when you leave the page.</source>
         <translation>离开此页面后，密码会重新隐藏。</translation>
     </message>
@@ -13218,6 +13335,10 @@ before: %2</source>
     <message>
         <source>This file is moved into the backup.</source>
         <translation>此文件将移入备份。</translation>
+    </message>
+    <message>
+        <source>Show passw&amp;ords</source>
+        <translation>显示密码(&amp;V)</translation>
     </message>
 </context>
 <context>
@@ -13566,6 +13687,29 @@ before: %2</source>
     </message>
 </context>
 <context>
+    <name>das::ConsequencesView</name>
+    <message>
+        <source>All servers stop, and then start in this order.</source>
+        <translation>所有服务器先停止，再按此顺序启动。</translation>
+    </message>
+    <message>
+        <source>The servers start in this order.</source>
+        <translation>服务器按此顺序启动。</translation>
+    </message>
+    <message>
+        <source>The nodes change one at a time, in this order. If one does not join again, it gets its old files back and the deployment stops.</source>
+        <translation>节点按此顺序逐个更改。如果某个节点未能重新加入，将还原其旧文件并停止部署。</translation>
+    </message>
+    <message>
+        <source>What will happen</source>
+        <translation>将执行的操作</translation>
+    </message>
+    <message>
+        <source>Afterwards</source>
+        <translation>后续操作</translation>
+    </message>
+</context>
+<context>
     <name>das::DatabaseCreation</name>
     <message>
         <source>Creating the databases...</source>
@@ -13827,25 +13971,6 @@ If the databases are on several servers, add connections under &quot;More option
     </message>
 </context>
 <context>
-    <name>das::DeployModel</name>
-    <message>
-        <source>State</source>
-        <translation>状态</translation>
-    </message>
-    <message>
-        <source>Node</source>
-        <translation>节点</translation>
-    </message>
-    <message>
-        <source>Files</source>
-        <translation>文件</translation>
-    </message>
-    <message>
-        <source>Folder on this computer</source>
-        <translation>本机上的目录</translation>
-    </message>
-</context>
-<context>
     <name>das::DeployPage</name>
     <message>
         <source>%1 of %2</source>
@@ -13939,14 +14064,6 @@ If the databases are on several servers, add connections under &quot;More option
         <source>Chec&amp;k again</source>
         <translation>重新检查(&amp;K)</translation>
     </message>
-    <message>
-        <source>This review changes nothing on the nodes.</source>
-        <translation>此审阅不会更改节点上的任何内容。</translation>
-    </message>
-    <message>
-        <source>Compared with the nodes at %1. This review changes nothing on them.</source>
-        <translation>已于 %1 与节点比较。此审阅不会更改节点上的任何内容。</translation>
-    </message>
     <message numerus="yes">
         <source>%n values differ</source>
         <translation>
@@ -13964,6 +14081,44 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>The drawing shows the plan, and its arrows show the flow of events. Double-click a card to change its values, and click a range of nodes to unfold it.</source>
         <translation>拓扑图显示计划，箭头表示事件的流向。双击卡片可更改其值，点击节点范围可将其展开。</translation>
+    </message>
+    <message numerus="yes">
+        <source>The files were written, but %n errors remain</source>
+        <translation>
+            <numerusform>文件已写入，但仍有 %n 个错误</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Confirmations</source>
+        <translation>确认事项</translation>
+    </message>
+    <message>
+        <source>Undo in progress</source>
+        <translation>正在撤销</translation>
+    </message>
+    <message>
+        <source>&amp;Show history</source>
+        <translation>显示历史记录(&amp;Y)</translation>
+    </message>
+    <message>
+        <source>Last deployment: %1.</source>
+        <translation>上次部署：%1.</translation>
+    </message>
+    <message>
+        <source>Review this again before you deploy</source>
+        <translation>部署前请重新审阅</translation>
+    </message>
+    <message>
+        <source>The deployment has found something that the review did not show, and waits for you.</source>
+        <translation>部署发现了审阅中未显示的情况，正在等待您处理。</translation>
+    </message>
+    <message>
+        <source>Compared with the folders, which were last written on %1.</source>
+        <translation>已与目录比较。上次写入：%1。</translation>
+    </message>
+    <message>
+        <source>Compared with the nodes at %1.</source>
+        <translation>已于 %1 与节点比较。</translation>
     </message>
 </context>
 <context>
@@ -13988,8 +14143,8 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>摘要列出了节点和文件。</translation>
     </message>
     <message>
-        <source>This deployment needs your consent</source>
-        <translation>此次部署需要您的同意</translation>
+        <source>Your consent is needed</source>
+        <translation>需要您的同意</translation>
     </message>
 </context>
 <context>
@@ -14013,6 +14168,10 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>Open &amp;runbook</source>
         <translation>打开操作手册(&amp;R)</translation>
+    </message>
+    <message>
+        <source>The hosts were last checked at %1</source>
+        <translation>上次检查主机的时间为 %1</translation>
     </message>
 </context>
 <context>
@@ -14128,10 +14287,6 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>SVNKit 和 Trilead（jar 文件）。产品包不含这些库。</translation>
     </message>
     <message>
-        <source>removal of an SVN client library</source>
-        <translation>移除 SVN 客户端库</translation>
-    </message>
-    <message>
         <source>Simplest option. You deploy each artifact on every node.</source>
         <translation>最简单的选项。您需要在每个节点上部署每个工件。</translation>
     </message>
@@ -14142,6 +14297,10 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>Tenant folders, client libraries</source>
         <translation>租户文件夹、客户端库</translation>
+    </message>
+    <message>
+        <source>change of the SVN client libraries</source>
+        <translation>更改 SVN 客户端库</translation>
     </message>
 </context>
 <context>
@@ -14311,32 +14470,34 @@ If the databases are on several servers, add connections under &quot;More option
     </message>
 </context>
 <context>
-    <name>das::FolderRun</name>
+    <name>das::FolderTable</name>
     <message>
-        <source>The folders have changed since they were read, so the files that you have seen are out of date.</source>
-        <translation>目录在读取后已发生更改，因此您看到的文件已过时。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n servers are running</source>
-        <translation>
-            <numerusform>有 %n 个服务器正在运行</numerusform>
-        </translation>
+        <source>Node</source>
+        <translation>节点</translation>
     </message>
     <message>
-        <source>%1. Stop them first: a running server would use old and new values at once.</source>
-        <translation>%1。请先将其停止：运行中的服务器会混用新旧值。</translation>
+        <source>Folder on this computer</source>
+        <translation>本机上的目录</translation>
     </message>
     <message>
-        <source>&amp;Continue anyway</source>
-        <translation>仍然继续(&amp;C)</translation>
+        <source>What happens</source>
+        <translation>操作</translation>
     </message>
     <message>
-        <source>Cancel</source>
-        <translation>取消</translation>
+        <source>Where it runs</source>
+        <translation>运行位置</translation>
     </message>
     <message>
-        <source>&amp;Overwrite</source>
-        <translation>覆盖(&amp;O)</translation>
+        <source>Choose...</source>
+        <translation>选择...</translation>
+    </message>
+    <message>
+        <source>The unpacked product pack that gets the files of this node. A missing or empty folder gets the product pack first.</source>
+        <translation>用于写入此节点文件的已解压产品包。如果目录不存在或为空，会先将产品包解压到其中。</translation>
+    </message>
+    <message>
+        <source>Folder of %1</source>
+        <translation>%1 的目录</translation>
     </message>
 </context>
 <context>
@@ -14410,20 +14571,8 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>节点：%1</translation>
     </message>
     <message>
-        <source>The deployments that are in effect, newest first.</source>
-        <translation>当前生效的部署，最新的在前。</translation>
-    </message>
-    <message>
         <source>&amp;Undo last deployment...</source>
         <translation>撤销上次部署(&amp;U)...</translation>
-    </message>
-    <message>
-        <source>Also restore files that were edited since</source>
-        <translation>同时恢复此后编辑过的文件</translation>
-    </message>
-    <message>
-        <source>The edited versions are kept in das-setup-backup.</source>
-        <translation>编辑过的版本保留在 das-setup-backup 中。</translation>
     </message>
     <message>
         <source>The nodes were not asked yet</source>
@@ -14464,18 +14613,6 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>此列表读取自节点。</translation>
     </message>
     <message>
-        <source>View</source>
-        <translation>视图</translation>
-    </message>
-    <message>
-        <source>Over SSH</source>
-        <translation>通过 SSH</translation>
-    </message>
-    <message>
-        <source>Into DAS_HOME folders</source>
-        <translation>写入 DAS_HOME 目录</translation>
-    </message>
-    <message>
         <source>The last undo is not finished</source>
         <translation>上一次撤销尚未完成</translation>
     </message>
@@ -14494,6 +14631,22 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>To return to earlier settings, deploy an earlier plan.</source>
         <translation>要恢复以前的设置，请部署较早的方案。</translation>
+    </message>
+    <message>
+        <source>The deployments that are in effect and the last bundles, newest first.</source>
+        <translation>当前生效的部署和最近的节点包，最新的在前。</translation>
+    </message>
+    <message>
+        <source>Folders on this computer: %1</source>
+        <translation>本机上的目录：%1</translation>
+    </message>
+    <message>
+        <source>Bundles of %1</source>
+        <translation>节点包：%1</translation>
+    </message>
+    <message>
+        <source>They are in %1. No node was seen to have installed them.</source>
+        <translation>它们位于 %1。尚未发现有节点安装了它们。</translation>
     </message>
 </context>
 <context>
@@ -14760,24 +14913,8 @@ If the databases are on several servers, add connections under &quot;More option
 <context>
     <name>das::LocalDeployTarget</name>
     <message>
-        <source>up to date</source>
-        <translation>已是最新</translation>
-    </message>
-    <message>
-        <source>will be changed</source>
-        <translation>将更改</translation>
-    </message>
-    <message>
-        <source>Nodes</source>
-        <translation>节点</translation>
-    </message>
-    <message>
         <source>Reading the installation folders</source>
         <translation>正在读取安装目录</translation>
-    </message>
-    <message>
-        <source>&amp;Deploy</source>
-        <translation>部署(&amp;D)</translation>
     </message>
     <message numerus="yes">
         <source>%n nodes cannot be changed</source>
@@ -14785,35 +14922,13 @@ If the databases are on several servers, add connections under &quot;More option
             <numerusform>有 %n 个节点无法更改</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>&amp;Deploy to %n nodes</source>
-        <translation>
-            <numerusform>部署到 %n 个节点(&amp;D)</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Choose a folder that contains the configuration of this node</source>
         <translation>请选择包含此节点配置的目录</translation>
     </message>
     <message>
-        <source>no folder chosen</source>
-        <translation>未选择目录</translation>
-    </message>
-    <message>
-        <source>will be unpacked</source>
-        <translation>将解压</translation>
-    </message>
-    <message>
         <source>Choose the folders</source>
         <translation>请选择目录</translation>
-    </message>
-    <message>
-        <source>Each node uses the folder with its name in it. Missing folders are unpacked from the product pack.</source>
-        <translation>每个节点使用其中与自己同名的目录。缺少的目录将从产品包解压。</translation>
-    </message>
-    <message>
-        <source>Choose...</source>
-        <translation>选择...</translation>
     </message>
     <message>
         <source>Installation folder (DAS_HOME) of %1</source>
@@ -14831,12 +14946,6 @@ If the databases are on several servers, add connections under &quot;More option
         <source>change of the folders</source>
         <translation>更改目录</translation>
     </message>
-    <message numerus="yes">
-        <source>Writing the files of %n nodes</source>
-        <translation>
-            <numerusform>正在写入 %n 个节点的文件</numerusform>
-        </translation>
-    </message>
     <message>
         <source>%1: %2</source>
         <translation>%1：%2</translation>
@@ -14850,20 +14959,8 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>写入 DAS_HOME 文件夹(&amp;I)</translation>
     </message>
     <message>
-        <source>not compared</source>
-        <translation>未比较</translation>
-    </message>
-    <message>
         <source>The changes cannot be computed yet</source>
         <translation>尚无法计算更改</translation>
-    </message>
-    <message>
-        <source>Show the folder of each node</source>
-        <translation>显示每个节点的文件夹</translation>
-    </message>
-    <message>
-        <source>Press Enter in a row to choose its folder.</source>
-        <translation>在某一行按 Enter 可选择其文件夹。</translation>
     </message>
     <message>
         <source>Choose the product pack, which is needed to fill this folder</source>
@@ -14872,10 +14969,6 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>Write to folders on this computer.</source>
         <translation>写入本机上的目录。</translation>
-    </message>
-    <message>
-        <source>Choose their parent folder below. The paths on the hosts stay as they are in the plan.</source>
-        <translation>请在下方选择其上级目录。主机上的路径仍以方案为准。</translation>
     </message>
     <message>
         <source>Each folder has a script that checks its host.</source>
@@ -14891,27 +14984,115 @@ If the databases are on several servers, add connections under &quot;More option
             <numerusform>有 %n 个节点没有目录，将被跳过</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>The product pack is unpacked into %n folders first</source>
-        <translation>
-            <numerusform>产品包将先解压到 %n 个目录</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Show the folders</source>
-        <translation>显示目录</translation>
-    </message>
-    <message>
-        <source>Ch&amp;oose...</source>
-        <translation>选择(&amp;O)...</translation>
-    </message>
     <message>
         <source>Write the folders of %1?</source>
         <translation>写入 %1 的目录？</translation>
     </message>
     <message>
-        <source>only a copy; create bundles</source>
+        <source>Enter the full path of the folder</source>
+        <translation>请输入目录的完整路径</translation>
+    </message>
+    <message>
+        <source>Choose another folder, because you cannot write into %1</source>
+        <translation>您无法写入 %1，请选择其他目录</translation>
+    </message>
+    <message>
+        <source>&amp;Find them in one folder...</source>
+        <translation>在一个目录中查找(&amp;F)...</translation>
+    </message>
+    <message>
+        <source>Gives each node one of the unpacked packs in that folder, or a new folder there.</source>
+        <translation>为每个节点分配该目录中一个已解压的产品包，或其中的一个新目录。</translation>
+    </message>
+    <message>
+        <source>Folders</source>
+        <translation>目录</translation>
+    </message>
+    <message>
+        <source>Run them in these folders</source>
+        <translation>在这些目录中运行</translation>
+    </message>
+    <message>
+        <source>The nodes run in other folders than these.</source>
+        <translation>节点在其他目录中运行。</translation>
+    </message>
+    <message>
+        <source>No folder is chosen</source>
+        <translation>未选择目录</translation>
+    </message>
+    <message>
+        <source>Only a copy; create bundles</source>
         <translation>只是副本；请创建节点包</translation>
+    </message>
+    <message>
+        <source>Reading...</source>
+        <translation>正在读取...</translation>
+    </message>
+    <message>
+        <source>Not compared</source>
+        <translation>未比较</translation>
+    </message>
+    <message>
+        <source>The pack is unpacked and configured</source>
+        <translation>将解压并配置产品包</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n files change</source>
+        <translation>
+            <numerusform>将更改 %n 个文件</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The start command changes</source>
+        <translation>启动命令将更改</translation>
+    </message>
+    <message>
+        <source>Only its record changes</source>
+        <translation>仅更改其记录</translation>
+    </message>
+    <message>
+        <source>Up to date</source>
+        <translation>已是最新</translation>
+    </message>
+    <message numerus="yes">
+        <source>Write %n changes into the folders of %1?</source>
+        <translation>
+            <numerusform>将 %n 处更改写入 %1 的目录？</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Go to the folder</source>
+        <translation>转到目录</translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Write %n folders anyway</source>
+        <translation>
+            <numerusform>仍然写入 %n 个目录(&amp;W)</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>&amp;Write folders</source>
+        <translation>写入目录(&amp;W)</translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Write %n folders</source>
+        <translation>
+            <numerusform>写入 %n 个目录(&amp;W)</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %n folders written</source>
+        <translation>
+            <numerusform>已写入 %1 个目录，共 %n 个</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 (%2)</source>
+        <translation>%1（%2）</translation>
+    </message>
+    <message>
+        <source>Written to %1.</source>
+        <translation>已写入 %1。</translation>
     </message>
 </context>
 <context>
@@ -14943,6 +15124,17 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>New lines appear as the server writes them.</source>
         <translation>服务器写入的新行会随即显示。</translation>
+    </message>
+</context>
+<context>
+    <name>das::LossBox</name>
+    <message>
+        <source>What may be lost</source>
+        <translation>可能丢失的内容</translation>
+    </message>
+    <message>
+        <source>change of the event ports</source>
+        <translation>更改事件端口</translation>
     </message>
 </context>
 <context>
@@ -15131,6 +15323,20 @@ If the databases are on several servers, add connections under &quot;More option
         <source>The hosts were not checked</source>
         <translation>尚未检查主机</translation>
     </message>
+    <message>
+        <source>The hosts were not checked after your change</source>
+        <translation>您更改后尚未检查主机</translation>
+    </message>
+    <message>
+        <source>The check at %1 found the following issues.</source>
+        <translation>%1 的检查发现了以下问题。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n hosts were not checked</source>
+        <translation>
+            <numerusform>%n 台主机未检查</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>das::NodeTable</name>
@@ -15296,10 +15502,6 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>产品包版本不符</translation>
     </message>
     <message>
-        <source>Reading the product pack</source>
-        <translation>正在读取产品包</translation>
-    </message>
-    <message>
         <source>Choose a pack of the planned version</source>
         <translation>请选择与方案版本一致的产品包</translation>
     </message>
@@ -15456,8 +15658,8 @@ If the databases are on several servers, add connections under &quot;More option
 <context>
     <name>das::PathList</name>
     <message>
-        <source>Re&amp;move</source>
-        <translation>移除(&amp;M)</translation>
+        <source>One path per line</source>
+        <translation>每行一个路径</translation>
     </message>
 </context>
 <context>
@@ -15951,12 +16153,6 @@ If the databases are on several servers, add connections under &quot;More option
         <source>change of the last deployment</source>
         <translation>上次部署的更改</translation>
     </message>
-    <message numerus="yes">
-        <source>%n nodes were not compared, because the product pack is missing</source>
-        <translation>
-            <numerusform>缺少产品包，因此有 %n 个节点未比较</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Apply fix</source>
         <translation>应用修复</translation>
@@ -15988,16 +16184,8 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>全部测试(&amp;T)</translation>
     </message>
     <message>
-        <source>The bundles get another %1 password than the folders have</source>
-        <translation>节点包将使用与目录中不同的 %1 密码</translation>
-    </message>
-    <message>
         <source>Not everything was tested</source>
         <translation>并非所有内容都已测试</translation>
-    </message>
-    <message>
-        <source>The bundles get another administrator password than the folders have</source>
-        <translation>节点包将使用与目录中不同的管理员密码</translation>
     </message>
     <message>
         <source>Enter the cluster&apos;s existing administrator password</source>
@@ -16081,10 +16269,6 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>密码保存在密钥环中，而不在方案中。</translation>
     </message>
     <message>
-        <source>Passwords are not stored in the plan.</source>
-        <translation>密码不会存储在方案中。</translation>
-    </message>
-    <message>
         <source>Save the password in the &amp;keyring</source>
         <translation>将密码保存到密钥环(&amp;K)</translation>
     </message>
@@ -16114,62 +16298,6 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>The cluster&apos;s key is in %1. Back up that folder.</source>
         <translation>集群的密钥位于 %1。请备份该目录。</translation>
-    </message>
-</context>
-<context>
-    <name>das::ReviewDialog</name>
-    <message>
-        <source>Undo this deployment?</source>
-        <translation>要撤销此次部署吗？</translation>
-    </message>
-    <message>
-        <source>Deploy these changes?</source>
-        <translation>要部署这些更改吗？</translation>
-    </message>
-    <message>
-        <source>&amp;Show changes</source>
-        <translation>显示更改(&amp;S)</translation>
-    </message>
-    <message>
-        <source>&amp;Undo deployment</source>
-        <translation>撤销部署(&amp;U)</translation>
-    </message>
-    <message>
-        <source>&amp;Deploy</source>
-        <translation>部署(&amp;D)</translation>
-    </message>
-    <message>
-        <source>Review</source>
-        <translation>审阅</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>取消</translation>
-    </message>
-    <message>
-        <source>&amp;Hide changes</source>
-        <translation>隐藏更改(&amp;H)</translation>
-    </message>
-    <message>
-        <source>%1. Stop them first: a running server would use old and new values at once.</source>
-        <translation>%1。请先将其停止：运行中的服务器会混用新旧值。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n servers are running</source>
-        <translation>
-            <numerusform>有 %n 个服务器正在运行</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>das::ReviewSummaryView</name>
-    <message>
-        <source>Summary</source>
-        <translation>摘要</translation>
-    </message>
-    <message>
-        <source>What will change on the nodes, and which servers will restart.</source>
-        <translation>节点上将更改的内容，以及将重启的服务器。</translation>
     </message>
 </context>
 <context>
@@ -16611,6 +16739,12 @@ If the databases are on several servers, add connections under &quot;More option
         <source>Some removed nodes cannot be reached</source>
         <translation>部分已移除的节点无法访问</translation>
     </message>
+    <message numerus="yes">
+        <source>&amp;Deploy to %n nodes anyway</source>
+        <translation>
+            <numerusform>仍然部署到 %n 个节点(&amp;D)</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>das::StartPage</name>
@@ -16718,6 +16852,25 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>History</source>
         <translation>历史记录</translation>
+    </message>
+    <message>
+        <source>All clusters</source>
+        <translation>所有集群</translation>
+    </message>
+</context>
+<context>
+    <name>das::UndoTarget</name>
+    <message>
+        <source>Undo the last deployment</source>
+        <translation>撤销上次部署</translation>
+    </message>
+    <message>
+        <source>Undo the last deployment of %1?</source>
+        <translation>要撤销 %1 的上次部署吗？</translation>
+    </message>
+    <message>
+        <source>&amp;Undo deployment</source>
+        <translation>撤销部署(&amp;U)</translation>
     </message>
 </context>
 <context>
