@@ -6,10 +6,13 @@
 #include "bundle/zipcopy.h"
 #include "bundle/zipwriter.h"
 #include "change/changecalculator.h"
+#include "plan/planjson.h"
+#include "plan/storedplan.h"
 #include "support/fileio.h"
 #include "support/text.h"
 
 #include <QHash>
+#include <QJsonArray>
 #include <QLocale>
 #include <QStorageInfo>
 
@@ -78,6 +81,13 @@ struct WrittenBundlesSummary {
         changes.append(std::move(node));
     }
 };
+
+void noteEarlierHandover(StagedFolder &stage, const std::optional<EarlierHandover> &earlier)
+{
+    if (earlier)
+        stage.addNote({{u"plan"_s, QString::fromUtf8(planToJson(earlier->plan))},
+                       {u"unchanged"_s, QJsonArray::fromStringList(earlier->unchangedFiles)}});
+}
 
 } // namespace
 
@@ -167,7 +177,17 @@ Result<QStringList> writeBundles(const DeploymentInput &input, const QString &fo
     // Version 3.0 wrote the last two files, which runbook.html has replaced.
     for (const QString &pattern : {kCreationSqlFilePattern, u"RUNBOOK.md"_s, u"report.html"_s})
         stage.markFilesAsOutdated(kClusterFolderName + u'/', pattern);
+    noteEarlierHandover(stage, details.earlier);
     return stage.place();
+}
+
+std::optional<EarlierHandover> readEarlierHandover(const QString &folder)
+{
+    const QJsonObject note = readExportNote(folder);
+    const std::optional<ClusterPlan> plan = readStoredPlan(note[u"plan"_s].toString().toUtf8());
+    if (!plan)
+        return std::nullopt;
+    return EarlierHandover{*plan, note[u"unchanged"_s].toVariant().toStringList()};
 }
 
 } // namespace das

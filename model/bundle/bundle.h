@@ -86,4 +86,7 @@ writeBundles(const DeploymentInput &input, const QString &folder,
              ForeignExportPolicy foreignExportPolicy = ForeignExportPolicy::Refuse,
              const RunbookDetails &details = {});
 
+/// Returns the RunbookDetails::earlier with which the bundles in `folder` were written.
+std::optional<EarlierHandover> readEarlierHandover(const QString &folder);
+
 } // namespace das

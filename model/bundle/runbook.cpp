@@ -226,11 +226,6 @@ QVariantMap settingValues(const ProductProfile &profile, const ClusterPlan &plan
 
 } // namespace
 
-bool isRunbookOfChange(const QByteArray &page)
-{
-    return page.contains("<h2 id=\"running-nodes\">");
-}
-
 TopologyState drawingState(const ProductProfile &profile, const ClusterPlan &plan,
                            const Readiness &readiness)
 {

@@ -24,9 +24,6 @@ struct RunbookDetails {
 QByteArray runbook(const ProductProfile &profile, const ClusterPlan &plan,
                    const QList<ChangeSet> &changes, const RunbookDetails &details = {});
 
-/// Returns true if the runbook `page` begins with the steps of a change.
-bool isRunbookOfChange(const QByteArray &page);
-
 /// Returns the state for a drawing of `plan`, with its issues and the test results of `readiness`.
 TopologyState drawingState(const ProductProfile &profile, const ClusterPlan &plan,
                            const Readiness &readiness);

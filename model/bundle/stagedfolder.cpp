@@ -26,6 +26,7 @@ const QString kExportFileListName = u".das-setup-files"_s;
 /// Each export stores a list of its files in the output folder. The line with this prefix
 /// identifies the plan that was exported.
 const QByteArray kPlanIdentityLinePrefix = "#plan ";
+const QByteArray kExportNoteLinePrefix = "#note ";
 
 /// Returns the text that follows the hash in a line of the list of exported files: two spaces, the
 /// file `name` and a line break.
@@ -57,14 +58,14 @@ QByteArray readExportFileList(const QString &folder)
     return readFile(folder + u'/' + kExportFileListName).value_or(QByteArray());
 }
 
-QJsonObject recordedPlanIdentity(const QByteArray &record)
+/// Returns the JSON that follows `prefix` in a line of the list of the files exported to `folder`.
+QJsonObject readExportedObject(const QString &folder, const QByteArray &prefix)
 {
-    const qsizetype lineStart = record.indexOf(kPlanIdentityLinePrefix);
-    return lineStart < 0
-               ? QJsonObject()
-               : QJsonDocument::fromJson(
-                     record.sliced(lineStart + kPlanIdentityLinePrefix.size()).split('\n').first())
-                     .object();
+    for (const QByteArray &line : readExportFileList(folder).split('\n')) {
+        if (line.startsWith(prefix))
+            return QJsonDocument::fromJson(line.sliced(prefix.size())).object();
+    }
+    return {};
 }
 
 /// Returns true if the plan being exported (`current`) is the one that was last exported to the
@@ -177,11 +178,16 @@ void removeAbandonedStagingFolders(const QString &target)
 bool containsForeignFiles(const QString &folder, const DeploymentInput &input,
                           const QStringList &names)
 {
-    if (const QJsonObject recorded = recordedPlanIdentity(readExportFileList(folder));
+    if (const QJsonObject recorded = readExportedObject(folder, kPlanIdentityLinePrefix);
         !recorded.isEmpty())
         return !isSamePlan(planIdentity(input), recorded);
     return std::ranges::any_of(
         names, [&folder](const QString &name) { return QFileInfo::exists(folder + u'/' + name); });
+}
+
+QJsonObject readExportNote(const QString &folder)
+{
+    return readExportedObject(folder, kExportNoteLinePrefix);
 }
 
 FolderCreationGuard::FolderCreationGuard(const QString &path)
@@ -217,7 +223,7 @@ StagedFolder::StagedFolder(const QString &target, const DeploymentInput &input,
     m_fileListLinesWithoutHash =
         kPlanIdentityLinePrefix + QJsonDocument(owner).toJson(QJsonDocument::Compact) + '\n';
     const QJsonObject previousPlanIdentity =
-        recordedPlanIdentity(readExportFileList(m_targetFolder));
+        readExportedObject(m_targetFolder, kPlanIdentityLinePrefix);
     if (!m_state || previousPlanIdentity.isEmpty() || isSamePlan(owner, previousPlanIdentity))
         return;
     m_replacesExportOfOtherPlan = foreignExportPolicy == ForeignExportPolicy::Replace;
@@ -250,6 +256,12 @@ void StagedFolder::add(const QString &name, const QByteArray &bytes)
         return;
     m_fileListLinesWithHash += checksumLineForFile(name, bytes);
     m_state = writeFile(addStagingPath(name), bytes, kPublicFileMode);
+}
+
+void StagedFolder::addNote(const QJsonObject &note)
+{
+    m_fileListLinesWithoutHash +=
+        kExportNoteLinePrefix + QJsonDocument(note).toJson(QJsonDocument::Compact) + '\n';
 }
 
 void StagedFolder::markFilesAsOutdated(const QString &folder, const QString &pattern)

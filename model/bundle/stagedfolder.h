@@ -9,6 +9,7 @@
 #include "support/result.h"
 
 #include <QByteArray>
+#include <QJsonObject>
 #include <QSet>
 #include <QString>
 #include <QStringList>
@@ -30,6 +31,9 @@ enum class ForeignExportPolicy : quint8 {
 /// are the files and folders that the export will write.
 bool containsForeignFiles(const QString &folder, const DeploymentInput &input,
                           const QStringList &names);
+
+/// Returns what the last export to `folder` has passed to StagedFolder::addNote(), if anything.
+QJsonObject readExportNote(const QString &folder);
 
 /// Creates a folder and its missing parents. The destructor removes them unless keep() was called.
 class FolderCreationGuard {
@@ -66,6 +70,8 @@ public:
     /// Stages a file that everyone may read. After a failure, which check() and place() return,
     /// further calls do nothing.
     void add(const QString &name, const QByteArray &bytes);
+    /// Saves `note` for the next export. Everyone may read it.
+    void addNote(const QJsonObject &note);
     /// Marks files of an earlier export as outdated, unless this export writes them again.
     /// `pattern` is a wildcard pattern for their names, and `folder` is "" or "cluster/". place()
     /// renames outdated files, so that nobody uses them by mistake.

@@ -37,7 +37,9 @@ EarlierBundles readEarlierBundles(const ClusterPlan &plan, const QString &folder
         const NodeHistory history =
             zip ? readHistoryOfFiles(**zip, {plan.cluster.domain, node.ip, node.home})
                 : NodeHistory();
-        if (history.installed().nodeId != node.id || !history.storedPlan() ||
+        // A zip with backups is no bundle, and its newest deployment may lack a plan.
+        if (history.bundles.size() != 1 || history.installed().nodeId != node.id ||
+            !history.storedPlan() ||
             !compareNodeHistories(plan, {{node.id, history}}, NodePlace::Hosts)
                  .foreignNodes.isEmpty())
             continue;
@@ -215,7 +217,7 @@ QStringList describeReplacedSecrets(const DeploymentInput &input, const Comparis
 }
 
 /// Returns the value of BundleReview::earlier for bundles of `earlierPlan` in `folder`. A mere
-/// repetition of the first bundles is no change, and keeps the steps of the first installation.
+/// repetition keeps the steps of the bundles that it repeats, which nobody may have seen yet.
 std::optional<EarlierHandover> findEarlierHandover(const DeploymentInput &input,
                                                    const OfflineReview &planned,
                                                    const ClusterPlan &earlierPlan,
@@ -224,9 +226,10 @@ std::optional<EarlierHandover> findEarlierHandover(const DeploymentInput &input,
     const auto earlierFile = [&folder](const QString &name) {
         return readRegularFile(folder + u"/cluster/"_s + name).value_or(QByteArray());
     };
-    if ((!planned.review.hasChanges() && !isRunbookOfChange(earlierFile(kRunbookFileName))) ||
-        std::ranges::count(validate(input.plan, input.profile), Severity::Error, &Issue::severity) >
-            0)
+    if (!planned.review.hasChanges())
+        return readEarlierHandover(folder);
+    if (std::ranges::count(validate(input.plan, input.profile), Severity::Error, &Issue::severity) >
+        0)
         return std::nullopt;
     QList<ChangeSet> changes;
     for (const PendingChanges &pending : planned.comparison.pending)

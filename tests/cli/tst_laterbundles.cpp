@@ -45,6 +45,7 @@ private slots:
         m_folder = std::make_unique<QTemporaryDir>();
         m_plan = samplePlan(Pattern::MinimumHa, kSamplePackProductId);
         m_plan.source = writeSamplePack(m_folder->path()).value();
+        m_plan.deploymentSync.url = u"svn://127.0.0.1:1/das"_s; // A new password is tried there.
         bundle({}, {"the bundles of"});
     }
 
@@ -74,6 +75,12 @@ private slots:
         m_plan.nodes[1].id = u"node3"_s;
         m_plan.nodes[1].ip = u"192.0.2.99"_s;
         bundle({"1. Firewall", "of node3: Starts", "of node2: Stops"}, {"damaged", "first commit"});
+        const QByteArray page = readFile(path(u"out/cluster/runbook.html"_s)).value();
+        for (int repetition = 0; repetition < 2; ++repetition)
+            bundle({"Nothing differs", "1. Firewall", "of node3: Starts", "of node2: Stops"}, {});
+        QCOMPARE(readFile(path(u"out/cluster/runbook.html"_s)).value(), page);
+        m_plan.nodes[0].heapSize = u"3g"_s;
+        bundle({"1. Administrators of the existing nodes"}, {"\n2. "});
     }
 
     void damaged_or_missing_zip_is_named()
