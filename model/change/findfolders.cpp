@@ -41,7 +41,7 @@ QStringList unpackedPacksBelow(const QString &parent)
 
 std::optional<NodeRecord> recordInFolder(const QString &folder)
 {
-    return parseNodeRecord(readFile(folder + u'/' + kRecordPath).value_or(QByteArray()));
+    return parseNodeRecord(readRegularFile(folder + u'/' + kRecordPath).value_or(QByteArray()));
 }
 
 /// Returns true if `path` has the node's ID as a word, as "das-node1/wso2das" has "node1".
