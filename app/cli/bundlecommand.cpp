@@ -9,7 +9,8 @@
 #include "cli/printreadiness.h"
 #include "cli/secretsource.h"
 #include "deploy/bundlereview.h"
-#include "services/preparedatabases.h"
+#include "services/trypasswords.h"
+#include "support/oneline.h"
 #include "support/text.h"
 
 #include <QDir>
@@ -39,7 +40,8 @@ std::optional<BundleReview> printBundleReview(const DeploymentInput &input,
             for (const FileChange &file : std::as_const(node.files))
                 names.append(file.path.section(u'/', -1));
             if (!names.isEmpty() && !node.isNew)
-                lines.append(Text::tr("Changed files of %1: %2").arg(id, names.join(u", "_s)));
+                lines.append(
+                    Text::tr("Changed files of %1: %2").arg(id, oneLine(names.join(u", "_s))));
         }
     }
     for (const QString &line : std::as_const(lines)) {
@@ -72,7 +74,7 @@ std::optional<BundleReview> confirmBundles(DeploymentInput &input, CommandContex
 }
 
 /// Returns the failed tests that speak against replacing the earlier bundles in `folder`, if it has
-/// any. A new database password is tried now, unless a test has done so.
+/// any. A new password is tried now, unless a test has done so.
 QStringList failuresAgainstReplacing(const QDir &folder, const DeploymentInput &input,
                                      const Review &review, const Readiness &readiness)
 {
@@ -80,13 +82,9 @@ QStringList failuresAgainstReplacing(const QDir &folder, const DeploymentInput &
             return folder.exists(node.id + u".zip"_s);
         }))
         return {};
-    const bool isUntested = std::ranges::any_of(readiness.rows, [](const ReadinessRow &row) {
-        return row.subject == ReadinessRow::Subject::Databases && !row.testedAt.isValid();
-    });
-    QStringList failures = readiness.describeFailedTests();
-    if (isUntested && review.changedPasswordNames.contains(kDatabasePasswordName))
-        failures += refusedDatabaseSignIns({input.plan, input.profile, input.secrets}, {});
-    return failures;
+    return readiness.describeFailedTests() +
+           tryUntestedPasswords(review.changedPasswordNames,
+                                {input.plan, input.profile, input.secrets}, readiness);
 }
 
 void runBundle(CommandContext &context)

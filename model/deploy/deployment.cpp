@@ -81,7 +81,7 @@ QList<Phase> folderDryRunPhases()
 
 QList<Phase> folderDeploymentPhases()
 {
-    return folderDryRunPhases() << Phase{kReviewing, confirmKnownFailures}
+    return folderDryRunPhases() << Phase{kReviewing, confirmFailedTests}
                                 << Phase{kConfiguring, installInFolders};
 }
 

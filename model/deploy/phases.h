@@ -60,8 +60,8 @@ Result<> signInToDatabases(DeploymentRun &run);
 /// needs no password. The user must accept each failure; a service that cannot be asked is none.
 Result<> testServices(DeploymentRun &run);
 /// Lets the user accept the failed tests of RunRequest::readiness if deployed folders are about to
-/// change.
-Result<> confirmKnownFailures(DeploymentRun &run);
+/// change. A new password is tried now, unless a test has done so.
+Result<> confirmFailedTests(DeploymentRun &run);
 
 // The phases of comparephase.cpp.
 

@@ -2,8 +2,7 @@
 
 #include "cluster/servicechecks.h"
 #include "services/preparedatabases.h"
-#include "services/probecatalog.h"
-#include "services/probescope.h"
+#include "services/trypasswords.h"
 
 #include <algorithm>
 
@@ -22,22 +21,35 @@ ClusterPlan planAtNextStart(const DeploymentRun &run, const QString &node)
         .value_or(run.input.plan);
 }
 
+/// Returns the names of the passwords that get another value on a deployed node.
+QStringList replacedPasswordNames(const DeploymentRun &run)
+{
+    QStringList names;
+    for (const PendingChanges &pending : run.comparison.pending) {
+        if (!pending.changes.isNew)
+            names += pending.changes.effects.changedPasswordNames;
+    }
+    return names;
+}
+
+QStringList refusalsOfNewPasswords(const DeploymentRun &run, const QStringList &names)
+{
+    return tryUntestedPasswords(names, {run.input.plan, run.input.profile, run.input.secrets},
+                                run.request.readiness,
+                                [&run] { return run.stopRequest() != StopRequest::None; });
+}
+
 /// Signs in to the database servers if this computer has the password that the nodes keep, and
 /// returns the refusals. createDatabases() tests a new password. One that is known to be refused
 /// is not tried again, because a server may lock the user.
 QStringList refusalsOfKeptPassword(const DeploymentRun &run)
 {
     const ProbeInput input{run.input.plan, run.input.profile, run.input.secrets};
-    const bool changesPasswords =
-        std::ranges::any_of(run.comparison.pending, [](const PendingChanges &pending) {
-            return !pending.changes.effects.changedPasswordNames.isEmpty();
-        });
     const bool wasRefused =
         std::ranges::count(run.request.readiness.rows, ReadinessRow::Observation::SignInRefused,
                            &ReadinessRow::observation) > 0;
-    const bool hasPassword = firstMissingPasswordName(kDatabaseProbeName, input).isEmpty() &&
-                             run.comparison.passwords.differingNames.isEmpty();
-    if (!hasPassword || changesPasswords || wasRefused)
+    if (wasRefused || !run.comparison.passwords.differingNames.isEmpty() ||
+        replacedPasswordNames(run).contains(kDatabasePasswordName))
         return {};
     return refusedDatabaseSignIns(input, [&run] { return run.stopRequest() != StopRequest::None; });
 }
@@ -76,16 +88,20 @@ Result<> testServices(DeploymentRun &run)
     if (run.request.kind == DeploymentKind::Deploy && run.request.createsDatabases &&
         !run.createsDatabases)
         run.result.failedTests += refusalsOfKeptPassword(run);
+    if (run.request.kind == DeploymentKind::Deploy &&
+        replacedPasswordNames(run).contains(kSvnPasswordName))
+        run.result.failedTests += refusalsOfNewPasswords(run, {kSvnPasswordName});
     declineUnlessFailuresAreAccepted(run);
     return {};
 }
 
-Result<> confirmKnownFailures(DeploymentRun &run)
+Result<> confirmFailedTests(DeploymentRun &run)
 {
     if (std::ranges::any_of(run.comparison.pending, [](const PendingChanges &pending) {
             return !pending.changes.isNew && !pending.changes.files.isEmpty();
         }))
-        run.result.failedTests = run.request.readiness.describeFailedTests();
+        run.result.failedTests = run.request.readiness.describeFailedTests() +
+                                 refusalsOfNewPasswords(run, replacedPasswordNames(run));
     declineUnlessFailuresAreAccepted(run);
     return {};
 }

@@ -15,6 +15,7 @@ add_library(das_services STATIC
     probestate.cpp
     relay.cpp
     testresults.cpp
+    trypasswords.cpp
     databases/administrator.cpp
     databases/databasecheck.cpp
     databases/databasefixes.cpp

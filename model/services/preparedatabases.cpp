@@ -171,9 +171,14 @@ Result<QString> testDatabasePasswords(const DeploymentInput &input, const Cancel
 QStringList refusedDatabaseSignIns(const ProbeInput &input, const CancelCheck &isCancelled)
 {
     QStringList refusals;
-    for (const ProbeReport &report : testDatabasesUpTo(u"sign-in"_s, input, isCancelled)) {
-        if (report.status == ProbeStatus::Failed)
-            refusals.append(report.summary);
+    for (const auto &[plan, secrets] : databaseServers(input.plan, input.secrets)) {
+        if (!secrets.contains(kDatabasePasswordName))
+            continue;
+        for (const ProbeReport &report :
+             testDatabasesUpTo(u"sign-in"_s, {plan, input.profile, secrets}, isCancelled)) {
+            if (report.status == ProbeStatus::Failed)
+                refusals.append(report.summary);
+        }
     }
     return refusals;
 }

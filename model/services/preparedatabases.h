@@ -43,7 +43,7 @@ Result<QString> createDatabasesForDeployment(const DeploymentInput &input,
 Result<QString> testDatabasePasswords(const DeploymentInput &input, const CancelCheck &isCancelled);
 
 /// Signs in to the database servers, and returns a sentence for each one that refuses. A server
-/// that this computer cannot reach is left out.
+/// that this computer cannot reach, or whose password it lacks, is left out.
 QStringList refusedDatabaseSignIns(const ProbeInput &input, const CancelCheck &isCancelled);
 
 /// Signs in to the database servers, and saves that as the result of their connection test. Call it

@@ -18,6 +18,7 @@
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
+#include <QScopeGuard>
 #include <QTemporaryDir>
 #include <QTest>
 
@@ -182,6 +183,55 @@ private slots:
             qWarning("%s", run.out.constData()); // Log the output of the failed command.
         QCOMPARE(failedChecks.join(u' '), failure);
         QVERIFY(!run.out.contains("s3cret"));
+    }
+
+    void refused_password_replaces_no_output_unasked_data()
+    {
+        QTest::addColumn<bool>("isLocal");
+        QTest::addColumn<QString>("repository");
+        QTest::newRow("bundles") << false << u"repo/das"_s;
+        QTest::newRow("folders, and anonymous reads") << true << u"readable"_s;
+    }
+
+    void refused_password_replaces_no_output_unasked()
+    {
+        QFETCH(const bool, isLocal);
+        QFETCH(const QString, repository);
+        const QTemporaryDir folder;
+        ClusterPlan plan = samplePlan(Pattern::MinimumHa, kSamplePackProductId);
+        plan.source = writeSamplePack(folder.path()).value();
+        m_mariaDb.configurePlan(plan, u"das"_s);
+        plan.deploymentSync.url = m_svn->svnUrl(repository).replace(u"svn.test"_s, u"127.0.0.1"_s);
+        plan.deploymentSync.user = u"writer"_s;
+        for (NodePlan &node : plan.nodes) {
+            node.ip = u"127.0.0.2"_s;
+            node.home = folder.filePath(node.id);
+        }
+        plan.nodes.last().port += 1;
+        plan.nodes.last().portOffset = 1;
+        plan.spark.symbolicLink.clear();
+        const QString file = folder.filePath(u"pair.dasplan"_s);
+        QVERIFY_OK(writeFile(file, planToJson(plan), kPublicFileMode));
+        const QStringList command = isLocal
+                                        ? QStringList{u"deploy"_s, file, u"--local"_s, u"--yes"_s}
+                                        : QStringList{u"bundle"_s, file, u"--out"_s, folder.path()};
+        const QString output =
+            folder.filePath(isLocal ? u"node1/das-setup/node.txt"_s : u"node1.zip"_s);
+        for (const char *variable : {"DAS_SETUP_MYSQL_PASSWORD", "DAS_SETUP_SVN_PASSWORD"}) {
+            const CliRun accepted = runCliCommand(command);
+            QVERIFY2(accepted.exitCode == ExitDone, (accepted.out + accepted.err).constData());
+            const QByteArray before = readFile(output).value();
+            const auto restorePassword = qScopeGuard(
+                [variable, password = qgetenv(variable)] { qputenv(variable, password); });
+            qputenv(variable, "mistyped");
+            const CliRun refused = runCliCommand(command);
+            QVERIFY2(refused.exitCode == ExitUsage && refused.err.contains("Access denied"),
+                     refused.err.constData());
+            QCOMPARE(readFile(output).value(), before);
+            QCOMPARE(runCliCommand(command + QStringList{u"--accept=failed-test"_s}).exitCode,
+                     int(ExitDone));
+        }
+        QCOMPARE(runCliCommand(command).exitCode, int(ExitDone));
     }
 
     void missing_database_is_reported_with_the_command_that_creates_it()

@@ -35,9 +35,9 @@ DeploymentResult InteractiveRun::deploy(const DeploymentInput &input, const RunR
     callbacks.requestPasswords = [this, &input](const PasswordRequest &passwords) {
         return requestPasswords(passwords, input.plan);
     };
-    // A run in folders knows only the failures about which the Review page has asked.
+    // The Review page has asked about the failures that it knew.
     callbacks.acceptFailedTests = [this, &request](const QStringList &failures) {
-        return changesOnlyFiles(request) || acceptFailedTests(failures);
+        return failures == request.readiness.describeFailedTests() || acceptFailedTests(failures);
     };
     if (!callbacks.stopRequest)
         callbacks.stopRequest = [this] {
@@ -73,7 +73,7 @@ bool InteractiveRun::confirmTakeOver(const QString &holder) const
 bool InteractiveRun::acceptFailedTests(const QStringList &failures) const
 {
     return m_task.ask<bool>([&tasks = m_tasks, failures](const auto &answer) {
-        askAboutFailedTests(tasks.dialogs(), failures, Text::tr("&Restart anyway"), answer);
+        askAboutFailedTests(tasks.dialogs(), failures, Text::tr("&Continue anyway"), answer);
     });
 }
 
