@@ -131,6 +131,17 @@ private slots:
         QCOMPARE(driver.session().plan().nodes[0].home, parent + u"/c"_s);
     }
 
+    void field_shows_the_folder_that_an_undo_has_brought_back()
+    {
+        test::LocalDeploymentFixture fixture;
+        auto *field = fixture.driver.find<QLineEdit>(u"nodeFolderEdit0"_s);
+        QTRY_VERIFY(field->isVisible());
+        field->setFocus();
+        QTest::keyClicks(field, u"-other"_s);
+        fixture.driver.session().undoStack().undo();
+        QCOMPARE(field->text(), fixture.home(u"receiver1"_s));
+    }
+
     void folder_is_inspected_again_when_review_opens_or_tests_again()
     {
         UnchosenFolders fixture;

@@ -12,6 +12,7 @@
 #include <QLineEdit>
 #include <QPainter>
 #include <QPushButton>
+#include <QScopedValueRollback>
 #include <QStyle>
 
 namespace das {
@@ -57,6 +58,11 @@ FolderTable::FolderTable() : m_grid(new QGridLayout(this))
 
 void FolderTable::setRows(const QList<FolderRow> &rows)
 {
+    // A path that changes for another reason than typing, such as Undo, replaces the typed text.
+    for (qsizetype i = 0; i < std::min(rows.size(), m_rows.size()); ++i) {
+        if (!m_isReportingEdit && rows[i].path != m_rows[i].path)
+            m_rowWidgets[i].field->setModified(false);
+    }
     if (std::exchange(m_rows, rows) == rows)
         return;
     while (m_rowWidgets.size() > rows.size()) {
@@ -87,8 +93,10 @@ void FolderTable::addRowWidgets()
     widgets.field->setObjectName(u"nodeFolderEdit%1"_s.arg(row));
     setHelp(*widgets.field, tr("The unpacked product pack that gets the files of this node. A "
                                "missing or empty folder gets the product pack first."));
-    connect(widgets.field, &QLineEdit::textEdited, this,
-            [this, row](const QString &text) { emit pathEdited(row, text); });
+    connect(widgets.field, &QLineEdit::textEdited, this, [this, row](const QString &text) {
+        const QScopedValueRollback isReporting(m_isReportingEdit, true);
+        emit pathEdited(row, text);
+    });
     connect(widgets.field, &QLineEdit::editingFinished, this, [this, row] {
         m_rowWidgets[row].field->setModified(false);
         showRow(row);
@@ -116,12 +124,14 @@ void FolderTable::showRow(qsizetype index)
     const bool isTyping = widgets.field->hasFocus() && widgets.field->isModified();
     if (!isTyping && widgets.field->text() != path)
         widgets.field->setText(path);
+    widgets.field->setPlaceholderText(path); // An emptied field can stand for the node's own path.
     widgets.name->setText(row.node);
     widgets.field->setAccessibleName(tr("Folder of %1").arg(row.node));
     widgets.field->setAccessibleDescription(row.text);
     widgets.chooseButton->setAccessibleDescription(widgets.field->accessibleName());
     widgets.action->setText(row.text);
-    widgets.place->setText(row.address + (m_isWide ? u'\n' + row.home : QString()));
+    widgets.place->setText(row.address +
+                           (m_isWide && row.home != row.path ? u'\n' + row.home : QString()));
     widgets.place->setToolTip(row.home);
 }
 

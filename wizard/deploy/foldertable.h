@@ -66,6 +66,7 @@ private:
     QList<FolderRow> m_rows;
     QList<RowWidgets> m_rowWidgets;
     bool m_isWide = true;
+    bool m_isReportingEdit = false;
 };
 
 } // namespace das

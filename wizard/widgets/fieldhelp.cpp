@@ -8,6 +8,8 @@
 #include <QTextLayout>
 #include <QToolTip>
 
+#include <algorithm>
+
 namespace das {
 
 namespace {
@@ -69,7 +71,9 @@ QList<FieldHelp> collectFieldHelp(const QList<QWidget *> &fields)
         if (!field->isVisible())
             continue;
         QList<FieldHelp> fieldHelpEntries;
-        if (!field->whatsThis().isEmpty()) {
+        const bool isRepeated = !field->hasFocus() &&
+                                std::ranges::count(help, field->whatsThis(), &FieldHelp::text) > 0;
+        if (!field->whatsThis().isEmpty() && !isRepeated) {
             auto *accessibleInterface =
                 QAccessible::queryAccessibleInterface(const_cast<QWidget *>(field));
             fieldHelpEntries.append(
