@@ -95,7 +95,7 @@ private slots:
         test::WizardDriver &driver = fixture.driver;
         const QStringList places{u"c"_s, u"a"_s, u"b"_s};
         const QString parent = fixture.movePacksTo(places);
-        QTRY_VERIFY(driver.find(u"nodeFolderEdit0"_s)->isVisible());
+        QTRY_VERIFY(isWhollyInSight(driver.find(u"nodeFolderEdit2"_s)));
         driver.find(u"nodeFolderEdit0"_s)->setFocus();
         for (qsizetype i = 0; i < places.size(); ++i) {
             QTest::keyClicks(QApplication::focusWidget(), parent + u'/' + places[i]);

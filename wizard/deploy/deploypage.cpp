@@ -428,6 +428,8 @@ void DeployPage::chooseDeployMethod(DeployTarget *target)
     m_readinessPanel->reset();
     m_reviewView->reset();
     returnToReview();
+    if (target == m_localFoldersMethod)
+        m_reviewView->scrollToTable();
 }
 
 void DeployPage::beginReview()
@@ -447,6 +449,8 @@ void DeployPage::beginReview()
         changes.invalidate();
     }
     returnToReview();
+    if (m_target == m_localFoldersMethod && m_localFoldersMethod->hasNoFolder())
+        m_reviewView->scrollToTable();
     ConnectionTests::of(session()).repeat();
 }
 

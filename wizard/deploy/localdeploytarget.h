@@ -20,6 +20,7 @@ public:
     /// Returns the table with the folder of each node, with its heading and links. The page owns
     /// it.
     QWidget *table() const { return m_section; }
+    bool hasNoFolder() const;
     void focusFolder(qsizetype nodeIndex) { m_table->focusRow(nodeIndex); }
 
     void refresh() override;
@@ -49,7 +50,6 @@ private:
     FolderRow rowForNode(const NodePlan &node, const QString &packRefusal) const;
     QStringList nodesIn(FolderRow::State state) const;
     bool isReading() const;
-    bool hasNoFolder() const;
     QList<CheckRow> rowsForRefusedFolders();
     CheckAction goToFolderAction(const QString &node);
     void finish(const DeploymentResult &deployment);

@@ -16,6 +16,7 @@
 #include <QTextDocument>
 #include <QToolButton>
 #include <QToolTip>
+#include <QtMath>
 
 #include <algorithm>
 #include <cmath>
@@ -402,8 +403,23 @@ qreal DiagramView::scaleFor(const QSize &size) const
     return std::max(normalScale(), std::floor(zoomed * kDiagramFontSize) / kDiagramFontSize);
 }
 
+void DiagramView::setKeepsWholeHeight(bool keepsWholeHeight)
+{
+    if (std::exchange(m_keepsWholeHeight, keepsWholeHeight) != keepsWholeHeight)
+        updateScale();
+}
+
+void DiagramView::updateMinimumHeight()
+{
+    const int wholeHeight = qCeil(m_diagram.bounds.height() * normalScale()) + 2 * kDiagramMargin +
+                            m_toolBar->sizeHint().height() +
+                            horizontalScrollBar()->sizeHint().height();
+    setMinimumHeight(m_keepsWholeHeight ? wholeHeight : Grid(this).lines(kMinimumHeightLines));
+}
+
 void DiagramView::updateScale()
 {
+    updateMinimumHeight();
     // The scale is computed as if there were no scroll bars. Otherwise, showing a scroll bar would
     // change it, and the bar would flicker on and off.
     const QSize toolBarSize = m_toolBar->sizeHint();

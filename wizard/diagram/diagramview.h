@@ -23,6 +23,9 @@ public:
     /// `profile` is nullptr if the product is not supported.
     void setCluster(const ClusterPlan &plan, const ProductProfile *profile,
                     const TopologyState &state);
+    /// Sets whether the view is at least as tall as its drawing, for a place that scrolls by
+    /// itself.
+    void setKeepsWholeHeight(bool keepsWholeHeight);
     const TopologyDiagram &diagram() const { return m_diagram; }
     /// Returns the cards of the nodes and services, in reading order.
     const QList<DiagramBox> &cards() const { return m_cards; }
@@ -73,6 +76,7 @@ private:
     DiagramBox boxAt(QPointF position, BoxKind kind) const;
     qreal normalScale() const;
     qreal scaleFor(const QSize &size) const;
+    void updateMinimumHeight();
     void updateScale();
     void scrollToSelection();
     void announceChangedCardLabels(const QList<DiagramBox> &previousCards);
@@ -89,6 +93,7 @@ private:
     QString m_pressedCardId; ///< The card that the first click of a double click has selected.
     qreal m_scale = 1;
     int m_zoomSteps = 0; ///< How often the user has zoomed in. It is negative after zooming out.
+    bool m_keepsWholeHeight = false;
     int m_wheelRotation = 0; ///< The rotation that has not yet added up to a step of the zoom.
     QWidget *m_toolBar;
     QToolButton *m_foldButton = nullptr;

@@ -23,6 +23,7 @@ public:
 
     /// Draws the session's current plan. Call it from PlanPage::load().
     void reload();
+    DiagramView *view() const { return m_view; }
     /// Returns the link that exports the drawing. The caller must add it to a layout.
     QPushButton *exportButton() const { return m_exportButton; }
 

@@ -1,5 +1,6 @@
 #include "review/reviewview.h"
 
+#include "diagram/diagramview.h"
 #include "diagram/plandrawing.h"
 #include "page/planpage.h"
 #include "review/changelist.h"
@@ -28,20 +29,24 @@ ReviewView::ReviewView(PlanSession &session, PlanPage &page, const NodeCheck &no
       m_changeListArea(PageBody::around(m_changeList)),
       m_lossBox(new LossBox(session)),
       m_consequences(new ConsequencesView),
-      m_detailsArea(PageBody::around(m_consequences)),
+      m_detailsArea(new PageBody),
       m_changesView(new ChangesView),
       m_links(new QWidget),
       m_toggleDiffButton(newLinkButton({}, u"showChangesButton"_s)),
       m_toggleDrawingButton(newLinkButton({}, u"showDrawingButton"_s))
 {
     constexpr qreal kMinDiffHeightLines = 18;
+    constexpr qreal kMinDetailsHeightLines = 8;
     m_changesView->setMinimumHeight(Grid(this).lines(kMinDiffHeightLines));
     auto *column = newLayout<QVBoxLayout>(this);
     column->addWidget(m_changeListArea, 1);
     column->addWidget(m_lossBox);
-    for (QWidget *part : std::initializer_list<QWidget *>{m_drawing, m_changesView, m_detailsArea})
-        column->addWidget(part, 1);
-    column->addStretch();
+    column->addWidget(m_changesView, 1);
+    column->addWidget(m_detailsArea, 1);
+    m_detailsArea->setMinimumHeight(Grid(this).lines(kMinDetailsHeightLines));
+    m_detailsArea->contentLayout()->addWidget(m_drawing, 1);
+    m_detailsArea->contentLayout()->addWidget(m_consequences);
+    m_detailsArea->contentLayout()->addStretch();
     auto *links = newLayout<QHBoxLayout>(m_links);
     for (QPushButton *link : {m_toggleDiffButton, m_toggleDrawingButton, m_drawing->exportButton()})
         links->addWidget(link);
@@ -57,17 +62,26 @@ ReviewView::ReviewView(PlanSession &session, PlanPage &page, const NodeCheck &no
 void ReviewView::addTable(QWidget *table)
 {
     m_table = table;
-    m_detailsArea->contentLayout()->insertWidget(0, table);
+    m_detailsArea->contentLayout()->insertWidget(1, table);
 }
 
 void ReviewView::refresh(bool hasComparison, bool showsTable)
 {
     m_drawing->reload();
     m_table->setVisible(showsTable);
+    m_drawing->view()->setKeepsWholeHeight(showsTable);
+    // A half-typed path cannot be compared, and must not move its field.
+    const bool isTypingPath =
+        m_describesChange && m_table->isAncestorOf(QApplication::focusWidget());
     showComparison(hasComparison ? review() : nullptr,
-                   m_nodeCheck.state() == NodeCheck::State::Running ||
+                   isTypingPath || m_nodeCheck.state() == NodeCheck::State::Running ||
                        (hasComparison && m_changes.state() != PlannedChanges::State::NotPossible));
     showChosenPart();
+}
+
+void ReviewView::scrollToTable()
+{
+    m_detailsArea->keepInView(m_table);
 }
 
 void ReviewView::showQuestion(const RunQuestion &question)
@@ -83,6 +97,7 @@ void ReviewView::showQuestion(const RunQuestion &question)
 
 void ReviewView::reset()
 {
+    m_detailsArea->keepInView(m_drawing);
     m_prefersDrawing = false;
     m_isDiffShown = false;
     showComparison(nullptr, false);
@@ -133,13 +148,12 @@ void ReviewView::showSummary(const Review &review, bool describesChange)
 
 void ReviewView::showChosenPart()
 {
-    const bool hasDetails = m_describesChange || (m_table != nullptr && !m_table->isHidden());
-    const bool showsDetails = hasDetails && !m_isDiffShown && !m_prefersDrawing;
     const bool showsDrawing = !m_isDiffShown && (!m_describesChange || m_prefersDrawing);
-    m_changeListArea->setVisible(showsDetails && !m_changeList->rows().isEmpty());
+    m_changeListArea->setVisible(!m_isDiffShown && !showsDrawing &&
+                                 !m_changeList->rows().isEmpty());
     m_drawing->setVisible(showsDrawing);
     m_changesView->setVisible(m_isDiffShown);
-    m_detailsArea->setVisible(showsDetails);
+    m_detailsArea->setVisible(!m_isDiffShown);
     m_toggleDiffButton->setText(
         m_isDiffShown ? tr("Hide the changed file&s")
                       : tr("&Show the %n changed files", nullptr, m_changedFileCount));

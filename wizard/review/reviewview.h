@@ -35,6 +35,7 @@ public:
     QWidget *links() const { return m_links; }
     /// Adopts `table`, which refresh() can then show.
     void addTable(QWidget *table);
+    void scrollToTable();
     /// Shows the current plan and comparison. Pass false for `hasComparison` while the way to
     /// deploy needs another comparison than the one that is at hand.
     void refresh(bool hasComparison, bool showsTable);
@@ -69,7 +70,7 @@ private:
     PageBody *m_changeListArea;
     LossBox *m_lossBox;
     ConsequencesView *m_consequences;
-    PageBody *m_detailsArea; ///< Contains the table and the consequences.
+    PageBody *m_detailsArea; ///< Contains the drawing, the table and the consequences.
     ChangesView *m_changesView;
     QWidget *m_table = nullptr;
     QWidget *m_links;

@@ -3,6 +3,8 @@
 #include "widgets/controls.h"
 
 #include <QEvent>
+#include <QLineEdit>
+#include <QScrollBar>
 #include <QVBoxLayout>
 
 namespace das {
@@ -16,11 +18,24 @@ PageBody::PageBody()
     content->setAutoFillBackground(false);
     connect(qApp, &QApplication::focusChanged, this,
             [this](QWidget * /*old*/, QWidget *focusedWidget) {
+                if (focusedWidget == nullptr || !widget()->isAncestorOf(focusedWidget))
+                    return;
+                m_partInView.clear();
                 // Scrolling during a click would move the target away from the pointer.
-                if (focusedWidget != nullptr && widget()->isAncestorOf(focusedWidget) &&
-                    QApplication::mouseButtons() == Qt::NoButton)
+                if (QApplication::mouseButtons() == Qt::NoButton) {
                     ensureWidgetVisible(focusedWidget);
+                    if (qobject_cast<QLineEdit *>(focusedWidget) != nullptr)
+                        m_partInView = focusedWidget;
+                }
             });
+    connect(verticalScrollBar(), &QScrollBar::actionTriggered, this,
+            [this] { m_partInView.clear(); });
+}
+
+void PageBody::keepInView(QWidget *part)
+{
+    m_partInView = part;
+    resizeContent();
 }
 
 PageBody *PageBody::around(QWidget *content)
@@ -62,6 +77,12 @@ void PageBody::resizeContent()
     widget()->resize(viewportSize.width(), std::max(viewportSize.height(), contentHeight));
     if (m_fitsContent)
         setMaximumHeight(contentHeight);
+    if (m_partInView != nullptr && m_partInView->isVisible() &&
+        QApplication::mouseButtons() == Qt::NoButton) {
+        const int top = m_partInView->mapTo(widget(), QPoint()).y();
+        ensureVisible(0, top + m_partInView->height(), 0, 0);
+        ensureVisible(0, top, 0, 0);
+    }
 }
 
 void scrollIntoView(const QWidget &widget, const QRect &rect)

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <QPointer>
 #include <QScrollArea>
 
 class QVBoxLayout;
@@ -16,6 +17,10 @@ public:
 
     QVBoxLayout *contentLayout() const { return m_contentLayout; }
 
+    /// Scrolls to `part` of the content, and again whenever the layout moves it. That ends when the
+    /// user scrolls. A text field that gets the focus from the keyboard is kept in view likewise.
+    void keepInView(QWidget *part);
+
     /// Returns an area that shows `content`, and is never taller than it.
     static PageBody *around(QWidget *content);
 
@@ -27,6 +32,7 @@ private:
     void resizeContent();
 
     QVBoxLayout *m_contentLayout;
+    QPointer<QWidget> m_partInView;
     bool m_fitsContent = false;
 };
 
