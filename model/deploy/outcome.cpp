@@ -65,6 +65,10 @@ Outcome outcomeOfUndo(const DeploymentResult &result)
     if (!result.diagnosis.nodes.isEmpty())
         outcome.details.append(
             Text::tr("The servers that ran before the undone deployment are running."));
+    if (result.review && result.review->isFilesOnly &&
+        !result.review->risks.contains(Risk::RemoveCluster))
+        outcome.details.append(
+            Text::tr("To restart a running node, follow the first steps of its START-HERE.txt."));
     if (result.review && !result.review->settings.isEmpty())
         outcome.details.append(Text::tr("The plan was not changed. If it has the undone settings, "
                                         "deploying it brings them back."));

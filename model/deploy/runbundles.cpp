@@ -11,6 +11,17 @@ namespace {
 
 const QString kClusterFolderInInstallation = u"das-setup/cluster/"_s;
 
+/// Returns true if the node is new, or may get another address, port, role, key or administrator.
+bool mayConcernPublishers(const PendingChanges &pending)
+{
+    static const QStringList fileNames =
+        u"axis2.xml carbon.xml data-bridge-config.xml user-mgt.xml wso2carbon.jks"_s.split(u' ');
+    return pending.changes.isNew || pending.changesStartCommand() ||
+           std::ranges::any_of(pending.changes.files, [](const FileChange &file) {
+               return fileNames.contains(file.path.section(u'/', -1));
+           });
+}
+
 } // namespace
 
 Result<> prepareFolderDocuments(DeploymentRun &run)
@@ -63,6 +74,7 @@ void describeFolderHandover(DeploymentRun &run, const QStringList &newNodes)
         group.removeIf([&newNodes](const QString &node) { return !newNodes.contains(node); });
     work.startGroups.removeAll(QStringList());
     work.needsFirewall = !work.startGroups.isEmpty();
+    work.needsPublishers &= std::ranges::any_of(run.comparison.pending, mayConcernPublishers);
     work.existingNodes.removeIf([&run](const QString &node) {
         return run.progressForNode(node).step != DeploymentStep::Configured;
     });

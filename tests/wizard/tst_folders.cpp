@@ -124,6 +124,7 @@ private slots:
                 QTRY_VERIFY2(isWhollyInSight(driver.find(name)), qPrintable(name));
             driver.saveScreenshot(u"folders-change-%1"_s.arg(size.width()));
         }
+        QVERIFY(fixture.detail().contains(u"runs in a copy, create node bundles"_s));
         driver.click(u"discardChangeButton"_s);
         QTRY_COMPARE_WITH_TIMEOUT(fixture.nodeStateText(0), u"Up to date"_s,
                                   kBackgroundWorkTimeoutMs);

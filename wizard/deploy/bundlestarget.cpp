@@ -93,6 +93,11 @@ QString BundlesTarget::question() const
     return tr("Create %n bundles for %1?", nullptr, count()).arg(session().name());
 }
 
+QString BundlesTarget::nextStepText() const
+{
+    return tr("The administrator of each node installs its new zip.");
+}
+
 QList<CheckRow> BundlesTarget::checkRows()
 {
     QList<CheckRow> rows;

@@ -27,6 +27,7 @@ public:
     void refresh() override;
     QString reasonNotReady() const override;
     QString question() const override;
+    QString nextStepText() const override;
     QList<CheckRow> checkRows() override;
     PackInspectionResults packs() const override;
     Review review() const override;

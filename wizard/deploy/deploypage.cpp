@@ -530,7 +530,8 @@ void DeployPage::refreshReview()
         const QSignalBlocker blocker(changes);
         changes.request();
     }
-    m_reviewView->refresh(hasComparison(), m_target == m_localFoldersMethod);
+    m_reviewView->refresh(hasComparison(), m_target == m_localFoldersMethod,
+                          m_target->nextStepText());
     m_readinessPanel->refresh(*m_target, comparison(), !m_reviewView->describesChange());
     setHeader(reviewTitle(), reviewSubtitle());
 }

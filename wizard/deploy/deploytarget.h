@@ -82,6 +82,8 @@ public:
     virtual QString reasonNotReady() const { return {}; }
     /// Returns the title of the page for a new cluster, such as "Create 7 bundles for Orders?".
     virtual QString question() const = 0;
+    /// Returns how a change reaches the nodes after this method, unless it does that itself.
+    virtual QString nextStepText() const { return {}; }
     /// Returns what this method adds to the ReadinessPanel.
     virtual QList<CheckRow> checkRows() { return {}; }
     /// Discards what is known about the nodes or folders, so that refresh() reads them again.

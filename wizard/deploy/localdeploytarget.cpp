@@ -235,6 +235,14 @@ QString LocalDeployTarget::question() const
         .arg(session().name());
 }
 
+QString LocalDeployTarget::nextStepText() const
+{
+    return std::ranges::any_of(plan().nodes, runsInOtherFolder)
+               ? tr("Only these folders change, and each keeps a backup. To bring the change to a "
+                    "node that already runs in a copy, create node bundles.")
+               : tr("Each folder keeps a backup.");
+}
+
 QList<CheckRow> LocalDeployTarget::checkRows()
 {
     QList<CheckRow> rows = rowsForRefusedFolders();

@@ -26,6 +26,7 @@ public:
     void refresh() override;
     QString reasonNotReady() const override;
     QString question() const override;
+    QString nextStepText() const override;
     QList<CheckRow> checkRows() override;
     QStringList missingPasswords() const override;
     bool isAlreadyDeployed() const override;

@@ -81,7 +81,8 @@ QStringList describeChangesWithoutStoredPlan(const Review &review)
     QStringList texts;
     QHash<QString, QStringList> nodeIdsByText;
     for (const auto &[id, node] : review.filesByNode.asKeyValueRange()) {
-        if (node.files.isEmpty() || (node.hasStoredPlan && !review.settings.isEmpty()))
+        if (node.files.isEmpty() ||
+            (node.hasStoredPlan && review.settings.size() + review.changedPasswordNames.size() > 0))
             continue;
         for (const QString &text : node.isNew
                                        ? QStringList(Text::tr("Complete cluster configuration"))
@@ -103,6 +104,8 @@ QStringList describeChangesWithoutStoredPlan(const Review &review)
 QString restartRequirementText(const Review &review)
 {
     QList<EditEffect> effects;
+    if (review.kind == DeploymentKind::Undo && review.isFilesOnly && review.changedFileCount() > 0)
+        effects.append(EditEffect::NeedsRestart);
     for (const NodeReview &node : review.filesByNode) {
         if (node.changesStartCommand())
             effects.append(EditEffect::NeedsRestart);

@@ -97,7 +97,8 @@ ConsequencesView::ConsequencesView()
     hide();
 }
 
-void ConsequencesView::showReview(const Review &review, const ClusterPlan &plan)
+void ConsequencesView::showReview(const Review &review, const ClusterPlan &plan,
+                                  const QString &nextStep)
 {
     m_heading->setText(review.isFilesOnly && review.kind != DeploymentKind::Undo
                            ? tr("Afterwards")
@@ -105,8 +106,9 @@ void ConsequencesView::showReview(const Review &review, const ClusterPlan &plan)
     const QList<Chip> chips = chipsInRestartOrder(review, plan);
     m_restartOrder->setChips(chips);
     m_restartOrder->setVisible(!chips.isEmpty());
-    m_restartLabel->setText(chips.isEmpty() ? restartRequirementText(review)
-                                            : restartOrderText(review));
+    m_restartLabel->setText(
+        chips.isEmpty() ? QString(nextStep + u' ' + restartRequirementText(review)).trimmed()
+                        : restartOrderText(review));
     m_restartLabel->setVisible(!m_restartLabel->text().isEmpty());
     QList<CheckRow> rows = rowsOfActions(review, plan);
     for (const QString &remark : review.remarks() + review.laterSteps)

@@ -20,8 +20,8 @@ class ConsequencesView : public QWidget {
 public:
     ConsequencesView();
 
-    /// Shows the consequences of `review`, and hides the view if there are none.
-    void showReview(const Review &review, const ClusterPlan &plan);
+    /// Shows `nextStep` and the consequences of `review`, and hides the view if there are none.
+    void showReview(const Review &review, const ClusterPlan &plan, const QString &nextStep);
 
 private:
     QLabel *m_heading;

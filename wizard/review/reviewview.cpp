@@ -65,8 +65,10 @@ void ReviewView::addTable(QWidget *table)
     m_detailsArea->contentLayout()->insertWidget(1, table);
 }
 
-void ReviewView::refresh(bool hasComparison, bool showsTable)
+void ReviewView::refresh(bool hasComparison, bool showsTable, const QString &nextStep)
 {
+    m_nextStep = nextStep;
+    m_isQuestion = false;
     m_drawing->reload();
     m_table->setVisible(showsTable);
     m_drawing->view()->setKeepsWholeHeight(showsTable);
@@ -87,7 +89,8 @@ void ReviewView::scrollToTable()
 void ReviewView::showQuestion(const RunQuestion &question)
 {
     reset();
-    m_drawing->reload();
+    m_nextStep.clear();
+    m_isQuestion = true;
     m_table->hide();
     m_diffsInView = &question.diffs;
     m_changesView->setDiffs(question.diffs);
@@ -139,7 +142,7 @@ void ReviewView::showSummary(const Review &review, bool describesChange)
     m_prefersDrawing = m_prefersDrawing && describesChange;
     const Review change = describesChange ? review : Review();
     m_changeList->showReview(change);
-    m_consequences->showReview(change, m_session.plan());
+    m_consequences->showReview(change, m_session.plan(), describesChange ? m_nextStep : QString());
     m_lossBox->showReview(review);
     m_changedFileCount = review.changedFileCount();
     if (m_changedFileCount == 0)
@@ -159,7 +162,7 @@ void ReviewView::showChosenPart()
                       : tr("&Show the %n changed files", nullptr, m_changedFileCount));
     m_toggleDiffButton->setVisible(m_changedFileCount > 0);
     m_toggleDrawingButton->setText(m_prefersDrawing ? tr("Show summary") : tr("Show drawing"));
-    m_toggleDrawingButton->setVisible(m_describesChange && !m_isDiffShown);
+    m_toggleDrawingButton->setVisible(m_describesChange && !m_isDiffShown && !m_isQuestion);
     m_drawing->exportButton()->setVisible(showsDrawing);
 }
 

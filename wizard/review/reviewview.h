@@ -37,8 +37,9 @@ public:
     void addTable(QWidget *table);
     void scrollToTable();
     /// Shows the current plan and comparison. Pass false for `hasComparison` while the way to
-    /// deploy needs another comparison than the one that is at hand.
-    void refresh(bool hasComparison, bool showsTable);
+    /// deploy needs another comparison than the one that is at hand. `nextStep` is shown below a
+    /// change.
+    void refresh(bool hasComparison, bool showsTable, const QString &nextStep);
     /// Shows what a run has found, until the next refresh().
     void showQuestion(const RunQuestion &question);
     /// Forgets the last comparison, and what the user has chosen to see.
@@ -78,8 +79,10 @@ private:
     QPushButton *m_toggleDrawingButton;
     /// The preview that m_changesView has. It is only compared, to detect that another one is due.
     const ReviewDiffs *m_diffsInView = nullptr;
+    QString m_nextStep;
     int m_changedFileCount = 0;
     bool m_describesChange = false;
+    bool m_isQuestion = false; ///< The drawing is then not offered, as it cannot show an undo.
     bool m_prefersDrawing = false;
     bool m_isDiffShown = false;
 };
