@@ -33,7 +33,7 @@ std::optional<BundleReview> printBundleReview(const DeploymentInput &input,
     Review &review = bundles->review;
     review.passwords.missingNames.clear(); // The command asks for missing passwords next.
     QStringList lines = review.summary();
-    if (review.earlierBundlesTime.isValid() && bundles->missingPasswords.requiredNames.isEmpty()) {
+    if (review.earlierBundles && bundles->missingPasswords.requiredNames.isEmpty()) {
         lines.prepend(review.describeBaselines());
         for (const auto &[id, node] : review.filesByNode.asKeyValueRange()) {
             QStringList names;

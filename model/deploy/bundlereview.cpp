@@ -148,7 +148,7 @@ Review reviewAsChange(OfflineReview whole, const DeploymentInput &input,
     Review review = whole.review;
     review.settings.clear();
     addComparison(review, input, state, {}, whole.comparison);
-    review.earlierBundlesTime = earlier.newest->time;
+    review.earlierBundles = earlier.newest;
     review.lastDeployment = whole.review.lastDeployment;
     review.revertedKeys = whole.review.revertedKeys;
     review.risks = whole.review.risks;

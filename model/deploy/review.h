@@ -53,8 +53,8 @@ struct Review {
     QDateTime observedAt = {};
     /// The deployment that is in effect. For an undo, this is the one that is undone.
     std::optional<PastDeployment> lastDeployment = {};
-    /// The time of the earlier bundles with which the plan was compared, or an invalid time.
-    QDateTime earlierBundlesTime = {};
+    /// The set of zips with which new bundles were compared, if there is one.
+    std::optional<PastDeployment> earlierBundles = {};
     QList<SettingChange> settings = {};
     /// The keys of the `settings` that return to a value which a later deployment has replaced. If
     /// there are any, the plan may be older than the cluster.

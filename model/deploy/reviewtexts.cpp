@@ -211,11 +211,11 @@ bool Review::hasRefusedNodes() const
 
 QString Review::describeBaselines() const
 {
-    if (earlierBundlesTime.isValid())
+    if (earlierBundles)
         return (hasChanges() ? Text::tr("Compared with the bundles of %1. A node that has not "
                                         "installed those also gets their changes.")
                              : Text::tr("Nothing differs from the bundles of %1."))
-            .arg(earlierBundlesTime.toLocalTime().toString(u"yyyy-MM-dd HH:mm"_s));
+            .arg(earlierBundles->time.toLocalTime().toString(u"yyyy-MM-dd HH:mm"_s));
     QStringList sentences;
     // Over SSH, the pack is the baseline only of a node that was seen to have its files.
     for (const NodeReview &node : filesByNode)

@@ -111,7 +111,7 @@ QList<CheckRow> BundlesTarget::checkRows()
     else if (!changes().error().message.isEmpty())
         rows.append(rowForImpossibleComparison(tr("The bundles cannot be created yet")));
     if (const QFileInfoList existing = existingBundles();
-        !existing.isEmpty() && !changes().review().earlierBundlesTime.isValid())
+        !existing.isEmpty() && !changes().review().earlierBundles)
         rows.append({u"replacedBundles"_s, CheckRow::State::Hint,
                      tr("%n bundles of %1 will be replaced", nullptr, int(existing.size()))
                          .arg(existing.first().lastModified().toString(u"yyyy-MM-dd HH:mm"_s))});

@@ -32,9 +32,9 @@ void ChangeList::showReview(const Review &review)
     const auto addRow = [&changes](const QString &iconName, const QString &text) {
         changes.append({.id = u"change%1"_s.arg(changes.size()), .title = text, .icon = iconName});
     };
+    const auto &last = review.earlierBundles ? review.earlierBundles : review.lastDeployment;
     const std::optional<ClusterPlan> deployed =
-        review.lastDeployment && review.kind != DeploymentKind::Undo ? review.lastDeployment->plan
-                                                                     : std::nullopt;
+        last && review.kind != DeploymentKind::Undo ? last->plan : std::nullopt;
     // The changes that a node has only missed are no edits of the plan.
     const QList<SettingChange> edits =
         deployed ? changedSettings(*deployed, m_session.plan()) : QList<SettingChange>();
