@@ -111,6 +111,15 @@ private slots:
         m_user->driver().saveScreenshot(u"databases-created"_s);
     }
 
+    void click_right_after_typing_the_password_creates_the_databases()
+    {
+        m_user->driver().session().setSecrets({});
+        m_user->click(u"mysqlPasswordEdit"_s);
+        m_user->type(u"secret"_s);
+        m_user->click(u"createDatabasesButton"_s);
+        QTRY_VERIFY(hasTestPassedAndFoundTables());
+    }
+
     void empty_databases_are_not_green_and_can_get_their_tables()
     {
         for (const PlannedDatabase &database : plannedDatabases(m_user->plan()))

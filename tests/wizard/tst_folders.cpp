@@ -132,6 +132,30 @@ private slots:
         QCOMPARE(driver.session().plan().nodes[0].home, parent + u"/c"_s);
     }
 
+    void click_right_after_typing_writes_unless_a_loss_appears()
+    {
+        UnchosenFolders fixture;
+        const auto typeAndClick = [&fixture](const QString &name, const QString &path) {
+            auto *field = fixture.driver.find<QLineEdit>(name);
+            field->setFocus();
+            field->selectAll();
+            QTest::keyClicks(field, path);
+            fixture.driver.next();
+        };
+        fixture.driver.fill(u"nodeFolderEdit0"_s, fixture.home(u"receiver1"_s));
+        fixture.enterPasswords();
+        typeAndClick(u"nodeFolderEdit1"_s, fixture.home(u"indexer1"_s));
+        QTRY_COMPARE(fixture.headline(), u"2 nodes configured"_s);
+
+        fixture.driver.click(u"returnToReviewButton"_s);
+        fixture.driver.session().update(
+            {}, [](ClusterPlan &plan) { plan.eventStore.eventRetentionDays = 3; });
+        typeAndClick(u"nodeFolderEdit2"_s, fixture.home(u"dashboard"_s));
+        fixture.driver.waitForDetail(u"Events older than 3 days"_s);
+        QCoreApplication::processEvents();
+        QCOMPARE(fixture.headline(), u"Write 1 change into the folders of cluster?"_s);
+    }
+
     void field_shows_the_folder_that_an_undo_has_brought_back()
     {
         test::LocalDeploymentFixture fixture;

@@ -18,6 +18,7 @@
 #include "widgets/elidedlabel.h"
 #include "widgets/fieldhelp.h"
 #include "widgets/form.h"
+#include "widgets/passwordfield.h"
 #include "widgets/plancelldelegate.h"
 #include "widgets/plantable.h"
 #include "widgets/popover.h"
@@ -100,6 +101,13 @@ DatabasesPage::DatabasesPage(PlanSession &session)
             loadConnectionTabs(plan());
             loadDatabaseTable(plan());
         }
+        if (m_connectionTestPanel->counts().runningCount == 0 &&
+            std::exchange(m_asksToCreateAfterTest, false) && isVisible() && !isTypingPassword())
+            m_createDatabasesButton->click();
+    });
+    connect(&session, &PlanSession::secretsChanged, this, [this] {
+        if (isVisible())
+            loadDatabaseTableHeader(plan());
     });
     reload();
 }
@@ -221,6 +229,8 @@ void DatabasesPage::addDatabaseTableHeader()
         m_sqlPopover->openAt(showSqlButton, Grid(this).chars(kSqlPopoverWidthChars));
     });
     m_createDatabasesButton = newButton({}, u"createDatabasesButton"_s);
+    // Leaving the password starts a test, which would disable the button during the click.
+    m_createDatabasesButton->setFocusPolicy(Qt::TabFocus);
     connect(m_createDatabasesButton, &QPushButton::clicked, this,
             &DatabasesPage::askToCreateDatabases);
     auto *header = newLayout<QHBoxLayout>(nullptr, 2.0 / 3);
@@ -351,8 +361,9 @@ void DatabasesPage::loadDatabaseTableHeader(const ClusterPlan &plan)
     else
         m_createDatabasesButton->setText(lacksOnlyTables ? tr("&Create tables...")
                                                          : tr("&Create databases..."));
-    m_createDatabasesButton->setEnabled((missingCount > 0 || lacksOnlyTables) &&
-                                        !m_databaseCreation->isRunning());
+    m_createDatabasesButton->setEnabled(
+        (missingCount > 0 || lacksOnlyTables || isTypingPassword()) &&
+        !m_databaseCreation->isRunning());
 }
 
 void DatabasesPage::addConnectionTab()
@@ -372,8 +383,22 @@ void DatabasesPage::removeCurrentConnection()
     focusField(connectionPlanKey("host"_L1));
 }
 
+/// Returns true while the focus is on a password that is still to be tested.
+bool DatabasesPage::isTypingPassword() const
+{
+    const auto *field = qobject_cast<PasswordField *>(focusWidget());
+    return field != nullptr && field->hasFocus() && field->isModified() &&
+           m_connectionTestPanel->counts().untestedOrFailedCount > 0 &&
+           databasesToCreate(databaseServerTests()).isEmpty();
+}
+
 void DatabasesPage::askToCreateDatabases()
 {
+    if (isTypingPassword()) {
+        m_table->setFocus(); // The test that this starts finds out which databases are missing.
+        m_asksToCreateAfterTest = m_connectionTestPanel->counts().runningCount > 0;
+        return;
+    }
     const QStringList databaseNames = databasesToCreate(databaseServerTests());
     if (databaseNames.isEmpty())
         return askToCreateTables();

@@ -53,6 +53,7 @@ private:
     void loadDatabaseTableHeader(const ClusterPlan &plan);
     void addConnectionTab();
     void removeCurrentConnection();
+    bool isTypingPassword() const;
     void askToCreateDatabases();
     void askToCreateTables();
     void createDatabasesIfConfirmed(bool isConfirmed);
@@ -74,6 +75,7 @@ private:
     ConnectionPanel *m_connectionTestPanel = nullptr;
     MissingJars *m_missingJars = nullptr;
     DatabaseCreation *m_databaseCreation;
+    bool m_asksToCreateAfterTest = false;
 };
 
 } // namespace das

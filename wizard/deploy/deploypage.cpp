@@ -145,7 +145,9 @@ void DeployPage::connectWidgets()
 void DeployPage::connectSession()
 {
     connect(&ConnectionTests::of(session()), &ConnectionTests::changed, this,
-            &DeployPage::deployIfTestsHaveEnded, Qt::QueuedConnection);
+            &DeployPage::finishEarlyClick, Qt::QueuedConnection);
+    connect(&PlannedChanges::of(session()), &PlannedChanges::changed, this,
+            &DeployPage::finishEarlyClick, Qt::QueuedConnection);
     connect(&session(), &PlanSession::planChanged, this, &DeployPage::returnToReview);
     // A change of the plan on this page, such as a new driver, can outdate the test results.
     const auto renewTests = [this] {
@@ -220,6 +222,8 @@ QString DeployPage::reasonNotReady() const
         return tr("Fix this first: %1").arg(session().issues().first().message);
     if (const QString reason = ClusterKeys::of(session()).reasonNotReady(); !reason.isEmpty())
         return reason;
+    if (isComparing() && isTyping())
+        return {}; // validatePage() waits for the comparison.
     if (const QString reason = m_target->reasonNotReady(); !reason.isEmpty())
         return reason;
     if (isComparing())
@@ -345,25 +349,34 @@ bool DeployPage::validatePage()
         return false;
     }
     // The button leaves the focus where it is, but a password is tested when its field loses it.
-    const bool isTypingPassword = qobject_cast<PasswordField *>(focusWidget()) != nullptr;
-    if (isTypingPassword)
+    const bool wasTyping = isTyping();
+    if (wasTyping || qobject_cast<PasswordField *>(focusWidget()) != nullptr)
         m_readinessPanel->list()->setFocus();
     if (reasonNotReady().isEmpty())
         confirmFailedTestsAndDeploy();
-    else // Over SSH, the password leads to a new review, which the user must see first.
-        m_deploysAfterTests = isTypingPassword && m_target != m_sshMethod;
+    else if (wasTyping)
+        m_summaryAtEarlyClick = m_reviewView->summaryText();
     return false;
 }
 
-void DeployPage::deployIfTestsHaveEnded()
+/// Carries out a click that has come before the test or the comparison of what was just typed. It
+/// is dropped if those have found a change or a loss that the page did not show.
+void DeployPage::finishEarlyClick()
 {
-    const ConnectionTests &tests = ConnectionTests::of(session());
-    if (!m_deploysAfterTests || tests.counts().runningCount > 0)
+    const ConnectionTestCounts tests = ConnectionTests::of(session()).counts();
+    if (!m_summaryAtEarlyClick || tests.runningCount > 0 || isComparing())
         return;
-    m_deploysAfterTests = false;
-    if (tests.counts().stoppedCount == 0 && isVisible() && m_phase == DeployPhase::Ready &&
-        reasonNotReady().isEmpty())
+    const bool isAsShown = std::exchange(m_summaryAtEarlyClick, {}) == m_reviewView->summaryText();
+    if (isAsShown && tests.stoppedCount == 0 && isVisible() && m_phase == DeployPhase::Ready &&
+        !isDeployed() && reasonNotReady().isEmpty())
         confirmFailedTestsAndDeploy();
+}
+
+bool DeployPage::isTyping() const
+{
+    // Over SSH, a password leads to a new dry run, which the user must see first.
+    const auto *field = qobject_cast<QLineEdit *>(focusWidget());
+    return field != nullptr && field->hasFocus() && field->isModified() && m_target != m_sshMethod;
 }
 
 void DeployPage::showEvent(QShowEvent *event)
@@ -458,7 +471,7 @@ void DeployPage::beginReview()
 /// fields.
 void DeployPage::returnToReview()
 {
-    m_deploysAfterTests = false;
+    m_summaryAtEarlyClick.reset();
     if (m_phase == DeployPhase::Writing)
         return;
     if (m_phase == DeployPhase::Asking)

@@ -84,7 +84,9 @@ private:
     QString reviewTitle() const;
     QString reviewSubtitle() const;
     void checkAgain();
-    void deployIfTestsHaveEnded();
+    void finishEarlyClick();
+    /// Returns true while the user types a path or a password for the folders or the bundles.
+    bool isTyping() const;
     void confirmFailedTestsAndDeploy();
     void savePasswordsAndDeploy();
     void start();
@@ -137,8 +139,8 @@ private:
     int m_deployedItemCount = 0;
     QTimer m_doubleClickGuard; ///< Keeps the click that has opened the page from also deploying.
     FolderOpener m_openFolder;
-    /// True while a click on the main button waits for the test of the password just typed.
-    bool m_deploysAfterTests = false;
+    /// ReviewView::summaryText() at a click that waits for finishEarlyClick().
+    std::optional<QString> m_summaryAtEarlyClick;
 };
 
 } // namespace das

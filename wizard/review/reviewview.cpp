@@ -173,6 +173,11 @@ const Review *ReviewView::review() const
     return m_changes.state() == PlannedChanges::State::Ready ? &m_changes.review() : nullptr;
 }
 
+QString ReviewView::summaryText() const
+{
+    return m_changeList->accessibleDescription() + m_lossBox->accessibleDescription();
+}
+
 bool ReviewView::goToNextChange(bool forward)
 {
     if (!m_changesView->isVisible())

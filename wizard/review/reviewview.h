@@ -49,6 +49,8 @@ public:
     const Review *review() const;
     /// Returns true if the plan changes nodes that are deployed already.
     bool describesChange() const { return m_describesChange; }
+    /// Returns the changes and the losses that the view lists.
+    QString summaryText() const;
     /// Moves to the next change. Returns false if the diff is not shown.
     bool goToNextChange(bool forward);
     bool isDiffShown() const { return m_isDiffShown; }
