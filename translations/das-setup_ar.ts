@@ -13210,10 +13210,6 @@
         </translation>
     </message>
     <message>
-        <source>&amp;Restart anyway</source>
-        <translation>إعادة التشغيل على أي حال(&amp;R)</translation>
-    </message>
-    <message>
         <source>Bundles of %1</source>
         <translation>الرزم: %1</translation>
     </message>
@@ -13464,6 +13460,10 @@
     <message>
         <source>If the nodes are not installed yet, follow the runbook instead.</source>
         <translation>إذا لم تكن العقد مثبّتة بعد، فاتبع دليل التشغيل بدلًا من ذلك.</translation>
+    </message>
+    <message>
+        <source>The administrator of each node installs its new zip.</source>
+        <translation>يثبّت مسؤول كل عقدة ملف zip الجديد الخاص بها.</translation>
     </message>
 </context>
 <context>
@@ -15508,6 +15508,14 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>Written to %1.</source>
         <translation>تمت الكتابة في %1.</translation>
+    </message>
+    <message>
+        <source>Only these folders change, and each keeps a backup. To bring the change to a node that already runs in a copy, create node bundles.</source>
+        <translation>تتغير هذه المجلدات فقط، ويحتفظ كل منها بنسخة احتياطية. لإيصال التغيير إلى عقدة تعمل بالفعل في نسخة، أنشئ رزم العقد.</translation>
+    </message>
+    <message>
+        <source>Each folder keeps a backup.</source>
+        <translation>يحتفظ كل مجلد بنسخة احتياطية.</translation>
     </message>
 </context>
 <context>

@@ -13026,10 +13026,6 @@
         </translation>
     </message>
     <message>
-        <source>&amp;Restart anyway</source>
-        <translation>Trotzdem &amp;neu starten</translation>
-    </message>
-    <message>
         <source>Bundles of %1</source>
         <translation>Bundles: %1</translation>
     </message>
@@ -13252,6 +13248,10 @@
     <message>
         <source>If the nodes are not installed yet, follow the runbook instead.</source>
         <translation>Wenn die Knoten noch nicht installiert sind, folgen Sie stattdessen dem Runbook.</translation>
+    </message>
+    <message>
+        <source>The administrator of each node installs its new zip.</source>
+        <translation>Der Administrator jedes Knotens installiert dessen neue ZIP-Datei.</translation>
     </message>
 </context>
 <context>
@@ -15176,6 +15176,14 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
     <message>
         <source>Written to %1.</source>
         <translation>Geschrieben nach %1.</translation>
+    </message>
+    <message>
+        <source>Only these folders change, and each keeps a backup. To bring the change to a node that already runs in a copy, create node bundles.</source>
+        <translation>Nur diese Ordner ändern sich, und in jedem bleibt eine Sicherung. Erstellen Sie Knoten-Bundles, um die Änderung auf einen Knoten zu bringen, der bereits in einer Kopie läuft.</translation>
+    </message>
+    <message>
+        <source>Each folder keeps a backup.</source>
+        <translation>In jedem Ordner bleibt eine Sicherung.</translation>
     </message>
 </context>
 <context>

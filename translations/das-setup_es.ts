@@ -13026,10 +13026,6 @@
         </translation>
     </message>
     <message>
-        <source>&amp;Restart anyway</source>
-        <translation>&amp;Reiniciar de todos modos</translation>
-    </message>
-    <message>
         <source>Bundles of %1</source>
         <translation>Paquetes: %1</translation>
     </message>
@@ -13252,6 +13248,10 @@
     <message>
         <source>If the nodes are not installed yet, follow the runbook instead.</source>
         <translation>Si los nodos aún no están instalados, siga el runbook en su lugar.</translation>
+    </message>
+    <message>
+        <source>The administrator of each node installs its new zip.</source>
+        <translation>El administrador de cada nodo instala su nuevo zip.</translation>
     </message>
 </context>
 <context>
@@ -15176,6 +15176,14 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
     <message>
         <source>Written to %1.</source>
         <translation>Escrito en %1.</translation>
+    </message>
+    <message>
+        <source>Only these folders change, and each keeps a backup. To bring the change to a node that already runs in a copy, create node bundles.</source>
+        <translation>Solo cambian estas carpetas, y cada una guarda una copia de seguridad. Para llevar el cambio a un nodo que ya se ejecuta en una copia, cree paquetes de nodo.</translation>
+    </message>
+    <message>
+        <source>Each folder keeps a backup.</source>
+        <translation>Cada carpeta guarda una copia de seguridad.</translation>
     </message>
 </context>
 <context>

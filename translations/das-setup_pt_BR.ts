@@ -13026,10 +13026,6 @@
         </translation>
     </message>
     <message>
-        <source>&amp;Restart anyway</source>
-        <translation>&amp;Reiniciar mesmo assim</translation>
-    </message>
-    <message>
         <source>Bundles of %1</source>
         <translation>Bundles: %1</translation>
     </message>
@@ -13252,6 +13248,10 @@
     <message>
         <source>If the nodes are not installed yet, follow the runbook instead.</source>
         <translation>Se os nós ainda não estiverem instalados, siga o runbook em vez disso.</translation>
+    </message>
+    <message>
+        <source>The administrator of each node installs its new zip.</source>
+        <translation>O administrador de cada nó instala o novo zip desse nó.</translation>
     </message>
 </context>
 <context>
@@ -15176,6 +15176,14 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
     <message>
         <source>Written to %1.</source>
         <translation>Gravado em %1.</translation>
+    </message>
+    <message>
+        <source>Only these folders change, and each keeps a backup. To bring the change to a node that already runs in a copy, create node bundles.</source>
+        <translation>Somente estas pastas mudam, e cada uma mantém um backup. Para levar a alteração a um nó que já é executado em uma cópia, crie bundles dos nós.</translation>
+    </message>
+    <message>
+        <source>Each folder keeps a backup.</source>
+        <translation>Cada pasta mantém um backup.</translation>
     </message>
 </context>
 <context>

@@ -12980,10 +12980,6 @@
         </translation>
     </message>
     <message>
-        <source>&amp;Restart anyway</source>
-        <translation>仍然重启(&amp;R)</translation>
-    </message>
-    <message>
         <source>Bundles of %1</source>
         <translation>节点包：%1</translation>
     </message>
@@ -13199,6 +13195,10 @@
     <message>
         <source>If the nodes are not installed yet, follow the runbook instead.</source>
         <translation>如果节点尚未安装，请改按操作手册操作。</translation>
+    </message>
+    <message>
+        <source>The administrator of each node installs its new zip.</source>
+        <translation>各节点的管理员安装该节点的新 zip 文件。</translation>
     </message>
 </context>
 <context>
@@ -15093,6 +15093,14 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>Written to %1.</source>
         <translation>已写入 %1。</translation>
+    </message>
+    <message>
+        <source>Only these folders change, and each keeps a backup. To bring the change to a node that already runs in a copy, create node bundles.</source>
+        <translation>只有这些目录会更改，且每个目录都会保留备份。要将更改应用到已在副本中运行的节点，请创建节点包。</translation>
+    </message>
+    <message>
+        <source>Each folder keeps a backup.</source>
+        <translation>每个目录都会保留备份。</translation>
     </message>
 </context>
 <context>
