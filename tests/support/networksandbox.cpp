@@ -40,6 +40,11 @@ bool enableLoopback()
 
 } // namespace
 
+bool enterOwnNetwork()
+{
+    return ::unshare(CLONE_NEWNET) == 0 && enableLoopback();
+}
+
 bool NetworkSandbox::addLoopbackAddress(const QByteArray &address)
 {
     const int socket = ::socket(AF_INET, SOCK_DGRAM | SOCK_CLOEXEC, 0);
@@ -56,8 +61,8 @@ bool NetworkSandbox::addLoopbackAddress(const QByteArray &address)
 
 bool NetworkSandbox::enterNamespaces()
 {
-    if (::unshare(CLONE_NEWNS | CLONE_NEWNET) != 0 ||
-        ::mount("none", "/", nullptr, MS_REC | MS_PRIVATE, nullptr) != 0 || !enableLoopback())
+    if (::unshare(CLONE_NEWNS) != 0 ||
+        ::mount("none", "/", nullptr, MS_REC | MS_PRIVATE, nullptr) != 0 || !enterOwnNetwork())
         return false;
     // Hide the host's systemd, so that a deployment cannot install services on this computer.
     if (QFile::exists(u"/run/systemd"_s) &&

@@ -5,6 +5,10 @@
 
 namespace das::test {
 
+/// Moves the calling thread into a new network that has only a loopback interface. Returns false on
+/// failure, for example without root privileges.
+bool enterOwnNetwork();
+
 /// Isolates the calling thread, and threads that it starts later, in new network and mount
 /// namespaces. They have only a loopback interface, a private hosts file and private DNS settings.
 class NetworkSandbox {

@@ -1,6 +1,7 @@
 #include "support/testmain.h"
 
 #include "support/languages.h"
+#include "support/networksandbox.h"
 
 #include <QDir>
 #include <QLocale>
@@ -59,6 +60,9 @@ int runTest(int argc, char **argv)
         return 2;
     }
     const TestClass testClass = registeredTests().value(name);
+    // A changed password is tried at the address in the plan, which no test may reach.
+    if (qEnvironmentVariableIsSet("DAS_SETUP_OWN_NETWORK"))
+        enterOwnNetwork();
     useEmptyDataFolder(name);
     QCoreApplication::setApplicationName(name);
     const std::unique_ptr<QCoreApplication> application = testClass.createApplication(argc, argv);
