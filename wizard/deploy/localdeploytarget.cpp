@@ -74,6 +74,21 @@ QString folderRefusalReason(const NodePlan &node, const QString &folder, const Q
                : packRefusal;
 }
 
+/// Returns what a deployment does in the folder of `node`, or an empty string if it is up to date.
+QString plannedFolderAction(const NodePlan &node, const Review &review)
+{
+    const NodeReview changes = review.filesByNode.value(node.id);
+    if (needsUnpacking(node))
+        return LocalDeployTarget::tr("The pack is unpacked and configured");
+    if (!changes.files.isEmpty())
+        return LocalDeployTarget::tr("%n files change", nullptr, int(changes.files.size()));
+    if (changes.changesStartCommand())
+        return LocalDeployTarget::tr("The start command changes");
+    return changes.isOutOfStep || !review.settings.isEmpty()
+               ? LocalDeployTarget::tr("Only its record changes")
+               : QString();
+}
+
 QString folderKeyOf(const ClusterPlan &plan, const QString &node)
 {
     return u"nodes/%1/localFolder"_s.arg(std::ranges::find(plan.nodes, node, &NodePlan::id) -
@@ -177,16 +192,9 @@ FolderRow LocalDeployTarget::rowForNode(const NodePlan &node, const QString &pac
     }
     if (!preview->refusalReason.isEmpty())
         return row(FolderState::Refused, preview->refusalReason);
-    if (needsUnpacking(node))
-        return row(FolderState::Changed, tr("The pack is unpacked and configured"));
-    if (!preview->files.isEmpty())
-        return row(FolderState::Changed,
-                   tr("%n files change", nullptr, int(preview->files.size())));
-    if (preview->changesStartCommand())
-        return row(FolderState::Changed, tr("The start command changes"));
-    return preview->isOutOfStep || !changes().review().settings.isEmpty()
-               ? row(FolderState::Changed, tr("Only its record changes"))
-               : row(FolderState::UpToDate, tr("Up to date"));
+    const QString action = plannedFolderAction(node, changes().review());
+    return action.isEmpty() ? row(FolderState::UpToDate, tr("Up to date"))
+                            : row(FolderState::Changed, action);
 }
 
 QStringList LocalDeployTarget::nodesIn(FolderState state) const
