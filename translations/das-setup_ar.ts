@@ -14460,6 +14460,10 @@ If the databases are on several servers, add connections under &quot;More option
         <source>Compared with the nodes at %1.</source>
         <translation>تمت المقارنة بالعقد عند %1.</translation>
     </message>
+    <message>
+        <source>The folders are below the drawing.</source>
+        <translation>المجلدات أسفل الرسم.</translation>
+    </message>
 </context>
 <context>
     <name>das::DeployPanel</name>

@@ -14188,6 +14188,10 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
         <source>Compared with the nodes at %1.</source>
         <translation>Um %1 mit den Knoten verglichen.</translation>
     </message>
+    <message>
+        <source>The folders are below the drawing.</source>
+        <translation>Die Ordner stehen unter dem Diagramm.</translation>
+    </message>
 </context>
 <context>
     <name>das::DeployPanel</name>

@@ -14188,6 +14188,10 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
         <source>Compared with the nodes at %1.</source>
         <translation>Comparado con los nodos a las %1.</translation>
     </message>
+    <message>
+        <source>The folders are below the drawing.</source>
+        <translation>Las carpetas están debajo del diagrama.</translation>
+    </message>
 </context>
 <context>
     <name>das::DeployPanel</name>

@@ -14188,6 +14188,10 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
         <source>Compared with the nodes at %1.</source>
         <translation>Comparado com os nós às %1.</translation>
     </message>
+    <message>
+        <source>The folders are below the drawing.</source>
+        <translation>As pastas estão abaixo do diagrama.</translation>
+    </message>
 </context>
 <context>
     <name>das::DeployPanel</name>

@@ -14120,6 +14120,10 @@ If the databases are on several servers, add connections under &quot;More option
         <source>Compared with the nodes at %1.</source>
         <translation>已于 %1 与节点比较。</translation>
     </message>
+    <message>
+        <source>The folders are below the drawing.</source>
+        <translation>目录位于拓扑图下方。</translation>
+    </message>
 </context>
 <context>
     <name>das::DeployPanel</name>

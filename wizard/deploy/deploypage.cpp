@@ -571,7 +571,9 @@ QString DeployPage::reviewSubtitle() const
 {
     const Review *review = comparison();
     if (review == nullptr || !hasDeployedNodes(*review))
-        return {};
+        return m_target == m_localFoldersMethod && !m_reviewView->describesChange()
+                   ? tr("The folders are below the drawing.")
+                   : QString();
     if (m_target == m_localFoldersMethod && review->lastDeployment)
         return tr("Compared with the folders, which were last written on %1.")
             .arg(review->lastDeployment->timeAndAuthor());

@@ -16,6 +16,7 @@
 #include "widgets/pagebody.h"
 
 #include <QBoxLayout>
+#include <QLineEdit>
 #include <QPushButton>
 
 namespace das {
@@ -138,6 +139,11 @@ void ReviewView::showComparison(const Review *comparison, bool isExpected)
 
 void ReviewView::showSummary(const Review &review, bool describesChange)
 {
+    // The drawing appears above the table, and must not push away what the user is working on.
+    if (QWidget *focused = window()->focusWidget();
+        m_describesChange && !describesChange && m_table->isAncestorOf(focused))
+        m_detailsArea->keepInView(qobject_cast<QLineEdit *>(focused) != nullptr ? focused
+                                                                                : m_table);
     m_describesChange = describesChange;
     m_prefersDrawing = m_prefersDrawing && describesChange;
     const Review change = describesChange ? review : Review();
