@@ -156,6 +156,18 @@ private slots:
         QCOMPARE(fixture.headline(), u"Write 1 change into the folders of cluster?"_s);
     }
 
+    void enter_in_a_password_field_writes_nothing()
+    {
+        test::LocalDeploymentFixture fixture;
+        fixture.enterPasswords();
+        const QSignalSpy clicks(fixture.driver.find<QAbstractButton>(u"nextButton"_s),
+                                &QAbstractButton::clicked);
+        QWidget *field = fixture.driver.find(u"writeSvnPasswordEdit"_s);
+        field->setFocus();
+        QTest::keyClick(field, Qt::Key_Return);
+        QVERIFY(clicks.isEmpty());
+    }
+
     void field_shows_the_folder_that_an_undo_has_brought_back()
     {
         test::LocalDeploymentFixture fixture;

@@ -29,6 +29,7 @@
 #include <QFileInfo>
 #include <QHBoxLayout>
 #include <QHideEvent>
+#include <QKeyEvent>
 #include <QPointer>
 #include <QPushButton>
 #include <QShowEvent>
@@ -377,6 +378,14 @@ bool DeployPage::isTyping() const
     // Over SSH, a password leads to a new dry run, which the user must see first.
     const auto *field = qobject_cast<QLineEdit *>(focusWidget());
     return field != nullptr && field->hasFocus() && field->isModified() && m_target != m_sshMethod;
+}
+
+/// Enter in a password field only has the password tested, so that the user sees the result first.
+void DeployPage::keyPressEvent(QKeyEvent *event)
+{
+    const bool isEnter = event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter;
+    if (!isEnter || qobject_cast<PasswordField *>(focusWidget()) == nullptr)
+        PlanPage::keyPressEvent(event);
 }
 
 void DeployPage::showEvent(QShowEvent *event)

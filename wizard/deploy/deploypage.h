@@ -66,6 +66,7 @@ signals:
     void folderScanRequested();
 
 protected:
+    void keyPressEvent(QKeyEvent *event) override;
     void showEvent(QShowEvent *event) override;
     void hideEvent(QHideEvent *event) override;
     void load(const ClusterPlan &plan) override;
