@@ -395,13 +395,17 @@ private slots:
         QCOMPARE(countIssues(fixture.driver.session().allIssues()).errors, 1);
         QVERIFY(fixture.driver.isNextEnabled());
         fixture.goToPage(u"review"_s);
-        QTRY_VERIFY(fixture.sidePanelStepSummary(u"review"_s).startsWith(u"1 error"_s));
+        // Review repeats the test. Its other error is that the plan has no product pack.
+        fixture.driver.waitForDetail(u"No session"_s);
+        QVERIFY(fixture.driver.detail().contains(u"Error: Choose a product pack"_s));
+        QVERIFY(fixture.sidePanelStepSummary(u"review"_s).startsWith(u"2 errors"_s));
+        fixture.goToPage(u"event-store"_s);
 
         fixture.driver.session().update(
             {}, [](ClusterPlan &plan) { plan.eventStore.zookeeperPort = 2182; });
         QTRY_COMPARE(fixture.sidePanelStepSummary(u"event-store"_s), u"Test outdated"_s);
         QTRY_COMPARE(countIssues(fixture.driver.session().allIssues()).errors, 0);
-        fixture.driver.saveScreenshot(u"review-outdated-test"_s);
+        fixture.driver.saveScreenshot(u"outdated-test"_s);
     }
 
     void enter_in_the_password_field_repeats_the_connection_test()
