@@ -351,6 +351,8 @@ bool DeployPage::validatePage()
     }
     // The button leaves the focus where it is, but a password is tested when its field loses it.
     const bool wasTyping = isTyping();
+    if (wasTyping) // This is not the second half of the double click that opened the page.
+        m_doubleClickGuard.stop();
     if (wasTyping || qobject_cast<PasswordField *>(focusWidget()) != nullptr)
         m_readinessPanel->list()->setFocus();
     if (reasonNotReady().isEmpty())
