@@ -73,8 +73,8 @@ set(DAS_COMMON_HEADERS
 if(CMAKE_UNITY_BUILD)
     list(APPEND DAS_COMMON_HEADERS
         <QDateTime> <QDir> <QFileInfo> <QJsonArray> <QJsonDocument> <QJsonObject> <QProcess> <QRegularExpression> <QSet> <QUrl>
-        <QVersionNumber> <support/fileio.h> <support/result.h> <support/text.h> <plan/clusterplan.h> <plan/issue.h> <plan/secrets.h>
-        <profile/productprofile.h>)
+        <QVersionNumber> <base/support/fileio.h> <base/support/result.h> <base/support/text.h> <base/plan/clusterplan.h>
+        <base/plan/issue.h> <base/plan/secrets.h> <base/profile/productprofile.h>)
 endif()
 
 set(DAS_DOCS_DIR ${PROJECT_BINARY_DIR}/docs) # The folder for the generated man pages and shell completions.

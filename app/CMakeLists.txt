@@ -1,40 +1,40 @@
 # The commands are built as a library, so that tests can call runCli() without starting a process.
 add_library(das_cli STATIC
-    cli/acceptrisks.cpp
-    cli/bundlecommand.cpp
-    cli/checkcommand.cpp
-    cli/cli.cpp
-    cli/commandcontext.cpp
-    cli/databasescommand.cpp
-    cli/diagramcommand.cpp
-    cli/diffcommand.cpp
-    cli/explaincommand.cpp
-    cli/explanations.cpp
-    cli/fetchjars.cpp
-    cli/help.cpp
-    cli/importcommand.cpp
-    cli/interruption.cpp
-    cli/keyscommand.cpp
-    cli/printreadiness.cpp
-    cli/productscommand.cpp
-    cli/deploycommand.cpp
-    cli/rundeployment.cpp
-    cli/samplecommand.cpp
-    cli/servercommands.cpp
-    cli/sandboxcommand.cpp
-    cli/secretsource.cpp
-    cli/statusevent.cpp
-    cli/signin.cpp
-    cli/statuscommand.cpp
-    cli/statusreport.cpp
-    cli/terminal.cpp
-    cli/testcommand.cpp
-    cli/timeoutoption.cpp
-    cli/undocommand.cpp
-    cli/waitreporter.cpp
+    cli/frame/cli.cpp
+    cli/frame/commandcontext.cpp
+    cli/frame/help.cpp
+    cli/frame/interruption.cpp
+    cli/frame/terminal.cpp
+    cli/frame/timeoutoption.cpp
+    cli/frame/waitreporter.cpp
+    cli/operate/importcommand.cpp
+    cli/operate/servercommands.cpp
+    cli/operate/signin.cpp
+    cli/operate/statuscommand.cpp
+    cli/operate/statusevent.cpp
+    cli/operate/statusreport.cpp
+    cli/setup/acceptrisks.cpp
+    cli/setup/bundlecommand.cpp
+    cli/setup/checkcommand.cpp
+    cli/setup/databasescommand.cpp
+    cli/setup/deploycommand.cpp
+    cli/setup/diagramcommand.cpp
+    cli/setup/diffcommand.cpp
+    cli/setup/explaincommand.cpp
+    cli/setup/explanations.cpp
+    cli/setup/fetchjars.cpp
+    cli/setup/keyscommand.cpp
+    cli/setup/printreadiness.cpp
+    cli/setup/productscommand.cpp
+    cli/setup/rundeployment.cpp
+    cli/setup/samplecommand.cpp
+    cli/setup/sandboxcommand.cpp
+    cli/setup/secretsource.cpp
+    cli/setup/testcommand.cpp
+    cli/setup/undocommand.cpp
 )
 target_include_directories(das_cli PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
-target_link_libraries(das_cli PUBLIC das_model das_sandbox das_keyring PRIVATE das_options das_resources CLI11::CLI11)
+target_link_libraries(das_cli PUBLIC das_model_operate das_sandbox das_keyring PRIVATE das_options das_resources CLI11::CLI11)
 target_compile_definitions(das_cli PRIVATE DAS_SETUP_VERSION="${PROJECT_VERSION}")
 target_precompile_headers(das_cli REUSE_FROM das_support)
 

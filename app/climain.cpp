@@ -1,7 +1,7 @@
-#include "cli/cli.h"
+#include "base/plan/secrets.h"
+#include "base/support/languages.h"
+#include "cli/frame/cli.h"
 #include "keyring/desktopkeyring.h"
-#include "plan/secrets.h"
-#include "support/languages.h"
 
 #include <QCoreApplication>
 #include <QLocale>

@@ -1,7 +1,7 @@
 #include "wizardcommand.h"
 
-#include "steps/stepnames.h"
-#include "support/text.h"
+#include "base/support/text.h"
+#include "frame/steps/stepnames.h"
 
 namespace das {
 

@@ -54,7 +54,7 @@ add_library(das_testpacks STATIC
     support/standinreceiver.cpp
     support/valuetable.cpp
 )
-target_link_libraries(das_testpacks PUBLIC das_model das_testbase PRIVATE Qt6::Xml das_options)
+target_link_libraries(das_testpacks PUBLIC das_model_operate das_testbase PRIVATE Qt6::Xml das_options)
 
 # Test helpers that run the command line.
 add_library(das_testcli STATIC
@@ -110,7 +110,8 @@ target_precompile_headers(das_guitestsupport PRIVATE ${DAS_TEST_HEADERS}
 # The linker keeps the first copy of each inline function that it meets.
 # The copies in the tests are unoptimized, and would make the model's libraries run at about half their speed.
 # DAS_LINK_MODEL_FIRST is the linker option that puts the model's libraries before the object files of the tests.
-list(TRANSFORM DAS_MODEL_FOLDERS REPLACE ".+" "$<TARGET_FILE:das_\\0>" OUTPUT_VARIABLE archives)
+get_property(model_folders GLOBAL PROPERTY DAS_MODEL_FOLDERS)
+list(TRANSFORM model_folders REPLACE ".+/(.+)" "$<TARGET_FILE:das_\\1>" OUTPUT_VARIABLE archives)
 list(JOIN archives "," archives)
 set(DAS_LINK_MODEL_FIRST "LINKER:--whole-archive,${archives},--no-whole-archive")
 
@@ -164,10 +165,11 @@ function(das_add_test program path)
 endfunction()
 
 das_add_test_program(model_tests unit das_testcli Qt6::Xml)
-# tst_layering gets the folders of model/ in their order, each with the libraries that it links, as in "plan:das_support,das_options".
+# tst_layering gets the folders of model/ in their order, each with the libraries that it links, as in "base/plan:das_support,das_options".
 set(layers "")
-foreach(folder IN LISTS DAS_MODEL_FOLDERS ITEMS sandbox keyring)
-    get_target_property(libraries das_${folder} LINK_LIBRARIES)
+foreach(folder IN LISTS model_folders ITEMS sandbox keyring)
+    cmake_path(GET folder FILENAME name)
+    get_target_property(libraries das_${name} LINK_LIBRARIES)
     list(FILTER libraries INCLUDE REGEX "^das_")
     list(JOIN libraries "," libraries)
     string(APPEND layers " ${folder}:${libraries}")

@@ -6,7 +6,7 @@ add_executable(generate-docs
     main.cpp
     manpage.cpp
     ../wizardcommand.cpp
-    ${PROJECT_SOURCE_DIR}/wizard/steps/stepnames.cpp
+    ${PROJECT_SOURCE_DIR}/wizard/frame/steps/stepnames.cpp
 )
 target_include_directories(generate-docs PRIVATE ${PROJECT_SOURCE_DIR}/wizard)
 target_link_libraries(generate-docs PRIVATE das_cli das_options)

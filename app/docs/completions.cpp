@@ -1,7 +1,7 @@
 #include "docs/completions.h"
 
-#include "support/literals.h"
-#include "support/shellquote.h"
+#include "base/support/literals.h"
+#include "base/support/shellquote.h"
 
 namespace das {
 

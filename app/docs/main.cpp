@@ -3,11 +3,11 @@
 //
 // Usage: generate-docs TEMPLATE_FOLDER OUTPUT_FOLDER
 
-#include "cli/commands.h"
+#include "base/support/fileio.h"
+#include "cli/frame/commands.h"
 #include "docs/completions.h"
 #include "docs/manpage.h"
-#include "steps/stepnames.h"
-#include "support/fileio.h"
+#include "frame/steps/stepnames.h"
 #include "wizardcommand.h"
 
 #include <QCoreApplication>

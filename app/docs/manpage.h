@@ -1,6 +1,6 @@
 #pragma once
 
-#include "cli/help.h"
+#include "cli/frame/help.h"
 #include "docs/program.h"
 
 namespace das {

@@ -1,6 +1,6 @@
 #include "keyring/desktopkeyring.h"
 
-#include "support/literals.h"
+#include "base/support/literals.h"
 
 #include <QFileInfo>
 #include <QTimer>

@@ -1,6 +1,6 @@
 #include "keyring/keyringkeys.h"
 
-#include "plan/databases.h"
+#include "base/plan/databases.h"
 
 #include <QFileInfo>
 #include <QUrl>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "plan/clusterplan.h"
+#include "base/plan/clusterplan.h"
 
 namespace das {
 

@@ -1,7 +1,7 @@
 #include "sandbox/localserver.h"
 
-#include "support/fileio.h"
-#include "support/text.h"
+#include "base/support/fileio.h"
+#include "base/support/text.h"
 
 #include <QDeadlineTimer>
 #include <QFileInfo>

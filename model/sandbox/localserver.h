@@ -1,7 +1,7 @@
 #pragma once
 
-#include "support/progresscallbacks.h"
-#include "support/result.h"
+#include "base/support/progresscallbacks.h"
+#include "base/support/result.h"
 
 #include <QProcess>
 

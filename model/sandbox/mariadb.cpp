@@ -1,6 +1,6 @@
 #include "sandbox/mariadb.h"
 
-#include "support/text.h"
+#include "base/support/text.h"
 
 #include <QDir>
 #include <QTemporaryDir>

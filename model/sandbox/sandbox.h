@@ -4,9 +4,9 @@
 /// Runs a cluster on this computer, so that a user can try DAS Setup without any server. Nothing is
 /// simulated. `das-setup sandbox` and the wizard's Start page use the Sandbox class.
 
-#include "change/deploymentinput.h"
 #include "sandbox/localserver.h"
 #include "sandbox/sandboxnodes.h"
+#include "setup/change/deploymentinput.h"
 
 #include <QLockFile>
 

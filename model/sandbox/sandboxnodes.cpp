@@ -1,10 +1,10 @@
 #include "sandbox/sandboxnodes.h"
 
-#include "bundle/operatescript.h"
-#include "node/nodehistory.h"
+#include "base/support/fileio.h"
+#include "base/support/text.h"
 #include "sandbox/localserver.h"
-#include "support/fileio.h"
-#include "support/text.h"
+#include "setup/change/nodehistory.h"
+#include "setup/script/operatescript.h"
 
 #include <unistd.h>
 

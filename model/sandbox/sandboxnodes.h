@@ -1,7 +1,7 @@
 #pragma once
 
-#include "change/deploymentinput.h"
-#include "support/progresscallbacks.h"
+#include "base/support/progresscallbacks.h"
+#include "setup/change/deploymentinput.h"
 
 #include <QProcess>
 

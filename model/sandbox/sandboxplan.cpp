@@ -1,9 +1,9 @@
 #include "sandbox/sandboxplan.h"
 
-#include "pack/jardownloads.h"
-#include "plan/sampleplan.h"
-#include "plan/timezones.h"
-#include "services/hosts/localports.h"
+#include "base/pack/jardownloads.h"
+#include "base/plan/sampleplan.h"
+#include "base/plan/timezones.h"
+#include "setup/services/hosts/localports.h"
 
 #include <QFileInfo>
 #include <QTcpServer>

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "plan/clusterplan.h"
-#include "profile/productprofile.h"
+#include "base/plan/clusterplan.h"
+#include "base/profile/productprofile.h"
 
 namespace das {
 

@@ -1,10 +1,10 @@
 #include "sandbox/sandboxservers.h"
 
-#include "bundle/databasesql.h"
-#include "plan/pooloptions.h"
+#include "base/plan/pooloptions.h"
+#include "base/support/fileio.h"
+#include "base/support/text.h"
 #include "sandbox/mariadb.h"
-#include "support/fileio.h"
-#include "support/text.h"
+#include "setup/services/databasesql.h"
 
 #include <QDir>
 #include <QUrl>

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "change/deploymentinput.h"
 #include "sandbox/localserver.h"
+#include "setup/change/deploymentinput.h"
 
 namespace das {
 

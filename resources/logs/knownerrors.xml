@@ -7,7 +7,7 @@
      subject-after   The word after one of these texts names an artifact. Each artifact gets its own issue.
      logger          Only events of these classes match. Without it, only events of level WARN or higher match.
      until-started   The row matches only until the server has completed its start.
-     kind            Decides for how long the error counts. ErrorKind in model/cluster/logs/knownerrors.h describes the values.
+     kind            Decides for how long the error counts. ErrorKind in model/operate/logs/knownerrors.h describes the values.
      until           The evidence that ends the error earlier. Recovery in the same file describes the values.
      consequence     The row describes the harm, and not its cause. It is used in addition to the first row that names a cause.
      aborts-start    The server does not complete its start after this event, even if another row names the cause.

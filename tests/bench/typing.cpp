@@ -1,9 +1,9 @@
-#include "connections/connectiontests.h"
-#include "diagram/diagramview.h"
-#include "session/plansession.h"
+#include "frame/session/plansession.h"
+#include "frame/window/pagetable.h"
+#include "frame/window/setupwizard.h"
+#include "setup/connections/connectiontests.h"
+#include "setup/diagram/diagramview.h"
 #include "stall.h"
-#include "window/pagetable.h"
-#include "window/setupwizard.h"
 
 #include <QAbstractItemView>
 #include <QApplication>

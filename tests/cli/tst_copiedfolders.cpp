@@ -1,5 +1,5 @@
-#include "cli/cli.h"
-#include "plan/secretsfile.h"
+#include "base/plan/secretsfile.h"
+#include "cli/frame/cli.h"
 #include "support/configurationcopy.h"
 #include "support/foldercopy.h"
 #include "support/localpair.h"

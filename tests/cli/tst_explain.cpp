@@ -1,8 +1,8 @@
-#include "cli/cli.h"
-#include "cli/explanations.h"
-#include "services/observation/servicestate.h"
+#include "base/support/fileio.h"
+#include "cli/frame/cli.h"
+#include "cli/setup/explanations.h"
+#include "operate/status/servicestate.h"
 #include "support/clirun.h"
-#include "support/fileio.h"
 #include "support/stock.h"
 #include "support/testmain.h"
 
@@ -35,7 +35,7 @@ QSet<QString> idsInSources()
     const QString literal = u"\"([a-z]+(?:\\.[a-z0-9-]+)+)\""_s;
     QSet<QString> ids;
     for (const QString &folder :
-         {u"model/cluster"_s, u"model/import"_s, u"model/deploy"_s, u"app/cli"_s})
+         {u"model/operate"_s, u"model/setup/run"_s, u"app/cli"_s})
         ids += findInFiles(folder, literal);
     // Settings, passwords and files have names of the same form.
     ids -= findInFiles(u"resources/profiles"_s, u" id="_s + literal);

@@ -1,5 +1,5 @@
-#include "cli/commands.h"
-#include "cli/help.h"
+#include "cli/frame/commands.h"
+#include "cli/frame/help.h"
 #include "support/clirun.h"
 #include "support/programdocs.h"
 #include "support/stock.h"

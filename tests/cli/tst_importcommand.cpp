@@ -1,11 +1,11 @@
-#include "cli/cli.h"
-#include "pack/packsource.h"
-#include "plan/planjson.h"
-#include "plan/sampleplan.h"
-#include "profile/profilecatalog.h"
+#include "base/pack/packsource.h"
+#include "base/plan/planjson.h"
+#include "base/plan/sampleplan.h"
+#include "base/profile/profilecatalog.h"
+#include "base/support/fileio.h"
+#include "cli/frame/cli.h"
 #include "support/clirun.h"
 #include "support/exhaustive.h"
-#include "support/fileio.h"
 #include "support/localpair.h"
 #include "support/resultmacros.h"
 #include "support/samplehomes.h"
@@ -32,8 +32,8 @@ using test::StandInPack;
 namespace {
 
 /// Returns `plan` without the values that an import cannot read from installation folders (see
-/// model/import/importhomes.h). In a custom deployment pattern, only the receiver and analyzer
-/// roles are kept, because the other roles cannot be inferred from the node names.
+/// model/operate/import/importhomes.h). In a custom deployment pattern, only the receiver and
+/// analyzer roles are kept, because the other roles cannot be inferred from the node names.
 ClusterPlan withoutUnimportableValues(ClusterPlan plan)
 {
     plan = test::asImported(plan);

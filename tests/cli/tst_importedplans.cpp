@@ -1,8 +1,8 @@
-#include "cli/cli.h"
-#include "node/noderecord.h"
-#include "plan/databaseservers.h"
-#include "plan/secrets.h"
-#include "plan/storedplan.h"
+#include "base/plan/databaseservers.h"
+#include "base/plan/secrets.h"
+#include "base/plan/storedplan.h"
+#include "cli/frame/cli.h"
+#include "setup/change/noderecord.h"
 #include "support/localpair.h"
 #include "support/testmain.h"
 

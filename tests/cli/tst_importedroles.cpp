@@ -1,4 +1,4 @@
-#include "cli/cli.h"
+#include "cli/frame/cli.h"
 #include "support/localpair.h"
 #include "support/testmain.h"
 

@@ -1,5 +1,5 @@
-#include "cli/cli.h"
-#include "profile/profilecatalog.h"
+#include "base/profile/profilecatalog.h"
+#include "cli/frame/cli.h"
 #include "support/exhaustive.h"
 #include "support/localpair.h"
 #include "support/resultmacros.h"

@@ -1,8 +1,8 @@
 // Tests clusters whose nodes share a host, and hosts that have a second address.
-#include "change/computechanges.h"
-#include "cli/cli.h"
-#include "profile/ports.h"
-#include "rules/validate.h"
+#include "base/profile/ports.h"
+#include "cli/frame/cli.h"
+#include "setup/change/computechanges.h"
+#include "setup/rules/validate.h"
 #include "support/localpair.h"
 #include "support/resultmacros.h"
 #include "support/testmain.h"

@@ -1,7 +1,7 @@
-#include "plan/planjson.h"
-#include "plan/sampleplan.h"
-#include "plan/secrets.h"
-#include "support/fileio.h"
+#include "base/plan/planjson.h"
+#include "base/plan/sampleplan.h"
+#include "base/plan/secrets.h"
+#include "base/support/fileio.h"
 #include "support/testmain.h"
 
 #include <QProcess>

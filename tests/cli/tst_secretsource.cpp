@@ -1,6 +1,6 @@
-#include "cli/secretsource.h"
-#include "plan/secrets.h"
-#include "support/fileio.h"
+#include "base/plan/secrets.h"
+#include "base/support/fileio.h"
+#include "cli/setup/secretsource.h"
 #include "support/resultmacros.h"
 #include "support/testmain.h"
 

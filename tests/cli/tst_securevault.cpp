@@ -1,5 +1,5 @@
-#include "cli/cli.h"
-#include "plan/secrets.h"
+#include "base/plan/secrets.h"
+#include "cli/frame/cli.h"
 #include "support/configurationcopy.h"
 #include "support/localpair.h"
 #include "support/resultmacros.h"

@@ -1,7 +1,7 @@
-#include "cli/cli.h"
-#include "plan/planjson.h"
-#include "plan/sampleplan.h"
-#include "support/fileio.h"
+#include "base/plan/planjson.h"
+#include "base/plan/sampleplan.h"
+#include "base/support/fileio.h"
+#include "cli/frame/cli.h"
 #include "support/resultmacros.h"
 #include "support/testmain.h"
 

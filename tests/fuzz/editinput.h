@@ -6,7 +6,7 @@
 /// character. The content of the file to edit follows. The last bytes are read backwards by
 /// takeChoice(), for example to select the kind of edit.
 
-#include "document/planedit.h"
+#include "base/document/planedit.h"
 
 #include <fuzzer/FuzzedDataProvider.h>
 

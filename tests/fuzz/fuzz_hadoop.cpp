@@ -1,7 +1,7 @@
 // Fuzzes the parsers for the responses of an HDFS NameNode: frame sizes, RPC replies, and the
 // version mismatch error that Hadoop 1 sends.
 #include "fuzz.h"
-#include "services/hadoop/hadooprpc.h"
+#include "setup/services/hadoop/hadooprpc.h"
 
 using namespace das;
 using namespace Qt::StringLiterals;

@@ -1,6 +1,6 @@
 // Fuzzes the parsers for the znodes that HBase writes into ZooKeeper.
 #include "fuzz.h"
-#include "services/hadoop/hbaseznodes.h"
+#include "setup/services/hadoop/hbaseznodes.h"
 
 using namespace das;
 using namespace Qt::StringLiterals;

@@ -1,10 +1,10 @@
 // Fuzzes the import of a server's installation folder. The fuzzer's input becomes the content of
 // one configuration file. The other files are either built-in sample files or absent.
-#include "change/settingeffects.h"
+#include "base/plan/planjson.h"
+#include "base/profile/profilecatalog.h"
 #include "fuzz.h"
-#include "import/importhomes.h"
-#include "plan/planjson.h"
-#include "profile/profilecatalog.h"
+#include "operate/import/importhomes.h"
+#include "setup/change/settingeffects.h"
 
 #include <fuzzer/FuzzedDataProvider.h>
 

@@ -1,6 +1,6 @@
 // Fuzzes the JSON parser that reads plans and password files.
+#include "base/plan/jsontree.h"
 #include "fuzz.h"
-#include "plan/jsontree.h"
 
 #include <algorithm>
 

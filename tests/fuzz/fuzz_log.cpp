@@ -1,7 +1,7 @@
 // Fuzzes the log reader. The result must not depend on how the log is split into chunks.
-#include "cluster/logs/knownerrors.h"
-#include "cluster/logs/nodelog.h"
 #include "fuzz.h"
+#include "operate/logs/knownerrors.h"
+#include "operate/logs/nodelog.h"
 
 #include <fuzzer/FuzzedDataProvider.h>
 

@@ -1,9 +1,9 @@
 // Fuzzes the parsers for the responses of a MySQL server: its greeting, its version and the output
 // of SHOW GRANTS.
 #include "fuzz.h"
-#include "services/mysql/mysqlgrants.h"
-#include "services/mysql/mysqlgreeting.h"
-#include "services/mysql/mysqltls.h"
+#include "setup/services/mysql/mysqlgrants.h"
+#include "setup/services/mysql/mysqlgreeting.h"
+#include "setup/services/mysql/mysqltls.h"
 
 using namespace das;
 using namespace Qt::StringLiterals;

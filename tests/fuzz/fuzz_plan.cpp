@@ -1,8 +1,8 @@
 // Fuzzes the plan reader. Each accepted plan is also written, read again and validated.
+#include "base/plan/planjson.h"
+#include "base/profile/profilecatalog.h"
 #include "fuzz.h"
-#include "plan/planjson.h"
-#include "profile/profilecatalog.h"
-#include "rules/validate.h"
+#include "setup/rules/validate.h"
 
 using namespace das;
 using namespace Qt::StringLiterals;

@@ -1,6 +1,6 @@
 // Fuzzes the parser for the first response of a PostgreSQL server.
 #include "fuzz.h"
-#include "services/postgresql/postgressignin.h"
+#include "setup/services/postgresql/postgressignin.h"
 
 using namespace das;
 using namespace Qt::StringLiterals;

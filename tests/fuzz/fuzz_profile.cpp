@@ -1,7 +1,7 @@
 // Fuzzes the reader for product profiles. A profile can include other files, called parts. If the
 // input has a line "---", the text after it serves as an includable file named "other".
+#include "base/profile/profilereader.h"
 #include "fuzz.h"
-#include "profile/profilereader.h"
 
 using namespace das;
 using namespace Qt::StringLiterals;

@@ -1,5 +1,5 @@
 // Fuzzes the editor that sets and uncomments the keys of a properties file.
-#include "document/propertiesedit.h"
+#include "base/document/propertiesedit.h"
 
 #include "editinput.h"
 #include "fuzz.h"

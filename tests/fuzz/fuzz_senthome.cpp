@@ -1,6 +1,6 @@
 // Fuzzes the parser for the files that a node sends over SSH.
+#include "base/pack/homeinmemory.h"
 #include "fuzz.h"
-#include "pack/homeinmemory.h"
 
 #include <algorithm>
 

@@ -1,5 +1,5 @@
 // Fuzzes the editor that sets the variables of a shell script and the options of its java command.
-#include "document/shelledit.h"
+#include "base/document/shelledit.h"
 
 #include "editinput.h"
 #include "fuzz.h"

@@ -1,8 +1,8 @@
 // Fuzzes the parsers for the URL of a Subversion repository and for the first response of its
 // server.
 #include "fuzz.h"
-#include "services/clockdifference.h"
-#include "services/svn/svnhandshake.h"
+#include "setup/services/clockdifference.h"
+#include "setup/services/svn/svnhandshake.h"
 
 using namespace das;
 using namespace Qt::StringLiterals;

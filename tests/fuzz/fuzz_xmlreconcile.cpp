@@ -1,6 +1,6 @@
 // Fuzzes the XML edits that insert fragments: they ensure that an element exists, or replace all
 // children of an element.
-#include "document/xmlfragment.h"
+#include "base/document/xmlfragment.h"
 #include "editinput.h"
 #include "fuzz.h"
 #include "support/editlaws.h"

@@ -1,7 +1,7 @@
 // Fuzzes the zip reader: opens the input as a product pack and reads its entries.
+#include "base/pack/ziparchive.h"
+#include "base/pack/zippack.h"
 #include "fuzz.h"
-#include "pack/ziparchive.h"
-#include "pack/zippack.h"
 
 #include <sys/mman.h>
 #include <unistd.h>

@@ -1,6 +1,6 @@
 // Fuzzes the parsers for the responses of a ZooKeeper server.
 #include "fuzz.h"
-#include "services/hadoop/zookeeperhandshake.h"
+#include "setup/services/hadoop/zookeeperhandshake.h"
 
 using namespace das;
 using namespace Qt::StringLiterals;

@@ -1,4 +1,4 @@
-#include "deploy/nodeprogress.h"
+#include "setup/review/nodeprogress.h"
 #include "support/bundlescriptfixture.h"
 #include "support/exhaustive.h"
 #include "support/serverprocess.h"

@@ -1,7 +1,7 @@
-#include "bundle/bundle.h"
-#include "bundle/clientsteps.h"
-#include "plan/sampleplan.h"
-#include "profile/profilecatalog.h"
+#include "base/plan/sampleplan.h"
+#include "base/profile/profilecatalog.h"
+#include "setup/output/bundle.h"
+#include "setup/output/clientsteps.h"
 #include "support/resultmacros.h"
 #include "support/testmain.h"
 

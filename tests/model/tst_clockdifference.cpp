@@ -1,4 +1,4 @@
-#include "services/clockdifference.h"
+#include "setup/services/clockdifference.h"
 
 #include "support/testmain.h"
 

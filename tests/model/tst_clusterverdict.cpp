@@ -1,6 +1,6 @@
-#include "cluster/logs/clusterverdict.h"
-#include "plan/sampleplan.h"
-#include "profile/profilecatalog.h"
+#include "base/plan/sampleplan.h"
+#include "base/profile/profilecatalog.h"
+#include "operate/status/clusterverdict.h"
 #include "support/logcluster.h"
 #include "support/testmain.h"
 

@@ -1,4 +1,4 @@
-#include "rules/urlproblems.h"
+#include "setup/rules/urlproblems.h"
 #include "support/editedhomes.h"
 #include "support/guideplan.h"
 #include "support/testmain.h"

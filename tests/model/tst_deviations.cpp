@@ -1,6 +1,6 @@
-#include "drawing/topologysvg.h"
-#include "profile/profilecatalog.h"
+#include "base/profile/profilecatalog.h"
 #include "sandbox/sandboxplan.h"
+#include "setup/drawing/topologysvg.h"
 #include "support/drawnplans.h"
 #include "support/testmain.h"
 

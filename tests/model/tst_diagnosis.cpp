@@ -1,7 +1,7 @@
-#include "cluster/diagnosis.h"
-#include "plan/sampleplan.h"
-#include "profile/ports.h"
-#include "profile/profilecatalog.h"
+#include "base/plan/sampleplan.h"
+#include "base/profile/ports.h"
+#include "base/profile/profilecatalog.h"
+#include "operate/status/diagnosis.h"
 #include "support/logcluster.h"
 #include "support/testmain.h"
 

@@ -1,7 +1,7 @@
-#include "cluster/diagnosismarks.h"
+#include "operate/status/diagnosismarks.h"
 
-#include "deploy/progressmarks.h"
-#include "plan/sampleplan.h"
+#include "base/plan/sampleplan.h"
+#include "operate/rollout/progressmarks.h"
 #include "support/testmain.h"
 
 #include <QTest>

@@ -1,7 +1,7 @@
-#include "plan/planjson.h"
-#include "plan/planvalues.h"
-#include "profile/profilecatalog.h"
-#include "rules/validate.h"
+#include "base/plan/planjson.h"
+#include "base/plan/planvalues.h"
+#include "base/profile/profilecatalog.h"
+#include "setup/rules/validate.h"
 #include "support/stock.h"
 #include "support/testmain.h"
 
@@ -134,8 +134,8 @@ private slots:
         QVERIFY(count > 50);
     }
 
-    /// A path such as `model/plan/settings.cpp` must exist relative to the repository or to the
-    /// document. Paths with a placeholder, such as `profiles/ID.xml`, are skipped.
+    /// A path such as `model/base/plan/settings.cpp` must exist relative to the repository or to
+    /// the document. Paths with a placeholder, such as `profiles/ID.xml`, are skipped.
     void mentioned_files_exist()
     {
         static const QRegularExpression placeholder(u"[/_][A-Z]{2}"_s);

@@ -1,6 +1,6 @@
+#include "base/support/fileio.h"
 #include "support/editcase.h"
 #include "support/editlaws.h"
-#include "support/fileio.h"
 #include "support/resultmacros.h"
 #include "support/stock.h"
 #include "support/testmain.h"

@@ -1,6 +1,6 @@
-#include "profile/productfacts.h"
-#include "rules/rulefacts.h"
-#include "rules/validate.h"
+#include "base/profile/productfacts.h"
+#include "setup/rules/rulefacts.h"
+#include "setup/rules/validate.h"
 #include "support/stock.h"
 #include "support/testmain.h"
 

@@ -1,4 +1,4 @@
-#include "support/fileio.h"
+#include "base/support/fileio.h"
 #include "support/resultmacros.h"
 #include "support/testmain.h"
 

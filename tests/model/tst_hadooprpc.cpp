@@ -1,4 +1,4 @@
-#include "services/hadoop/hadooprpc.h"
+#include "setup/services/hadoop/hadooprpc.h"
 #include "support/hbasedata.h"
 #include "support/testmain.h"
 

@@ -1,4 +1,4 @@
-#include "services/hadoop/hbaseznodes.h"
+#include "setup/services/hadoop/hbaseznodes.h"
 #include "support/hbasedata.h"
 #include "support/testmain.h"
 

@@ -1,5 +1,5 @@
-#include "document/planedit.h"
-#include "profile/profilereader.h"
+#include "base/document/planedit.h"
+#include "base/profile/profilereader.h"
 #include "support/resultmacros.h"
 #include "support/sanitizers.h"
 #include "support/testmain.h"

@@ -1,8 +1,8 @@
-#include "services/probecatalog.h"
+#include "setup/services/probecatalog.h"
 
-#include "profile/profilecatalog.h"
-#include "services/hosts/localports.h"
-#include "services/proberunner.h"
+#include "base/profile/profilecatalog.h"
+#include "setup/services/hosts/localports.h"
+#include "setup/services/proberunner.h"
 #include "support/networksandbox.h"
 #include "support/proberun.h"
 #include "support/serverprocess.h"

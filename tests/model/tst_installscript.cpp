@@ -1,4 +1,4 @@
-#include "plan/sparklinks.h"
+#include "base/plan/sparklinks.h"
 #include "support/bundlescriptfixture.h"
 #include "support/exhaustive.h"
 #include "support/resultmacros.h"

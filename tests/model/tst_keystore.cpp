@@ -1,5 +1,5 @@
-#include "pack/keystore.h"
-#include "support/fileio.h"
+#include "base/pack/keystore.h"
+#include "base/support/fileio.h"
 #include "support/resultmacros.h"
 #include "support/samplekeystores.h"
 #include "support/testmain.h"

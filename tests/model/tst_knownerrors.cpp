@@ -1,5 +1,5 @@
-#include "cluster/logs/knownerrors.h"
-#include "cluster/logs/logfacts.h"
+#include "operate/logs/knownerrors.h"
+#include "operate/logs/logfacts.h"
 #include "support/errorlogs.h"
 #include "support/resultmacros.h"
 #include "support/testmain.h"

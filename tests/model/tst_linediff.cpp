@@ -1,5 +1,5 @@
-#include "change/linediff.h"
-#include "document/secretvalues.h"
+#include "base/document/secretvalues.h"
+#include "setup/change/linediff.h"
 #include "support/resultmacros.h"
 #include "support/testmain.h"
 

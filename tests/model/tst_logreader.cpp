@@ -1,4 +1,4 @@
-#include "cluster/logs/logreader.h"
+#include "operate/logs/logreader.h"
 #include "support/logcluster.h"
 #include "support/testmain.h"
 

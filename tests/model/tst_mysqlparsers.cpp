@@ -1,7 +1,7 @@
-#include "services/mysql/mysqlgrants.h"
-#include "services/mysql/mysqlgreeting.h"
-#include "services/mysql/mysqlsignin.h"
-#include "services/mysql/mysqltls.h"
+#include "setup/services/mysql/mysqlgrants.h"
+#include "setup/services/mysql/mysqlgreeting.h"
+#include "setup/services/mysql/mysqlsignin.h"
+#include "setup/services/mysql/mysqltls.h"
 #include "support/resultmacros.h"
 #include "support/testmain.h"
 

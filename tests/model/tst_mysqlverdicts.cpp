@@ -1,7 +1,7 @@
-#include "plan/sampleplan.h"
-#include "profile/profilecatalog.h"
-#include "services/mysql/mysqlserver.h"
-#include "services/mysql/mysqltls.h"
+#include "base/plan/sampleplan.h"
+#include "base/profile/profilecatalog.h"
+#include "setup/services/mysql/mysqlserver.h"
+#include "setup/services/mysql/mysqltls.h"
 #include "support/testmain.h"
 
 #include <QTest>

@@ -1,6 +1,6 @@
-#include "node/nodeagreement.h"
+#include "setup/change/nodeagreement.h"
 
-#include "plan/planjson.h"
+#include "base/plan/planjson.h"
 #include "support/testmain.h"
 
 #include <QTest>

@@ -1,4 +1,4 @@
-#include "cluster/clusterstate.h"
+#include "operate/status/clusterstate.h"
 
 #include "support/testmain.h"
 

@@ -1,5 +1,5 @@
-#include "cluster/logs/nodelog.h"
-#include "support/fileio.h"
+#include "base/support/fileio.h"
+#include "operate/logs/nodelog.h"
 #include "support/logcluster.h"
 #include "support/resultmacros.h"
 #include "support/sanitizers.h"

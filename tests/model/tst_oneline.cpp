@@ -1,4 +1,4 @@
-#include "support/oneline.h"
+#include "base/support/oneline.h"
 
 #include "support/testmain.h"
 

@@ -1,5 +1,5 @@
-#include "pack/packsource.h"
-#include "support/fileio.h"
+#include "base/pack/packsource.h"
+#include "base/support/fileio.h"
 #include "support/resultmacros.h"
 #include "support/stock.h"
 #include "support/testmain.h"

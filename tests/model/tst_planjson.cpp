@@ -1,8 +1,8 @@
-#include "plan/planjson.h"
+#include "base/plan/planjson.h"
 
-#include "plan/databases.h"
-#include "plan/sampleplan.h"
-#include "support/fileio.h"
+#include "base/plan/databases.h"
+#include "base/plan/sampleplan.h"
+#include "base/support/fileio.h"
 #include "support/guideplan.h"
 #include "support/resultmacros.h"
 #include "support/stock.h"

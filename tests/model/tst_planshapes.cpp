@@ -1,6 +1,6 @@
-#include "plan/planjson.h"
+#include "base/plan/planjson.h"
 
-#include "plan/sampleplan.h"
+#include "base/plan/sampleplan.h"
 #include "support/resultmacros.h"
 #include "support/testmain.h"
 

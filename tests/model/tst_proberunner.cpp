@@ -1,5 +1,5 @@
-#include "services/proberunner.h"
-#include "services/probesocket.h"
+#include "setup/services/proberunner.h"
+#include "setup/services/probesocket.h"
 #include "support/faultserver.h"
 #include "support/hangguard.h"
 #include "support/testmain.h"

@@ -1,4 +1,4 @@
-#include "services/probesocket.h"
+#include "setup/services/probesocket.h"
 #include "support/faultserver.h"
 #include "support/hangguard.h"
 #include "support/testmain.h"

@@ -1,8 +1,8 @@
-#include "services/probestate.h"
+#include "setup/services/probestate.h"
 
-#include "drawing/services.h"
-#include "plan/sampleplan.h"
-#include "services/probescope.h"
+#include "base/plan/sampleplan.h"
+#include "setup/drawing/services.h"
+#include "setup/services/probescope.h"
 #include "support/testmain.h"
 
 #include <QTest>

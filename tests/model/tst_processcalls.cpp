@@ -1,6 +1,6 @@
+#include "setup/script/localtransport.h"
+#include "setup/script/processcalls.h"
 #include "support/testmain.h"
-#include "transport/localtransport.h"
-#include "transport/processcalls.h"
 
 #include <QTest>
 

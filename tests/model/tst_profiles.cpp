@@ -1,5 +1,5 @@
-#include "profile/profilecatalog.h"
-#include "profile/profilereader.h"
+#include "base/profile/profilecatalog.h"
+#include "base/profile/profilereader.h"
 #include "support/resultmacros.h"
 #include "support/testmain.h"
 

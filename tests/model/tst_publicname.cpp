@@ -1,4 +1,4 @@
-#include "bundle/nodebundles.h"
+#include "setup/output/nodebundles.h"
 #include "support/editedhomes.h"
 #include "support/guideplan.h"
 #include "support/resultmacros.h"

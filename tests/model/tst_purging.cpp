@@ -1,5 +1,5 @@
-#include "bundle/runbook.h"
-#include "profile/purging.h"
+#include "base/profile/purging.h"
+#include "setup/output/runbook.h"
 #include "support/editedhomes.h"
 #include "support/guideplan.h"
 #include "support/resultmacros.h"

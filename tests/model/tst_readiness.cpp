@@ -1,9 +1,9 @@
-#include "bundle/bundle.h"
-#include "plan/sampleplan.h"
-#include "profile/profilecatalog.h"
-#include "services/assessreadiness.h"
-#include "services/databases/nodedrivers.h"
-#include "support/fileio.h"
+#include "base/plan/sampleplan.h"
+#include "base/profile/profilecatalog.h"
+#include "base/support/fileio.h"
+#include "setup/output/bundle.h"
+#include "setup/services/assessreadiness.h"
+#include "setup/services/databases/nodedrivers.h"
 #include "support/testmain.h"
 
 #include <QDirIterator>

@@ -1,8 +1,8 @@
-#include "plan/planjson.h"
-#include "plan/planvalues.h"
-#include "plan/sampleplan.h"
-#include "profile/profilecatalog.h"
-#include "rules/validate.h"
+#include "base/plan/planjson.h"
+#include "base/plan/planvalues.h"
+#include "base/plan/sampleplan.h"
+#include "base/profile/profilecatalog.h"
+#include "setup/rules/validate.h"
 #include "support/testmain.h"
 
 #include <QSet>

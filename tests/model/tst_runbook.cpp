@@ -1,7 +1,7 @@
-#include "bundle/bundle.h"
-#include "plan/databaseservers.h"
-#include "plan/sampleplan.h"
-#include "profile/profilecatalog.h"
+#include "base/plan/databaseservers.h"
+#include "base/plan/sampleplan.h"
+#include "base/profile/profilecatalog.h"
+#include "setup/output/bundle.h"
 #include "support/testmain.h"
 
 #include <QRegularExpression>

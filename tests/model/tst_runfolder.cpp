@@ -1,6 +1,6 @@
-#include "support/fileio.h"
+#include "base/support/fileio.h"
+#include "operate/ssh/runfolder.h"
 #include "support/testmain.h"
-#include "transport/runfolder.h"
 
 #include <QDir>
 #include <QTest>

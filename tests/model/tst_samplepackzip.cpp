@@ -1,5 +1,5 @@
-#include "bundle/samplepackzip.h"
-#include "pack/packproduct.h"
+#include "base/pack/packproduct.h"
+#include "setup/output/samplepackzip.h"
 #include "support/resultmacros.h"
 #include "support/testmain.h"
 

@@ -1,4 +1,4 @@
-#include "plan/sampleplan.h"
+#include "base/plan/sampleplan.h"
 
 #include "support/testmain.h"
 

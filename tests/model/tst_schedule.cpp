@@ -1,4 +1,4 @@
-#include "deploy/schedule.h"
+#include "operate/rollout/schedule.h"
 
 #include "support/testmain.h"
 

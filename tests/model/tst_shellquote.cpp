@@ -1,4 +1,4 @@
-#include "support/shellquote.h"
+#include "base/support/shellquote.h"
 
 #include "support/testmain.h"
 

@@ -1,4 +1,4 @@
-#include "document/planedit.h"
+#include "base/document/planedit.h"
 #include "support/resultmacros.h"
 #include "support/testmain.h"
 

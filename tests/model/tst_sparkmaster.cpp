@@ -1,7 +1,7 @@
-#include "cluster/diagnosis.h"
-#include "cluster/sparkmaster.h"
-#include "plan/sampleplan.h"
-#include "profile/profilecatalog.h"
+#include "base/plan/sampleplan.h"
+#include "base/profile/profilecatalog.h"
+#include "operate/status/diagnosis.h"
+#include "operate/status/sparkmaster.h"
 #include "support/logcluster.h"
 #include "support/testmain.h"
 

@@ -1,7 +1,7 @@
-#include "support/fileio.h"
+#include "base/support/fileio.h"
+#include "operate/ssh/sshconfig.h"
+#include "setup/script/sshrefusal.h"
 #include "support/testmain.h"
-#include "transport/sshconfig.h"
-#include "transport/sshrefusal.h"
 
 #include <QTemporaryDir>
 #include <QTest>

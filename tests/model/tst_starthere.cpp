@@ -1,10 +1,10 @@
-#include "bundle/bundle.h"
-#include "change/computechanges.h"
-#include "pack/packsource.h"
-#include "plan/sampleplan.h"
-#include "profile/profilecatalog.h"
+#include "base/pack/packsource.h"
+#include "base/plan/sampleplan.h"
+#include "base/profile/profilecatalog.h"
+#include "base/support/sha256.h"
+#include "setup/change/computechanges.h"
+#include "setup/output/bundle.h"
 #include "support/resultmacros.h"
-#include "support/sha256.h"
 #include "support/testmain.h"
 
 #include <QRegularExpression>

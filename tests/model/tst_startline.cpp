@@ -1,7 +1,7 @@
-#include "plan/clusterplan.h"
-#include "profile/profilecatalog.h"
-#include "profile/startline.h"
-#include "profile/templatevariables.h"
+#include "base/plan/clusterplan.h"
+#include "base/profile/profilecatalog.h"
+#include "base/profile/startline.h"
+#include "base/profile/templatevariables.h"
 #include "support/testmain.h"
 
 #include <QHash>

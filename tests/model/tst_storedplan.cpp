@@ -1,7 +1,7 @@
-#include "deploy/formernodes.h"
-#include "plan/planjson.h"
-#include "plan/planvalues.h"
-#include "plan/storedplan.h"
+#include "base/plan/planjson.h"
+#include "base/plan/planvalues.h"
+#include "base/plan/storedplan.h"
+#include "operate/rollout/formernodes.h"
 #include "support/testmain.h"
 
 #include <QTest>

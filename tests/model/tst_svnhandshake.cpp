@@ -1,4 +1,4 @@
-#include "services/svn/svnhandshake.h"
+#include "setup/services/svn/svnhandshake.h"
 
 #include "support/testmain.h"
 

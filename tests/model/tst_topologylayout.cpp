@@ -1,8 +1,8 @@
-#include "drawing/services.h"
-#include "drawing/textmeasure.h"
-#include "drawing/topologylayout.h"
-#include "plan/sampleplan.h"
-#include "profile/profilecatalog.h"
+#include "base/plan/sampleplan.h"
+#include "base/profile/profilecatalog.h"
+#include "setup/drawing/services.h"
+#include "setup/drawing/textmeasure.h"
+#include "setup/drawing/topologylayout.h"
 #include "support/drawnplans.h"
 #include "support/testmain.h"
 

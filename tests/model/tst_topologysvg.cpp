@@ -1,7 +1,7 @@
-#include "drawing/topologylayout.h"
-#include "drawing/topologysvg.h"
-#include "plan/sampleplan.h"
-#include "profile/profilecatalog.h"
+#include "base/plan/sampleplan.h"
+#include "base/profile/profilecatalog.h"
+#include "setup/drawing/topologylayout.h"
+#include "setup/drawing/topologysvg.h"
 #include "support/drawnplans.h"
 #include "support/testmain.h"
 

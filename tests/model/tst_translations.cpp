@@ -1,10 +1,10 @@
 // Tests that the translations in translations/*.ts are consistent with their source texts.
 // packaging/release.sh checks that they are complete.
-#include "bundle/bundle.h"
-#include "bundle/databasesql.h"
-#include "plan/sampleplan.h"
-#include "profile/profilecatalog.h"
-#include "support/languages.h"
+#include "base/plan/sampleplan.h"
+#include "base/profile/profilecatalog.h"
+#include "base/support/languages.h"
+#include "setup/output/bundle.h"
+#include "setup/services/databasesql.h"
 #include "support/stock.h"
 #include "support/testmain.h"
 

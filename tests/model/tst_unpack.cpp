@@ -1,8 +1,8 @@
-#include "bundle/bundle.h"
-#include "bundle/zipwriter.h"
-#include "pack/packarchive.h"
-#include "pack/unpack.h"
-#include "support/fileio.h"
+#include "base/pack/packarchive.h"
+#include "base/pack/unpack.h"
+#include "base/support/fileio.h"
+#include "setup/output/bundle.h"
+#include "setup/output/zipwriter.h"
 #include "support/resultmacros.h"
 #include "support/testmain.h"
 

@@ -1,4 +1,4 @@
-#include "pack/packsource.h"
+#include "base/pack/packsource.h"
 #include "support/bundlescriptfixture.h"
 #include "support/testmain.h"
 

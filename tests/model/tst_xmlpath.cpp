@@ -1,5 +1,5 @@
-#include "document/xmlindex.h"
-#include "document/xmlpath.h"
+#include "base/document/xmlindex.h"
+#include "base/document/xmlpath.h"
 #include "support/resultmacros.h"
 #include "support/testmain.h"
 

@@ -1,6 +1,6 @@
-#include "bundle/zipwriter.h"
-#include "pack/packsource.h"
-#include "support/fileio.h"
+#include "base/pack/packsource.h"
+#include "base/support/fileio.h"
+#include "setup/output/zipwriter.h"
 #include "support/resultmacros.h"
 #include "support/testmain.h"
 

@@ -1,4 +1,4 @@
-#include "services/hadoop/zookeeperhandshake.h"
+#include "setup/services/hadoop/zookeeperhandshake.h"
 
 #include "support/testmain.h"
 

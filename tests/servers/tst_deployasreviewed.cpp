@@ -1,4 +1,4 @@
-#include "cli/cli.h"
+#include "cli/frame/cli.h"
 #include "support/planlawfixture.h"
 #include "support/scenario.h"
 #include "support/testmain.h"

@@ -1,5 +1,5 @@
-#include "services/probecatalog.h"
-#include "services/proberunner.h"
+#include "setup/services/probecatalog.h"
+#include "setup/services/proberunner.h"
 #include "support/faultrows.h"
 #include "support/hangguard.h"
 #include "support/hbasedata.h"

@@ -1,11 +1,11 @@
-#include "import/remoteimport.h"
+#include "base/support/fileio.h"
+#include "operate/import/remoteimport.h"
+#include "operate/ssh/sshtransport.h"
 #include "support/faultserver.h"
-#include "support/fileio.h"
 #include "support/networksandbox.h"
 #include "support/sshserver.h"
 #include "support/sshwrapper.h"
 #include "support/testmain.h"
-#include "transport/sshtransport.h"
 
 #include <QTest>
 

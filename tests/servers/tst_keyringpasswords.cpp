@@ -1,5 +1,5 @@
+#include "base/support/fileio.h"
 #include "keyring/desktopkeyring.h"
-#include "support/fileio.h"
 #include "support/hangguard.h"
 #include "support/keyringsession.h"
 #include "support/serverprocess.h"

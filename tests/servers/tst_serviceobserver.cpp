@@ -1,7 +1,8 @@
-#include "network/blockingsocket.h"
-#include "plan/sampleplan.h"
-#include "services/mysql/mysqlsession.h"
-#include "services/observation/serviceobserver.h"
+#include "base/network/blockingsocket.h"
+#include "base/plan/sampleplan.h"
+#include "operate/ssh/sshtransport.h"
+#include "operate/status/serviceobserver.h"
+#include "setup/services/mysql/mysqlsession.h"
 #include "support/mariadbserver.h"
 #include "support/networksandbox.h"
 #include "support/postgresprocess.h"
@@ -10,7 +11,6 @@
 #include "support/standinhbase.h"
 #include "support/standinservices.h"
 #include "support/testmain.h"
-#include "transport/sshtransport.h"
 
 #include <QTest>
 

@@ -1,9 +1,9 @@
-#include "support/fileio.h"
+#include "base/support/fileio.h"
+#include "operate/ssh/lastingshell.h"
+#include "operate/ssh/sshtransport.h"
 #include "support/sshserver.h"
 #include "support/sshwrapper.h"
 #include "support/testmain.h"
-#include "transport/lastingshell.h"
-#include "transport/sshtransport.h"
 
 #include <QDeadlineTimer>
 #include <QScopeGuard>

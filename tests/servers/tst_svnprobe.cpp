@@ -1,4 +1,4 @@
-#include "services/probecatalog.h"
+#include "setup/services/probecatalog.h"
 #include "support/faultserver.h"
 #include "support/hangguard.h"
 #include "support/proberun.h"

@@ -1,12 +1,12 @@
 #pragma once
 
-#include "bundle/bundle.h"
-#include "bundle/operatescript.h"
-#include "pack/packarchive.h"
-#include "profile/profilecatalog.h"
-#include "profile/startline.h"
-#include "support/fileio.h"
-#include "support/sha256.h"
+#include "base/pack/packarchive.h"
+#include "base/profile/profilecatalog.h"
+#include "base/profile/startline.h"
+#include "base/support/fileio.h"
+#include "base/support/sha256.h"
+#include "setup/output/bundle.h"
+#include "setup/script/operatescript.h"
 #include "support/treesnapshot.h"
 
 #include <QDir>

@@ -1,7 +1,7 @@
 #include "support/clirun.h"
 
-#include "cli/cli.h"
-#include "plan/secrets.h"
+#include "base/plan/secrets.h"
+#include "cli/frame/cli.h"
 
 #include <sstream>
 

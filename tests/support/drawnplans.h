@@ -4,9 +4,9 @@
 /// Provides plans of any size, the mistakes that the drawing must reveal, and the rules that hold
 /// for every drawing.
 
-#include "drawing/deviations.h"
-#include "drawing/topologylayout.h"
-#include "plan/sampleplan.h"
+#include "base/plan/sampleplan.h"
+#include "setup/drawing/deviations.h"
+#include "setup/drawing/topologylayout.h"
 
 #include <QXmlStreamReader>
 

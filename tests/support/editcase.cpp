@@ -1,6 +1,6 @@
 #include "support/editcase.h"
 
-#include "support/fileio.h"
+#include "base/support/fileio.h"
 
 #include <QMap>
 #include <QRegularExpression>

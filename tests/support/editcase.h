@@ -1,6 +1,6 @@
 #pragma once
 
-#include "document/planedit.h"
+#include "base/document/planedit.h"
 
 #include <QByteArray>
 #include <QList>

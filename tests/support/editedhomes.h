@@ -1,9 +1,9 @@
 #pragma once
 
-#include "change/computechanges.h"
-#include "import/importhomes.h"
-#include "plan/planjson.h"
-#include "profile/profilecatalog.h"
+#include "base/plan/planjson.h"
+#include "base/profile/profilecatalog.h"
+#include "operate/import/importhomes.h"
+#include "setup/change/computechanges.h"
 #include "support/standinpack.h"
 
 #include <QMap>

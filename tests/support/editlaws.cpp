@@ -1,7 +1,7 @@
 #include "support/editlaws.h"
 
-#include "document/propertiesedit.h"
-#include "document/xmlfragment.h"
+#include "base/document/propertiesedit.h"
+#include "base/document/xmlfragment.h"
 
 #include <QStringList>
 

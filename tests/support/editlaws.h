@@ -1,7 +1,7 @@
 #pragma once
 
-#include "document/planedit.h"
-#include "document/xmlindex.h"
+#include "base/document/planedit.h"
+#include "base/document/xmlindex.h"
 
 #include <QString>
 

@@ -2,8 +2,8 @@
 /// Helpers for tests that write errors into a small log and read it back.
 #pragma once
 
-#include "cluster/logs/logfacts.h"
-#include "cluster/logs/nodelog.h"
+#include "operate/logs/logfacts.h"
+#include "operate/logs/nodelog.h"
 #include "support/logcluster.h"
 
 namespace das::test {

@@ -4,7 +4,7 @@
 /// `packaging/check.sh long` starts before a release.
 #pragma once
 
-#include "profile/profilecatalog.h"
+#include "base/profile/profilecatalog.h"
 
 #include <QStringList>
 #include <QTest>

@@ -1,9 +1,9 @@
 #include "support/fakenodes.h"
 
-#include "bundle/recordtext.h"
-#include "change/changecalculator.h"
-#include "support/fileio.h"
-#include "support/sha256.h"
+#include "base/support/fileio.h"
+#include "base/support/sha256.h"
+#include "setup/change/changecalculator.h"
+#include "setup/output/recordtext.h"
 
 #include <QFile>
 

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "change/deploymentinput.h"
-#include "node/nodehistory.h"
+#include "setup/change/deploymentinput.h"
+#include "setup/change/nodehistory.h"
 
 #include <QTemporaryDir>
 

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "pack/packinspection.h"
-#include "pack/packsource.h"
-#include "profile/profilecatalog.h"
+#include "base/pack/packinspection.h"
+#include "base/pack/packsource.h"
+#include "base/profile/profilecatalog.h"
 
 #include <QMap>
 

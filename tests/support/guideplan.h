@@ -1,6 +1,6 @@
 #pragma once
 
-#include "plan/sampleplan.h"
+#include "base/plan/sampleplan.h"
 
 namespace das::test {
 

@@ -1,8 +1,8 @@
 #include "support/hostilevalues.h"
 
-#include "pack/packsource.h"
-#include "plan/sampleplan.h"
-#include "support/fileio.h"
+#include "base/pack/packsource.h"
+#include "base/plan/sampleplan.h"
+#include "base/support/fileio.h"
 
 namespace das::test {
 

@@ -1,6 +1,6 @@
 #include "support/keyboarduser.h"
 
-#include "session/startplan.h"
+#include "frame/session/startplan.h"
 
 #include <QApplication>
 #include <QClipboard>

@@ -1,11 +1,11 @@
 #pragma once
 
-#include "cli/cli.h"
-#include "pack/keystoreinspection.h"
-#include "plan/planjson.h"
-#include "plan/sampleplan.h"
+#include "base/pack/keystoreinspection.h"
+#include "base/plan/planjson.h"
+#include "base/plan/sampleplan.h"
+#include "base/support/fileio.h"
+#include "cli/frame/cli.h"
 #include "support/clirun.h"
-#include "support/fileio.h"
 #include "support/resultmacros.h"
 #include "support/samplehomes.h"
 #include "support/samplekeystores.h"

@@ -1,7 +1,7 @@
 #include "support/knownpacks.h"
 
-#include "plan/sampleplan.h"
-#include "profile/profilecatalog.h"
+#include "base/plan/sampleplan.h"
+#include "base/profile/profilecatalog.h"
 #include "support/standinpack.h"
 #include "support/stock.h"
 

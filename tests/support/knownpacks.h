@@ -1,7 +1,7 @@
 #pragma once
 
-#include "pack/packsource.h"
-#include "plan/clusterplan.h"
+#include "base/pack/packsource.h"
+#include "base/plan/clusterplan.h"
 
 namespace das::test {
 

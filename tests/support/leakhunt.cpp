@@ -1,6 +1,6 @@
 #include "support/leakhunt.h"
 
-#include "pack/ziparchive.h"
+#include "base/pack/ziparchive.h"
 
 #include <QDir>
 #include <QDirIterator>

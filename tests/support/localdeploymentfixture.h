@@ -1,8 +1,8 @@
 #pragma once
 
-#include "deploy/deploypage.h"
-#include "deploy/foldertable.h"
-#include "support/fileio.h"
+#include "base/support/fileio.h"
+#include "setup/deploy/deploypage.h"
+#include "setup/deploy/foldertable.h"
 #include "support/resultmacros.h"
 #include "support/rundialogs.h"
 #include "support/samplehomes.h"

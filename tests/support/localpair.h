@@ -1,10 +1,10 @@
 #pragma once
 
-#include "plan/planjson.h"
-#include "plan/sampleplan.h"
-#include "profile/profilecatalog.h"
+#include "base/plan/planjson.h"
+#include "base/plan/sampleplan.h"
+#include "base/profile/profilecatalog.h"
+#include "base/support/fileio.h"
 #include "support/clirun.h"
-#include "support/fileio.h"
 #include "support/standinpack.h"
 #include "support/stock.h"
 

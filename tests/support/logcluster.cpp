@@ -1,6 +1,6 @@
 #include "support/logcluster.h"
 
-#include "cluster/logs/nodelog.h"
+#include "operate/logs/nodelog.h"
 
 #include <QDateTime>
 

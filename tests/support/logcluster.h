@@ -1,7 +1,7 @@
 #pragma once
 
-#include "cluster/logs/clusterlinks.h"
-#include "plan/clusterplan.h"
+#include "base/plan/clusterplan.h"
+#include "operate/logs/clusterlinks.h"
 
 #include <QByteArray>
 #include <QHash>

@@ -1,11 +1,11 @@
 #pragma once
 
-#include "cli/cli.h"
-#include "plan/planjson.h"
+#include "base/plan/planjson.h"
+#include "base/support/fileio.h"
+#include "cli/frame/cli.h"
 #include "support/clirun.h"
 #include "support/configurationcopy.h"
 #include "support/exhaustive.h"
-#include "support/fileio.h"
 #include "support/resultmacros.h"
 #include "support/samplehomes.h"
 

@@ -1,7 +1,7 @@
 #include "support/mariadbserver.h"
 
 #include "sandbox/mariadb.h"
-#include "services/mysql/mysqlsession.h"
+#include "setup/services/mysql/mysqlsession.h"
 #include "support/faultserver.h"
 
 namespace das::test {

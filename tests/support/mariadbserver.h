@@ -1,7 +1,7 @@
 #pragma once
 
-#include "plan/clusterplan.h"
-#include "plan/secrets.h"
+#include "base/plan/clusterplan.h"
+#include "base/plan/secrets.h"
 #include "support/serverprocess.h"
 #include "support/testauthority.h"
 

@@ -2,8 +2,8 @@
 /// Reads some values from the files of a sample node, independently of the code that writes them.
 #pragma once
 
-#include "node/noderecord.h"
-#include "support/fileio.h"
+#include "base/support/fileio.h"
+#include "setup/change/noderecord.h"
 #include "support/treesnapshot.h"
 
 #include <QRegularExpression>

@@ -1,6 +1,6 @@
 #include "support/packzip.h"
 
-#include "bundle/samplepackzip.h"
+#include "setup/output/samplepackzip.h"
 #include "support/stock.h"
 
 #include <QJsonArray>

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "connections/connectiontests.h"
-#include "plan/sampleplan.h"
-#include "session/plansession.h"
+#include "base/plan/sampleplan.h"
+#include "frame/session/plansession.h"
+#include "setup/connections/connectiontests.h"
 #include "support/wizarddriver.h"
 
 #include <QAbstractButton>

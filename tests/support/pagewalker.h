@@ -1,13 +1,13 @@
 #pragma once
 
-#include "bundle/samplepackzip.h"
-#include "connections/connectiontests.h"
-#include "page/planpage.h"
-#include "plan/sampleplan.h"
+#include "base/plan/sampleplan.h"
+#include "frame/page/planpage.h"
+#include "frame/window/wizardwindow.h"
+#include "setup/connections/connectiontests.h"
+#include "setup/output/samplepackzip.h"
 #include "support/timeouts.h"
 #include "support/windowtexts.h"
 #include "support/wizarddriver.h"
-#include "window/wizardwindow.h"
 
 #include <QApplication>
 #include <QTest>

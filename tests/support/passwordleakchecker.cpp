@@ -1,6 +1,6 @@
 #include "support/passwordleakchecker.h"
 
-#include "support/fileio.h"
+#include "base/support/fileio.h"
 #include "support/leakhunt.h"
 
 #include <QDir>

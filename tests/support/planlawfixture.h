@@ -1,11 +1,11 @@
 #pragma once
 
-#include "change/computechanges.h"
-#include "change/planpaths.h"
-#include "cli/cli.h"
-#include "pack/home.h"
-#include "plan/planjson.h"
-#include "profile/profilecatalog.h"
+#include "base/pack/home.h"
+#include "base/plan/planjson.h"
+#include "base/profile/profilecatalog.h"
+#include "cli/frame/cli.h"
+#include "setup/change/computechanges.h"
+#include "setup/change/planpaths.h"
 #include "support/localpair.h"
 #include "support/networksandbox.h"
 #include "support/resultmacros.h"

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "services/probe.h"
+#include "setup/services/probe.h"
 
 namespace das::test {
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "cli/commands.h"
+#include "cli/frame/commands.h"
 
 #include <QSet>
 #include <QString>

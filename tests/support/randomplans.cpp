@@ -1,8 +1,8 @@
 #include "support/randomplans.h"
 
-#include "plan/databases.h"
-#include "plan/sampleplan.h"
-#include "plan/sparklinks.h"
+#include "base/plan/databases.h"
+#include "base/plan/sampleplan.h"
+#include "base/plan/sparklinks.h"
 
 #include <algorithm>
 

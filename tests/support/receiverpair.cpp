@@ -1,8 +1,8 @@
 #include "support/receiverpair.h"
 
-#include "plan/planjson.h"
-#include "plan/secrets.h"
-#include "support/fileio.h"
+#include "base/plan/planjson.h"
+#include "base/plan/secrets.h"
+#include "base/support/fileio.h"
 #include "support/samplehomes.h"
 
 #include <QDir>

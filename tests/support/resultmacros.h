@@ -1,6 +1,6 @@
 #pragma once
 
-#include "support/result.h"
+#include "base/support/result.h"
 
 #include <QTest>
 

@@ -3,7 +3,7 @@
 /// \file
 /// Answers the questions of a run, while the run waits in its worker thread.
 
-#include "support/literals.h"
+#include "base/support/literals.h"
 #include "support/simulateduser.h"
 
 #include <QApplication>

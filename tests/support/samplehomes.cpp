@@ -1,13 +1,13 @@
 #include "support/samplehomes.h"
 
-#include "change/changecalculator.h"
-#include "change/deploymentinput.h"
-#include "pack/packsource.h"
-#include "plan/planjson.h"
-#include "plan/sampleplan.h"
-#include "plan/storedplan.h"
-#include "profile/profilecatalog.h"
-#include "support/fileio.h"
+#include "base/pack/packsource.h"
+#include "base/plan/planjson.h"
+#include "base/plan/sampleplan.h"
+#include "base/plan/storedplan.h"
+#include "base/profile/profilecatalog.h"
+#include "base/support/fileio.h"
+#include "setup/change/changecalculator.h"
+#include "setup/change/deploymentinput.h"
 
 #include <QDir>
 #include <QFile>

@@ -1,6 +1,6 @@
 #include "support/samplekeystores.h"
 
-#include "support/fileio.h"
+#include "base/support/fileio.h"
 
 #include <QCoreApplication>
 #include <QDate>

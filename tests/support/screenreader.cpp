@@ -1,7 +1,7 @@
 #include "support/screenreader.h"
 
+#include "base/support/fileio.h"
 #include "support/clirun.h"
-#include "support/fileio.h"
 #include "support/serverprocess.h"
 #include "support/stock.h"
 

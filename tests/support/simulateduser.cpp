@@ -1,5 +1,5 @@
 #include "support/simulateduser.h"
-#include "widgets/pagebody.h"
+#include "frame/widgets/pagebody.h"
 
 #include <QDir>
 #include <QDirIterator>

@@ -1,10 +1,10 @@
 #include "support/sshcluster.h"
 
-#include "bundle/connections.h"
-#include "plan/planjson.h"
-#include "profile/profilecatalog.h"
+#include "base/plan/planjson.h"
+#include "base/profile/profilecatalog.h"
+#include "base/support/fileio.h"
+#include "setup/output/connections.h"
 #include "support/clirun.h"
-#include "support/fileio.h"
 #include "support/networksandbox.h"
 #include "support/samplehomes.h"
 

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "support/fileio.h"
+#include "base/support/fileio.h"
+#include "base/support/shellquote.h"
 #include "support/serverprocess.h"
-#include "support/shellquote.h"
 
 #include <QTemporaryDir>
 

@@ -1,10 +1,10 @@
 #pragma once
 
-#include "plan/clusterplan.h"
+#include "base/plan/clusterplan.h"
+#include "base/support/literals.h"
 #include "support/fakenamenode.h"
 #include "support/faultserver.h"
 #include "support/hbasedata.h"
-#include "support/literals.h"
 #include "support/zookeeperserver.h"
 
 #include <optional>

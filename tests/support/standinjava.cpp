@@ -1,6 +1,6 @@
 #include "support/standinjava.h"
 
-#include "support/fileio.h"
+#include "base/support/fileio.h"
 #include "support/stock.h"
 
 #include <QDir>

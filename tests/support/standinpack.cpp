@@ -1,6 +1,6 @@
 #include "support/standinpack.h"
 
-#include "support/fileio.h"
+#include "base/support/fileio.h"
 
 #include <QDir>
 #include <QFile>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "pack/packsource.h"
+#include "base/pack/packsource.h"
 
 #include <QMap>
 

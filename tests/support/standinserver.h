@@ -1,6 +1,6 @@
 #pragma once
 
-#include "support/fileio.h"
+#include "base/support/fileio.h"
 
 #include <QProcess>
 

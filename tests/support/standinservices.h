@@ -1,8 +1,8 @@
 #pragma once
 
-#include "plan/clusterplan.h"
+#include "base/plan/clusterplan.h"
+#include "base/support/literals.h"
 #include "support/faultserver.h"
-#include "support/literals.h"
 
 #include <optional>
 

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "services/databases/preparation.h"
-#include "support/literals.h"
+#include "base/support/literals.h"
+#include "setup/services/databases/preparation.h"
 
 namespace das::test {
 

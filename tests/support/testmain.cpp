@@ -1,6 +1,6 @@
 #include "support/testmain.h"
 
-#include "support/languages.h"
+#include "base/support/languages.h"
 #include "support/networksandbox.h"
 
 #include <QDir>

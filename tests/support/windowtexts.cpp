@@ -1,7 +1,7 @@
 #include "support/windowtexts.h"
 
-#include "widgets/chevronbutton.h"
-#include "widgets/elidedlabel.h"
+#include "frame/widgets/chevronbutton.h"
+#include "frame/widgets/elidedlabel.h"
 
 #include <QAbstractButton>
 #include <QAbstractItemView>

@@ -1,8 +1,8 @@
 #include "support/wizarddriver.h"
 
-#include "connections/connectiontests.h"
-#include "look/desktoplook.h"
-#include "page/planpage.h"
+#include "frame/look/desktoplook.h"
+#include "frame/page/planpage.h"
+#include "setup/connections/connectiontests.h"
 #include "support/simulateduser.h"
 
 #include <QAbstractSpinBox>

@@ -1,9 +1,9 @@
 #pragma once
 
-#include "page/dialogs.h"
-#include "session/plansession.h"
-#include "window/pagetable.h"
-#include "window/setupwizard.h"
+#include "frame/page/dialogs.h"
+#include "frame/session/plansession.h"
+#include "frame/window/pagetable.h"
+#include "frame/window/setupwizard.h"
 
 #include <QString>
 #include <QTemporaryDir>

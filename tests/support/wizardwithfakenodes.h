@@ -1,8 +1,8 @@
 #pragma once
 
-#include "deploy/deploypage.h"
-#include "diagram/diagramview.h"
-#include "session/sessioninput.h"
+#include "frame/session/sessioninput.h"
+#include "setup/deploy/deploypage.h"
+#include "setup/diagram/diagramview.h"
 #include "support/clirun.h"
 #include "support/fakenodes.h"
 #include "support/resultmacros.h"

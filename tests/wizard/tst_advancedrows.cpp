@@ -1,8 +1,8 @@
-#include "defaults/initialplan.h"
-#include "plan/sampleplan.h"
+#include "base/plan/sampleplan.h"
+#include "setup/rules/initialplan.h"
 #include "support/wizarddriver.h"
 
-#include "page/planpage.h"
+#include "frame/page/planpage.h"
 #include "support/testmain.h"
 
 #include <QAbstractItemView>

@@ -1,12 +1,12 @@
-#include "review/changetreemodel.h"
-#include "review/diffview.h"
-#include "review/plannedchanges.h"
-#include "review/worddiff.h"
+#include "frame/widgets/elidedlabel.h"
+#include "setup/review/changetreemodel.h"
+#include "setup/review/diffview.h"
+#include "setup/review/plannedchanges.h"
+#include "setup/review/worddiff.h"
 #include "support/clirun.h"
 #include "support/resultmacros.h"
 #include "support/testmain.h"
 #include "support/wizarddriver.h"
-#include "widgets/elidedlabel.h"
 
 #include <QAbstractItemModelTester>
 #include <QApplication>

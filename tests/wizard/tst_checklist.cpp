@@ -1,6 +1,6 @@
+#include "frame/widgets/checklist.h"
+#include "frame/widgets/controls.h"
 #include "support/testmain.h"
-#include "widgets/checklist.h"
-#include "widgets/controls.h"
 
 #include <QApplication>
 #include <QBoxLayout>

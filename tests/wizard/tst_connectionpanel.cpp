@@ -1,17 +1,17 @@
-#include "connections/connectionpanel.h"
+#include "setup/connections/connectionpanel.h"
 
-#include "databases/databasecreation.h"
-#include "page/planpage.h"
-#include "plan/sampleplan.h"
-#include "rules/rulefacts.h"
-#include "steps/stepmodel.h"
+#include "base/plan/sampleplan.h"
+#include "frame/page/planpage.h"
+#include "frame/steps/stepmodel.h"
+#include "frame/widgets/elidedlabel.h"
+#include "frame/widgets/sidepanel.h"
+#include "frame/widgets/steplist.h"
+#include "setup/databases/databasecreation.h"
+#include "setup/rules/rulefacts.h"
 #include "support/hangguard.h"
 #include "support/scriptedprobes.h"
 #include "support/testmain.h"
 #include "support/wizarddriver.h"
-#include "widgets/elidedlabel.h"
-#include "widgets/sidepanel.h"
-#include "widgets/steplist.h"
 
 #include <QApplication>
 #include <QClipboard>

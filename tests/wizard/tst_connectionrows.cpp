@@ -1,6 +1,6 @@
-#include "connections/connectionrows.h"
+#include "setup/connections/connectionrows.h"
 
-#include "databases/databasetests.h"
+#include "setup/databases/databasetests.h"
 #include "support/scriptedprobes.h"
 #include "support/testmain.h"
 

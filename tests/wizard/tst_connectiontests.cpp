@@ -1,7 +1,7 @@
-#include "connections/connectiontests.h"
+#include "setup/connections/connectiontests.h"
 
-#include "plan/sampleplan.h"
-#include "session/plansession.h"
+#include "base/plan/sampleplan.h"
+#include "frame/session/plansession.h"
 #include "support/hangguard.h"
 #include "support/scriptedprobes.h"
 #include "support/testmain.h"

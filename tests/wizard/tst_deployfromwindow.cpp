@@ -1,4 +1,4 @@
-#include "session/recentplans.h"
+#include "frame/session/recentplans.h"
 #include "support/clirun.h"
 #include "support/localdeploymentfixture.h"
 #include "support/rundialogs.h"

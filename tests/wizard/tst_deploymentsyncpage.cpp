@@ -1,5 +1,5 @@
-#include "deploymentsync/deploymentsyncpage.h"
-#include "plan/planjson.h"
+#include "base/plan/planjson.h"
+#include "setup/deploymentsync/deploymentsyncpage.h"
 #include "support/pagetest.h"
 #include "support/testmain.h"
 

@@ -1,8 +1,8 @@
-#include "diagram/diagramexport.h"
-#include "diagram/diagrampainter.h"
-#include "profile/profilecatalog.h"
+#include "base/profile/profilecatalog.h"
+#include "base/support/languages.h"
+#include "setup/diagram/diagramexport.h"
+#include "setup/diagram/diagrampainter.h"
 #include "support/drawnplans.h"
-#include "support/languages.h"
 #include "support/testmain.h"
 
 #include <QApplication>

@@ -1,6 +1,6 @@
-#include "page/dialogs.h"
+#include "frame/page/dialogs.h"
 
-#include "support/fileio.h"
+#include "base/support/fileio.h"
 #include "support/resultmacros.h"
 #include "support/testmain.h"
 #include "support/wizarddriver.h"

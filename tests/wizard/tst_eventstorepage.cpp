@@ -1,9 +1,9 @@
-#include "eventstore/eventstorepage.h"
-#include "eventstore/hadoophosts.h"
-#include "eventstore/hostsmodel.h"
+#include "frame/widgets/plantable.h"
+#include "setup/eventstore/eventstorepage.h"
+#include "setup/eventstore/hadoophosts.h"
+#include "setup/eventstore/hostsmodel.h"
 #include "support/pagetest.h"
 #include "support/testmain.h"
-#include "widgets/plantable.h"
 
 #include <QAbstractItemModelTester>
 #include <QApplication>

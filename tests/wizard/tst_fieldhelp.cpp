@@ -1,7 +1,7 @@
-#include "widgets/fieldhelp.h"
+#include "frame/widgets/fieldhelp.h"
 
-#include "page/planpage.h"
-#include "plan/sampleplan.h"
+#include "base/plan/sampleplan.h"
+#include "frame/page/planpage.h"
 #include "support/testmain.h"
 #include "support/wizarddriver.h"
 

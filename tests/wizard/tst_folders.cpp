@@ -1,5 +1,5 @@
-#include "change/findfolders.h"
-#include "session/sessioninput.h"
+#include "frame/session/sessioninput.h"
+#include "setup/change/findfolders.h"
 #include "support/localdeploymentfixture.h"
 #include "support/testmain.h"
 #include "support/windowtexts.h"

@@ -1,8 +1,8 @@
-#include "widgets/form.h"
+#include "frame/widgets/form.h"
 
-#include "plan/sampleplan.h"
+#include "base/plan/sampleplan.h"
+#include "frame/widgets/fieldissue.h"
 #include "support/testmain.h"
-#include "widgets/fieldissue.h"
 
 #include <QApplication>
 #include <QCheckBox>

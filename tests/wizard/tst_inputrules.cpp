@@ -1,14 +1,14 @@
-#include "bundle/samplepackzip.h"
-#include "databases/databaseedits.h"
-#include "plan/planvalues.h"
-#include "plan/sampleplan.h"
-#include "session/startplan.h"
-#include "support/frontend.h"
+#include "base/plan/planvalues.h"
+#include "base/plan/sampleplan.h"
+#include "base/support/frontend.h"
+#include "frame/session/startplan.h"
+#include "frame/widgets/chevronbutton.h"
+#include "frame/widgets/pagebody.h"
+#include "setup/databases/databaseedits.h"
+#include "setup/output/samplepackzip.h"
 #include "support/pagewalker.h"
 #include "support/simulateduser.h"
 #include "support/testmain.h"
-#include "widgets/chevronbutton.h"
-#include "widgets/pagebody.h"
 
 #include <QApplication>
 #include <QLineEdit>

@@ -1,6 +1,6 @@
-#include "look/appstyle.h"
-#include "page/planpage.h"
-#include "plan/sampleplan.h"
+#include "base/plan/sampleplan.h"
+#include "frame/look/appstyle.h"
+#include "frame/page/planpage.h"
 #include "support/testmain.h"
 #include "support/wizarddriver.h"
 

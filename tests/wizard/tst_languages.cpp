@@ -1,14 +1,14 @@
-#include "look/appstyle.h"
-#include "page/planpage.h"
-#include "plan/planjson.h"
-#include "review/diffview.h"
-#include "support/languages.h"
+#include "base/plan/planjson.h"
+#include "base/support/languages.h"
+#include "frame/look/appstyle.h"
+#include "frame/page/planpage.h"
+#include "frame/window/wizardwindow.h"
+#include "setup/review/diffview.h"
 #include "support/pagewalker.h"
 #include "support/pseudolocale.h"
 #include "support/testmain.h"
 #include "support/windowtexts.h"
 #include "support/wizarddriver.h"
-#include "window/wizardwindow.h"
 
 #include <QApplication>
 #include <QSettings>

@@ -1,9 +1,9 @@
-#include "look/appstyle.h"
-#include "look/colours.h"
-#include "look/grid.h"
-#include "look/icons.h"
+#include "frame/look/appstyle.h"
+#include "frame/look/colours.h"
+#include "frame/look/grid.h"
+#include "frame/look/icons.h"
+#include "frame/widgets/controls.h"
 #include "support/testmain.h"
-#include "widgets/controls.h"
 
 #include <QApplication>
 #include <QDir>

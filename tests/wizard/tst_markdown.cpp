@@ -1,6 +1,6 @@
-#include "bundle/bundle.h"
-#include "plan/sampleplan.h"
-#include "profile/profilecatalog.h"
+#include "base/plan/sampleplan.h"
+#include "base/profile/profilecatalog.h"
+#include "setup/output/bundle.h"
 #include "support/hostilevalues.h"
 #include "support/testmain.h"
 

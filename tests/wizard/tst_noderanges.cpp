@@ -1,9 +1,9 @@
-#include "nodes/rangeexpansion.h"
-#include "nodes/suggestions.h"
-#include "plan/sampleplan.h"
-#include "profile/ports.h"
-#include "profile/profilecatalog.h"
-#include "rules/validate.h"
+#include "base/plan/sampleplan.h"
+#include "base/profile/ports.h"
+#include "base/profile/profilecatalog.h"
+#include "setup/nodes/rangeexpansion.h"
+#include "setup/nodes/suggestions.h"
+#include "setup/rules/validate.h"
 #include "support/testmain.h"
 
 #include <QTest>

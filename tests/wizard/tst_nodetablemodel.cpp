@@ -1,6 +1,6 @@
-#include "nodes/nodeedits.h"
-#include "nodes/nodetablemodel.h"
-#include "plan/sampleplan.h"
+#include "base/plan/sampleplan.h"
+#include "setup/nodes/nodeedits.h"
+#include "setup/nodes/nodetablemodel.h"
 #include "support/testmain.h"
 
 #include <QAbstractItemModelTester>

@@ -1,12 +1,12 @@
-#include "window/planfiles.h"
+#include "frame/window/planfiles.h"
 
-#include "plan/planjson.h"
-#include "plan/sampleplan.h"
-#include "support/fileio.h"
+#include "base/plan/planjson.h"
+#include "base/plan/sampleplan.h"
+#include "base/support/fileio.h"
+#include "frame/window/setupwizard.h"
 #include "support/resultmacros.h"
 #include "support/testmain.h"
 #include "support/wizarddriver.h"
-#include "window/setupwizard.h"
 
 #include <QApplication>
 #include <QDropEvent>

@@ -1,7 +1,7 @@
-#include "session/planrecovery.h"
+#include "frame/session/planrecovery.h"
 
-#include "session/plansession.h"
-#include "support/fileio.h"
+#include "base/support/fileio.h"
+#include "frame/session/plansession.h"
 #include "support/testmain.h"
 #include "support/wizarddriver.h"
 

@@ -1,13 +1,13 @@
-#include "page/planpage.h"
-#include "session/startplan.h"
+#include "base/support/fileio.h"
+#include "frame/page/planpage.h"
+#include "frame/session/startplan.h"
+#include "frame/widgets/issuesview.h"
 #include "support/clirun.h"
-#include "support/fileio.h"
 #include "support/resultmacros.h"
 #include "support/samplehomes.h"
 #include "support/simulateduser.h"
 #include "support/testmain.h"
 #include "support/wizarddriver.h"
-#include "widgets/issuesview.h"
 
 #include <QAbstractButton>
 #include <QAbstractItemView>

@@ -1,9 +1,9 @@
 #include "support/screenreader.h"
 
-#include "page/planpage.h"
+#include "frame/page/planpage.h"
+#include "frame/window/pagetable.h"
 #include "support/serverprocess.h"
 #include "support/testmain.h"
-#include "window/pagetable.h"
 
 #include <QApplication>
 #include <QJsonObject>

@@ -1,15 +1,15 @@
-#include "look/desktoplook.h"
-#include "plan/planjson.h"
-#include "plan/sampleplan.h"
-#include "session/recentplans.h"
-#include "session/startplan.h"
-#include "support/fileio.h"
+#include "base/plan/planjson.h"
+#include "base/plan/sampleplan.h"
+#include "base/support/fileio.h"
+#include "frame/look/desktoplook.h"
+#include "frame/session/recentplans.h"
+#include "frame/session/startplan.h"
+#include "frame/window/planfiles.h"
+#include "frame/window/wizardpages.h"
 #include "support/pagewalker.h"
 #include "support/resultmacros.h"
 #include "support/testmain.h"
 #include "support/wizarddriver.h"
-#include "window/planfiles.h"
-#include "window/wizardpages.h"
 
 #include <QApplication>
 #include <QTest>

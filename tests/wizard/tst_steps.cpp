@@ -1,10 +1,10 @@
-#include "cluster/logs/knownerrors.h"
-#include "plan/databases.h"
-#include "plan/planvalues.h"
-#include "plan/sampleplan.h"
-#include "session/windowremedy.h"
-#include "steps/stepmodel.h"
-#include "steps/stepnames.h"
+#include "base/plan/databases.h"
+#include "base/plan/planvalues.h"
+#include "base/plan/sampleplan.h"
+#include "frame/session/windowremedy.h"
+#include "frame/steps/stepmodel.h"
+#include "frame/steps/stepnames.h"
+#include "operate/logs/knownerrors.h"
 #include "support/testmain.h"
 
 #include <QAbstractItemModelTester>

@@ -1,14 +1,14 @@
-#include "connections/connectiontests.h"
-#include "diagram/diagramview.h"
-#include "drawing/topologystate.h"
-#include "page/planpage.h"
-#include "plan/sampleplan.h"
-#include "services/probesocket.h"
+#include "base/plan/sampleplan.h"
+#include "frame/page/planpage.h"
+#include "frame/widgets/elidedlabel.h"
+#include "setup/connections/connectiontests.h"
+#include "setup/diagram/diagramview.h"
+#include "setup/drawing/topologystate.h"
+#include "setup/services/probesocket.h"
 #include "support/faultserver.h"
 #include "support/scriptedprobes.h"
 #include "support/testmain.h"
 #include "support/wizarddriver.h"
-#include "widgets/elidedlabel.h"
 
 #include <QApplication>
 #include <QLabel>

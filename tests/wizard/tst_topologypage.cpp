@@ -1,8 +1,8 @@
 #include "support/drawnplans.h"
 #include "support/wizarddriver.h"
 
-#include "diagram/diagramview.h"
-#include "page/planpage.h"
+#include "frame/page/planpage.h"
+#include "setup/diagram/diagramview.h"
 #include "support/testmain.h"
 
 #include <QAccessible>

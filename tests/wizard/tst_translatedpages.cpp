@@ -1,5 +1,5 @@
-#include "look/appstyle.h"
-#include "support/languages.h"
+#include "base/support/languages.h"
+#include "frame/look/appstyle.h"
 #include "support/pagewalker.h"
 #include "support/pseudolocale.h"
 #include "support/testmain.h"

@@ -1,7 +1,8 @@
-#include "page/planpage.h"
-#include "review/plannedchanges.h"
+#include "base/support/fileio.h"
+#include "frame/page/planpage.h"
+#include "frame/widgets/passwordfield.h"
+#include "setup/review/plannedchanges.h"
 #include "support/clirun.h"
-#include "support/fileio.h"
 #include "support/keyringsession.h"
 #include "support/leakhunt.h"
 #include "support/resultmacros.h"
@@ -9,7 +10,6 @@
 #include "support/scenario.h"
 #include "support/simulateduser.h"
 #include "support/testmain.h"
-#include "widgets/passwordfield.h"
 
 #include <QAbstractButton>
 #include <QAccessible>

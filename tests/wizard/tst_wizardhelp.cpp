@@ -1,6 +1,6 @@
+#include "frame/window/pagetable.h"
 #include "support/programdocs.h"
 #include "support/testmain.h"
-#include "window/pagetable.h"
 
 #include <QApplication>
 #include <QProcess>

@@ -1,4 +1,4 @@
-# The command "inspect", which changes nothing. model/cluster/clusterstate.cpp reads its output.
+# The command "inspect", which changes nothing. model/operate/status/clusterstate.cpp reads its output.
 
 # Prints "file=HASH  PATH" for the files that a plan can change, and for those that a deployment has changed.
 print_file_hashes() (

@@ -1,5 +1,5 @@
 # The part of "inspect" that the option --observe adds: the evidence from which DAS Setup diagnoses a node. These functions run as the
-# owner of the installation folder. model/cluster/clusterstate.cpp and remotelog.cpp read their output.
+# owner of the installation folder. model/operate/status/clusterstate.cpp and remotelog.cpp read their output.
 
 # To limit the transfer, only this many bytes at the end of a log are sent in full. From the older part, only the lines that
 # contain a text from --log-texts or --loss-texts are sent. Each is sent with the preceding line, where its log event may begin.

@@ -1,5 +1,5 @@
-# Prints the files of a node as they are, for a deployment or an import over SSH. model/pack/homeinmemory.cpp parses the output,
-# and model/bundle/readscript.cpp writes the variables whose names begin with "read_". The entry point is run_read.
+# Prints the files of a node as they are, for a deployment or an import over SSH. model/base/pack/homeinmemory.cpp parses the output,
+# and model/setup/script/readscript.cpp writes the variables whose names begin with "read_". The entry point is run_read.
 
 # Prints "PROCESS FOLDER" for each running Carbon server. Spark's executors have the option -Dcarbon.home too, so a server is
 # recognized by its main class (facts: spark, executors).
@@ -54,7 +54,7 @@ print_paths() { # PATTERNS
 }
 
 # Prints "SHA256 PATH" for each deployed application, with - in place of the hash of a web application.
-# model/pack/applications.cpp lists the same files.
+# model/base/pack/applications.cpp lists the same files.
 print_applications() {
     case $configuration in
     */analytics/conf) server=${configuration%conf} ;;

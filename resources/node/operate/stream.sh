@@ -1,5 +1,5 @@
 # The command "stream", which deploys and removes the stream of the test event (facts: clients, test stream).
-# model/cluster/teststream.cpp calls it, and model/cluster/eventclient.cpp sends events with these attributes.
+# model/operate/status/teststream.cpp calls it, and model/operate/status/eventclient.cpp sends events with these attributes.
 
 stream=DAS_SETUP_TEST
 stream_files="eventstreams/${stream}_1.0.0.json eventsink/$stream.xml eventreceivers/$stream.xml"

@@ -1,0 +1,271 @@
+#include "cli/frame/cli.h"
+
+#include "base/plan/closestword.h"
+#include "base/support/oneline.h"
+#include "base/support/text.h"
+#include "cli/frame/commands.h"
+#include "cli/frame/help.h"
+#include "cli/setup/acceptrisks.h"
+
+#include <CLI/CLI.hpp>
+
+#include <poll.h>
+#include <unistd.h>
+
+#include <iostream>
+
+namespace das {
+
+namespace {
+
+/// Makes `parser` print `help` for --help. CLI11's own help text cannot be translated and has no
+/// examples.
+void setHelp(CLI::App &parser, const QString &help)
+{
+    parser.formatter_fn([help](const CLI::App * /*app*/, const std::string & /*name*/,
+                               CLI::AppFormatMode /*mode*/) { return help.toStdString(); });
+}
+
+void addSubcommand(CLI::App &rootParser, const Command &command)
+{
+    CLI::App *parser = rootParser.add_subcommand(command.name.toStdString());
+    setHelp(*parser, subcommandHelp(command));
+    for (const CommandOption &option : command.options) {
+        const std::string name = option.name.toStdString();
+        if (option.kind == OptionKind::Flag) {
+            parser->add_flag(name);
+            continue;
+        }
+        const bool takesMultipleValues =
+            option.kind == OptionKind::PositionalList || option.kind == OptionKind::Repeatable;
+        parser->add_option(name)
+            ->required(option.kind == OptionKind::PositionalList ||
+                       option.kind == OptionKind::Required)
+            ->expected(1, takesMultipleValues ? -1 : 1)
+            ->allow_extra_args(takesMultipleValues);
+    }
+}
+
+void readArguments(const Command &command, const CLI::App &parser, CommandContext &context)
+{
+    for (const CommandOption &option : command.options) {
+        QStringList &values = context.arguments[option.name];
+        for (const std::string &value : parser.get_option(option.name.toStdString())->results())
+            values.append(QString::fromStdString(value));
+        if (values.isEmpty() && !option.defaultValue.isEmpty())
+            values.append(option.defaultValue);
+    }
+}
+
+/// Returns the option of `parser` that the user has probably meant by `typed`, or an empty string.
+QString closestOption(const CLI::App &parser, const QString &typed)
+{
+    const QString word = typed.section(u'=', 0, 0).sliced(typed.startsWith("--"_L1) ? 2 : 1);
+    QStringList names;
+    for (const CLI::Option *option : parser.get_options()) {
+        for (const std::string &name : option->get_lnames())
+            names.append(QString::fromStdString(name));
+    }
+    // If the user typed a single letter, such as -o, suggest a long option that starts with that
+    // letter, such as --out. The commands have no single-letter options.
+    const auto startsWithWord = [&word](const QString &name) { return name.startsWith(word); };
+    const auto optionWithPrefix = std::ranges::find_if(names, startsWithWord);
+    const QString name = word.size() == 1 && optionWithPrefix != names.end()
+                             ? *optionWithPrefix
+                             : closestWord(word, names);
+    return name.isEmpty() ? name : u"--"_s + name;
+}
+
+QString describeUnknownArgument(const CLI::App &rootParser, const QString &word)
+{
+    const auto appendSuggestion = [](const QString &message, const QString &suggestion) {
+        return suggestion.isEmpty()
+                   ? message
+                   : message + u'\n' + Text::tr("Did you mean \"%1\"?").arg(suggestion);
+    };
+    const std::vector<CLI::App *> subcommandParsers = rootParser.get_subcommands();
+    if (word.startsWith(u'-'))
+        return appendSuggestion(
+            Text::tr("unknown option: %1").arg(word),
+            closestOption(subcommandParsers.empty() ? rootParser : *subcommandParsers.front(),
+                          word));
+    if (!subcommandParsers.empty())
+        return Text::tr("unknown argument: %1").arg(word);
+    QStringList names;
+    for (const Command &command : commands())
+        names.append(command.name);
+    return appendSuggestion(Text::tr("unknown command: %1").arg(word), closestWord(word, names));
+}
+
+/// Returns a description of a parse error. Common errors get a translated text instead of CLI11's.
+QString describeParseError(const CLI::App &rootParser, const CLI::Error &error)
+{
+    if (const std::vector<std::string> unknown = rootParser.remaining(true); !unknown.empty())
+        return describeUnknownArgument(rootParser, QString::fromStdString(unknown.front()));
+    if (rootParser.get_subcommands().empty())
+        return Text::tr("%1 is missing").arg(u"COMMAND"_s);
+    const auto isMissingRequiredOption = [](const CLI::Option *option) {
+        return option->get_required() && option->count() == 0;
+    };
+    const auto missingOptions =
+        rootParser.get_subcommands().front()->get_options(isMissingRequiredOption);
+    if (!missingOptions.empty())
+        return Text::tr("%1 is missing")
+            .arg(QString::fromStdString(missingOptions.front()->get_name()));
+    const QString reason = QString::fromStdString(error.what());
+    if (error.get_exit_code() == int(CLI::ExitCodes::ArgumentMismatch))
+        return Text::tr("%1 takes one value").arg(reason.section(u':', 0, 0));
+    return reason;
+}
+
+QString usageErrorMessage(const CLI::App *rootParser, const CLI::Error &error)
+{
+    QString helpCommandLine = u"das-setup --help"_s;
+    if (const auto subcommandParsers = rootParser->get_subcommands(); !subcommandParsers.empty())
+        helpCommandLine = u"das-setup %1 --help"_s.arg(
+            QString::fromStdString(subcommandParsers.front()->get_name()));
+    const QString helpHint = Text::tr("See `%1`.").arg(helpCommandLine);
+    return describeParseError(*rootParser, error) + u'\n' + helpHint + u'\n';
+}
+
+} // namespace
+
+QList<Command> commands()
+{
+    return {sandboxCommand(), sampleCommand(),  productsCommand(),  checkCommand(),  keysCommand(),
+            explainCommand(), testCommand(),    diffCommand(),      deployCommand(), undoCommand(),
+            bundleCommand(),  diagramCommand(), databasesCommand(), statusCommand(), startCommand(),
+            stopCommand(),    restartCommand(), reindexCommand(),   importCommand()};
+}
+
+CommandOption planOption()
+{
+    return {u"PLAN"_s,
+            OptionKind::Required,
+            Text::tr("The plan file"),
+            {},
+            Completion::file(u"dasplan"_s)};
+}
+
+CommandOption secretsOption()
+{
+    return {u"--secrets"_s, OptionKind::Text,
+            Text::tr("JSON file with the passwords, readable only by you"), u"FILE"_s,
+            Completion::file(u"json"_s)};
+}
+
+CommandOption jsonOption(const QString &commaSeparatedKeys)
+{
+    return {u"--json"_s, OptionKind::Flag,
+            Text::tr("Prints a JSON array of objects with these keys: %1").arg(commaSeparatedKeys)};
+}
+
+namespace {
+
+/// Returns the arguments after the program's name, with "help COMMAND" turned into
+/// "COMMAND --help".
+QStringList convertHelpCommandToOption(const QStringList &arguments)
+{
+    if (arguments.value(1) != "help"_L1)
+        return arguments.mid(1);
+    return arguments.mid(2, 1) + QStringList{u"--help"_s};
+}
+
+/// Returns true if `out` is standard output and is piped into a program that has already exited, as
+/// in `das-setup ... | head`.
+bool isOutputPipeClosed(const std::ostream &out)
+{
+    pollfd output{STDOUT_FILENO, 0, 0};
+    return &out == &std::cout && ::poll(&output, 1, 0) == 1 && (output.revents & POLLERR) != 0;
+}
+
+/// Returns a sentence that names the replacement of the command `name` of an earlier version. It is
+/// empty for any other name.
+QString describeReplacement(const QString &name)
+{
+    if (name == "ansible"_L1)
+        return Text::tr("instead of `das-setup %1`, let your own tool install the zips of "
+                        "`das-setup bundle`, or call `das-setup deploy --yes`")
+            .arg(name);
+    if (name == "report"_L1)
+        return Text::tr("instead of `das-setup %1`, use `das-setup bundle` or `das-setup deploy "
+                        "--local`: every export has the runbook")
+            .arg(name);
+    if (name == "snapshot-script"_L1)
+        return Text::tr(
+                   "instead of `das-setup %1`, ask for a copy of each node's configuration, as "
+                   "the guide's page \"An existing cluster\" shows, and give the unpacked "
+                   "copies to `das-setup import`")
+            .arg(name);
+    static const QHash<QString, QString> newNames{{u"apply"_s, u"deploy --local"_s},
+                                                  {u"probe"_s, u"test"_s},
+                                                  {u"restore"_s, u"undo"_s},
+                                                  {u"rollout"_s, u"deploy"_s},
+                                                  {u"verify"_s, u"status"_s}};
+    if (!newNames.contains(name))
+        return {};
+    return Text::tr("use `das-setup %1` instead of `das-setup %2`").arg(newNames[name], name);
+}
+
+/// Runs the subcommand that the arguments name, or prints the help, the version or a usage error.
+void parseAndRunCommand(const QStringList &arguments, CommandContext &context)
+{
+    const QStringList words = convertHelpCommandToOption(arguments);
+    if (const QString replacement = describeReplacement(words.first()); !replacement.isEmpty())
+        return context.reportError(ExitUsage, {replacement});
+
+    CLI::App rootParser("", "das-setup");
+    rootParser.set_version_flag("--version", std::string("das-setup ") + DAS_SETUP_VERSION);
+    rootParser.require_subcommand(1);
+    const QList<Command> allCommands = commands();
+    setHelp(rootParser, programHelp(allCommands));
+    for (const Command &command : allCommands)
+        addSubcommand(rootParser, command);
+
+    std::vector<std::string> parserArguments;
+    for (const QString &argument : words)
+        parserArguments.insert(parserArguments.begin(), argument.toStdString());
+    try {
+        rootParser.parse(parserArguments);
+    } catch (const CLI::ParseError &parseError) {
+        // CLI11 throws a ParseError with exit code 0 for --help and --version. Print the help or
+        // version only if all arguments were recognized. For example, `das-setup help chekc` must
+        // be a usage error.
+        if (parseError.get_exit_code() == 0 && rootParser.remaining().empty()) {
+            rootParser.exit(parseError, context.streams.out);
+            return;
+        }
+        context.streams.err
+            << terminalSafeText(usageErrorMessage(&rootParser, parseError)).toStdString();
+        context.exitCode = ExitUsage;
+        return;
+    }
+    for (const Command &command : allCommands) {
+        const CLI::App &subcommandParser = *rootParser.get_subcommand(command.name.toStdString());
+        if (!subcommandParser.parsed())
+            continue;
+        readArguments(command, subcommandParser, context);
+        if (!rejectUnknownRiskNames(context))
+            command.run(context);
+    }
+}
+
+} // namespace
+
+int runCli(const QStringList &arguments, CliStreams streams)
+{
+    CommandContext context{streams};
+    if (arguments.size() > 1) {
+        parseAndRunCommand(arguments, context);
+    } else {
+        context.printMultilineText(programHelp(commands()));
+        context.exitCode = ExitUsage;
+    }
+    if (streams.out.flush())
+        return context.exitCode;
+    if (!isOutputPipeClosed(streams.out))
+        context.printMessage(Text::tr("the output is incomplete: writing failed"));
+    return ExitFailure;
+}
+
+} // namespace das

@@ -1,0 +1,423 @@
+#include "cli/frame/commandcontext.h"
+
+#include "base/pack/jardownloads.h"
+#include "base/pack/partialhome.h"
+#include "base/plan/planjson.h"
+#include "base/profile/profilecatalog.h"
+#include "base/support/fileio.h"
+#include "base/support/oneline.h"
+#include "base/support/shellquote.h"
+#include "base/support/text.h"
+#include "cli/frame/commands.h"
+#include "setup/change/knownfiles.h"
+#include "setup/change/planpaths.h"
+#include "setup/rules/validate.h"
+
+#include <QFileInfo>
+#include <QJsonDocument>
+#include <QRegularExpression>
+
+#include <unistd.h>
+
+#include <algorithm>
+#include <functional>
+#include <iostream>
+
+namespace das {
+
+namespace {
+
+/// Returns the arguments that the command `name` takes over from the running one, each after a
+/// space. It gets none if it has no plan, or needs further arguments that are unknown.
+QString argumentsForCommand(const QString &name, const CommandContext &context)
+{
+    const QList<Command> all = commands();
+    const auto command = std::ranges::find(all, name, &Command::name);
+    if (command == all.end() || !QFileInfo(context.planFile()).isFile())
+        return {};
+    QString arguments;
+    for (const CommandOption &option : command->options) {
+        if (option.name == "PLAN"_L1)
+            arguments += u' ' + shellQuoted(context.planFile());
+        else if (option.kind == OptionKind::Required)
+            return {};
+        else if (option.name == "--secrets"_L1 && !context.text(option.name).isEmpty())
+            arguments += u" --secrets "_s + shellQuoted(context.text(option.name));
+    }
+    return arguments;
+}
+
+/// Returns `text` as one line, in which each command of das-setup is complete and unbreakable.
+QString displayedText(const QString &text, const CommandContext &context)
+{
+    static const QRegularExpression proposal(
+        uR"((?<![A-Za-z0-9/.-])das-setup ([a-z]+)(?![A-Za-z/-])((?: --[a-z-]+)*))"_s);
+    QString result;
+    qsizetype end = 0;
+    for (const QRegularExpressionMatch &match : proposal.globalMatch(text)) {
+        result += text.sliced(end, match.capturedStart() - end) +
+                  unbreakable(u"das-setup "_s + match.captured(1) +
+                              argumentsForCommand(match.captured(1), context) + match.captured(2));
+        end = match.capturedEnd();
+    }
+    return oneLine(result + text.sliced(end));
+}
+
+void writeRows(QList<Row> rows, std::ostream &stream, const Terminal &terminal,
+               const CommandContext &context)
+{
+    for (Row &row : rows) {
+        row.subject = oneLine(row.subject);
+        row.text = displayedText(row.text, context);
+        for (QString &line : row.linesBelow)
+            line = displayedText(line, context);
+        stream << formatRow(row, terminal).toStdString();
+    }
+}
+
+} // namespace
+
+void CommandContext::print(const QString &paragraph) const
+{
+    streams.out
+        << wrapText(displayedText(paragraph, *this), streams.outTerminal.width).toStdString() +
+               '\n';
+}
+
+void CommandContext::printMessage(const QString &paragraph) const
+{
+    streams.err
+        << wrapText(displayedText(paragraph, *this), streams.errTerminal.width).toStdString() +
+               '\n';
+}
+
+void CommandContext::printRows(const QList<Row> &rows) const
+{
+    writeRows(rows, streams.out, streams.outTerminal, *this);
+}
+
+void CommandContext::printMessageRows(const QList<Row> &rows) const
+{
+    writeRows(rows, streams.err, streams.errTerminal, *this);
+}
+
+void CommandContext::printMultilineText(const QString &lines) const
+{
+    streams.out << terminalSafeText(lines).toStdString();
+}
+
+void CommandContext::printMultilineMessage(const QString &lines) const
+{
+    streams.err << terminalSafeText(lines).toStdString();
+}
+
+void CommandContext::printJson(const QByteArray &json) const
+{
+    streams.out << terminalSafeJson(json).toStdString();
+}
+
+void CommandContext::printListItem(const QString &line, const QJsonObject &object)
+{
+    if (wantsJson())
+        jsonItems.append(object);
+    else
+        print(unbreakable(line));
+}
+
+void CommandContext::printJsonItems() const
+{
+    if (wantsJson())
+        printJson(QJsonDocument(jsonItems).toJson(QJsonDocument::Indented));
+}
+
+void CommandContext::printWrittenPaths(const QStringList &paths) const
+{
+    for (const QString &path : paths) {
+        if (!path.endsWith(kBackupCopySuffix))
+            print(unbreakable(path));
+        else if (QFileInfo::exists(path.chopped(kBackupCopySuffix.size())))
+            printMessage(Text::tr("%1: backup of the previous file").arg(path));
+        else
+            printMessage(Text::tr("%1: renamed, because it is no longer in the plan").arg(path));
+    }
+}
+
+void CommandContext::suggestNextCommand(const QString &command) const
+{
+    if (!wantsJson())
+        printMessage(Text::tr("Next: %1").arg(u"das-setup "_s + command));
+}
+
+bool CommandContext::write(const QString &path, const QByteArray &bytes)
+{
+    if (path == "-"_L1) {
+        reportError(
+            ExitUsage,
+            {Text::tr(
+                "--out: enter a file name. The name \"-\" for standard output is not supported")});
+        return false;
+    }
+    const Result<bool> wasBackupCopyMade = writeFileWithBackupCopy(path, bytes);
+    if (!wasBackupCopyMade)
+        reportError(ExitFailure, wasBackupCopyMade.error());
+    else if (*wasBackupCopyMade)
+        printWrittenPaths({path + kBackupCopySuffix});
+    return wasBackupCopyMade.has_value();
+}
+
+bool CommandContext::isInteractive() const
+{
+    return &streams.in == &std::cin && isatty(STDIN_FILENO) != 0;
+}
+
+bool CommandContext::askYesNo(const QString &question) const
+{
+    if (!isInteractive())
+        return false;
+    streams.err
+        << wrapText(oneLine(question) + u" [y/N]"_s, streams.errTerminal.width).toStdString() << ' '
+        << std::flush;
+    std::string answer;
+    return std::getline(streams.in, answer) && (answer == "y" || answer == "Y");
+}
+
+void CommandContext::reportError(ExitCode code, const Error &error)
+{
+    printMessage(error.text());
+    exitCode = code;
+}
+
+void CommandContext::reportError(const Error &error)
+{
+    reportError(error.file.isEmpty() ? ExitUsage : ExitFailure, error);
+}
+
+bool rejectOptions(const QStringList &options, const QString &conflictingOption,
+                   CommandContext &context)
+{
+    for (const QString &option : options) {
+        if (!context.text(option).isEmpty()) {
+            context.reportError(
+                ExitUsage, {Text::tr("%1 cannot be used with %2").arg(option, conflictingOption)});
+            return true;
+        }
+    }
+    return false;
+}
+
+void warnOfIgnoredOptions(const QStringList &options, const QString &reason,
+                          const CommandContext &context)
+{
+    QStringList given = options;
+    given.removeIf([&context](const QString &option) { return context.text(option).isEmpty(); });
+    if (!given.isEmpty())
+        context.printMessageRows({{severityName(Severity::Warning), given.join(u", "_s), reason}});
+}
+
+QString noEffectWith(const QString &option)
+{
+    return Text::tr("This has no effect with %1").arg(option);
+}
+
+QString noEffectWithout(const QString &option)
+{
+    return Text::tr("This has no effect without %1").arg(option);
+}
+
+std::optional<DeploymentInput> loadPlan(const QString &file, CommandContext &context)
+{
+    Result<ClusterPlan> plan = readFile(file).and_then(
+        [&file](const QByteArray &bytes) { return planFromJson(bytes, file); });
+    if (!plan) {
+        context.reportError(ExitUsage, plan.error());
+        return std::nullopt;
+    }
+    resolvePlanPaths(*plan, file);
+    return DeploymentInput{
+        *plan, {}, resolvePlanPath(plan->source, file), profileById(plan->product), file};
+}
+
+Result<> updatePlanFile(const QString &planFile, const std::function<void(ClusterPlan &)> &edit)
+{
+    return readRegularFile(planFile)
+        .and_then([&planFile](const QByteArray &json) { return planFromJson(json, planFile); })
+        .and_then([&](ClusterPlan plan) {
+            edit(plan);
+            const QFileInfo file(planFile);
+            return writeFile(file.canonicalFilePath(), planToJson(plan), file.permissions());
+        });
+}
+
+std::optional<DeploymentInput> loadSupportedPlan(const QString &file, CommandContext &context)
+{
+    std::optional<DeploymentInput> input = loadPlan(file, context);
+    if (input && input->profile == nullptr) {
+        const QString unsupportedProductText =
+            Text::tr("product: \"%1\" is not supported; see `das-setup products`");
+        context.reportError(ExitUsage, {unsupportedProductText.arg(input->plan.product), file});
+        return std::nullopt;
+    }
+    const QStringList addedJars =
+        input ? addDownloadedJars(input->plan, input->source) : QStringList();
+    // The jars matter only to the commands that install them, which can also download them.
+    if (!addedJars.isEmpty() && context.arguments.contains(u"--fetch-jars"_s))
+        context.printMessage(Text::tr("Using these downloaded jars from %1: %2")
+                                 .arg(jarDownloadFolder(), addedJars.join(u", "_s)));
+    return input;
+}
+
+QList<Issue> findPlanErrors(const DeploymentInput &input)
+{
+    QList<Issue> errors = validate(input.plan, input.profile);
+    errors.removeIf([](const Issue &issue) { return issue.severity != Severity::Error; });
+    if (errors.isEmpty())
+        return errors;
+    QStringList folders;
+    for (const NodePlan &node : input.plan.nodes)
+        folders.append(node.currentConfigurationPath());
+    const QList<Issue> issues =
+        validate(input.plan, input.profile,
+                 {{}, inspectInstallationFolders(folders, input.plan.product), {}});
+    errors.removeIf([&issues](const Issue &error) {
+        return std::ranges::count(issues, error.id, &Issue::id) == 0;
+    });
+    return errors;
+}
+
+bool requireValidPlan(const DeploymentInput &input, CommandContext &context)
+{
+    if (const QList<Issue> errors = findPlanErrors(input); !errors.isEmpty()) {
+        context.printMessageRows(issueRows(errors));
+        context.reportError(
+            ExitUsage,
+            {Text::tr("Correct these errors in %1, and repeat the command.").arg(input.planFile)});
+    }
+    return context.exitCode == ExitDone;
+}
+
+std::optional<DeploymentInput> loadValidPlan(CommandContext &context)
+{
+    const std::optional<DeploymentInput> input = loadSupportedPlan(context.planFile(), context);
+    return input && requireValidPlan(*input, context) ? input : std::nullopt;
+}
+
+std::unique_ptr<PackSource> openProductPack(const DeploymentInput &input, const QString &path,
+                                            CommandContext &context)
+{
+    if (path.isEmpty()) {
+        context.reportError(
+            ExitUsage,
+            {Text::tr("source: enter the product pack: the zip from WSO2, or its unpacked folder"),
+             input.planFile});
+        return nullptr;
+    }
+    Result<std::unique_ptr<PackSource>> pack = openPack(path);
+    const Result<std::optional<Error>> productMismatchResult = pack.and_then(
+        [&](const auto &openedPack) { return findProductMismatch(*openedPack, *input.profile); });
+    if (!productMismatchResult)
+        context.reportError(ExitFailure, productMismatchResult.error());
+    else if (*productMismatchResult)
+        context.reportError(ExitUsage, **productMismatchResult);
+    else
+        return std::move(*pack);
+    return nullptr;
+}
+
+std::optional<PackInspectionResults> inspectBaselines(const QList<Baseline> &baselines,
+                                                      const DeploymentInput &input,
+                                                      CommandContext &context)
+{
+    PackInspectionResults packs;
+    for (const Baseline &baseline : baselines) {
+        const NodePlan &node = baseline.node;
+        const QString &path = baseline.path;
+        if (baseline.kind == BaselineKind::Missing) {
+            context.reportError(ExitUsage, missingFilesError(node));
+            return std::nullopt;
+        }
+        const bool startsFromProductPack =
+            path == input.source && path != node.currentConfigurationPath();
+        const bool isPartOfFolder = baseline.kind != BaselineKind::Pack && !openPack(path) &&
+                                    PartialHome::open(path, *input.profile);
+        if (isPartOfFolder)
+            continue;
+        if (startsFromProductPack ? packs.source.has_value() : packs.homes.contains(path))
+            continue;
+        const std::unique_ptr<PackSource> pack = openProductPack(input, path, context);
+        if (!pack)
+            return std::nullopt;
+        const PackInspectionResult packInspectionResult = inspectPackFiles(*pack, *input.profile);
+        if (startsFromProductPack)
+            packs.source = packInspectionResult;
+        else
+            packs.homes.insert(path, packInspectionResult);
+    }
+    // With Membership::KeepExisting, validation needs each node's current Hazelcast settings. If
+    // the loop above read the product zip for a node, those settings are still unknown. Read them
+    // from the node's installation folder.
+    for (const Baseline &baseline : baselines) {
+        const NodePlan &node = baseline.node;
+        const QString &path = baseline.path;
+        if (input.plan.cluster.membership == Membership::KeepExisting && path == input.source)
+            packs.homes.insert(
+                inspectInstallationFolders({node.folderOnThisComputer()}, input.plan.product));
+    }
+    packs.peers = findCopiedPeers(input, baselines, packs.homes);
+    return packs;
+}
+
+void printPackWarnings(const DeploymentInput &input, const PackInspectionResults &packs,
+                       const CommandContext &context)
+{
+    QList<Issue> issues = validate(input.plan, input.profile, packs);
+    issues.removeIf([](const Issue &issue) {
+        return !isPackContentRule(issue.id) || issue.severity != Severity::Warning ||
+               reportsMissingJar(issue);
+    });
+    context.printMessageRows(issueRows(issues));
+}
+
+QList<Row> issueRows(const QList<Issue> &issues)
+{
+    QList<Row> rows;
+    for (QList<Issue> remaining = issues; !remaining.isEmpty();) {
+        const Issue first = remaining.first();
+        const auto isAlike = [&first](const Issue &issue) {
+            return issue.id == first.id && issue.severity == first.severity &&
+                   issue.fix.label == first.fix.label;
+        };
+        QList<Issue> alike = remaining;
+        alike.removeIf(std::not_fn(isAlike));
+        remaining.removeIf(isAlike);
+        const bool hasOneReason =
+            std::ranges::count(alike, first.detail, &Issue::detail) == alike.size();
+        QList<Row> findings;
+        for (const Issue &issue : std::as_const(alike))
+            findings.append(
+                {{},
+                 issue.where,
+                 issue.message,
+                 {unbreakable(issue.place.line > 0 ? issue.place.text() : issue.place.file),
+                  hasOneReason ? QString() : issue.detail}});
+        QStringList lines;
+        for (const Row &finding : withEqualRowsMerged(findings))
+            lines << (finding.subject.isEmpty() ? finding.text
+                                                : u"%1: %2"_s.arg(finding.subject, finding.text))
+                  << finding.linesBelow;
+        rows.append(
+            {severityName(first.severity),
+             {},
+             u"%1 [%2]"_s.arg(lines.first(), first.id),
+             lines.sliced(1) << (hasOneReason ? first.detail : QString()) << first.fix.label});
+    }
+    return rows;
+}
+
+QJsonObject issueToJson(const Issue &issue)
+{
+    return {{u"rule"_s, issue.id},       {u"severity"_s, severityName(issue.severity)},
+            {u"where"_s, issue.where},   {u"message"_s, issue.message},
+            {u"detail"_s, issue.detail}, {u"fix"_s, issue.fix.label}};
+}
+
+} // namespace das

@@ -1,0 +1,33 @@
+#include "cli/frame/timeoutoption.h"
+
+#include "base/support/text.h"
+
+#include <algorithm>
+
+namespace das {
+
+CommandOption timeoutOption()
+{
+    return {u"--timeout"_s,
+            OptionKind::Text,
+            Text::tr("Timeout for each target, in seconds"),
+            u"S"_s,
+            {},
+            u"5"_s};
+}
+
+Result<std::chrono::milliseconds> parseTimeout(const CommandContext &context)
+{
+    // The limit keeps the conversion to milliseconds from overflowing.
+    constexpr double kMaxTimeoutSeconds = 3600;
+    const QString seconds = context.text(u"--timeout"_s);
+    bool isNumber = false;
+    const double value = seconds.toDouble(&isNumber);
+    if (!isNumber || !(value > 0) || value > kMaxTimeoutSeconds)
+        return fail(
+            Text::tr("--timeout: %1 is not valid; enter more than 0 and at most 3600 seconds")
+                .arg(seconds));
+    return std::chrono::milliseconds(std::max<qint64>(1, qint64(value * 1000)));
+}
+
+} // namespace das

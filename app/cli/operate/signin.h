@@ -1,0 +1,25 @@
+#pragma once
+
+/// \file
+/// Declares the command line options and terminal prompts for signing in to hosts over SSH. The
+/// commands `deploy`, `undo` and `status` share them.
+
+#include "cli/frame/command.h"
+#include "cli/frame/commandcontext.h"
+#include "operate/ssh/sshtransport.h"
+
+namespace das {
+
+QList<CommandOption> signInOptions();
+/// Returns the names of those of signInOptions() that concern only SSH.
+QStringList sshOptionNames();
+
+/// Returns the plan's SSH settings, overridden by the command line options. Fails if the secrets
+/// file cannot be used.
+Result<SshAccess> sshAccessFromPlan(const ClusterPlan &plan, const CommandContext &context);
+
+/// Returns the callbacks that ask on the terminal for passwords and whether to trust SSH host keys.
+/// The callbacks keep a reference to `context`, which must outlive them.
+SignInCallbacks terminalSignInCallbacks(const CommandContext &context);
+
+} // namespace das

@@ -1,0 +1,245 @@
+#include "cli/frame/commands.h"
+
+#include "base/support/text.h"
+#include "cli/frame/interruption.h"
+#include "cli/operate/signin.h"
+#include "cli/operate/statusevent.h"
+#include "cli/operate/statusreport.h"
+#include "cli/setup/secretsource.h"
+#include "operate/logs/nodelog.h"
+#include "operate/status/clustermonitor.h"
+#include "operate/status/verdicts.h"
+
+#include <QDeadlineTimer>
+#include <QJsonDocument>
+#include <QThread>
+
+#include <algorithm>
+#include <ostream>
+
+namespace das {
+
+namespace {
+
+using FilesByNode = QHash<QString, QStringList>;
+
+constexpr unsigned long kInterruptionPollMilliseconds = 100;
+
+/// Parses the NODE=FILE values of the --logs option, and returns the log files by node ID. Older,
+/// rotated versions of a log are included before it. Fails if a value is malformed or its node is
+/// not in the plan.
+Result<FilesByNode> parseLogsOption(const QStringList &values, const DeploymentInput &input)
+{
+    FilesByNode logFiles;
+    for (const QString &value : values) {
+        const auto node =
+            std::ranges::find_if(input.plan.nodes, [&value](const NodePlan &candidate) {
+                return value.startsWith(candidate.id + u'=');
+            });
+        if (node == input.plan.nodes.end())
+            return fail(
+                Text::tr("--logs: \"%1\" is not valid; use NODE=FILE with a node of the plan")
+                    .arg(value),
+                input.planFile);
+        const QString file = value.mid(node->id.size() + 1);
+        if (file.isEmpty())
+            return fail(Text::tr("--logs: the file is missing in \"%1\"").arg(value),
+                        input.planFile);
+        const QStringList files = findLogFiles(file);
+        logFiles[node->id] += files.isEmpty() ? QStringList{file} : files;
+        logFiles[node->id].removeDuplicates();
+    }
+    return logFiles;
+}
+
+/// Diagnoses the cluster from log files alone. Sets ExitFailure if a file cannot be read, or if
+/// no file contains a message of a server.
+ClusterDiagnosis diagnoseLogFiles(const DeploymentInput &input, const FilesByNode &files,
+                                  CommandContext &context)
+{
+    ClusterState state;
+    for (const auto &[node, paths] : files.asKeyValueRange()) {
+        state.nodes.append({.node = node, .log = readLog(paths)});
+        if (!state.nodes.last().log)
+            context.exitCode = ExitFailure;
+    }
+    const auto hasMessages = [](const NodeState &node) {
+        return node.log && node.log->first.isKnown();
+    };
+    if (std::ranges::none_of(state.nodes, hasMessages))
+        context.exitCode = ExitFailure;
+    return diagnose(*input.profile, input.plan, state);
+}
+
+std::optional<DeploymentInput> loadNonEmptyPlan(CommandContext &context)
+{
+    std::optional<DeploymentInput> input = loadSupportedPlan(context.planFile(), context);
+    if (!input || !input->plan.nodes.isEmpty())
+        return input;
+    context.reportError(ExitUsage, {Text::tr("the plan has no nodes"), input->planFile});
+    return std::nullopt;
+}
+
+/// Returns how the nodes are reached. Fails if the secrets file cannot be used.
+Result<NodeAccess> readNodeAccess(const ClusterPlan &plan, const CommandContext &context)
+{
+    return sshAccessFromPlan(plan, context).map([&](const SshAccess &access) {
+        return NodeAccess{.access = access,
+                          .isLocal = areNodesOnThisComputer(plan, access),
+                          .signIn = terminalSignInCallbacks(context)};
+    });
+}
+
+QList<Row> statusRows(const ClusterDiagnosis &diagnosis, const CommandContext &context)
+{
+    return formatClusterStatus(diagnosis, context.hasFlag(u"--verbose"_s) ? ReportLength::Verbose
+                                                                          : ReportLength::Short);
+}
+
+void printStatus(const ClusterDiagnosis &diagnosis, const CommandContext &context,
+                 const TestEventResult *event = nullptr)
+{
+    if (context.wantsJson())
+        return context.printJson(QJsonDocument(clusterStatusToJson(diagnosis, event)).toJson());
+    context.printRows(statusRows(diagnosis, context));
+    context.print(diagnosis.summary());
+}
+
+/// Refreshes the status until the user interrupts the command, and returns the last complete
+/// diagnosis. JSON is printed for every refresh, and text only when it has changed.
+ClusterDiagnosis watchCluster(ClusterMonitor &monitor, const Interruption &interruption,
+                              CommandContext &context)
+{
+    ClusterDiagnosis lastDiagnosis;
+    while (true) {
+        const ClusterDiagnosis diagnosis = monitor.poll();
+        if (interruption.isStopRequested())
+            return lastDiagnosis;
+        if (context.wantsJson()) {
+            printStatus(diagnosis, context);
+        } else if (statusRows(diagnosis, context) != statusRows(lastDiagnosis, context)) {
+            context.print(u"--- "_s +
+                          QDateTime::currentDateTime().toString(u"yyyy-MM-dd HH:mm:ss"_s));
+            printStatus(diagnosis, context);
+        }
+        lastDiagnosis = diagnosis;
+        if (!context.streams.out.flush()) // The reader of a pipe has ended.
+            return lastDiagnosis;
+        for (const QDeadlineTimer pause(kClusterPollInterval); !pause.hasExpired();) {
+            if (interruption.isStopRequested())
+                return lastDiagnosis;
+            QThread::msleep(kInterruptionPollMilliseconds);
+        }
+    }
+}
+
+void printStatusFromLogFiles(const DeploymentInput &input, CommandContext &context)
+{
+    const Result<FilesByNode> files = parseLogsOption(context.optionValues(u"--logs"_s), input);
+    if (!files)
+        return context.reportError(ExitUsage, files.error());
+    const ClusterDiagnosis diagnosis = diagnoseLogFiles(input, *files, context);
+    printStatus(diagnosis, context);
+    if (context.exitCode == ExitDone && diagnosis.count(Severity::Error) > 0)
+        context.exitCode = ExitIssuesFound;
+}
+
+/// Implements `das-setup status --event`. The status comes last, because a failed step of the test
+/// event overrules its verdict.
+void sendTestEventAndPrintStatus(const ClusterDiagnosis &diagnosis, ClusterMonitor &monitor,
+                                 const CancelCheck &isCancelled, CommandContext &context)
+{
+    const TestEventResult result = runTestEvent(monitor, isCancelled, context);
+    if (!context.wantsJson())
+        context.print({});
+    printStatus(withTestEvent(diagnosis, result.eventSteps), context, &result);
+    if (!result.hasPassed)
+        context.exitCode = ExitIssuesFound;
+}
+
+void warnOfIgnoredStatusOptions(const CommandContext &context)
+{
+    if (!context.hasFlag(u"--event"_s))
+        warnOfIgnoredOptions({u"--yes"_s}, noEffectWithout(u"--event"_s), context);
+    if (context.wantsJson())
+        warnOfIgnoredOptions({u"--verbose"_s}, noEffectWith(u"--json"_s), context);
+    if (!context.text(u"--logs"_s).isEmpty())
+        warnOfIgnoredOptions(sshOptionNames() << u"--secrets"_s, noEffectWith(u"--logs"_s),
+                             context);
+}
+
+void runStatus(CommandContext &context)
+{
+    QStringList mutuallyExclusiveOptions{u"--watch"_s, u"--event"_s, u"--logs"_s};
+    mutuallyExclusiveOptions.removeIf(
+        [&context](const QString &option) { return context.text(option).isEmpty(); });
+    if (mutuallyExclusiveOptions.size() > 1)
+        return context.reportError(
+            ExitUsage, {Text::tr("%1 cannot be used with %2")
+                            .arg(mutuallyExclusiveOptions[0], mutuallyExclusiveOptions[1])});
+    warnOfIgnoredStatusOptions(context);
+    std::optional<DeploymentInput> input = loadNonEmptyPlan(context);
+    if (!input)
+        return;
+    if (!context.optionValues(u"--logs"_s).isEmpty())
+        return printStatusFromLogFiles(*input, context);
+    Result<NodeAccess> options = readNodeAccess(input->plan, context);
+    if (!options)
+        return context.reportError(ExitUsage, options.error());
+    if (!loadAdminPassword(*input, context))
+        return;
+    const Interruption interruption;
+    options->isCancelled = [&interruption] { return interruption.isStopRequested(); };
+    ClusterMonitor monitor(*input, *options);
+    const bool isWatching = context.hasFlag(u"--watch"_s);
+    const ClusterDiagnosis diagnosis =
+        isWatching ? watchCluster(monitor, interruption, context) : monitor.refresh();
+    const bool shouldSendTestEvent = context.hasFlag(u"--event"_s);
+    if (!diagnosis.isWorking() || (shouldSendTestEvent && interruption.isStopRequested()))
+        context.exitCode = ExitIssuesFound;
+    if (isWatching || interruption.isStopRequested())
+        return;
+    if (shouldSendTestEvent)
+        sendTestEventAndPrintStatus(diagnosis, monitor, options->isCancelled, context);
+    else
+        printStatus(diagnosis, context);
+}
+
+} // namespace
+
+Command statusCommand()
+{
+    const QList<CommandOption> options{
+        planOption(),
+        {u"--watch"_s, OptionKind::Flag,
+         Text::tr("Keeps asking the nodes, and prints each change until you press Ctrl-C")},
+        {u"--verbose"_s, OptionKind::Flag,
+         Text::tr("Lists the tables, and prints all issues and hints in full")},
+        {u"--event"_s, OptionKind::Flag,
+         Text::tr("Also sends a test event to each receiver, and reads it back")},
+        {u"--yes"_s, OptionKind::Flag,
+         Text::tr("With --event: deploys the test stream without asking")},
+        {u"--logs"_s, OptionKind::Repeatable,
+         Text::tr("Reads copied logs instead of asking the nodes"), u"NODE=FILE"_s,
+         Completion::nodeAndFilePair()},
+        {u"--json"_s, OptionKind::Flag,
+         Text::tr("Prints a JSON object with these keys: %1")
+             .arg("verdicts, evidence, tables, services, nodes, issues"_L1)}};
+    return {
+        u"status"_s,
+        Text::tr("Shows whether the cluster is working, and if not, why not"),
+        Text::tr("It asks each node over SSH, or directly if all installation folders are on "
+                 "this computer and no SSH user is given. The databases and the other services are "
+                 "asked from the nodes, without a password. If this computer has the "
+                 "administrator's password, it also shows how recent the events and summaries are. "
+                 "Exit code 1: a node or a service is "
+                 "down, there is an error, or the test event has not passed. With --logs, only an "
+                 "error in the logs counts."),
+        {u"das-setup status orders.dasplan"_s, u"das-setup status orders.dasplan --watch"_s,
+         u"das-setup status orders.dasplan --event"_s,
+         u"das-setup status orders.dasplan --logs node1=node1.log node2=node2.log"_s},
+        options + signInOptions(),
+        runStatus};
+}
+
+} // namespace das

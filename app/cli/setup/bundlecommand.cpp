@@ -1,0 +1,167 @@
+#include "cli/frame/commands.h"
+
+#include "base/support/oneline.h"
+#include "base/support/text.h"
+#include "cli/frame/interruption.h"
+#include "cli/setup/acceptrisks.h"
+#include "cli/setup/fetchjars.h"
+#include "cli/setup/printreadiness.h"
+#include "cli/setup/secretsource.h"
+#include "setup/change/computechanges.h"
+#include "setup/output/bundle.h"
+#include "setup/output/wholepack.h"
+#include "setup/review/bundlereview.h"
+#include "setup/services/trypasswords.h"
+
+#include <QDir>
+
+#include <algorithm>
+
+namespace das {
+
+namespace {
+
+/// Prints the lines of the review that are not in `printedLines` yet, and adds them there.
+std::optional<BundleReview> printBundleReview(const DeploymentInput &input,
+                                              QStringList &printedLines, CommandContext &context)
+{
+    Result<BundleReview> bundles = reviewBundles(input, context.text(u"--out"_s));
+    if (!bundles) {
+        context.reportError(bundles.error());
+        return std::nullopt;
+    }
+    Review &review = bundles->review;
+    review.passwords.missingNames.clear(); // The command asks for missing passwords next.
+    QStringList lines = review.summary();
+    if (review.earlierBundles && bundles->missingPasswords.requiredNames.isEmpty()) {
+        lines.prepend(review.describeBaselines());
+        for (const auto &[id, node] : review.filesByNode.asKeyValueRange()) {
+            QStringList names;
+            for (const FileChange &file : std::as_const(node.files))
+                names.append(file.path.section(u'/', -1));
+            if (!names.isEmpty() && !node.isNew)
+                lines.append(
+                    Text::tr("Changed files of %1: %2").arg(id, oneLine(names.join(u", "_s))));
+        }
+    }
+    for (const QString &line : std::as_const(lines)) {
+        if (!printedLines.contains(line))
+            context.printMessage(line);
+    }
+    printedLines += lines;
+    return *bundles;
+}
+
+/// Prints the review of the bundles, and asks about its risks and for the passwords that `input`
+/// lacks. Returns std::nullopt after an error, or if the user declines.
+std::optional<BundleReview> confirmBundles(DeploymentInput &input, CommandContext &context)
+{
+    QStringList printedLines;
+    const std::optional<BundleReview> bundles = printBundleReview(input, printedLines, context);
+    if (bundles && bundles->review.hasRefusedNodes())
+        context.exitCode = ExitUsage;
+    if (!bundles || context.exitCode != ExitDone || !acceptRisks(bundles->review.risks, context))
+        return std::nullopt;
+
+    const Result<Secrets> passwords =
+        requestPasswords(bundles->missingPasswords, input.plan, true, context);
+    if (!passwords) {
+        context.reportError(ExitUsage, passwords.error());
+        return std::nullopt;
+    }
+    addRequestedPasswords(input, bundles->missingPasswords, *passwords);
+    return passwords->isEmpty() ? bundles : printBundleReview(input, printedLines, context);
+}
+
+/// Returns the failed tests that speak against replacing the earlier bundles in `folder`, if it has
+/// any. A new password is tried now, unless a test has done so.
+QStringList failuresAgainstReplacing(const QDir &folder, const DeploymentInput &input,
+                                     const Review &review, const Readiness &readiness)
+{
+    if (std::ranges::none_of(input.plan.nodes, [&folder](const NodePlan &node) {
+            return folder.exists(node.id + u".zip"_s);
+        }))
+        return {};
+    return readiness.describeFailedTests() +
+           tryUntestedPasswords(review.changedPasswordNames,
+                                {input.plan, input.profile, input.secrets}, readiness);
+}
+
+void runBundle(CommandContext &context)
+{
+    std::optional<DeploymentInput> input = loadValidPlan(context);
+    if (!input)
+        return;
+    const bool wantsFullBundles = context.hasFlag(u"--full"_s);
+    if (const Result<> packIsZipResult =
+            wantsFullBundles ? checkPackIsNotFolder(input->source) : Result<>();
+        !packIsZipResult)
+        return context.reportError(ExitUsage, packIsZipResult.error());
+    if (!loadStoredSecrets(*input, context))
+        return;
+    const std::optional<PackInspectionResults> packs =
+        inspectBaselines(bundleBaselines(*input), *input, context);
+    if (!packs || !fetchMissingJars(*input, context))
+        return;
+    printPackWarnings(*input, *packs, context);
+    const std::optional<BundleReview> bundles = confirmBundles(*input, context);
+    if (!bundles)
+        return;
+
+    const Readiness readiness =
+        rememberedReadiness(*input, packsBehindBundles(input->plan, *packs));
+    const QString folder = context.text(u"--out"_s);
+    if (!acceptFailedTests(failuresAgainstReplacing(folder, *input, bundles->review, readiness),
+                           context))
+        return;
+    const Interruption interruption;
+    const auto shouldContinue = [&](int /*doneCount*/) { return !interruption.isStopRequested(); };
+    const Result<QStringList> paths = writeBundles(
+        *input, folder, shouldContinue,
+        wantsFullBundles ? BundleKind::WholePack : BundleKind::ChangedFiles,
+        ForeignExportPolicy::Refuse, {.readiness = readiness, .earlier = bundles->earlier});
+    if (!paths && interruption.isStopRequested())
+        return context.reportError(ExitFailure, paths.error());
+    if (!paths)
+        return context.reportError(paths.error());
+    context.printWrittenPaths(*paths);
+    recordAdminPasswordInPlan(context);
+    for (const QString &warning : bundles->secretWarnings)
+        context.printMessage(warning);
+    context.printMessage(
+        Text::tr("The bundles were created. Open this page in a browser to continue: %1")
+            .arg(QDir(folder).filePath(u"cluster/"_s + kRunbookFileName)));
+    if (bundles->earlier) {
+        const RemainingWork work =
+            workForBundles(*input->profile, input->plan, readiness, bundles->earlier);
+        for (const QString &line : describeHandover(input->plan, work))
+            context.printMessage(line);
+    }
+    printOpenRows(readiness, context);
+}
+
+} // namespace
+
+Command bundleCommand()
+{
+    return {
+        u"bundle"_s,
+        Text::tr("Creates a zip for each node, and a folder for the whole cluster"),
+        Text::tr("The zips contain passwords. Share them only over a secure channel. Continue "
+                 "with cluster/runbook.html. Bundles that start from the product pack need all "
+                 "passwords of the plan, and its keystore. A node refuses a bundle with another "
+                 "administrator's password or another key, unless its administrator accepts that."),
+        {u"das-setup bundle orders.dasplan --out bundles"_s},
+        {planOption(),
+         {u"--out"_s, OptionKind::Required,
+          Text::tr("The output folder. It is created if it is missing"), u"DIR"_s,
+          Completion::folder()},
+         {u"--full"_s, OptionKind::Flag,
+          Text::tr("Includes the whole product pack, which must be a zip")},
+         fetchJarsOption(),
+         acceptOption(kExportRisks),
+         secretsOption()},
+        runBundle};
+}
+
+} // namespace das

@@ -1,0 +1,251 @@
+#include "cli/frame/commands.h"
+
+#include "base/pack/keytool.h"
+#include "base/plan/secretsfile.h"
+#include "base/support/fileio.h"
+#include "base/support/text.h"
+#include "cli/operate/signin.h"
+#include "cli/setup/secretsource.h"
+#include "operate/status/nodekeystore.h"
+#include "setup/change/keypair.h"
+
+#include <QDir>
+#include <QFileInfo>
+
+namespace das {
+
+namespace {
+
+/// Fails if the plan has a validation error in its node list, IP addresses or host names, because
+/// the certificate is issued for those addresses and names.
+Result<> checkCertificateHostNamesAreValid(const DeploymentInput &input)
+{
+    static const QStringList planKeysForHostAddresses{u"nodes"_s, u"ip"_s, u"hostName"_s,
+                                                      u"managementHostName"_s, u"publicName"_s};
+    for (const Issue &issue : validate(input.plan, input.profile)) {
+        if (issue.severity == Severity::Error &&
+            planKeysForHostAddresses.contains(issue.where.section(u'/', -1)))
+            return fail(u"%1: %2"_s.arg(issue.where, issue.text()), input.planFile);
+    }
+    return {};
+}
+
+Result<> saveKeystorePathInPlanFile(const QString &planFile, const QString &keystore)
+{
+    return updatePlanFile(planFile, [&](ClusterPlan &plan) {
+        plan.security.keystore = keystore;
+        relativizeKeystorePath(plan, QFileInfo(planFile).absoluteDir());
+    });
+}
+
+/// Fails if the key pair cannot be created or renewed, for example because keytool is missing. The
+/// keystore is not opened, so its password is not needed yet.
+Result<> checkKeyPairPrerequisites(const DeploymentInput &input, CertificateRenewal renewal)
+{
+    const QString &keystore = input.plan.security.keystore;
+    if (!hasKeystoreFile(input.plan) && renewal == CertificateRenewal::Renew)
+        return fail(Text::tr("The plan has no keystore to renew. Run `das-setup keys` without "
+                             "--renew, or enter the nodes' keystore as security/keystore"));
+    if (hasKeystoreFile(input.plan) && !QFileInfo::exists(keystore))
+        return fail(
+            Text::tr(
+                "The plan's keystore does not exist. If the cluster is deployed, fetch it with "
+                "--from-nodes. Otherwise, remove security/keystore from the plan to "
+                "create a new key pair"),
+            keystore);
+    return checkCertificateHostNamesAreValid(input).and_then(
+        [] { return findKeytool().map([](const QString & /*path*/) {}); });
+}
+
+/// Returns the password of the plan's keystore. If the plan has no keystore yet and no password is
+/// stored, generates and saves a password.
+Result<QString> keystorePassword(ClusterPlan plan, const CommandContext &context)
+{
+    const QStringList passwordNames{kKeystorePasswordName};
+    const QStringList requiredNames = hasKeystoreFile(plan) ? passwordNames : QStringList();
+    if (requiredNames.isEmpty())
+        // The keystore does not exist yet. Set a placeholder path, so that readSecrets() still
+        // looks for a keystore password that was saved earlier.
+        plan.security.keystore = kNewKeystorePathPlaceholder;
+    return readSecrets(context.text(u"--secrets"_s), requiredNames, plan, context, passwordNames)
+        .and_then([&context](const Secrets &secrets) -> Result<QString> {
+            if (secrets.contains(kKeystorePasswordName))
+                return secrets.value(kKeystorePasswordName);
+            return generateAndSavePassword(kKeystorePasswordName, context);
+        });
+}
+
+void printKeystoreOutcome(const ClusterPlan &planBefore, const KeyPair &keyPair,
+                          CertificateRenewal renewal, const CommandContext &context)
+{
+    if (!hasKeystoreFile(planBefore))
+        context.printMessage(Text::tr("Created a key pair, and entered its keystore in the plan. "
+                                      "Keep the keystore private, and back it up."));
+    else if (keyPair.keystore != planBefore.security.keystore)
+        context.printMessage(
+            Text::tr("Copied the keystore into the JKS format, and entered the copy in the plan."));
+    else if (renewal == CertificateRenewal::Keep)
+        context.printMessage(Text::tr("The plan already has a keystore, which is not changed. To "
+                                      "renew its certificate, use --renew."));
+}
+
+void printRenewalResult(const std::optional<ServerCertificate> &previousCertificate,
+                        const KeyPair &keyPair, const CommandContext &context)
+{
+    context.printMessage(
+        Text::tr("Renewed the certificate. The key is the same, so Secure Vault keeps working."));
+    context.printMessage(
+        isTrustedBy(keyPair.certificate, {KeystoreEntry{{}, false, previousCertificate}})
+            ? Text::tr(
+                  "WSO2's publishers that trust the previous certificate also accept this one.")
+            : Text::tr("Publishers must import the new certificate before you deploy it."));
+    context.printMessage(Text::tr("To install it, deploy the plan, or create bundles."));
+}
+
+void printKeyPair(const ClusterPlan &plan, const KeyPair &keyPair, const CommandContext &context)
+{
+    const ServerCertificate &certificate = keyPair.certificate;
+    const QString certificateFile = certificatePathForKeystore(keyPair.keystore);
+    context.print(Text::tr("Keystore: %1").arg(keyPair.keystore));
+    context.print(Text::tr("Certificate: %1").arg(certificateFile));
+    context.print(Text::tr("Names: %1").arg(certificate.names.join(u", "_s)));
+    context.print(
+        Text::tr("Valid until: %1").arg(certificate.expiryTime.date().toString(Qt::ISODate)));
+    context.print(Text::tr("Copy the certificate to each publisher, and import it there:"));
+    context.print(unbreakable(
+        u"  "_s + certificateImportCommand(plan, QFileInfo(certificateFile).fileName())));
+    for (const QString &name : certificateNames(plan)) {
+        if (!isValidCertificateName(name))
+            context.printMessage(Text::tr("The certificate cannot contain %1, because a name in it "
+                                          "may only have letters, digits, hyphens and dots.")
+                                     .arg(name));
+    }
+    context.suggestNextCommand(u"check"_s);
+}
+
+/// Saves the password of the nodes' keystore beside the plan. A different one that is saved there
+/// belongs to another keystore, so the file is copied first.
+Result<> saveKeystorePassword(const QString &password, const CommandContext &context)
+{
+    const QString file = secretsFilePathForPlan(context.planFile());
+    const auto keepCopy = [&](const QByteArray &bytes) {
+        context.printWrittenPaths({file + kBackupCopySuffix});
+        return writeFile(file + kBackupCopySuffix, bytes, kPrivateFileMode);
+    };
+    return readSecretsFileOfPlan(context.planFile())
+        .and_then([&](const Secrets &saved) {
+            return saved.value(kKeystorePasswordName, password) == password
+                       ? Result<>()
+                       : readRegularFile(file).and_then(keepCopy);
+        })
+        .and_then(
+            [&] { return saveSecretForPlan(context.planFile(), kKeystorePasswordName, password); });
+}
+
+Result<KeyPair> saveKeystore(const DeploymentInput &input, const NodeKeystore &keystore,
+                             const CommandContext &context)
+{
+    const Result<> savedPassword =
+        keystore.password.isEmpty() ? Result<>() : saveKeystorePassword(keystore.password, context);
+    return savedPassword
+        .and_then([&] { return saveKeystoreOfNodes(input.plan, input.planFile, keystore.bytes); })
+        .and_then([&input](const KeyPair &keyPair) {
+            const Result<> entered =
+                keyPair.keystore == input.plan.security.keystore
+                    ? Result<>()
+                    : saveKeystorePathInPlanFile(input.planFile, keyPair.keystore);
+            return entered.map([&keyPair] { return keyPair; });
+        });
+}
+
+void fetchKeystore(CommandContext &context)
+{
+    if (rejectOptions({u"--renew"_s}, u"--from-nodes"_s, context))
+        return;
+    const std::optional<DeploymentInput> input = loadValidPlan(context);
+    if (!input)
+        return;
+    const Result<SshAccess> access = sshAccessFromPlan(input->plan, context);
+    if (!access)
+        return context.reportError(ExitUsage, access.error());
+    const Result<NodeKeystore> keystore = readKeystoreFromNodes(
+        *input, {.access = *access, .signIn = terminalSignInCallbacks(context)});
+    const Result<KeyPair> keyPair = keystore.and_then(
+        [&](const NodeKeystore &read) { return saveKeystore(*input, read, context); });
+    if (!keyPair)
+        return context.reportError(ExitFailure, keyPair.error());
+    context.printMessage(Text::tr("Fetched the keystore from %1. Keep it private, and back it up.")
+                             .arg(keystore->node));
+    context.printMessage(keystore->password.isEmpty()
+                             ? Text::tr("Its password could not be read from carbon.xml.")
+                             : Text::tr("Its password was saved in %1.")
+                                   .arg(secretsFilePathForPlan(input->planFile)));
+    context.print(Text::tr("Keystore: %1").arg(keyPair->keystore));
+    context.print(Text::tr("Certificate: %1").arg(certificatePathForKeystore(keyPair->keystore)));
+}
+
+void runKeys(CommandContext &context)
+{
+    if (context.hasFlag(u"--from-nodes"_s))
+        return fetchKeystore(context);
+    if (!(context.text(u"--user"_s) + context.text(u"--owner"_s) + context.text(u"--new-keys"_s))
+             .isEmpty())
+        return context.reportError(
+            ExitUsage,
+            {Text::tr("--user, --owner and --new-keys can only be used with --from-nodes")});
+    const std::optional<DeploymentInput> input = loadPlan(context.planFile(), context);
+    if (!input)
+        return;
+    const CertificateRenewal renewal =
+        context.hasFlag(u"--renew"_s) ? CertificateRenewal::Renew : CertificateRenewal::Keep;
+    const Result<QString> password = checkKeyPairPrerequisites(*input, renewal).and_then([&] {
+        return keystorePassword(input->plan, context);
+    });
+    if (!password)
+        return context.reportError(ExitUsage, password.error());
+    const std::optional<ServerCertificate> previousCertificate =
+        renewal == CertificateRenewal::Renew
+            ? inspectKeystoreFile(input->plan.security.keystore, *password).certificate
+            : std::nullopt;
+    const Result<KeyPair> keyPair =
+        ensureKeyPairExists(input->plan, input->planFile, *password, renewal);
+    if (!keyPair)
+        return context.reportError(ExitFailure, keyPair.error());
+    if (keyPair->keystore != input->plan.security.keystore) {
+        if (const Result<> entered = saveKeystorePathInPlanFile(input->planFile, keyPair->keystore);
+            !entered) {
+            QFile::remove(keyPair->keystore);
+            QFile::remove(certificatePathForKeystore(keyPair->keystore));
+            return context.reportError(ExitFailure, entered.error());
+        }
+    }
+    printKeystoreOutcome(input->plan, *keyPair, renewal, context);
+    if (renewal == CertificateRenewal::Renew)
+        printRenewalResult(previousCertificate, *keyPair, context);
+    printKeyPair(input->plan, *keyPair, context);
+}
+
+} // namespace
+
+Command keysCommand()
+{
+    return {
+        u"keys"_s,
+        Text::tr("Creates the cluster's key pair, or renews its certificate"),
+        Text::tr("Creates a keystore and its certificate file beside the plan, and enters the "
+                 "keystore in the plan. Without a password for it, one is generated. If the "
+                 "plan has a keystore, its key is never replaced, but a PKCS12 file is copied "
+                 "into the JKS format. This command needs Java's keytool."),
+        {u"das-setup keys orders.dasplan"_s, u"das-setup keys orders.dasplan --renew"_s},
+        QList<CommandOption>{
+            planOption(),
+            {u"--renew"_s, OptionKind::Flag,
+             Text::tr("Creates a new certificate for the same key, with the names of all nodes")},
+            {u"--from-nodes"_s, OptionKind::Flag,
+             Text::tr("Fetches the keystore and its password from a node over SSH, and saves both "
+                      "beside the plan")}} +
+            signInOptions(),
+        runKeys};
+}
+
+} // namespace das

@@ -1,0 +1,330 @@
+#include "cli/setup/secretsource.h"
+
+#include "base/plan/databases.h"
+#include "base/plan/planjson.h"
+#include "base/plan/secretsfile.h"
+#include "base/support/fileio.h"
+#include "base/support/text.h"
+#include "keyring/keyring.h"
+#include "keyring/keyringkeys.h"
+#include "setup/change/computechanges.h"
+
+#include <QEventLoop>
+#include <QTimer>
+
+#include <termios.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <iostream>
+#include <string>
+
+namespace das {
+
+using namespace std::chrono_literals;
+
+namespace {
+
+/// Turns off the terminal's echo for the lifetime of the object.
+class TerminalEchoBlocker {
+public:
+    TerminalEchoBlocker()
+    {
+        m_isStdinTerminal = tcgetattr(STDIN_FILENO, &m_originalTerminalSettings) == 0;
+        termios noEchoSettings = m_originalTerminalSettings;
+        noEchoSettings.c_lflag &= ~tcflag_t(ECHO);
+        if (m_isStdinTerminal)
+            tcsetattr(STDIN_FILENO, TCSAFLUSH, &noEchoSettings);
+    }
+    ~TerminalEchoBlocker()
+    {
+        if (m_isStdinTerminal)
+            tcsetattr(STDIN_FILENO, TCSAFLUSH, &m_originalTerminalSettings);
+    }
+    Q_DISABLE_COPY_MOVE(TerminalEchoBlocker)
+
+private:
+    termios m_originalTerminalSettings{};
+    bool m_isStdinTerminal = false;
+};
+
+/// Returns true for the SSH, administrator and keystore passwords. readSecrets() returns these
+/// passwords only if its caller lists them. It prompts for them only if they are listed as
+/// required.
+bool isPasswordLoadedOnDemand(const QString &name)
+{
+    return name == kSshPasswordName || name == kAdminPasswordName || name == kKeystorePasswordName;
+}
+
+/// Returns true if `name` is one of the passwords that DAS Setup generates for this plan.
+bool isGeneratedPassword(const ClusterPlan &plan, const QString &name)
+{
+    return generatedPasswordNames(plan).contains(name);
+}
+
+/// Looks up in the keyring each password in `names` that `secrets` lacks, and adds it to `secrets`.
+/// All requests are sent together, so that a locked keyring prompts the user only once.
+void readFromKeyring(const QStringList &names, const ClusterPlan &plan,
+                     const CommandContext &context, Secrets &secrets)
+{
+    QEventLoop loop;
+    int pendingKeyringReadCount = 0;
+    for (const QString &name : names) {
+        const QString key = isGeneratedPassword(plan, name)
+                                ? generatedPasswordKey(context.planFile(), name)
+                                : keyringKey(plan, name);
+        if (secrets.contains(name) || key.isEmpty())
+            continue;
+        ++pendingKeyringReadCount;
+        context.streams.keyring->read(key, [&, name](const KeyringReply &reply) {
+            if (reply.kind == KeyringReply::Done)
+                secrets.insert(name, reply.password);
+            if (--pendingKeyringReadCount == 0)
+                loop.quit();
+        });
+    }
+    QTimer::singleShot(1s, &loop, [&context] {
+        if (context.isInteractive())
+            context.printMessage(Text::tr("Waiting for the keyring. You may have to unlock it."));
+    });
+    if (pendingKeyringReadCount > 0)
+        loop.exec();
+}
+
+} // namespace
+
+std::optional<QString> promptForPassword(const QString &name, const CommandContext &context)
+{
+    if (!context.isInteractive())
+        return std::nullopt;
+    // Turn the echo off before the prompt appears, because that discards all pending input.
+    const TerminalEchoBlocker echoBlocker;
+    context.streams.err << name.toStdString() << ": " << std::flush;
+    std::string line;
+    const bool wasLineRead = bool(std::getline(context.streams.in, line));
+    context.streams.err << '\n';
+    return wasLineRead ? std::optional(QString::fromStdString(line)) : std::nullopt;
+}
+
+namespace {
+
+/// Returns whether to prompt the user for an optional password. Returns false for the password of
+/// an Oracle schema, because a schema usually shares the password of its database connection.
+bool shouldPromptForPassword(const QString &name, const ClusterPlan &plan)
+{
+    if (isPasswordLoadedOnDemand(name))
+        return false;
+    return std::ranges::none_of(sharedDatabases(), [&](const SharedDatabase &sharedDatabase) {
+        return databasePasswordName(sharedDatabase.key) == name &&
+               plan.connectionForDatabase(plan.databases.*sharedDatabase.member)
+                   .type->usesUserSchemasAsDatabases;
+    });
+}
+
+Error missingPasswordError(const QString &name)
+{
+    const char *environmentVariable = environmentVariableForPassword(name);
+    if (environmentVariable == nullptr)
+        return {Text::tr("%1 is missing. Use --secrets FILE, or enter it when this command runs in "
+                         "a terminal")
+                    .arg(name)};
+    return {Text::tr("%1 is missing. Use --secrets FILE or %2, or enter it when this command runs "
+                     "in a terminal")
+                .arg(name, QLatin1StringView(environmentVariable))};
+}
+
+/// Returns the passwords in `secretsFile`. If a password in `names` is not in that file, it is
+/// looked up in other places, such as the environment and the keyring. Never prompts the user.
+Result<Secrets> readStoredSecrets(const QString &secretsFile, const QStringList &names,
+                                  const ClusterPlan &plan, const CommandContext &context)
+{
+    Result<Secrets> secrets = secretsFile.isEmpty() ? Secrets() : readSecretsFile(secretsFile);
+    if (!secrets)
+        return secrets;
+    secrets->removeIf([&names](Secrets::iterator secret) {
+        return isPasswordLoadedOnDemand(secret.key()) && !names.contains(secret.key());
+    });
+    const QString alternativeDatabasePasswordKey =
+        u"connections.%1.password"_s.arg(plan.connection().name);
+    if (secrets->contains(alternativeDatabasePasswordKey) &&
+        !secrets->contains(kDatabasePasswordName))
+        secrets->insert(kDatabasePasswordName, secrets->take(alternativeDatabasePasswordKey));
+    for (const QString &name : names) {
+        if (!secrets->contains(name) && context.streams.environment.contains(name))
+            secrets->insert(name, context.streams.environment.value(name));
+        if (secrets->contains(name) || !isGeneratedPassword(plan, name))
+            continue;
+        Result<Secrets> savedSecrets = readSecretsFileOfPlan(context.planFile());
+        if (!savedSecrets)
+            return savedSecrets;
+        if (savedSecrets->contains(name))
+            secrets->insert(name, savedSecrets->value(name));
+    }
+    if (context.streams.keyring != nullptr)
+        readFromKeyring(names, plan, context, *secrets);
+    return secrets;
+}
+
+} // namespace
+
+Result<Secrets> readSecrets(const QString &secretsFile, const QStringList &requiredNames,
+                            const ClusterPlan &plan, const CommandContext &context,
+                            const QStringList &optionalPasswordNames)
+{
+    Result<Secrets> storedSecrets =
+        readStoredSecrets(secretsFile, requiredNames + optionalPasswordNames, plan, context);
+    if (!storedSecrets)
+        return storedSecrets;
+    Secrets secrets = *storedSecrets;
+    for (const QString &name : requiredNames) {
+        if (secrets.contains(name))
+            continue;
+        const std::optional<QString> value = promptForPassword(name, context);
+        if (!value)
+            return tl::unexpected(missingPasswordError(name));
+        secrets.insert(name, *value);
+    }
+    for (const QString &name : optionalPasswordNames) {
+        if (secrets.contains(name) || !shouldPromptForPassword(name, plan))
+            continue;
+        const QString question = Text::tr("%1 (press Enter to keep the current one)").arg(name);
+        if (const QString value = promptForPassword(question, context).value_or(QString());
+            !value.isEmpty())
+            secrets.insert(name, value);
+    }
+    return secrets;
+}
+
+Result<QString> generateAndSavePassword(const QString &name, const CommandContext &context)
+{
+    const QString password = generatePassword();
+    return saveSecretForPlan(context.planFile(), name, password).map([&] {
+        context.printMessage(Text::tr("%1 was generated and saved in %2. Keep this file private, "
+                                      "and back it up")
+                                 .arg(name, secretsFilePathForPlan(context.planFile())));
+        return password;
+    });
+}
+
+void recordAdminPasswordInPlan(const CommandContext &context)
+{
+    const QString file = context.planFile();
+    const SecurityPlan security =
+        readRegularFile(file)
+            .and_then([&file](const QByteArray &json) { return planFromJson(json, file); })
+            .value_or(ClusterPlan())
+            .security;
+    if (!security.hasCustomAdminPassword || security.adminPasswordExists)
+        return;
+    const Result<> saved =
+        updatePlanFile(file, [](ClusterPlan &plan) { plan.security.adminPasswordExists = true; });
+    context.printMessage(
+        saved ? Text::tr("The plan now records that the administrator's password exists. Give your "
+                         "colleagues this version, so that they get no second password.")
+              : Text::tr("Set security/adminLoginExists in the plan, so that your colleagues get "
+                         "no second administrator's password. The plan could not be saved: %1")
+                    .arg(saved.error().text()));
+}
+
+Result<QString> readSshPassword(const ClusterPlan &plan, const CommandContext &context)
+{
+    return readSecrets(context.text(u"--secrets"_s), {}, plan, context, {kSshPasswordName})
+        .map([](const Secrets &secrets) { return secrets.value(kSshPasswordName); });
+}
+
+bool loadSecrets(DeploymentInput &input, const QStringList &requiredNames, CommandContext &context,
+                 const QStringList &optionalPasswordNames)
+{
+    const Result<Secrets> secrets = readSecrets(context.text(u"--secrets"_s), requiredNames,
+                                                input.plan, context, optionalPasswordNames);
+    if (secrets)
+        input.secrets = *secrets;
+    else
+        context.reportError(ExitUsage, secrets.error());
+    input.secrets.remove(kSshPasswordName);
+    return secrets.has_value();
+}
+
+namespace {
+
+/// Obtains the WSO2 administrator's password when none is stored. For a new cluster, generates a
+/// password. If the cluster already has one, prompts the user for it, and fails if none is entered.
+Result<QString> obtainAdminPassword(bool mayGenerate, const CommandContext &context)
+{
+    if (mayGenerate)
+        return generateAndSavePassword(kAdminPasswordName, context)
+            .map([&](const QString &password) {
+                recordAdminPasswordInPlan(context);
+                return password;
+            });
+    if (const std::optional<QString> password = promptForPassword(kAdminPasswordName, context))
+        return *password;
+    return fail(
+        Text::tr(
+            "%1 is missing, and the cluster has one already. Ask whoever has created it, and use "
+            "--secrets FILE or %3, or restore %2. If the plan is a copy for a new cluster, "
+            "remove security/adminLoginExists from it")
+            .arg(kAdminPasswordName, secretsFilePathForPlan(context.planFile()),
+                 QLatin1StringView(kAdminPasswordVariable)));
+}
+
+/// Returns the names of the passwords that the user has passed to this command.
+QStringList passwordNamesOfCommand(const ClusterPlan &plan, const CommandContext &context)
+{
+    const QString file = context.text(u"--secrets"_s);
+    QStringList names = context.streams.environment.keys();
+    if (!file.isEmpty())
+        names += readSecretsFile(file).value_or(Secrets()).keys();
+    if (names.contains(u"connections.%1.password"_s.arg(plan.connection().name)))
+        names.append(kDatabasePasswordName);
+    return names;
+}
+
+} // namespace
+
+bool loadAdminPassword(DeploymentInput &input, CommandContext &context)
+{
+    const Result<Secrets> secrets =
+        readStoredSecrets(context.text(u"--secrets"_s), {kAdminPasswordName}, input.plan, context);
+    if (!secrets)
+        context.reportError(ExitUsage, secrets.error());
+    else if (secrets->contains(kAdminPasswordName))
+        input.secrets.insert(kAdminPasswordName, secrets->value(kAdminPasswordName));
+    return secrets.has_value();
+}
+
+bool loadStoredSecrets(DeploymentInput &input, CommandContext &context)
+{
+    QStringList names = missingRequiredPasswordNames(input.plan, {}) +
+                        optionalSecretNames(input.plan) + QStringList(kAdminPasswordName);
+    names.removeDuplicates();
+    const Result<Secrets> secrets =
+        readStoredSecrets(context.text(u"--secrets"_s), names, input.plan, context);
+    if (!secrets)
+        context.reportError(ExitUsage, secrets.error());
+    input.secrets = secrets.value_or(Secrets());
+    input.newPasswordNames = passwordNamesOfCommand(input.plan, context);
+    return secrets.has_value();
+}
+
+Result<Secrets> requestPasswords(const PasswordRequest &request, const ClusterPlan &plan,
+                                 bool isOffline, const CommandContext &context)
+{
+    QStringList names = request.requiredNames;
+    const bool needsAdminPassword = names.removeOne(kAdminPasswordName);
+    Result<Secrets> secrets = readSecrets({}, names, plan, context, request.optionalNames);
+    if (!secrets || !needsAdminPassword)
+        return secrets;
+    return obtainAdminPassword(request.mayGenerateAdminPassword, context)
+        .map([&](const QString &password) {
+            if (isOffline && request.mayGenerateAdminPassword)
+                context.printMessage(Text::tr(
+                    "This password has no effect if the user database already has an "
+                    "administrator. This command does not connect to it, but `das-setup test` "
+                    "does"));
+            secrets->insert(kAdminPasswordName, password);
+            return *secrets;
+        });
+}
+
+} // namespace das

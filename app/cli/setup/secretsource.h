@@ -1,0 +1,56 @@
+#pragma once
+
+#include "cli/frame/commandcontext.h"
+#include "setup/run/deployment.h"
+
+namespace das {
+
+/// Collects passwords by name, such as "svn.password". The sources are tried in this order:
+/// `secretsFile` (unless empty), the environment, the secrets file beside the plan (only for
+/// generatedPasswordNames()), the keyring, and a prompt on the terminal.
+///
+/// Fails if a required password is not found. Fails if `secretsFile` is unreadable, invalid or
+/// accessible to other users. The error never contains a password.
+///
+/// The result contains the passwords of the SSH user, the administrator and the keystore only if
+/// `requiredNames` or `optionalPasswordNames` lists them.
+Result<Secrets> readSecrets(const QString &secretsFile, const QStringList &requiredNames,
+                            const ClusterPlan &plan, const CommandContext &context,
+                            const QStringList &optionalPasswordNames = {});
+
+/// Generates the password `name`, saves it in the secrets file beside the plan, and tells the user
+/// the path of that file. Fails if the file cannot be written.
+Result<QString> generateAndSavePassword(const QString &name, const CommandContext &context);
+
+/// Sets SecurityPlan::adminPasswordExists in the plan file if the plan has its own administrator's
+/// password. Call it once that password has been generated or used. A failure is only printed.
+void recordAdminPasswordInPlan(const CommandContext &context);
+
+/// Returns the SSH user's password from the file of --secrets or from the keyring, or an empty
+/// string if neither has it. Never prompts. Fails if the secrets file cannot be used.
+Result<QString> readSshPassword(const ClusterPlan &plan, const CommandContext &context);
+
+/// Collects the named passwords and stores them in `input`. On failure, prints the error, sets the
+/// exit code to ExitUsage and returns false.
+bool loadSecrets(DeploymentInput &input, const QStringList &requiredNames, CommandContext &context,
+                 const QStringList &optionalPasswordNames = {});
+
+/// Adds the administrator's password to `input` if it can be found without a prompt. On failure,
+/// prints the error, sets the exit code to ExitUsage and returns false.
+bool loadAdminPassword(DeploymentInput &input, CommandContext &context);
+
+/// Stores in `input` the passwords of the plan that can be found without a prompt. Those from
+/// --secrets and from the environment count as new passwords, and the others as remembered ones. On
+/// failure, prints the error, sets the exit code to ExitUsage and returns false.
+bool loadStoredSecrets(DeploymentInput &input, CommandContext &context);
+
+/// Prompts for the passwords that a deployment lacks. The administrator's password is generated and
+/// saved instead if `request` allows that. A command that `isOffline` cannot see whether that has
+/// an effect, and says so. Fails if a required password is not entered.
+Result<Secrets> requestPasswords(const PasswordRequest &request, const ClusterPlan &plan,
+                                 bool isOffline, const CommandContext &context);
+
+/// Prompts for a password without echoing it. Returns nothing if there is no terminal or no input.
+std::optional<QString> promptForPassword(const QString &name, const CommandContext &context);
+
+} // namespace das

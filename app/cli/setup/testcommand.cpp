@@ -1,0 +1,237 @@
+#include "base/plan/databases.h"
+#include "base/support/text.h"
+#include "cli/frame/commands.h"
+#include "cli/frame/timeoutoption.h"
+#include "cli/setup/secretsource.h"
+#include "setup/change/knownfiles.h"
+#include "setup/services/databases/databasefixes.h"
+#include "setup/services/databases/nodedrivers.h"
+#include "setup/services/probecatalog.h"
+#include "setup/services/proberunner.h"
+#include "setup/services/testresults.h"
+
+#include <QJsonObject>
+
+#include <algorithm>
+
+namespace das {
+
+namespace {
+
+/// Returns the advice of `report`, followed by the command for the fix that it suggests.
+QString hintWithCommand(const ProbeReport &report)
+{
+    const QString fixId = report.facts.value(kSuggestedFixJsonKey).toString();
+    QString command;
+    if (fixId == kCreateDatabasesFixId)
+        command = Text::tr("Create them with `das-setup databases --create --tables`");
+    else if (fixId == kCreateTablesFixId)
+        command = Text::tr("Run `das-setup databases --create --tables`");
+    else if (fixId == kUseInnoDbFixId)
+        command = Text::tr("Set eventStore/innoDb to true in the plan");
+    else if (fixId == kRunSqlFixId)
+        command = Text::tr("`das-setup databases` prints that SQL");
+    if (report.hint.isEmpty() || command.isEmpty())
+        return report.hint + command;
+    return report.hint + (report.hint.endsWith(u'.') ? u" "_s : u". "_s) + command;
+}
+
+Row rowOfReport(const ProbeReport &report)
+{
+    // Print "warning" in the text output. The JSON output keeps the spelling "warned" from
+    // probeStatusName(), because existing scripts expect it.
+    return {report.status == ProbeStatus::Warned ? u"warning"_s : probeStatusName(report.status),
+            report.target,
+            report.title + u": "_s + report.summary,
+            {hintWithCommand(report)}};
+}
+
+QJsonObject probeReportToJson(const ProbeReport &report)
+{
+    return {{u"probe"_s, report.probe},
+            {u"check"_s, report.check},
+            {u"target"_s, report.target},
+            {u"where"_s, report.where},
+            {u"status"_s, probeStatusName(report.status)},
+            {u"summary"_s, report.summary},
+            {u"hint"_s, hintWithCommand(report)},
+            {u"facts"_s, report.facts},
+            {u"tookMs"_s, qint64(report.duration.count())}};
+}
+
+QStringList probeNames()
+{
+    QStringList names;
+    for (const Probe &probe : probeCatalog())
+        names.append(probe.name);
+    return names;
+}
+
+/// Splits the value of --only into names of connection tests. Fails if a name is unknown. "mysql"
+/// is accepted as an alias for the database test.
+Result<QStringList> parseProbeNames(const QString &commaSeparatedNames)
+{
+    const QStringList validProbeNames = probeNames();
+    QStringList names;
+    for (const QString &listedName : commaSeparatedNames.split(u',', Qt::SkipEmptyParts)) {
+        const QString trimmedName = listedName.trimmed();
+        const QString name = trimmedName == "mysql"_L1 ? QString(kDatabaseProbeName) : trimmedName;
+        if (!validProbeNames.contains(name))
+            return fail(Text::tr("--only: unknown test %1; use %2")
+                            .arg(name, validProbeNames.join(", "_L1)));
+        names.append(name);
+    }
+    return names;
+}
+
+/// Returns the names of the passwords that the selected connection tests need.
+QStringList requiredPasswordNames(const ClusterPlan &plan, const QStringList &selectedProbeNames)
+{
+    QStringList passwordNames;
+    const auto isProbeSelected = [&selectedProbeNames](const QString &name) {
+        return selectedProbeNames.isEmpty() || selectedProbeNames.contains(name);
+    };
+    if (isProbeSelected(kDatabaseProbeName))
+        passwordNames.append(databasePasswordNames(plan));
+    if (isProbeSelected(u"svn"_s) && plan.deploymentSync.kind == DeploymentSyncKind::Svn)
+        passwordNames.append(u"svn.password"_s);
+    return passwordNames;
+}
+
+/// Summarizes all passed connection tests of one service, such as the database, in a single row.
+Row rowOfPassedChecks(const QList<ProbeReport> &passedReports)
+{
+    constexpr qsizetype kMaxListedTargets = 3;
+    QStringList targets;
+    QStringList titles;
+    for (const ProbeReport &report : passedReports) {
+        targets.append(report.target);
+        titles.append(report.title);
+    }
+    targets.removeDuplicates();
+    titles.removeDuplicates();
+    const QString targetText = targets.size() > kMaxListedTargets
+                                   ? Text::tr("%n targets", nullptr, int(targets.size()))
+                                   : targets.join(u", "_s);
+    return {probeStatusName(ProbeStatus::Passed), targetText, titles.join(u", "_s)};
+}
+
+/// Prints the results of the connection tests for one service, such as the database. To keep the
+/// output short, all passed tests share one line. Consecutive tests that were skipped for the same
+/// reason and target also share a line.
+void printServiceReports(const QList<ProbeReport> &reports, const CommandContext &context)
+{
+    QList<ProbeReport> passedReports;
+    QList<ProbeReport> reportsToPrintIndividually;
+    for (const ProbeReport &report : reports) {
+        if (report.status == ProbeStatus::Passed)
+            passedReports.append(report);
+        else if (report.status == ProbeStatus::Skipped && !reportsToPrintIndividually.isEmpty() &&
+                 reportsToPrintIndividually.last().target == report.target &&
+                 reportsToPrintIndividually.last().summary == report.summary)
+            reportsToPrintIndividually.last().title += u", "_s + report.title;
+        else
+            reportsToPrintIndividually.append(report);
+    }
+    QList<Row> rows;
+    if (!passedReports.isEmpty())
+        rows.append(rowOfPassedChecks(passedReports));
+    for (const ProbeReport &report : std::as_const(reportsToPrintIndividually))
+        rows.append(rowOfReport(report));
+    rows = withEqualRowsMerged(rows);
+    for (Row &row : rows)
+        row.subject.prepend(reports.first().probe + u"  "_s);
+    context.printRows(rows);
+}
+
+void printProbeReports(const QList<ProbeReport> &reports, CommandContext &context)
+{
+    if (context.wantsJson()) {
+        for (const ProbeReport &report : reports)
+            context.jsonItems.append(probeReportToJson(report));
+        return context.printJsonItems();
+    }
+    for (const QString &service : probeNames()) {
+        QList<ProbeReport> serviceReports = reports;
+        serviceReports.removeIf(
+            [&service](const ProbeReport &report) { return report.probe != service; });
+        printServiceReports(serviceReports, context);
+    }
+    const auto count = [&reports](ProbeStatus status) {
+        return QString::number(std::ranges::count(reports, status, &ProbeReport::status));
+    };
+    context.printMessage(Text::tr("failed: %1, warnings: %2, skipped: %3, passed: %4")
+                             .arg(count(ProbeStatus::Failed), count(ProbeStatus::Warned),
+                                  count(ProbeStatus::Skipped), count(ProbeStatus::Passed)));
+}
+
+void runProbeTasks(const ProbeInput &input, const QList<ProbeTask> &tasks,
+                   std::chrono::milliseconds timeout, CommandContext &context)
+{
+    ProbeRunner runner;
+    QList<QFuture<ProbeReport>> pendingReports;
+    pendingReports.reserve(tasks.size());
+    for (const ProbeTask &task : tasks)
+        pendingReports.append(runner.start(task, timeout));
+    QList<ProbeReport> reports;
+    for (QFuture<ProbeReport> &future : pendingReports) {
+        future.waitForFinished();
+        reports += future.results();
+    }
+    rememberTestResults(input, reports);
+    printProbeReports(reports, context);
+    if (std::ranges::count(reports, ProbeStatus::Failed, &ProbeReport::status) > 0)
+        context.exitCode = ExitIssuesFound;
+    else
+        context.suggestNextCommand(u"diff"_s);
+}
+
+void runProbe(CommandContext &context)
+{
+    const Result<QStringList> probesToRun = parseProbeNames(context.text(u"--only"_s));
+    if (!probesToRun)
+        return context.reportError(ExitUsage, probesToRun.error());
+    const Result<std::chrono::milliseconds> timeout = parseTimeout(context);
+    if (!timeout)
+        return context.reportError(ExitUsage, timeout.error());
+    std::optional<DeploymentInput> input = loadSupportedPlan(context.planFile(), context);
+    if (!input || !loadSecrets(*input, requiredPasswordNames(input->plan, *probesToRun), context,
+                               {kAdminPasswordName}))
+        return;
+    const ProbeInput probeInput =
+        withNodeDrivers({input->plan, input->profile, input->secrets}, inspectKnownFiles(*input));
+    const QList<ProbeTask> tasks = probeTasks(probeInput, *probesToRun);
+    for (const QString &name : *probesToRun) {
+        if (std::ranges::count(tasks, name, &ProbeTask::probe) == 0)
+            context.printMessage(name == hostsProbe().name
+                                     ? Text::tr("No node is on this computer. To check other "
+                                                "hosts, run: das-setup deploy --check")
+                                     : Text::tr("The plan has nothing to test for %1.").arg(name));
+    }
+    if (tasks.isEmpty() && !probesToRun->isEmpty())
+        return context.reportError(ExitUsage, {Text::tr("--only: nothing was tested")});
+    runProbeTasks(probeInput, tasks, *timeout, context);
+}
+
+} // namespace
+
+Command testCommand()
+{
+    return {u"test"_s,
+            Text::tr(
+                "Tests the connections to databases, ZooKeeper, HBase, HDFS, Subversion and hosts"),
+            Text::tr("Prints one line for the passed checks of each service. Each other check has "
+                     "its result, and its remedy below it. Exit code 1: a test failed."),
+            {u"das-setup test orders.dasplan"_s,
+             u"das-setup test orders.dasplan --only databases,svn --timeout 10"_s},
+            {planOption(),
+             secretsOption(),
+             jsonOption(u"probe, check, target, where, status, summary, hint, facts, tookMs"_s),
+             {u"--only"_s, OptionKind::Text,
+              Text::tr("Only these services: databases, zookeeper, hbase, hdfs, svn, hosts"),
+              u"NAME,..."_s, Completion::multipleChoice(probeNames)},
+             timeoutOption()},
+            runProbe};
+}
+
+} // namespace das

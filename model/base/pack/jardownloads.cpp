@@ -1,0 +1,265 @@
+#include "base/pack/jardownloads.h"
+
+#include "base/pack/drivers.h"
+#include "base/plan/databaseservers.h"
+#include "base/support/fileio.h"
+#include "base/support/process.h"
+#include "base/support/sha256.h"
+#include "base/support/text.h"
+
+#include <QDir>
+#include <QProcess>
+#include <QStandardPaths>
+#include <QTemporaryDir>
+
+#include <algorithm>
+
+namespace das {
+
+namespace {
+
+Result<QByteArray> readVerifiedJar(const JarDownloadInfo &jar, const QString &path)
+{
+    Result<QByteArray> bytes = readRegularFile(path);
+    if (bytes && sha256HexDigest(*bytes) != jar.sha256)
+        return fail(Text::tr("The download has a wrong checksum"), jar.name);
+    return bytes;
+}
+
+QString downloadedJarPath(const JarDownloadInfo &jar)
+{
+    return jarDownloadFolder() + u'/' + jar.name;
+}
+
+/// Returns a pom.xml with which `mvn dependency:copy` copies `jars` into the folder of that file.
+QByteArray pomXmlForDownloading(const QList<JarDownloadInfo> &jars)
+{
+    QString artifactItemsXml;
+    for (const JarDownloadInfo &jar : jars) {
+        const QStringList coordinates = QString(jar.mavenCoordinates).split(u':');
+        artifactItemsXml += u"<artifactItem><groupId>%1</groupId><artifactId>%2</artifactId>"
+                            "<version>%3</version></artifactItem>"_s.arg(
+                                coordinates.value(0), coordinates.value(1), coordinates.value(2));
+    }
+    return u"<project><modelVersion>4.0.0</modelVersion><groupId>das-setup</groupId>"
+           "<artifactId>jars</artifactId><version>1</version><packaging>pom</packaging>"
+           "<build><plugins><plugin><artifactId>maven-dependency-plugin</artifactId>"
+           "<configuration><outputDirectory>${project.basedir}</outputDirectory>"
+           "<artifactItems>%1</artifactItems></configuration></plugin></plugins></build>"
+           "</project>"_s.arg(artifactItemsXml)
+               .toUtf8();
+}
+
+/// Runs Maven to download `jars` into `folder`. Returns an error if Maven is not installed, if it
+/// cannot reach its repository, if the folder cannot be written, or if `progress` has cancelled the
+/// download. Otherwise returns whether Maven exited successfully.
+Result<bool> runMaven(const QList<JarDownloadInfo> &jars, const QTemporaryDir &folder,
+                      const ProgressCallback &progress)
+{
+    const QString mavenExecutable = QStandardPaths::findExecutable(u"mvn"_s);
+    if (mavenExecutable.isEmpty())
+        return fail(Text::tr("The program mvn (Maven) is not installed on this computer"));
+    if (!folder.isValid())
+        return fail(folder.errorString(), QDir::tempPath());
+    if (const Result<> writeResult =
+            writeFile(folder.filePath(u"pom.xml"_s), pomXmlForDownloading(jars), kPublicFileMode);
+        !writeResult)
+        return tl::unexpected(writeResult.error());
+    // Disable Java's optimizing compiler, which costs more time than it saves in a short Maven run.
+    QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
+    environment.insert(u"MAVEN_OPTS"_s,
+                       u"-XX:TieredStopAtLevel=1 "_s + environment.value(u"MAVEN_OPTS"_s));
+    QProcess maven;
+    maven.setProcessEnvironment(environment);
+    maven.setWorkingDirectory(folder.path());
+    maven.setProcessChannelMode(QProcess::MergedChannels);
+    maven.start(mavenExecutable, {u"-B"_s, u"dependency:copy"_s});
+    QByteArray output;
+    bool isCancelled = false;
+    waitForExitOrCancel(maven, [&] {
+        // Maven prints "Configured Artifact:" when it starts on a jar. All earlier jars have then
+        // been downloaded.
+        output += maven.readAll();
+        isCancelled =
+            !progress(int(std::max<qsizetype>(0, output.count("Configured Artifact:") - 1)));
+        return isCancelled;
+    });
+    if (maven.exitStatus() == QProcess::NormalExit && maven.exitCode() == 0)
+        return true;
+    if (isCancelled)
+        return fail(Text::tr("stopped; nothing was changed"));
+    if (output.append(maven.readAll()).contains("transfer failed"))
+        return fail(Text::tr("Maven cannot reach its repository; check the network"));
+    return false;
+}
+
+/// Verifies the jar that Maven has put into `folder`, stores it in jarDownloadFolder() and returns
+/// its path. `mavenResult` is the result of runMaven().
+Result<QString> storeDownloadedJar(const JarDownloadInfo &jar, const QTemporaryDir &folder,
+                                   const Result<bool> &mavenResult)
+{
+    if (!mavenResult) {
+        const Error &error = mavenResult.error();
+        return fail(error.message, error.file.isEmpty() ? QString(jar.name) : error.file);
+    }
+    const Result<QByteArray> bytes = readVerifiedJar(jar, folder.filePath(jar.name));
+    if (!bytes && !*mavenResult)
+        return fail(Text::tr("Maven failed. To see why, run: %1")
+                        .arg(u"mvn dependency:get -Dartifact="_s + jar.mavenCoordinates),
+                    jar.name);
+    if (!bytes)
+        return tl::unexpected(bytes.error());
+    QDir().mkpath(jarDownloadFolder());
+    return writeFile(downloadedJarPath(jar), *bytes, kPublicFileMode).map([&jar] {
+        return downloadedJarPath(jar);
+    });
+}
+
+/// Returns true if the plan asks for a different JDBC driver than `jar`. This is the case if a
+/// database connection would normally use `jar`, but specifies a non-default driver class.
+bool conflictsWithDriverClass(const ClusterPlan &plan, const JarDownloadInfo &jar)
+{
+    return std::ranges::any_of(plan.connections, [&jar](const DatabaseConnection &connection) {
+        return connection.type->recommendedDriver.name == jar.name &&
+               !connection.driverClass.isEmpty() &&
+               connection.driverClass != connection.type->driverClassNames.front();
+    });
+}
+
+} // namespace
+
+bool usesSamplePack(const ClusterPlan &plan)
+{
+    return plan.source.endsWith(kSamplePackFileName);
+}
+
+bool hasOnlySampleNodes(const ClusterPlan &plan)
+{
+    return usesSamplePack(plan) && std::ranges::all_of(plan.nodes, [](const NodePlan &node) {
+               return node.ip.startsWith("127."_L1);
+           });
+}
+
+QList<JarDownloadInfo> missingJars(const ClusterPlan &plan, const PackInspectionResults &packs)
+{
+    if (usesSamplePack(plan))
+        return {};
+    QList<const PackInspectionResult *> sources;
+    for (const NodePlan &node : plan.nodes.isEmpty() ? QList<NodePlan>(1) : plan.nodes) {
+        const PackInspectionResult *source = jarSourceOf(plan, node, packs);
+        if (source != nullptr && !sources.contains(source))
+            sources.append(source);
+    }
+    const auto isMissingFromAnyPack = [&sources](const auto &lacksJar) {
+        return std::ranges::any_of(
+            sources, [&lacksJar](const PackInspectionResult *source) { return lacksJar(*source); });
+    };
+    QList<JarDownloadInfo> jars;
+    for (const DatabaseConnection &connection : connectionsWithoutDriver(plan)) {
+        if (isMissingFromAnyPack([&](const PackInspectionResult &pack) {
+                return loadedDrivers(plan, *connection.type, pack.driverPaths).isEmpty();
+            }))
+            jars.append(connection.type->recommendedDriver);
+    }
+    if (plan.deploymentSync.kind != DeploymentSyncKind::Svn)
+        return jars;
+    const QStringList &svnClientJars = plan.deploymentSync.clientJars;
+    for (const JarDownloadInfo &jar : missingSvnJars(svnClientJars)) {
+        if (isMissingFromAnyPack([&](const PackInspectionResult &pack) {
+                return jarFileNames(missingSvnJars(svnClientJars + pack.installedJarNames))
+                    .contains(jar.name);
+            }))
+            jars.append(jar);
+    }
+    return jars;
+}
+
+JarDownloadInfo jarForManualDownload(const JarDownloadInfo &jar)
+{
+    return jar.page.isEmpty() ? kSvnKitBundleJar : jar;
+}
+
+bool isJarDownloaded(const JarDownloadInfo &jar)
+{
+    return readVerifiedJar(jar, downloadedJarPath(jar)).has_value();
+}
+
+QList<Result<QString>> downloadJars(const QList<JarDownloadInfo> &jars,
+                                    const ProgressCallback &progress)
+{
+    QList<JarDownloadInfo> jarsToDownload = jars;
+    jarsToDownload.removeIf(isJarDownloaded);
+    const QTemporaryDir folder;
+    const auto reportOverallProgress = [&](int count) {
+        return progress(int(jars.size() - jarsToDownload.size()) + count);
+    };
+    const Result<bool> mavenResult = jarsToDownload.isEmpty()
+                                         ? Result<bool>(true)
+                                         : runMaven(jarsToDownload, folder, reportOverallProgress);
+    const QStringList fileNamesToDownload = jarFileNames(jarsToDownload);
+    QList<Result<QString>> paths;
+    for (const JarDownloadInfo &jar : jars)
+        paths.append(fileNamesToDownload.contains(jar.name)
+                         ? storeDownloadedJar(jar, folder, mavenResult)
+                         : Result<QString>(downloadedJarPath(jar)));
+    return paths;
+}
+
+QStringList downloadedJarNames()
+{
+    QList<JarDownloadInfo> jars = missingSvnJars({});
+    for (const DatabaseType &type : databaseTypes())
+        jars.append(type.recommendedDriver);
+    jars.removeIf([](const JarDownloadInfo &jar) { return !isJarDownloaded(jar); });
+    return jarFileNames(jars);
+}
+
+QStringList useDownloadedJars(ClusterPlan &plan, PackInspectionResults packs)
+{
+    const QStringList downloadedNames = packs.jars.downloadedNames;
+    if (downloadedNames.isEmpty())
+        return {};
+    // A jar is added even if an earlier deployment has installed it, because a bundle needs it.
+    const auto isDownloaded = [&downloadedNames](const QString &path) {
+        return std::ranges::any_of(downloadedNames, [&path](const QString &name) {
+            return path.section(u'/', -1) == name || path.endsWith(generatedBundleName(name));
+        });
+    };
+    packs.peers.clear();
+    for (PackInspectionResult &home : packs.homes) {
+        home.installedJarNames.removeIf(isDownloaded);
+        home.driverPaths.removeIf(isDownloaded);
+    }
+    QList<JarDownloadInfo> jars = missingJars(plan, packs);
+    jars.removeIf([&](const JarDownloadInfo &jar) {
+        return conflictsWithDriverClass(plan, jar) || !downloadedNames.contains(jar.name);
+    });
+    for (const JarDownloadInfo &jar : std::as_const(jars))
+        addJarToPlan(plan, downloadedJarPath(jar));
+    return jarFileNames(jars);
+}
+
+QStringList addDownloadedJars(ClusterPlan &plan, const QString &packPath)
+{
+    if (std::ranges::none_of(missingJars(plan, {}), isJarDownloaded))
+        return {};
+    PackInspectionResults packs = inspectFilesOfPlan(plan, packPath);
+    packs.jars.downloadedNames = downloadedJarNames();
+    return useDownloadedJars(plan, packs);
+}
+
+void addJarToPlan(ClusterPlan &plan, const QString &path)
+{
+    const JarInfo jar = identifyJarByFileName(path);
+    const DatabaseType *type = databaseTypeOfJar(jar.name());
+    if (type == nullptr)
+        return plan.deploymentSync.clientJars.append(path);
+    for (DatabaseConnection &connection : plan.connections) {
+        if (requiredJdbcDriverType(plan, connection) == type && connection.driverJar.isEmpty()) {
+            connection.driverJar = path;
+            connection.driverClass = type->driverClassNames[jar.isConnectorJ8OrLater() ? 1 : 0];
+        }
+    }
+}
+
+} // namespace das

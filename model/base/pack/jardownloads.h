@@ -1,0 +1,55 @@
+#pragma once
+
+#include "base/pack/packinspection.h"
+#include "base/plan/clusterplan.h"
+#include "base/support/progresscallbacks.h"
+
+namespace das {
+
+/// The file name of the sample product pack, a zip without a real server that lets users try DAS
+/// Setup.
+inline const QString kSamplePackFileName = u"sample-without-server.zip"_s;
+
+/// Returns true if the plan uses the sample pack. It contains no server, so its nodes need no jars.
+bool usesSamplePack(const ClusterPlan &plan);
+/// Returns true if the nodes are only folders of the sample pack, with loopback addresses.
+bool hasOnlySampleNodes(const ClusterPlan &plan);
+
+/// Returns the JDBC drivers and SVN client libraries that the nodes need but that are neither in
+/// the plan nor in the files that jarSourceOf() returns. Nothing is known to be missing on a node
+/// whose files are unknown.
+QList<JarDownloadInfo> missingJars(const ClusterPlan &plan, const PackInspectionResults &packs);
+
+/// Downloads the `jars` that are not in jarDownloadFolder() yet, and returns the path or the error
+/// of each jar, in the same order. One run of Maven does the download, so the user's mirrors and
+/// proxies apply. A jar fails if Maven is missing or fails, if its SHA-256 hash is wrong, or if
+/// `progress` cancels the download.
+QList<Result<QString>> downloadJars(const QList<JarDownloadInfo> &jars,
+                                    const ProgressCallback &progress);
+
+/// Returns true if `jar` is in jarDownloadFolder() and has the right SHA-256 hash.
+bool isJarDownloaded(const JarDownloadInfo &jar);
+
+/// Returns the file names of all jars for which isJarDownloaded() is true.
+QStringList downloadedJarNames();
+
+/// Adds the downloaded jars of `packs` that the plan needs and lacks, and returns their file names.
+/// A jar is not added if the nodes get an equivalent one from the product pack or from their
+/// installation folders, or if their jars are unknown here. A JDBC driver is not added if the plan
+/// names the class of another driver. The function accesses no file.
+QStringList useDownloadedJars(ClusterPlan &plan, PackInspectionResults packs);
+
+/// Calls useDownloadedJars() for the product pack at `packPath` and the nodes' folders. The
+/// function never downloads anything, but it blocks on file access.
+QStringList addDownloadedJars(ClusterPlan &plan, const QString &packPath);
+
+/// Returns the jar that the user should download in place of `jar` if Maven is not available.
+/// WSO2's all-in-one SVNKit jar replaces SVNKit and its dependencies. Any other jar is returned
+/// unchanged.
+JarDownloadInfo jarForManualDownload(const JarDownloadInfo &jar);
+
+/// Adds the jar at `path` to the plan. A JDBC driver is assigned to each connection of its database
+/// type that has no driver yet. Any other jar is added as a Subversion client library.
+void addJarToPlan(ClusterPlan &plan, const QString &path);
+
+} // namespace das

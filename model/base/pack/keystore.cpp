@@ -1,0 +1,325 @@
+#include "base/pack/keystore.h"
+
+#include "base/support/literals.h"
+
+#include <QCryptographicHash>
+#include <QtEndian>
+
+#include <algorithm>
+
+namespace das {
+
+namespace {
+
+constexpr quint32 kJksMagicNumber = 0xFEEDFEED;
+constexpr quint32 kJksVersion = 2;
+constexpr quint32 kJksPrivateKeyEntry = 1;
+constexpr quint32 kJksCertificateEntry = 2;
+constexpr qsizetype kJksHeaderSize = 12;
+constexpr qsizetype kJksChecksumSize = 20;
+
+/// Reads big-endian binary data sequentially. Reads past the end return empty data or 0.
+class BinaryReader {
+public:
+    explicit BinaryReader(QByteArrayView bytes) : m_unreadBytes(bytes) {}
+
+    QByteArrayView readBytes(quint64 size)
+    {
+        if (size > quint64(m_unreadBytes.size())) {
+            m_hasFailed = true;
+            m_unreadBytes = {};
+            return {};
+        }
+        const QByteArrayView requestedBytes = m_unreadBytes.first(qsizetype(size));
+        m_unreadBytes = m_unreadBytes.sliced(requestedBytes.size());
+        return requestedBytes;
+    }
+
+    /// Reads a length of the integer type `Number`, and then returns that many bytes.
+    template <typename Number>
+    QByteArrayView readLengthPrefixedBytes()
+    {
+        return readBytes(readNumber<Number>());
+    }
+
+    template <typename Number>
+    Number readNumber()
+    {
+        const QByteArrayView bytes = readBytes(sizeof(Number));
+        return bytes.isEmpty() ? Number(0) : qFromBigEndian<Number>(bytes.data());
+    }
+
+    bool isAtEnd() const { return m_unreadBytes.isEmpty(); }
+    bool hasFailed() const { return m_hasFailed; }
+    QByteArrayView unreadBytes() const { return m_unreadBytes; }
+
+private:
+    QByteArrayView m_unreadBytes;
+    bool m_hasFailed = false;
+};
+
+// Certificates are not parsed with QSslCertificate. That class of Qt 6.4 can crash on input that
+// this reader rejects, and keystores also come from other hosts. It does not keep the order of the
+// alternative names either.
+
+/// An ASN.1 value in DER encoding.
+struct DerValue {
+    quint8 tag = 0;
+    QByteArrayView content;
+};
+
+DerValue readDerValue(BinaryReader &reader)
+{
+    const auto tag = reader.readNumber<quint8>();
+    quint64 size = reader.readNumber<quint8>();
+    // DER stores a length of 128 bytes or more in its "long form": the low seven bits of the first
+    // byte then say how many of the following bytes hold the actual length.
+    if (size > 0x80) {
+        const QByteArrayView bytes = reader.readBytes(size - 0x80);
+        size = bytes.isEmpty() ? ~quint64(0) : 0;
+        for (const char byte : bytes.first(qMin<qsizetype>(bytes.size(), 4)))
+            size = size << 8U | quint8(byte);
+    }
+    return {tag, reader.readBytes(size)};
+}
+
+/// Parses a certificate time such as "170619091307Z". The year has two or four digits
+/// (RFC 5280, 4.1.2.5).
+QDateTime parseDerTime(const DerValue &value)
+{
+    constexpr quint8 kUtcTimeTag = 0x17;
+    QString text = QString::fromLatin1(value.content);
+    if (value.tag == kUtcTimeTag)
+        text.prepend(text < "50"_L1 ? u"20"_s : u"19"_s);
+    return {QDate::fromString(text.left(8), u"yyyyMMdd"_s),
+            QTime::fromString(text.mid(8), u"HHmmss'Z'"_s), Qt::UTC};
+}
+
+/// Returns the host names and IPv4 addresses in a list of GeneralName values (RFC 5280, 4.2.1.6).
+QStringList parseAlternativeNames(QByteArrayView list)
+{
+    constexpr quint8 kDnsNameTag = 0x82;
+    constexpr quint8 kIpAddressTag = 0x87;
+    QStringList names;
+    for (BinaryReader reader(list); !reader.isAtEnd();) {
+        const DerValue name = readDerValue(reader);
+        if (name.tag == kDnsNameTag) {
+            names.append(QString::fromLatin1(name.content).toLower());
+        } else if (name.tag == kIpAddressTag && name.content.size() == 4) {
+            QStringList octets;
+            for (const char byte : name.content)
+                octets.append(QString::number(quint8(byte)));
+            names.append(octets.join(u'.'));
+        }
+    }
+    return names;
+}
+
+constexpr quint8 kDerBooleanTag = 0x01;
+constexpr quint8 kCertificateVersionTag = 0xA0;
+// The next three constants identify the X.509 certificate extensions for key usage (2.5.29.15),
+// subject alternative names (2.5.29.17) and basic constraints (2.5.29.19) in DER encoding.
+constexpr QByteArrayView kAlternativeNamesExtensionOid = "\x55\x1D\x11";
+constexpr QByteArrayView kBasicConstraintsExtensionOid = "\x55\x1D\x13";
+
+/// Returns a reader for the signed fields (tbsCertificate) of a DER-encoded X.509 certificate.
+BinaryReader certificateFieldReader(QByteArrayView der)
+{
+    BinaryReader file(der);
+    BinaryReader certificateReader(readDerValue(file).content);
+    return BinaryReader(readDerValue(certificateReader).content);
+}
+
+bool isDerTrue(const DerValue &value)
+{
+    return value.tag == kDerBooleanTag && value.content.startsWith('\xFF');
+}
+
+/// Returns the content of the extension `id` of a certificate, which is empty if there is none.
+QByteArrayView findCertificateExtension(QByteArrayView der, QByteArrayView id)
+{
+    constexpr quint8 kExtensionsTag = 0xA3;
+    DerValue field;
+    for (BinaryReader fields = certificateFieldReader(der); !fields.isAtEnd();)
+        field = readDerValue(fields); // The extensions are the last field of a certificate.
+    BinaryReader list(field.tag == kExtensionsTag ? field.content : QByteArrayView());
+    for (BinaryReader extensions(readDerValue(list).content); !extensions.isAtEnd();) {
+        BinaryReader extension(readDerValue(extensions).content);
+        if (readDerValue(extension).content != id)
+            continue;
+        const DerValue criticalFlagOrValue = readDerValue(extension);
+        BinaryReader value((criticalFlagOrValue.tag == kDerBooleanTag ? readDerValue(extension)
+                                                                      : criticalFlagOrValue)
+                               .content);
+        return readDerValue(value).content;
+    }
+    return {};
+}
+
+std::optional<ServerCertificate> parseDerCertificate(QByteArrayView der)
+{
+    BinaryReader fields = certificateFieldReader(der);
+    if (readDerValue(fields).tag == kCertificateVersionTag)
+        readDerValue(fields); // Skip the serial number.
+    readDerValue(fields);     // Skip the signature algorithm.
+    ServerCertificate certificate;
+    certificate.der = der.toByteArray();
+    certificate.issuer = readDerValue(fields).content.toByteArray();
+    BinaryReader validityPeriodReader(readDerValue(fields).content);
+    readDerValue(validityPeriodReader); // Skip the start of the validity period.
+    certificate.expiryTime = parseDerTime(readDerValue(validityPeriodReader));
+    certificate.subject = readDerValue(fields).content.toByteArray();
+    certificate.isWso2Default =
+        certificate.subject.contains("WSO2") && certificate.subject.contains("localhost");
+    certificate.publicKey = readDerValue(fields).content.toByteArray();
+    certificate.names =
+        parseAlternativeNames(findCertificateExtension(der, kAlternativeNamesExtensionOid));
+    return certificate.expiryTime.isValid() ? std::optional(certificate) : std::nullopt;
+}
+
+/// Returns true if Java accepts `certificate` as the issuer of other certificates. It must either
+/// be marked as a certificate authority (CA), or be an X.509 version 1 certificate, which cannot
+/// carry that mark (facts: vault, renewed certificate).
+bool mayIssueCertificates(const ServerCertificate &certificate)
+{
+    BinaryReader fields = certificateFieldReader(certificate.der);
+    BinaryReader basicConstraintsReader(
+        findCertificateExtension(certificate.der, kBasicConstraintsExtensionOid));
+    return readDerValue(fields).tag != kCertificateVersionTag ||
+           isDerTrue(readDerValue(basicConstraintsReader));
+}
+
+/// Reads the next keystore entry into `entries`. Returns false if the entry is damaged.
+bool readJksEntry(BinaryReader &reader, QList<KeystoreEntry> &entries)
+{
+    const QByteArrayView entryStart = reader.unreadBytes();
+    const auto type = reader.readNumber<quint32>();
+    KeystoreEntry entry{QString::fromUtf8(reader.readLengthPrefixedBytes<quint16>()),
+                        type == kJksPrivateKeyEntry};
+    reader.readNumber<quint64>(); // Skip the creation time.
+    if (entry.isPrivateKey)
+        reader.readLengthPrefixedBytes<quint32>(); // Skip the encrypted key.
+    const quint32 chainLength = entry.isPrivateKey ? reader.readNumber<quint32>() : 1;
+    for (quint32 i = 0; i < chainLength && !reader.hasFailed(); ++i) {
+        reader.readLengthPrefixedBytes<quint16>(); // Skip the certificate type.
+        const QByteArrayView certificate = reader.readLengthPrefixedBytes<quint32>();
+        // Only the first certificate of a chain is kept, because it is the key's own certificate.
+        // The later ones belong to the certificate authorities that issued it.
+        if (i == 0)
+            entry.certificate = parseDerCertificate(certificate);
+    }
+    entry.bytes = entryStart.chopped(reader.unreadBytes().size()).toByteArray();
+    entries.append(entry);
+    return !reader.hasFailed() && (entry.isPrivateKey || type == kJksCertificateEntry);
+}
+
+template <typename Number>
+QByteArray bigEndianBytes(Number number)
+{
+    QByteArray bytes(sizeof(Number), '\0');
+    qToBigEndian(number, bytes.data());
+    return bytes;
+}
+
+template <typename Number>
+QByteArray lengthPrefixedBytes(const QByteArray &bytes)
+{
+    return bigEndianBytes(Number(bytes.size())) + bytes;
+}
+
+/// Returns the checksum with which a JKS file ends (facts: vault, keystore format).
+QByteArray jksChecksum(const QByteArray &content, const QString &password)
+{
+    QByteArray prefix;
+    for (const QChar character : password)
+        prefix += bigEndianBytes(quint16(character.unicode()));
+    return QCryptographicHash::hash(QByteArray(prefix + "Mighty Aphrodite" + content),
+                                    QCryptographicHash::Sha1);
+}
+
+} // namespace
+
+bool ServerCertificate::isValidFor(const QString &name) const
+{
+    return names.contains(name, Qt::CaseInsensitive) ||
+           names.contains(u"*."_s + name.section(u'.', 1), Qt::CaseInsensitive);
+}
+
+QByteArray ServerCertificate::toPem() const
+{
+    constexpr qsizetype kPemLineLength = 64;
+    const QByteArray base64Text = der.toBase64();
+    QByteArray pem = "-----BEGIN CERTIFICATE-----\n";
+    for (qsizetype entryStart = 0; entryStart < base64Text.size(); entryStart += kPemLineLength)
+        pem += base64Text.mid(entryStart, kPemLineLength) + '\n';
+    return pem + "-----END CERTIFICATE-----\n";
+}
+
+std::optional<QList<KeystoreEntry>> readJksEntries(const QByteArray &keystore)
+{
+    BinaryReader reader(keystore);
+    if (reader.readNumber<quint32>() != kJksMagicNumber ||
+        reader.readNumber<quint32>() != kJksVersion)
+        return std::nullopt;
+    QList<KeystoreEntry> entries;
+    for (auto remainingEntryCount = reader.readNumber<quint32>(); remainingEntryCount > 0;
+         --remainingEntryCount) {
+        if (!readJksEntry(reader, entries))
+            return std::nullopt;
+    }
+    return reader.hasFailed() ? std::nullopt : std::optional(entries);
+}
+
+std::optional<ServerCertificate> serverCertificate(const QByteArray &keystore, const QString &alias)
+{
+    for (const KeystoreEntry &entry : readJksEntries(keystore).value_or(QList<KeystoreEntry>())) {
+        if (entry.isPrivateKey && entry.alias.compare(alias, Qt::CaseInsensitive) == 0)
+            return entry.certificate;
+    }
+    return std::nullopt;
+}
+
+bool isPkcs12(const QByteArray &keystore)
+{
+    // A PKCS #12 file starts with an ASN.1 sequence (0x30) whose length is in the long form.
+    return keystore.size() > 1 && keystore[0] == '\x30' && quint8(keystore[1]) >= 0x80;
+}
+
+bool isJksPasswordCorrect(const QByteArray &keystore, const QString &password)
+{
+    return keystore.size() >= kJksHeaderSize + kJksChecksumSize &&
+           keystore.endsWith(jksChecksum(keystore.chopped(kJksChecksumSize), password));
+}
+
+bool isTrustedBy(const ServerCertificate &certificate, const QList<KeystoreEntry> &truststore)
+{
+    return std::ranges::any_of(truststore, [&certificate](const KeystoreEntry &entry) {
+        const ServerCertificate trustedCertificate =
+            entry.certificate.value_or(ServerCertificate());
+        const bool isIssuedByTrustedCertificate =
+            trustedCertificate.subject == certificate.issuer &&
+            mayIssueCertificates(trustedCertificate) &&
+            (!certificate.isSelfSigned() || trustedCertificate.publicKey == certificate.publicKey);
+        return isIssuedByTrustedCertificate || trustedCertificate.der == certificate.der;
+    });
+}
+
+QByteArray truststoreWithCertificate(QList<KeystoreEntry> entries,
+                                     const ServerCertificate &certificate, const QString &password)
+{
+    entries.removeIf([](const KeystoreEntry &entry) {
+        return entry.alias == kDefaultKeyAlias ||
+               (entry.certificate && entry.certificate->isWso2Default);
+    });
+    QByteArray bytes = bigEndianBytes(kJksMagicNumber) + bigEndianBytes(kJksVersion) +
+                       bigEndianBytes(quint32(entries.size() + 1));
+    for (const KeystoreEntry &entry : std::as_const(entries))
+        bytes += entry.bytes;
+    const quint64 creationTime = 0;
+    bytes += bigEndianBytes(kJksCertificateEntry) +
+             lengthPrefixedBytes<quint16>(kDefaultKeyAlias.data()) + bigEndianBytes(creationTime) +
+             lengthPrefixedBytes<quint16>("X.509") + lengthPrefixedBytes<quint32>(certificate.der);
+    return bytes + jksChecksum(bytes, password);
+}
+
+} // namespace das

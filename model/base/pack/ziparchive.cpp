@@ -1,0 +1,153 @@
+#include "base/pack/ziparchive.h"
+
+#include "base/pack/packsource.h"
+#include "base/support/text.h"
+
+#include <QFile>
+#include <QFileInfo>
+
+#include <algorithm>
+#include <utility>
+
+namespace das {
+
+namespace {
+
+/// Returns the zip's folder that contains bin/version.txt, such as "wso2das-3.0.0/". Returns an
+/// empty string if that file is at the top level or the zip is a jar or a node bundle, and
+/// std::nullopt for any other zip.
+std::optional<QString> findPackRoot(const QHash<QString, zip_uint64_t> &entries)
+{
+    const QString versionFilePath = u"bin/version.txt"_s;
+    if (entries.contains(versionFilePath) || entries.contains(u"META-INF/MANIFEST.MF"_s) ||
+        entries.contains(u"das-setup/node.txt"_s))
+        return QString();
+    if (entries.isEmpty())
+        return std::nullopt;
+    const QString firstEntryName = entries.constBegin().key();
+    const QString root = firstEntryName.left(firstEntryName.indexOf(u'/') + 1);
+    const bool isWholeProductInOneFolder =
+        !root.isEmpty() && entries.contains(root + versionFilePath) &&
+        std::ranges::all_of(entries.keyBegin(), entries.keyEnd(),
+                            [&root](const QString &name) { return name.startsWith(root); });
+    return isWholeProductInOneFolder ? std::optional(root) : std::nullopt;
+}
+
+/// Rejects a damaged zip whose entries claim more compressed bytes than the zip file has.
+Result<> checkCompressedSizes(zip_t *archive, const QString &path)
+{
+    auto remainingBytes = static_cast<zip_uint64_t>(QFileInfo(path).size());
+    const zip_int64_t count = zip_get_num_entries(archive, 0);
+    for (zip_uint64_t index = 0; std::cmp_less(index, count); ++index) {
+        zip_stat_t status;
+        zip_stat_init(&status);
+        if (zip_stat_index(archive, index, 0, &status) != 0)
+            return fail(Text::tr("cannot be read: %1").arg(zipErrorText(zip_get_error(archive))),
+                        path);
+        if (status.comp_size > remainingBytes)
+            return fail(Text::tr("is damaged; download the pack again"), path);
+        remainingBytes -= status.comp_size;
+    }
+    return {};
+}
+
+/// Fails if a name is used for both a file and a folder, which is unsafe to unpack.
+Result<> checkFileFolderConflicts(const QHash<QString, zip_uint64_t> &entries, const QString &path)
+{
+    // Sort the names so that a file "a" comes directly before a conflicting entry "a/b". For that,
+    // "/" must sort before all other characters, or "a.txt" would come between the two.
+    const auto sortKey = [](QString name) { return name.replace(u'/', QChar(1)); };
+    QStringList sortedNames;
+    for (auto entry = entries.keyBegin(); entry != entries.keyEnd(); ++entry)
+        sortedNames.append(sortKey(*entry));
+    sortedNames.sort();
+    const auto firstConflictingName =
+        std::ranges::adjacent_find(sortedNames, [](const QString &name, const QString &nextName) {
+            return nextName.startsWith(name + QChar(1));
+        });
+    if (firstConflictingName == sortedNames.end())
+        return {};
+    return fail(Text::tr("\"%1\" is both a file and a folder; download the pack again")
+                    .arg(QString(*firstConflictingName).replace(QChar(1), u'/')),
+                path);
+}
+
+Result<QHash<QString, zip_uint64_t>> readEntryIndexesByName(zip_t *archive, const QString &path)
+{
+    QHash<QString, zip_uint64_t> entries;
+    const zip_int64_t count = zip_get_num_entries(archive, 0);
+    for (zip_uint64_t index = 0; std::cmp_less(index, count); ++index) {
+        const char *rawEntryName = zip_get_name(archive, index, ZIP_FL_ENC_GUESS);
+        QString name = QString::fromUtf8(rawEntryName);
+        const bool isFolder = name.endsWith(u'/');
+        if (isFolder)
+            name.chop(1);
+        if (!isSafeRelativePath(name))
+            return fail(
+                Text::tr("\"%1\" is outside the zip's folder; download the pack again").arg(name),
+                path);
+        if (entries.contains(name))
+            return fail(Text::tr("duplicate entry \"%1\"; download the pack again").arg(name),
+                        path);
+        if (!isFolder)
+            entries.insert(name, index);
+    }
+    if (const Result<> noConflictsResult = checkFileFolderConflicts(entries, path);
+        !noConflictsResult)
+        return tl::unexpected(noConflictsResult.error());
+    return entries;
+}
+
+} // namespace
+
+QString zipErrorText(zip_error_t *error)
+{
+    return QString::fromUtf8(zip_error_strerror(error));
+}
+
+unsigned unixModeOfEntry(zip_t *archive, zip_uint64_t index)
+{
+    zip_uint8_t creatorOperatingSystem = ZIP_OPSYS_DOS;
+    zip_uint32_t externalFileAttributes = 0;
+    if (zip_file_get_external_attributes(archive, index, 0, &creatorOperatingSystem,
+                                         &externalFileAttributes) != 0 ||
+        creatorOperatingSystem != ZIP_OPSYS_UNIX)
+        return 0;
+    return externalFileAttributes >> 16U;
+}
+
+Result<ZipArchive> openZip(const QString &path)
+{
+    int errorCode = 0;
+    ZipArchive archive(zip_open(QFile::encodeName(path).constData(), ZIP_RDONLY, &errorCode));
+    if (archive)
+        return archive;
+    zip_error_t error;
+    zip_error_init_with_code(&error, errorCode);
+    const QString reason = zipErrorText(&error);
+    zip_error_fini(&error);
+    return fail(
+        Text::tr("cannot be opened as a zip: %1; choose the zip from WSO2, or its unpacked folder")
+            .arg(reason),
+        path);
+}
+
+Result<ZipIndex> buildZipIndex(zip_t *archive, const QString &path)
+{
+    if (const Result<> sizesValidResult = checkCompressedSizes(archive, path); !sizesValidResult)
+        return tl::unexpected(sizesValidResult.error());
+    const Result<QHash<QString, zip_uint64_t>> entries = readEntryIndexesByName(archive, path);
+    if (!entries)
+        return tl::unexpected(entries.error());
+    const std::optional<QString> root = findPackRoot(*entries);
+    if (!root)
+        return missingPackRootError(path);
+    ZipIndex index{*root, {}};
+    for (auto entry = entries->keyValueBegin(); entry != entries->keyValueEnd(); ++entry) {
+        if (entry->first.startsWith(*root))
+            index.entries.insert(entry->first.mid(root->size()), entry->second);
+    }
+    return index;
+}
+
+} // namespace das

@@ -1,0 +1,21 @@
+#include "base/plan/hostnames.h"
+
+#include <QHash>
+
+namespace das {
+
+QSet<QString> loadBalancerNames(const ClusterPlan &plan)
+{
+    QSet<QString> names{plan.cluster.loadBalancerHostName.toLower()};
+    QHash<QString, QString> addressByName;
+    for (const NodePlan &node : plan.nodes) {
+        for (const QString &name : {node.hostName.toLower(), node.managementHostName.toLower()}) {
+            if (addressByName.value(name, node.ip) != node.ip)
+                names.insert(name);
+            addressByName.insert(name, node.ip);
+        }
+    }
+    return names - QSet<QString>{QString(), u"localhost"_s};
+}
+
+} // namespace das

@@ -1,0 +1,222 @@
+#include "base/plan/jsontree.h"
+
+#include "base/support/text.h"
+
+#include <QJsonArray>
+#include <QJsonObject>
+
+#include <rapidjson/error/en.h>
+#include <rapidjson/memorystream.h>
+#include <rapidjson/reader.h>
+
+#include <algorithm>
+#include <cmath>
+
+namespace das {
+
+namespace {
+
+/// The maximum nesting depth of a JSON document. A valid plan is only five levels deep.
+constexpr std::size_t kMaxNestingDepth = 64;
+
+/// Builds a JsonNode tree from RapidJSON's SAX events.
+/// A handler stops the parser by returning false.
+class JsonTreeBuilder {
+public:
+    JsonTreeBuilder(QByteArrayView bytes, const rapidjson::MemoryStream &stream)
+        : m_jsonBytes(bytes),
+          m_stream(stream)
+    {
+    }
+
+    JsonNode takeRoot() { return std::move(m_root); }
+    /// Returns the reason why a handler stopped the parser, or an empty string if none did.
+    QString errorMessage() const { return m_errorMessage; }
+
+    // RapidJSON calls the following functions for the tokens that it parses. It requires these
+    // exact names, which is why they start with a capital letter.
+    bool Null() { return addLeafNode(JsonNode::withKind(JsonNode::Kind::Null)); }
+    bool Bool(bool boolean)
+    {
+        JsonNode node = JsonNode::withKind(JsonNode::Kind::Bool);
+        node.boolean = boolean;
+        return addLeafNode(std::move(node));
+    }
+    // The next five number handlers exist only to satisfy RapidJSON's interface. The parser is
+    // configured to pass all numbers to RawNumber() as text, because the full-precision number
+    // conversion of RapidJSON 1.1.0 has a memory bug.
+    bool Int(int) { return false; }
+    bool Uint(unsigned) { return false; }
+    bool Int64(int64_t) { return false; }
+    bool Uint64(uint64_t) { return false; }
+    bool Double(double) { return false; }
+    bool RawNumber(const char *digits, rapidjson::SizeType length, bool)
+    {
+        const QByteArrayView number(digits, qsizetype(length));
+        JsonNode node = JsonNode::withKind(JsonNode::Kind::Integer);
+        bool isInteger = false;
+        node.integerValue = number.toLongLong(&isInteger);
+        if (isInteger)
+            return addLeafNode(std::move(node));
+        node = JsonNode::withKind(JsonNode::Kind::Real);
+        node.realValue = number.toDouble();
+        if (std::isfinite(node.realValue))
+            return addLeafNode(std::move(node));
+        m_errorMessage = Text::tr("Number too big");
+        return false;
+    }
+    bool String(const char *text, rapidjson::SizeType length, bool)
+    {
+        JsonNode node = JsonNode::withKind(JsonNode::Kind::Text);
+        node.text = QString::fromUtf8(text, length);
+        return addLeafNode(std::move(node));
+    }
+    bool StartObject() { return openContainer(JsonNode::Kind::Object); }
+    bool Key(const char *text, rapidjson::SizeType length, bool)
+    {
+        m_openContainers.back()->members.push_back(
+            {QString::fromUtf8(text, length), currentLine(), {}});
+        return true;
+    }
+    bool EndObject(rapidjson::SizeType) { return closeContainer(); }
+    bool StartArray() { return openContainer(JsonNode::Kind::Array); }
+    bool EndArray(rapidjson::SizeType) { return closeContainer(); }
+
+private:
+    /// Returns the line number of the JSON token that the parser has just read.
+    int currentLine()
+    {
+        const qsizetype end = std::min(qsizetype(m_stream.Tell()), m_jsonBytes.size());
+        m_currentLine += int(
+            std::count(m_jsonBytes.begin() + m_scannedByteCount, m_jsonBytes.begin() + end, '\n'));
+        m_scannedByteCount = end;
+        return m_currentLine;
+    }
+
+    JsonNode *insertNode(JsonNode node)
+    {
+        node.line = currentLine();
+        if (m_openContainers.empty()) {
+            m_root = std::move(node);
+            return &m_root;
+        }
+        JsonNode *parent = m_openContainers.back();
+        if (parent->kind == JsonNode::Kind::Array)
+            return &parent->items.emplace_back(std::move(node));
+        parent->members.back().value = std::move(node);
+        return &parent->members.back().value;
+    }
+
+    bool addLeafNode(JsonNode node)
+    {
+        insertNode(std::move(node));
+        return true;
+    }
+
+    bool openContainer(JsonNode::Kind kind)
+    {
+        if (m_openContainers.size() == kMaxNestingDepth) {
+            m_errorMessage = Text::tr("nested too deeply");
+            return false;
+        }
+        m_openContainers.push_back(insertNode(JsonNode::withKind(kind)));
+        return true;
+    }
+
+    bool closeContainer()
+    {
+        m_openContainers.pop_back();
+        return true;
+    }
+
+    QByteArrayView m_jsonBytes;
+    qsizetype m_scannedByteCount = 0; ///< The number of bytes already scanned for line breaks.
+    int m_currentLine = 1;
+    const rapidjson::MemoryStream &m_stream;
+    JsonNode m_root;
+    /// The stack of JSON arrays and objects that are still being parsed. The pointers stay valid,
+    /// because elements are only ever appended to the innermost container.
+    std::vector<JsonNode *> m_openContainers;
+    QString m_errorMessage;
+};
+
+} // namespace
+
+JsonNode JsonNode::withKind(Kind kind)
+{
+    JsonNode node;
+    node.kind = kind;
+    return node;
+}
+
+const JsonMember *JsonNode::member(QStringView key) const
+{
+    const auto found = std::ranges::find_if(
+        members, [key](const JsonMember &candidate) { return candidate.key == key; });
+    return found == members.end() ? nullptr : &*found;
+}
+
+QJsonValue JsonNode::toJsonValue() const
+{
+    switch (kind) {
+    case Kind::Null:
+        return QJsonValue::Null;
+    case Kind::Bool:
+        return boolean;
+    case Kind::Integer:
+        return integerValue;
+    case Kind::Real:
+        return realValue;
+    case Kind::Text:
+        return text;
+    case Kind::Array: {
+        QJsonArray array;
+        for (const JsonNode &item : items)
+            array.append(item.toJsonValue());
+        return array;
+    }
+    case Kind::Object: {
+        QJsonObject object;
+        for (const JsonMember &entry : members)
+            object.insert(entry.key, entry.value.toJsonValue());
+        return object;
+    }
+    }
+    return {};
+}
+
+Result<JsonNode> parseJson(const QByteArray &json, const QString &file)
+{
+    if (json.size() > kMaxJsonDocumentBytes)
+        return fail(Text::tr("is longer than %1 MB, the maximum for a plan")
+                        .arg(kMaxJsonDocumentBytes / 1024 / 1024),
+                    file, 1);
+    QByteArrayView bytes(json);
+    if (bytes.startsWith("\xEF\xBB\xBF"))
+        bytes = bytes.sliced(3);
+    const auto syntaxError = [bytes, &file](const QString &reason, std::size_t offset) {
+        const QByteArrayView bytesBeforeError =
+            bytes.first(std::min(qsizetype(offset), bytes.size()));
+        return fail(Text::tr("not valid JSON: %1").arg(reason), file,
+                    int(bytesBeforeError.count('\n')) + 1);
+    };
+    // RapidJSON treats a NUL byte as the end of the input and would ignore the rest of the file.
+    if (const qsizetype nulOffset = bytes.indexOf('\0'); nulOffset >= 0)
+        return syntaxError(Text::tr("it contains a NUL byte"), std::size_t(nulOffset));
+
+    rapidjson::MemoryStream stream(bytes.data(), std::size_t(bytes.size()));
+    JsonTreeBuilder builder(bytes, stream);
+    rapidjson::Reader reader;
+    constexpr unsigned kParseFlags =
+        rapidjson::kParseValidateEncodingFlag | rapidjson::kParseNumbersAsStringsFlag;
+    const rapidjson::ParseResult result = reader.Parse<kParseFlags>(stream, builder);
+    if (result.IsError()) {
+        const QString reason = builder.errorMessage().isEmpty()
+                                   ? QString::fromUtf8(rapidjson::GetParseError_En(result.Code()))
+                                   : builder.errorMessage();
+        return syntaxError(reason, result.Offset());
+    }
+    return builder.takeRoot();
+}
+
+} // namespace das

@@ -1,0 +1,498 @@
+#include "base/plan/planjson.h"
+
+#include "base/plan/closestword.h"
+#include "base/plan/jsontree.h"
+#include "base/plan/pooloptions.h"
+#include "base/plan/settings.h"
+#include "base/support/text.h"
+
+#include <QRegularExpression>
+#include <QSet>
+
+#include <algorithm>
+#include <array>
+#include <optional>
+#include <utility>
+
+namespace das {
+
+namespace {
+
+QString childKeyPath(const QString &path, const QString &key)
+{
+    return path.isEmpty() ? key : path + u'/' + key;
+}
+
+/// Records the first error found while reading a plan file. After an error, reading continues with
+/// empty values, so that the individual read functions need no error handling.
+class ReadErrorRecorder {
+public:
+    explicit ReadErrorRecorder(QString file) : m_planFilePath(std::move(file)) {}
+
+    /// Records an error at the key `path`, such as "nodes/0/ip", unless there is an error already.
+    void recordError(const QString &path, int line, const QString &reason)
+    {
+        if (!m_firstError)
+            m_firstError =
+                Error{path.isEmpty() ? reason : path + u": "_s + reason, m_planFilePath, line};
+    }
+    /// Overwrites the recorded error with a more helpful one, for example when a missing key turns
+    /// out to be misspelled.
+    void replaceError(const QString &path, int line, const QString &reason)
+    {
+        m_firstError.reset();
+        recordError(path, line, reason);
+    }
+    const std::optional<Error> &error() const { return m_firstError; }
+
+private:
+    QString m_planFilePath;
+    std::optional<Error> m_firstError;
+};
+
+/// The maximum number of nodes in a plan. Some validation rules compare all pairs of nodes, which
+/// already takes seconds at this size.
+constexpr std::size_t kMaxNodesPerPlan = 5000;
+
+/// Reads one JSON object of a plan file into the matching struct, such as a NodePlan. It is the
+/// visitor that visitPlanSection() calls for each member of the struct.
+class PlanSectionReader {
+public:
+    PlanSectionReader(ReadErrorRecorder &errorRecorder, const JsonNode &node, QString path)
+        : m_errorRecorder(errorRecorder),
+          m_objectKeyPath(std::move(path)),
+          m_object(node.kind == JsonNode::Kind::Object ? &node : nullptr),
+          m_line(node.line)
+    {
+        if (m_object == nullptr)
+            m_errorRecorder.recordError(m_objectKeyPath, m_line,
+                                        Text::tr("must be a JSON object: {...}"));
+    }
+
+    /// Returns the value of `key`, or an invalid QVariant if the key is absent.
+    ///
+    /// Records an error if the value does not have the same type as `prototype`. If `allowedValues`
+    /// is not empty, a value that it does not list is an error too.
+    QVariant value(const QString &key, const QVariant &prototype,
+                   const QStringList &allowedValues = {},
+                   KeyPresence presence = KeyPresence::Required)
+    {
+        const JsonNode *node = findValue(key, presence);
+        if (node == nullptr)
+            return {};
+        switch (prototype.typeId()) {
+        case QMetaType::Int:
+            return readNumber(key, *node);
+        case QMetaType::Bool:
+            if (node->kind != JsonNode::Kind::Bool)
+                recordKeyError(key, *node, Text::tr("must be true or false"));
+            return node->boolean;
+        case QMetaType::QStringList:
+            return readTextList(key, allowedValues);
+        case QMetaType::QVariantMap:
+            return readPoolOptions(key, *node);
+        default:
+            if (!allowedValues.isEmpty() && !allowedValues.contains(readText(key, *node)))
+                recordKeyError(key, *node,
+                               Text::tr("\"%1\" is not valid; use %2")
+                                   .arg(node->text, formatAllowedValues(allowedValues)));
+            return readText(key, *node);
+        }
+    }
+    void readSetting(const Setting &setting, void *section, KeyPresence presence)
+    {
+        const SettingAccessor &accessor = setting.accessor;
+        const QVariant jsonValue =
+            value(setting.key, accessor.read(section),
+                  accessor.allowedValues ? accessor.allowedValues() : QStringList(), presence);
+        if (jsonValue.isValid())
+            accessor.write(section, jsonValue);
+    }
+    void visitSettings(auto &section)
+    {
+        const SettingAccessor &typeSettingAccessor = settingDescriptions(section).front().accessor;
+        for (const Setting &setting : settingDescriptions(section)) {
+            const bool isRequiredByHBaseOrSvn =
+                setting.presence == KeyPresence::RequiredForHBaseOrSvn &&
+                typeSettingAccessor.read(&section) == typeSettingAccessor.allowedValues().first();
+            readSetting(setting, &section,
+                        isRequiredByHBaseOrSvn ? KeyPresence::Required : setting.presence);
+        }
+    }
+
+    void visitHostEntries(QLatin1StringView key, QList<HostEntry> &entries)
+    {
+        const JsonNode *node = findValue(key, KeyPresence::Optional);
+        if (node == nullptr)
+            return;
+        PlanSectionReader reader(m_errorRecorder, *node, childKeyPath(m_objectKeyPath, key));
+        for (const JsonMember &jsonMember : node->members)
+            entries.append({jsonMember.key, reader.readText(jsonMember.key, jsonMember.value)});
+    }
+    void visitObject(QLatin1StringView key, auto &section,
+                     KeyPresence presence = KeyPresence::Required)
+    {
+        readObject(key, section, presence,
+                   [](auto &reader, auto &target) { visitPlanSection(reader, target); });
+    }
+    void visitObject(QLatin1StringView key, auto &section, auto readFields)
+    {
+        readObject(key, section, KeyPresence::Required, readFields);
+    }
+    /// Reads a JSON object of named entries, such as "connections", into a list in file order.
+    /// Records an error if the object is empty.
+    template <typename Section>
+    void visitNamedObjects(QLatin1StringView key, QList<Section> &sections)
+    {
+        const JsonNode *node = findValue(key, KeyPresence::Required);
+        if (node == nullptr)
+            return;
+        const PlanSectionReader reader(m_errorRecorder, *node, path(key));
+        if (node->members.empty())
+            recordKeyError(key, *node, Text::tr("must contain at least one"));
+        else
+            sections.clear();
+        static const QRegularExpression entryNamePattern(
+            u"\\A[A-Za-z0-9][A-Za-z0-9._-]{0,60}\\z"_s);
+        for (const JsonMember &jsonMember : node->members) {
+            if (!entryNamePattern.match(jsonMember.key).hasMatch())
+                recordKeyError(
+                    key, *node,
+                    Text::tr("use only letters, digits, - and _, not \"%1\"").arg(jsonMember.key));
+            PlanSectionReader sectionReader(m_errorRecorder, jsonMember.value,
+                                            childKeyPath(path(key), jsonMember.key));
+            Section &section = sections.emplaceBack();
+            section.name = jsonMember.key;
+            visitPlanSection(sectionReader, section);
+            section.unknownKeys = sectionReader.unknownKeys();
+        }
+    }
+    template <typename Section>
+    void visitList(QLatin1StringView key, QList<Section> &sections)
+    {
+        const std::vector<JsonNode> &nodes = items(key, KeyPresence::Required);
+        if (nodes.size() > kMaxNodesPerPlan)
+            recordKeyError(key, nodes[kMaxNodesPerPlan],
+                           Text::tr("a cluster can have at most %1 nodes").arg(kMaxNodesPerPlan));
+        for (const JsonNode &node : nodes) {
+            PlanSectionReader reader(m_errorRecorder, node,
+                                     childKeyPath(path(key), QString::number(sections.size())));
+            visitPlanSection(reader, sections.emplaceBack());
+            sections.last().unknownKeys = reader.unknownKeys();
+        }
+    }
+
+    /// Returns the members of the JSON object that are not known plan settings.
+    ///
+    /// An unknown key may be a misspelling of a required key that was reported as missing. In that
+    /// case, the recorded error is replaced with "unknown key. Did you mean ...?".
+    QJsonObject unknownKeys()
+    {
+        QJsonObject unreadMembers;
+        for (const JsonMember &jsonMember :
+             m_object ? m_object->members : std::vector<JsonMember>()) {
+            if (m_recognizedKeys.contains(jsonMember.key))
+                continue;
+            unreadMembers.insert(jsonMember.key, jsonMember.value.toJsonValue());
+            // If this key of version 3.1 were ignored, an existing node would count as a new one.
+            if (jsonMember.key == "snapshot"_L1 && m_objectKeyPath.startsWith("nodes/"_L1))
+                recordKeyError(jsonMember.key, jsonMember.value,
+                               Text::tr("this key was removed; import the cluster again, over SSH "
+                                        "or from a copy of each node's configuration"));
+            if (!closestWord(jsonMember.key, {m_missingKey}).isEmpty())
+                m_errorRecorder.replaceError(
+                    path(jsonMember.key), jsonMember.line,
+                    Text::tr("unknown key. Did you mean \"%1\"?").arg(m_missingKey));
+        }
+        return unreadMembers;
+    }
+
+    void recordKeyError(const QString &key, const JsonNode &node, const QString &reason)
+    {
+        m_errorRecorder.recordError(path(key), node.line, reason);
+    }
+
+private:
+    QString path(const QString &key) const { return childKeyPath(m_objectKeyPath, key); }
+
+    static QString formatAllowedValues(QStringList allowedValues)
+    {
+        const QString lastQuotedValue = u'"' + allowedValues.takeLast() + u'"';
+        if (allowedValues.isEmpty())
+            return lastQuotedValue;
+        //: %1 is one or more allowed values, and %2 is the last one.
+        return Text::tr("%1 or %2")
+            .arg(u'"' + allowedValues.join(u"\", \""_s) + u'"', lastQuotedValue);
+    }
+
+    const JsonNode *findValue(const QString &key, KeyPresence presence)
+    {
+        m_recognizedKeys.insert(key);
+        if (m_object == nullptr)
+            return nullptr;
+        const JsonMember *jsonMember = m_object->member(key);
+        if (jsonMember == nullptr && presence == KeyPresence::Required &&
+            !m_errorRecorder.error()) {
+            m_errorRecorder.recordError(path(key), m_line, Text::tr("is missing"));
+            m_missingKey = key;
+        }
+        return jsonMember == nullptr ? nullptr : &jsonMember->value;
+    }
+    QString readText(const QString &key, const JsonNode &node)
+    {
+        if (node.kind != JsonNode::Kind::Text)
+            recordKeyError(key, node, Text::tr("must be text in quotes"));
+        return node.text;
+    }
+    int readNumber(const QString &key, const JsonNode &node)
+    {
+        if (node.kind != JsonNode::Kind::Integer)
+            recordKeyError(key, node, Text::tr("must be a whole number"));
+        else if (!std::in_range<int>(node.integerValue))
+            recordKeyError(key, node, Text::tr("is out of range"));
+        return int(node.integerValue);
+    }
+    QStringList readTextList(const QString &key, const QStringList &allowedValues)
+    {
+        QStringList texts;
+        for (const JsonNode &item : items(key, KeyPresence::Optional)) {
+            const QString keyPath = childKeyPath(key, QString::number(texts.size()));
+            if (!allowedValues.isEmpty() && !allowedValues.contains(item.text))
+                recordKeyError(keyPath, item,
+                               Text::tr("must be %1").arg(formatAllowedValues(allowedValues)));
+            texts.append(readText(keyPath, item));
+        }
+        return texts;
+    }
+    QVariant readPoolOption(const JsonMember &member)
+    {
+        // The server would replace ${name} with a system property (facts: files, values).
+        static const QRegularExpression invalidText(uR"(\A\s*\z|\p{C}|\$\{)"_s);
+        const QVariant option = value(member.key, poolOptionPrototypes()[member.key]);
+        if (member.key == "maxActive"_L1 && option.toInt() < 1)
+            recordKeyError(member.key, member.value, Text::tr("is out of range"));
+        else if (option.toString().contains(invalidText))
+            recordKeyError(member.key, member.value,
+                           Text::tr("must be one line of text without ${"));
+        return option;
+    }
+    /// Refuses an unknown name, because the server would silently ignore it.
+    QVariantMap readPoolOptions(const QString &key, const JsonNode &node)
+    {
+        PlanSectionReader reader(m_errorRecorder, node, path(key));
+        const QVariantMap &prototypes = poolOptionPrototypes();
+        QVariantMap options;
+        for (const JsonMember &member : node.members) {
+            const QString &name = member.key;
+            if (prototypes.contains(name))
+                options.insert(name, reader.readPoolOption(member));
+            else if (const QString meant = closestWord(name, prototypes.keys()); !meant.isEmpty())
+                reader.recordKeyError(name, member.value,
+                                      Text::tr("unknown key. Did you mean \"%1\"?").arg(meant));
+            else
+                reader.recordKeyError(name, member.value,
+                                      Text::tr("\"%1\" is not valid; use %2")
+                                          .arg(name, formatAllowedValues(prototypes.keys())));
+        }
+        return options;
+    }
+    const std::vector<JsonNode> &items(const QString &key, KeyPresence presence)
+    {
+        static const std::vector<JsonNode> emptyArray;
+        const JsonNode *node = findValue(key, presence);
+        if (node != nullptr && node->kind != JsonNode::Kind::Array)
+            recordKeyError(key, *node, Text::tr("must be a list [...]"));
+        return node == nullptr ? emptyArray : node->items;
+    }
+    void readObject(QLatin1StringView key, auto &section, KeyPresence presence, auto readFields)
+    {
+        static const JsonNode emptyObject = JsonNode::withKind(JsonNode::Kind::Object);
+        const JsonNode *node = findValue(key, presence);
+        if (node == nullptr && presence != KeyPresence::Required)
+            return;
+        PlanSectionReader reader(m_errorRecorder, node == nullptr ? emptyObject : *node, path(key));
+        readFields(reader, section);
+        section.unknownKeys = reader.unknownKeys();
+    }
+
+    ReadErrorRecorder &m_errorRecorder;
+    QString m_objectKeyPath;
+    const JsonNode *m_object;
+    int m_line;
+    QSet<QString> m_recognizedKeys;
+    QString m_missingKey; ///< The missing required key that caused the recorded error, if any.
+};
+
+/// Recursively checks the keys of a JSON tree, and records an error for a duplicate key or a key
+/// that contains "password". Skips the "hosts" object, because its keys are arbitrary host names.
+void rejectDuplicateAndPasswordKeys(ReadErrorRecorder &errorRecorder, const JsonNode &node,
+                                    const QString &path)
+{
+    QSet<QString> seenKeys;
+    for (const JsonMember &jsonMember : node.members) {
+        const QString keyPath = childKeyPath(path, jsonMember.key);
+        if (seenKeys.contains(jsonMember.key))
+            errorRecorder.recordError(keyPath, jsonMember.line, Text::tr("duplicate key"));
+        seenKeys.insert(jsonMember.key);
+        if (jsonMember.key.contains("password"_L1, Qt::CaseInsensitive))
+            errorRecorder.recordError(
+                keyPath, jsonMember.line,
+                Text::tr(
+                    "a plan cannot contain a password; use --secrets FILE or the environment"));
+        if (keyPath != "hosts"_L1)
+            rejectDuplicateAndPasswordKeys(errorRecorder, jsonMember.value, keyPath);
+    }
+    for (std::size_t i = 0; i < node.items.size(); ++i)
+        rejectDuplicateAndPasswordKeys(errorRecorder, node.items[i],
+                                       childKeyPath(path, QString::number(i)));
+}
+
+/// Checks the "format" and "version" keys and returns the format version of the plan file.
+int readFormatVersion(PlanSectionReader &root, const JsonNode &tree)
+{
+    root.value("format"_L1, QString(), {u"das-setup-plan"_s});
+    constexpr int kCurrentFormatVersion = 2;
+    const QVariant jsonValue = root.value("version"_L1, kCurrentFormatVersion);
+    const int version = jsonValue.isValid() ? jsonValue.toInt() : kCurrentFormatVersion;
+    if (version < 1 || version > kCurrentFormatVersion)
+        root.recordKeyError(u"version"_s, tree.member(u"version")->value,
+                            Text::tr("%1 is not supported; this program supports versions up to %2")
+                                .arg(version)
+                                .arg(kCurrentFormatVersion));
+    return version;
+}
+
+void readVersion1DatabaseNames(PlanSectionReader &namesReader, ClusterPlan &plan)
+{
+    const QString server = plan.connection().name;
+    for (const SharedDatabase &sharedDatabase : sharedDatabases()) {
+        Database &database = plan.databases.*sharedDatabase.member;
+        const KeyPresence presence =
+            sharedDatabase.isNeededBy(plan) ? KeyPresence::Required : KeyPresence::Optional;
+        if (sharedDatabase.presence == KeyPresence::Required || sharedDatabase.isEventStoreDatabase)
+            database.name =
+                namesReader.value(sharedDatabase.key, QString(), {}, presence).toString();
+        if (!database.name.isEmpty())
+            database.connection = server;
+    }
+    plan.databases.local.connection = server;
+}
+
+/// Reads a plan file in the old format version 1. That format has a single database server, under
+/// the key "mysql", and stores only the name of each database.
+void readVersion1Plan(PlanSectionReader &root, ClusterPlan &plan)
+{
+    const QLatin1StringView mySqlSectionKey = defaultDatabaseType().name;
+    root.visitSettings(plan);
+    root.visitObject(mySqlSectionKey, plan.connection(),
+                     [&plan, mySqlSectionKey](PlanSectionReader &reader, auto &connection) {
+                         connection.name = mySqlSectionKey;
+                         // Skip the first setting, which is the database server type. Version 1
+                         // plan files supported only MySQL and have no such key.
+                         for (const Setting &setting : settingDescriptions(connection).subspan(1)) {
+                             if (setting.presence != KeyPresence::OmittedIfDefault)
+                                 reader.readSetting(setting, &connection, setting.presence);
+                         }
+                         reader.visitObject("databases"_L1, plan.databases,
+                                            [&plan](PlanSectionReader &names, auto &) {
+                                                readVersion1DatabaseNames(names, plan);
+                                            });
+                     });
+    visitVersionIndependentSections(root, plan);
+}
+
+/// Records an error if a database names a connection that does not exist. Without this check, the
+/// database would silently use the plan's first connection.
+void checkConnectionReferences(ReadErrorRecorder &errorRecorder, const JsonNode &tree,
+                               const ClusterPlan &plan)
+{
+    const JsonMember *databases = tree.member(u"databases"_s);
+    for (const JsonMember &databaseMember :
+         databases ? databases->value.members : std::vector<JsonMember>()) {
+        const JsonMember *connectionMember = databaseMember.value.member(u"connection"_s);
+        QStringList connectionNames;
+        for (const DatabaseConnection &connection : plan.connections)
+            connectionNames.append(connection.name);
+        if (connectionMember != nullptr && !connectionMember->value.text.isEmpty() &&
+            !connectionNames.contains(connectionMember->value.text))
+            errorRecorder.recordError(
+                u"databases/%1/connection"_s.arg(databaseMember.key), connectionMember->value.line,
+                Text::tr("\"%1\" is not valid; use %2")
+                    .arg(connectionMember->value.text, connectionNames.join(u", "_s)));
+    }
+}
+
+/// Records an error if the Spark master URL, the config registry path or HBase's path in ZooKeeper
+/// has a format that the WSO2 products do not accept (facts: files, values).
+void checkValueFormats(ReadErrorRecorder &errorRecorder, const JsonNode &tree)
+{
+    struct SettingFormatRule {
+        QLatin1StringView section;
+        QLatin1StringView key;
+        bool (*isValid)(const QString &value);
+        QLatin1StringView example;
+    };
+    constexpr auto startsWithSlash = [](const QString &value) { return value.startsWith(u'/'); };
+    constexpr std::array kSettingFormatRules{
+        SettingFormatRule{"spark"_L1, "master"_L1, isExternalSparkUrl, "spark://host:port"_L1},
+        SettingFormatRule{"registry"_L1, "configPath"_L1, startsWithSlash, "/_system/config"_L1},
+        SettingFormatRule{"eventStore"_L1, "znodeParent"_L1, startsWithSlash, "/hbase"_L1}};
+    for (const SettingFormatRule &format : kSettingFormatRules) {
+        const JsonMember *section = tree.member(QString(format.section));
+        const JsonMember *value =
+            section == nullptr ? nullptr : section->value.member(QString(format.key));
+        if (value != nullptr && !format.isValid(value->value.text))
+            errorRecorder.recordError(childKeyPath(format.section, format.key), value->value.line,
+                                      Text::tr("\"%1\" is not valid; use %2")
+                                          .arg(value->value.text, u'"' + format.example + u'"'));
+    }
+}
+
+/// Users add a node by copying the entry of an imported one. The copy was not imported, so it must
+/// not start from the other node's files.
+void forgetRepeatedOrigins(QList<NodePlan> &nodes)
+{
+    QSet<std::pair<QString, QString>> origins;
+    for (const NodePlan &node : std::as_const(nodes)) {
+        if (node.importedFrom == node.home)
+            origins.insert({node.importedFrom, node.localFolder});
+    }
+    for (NodePlan &node : nodes) {
+        const std::pair origin(node.importedFrom, node.localFolder);
+        if (origins.contains(origin) && node.importedFrom != node.home)
+            node.importedFrom.clear();
+        origins.insert(origin);
+    }
+}
+
+} // namespace
+
+Result<ClusterPlan> planFromJson(const QByteArray &json, const QString &file)
+{
+    const Result<JsonNode> tree = parseJson(json, file);
+    if (!tree)
+        return tl::unexpected(tree.error());
+    ReadErrorRecorder errorRecorder(file);
+    rejectDuplicateAndPasswordKeys(errorRecorder, *tree, {});
+    PlanSectionReader root(errorRecorder, *tree, {});
+    const int version = readFormatVersion(root, *tree);
+    ClusterPlan plan;
+    // Read the "eventStore" section first, because it decides which other keys are required. The
+    // plan file needs an event database only if the events are not stored in HBase.
+    root.visitObject("eventStore"_L1, plan.eventStore);
+    if (version == 1)
+        readVersion1Plan(root, plan);
+    else
+        visitPlanSection(root, plan);
+    if (version > 1) {
+        checkConnectionReferences(errorRecorder, *tree, plan);
+        checkValueFormats(errorRecorder, *tree);
+    }
+    forgetRepeatedOrigins(plan.nodes);
+    plan.unknownKeys = root.unknownKeys();
+    if (errorRecorder.error())
+        return tl::unexpected(*errorRecorder.error());
+    return plan;
+}
+
+} // namespace das

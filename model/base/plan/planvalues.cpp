@@ -1,0 +1,164 @@
+#include "base/plan/planvalues.h"
+
+namespace das {
+
+namespace {
+
+constexpr Setting kHostAddressSetting{
+    .key = {},
+    .accessor = {
+        [](const void *entry) { return QVariant(static_cast<const HostEntry *>(entry)->address); },
+        [](void *entry, const QVariant &value) {
+            static_cast<HostEntry *>(entry)->address = value.toString();
+        }}};
+
+/// A visitor that calls `callback` for each value of a plan, with the value's path such as
+/// "nodes/1/port". If `requestedPlanKey` is not empty, only the value with that path is visited.
+template <typename Callback>
+class PlanValueVisitor {
+public:
+    PlanValueVisitor(QString requestedPlanKey, Callback callback)
+        : m_requestedPlanKey(std::move(requestedPlanKey)),
+          m_onValueVisited(callback)
+    {
+    }
+
+    void visitSettings(auto &section)
+    {
+        for (const Setting &setting : settingDescriptions(section))
+            visitValue(m_planKeyPrefix + setting.key, setting, &section);
+    }
+    void visitHostEntries(QLatin1StringView key, auto &entries)
+    {
+        for (auto &entry : entries)
+            visitValue(key + u'/' + entry.name, kHostAddressSetting, &entry);
+    }
+    void visitObject(const QString &key, auto &section, KeyPresence /*presence*/ = {})
+    {
+        const QString parentKeyPrefix =
+            std::exchange(m_planKeyPrefix, m_planKeyPrefix + key + u'/');
+        if (m_requestedPlanKey.isEmpty() || m_requestedPlanKey.startsWith(m_planKeyPrefix))
+            visitPlanSection(*this, section);
+        m_planKeyPrefix = parentKeyPrefix;
+    }
+    void visitList(QLatin1StringView key, auto &sections)
+    {
+        const qsizetype requestedNodeIndex = m_requestedPlanKey.section(u'/', 1, 1).toInt();
+        for (qsizetype i = 0; i < sections.size(); ++i) {
+            if (m_requestedPlanKey.isEmpty() || i == requestedNodeIndex)
+                visitObject(key + u'/' + QString::number(i), sections[i]);
+        }
+    }
+    void visitNamedObjects(QLatin1StringView key, auto &sections)
+    {
+        if (m_requestedPlanKey.startsWith(key + u"/*/"_s))
+            return visitObject(key + u"/*"_s, sections.first());
+        for (auto &section : sections)
+            visitObject(key + u'/' + section.name, section);
+    }
+
+private:
+    void visitValue(const QString &planKey, const Setting &setting, auto *section)
+    {
+        if (m_requestedPlanKey.isEmpty() || m_requestedPlanKey == planKey)
+            m_onValueVisited(planKey, setting, section);
+    }
+
+    QString m_requestedPlanKey;
+    Callback m_onValueVisited;
+    QString m_planKeyPrefix;
+};
+
+QList<PlanValue> collectMatchingPlanValues(const ClusterPlan &plan, const QString &requestedPlanKey)
+{
+    QList<PlanValue> values;
+    PlanValueVisitor visitor(
+        requestedPlanKey, [&](const QString &planKey, const Setting &setting, const void *section) {
+            values.append({planKey, &setting, setting.accessor.read(section)});
+        });
+    visitPlanSection(visitor, plan);
+    return values;
+}
+
+} // namespace
+
+bool PlanValue::isText() const
+{
+    return setting->accessor.allowedValues == nullptr &&
+           (value.typeId() == QMetaType::QString || value.typeId() == QMetaType::QStringList);
+}
+
+QList<PlanValue> allPlanValues(const ClusterPlan &plan)
+{
+    return collectMatchingPlanValues(plan, {});
+}
+
+std::optional<PlanValue> valueAt(const ClusterPlan &plan, const QString &planKey)
+{
+    const QList<PlanValue> matchingValues =
+        planKey.isEmpty() ? QList<PlanValue>() : collectMatchingPlanValues(plan, planKey);
+    return matchingValues.isEmpty() ? std::nullopt : std::optional(matchingValues.last());
+}
+
+void setValueAt(ClusterPlan &plan, const QString &planKey, const QVariant &value)
+{
+    PlanValueVisitor visitor(planKey,
+                             [&](const QString & /*planKey*/, const Setting &setting,
+                                 void *section) { setting.accessor.write(section, value); });
+    if (!planKey.isEmpty())
+        visitPlanSection(visitor, plan);
+}
+
+const Setting *settingForPlanKey(const QString &planKey)
+{
+    ClusterPlan plan;
+    plan.nodes.append(NodePlan());
+    const QString key = planKey.section(u'/', -1);
+    const std::optional<PlanValue> matchingValues =
+        valueAt(plan, planKey.startsWith("nodes/"_L1)         ? u"nodes/0/"_s + key
+                      : planKey.startsWith("connections/"_L1) ? u"connections/*/"_s + key
+                                                              : planKey);
+    return matchingValues ? matchingValues->setting : nullptr;
+}
+
+QString valueToText(const QVariant &value)
+{
+    if (value.typeId() == QMetaType::QVariantMap) {
+        const QVariantMap options = value.toMap();
+        QStringList assignments;
+        for (const auto &[name, option] : options.asKeyValueRange())
+            assignments.append(name + u'=' + option.toString());
+        return assignments.join(u", "_s);
+    }
+    return value.typeId() == QMetaType::QStringList ? value.toStringList().join(u',')
+                                                    : value.toString();
+}
+
+QVariant valueFromText(const QString &text, const PlanValue &currentValueOfSetting)
+{
+    switch (currentValueOfSetting.value.typeId()) {
+    case QMetaType::Bool:
+        return text == "true"_L1;
+    case QMetaType::Int: {
+        if (text.isEmpty() &&
+            currentValueOfSetting.setting->presence == KeyPresence::OmittedIfDefault)
+            return currentValueOfSetting.value;
+        bool isNumber = false;
+        const int number = text.trimmed().toInt(&isNumber);
+        return isNumber ? QVariant(number) : QVariant();
+    }
+    case QMetaType::QStringList: {
+        QStringList items = text.split(u',', Qt::SkipEmptyParts);
+        for (QString &item : items)
+            item = item.trimmed();
+        return items;
+    }
+    default:
+        return currentValueOfSetting.isText() ||
+                       currentValueOfSetting.setting->accessor.allowedValues().contains(text)
+                   ? QVariant(text)
+                   : QVariant();
+    }
+}
+
+} // namespace das

@@ -1,0 +1,111 @@
+#include "base/plan/secretsfile.h"
+
+#include "base/plan/jsontree.h"
+#include "base/support/fileio.h"
+#include "base/support/text.h"
+
+#include <QDir>
+#include <QFileInfo>
+#include <QJsonDocument>
+#include <QRandomGenerator>
+
+namespace das {
+
+namespace {
+
+/// Returns whether `key` is a valid name for a password in the secrets file, such as "svn.password"
+/// or "connections.NAME.password".
+bool isPasswordName(const QString &key)
+{
+    const bool isConnectionOrDatabaseKey =
+        key.startsWith("connections."_L1) || key.startsWith("databases."_L1);
+    return environmentVariableForPassword(key) != nullptr || key == kSshPasswordName ||
+           (isConnectionOrDatabaseKey && key.endsWith(".password"_L1) && key.count(u'.') >= 2);
+}
+
+} // namespace
+
+Result<Secrets> readSecretsFile(const QString &path)
+{
+    const Result<QByteArray> bytes = readFile(path);
+    if (!bytes)
+        return tl::unexpected(bytes.error());
+    constexpr QFileDevice::Permissions kGroupAndOtherAccess =
+        QFileDevice::ReadGroup | QFileDevice::WriteGroup | QFileDevice::ReadOther |
+        QFileDevice::WriteOther;
+    if (QFileInfo(path).permissions() & kGroupAndOtherAccess)
+        return fail(Text::tr("other users can access this file; run chmod 600 on it"), path);
+    const Result<JsonNode> secretsJson = parseJson(*bytes, path);
+    if (!secretsJson)
+        return tl::unexpected(secretsJson.error());
+    if (secretsJson->kind != JsonNode::Kind::Object)
+        return fail(Text::tr("must be a JSON object: {...}"), path, secretsJson->line);
+    Secrets secrets;
+    for (const JsonMember &passwordEntry : secretsJson->members) {
+        if (!isPasswordName(passwordEntry.key))
+            return fail(
+                Text::tr("unknown key; use %1 and %2").arg(kDatabasePasswordName, kSvnPasswordName),
+                path, passwordEntry.line);
+        if (passwordEntry.value.kind != JsonNode::Kind::Text)
+            return fail(Text::tr("%1: must be text in quotes").arg(passwordEntry.key), path,
+                        passwordEntry.line);
+        if (secrets.contains(passwordEntry.key))
+            return fail(Text::tr("%1: duplicate key").arg(passwordEntry.key), path,
+                        passwordEntry.line);
+        secrets.insert(passwordEntry.key, passwordEntry.value.text);
+    }
+    return secrets;
+}
+
+QString generatePassword()
+{
+    // Characters that look alike are left out, because users may have to type the password.
+    constexpr QLatin1StringView kPasswordAlphabet{
+        "abcdefghijkmnpqrstuvwxyzABCDEFGHJKLMNPQRSTUVWXYZ23456789"};
+    constexpr qsizetype kPasswordLength = 20;
+    QString password;
+    while (password.size() < kPasswordLength)
+        password +=
+            kPasswordAlphabet[QRandomGenerator::system()->bounded(int(kPasswordAlphabet.size()))];
+    return password;
+}
+
+QStringList generatedPasswordNames(const ClusterPlan &plan)
+{
+    QStringList names;
+    if (plan.security.hasCustomAdminPassword)
+        names.append(kAdminPasswordName);
+    if (!plan.security.keystore.isEmpty())
+        names.append(kKeystorePasswordName);
+    return names;
+}
+
+QString secretsFilePathForPlan(const QString &planFile)
+{
+    const QFileInfo plan(planFile);
+    return QDir::cleanPath(plan.dir().filePath(plan.completeBaseName() + u".secrets.json"_s));
+}
+
+Result<Secrets> readSecretsFileOfPlan(const QString &planFile)
+{
+    if (planFile.isEmpty() || !QFileInfo::exists(secretsFilePathForPlan(planFile)))
+        return Secrets();
+    return readSecretsFile(secretsFilePathForPlan(planFile));
+}
+
+Result<> saveSecretForPlan(const QString &planFile, const QString &name, const QString &password)
+{
+    if (!QFileInfo(planFile).isFile())
+        return fail(Text::tr("is not a regular file, so %1 cannot be saved beside it").arg(name),
+                    planFile);
+    return readSecretsFileOfPlan(planFile).and_then([&](const Secrets &savedSecrets) {
+        QJsonObject secretsObject;
+        for (const auto &[savedName, savedPassword] : savedSecrets.asKeyValueRange())
+            secretsObject.insert(savedName, savedPassword);
+        secretsObject.insert(name, password);
+        return writeFile(secretsFilePathForPlan(planFile), QJsonDocument(secretsObject).toJson(),
+                         kPrivateFileMode);
+    });
+}
+
+} // namespace das

@@ -1,0 +1,104 @@
+#pragma once
+
+/// \file
+/// Describes every setting of a plan: its key, label, help text and accessors. These descriptions
+/// drive the plan file reader and writer, the wizard's forms and node table, and the import. They
+/// also supply the template variables of product profiles.
+#include "base/plan/clusterplan.h"
+#include "base/plan/databases.h"
+
+#include <QVariant>
+
+#include <span>
+
+namespace das {
+
+/// Reads and writes one data member of a plan struct, such as NodePlan::port. The value is a
+/// QString, an int, a bool, a QStringList, or a QVariantMap for the pool settings. An enumeration
+/// is represented by its keyword in the plan file.
+struct SettingAccessor {
+    QVariant (*read)(const void *section);
+    void (*write)(void *section, const QVariant &value);
+    /// Returns the keywords that the setting accepts. Null if the setting accepts any value.
+    QStringList (*allowedValues)() = nullptr;
+};
+
+/// Describes one setting of the plan: how it is stored, labeled and accessed.
+struct Setting {
+    /// The JSON key within the enclosing object, such as "masterCount".
+    QLatin1StringView key;
+    SettingAccessor accessor;
+    KeyPresence presence = KeyPresence::Required;
+    /// The untranslated label of the input field. An ampersand marks the keyboard mnemonic.
+    const char *label = nullptr;
+    /// The untranslated help text, which explains what the setting configures.
+    const char *help = nullptr;
+    /// The lowest number that the input field accepts. Reading a plan file does not enforce it.
+    int minimum = 0;
+    /// The highest number that the input field accepts. Reading a plan file does not enforce it.
+    int maximum = 65535;
+    /// The untranslated name of the setting outside its form, such as "Database host". It is null
+    /// if `label` is clear on its own.
+    const char *title = nullptr;
+};
+
+/// Returns the descriptions of all settings of a plan struct, in the order of the plan file. The
+/// argument only selects the overload; its value is ignored.
+std::span<const Setting> settingDescriptions(const ClusterPlan &);
+std::span<const Setting> settingDescriptions(const DatabaseConnection &);
+std::span<const Setting> settingDescriptions(const Database &);
+std::span<const Setting> settingDescriptions(const RegistryMountPlan &);
+std::span<const Setting> settingDescriptions(const EventStorePlan &);
+std::span<const Setting> settingDescriptions(const DeploymentSyncPlan &);
+std::span<const Setting> settingDescriptions(const ClusterSettings &);
+std::span<const Setting> settingDescriptions(const SparkPlan &);
+std::span<const Setting> settingDescriptions(const EventProcessorPlan &);
+std::span<const Setting> settingDescriptions(const SecurityPlan &);
+std::span<const Setting> settingDescriptions(const SshPlan &);
+std::span<const Setting> settingDescriptions(const NodePlan &);
+
+/// Passes the sections of a plan file from "eventStore" onward to `visitor`. These sections are the
+/// same in file format versions 1 and 2, so both versions share this function.
+void visitVersionIndependentSections(auto &visitor, auto &plan)
+{
+    visitor.visitObject("eventStore"_L1, plan.eventStore);
+    visitor.visitHostEntries("hosts"_L1, plan.hosts);
+    visitor.visitObject("deploymentSync"_L1, plan.deploymentSync);
+    visitor.visitObject("cluster"_L1, plan.cluster);
+    visitor.visitObject("spark"_L1, plan.spark);
+    visitor.visitObject("eventProcessor"_L1, plan.eventProcessor, KeyPresence::Optional);
+    visitor.visitObject("security"_L1, plan.security, KeyPresence::OmittedIfDefault);
+    visitor.visitObject("ssh"_L1, plan.ssh, KeyPresence::OmittedIfDefault);
+    visitor.visitList("nodes"_L1, plan.nodes);
+}
+
+/// Passes the members of `section`, which is the plan or one of its nested structs, to `visitor` in
+/// the order of the plan file.
+///
+/// The visitor needs these functions:
+/// - visitSettings() for the plain values of a struct
+/// - visitObject() for a nested struct
+/// - visitNamedObjects() for structs keyed by name
+/// - visitList() for an array of structs
+/// - visitHostEntries() for the hosts table
+template <typename Section>
+void visitPlanSection(auto &visitor, Section &section)
+{
+    using NonConstSection = std::remove_const_t<Section>;
+    if constexpr (std::is_same_v<NonConstSection, Databases>) {
+        for (const SharedDatabase &sharedDatabase : sharedDatabases())
+            visitor.visitObject(sharedDatabase.key, section.*sharedDatabase.member,
+                                sharedDatabase.presence);
+        visitor.visitObject("local"_L1, section.local, KeyPresence::Optional);
+    } else {
+        visitor.visitSettings(section);
+    }
+    if constexpr (std::is_same_v<NonConstSection, ClusterPlan>) {
+        visitor.visitNamedObjects("connections"_L1, section.connections);
+        visitor.visitObject("databases"_L1, section.databases);
+        visitor.visitObject("registry"_L1, section.registry, KeyPresence::OmittedIfDefault);
+        visitVersionIndependentSections(visitor, section);
+    }
+}
+
+} // namespace das

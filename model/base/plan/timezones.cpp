@@ -1,0 +1,154 @@
+#include "base/plan/timezones.h"
+
+#include "base/support/text.h"
+
+#include <QDateTime>
+#include <QRegularExpression>
+#include <QTimeZone>
+
+#include <algorithm>
+
+namespace das {
+
+namespace {
+
+struct TimeZoneArea {
+    const char *prefix;
+    const char *places; ///< The rest of each name, separated by spaces.
+};
+
+/// The names of release 2015a of the tz database that Java has. This computer's own list does not
+/// serve, because it has later names too.
+constexpr TimeZoneArea kTimeZoneAreas[]{
+    {"", "CET CST6CDT Cuba EET EST5EDT Egypt Eire GB GB-Eire GMT GMT0 Greenwich Hongkong Iceland "
+         "Iran Israel Jamaica Japan Kwajalein Libya MET MST7MDT NZ NZ-CHAT Navajo PRC PST8PDT "
+         "Poland Portugal ROK Singapore Turkey UCT UTC Universal W-SU WET Zulu"},
+    {"Africa/",
+     "Abidjan Accra Addis_Ababa Algiers Asmara Asmera Bamako Bangui Banjul Bissau Blantyre "
+     "Brazzaville Bujumbura Cairo Casablanca Ceuta Conakry Dakar Dar_es_Salaam Djibouti Douala "
+     "El_Aaiun Freetown Gaborone Harare Johannesburg Juba Kampala Khartoum Kigali Kinshasa "
+     "Lagos Libreville Lome Luanda Lubumbashi Lusaka Malabo Maputo Maseru Mbabane Mogadishu "
+     "Monrovia Nairobi Ndjamena Niamey Nouakchott Ouagadougou Porto-Novo Sao_Tome Timbuktu "
+     "Tripoli Tunis Windhoek"},
+    {"America/",
+     "Adak Anchorage Anguilla Antigua Araguaina Argentina/Buenos_Aires Argentina/Catamarca "
+     "Argentina/ComodRivadavia Argentina/Cordoba Argentina/Jujuy Argentina/La_Rioja "
+     "Argentina/Mendoza Argentina/Rio_Gallegos Argentina/Salta Argentina/San_Juan "
+     "Argentina/San_Luis Argentina/Tucuman Argentina/Ushuaia Aruba Asuncion Atikokan Atka "
+     "Bahia Bahia_Banderas Barbados Belem Belize Blanc-Sablon Boa_Vista Bogota Boise "
+     "Buenos_Aires Cambridge_Bay Campo_Grande Cancun Caracas Catamarca Cayenne Cayman Chicago "
+     "Chihuahua Coral_Harbour Cordoba Costa_Rica Creston Cuiaba Curacao Danmarkshavn Dawson "
+     "Dawson_Creek Denver Detroit Dominica Edmonton Eirunepe El_Salvador Ensenada Fort_Wayne "
+     "Fortaleza Glace_Bay Godthab Goose_Bay Grand_Turk Grenada Guadeloupe Guatemala Guayaquil "
+     "Guyana Halifax Havana Hermosillo Indiana/Indianapolis Indiana/Knox Indiana/Marengo "
+     "Indiana/Petersburg Indiana/Tell_City Indiana/Vevay Indiana/Vincennes Indiana/Winamac "
+     "Indianapolis Inuvik Iqaluit Jamaica Jujuy Juneau Kentucky/Louisville Kentucky/Monticello "
+     "Knox_IN Kralendijk La_Paz Lima Los_Angeles Louisville Lower_Princes Maceio Managua "
+     "Manaus Marigot Martinique Matamoros Mazatlan Mendoza Menominee Merida Metlakatla "
+     "Mexico_City Miquelon Moncton Monterrey Montevideo Montreal Montserrat Nassau New_York "
+     "Nipigon Nome Noronha North_Dakota/Beulah North_Dakota/Center North_Dakota/New_Salem "
+     "Ojinaga Panama Pangnirtung Paramaribo Phoenix Port-au-Prince Port_of_Spain Porto_Acre "
+     "Porto_Velho Puerto_Rico Rainy_River Rankin_Inlet Recife Regina Resolute Rio_Branco "
+     "Rosario Santa_Isabel Santarem Santiago Santo_Domingo Sao_Paulo Scoresbysund Shiprock "
+     "Sitka St_Barthelemy St_Johns St_Kitts St_Lucia St_Thomas St_Vincent Swift_Current "
+     "Tegucigalpa Thule Thunder_Bay Tijuana Toronto Tortola Vancouver Virgin Whitehorse "
+     "Winnipeg Yakutat Yellowknife"},
+    {"Antarctica/",
+     "Casey Davis DumontDUrville Macquarie Mawson McMurdo Palmer Rothera South_Pole Syowa "
+     "Troll Vostok"},
+    {"Arctic/", "Longyearbyen"},
+    {"Asia/",
+     "Aden Almaty Amman Anadyr Aqtau Aqtobe Ashgabat Ashkhabad Baghdad Bahrain Baku Bangkok "
+     "Beirut Bishkek Brunei Calcutta Chita Choibalsan Chongqing Chungking Colombo Dacca "
+     "Damascus Dhaka Dili Dubai Dushanbe Gaza Harbin Hebron Ho_Chi_Minh Hong_Kong Hovd Irkutsk "
+     "Istanbul Jakarta Jayapura Jerusalem Kabul Kamchatka Karachi Kashgar Kathmandu Katmandu "
+     "Khandyga Kolkata Krasnoyarsk Kuala_Lumpur Kuching Kuwait Macao Macau Magadan Makassar "
+     "Manila Muscat Nicosia Novokuznetsk Novosibirsk Omsk Oral Phnom_Penh Pontianak Pyongyang "
+     "Qatar Qyzylorda Rangoon Riyadh Saigon Sakhalin Samarkand Seoul Shanghai Singapore "
+     "Srednekolymsk Taipei Tashkent Tbilisi Tehran Tel_Aviv Thimbu Thimphu Tokyo Ujung_Pandang "
+     "Ulaanbaatar Ulan_Bator Urumqi Ust-Nera Vientiane Vladivostok Yakutsk Yekaterinburg "
+     "Yerevan"},
+    {"Atlantic/",
+     "Azores Bermuda Canary Cape_Verde Faeroe Faroe Jan_Mayen Madeira Reykjavik South_Georgia "
+     "St_Helena Stanley"},
+    {"Australia/",
+     "ACT Adelaide Brisbane Broken_Hill Canberra Currie Darwin Eucla Hobart LHI Lindeman "
+     "Lord_Howe Melbourne NSW North Perth Queensland South Sydney Tasmania Victoria West "
+     "Yancowinna"},
+    {"Brazil/", "Acre DeNoronha East West"},
+    {"Canada/", "Atlantic Central Eastern Mountain Newfoundland Pacific Saskatchewan Yukon"},
+    {"Chile/", "Continental EasterIsland"},
+    {"Etc/",
+     "GMT GMT+0 GMT+1 GMT+10 GMT+11 GMT+12 GMT+2 GMT+3 GMT+4 GMT+5 GMT+6 GMT+7 GMT+8 GMT+9 "
+     "GMT-0 GMT-1 GMT-10 GMT-11 GMT-12 GMT-13 GMT-14 GMT-2 GMT-3 GMT-4 GMT-5 GMT-6 GMT-7 GMT-8 "
+     "GMT-9 GMT0 Greenwich UCT UTC Universal Zulu"},
+    {"Europe/",
+     "Amsterdam Andorra Athens Belfast Belgrade Berlin Bratislava Brussels Bucharest Budapest "
+     "Busingen Chisinau Copenhagen Dublin Gibraltar Guernsey Helsinki Isle_of_Man Istanbul "
+     "Jersey Kaliningrad Kiev Lisbon Ljubljana London Luxembourg Madrid Malta Mariehamn Minsk "
+     "Monaco Moscow Nicosia Oslo Paris Podgorica Prague Riga Rome Samara San_Marino Sarajevo "
+     "Simferopol Skopje Sofia Stockholm Tallinn Tirane Tiraspol Uzhgorod Vaduz Vatican Vienna "
+     "Vilnius Volgograd Warsaw Zagreb Zaporozhye Zurich"},
+    {"Indian/",
+     "Antananarivo Chagos Christmas Cocos Comoro Kerguelen Mahe Maldives Mauritius Mayotte "
+     "Reunion"},
+    {"Mexico/", "BajaNorte BajaSur General"},
+    {"Pacific/",
+     "Apia Auckland Bougainville Chatham Chuuk Easter Efate Enderbury Fakaofo Fiji Funafuti "
+     "Galapagos Gambier Guadalcanal Guam Honolulu Johnston Kiritimati Kosrae Kwajalein Majuro "
+     "Marquesas Midway Nauru Niue Norfolk Noumea Pago_Pago Palau Pitcairn Pohnpei Ponape "
+     "Port_Moresby Rarotonga Saipan Samoa Tahiti Tarawa Tongatapu Truk Wake Wallis Yap"},
+    {"US/", "Alaska Aleutian Arizona Central East-Indiana Eastern Hawaii Indiana-Starke Michigan "
+            "Mountain Pacific Samoa"},
+};
+
+/// Returns the zone with this name, which is invalid if this computer lacks it. UTC and fixed
+/// offsets need no time zone database.
+QTimeZone timeZoneNamed(const QString &name)
+{
+    static const QRegularExpression fixedOffset(
+        uR"(\A(?:(?:Etc/)?(?:UTC|UCT|GMT|Universal|Zulu)|GMT([+-])(\d\d?):?(\d\d)?)\z)"_s);
+    const QRegularExpressionMatch match = fixedOffset.match(name);
+    // Qt 6.4 takes an unknown word such as "IST" for a POSIX rule with the offset 0.
+    if (!match.hasMatch())
+        return name.contains(u'/') ? QTimeZone(name.toUtf8()) : QTimeZone();
+    const int seconds = match.captured(2).toInt() * 3600 + match.captured(3).toInt() * 60;
+    return QTimeZone(match.captured(1) == u'-' ? -seconds : seconds);
+}
+
+} // namespace
+
+const QStringList &javaTimeZoneNames()
+{
+    static const QStringList names = [] {
+        QStringList all;
+        for (const TimeZoneArea &area : kTimeZoneAreas) {
+            for (const QString &place : QString::fromLatin1(area.places).split(u' '))
+                all.append(QLatin1StringView(area.prefix) + place);
+        }
+        all.sort();
+        return all;
+    }();
+    return names;
+}
+
+bool isSameTimeZone(const QString &first, const QString &second)
+{
+    if (first == second)
+        return true;
+    const QTimeZone firstZone = timeZoneNamed(first);
+    const QTimeZone secondZone = timeZoneNamed(second);
+    if (!firstZone.isValid() || !secondZone.isValid())
+        return false;
+    const QDateTime now = QDateTime::currentDateTimeUtc();
+    QList<QDateTime> moments{now};
+    for (const QTimeZone &zone : {firstZone, secondZone}) {
+        for (const QTimeZone::OffsetData &transition : zone.transitions(now, now.addYears(1)))
+            moments.append(transition.atUtc);
+    }
+    return std::ranges::all_of(moments, [&](const QDateTime &moment) {
+        return firstZone.offsetFromUtc(moment) == secondZone.offsetFromUtc(moment);
+    });
+}
+
+} // namespace das

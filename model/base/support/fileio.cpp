@@ -1,0 +1,135 @@
+#include "base/support/fileio.h"
+
+#include "base/support/text.h"
+
+#include <QFile>
+#include <QFileInfo>
+#include <QTemporaryFile>
+
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <cerrno>
+#include <cstdio>
+#include <cstring>
+
+namespace das {
+
+namespace {
+
+constexpr qint64 kBytesPerMebibyte = 1024LL * 1024;
+/// The number of bytes per read. It is small because every read allocates a buffer of this size.
+constexpr qint64 kReadChunkBytes = 16LL * 1024;
+
+tl::unexpected<Error> writeError(const QString &path)
+{
+    const QString reason = QString::fromLocal8Bit(std::strerror(errno));
+    return fail(Text::tr("cannot be written: %1").arg(reason), path);
+}
+
+/// Returns whether `path` is under /dev or /proc, such as /dev/stdout, where a file cannot be
+/// replaced by renaming. /dev/shm is an exception because it contains regular files.
+bool isDevOrProcPath(const QString &path)
+{
+    return (path.startsWith(u"/dev/"_s) && !path.startsWith(u"/dev/shm/"_s)) ||
+           path.startsWith(u"/proc/"_s);
+}
+
+/// Follows symbolic links and returns the final path, which does not have to exist.
+QString resolveSymlinks(QString path)
+{
+    constexpr int kMaxSymlinkDepth = 40; // The Linux kernel has the same limit.
+    for (int i = 0; i < kMaxSymlinkDepth && !isDevOrProcPath(path) && QFileInfo(path).isSymLink();
+         ++i)
+        path = QFileInfo(path).symLinkTarget();
+    return path;
+}
+
+/// Appends `bytes` directly to `path`. Used for devices and pipes, which cannot be replaced.
+Result<> appendToSpecialFile(const QString &path, const QByteArray &bytes)
+{
+    std::FILE *file = std::fopen(QFile::encodeName(path).constData(), "ab");
+    if (file == nullptr)
+        return writeError(path);
+    const auto size = static_cast<size_t>(bytes.size());
+    const bool wroteAllBytes = std::fwrite(bytes.constData(), 1, size, file) == size;
+    if (std::fclose(file) != 0 || !wroteAllBytes)
+        return writeError(path);
+    return {};
+}
+
+} // namespace
+
+Result<QByteArray> readFile(const QString &path)
+{
+    QFile file(path);
+    if (!file.open(QIODevice::ReadOnly))
+        return fail(Text::tr("cannot be read: %1").arg(file.errorString()), path);
+    // Read in chunks and ignore the reported size: a device has no size and may never end.
+    QByteArray bytes;
+    for (QByteArray chunk = file.read(kReadChunkBytes); !chunk.isEmpty();
+         chunk = file.read(kReadChunkBytes)) {
+        bytes += chunk;
+        if (bytes.size() > kMaxFileSizeBytes)
+            return fail(Text::tr("is too long; the limit is %1 MB")
+                            .arg(kMaxFileSizeBytes / kBytesPerMebibyte),
+                        path);
+    }
+    if (file.error() != QFileDevice::NoError)
+        return fail(Text::tr("cannot be read: %1").arg(file.errorString()), path);
+    return bytes;
+}
+
+Result<QByteArray> readRegularFile(const QString &path)
+{
+    const QFileInfo info(path);
+    if (info.exists() && !info.isFile())
+        return fail(Text::tr("is not a regular file"), path);
+    return readFile(path);
+}
+
+Result<> writeFile(const QString &path, const QByteArray &bytes,
+                   QFileDevice::Permissions permissions)
+{
+    const QString target = resolveSymlinks(path);
+    struct stat existingFileStatus {};
+    const bool exists = ::stat(QFile::encodeName(target).constData(), &existingFileStatus) == 0;
+    if (isDevOrProcPath(target) || (exists && !S_ISREG(existingFileStatus.st_mode)))
+        return appendToSpecialFile(target, bytes);
+    // QTemporaryFile creates the file with mode 0600, so other users cannot read the content before
+    // the final permissions are set.
+    QTemporaryFile file(target + u".XXXXXX"_s);
+    const bool keepsExistingPermissions = exists && permissions != kPrivateFileMode;
+    if (!file.open() || file.write(bytes) != bytes.size() ||
+        !file.setPermissions(keepsExistingPermissions ? QFileInfo(target).permissions()
+                                                      : permissions) ||
+        !file.flush())
+        return fail(Text::tr("cannot be written: %1").arg(file.errorString()), path);
+    if (exists && ::geteuid() == 0 &&
+        ::fchown(file.handle(), existingFileStatus.st_uid, existingFileStatus.st_gid) != 0)
+        return writeError(path);
+    file.close();
+    if (std::rename(QFile::encodeName(file.fileName()).constData(),
+                    QFile::encodeName(target).constData()) != 0)
+        return writeError(path);
+    file.setAutoRemove(false);
+    return {};
+}
+
+Result<bool> writeFileWithBackupCopy(const QString &path, const QByteArray &bytes)
+{
+    const QString target = resolveSymlinks(path);
+    const bool isRegularFile = !isDevOrProcPath(target) && QFileInfo(target).isFile();
+    const bool needsBackupCopy = isRegularFile && readFile(target).value_or(QByteArray()) != bytes;
+    if (needsBackupCopy) {
+        QFile::remove(target + kBackupCopySuffix);
+        if (QFile existingFile(target); !existingFile.copy(target + kBackupCopySuffix))
+            return fail(Text::tr("cannot be written: %1").arg(existingFile.errorString()),
+                        target + kBackupCopySuffix);
+    }
+    return writeFile(target, bytes, kPublicFileMode).map([needsBackupCopy] {
+        return needsBackupCopy;
+    });
+}
+
+} // namespace das

@@ -1,0 +1,71 @@
+#include "base/support/posixfile.h"
+
+#include "base/support/text.h"
+
+#include <QFile>
+#include <QFileInfo>
+
+#include <fcntl.h>
+#include <sys/file.h>
+#include <unistd.h>
+
+#include <cerrno>
+#include <cstdio>
+#include <cstring>
+#include <string>
+
+namespace das {
+
+namespace {
+
+std::string nativePath(const QString &path)
+{
+    return QFile::encodeName(path).toStdString();
+}
+
+} // namespace
+
+tl::unexpected<Error> systemCallError(const QString &messagePrefix, const QString &path, int error)
+{
+    return fail(messagePrefix + u": "_s + QString::fromLocal8Bit(std::strerror(error)), path);
+}
+
+QString findSymlinkLeavingFolder(const QString &root, const QString &path)
+{
+    QString currentPath = root;
+    for (const QString &name : path.split(u'/')) {
+        currentPath += u'/' + name;
+        const QFileInfo info(currentPath);
+        if (!info.isSymLink())
+            continue;
+        QString canonicalRootWithSlash = QFileInfo(root).canonicalFilePath();
+        if (!canonicalRootWithSlash.endsWith(u'/'))
+            canonicalRootWithSlash += u'/';
+        const QString target = info.canonicalFilePath() + u'/';
+        if (!info.exists() || !target.startsWith(canonicalRootWithSlash))
+            return currentPath;
+    }
+    return {};
+}
+
+Result<> renameFile(const QString &from, const QString &to)
+{
+    if (std::rename(nativePath(from).c_str(), nativePath(to).c_str()) != 0)
+        return systemCallError(Text::tr("cannot be replaced"), to, errno);
+    return {};
+}
+
+FolderLock::FolderLock(const QString &folder)
+    : m_folderDescriptor(
+          ::open(nativePath(folder).c_str(), O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC)),
+      m_isHeld(m_folderDescriptor >= 0 && ::flock(m_folderDescriptor, LOCK_EX | LOCK_NB) == 0)
+{
+}
+
+FolderLock::~FolderLock()
+{
+    if (m_folderDescriptor >= 0)
+        ::close(m_folderDescriptor);
+}
+
+} // namespace das

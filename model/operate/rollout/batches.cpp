@@ -1,0 +1,404 @@
+#include "setup/run/deploymentrun.h"
+
+#include "base/support/text.h"
+#include "operate/status/clusterverdict.h"
+#include "setup/run/stepcommands.h"
+
+#include <algorithm>
+
+namespace das {
+
+namespace {
+
+void appendSentence(QString &text, const QString &sentence)
+{
+    text = text.isEmpty() ? sentence : text + u". "_s + sentence;
+}
+
+/// Inspects the node after a failed step, and adds the state of its server to the advice that the
+/// user sees with the error.
+void appendServerStateToRemedy(DeploymentRun &run, const QString &node, const NodeOutput &output)
+{
+    if (output.exitCode < 0) {
+        appendSentence(run.progressForNode(node).remedy,
+                       Text::tr("The host finishes a step that it has begun. Run the same command "
+                                "again when it responds"));
+        return;
+    }
+    const NodeState now = run.nodeClient.inspect({node}).first();
+    const NodeState &before = *run.clusterStateWhenScheduled.find(node);
+    if (now.failure)
+        return;
+    run.state.update(now);
+    QString &remedy = run.progressForNode(node).remedy;
+    if (!now.isRunning())
+        appendSentence(remedy, Text::tr("Its server is not running"));
+    else if (now.server == before.server)
+        appendSentence(remedy, Text::tr("Its server is still running"));
+    else if (!run.isControllingServers() && before.isRunning() &&
+             now.history.lastBackupName() == before.history.lastBackupName())
+        appendSentence(remedy, Text::tr("It is running again with its previous files"));
+}
+
+/// Adds what node.sh has reported about a successful step to the messages for the user.
+void recordMessages(const QList<KeyValueLine> &lines, NodeProgress &progress)
+{
+    if (const QString seconds = valuesForKey(lines, "started_in"_L1).value(0); !seconds.isEmpty())
+        progress.message = Text::tr("started in %1 s").arg(seconds);
+    if (!valuesForKey(lines, "repeated_start"_L1).isEmpty())
+        appendSentence(progress.message,
+                       Text::tr("it needed a second start, because it kept waiting for the other "
+                                "task servers"));
+    if (const QString keptFolder = valuesForKey(lines, "kept_folder"_L1).value(0);
+        !keptFolder.isEmpty())
+        progress.message =
+            Text::tr("its folder is now %1: delete it once nobody needs it").arg(keptFolder);
+    for (const QString &folder : valuesForKey(lines, "deleted_folder"_L1))
+        progress.message =
+            Text::tr("%1 was deleted; it contained only the product pack").arg(folder);
+    for (const QString &folder : valuesForKey(lines, "emptied_folder"_L1))
+        progress.message = Text::tr("the product pack was deleted from %1").arg(folder);
+    if (!valuesForKey(lines, "deleted_backups"_L1).isEmpty())
+        appendSentence(progress.message,
+                       Text::tr("the passwords and the key that DAS Setup wrote are deleted, also "
+                                "in its backups; its logs, its index and what it had before stay"));
+    if (valuesForKey(lines, "released_shards"_L1).contains("no"_L1))
+        appendSentence(progress.message,
+                       Text::tr("its server did not start to hand its index shards back: the next "
+                                "indexer that you add takes them over"));
+    progress.warnings += valuesForKey(lines, "warning"_L1);
+}
+
+void recordStepFailure(DeploymentRun &run, const NodeStep &step, const NodeOutput &output)
+{
+    run.fail(step.node, *output.failure);
+    if (std::holds_alternative<LockNode>(step.action))
+        return;
+    run.result.hasInterruptedUndo = run.isUndo();
+    if (!run.isFilesOnly() &&
+        (output.exitCode < 0 || !std::holds_alternative<InstallFiles>(step.action)))
+        appendServerStateToRemedy(run, step.node, output);
+}
+
+void recordStepResult(DeploymentRun &run, const NodeStep &step, const NodeOutput &output)
+{
+    const NodeActionDetails details = actionDetails(step);
+    const QList<KeyValueLine> lines = parseKeyValueOutput(output.output);
+    NodeProgress &progress = run.progressForNode(step.node);
+    if (output.failure) {
+        progress.details = valuesForKey(lines, "log"_L1);
+        recordStepFailure(run, step, output);
+        return;
+    }
+    if (run.request.kind == DeploymentKind::Stop && std::holds_alternative<StopServer>(step.action))
+        progress.step = DeploymentStep::Stopped;
+    if (details.progressAfterAction > progress.step && !progress.hasFailed) {
+        progress.step = details.progressAfterAction;
+        progress.message.clear();
+    }
+    if (details.installsFiles && !valuesForKey(lines, "changed"_L1).isEmpty())
+        progress.hasChangedFiles = true;
+    recordMessages(lines, progress);
+    NodeState state = *run.state.find(step.node);
+    state.isInstalled = state.isInstalled || details.installsFiles;
+    if (details.progressAfterAction == DeploymentStep::Starting || details.startsServer)
+        state.server = u"started"_s; // The process ID is known only after the next inspection.
+    if (std::holds_alternative<StopServer>(step.action) ||
+        std::holds_alternative<RemoveNode>(step.action))
+        state.server.clear();
+    if (state.server != run.state.find(step.node)->server)
+        state.members.clear();
+    run.state.update(state);
+}
+
+QList<NodeOutput> runAndRecordSteps(DeploymentRun &run, const StepBatch &batch)
+{
+    const bool isDivided =
+        run.request.writesInPortions && std::holds_alternative<InstallFiles>(batch.first().action);
+    const qsizetype portionSize = isDivided ? (batch.size() + 3) / 4 : batch.size();
+    QList<NodeOutput> outputs;
+    for (qsizetype i = 0; i < batch.size(); ++i) {
+        if (i % portionSize == 0)
+            outputs += runStepsInParallel(run, batch.mid(i, portionSize));
+        recordStepResult(run, batch[i], outputs[i]);
+    }
+    return outputs;
+}
+
+/// Called when installing the files has failed on one node of `batch`. Rolls back every node on
+/// which the batch has changed files.
+void revertInstallation(DeploymentRun &run, const StepBatch &batch,
+                        const QList<NodeOutput> &outputs)
+{
+    StepBatch rollbackSteps;
+    for (qsizetype i = 0; i < batch.size(); ++i) {
+        const QString &node = batch[i].node;
+        const NodeState &before = *run.clusterStateWhenScheduled.find(node);
+        const QString restoreTo = before.history.lastBackupName();
+        if (!valuesForKey(parseKeyValueOutput(outputs[i].output), "changed"_L1).isEmpty())
+            rollbackSteps.append({node, before.isRunning() || run.isFilesOnly()
+                                            ? NodeAction(RestoreFiles{restoreTo})
+                                            : NodeAction(RemoveNode{restoreTo})});
+    }
+    if (rollbackSteps.isEmpty() || run.stopRequest() == StopRequest::Now)
+        return;
+    const QList<NodeOutput> results = runStepsInParallel(run, rollbackSteps);
+    for (qsizetype i = 0; i < rollbackSteps.size(); ++i) {
+        recordStepResult(run, rollbackSteps[i], results[i]);
+        NodeProgress &progress = run.progressForNode(rollbackSteps[i].node);
+        progress.hasChangedFiles = results[i].failure.has_value();
+        const bool keepsPack =
+            run.isFilesOnly() && !run.clusterStateWhenScheduled.find(progress.node)->isInstalled;
+        if (!progress.hasFailed)
+            progress.message = keepsPack ? Text::tr("contains the unchanged product pack")
+                                         : Text::tr("has its previous files again");
+    }
+}
+
+/// If `step` restarts a node, checks that the nodes which take over its work in the meantime are
+/// running. Marks the step's node as failed if one is stopped. Returns whether the deployment can
+/// continue.
+bool areFailoverNodesRunning(DeploymentRun &run, const NodeStep &step)
+{
+    const QStringList failoverNodes = failoverNodesOf(step);
+    if (failoverNodes.isEmpty())
+        return true;
+    run.inspect(failoverNodes);
+    for (const QString &takeoverNode : failoverNodes) {
+        if (const NodeState &state = *run.state.find(takeoverNode);
+            !state.failure && !state.isRunning())
+            run.fail(step.node,
+                     {Text::tr("It was not restarted, because %1 is not running and has to take "
+                               "over in the meantime")
+                          .arg(takeoverNode),
+                      run.isControllingServers()
+                          ? Text::tr("Start that node first")
+                          : Text::tr("Run the same command again to start that node first")});
+    }
+    return run.canContinue();
+}
+
+/// Returns the node whose log is read to confirm that the nodes in `started` have joined the
+/// cluster. A node that was already running is preferred.
+QString chooseNodeToObserveJoins(const DeploymentRun &run, const QStringList &started)
+{
+    for (const NodeProgress &node : initialProgress(run.input.plan)) {
+        const NodeState *state = run.state.find(node.node);
+        if (state != nullptr && state->isRunning() && !started.contains(node.node))
+            return node.node;
+    }
+    return started.first();
+}
+
+/// Waits until the nodes in `started` have joined the cluster, according to the log of the node
+/// `observerNode`. Returns the IDs of the nodes that did not join.
+QStringList waitUntilJoined(DeploymentRun &run, const QStringList &started,
+                            const QString &observerNode)
+{
+    QStringList nodesToWaitFor = started;
+    nodesToWaitFor.removeAll(observerNode);
+    if (nodesToWaitFor.isEmpty())
+        return {};
+    run.showActivity(nodesToWaitFor, Text::tr("joins the cluster"));
+    const NodeState observerState = run.nodeClient.waitUntilJoined(observerNode, nodesToWaitFor);
+    if (observerState.failure) {
+        run.fail(observerNode, *observerState.failure);
+        return {};
+    }
+    run.state.update(observerState);
+    if (!observerState.isRunning()) {
+        run.fail(observerNode, {Text::tr("Its server has ended while other nodes were joining")});
+        return {};
+    }
+    nodesToWaitFor.removeIf([&](const QString &node) {
+        return observerState.members.contains(run.nodeClient.node(node).endpoint());
+    });
+    // A server logs only the members that join after it. So a node that joined first is missing
+    // from the log of `observerNode`. Look for `observerNode` in that node's log instead.
+    run.inspect(nodesToWaitFor);
+    nodesToWaitFor.removeIf([&](const QString &node) {
+        const NodeState &state = *run.state.find(node);
+        return state.failure ||
+               state.members.contains(run.nodeClient.node(observerNode).endpoint());
+    });
+    return nodesToWaitFor;
+}
+
+void checkNodesJoinedCluster(DeploymentRun &run, const StepBatch &batch)
+{
+    const QStringList started = nodesOfBatch(batch);
+    const QString observerNode = chooseNodeToObserveJoins(run, started);
+    const QStringList unjoinedNodes = waitUntilJoined(run, started, observerNode);
+    const bool wasJoinCheckCompleted = run.result.status != DeploymentResult::Status::Failed;
+    for (const QString &node : started) {
+        NodeProgress &progress = run.progressForNode(node);
+        if (unjoinedNodes.contains(node))
+            run.fail(node, notInClusterFailure(observerNode));
+        else if (wasJoinCheckCompleted)
+            progress.step = std::max(progress.step, DeploymentStep::Joined);
+    }
+    const auto *restart = std::get_if<RestartServer>(&batch.first().action);
+    if (unjoinedNodes.isEmpty() || run.request.kind != DeploymentKind::Deploy ||
+        restart == nullptr || restart->keepsFiles)
+        return;
+    const QString &node = batch.first().node;
+    const RestartServer restore{
+        .restoreTo = run.clusterStateWhenScheduled.find(node)->history.lastBackupName()};
+    const NodeOutput output = runStepsInParallel(run, {{node, restore}}).first();
+    run.progressForNode(node).hasChangedFiles = output.failure.has_value();
+    appendServerStateToRemedy(run, node, output);
+}
+
+bool wasShutDownBySpark(const NodeState &node)
+{
+    return node.log && std::ranges::any_of(node.log->errors, [](const LoggedError &error) {
+               return error.known != nullptr && error.known->id == "server.spark-worker"_L1;
+           });
+}
+
+/// Starts each failover node that Spark's worker has shut down during the restart `step` (facts:
+/// spark, failover), and waits until the restarted server has completed its own start. `output` is
+/// the result of the restart. A server that has ended for another reason stays stopped.
+void reviveFailoverNodes(DeploymentRun &run, const NodeStep &step, const NodeOutput &output)
+{
+    const QStringList partners = failoverNodesOf(step);
+    if (partners.isEmpty() || output.failure)
+        return;
+    const bool awaitsPartner =
+        !valuesForKey(parseKeyValueOutput(output.output), "awaits_partner"_L1).isEmpty();
+    QStringList endedNodes;
+    for (const NodeState &partner : run.nodeClient.observe(partners)) {
+        if (!partner.wasInspected() || (partner.isRunning() && !isShuttingDown(partner)))
+            continue;
+        if (wasShutDownBySpark(partner))
+            endedNodes.append(partner.node);
+        else if (awaitsPartner)
+            return run.fail(
+                step.node,
+                {Text::tr("Its start waits for %1, whose server has ended").arg(partner.node),
+                 Text::tr("Start that node first")});
+    }
+    if (endedNodes.isEmpty() && !awaitsPartner)
+        return;
+    StepBatch starts;
+    for (const QString &node : endedNodes + QStringList{step.node})
+        starts.append({node, StartServer{}});
+    const QList<NodeOutput> outputs = runStepsInParallel(run, starts);
+    for (qsizetype i = 0; i < starts.size(); ++i) {
+        recordStepResult(run, starts[i], outputs[i]);
+        if (i < endedNodes.size() && !outputs[i].failure)
+            appendSentence(run.result.warning,
+                           Text::tr("%1 was started again, because Spark's worker shut it down "
+                                    "while %2 restarted. Their roles were interrupted meanwhile")
+                               .arg(endedNodes[i], step.node));
+    }
+}
+
+/// Marks each former node of `batch` as failed that has the lock of this run. Only the nodes of the
+/// plan were locked, so another host must have mounted one of their folders. Returns whether the
+/// deployment can continue.
+bool areFormerNodesUnlocked(DeploymentRun &run, const StepBatch &batch)
+{
+    QStringList formerNodes = nodesOfBatch(batch);
+    formerNodes.removeIf(
+        [&run](const QString &node) { return run.input.plan.node(node) != nullptr; });
+    if (formerNodes.isEmpty())
+        return true;
+    for (const NodeState &node : run.nodeClient.observe(formerNodes)) {
+        if (node.lock && node.lock->runId == run.identity.id())
+            run.fail(
+                node.node,
+                {Text::tr("It was not removed, because a node of the plan uses the same folder"),
+                 Text::tr(
+                     "Stop its server and unmount the folder on its host, then deploy again")});
+    }
+    return run.canContinue();
+}
+
+/// Returns the ID of an indexer node that is running but has dropped out of the cluster's group of
+/// indexers. Returns an empty string if there is none.
+///
+/// Reads the logs of all indexers and of `observerNodes`. Pass recently started nodes as
+/// `observerNodes`, because their logs have the newest member list.
+QString findIndexerMissingFromCluster(DeploymentRun &run, const QStringList &observerNodes)
+{
+    QStringList nodes = run.nodeIds();
+    nodes.removeIf([&](const QString &node) {
+        return !observerNodes.contains(node) &&
+               !run.input.plan.node(node)->roles.testFlag(Role::Indexer);
+    });
+    const ClusterState state{run.nodeClient.observe(nodes)};
+    for (const NodeDiagnosis &node : diagnose(*run.input.profile, run.input.plan, state).nodes) {
+        if (node.hasIssue(kDroppedIndexerIssueId))
+            return node.node;
+    }
+    return {};
+}
+
+} // namespace
+
+NodeFailure notInClusterFailure(const QString &member)
+{
+    return {Text::tr("It runs, but is not in one cluster with %1").arg(member),
+            Text::tr("Let each node reach the other's cluster port, and stop servers that were "
+                     "started with older files")};
+}
+
+void rejoinDroppedIndexers(DeploymentRun &run, const QStringList &observerNodes)
+{
+    constexpr int kMaxIndexerRestarts = 2;
+    QHash<QString, int> restartCounts;
+    while (run.result.status == DeploymentResult::Status::Done) {
+        const QString indexer = findIndexerMissingFromCluster(run, observerNodes);
+        if (indexer.isEmpty())
+            break;
+        // A start has no permission to stop a server that was running. The diagnosis names it.
+        if (run.request.kind == DeploymentKind::Start &&
+            run.clusterStateWhenScheduled.find(indexer)->isRunning())
+            break;
+        if (run.stopRequest() != StopRequest::None) {
+            run.result.status = DeploymentResult::Status::Stopped;
+            break;
+        }
+        if (++restartCounts[indexer] > kMaxIndexerRestarts) {
+            run.fail(indexer, {Text::tr("It is still not in the group of indexers after two "
+                                        "restarts, so searches may miss events"),
+                               Text::tr("Stop all nodes, then run the same command again")});
+            break;
+        }
+        const NodeStep step{indexer, RejoinIndexer{}};
+        const NodeOutput output = runStepsInParallel(run, {step}).first();
+        recordStepResult(run, step, output);
+        if (!output.failure)
+            run.progressForNode(indexer).message =
+                Text::tr("restarted, because it had dropped out of the group of indexers");
+    }
+}
+
+void runBatch(DeploymentRun &run, const StepBatch &batch)
+{
+    if (!areFailoverNodesRunning(run, batch.first()) || !areFormerNodesUnlocked(run, batch))
+        return;
+    const QList<NodeOutput> outputs = runAndRecordSteps(run, batch);
+    reviveFailoverNodes(run, batch.first(), outputs.first());
+    const bool hasFailed = run.result.status == DeploymentResult::Status::Failed;
+    if (!hasFailed && actionDetails(batch.first()).startsServer)
+        checkNodesJoinedCluster(run, batch);
+    else if (hasFailed && std::holds_alternative<InstallFiles>(batch.first().action))
+        revertInstallation(run, batch, outputs);
+    if (std::holds_alternative<RestartServer>(batch.first().action))
+        rejoinDroppedIndexers(run, nodesOfBatch(batch));
+}
+
+void runBatches(DeploymentRun &run)
+{
+    for (const StepBatch &batch : std::as_const(run.schedule.batches)) {
+        if (!run.canContinue())
+            break;
+        runBatch(run, batch);
+    }
+    if (run.schedule.resumesOperation && !run.isFilesOnly())
+        rejoinDroppedIndexers(run, run.nodeIds());
+}
+
+} // namespace das

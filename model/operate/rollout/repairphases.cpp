@@ -1,0 +1,297 @@
+/// \file
+/// Repairs the harm that starting and stopping servers does to the search index and to Spark.
+
+#include "setup/run/phases.h"
+
+#include "base/support/frontend.h"
+#include "base/support/text.h"
+#include "operate/rollout/schedulebuilder.h"
+#include "operate/status/indexgap.h"
+#include "operate/status/refusedpassword.h"
+#include "operate/status/reindex.h"
+
+#include <QDeadlineTimer>
+#include <QThread>
+
+#include <algorithm>
+
+namespace das {
+
+namespace {
+
+bool hasStep(const Schedule &schedule, const auto &condition)
+{
+    return std::ranges::any_of(schedule.batches, [&condition](const StepBatch &batch) {
+        return std::ranges::any_of(batch, condition);
+    });
+}
+
+QList<TimeSpan> findIndexGaps(const DeploymentRun &run, const ClusterState &state)
+{
+    return diagnose(*run.input.profile, run.input.plan, state).indexGaps;
+}
+
+bool wasReceiverRunning(const DeploymentRun &run)
+{
+    return std::ranges::any_of(
+        run.input.plan.nodesWith(Role::Receiver), [&run](const NodePlan &node) {
+            const NodeState *state = run.clusterStateWhenScheduled.find(node.id);
+            return state != nullptr && state->isRunning();
+        });
+}
+
+/// Returns true if a node of the plan stays in the cluster. The undo of a first deployment leaves
+/// none.
+bool leavesCluster(const DeploymentRun &run)
+{
+    return !std::ranges::all_of(run.nodeIds(), [&run](const QString &node) {
+        return hasStep(run.schedule, [&node](const NodeStep &step) {
+            return step.node == node && backupNameToRestoreTo(step.action) == "-"_L1;
+        });
+    });
+}
+
+bool reindexesAtEnd(const DeploymentRun &run)
+{
+    const auto changesMembers = [](const NodeStep &step) {
+        return startsOrStopsServer(step.action);
+    };
+    return canReindex(*run.input.profile) && run.request.kind != DeploymentKind::Stop &&
+           hasStep(run.schedule, changesMembers) && leavesCluster(run) &&
+           (wasReceiverRunning(run) ||
+            !findIndexGaps(run, run.clusterStateWhenScheduled).isEmpty());
+}
+
+/// Reads the state of the nodes again. Those that do not respond do not fail the run.
+void refreshState(DeploymentRun &run)
+{
+    for (const NodeState &state : run.nodeClient.inspect(run.nodeIds()))
+        run.state.update(state);
+}
+
+NodeResult<> requireRunningIndexers(const DeploymentRun &run)
+{
+    for (const NodePlan &indexer : run.input.plan.nodesWith(Role::Indexer)) {
+        const NodeState *state = run.state.find(indexer.id);
+        if (state == nullptr || serverStateOf(*state) != ServerState::Running)
+            return tl::unexpected(
+                NodeFailure{Text::tr("The indexer %1 is not known to be running").arg(indexer.id)});
+    }
+    return {};
+}
+
+/// Returns a line of the nodes' history for each of `periods`.
+QString historyLines(const QString &key, const QList<TimeSpan> &periods)
+{
+    QStringList lines;
+    for (const TimeSpan &period : periods)
+        lines.append(key + u'=' + period.toRecord());
+    return lines.join(u'\n');
+}
+
+/// Has the events of `gaps`, which must have an end, indexed again, and records that on the nodes.
+/// Returns the result as a sentence. If it fails, the gaps stay open.
+NodeResult<QString> closeIndexGaps(DeploymentRun &run, QList<TimeSpan> gaps)
+{
+    const CancelCheck isCancelled = [&run] { return run.stopRequest() != StopRequest::None; };
+    const NodeResult<AdminAccess> access = findAdminAccess(run.state, run.input, isCancelled);
+    if (!access)
+        return tl::unexpected(access.error());
+    if (run.callbacks.reportPhase)
+        run.callbacks.reportPhase(Text::tr("Indexing the events again"));
+    run.showActivity({}, {});
+    const QDateTime now = QDateTime::currentDateTimeUtc();
+    for (TimeSpan &gap : gaps)
+        gap = {gap.from.addSecs(-kReindexMarginSeconds),
+               std::max(gap.to, std::min(gap.to.addSecs(kReindexMarginSeconds), now))};
+    const NodeResult<ReindexResult> result =
+        reindex(RestClient(*access), gaps,
+                {.canCheck = run.input.plan.eventStore.kind != EventStoreKind::HBase,
+                 .isCancelled = isCancelled});
+    if (!result)
+        return tl::unexpected(result.error());
+    setAdminPasswordRefused(run.input, false);
+    if (*result == ReindexResult::Unfinished)
+        return tl::unexpected(NodeFailure{
+            Text::tr("The servers were asked to index them again, but searches had not found all "
+                     "of them when the wait ended")});
+    recordInHistory(run, historyLines(u"reindexed"_s, gaps));
+    return (*result == ReindexResult::Complete
+                ? Text::tr("The events %1 were indexed again, and searches find all of them.")
+                : Text::tr("The servers are indexing the events %1 again. The result was not "
+                           "checked, because HBase cannot count them."))
+        .arg(describePeriods(gaps));
+}
+
+/// Tries to close `gaps`, and adds the outcome to the result of the run. The last gap ends now if
+/// all indexers run.
+void repairGaps(DeploymentRun &run, QList<TimeSpan> gaps)
+{
+    const NodeResult<QString> report = requireRunningIndexers(run).and_then([&] {
+        if (TimeSpan &last = gaps.last(); !last.to.isValid()) {
+            last.to = std::max(last.from, QDateTime::currentDateTimeUtc());
+            recordInHistory(run, historyLines(u"unindexed"_s, {last}));
+        }
+        return closeIndexGaps(run, gaps);
+    });
+    run.result.hasIndexGap = !report;
+    if (report) {
+        run.result.indexReport = *report;
+        return;
+    }
+    run.result.indexReport =
+        Text::tr("Searches can miss the events %1. %2.")
+            .arg(describePeriods(gaps), report.error().cause) +
+        u' ' +
+        remedyText(Text::tr("To index them later, run: das-setup reindex"),
+                   Text::tr("To index them later, click Index again on the Cluster page."));
+}
+
+bool mayRestartSparkLeader(const DeploymentRun &run)
+{
+    const auto stopsAnalyzer = [&run](const NodeStep &step) {
+        const NodePlan *node = run.input.plan.node(step.node);
+        const NodeHistory &history = run.clusterStateWhenScheduled.find(step.node)->history;
+        // The roles of a former node may be unknown.
+        const Roles roles = node != nullptr             ? node->roles
+                            : history.bundles.isEmpty() ? Roles(Role::Analyzer)
+                                                        : history.installed().roles;
+        const bool stops = std::holds_alternative<RestartServer>(step.action) ||
+                           std::holds_alternative<RemoveNode>(step.action);
+        return stops && roles.testFlag(Role::Analyzer) &&
+               run.input.plan.nodesWith(Role::Analyzer).size() > (node != nullptr ? 1 : 0);
+    };
+    return run.request.kind != DeploymentKind::Start && !run.isFilesOnly() &&
+           !run.schedule.stopsAllServers && leavesCluster(run) &&
+           hasStep(run.schedule, stopsAnalyzer);
+}
+
+/// Returns the ID of the running analyzer whose Spark application has ended, or an empty string. If
+/// the master has missed that end, only the failing executors show it (facts: spark, stopping
+/// worker).
+QString findLeaderWithoutApplication(const ClusterDiagnosis &diagnosis)
+{
+    const bool areExecutorsFailing =
+        std::ranges::any_of(diagnosis.nodes, [](const NodeDiagnosis &node) {
+            return node.hasIssue("spark.executors"_L1);
+        });
+    const auto leader = std::ranges::find_if(diagnosis.nodes, [&](const NodeDiagnosis &node) {
+        const bool leadsWithoutExecutors =
+            node.sparkFailoverState == FailoverState::Active &&
+            (areExecutorsFailing || node.hasIssue(kLostApplicationIssueId) ||
+             node.hasIssue("spark.no-master"_L1));
+        return node.state == ServerState::Running &&
+               (node.hasIssue("spark.stopped"_L1) || leadsWithoutExecutors);
+    });
+    return leader == diagnosis.nodes.end() ? QString() : leader->node;
+}
+
+} // namespace
+
+void addRepairsToReview(Review &review, const DeploymentRun &run)
+{
+    if (mayRestartSparkLeader(run))
+        review.laterSteps.append(Text::tr(
+            "If Spark loses its application when an analyzer stops, the leader restarts again, "
+            "at most twice."));
+    if (reindexesAtEnd(run))
+        review.laterSteps.append(
+            run.input.secrets.contains(kAdminPasswordName)
+                ? Text::tr("At the end, the events that searches could miss are indexed again.")
+                : Text::tr(
+                      "Without the administrator's password, the events of a restart cannot be "
+                      "indexed again. The nodes record that period."));
+}
+
+void recordBeginningOfIndexGap(DeploymentRun &run)
+{
+    if (run.hasOpenIndexGap || !canReindex(*run.input.profile) || !wasReceiverRunning(run))
+        return;
+    run.hasOpenIndexGap = true;
+    // A restart erases the errors that show an earlier gap, so those are recorded too.
+    recordInHistory(run, historyLines(u"unindexed"_s, findIndexGaps(run, run.state) << TimeSpan{
+                                                          QDateTime::currentDateTimeUtc()}));
+}
+
+void observeSettledSpark(DeploymentRun &run)
+{
+    // A master ends its recovery after a minute (facts: spark, lost application).
+    const QDeadlineTimer deadline(std::chrono::seconds(90));
+    constexpr unsigned long kPauseSeconds = 1;
+    run.nodeClient.observeSpark(run.state);
+    while (stateOfSparkMasters(run.input.plan, run.state) == SparkMasterState::Recovering &&
+           !deadline.hasExpired() && run.stopRequest() == StopRequest::None) {
+        QThread::sleep(kPauseSeconds);
+        run.nodeClient.observeSpark(run.state);
+    }
+}
+
+Result<> repairSpark(DeploymentRun &run)
+{
+    constexpr int kMaxLeaderRestarts = 2;
+    if (!mayRestartSparkLeader(run))
+        return {};
+    for (int restartCount = 0; run.canContinue(); ++restartCount) {
+        refreshState(run);
+        observeSettledSpark(run);
+        const QString leader =
+            findLeaderWithoutApplication(diagnose(*run.input.profile, run.input.plan, run.state));
+        run.hasLostSparkApplication = !leader.isEmpty();
+        if (leader.isEmpty() || restartCount == kMaxLeaderRestarts ||
+            run.stopRequest() != StopRequest::None)
+            break;
+        ScheduleBuilder builder(run.input.plan, run.state);
+        builder.restart(leader, {}, {.keepsFiles = true});
+        runBatch(run, builder.takeSchedule().batches.last());
+        if (NodeProgress &progress = run.progressForNode(leader); !progress.hasFailed)
+            progress.message = Text::tr("restarted, because Spark had lost its application");
+    }
+    return {};
+}
+
+Result<> repairIndex(DeploymentRun &run)
+{
+    if (!reindexesAtEnd(run))
+        return {};
+    rejoinDroppedIndexers(run, run.nodeIds());
+    if (!run.canContinue())
+        return {};
+    refreshState(run);
+    run.hasOpenIndexGap = false;
+    if (const QList<TimeSpan> gaps = findIndexGaps(run, run.state); !gaps.isEmpty())
+        repairGaps(run, gaps);
+    return {};
+}
+
+Result<> reindexOnRequest(DeploymentRun &run)
+{
+    if (!canReindex(*run.input.profile))
+        return fail(Text::tr("%1 cannot index stored events again").arg(run.input.profile->title));
+    if (std::ranges::any_of(run.result.nodes, &NodeProgress::hasFailed)) {
+        run.result.status = DeploymentResult::Status::Failed;
+        return {};
+    }
+    QList<TimeSpan> gaps = findIndexGaps(run, run.state);
+    if (QDateTime since = run.request.reindexSince; since.isValid()) {
+        while (!gaps.isEmpty() && (!gaps.last().to.isValid() || gaps.last().to >= since))
+            since = std::min(since, gaps.takeLast().from);
+        gaps.append({since});
+    }
+    if (gaps.isEmpty())
+        return {};
+    if (!run.input.secrets.contains(kAdminPasswordName) && run.callbacks.requestPasswords) {
+        const Result<Secrets> secrets = run.callbacks.requestPasswords({{kAdminPasswordName}});
+        if (!secrets)
+            return tl::unexpected(secrets.error());
+        run.input.secrets.insert(*secrets);
+    }
+    run.clusterStateWhenScheduled = run.state;
+    if (!run.confirmTakeOver())
+        return {};
+    runBatch(run, ScheduleBuilder(run.input.plan, run.state).takeSchedule(true).batches.first());
+    if (run.canContinue())
+        repairGaps(run, gaps);
+    return {};
+}
+
+} // namespace das

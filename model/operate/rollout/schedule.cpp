@@ -1,0 +1,416 @@
+#include "operate/rollout/schedule.h"
+
+#include "base/support/text.h"
+#include "operate/rollout/formernodes.h"
+#include "operate/rollout/schedulebuilder.h"
+
+#include <algorithm>
+
+namespace das {
+
+namespace {
+
+QString lastFinishedDeployment(const ClusterState &state)
+{
+    QString last;
+    for (const NodeState &node : state.nodes)
+        last = std::max(last, node.history.lastFinishedDeploymentId);
+    return last;
+}
+
+/// Sets the deployment ID of `schedule`. A resumed deployment reuses its ID, so that a single undo
+/// reverts both attempts. A new ID is a timestamp that sorts after all earlier IDs, even if the
+/// clock was set back.
+void assignDeploymentId(Schedule &schedule, const ClusterState &state)
+{
+    schedule.deployment = unfinishedDeployment(state);
+    schedule.resumesDeployment = !schedule.deployment.isEmpty();
+    if (!schedule.resumesDeployment)
+        schedule.deployment = std::max<QString>(
+            deploymentIdAt(QDateTime::currentDateTimeUtc()),
+            std::max(lastFinishedDeployment(state), lastAppliedDeployment(state)) + u'+');
+}
+
+bool isRestartOverdue(const NodeState &state)
+{
+    return state.openRestart != RestartNeed::None;
+}
+
+/// Lists, for display, the names of the changed files that have the given `effect` on the server.
+/// Files with a new password are grouped, as in "password (master-datasources.xml), carbon.xml".
+QString describeFilesWithEffect(const PendingChanges &pending, EditEffect effect)
+{
+    QStringList filesWithNewPassword;
+    QStringList names;
+    for (const PendingFileChange &file : pending.files) {
+        if (file.effect == effect)
+            (file.replacesPassword ? filesWithNewPassword : names)
+                .append(file.path.section(u'/', -1));
+    }
+    if (!filesWithNewPassword.isEmpty())
+        names.prepend(Text::tr("password (%1)").arg(filesWithNewPassword.join(u", "_s)));
+    return names.join(u", "_s);
+}
+
+QString restartReason(const PendingChanges &pending)
+{
+    if (pending.hasEffect(EditEffect::NeedsRestart))
+        return Text::tr("restarts: %1")
+            .arg(describeFilesWithEffect(pending, EditEffect::NeedsRestart));
+    if (pending.changesIndexId())
+        return Text::tr("restarts, because it gets its own index node ID");
+    return pending.changesStartCommand()
+               ? Text::tr("restarts, because its start command changes")
+               : Text::tr("restarts, because its files have changed since it started");
+}
+
+/// The nodes of the plan, grouped by the action that they need. Each list is in start order.
+struct NodesByAction {
+    QHash<QString, PendingChanges> pending;
+    QStringList nodesToStart = {};
+    QStringList nodesToRestart = {};
+    QStringList nodesToUpdateWithoutRestart =
+        {}; ///< These nodes get files or host settings, and keep running.
+    bool replacesPassword = false;
+    bool splitsCluster = false; ///< True if a restarted server must not meet the running ones.
+};
+
+NodesByAction groupNodesByAction(ScheduleBuilder &builder,
+                                 const QList<PendingChanges> &pendingChangesPerNode)
+{
+    NodesByAction nodes;
+    for (const PendingChanges &pending : pendingChangesPerNode)
+        nodes.pending.insert(pending.changes.nodeId, pending);
+    for (const QString &node : builder.nodesInStartOrder()) {
+        const NodeState &state = builder.nodeStateByName(node);
+        const PendingChanges &pending = nodes.pending[node];
+        if (!builder.isRunning(node)) {
+            nodes.nodesToStart.append(node);
+        } else if (pending.hasEffect(EditEffect::SplitsCluster) || pending.timeZoneChange ||
+                   state.openRestart == RestartNeed::AllServersTogether) {
+            nodes.nodesToRestart.append(node);
+            nodes.splitsCluster = true;
+        } else if (pending.hasEffect(EditEffect::NeedsRestart) || pending.changesStartCommand() ||
+                   pending.changesIndexId() || isRestartOverdue(state)) {
+            nodes.nodesToRestart.append(node);
+            nodes.replacesPassword =
+                nodes.replacesPassword ||
+                std::ranges::any_of(pending.files, &PendingFileChange::replacesPassword) ||
+                (isRestartOverdue(state) && state.history.lastDeploymentChangedPassword);
+        } else if (!pending.files.isEmpty() || pending.installsBundle || !state.isHostPrepared) {
+            nodes.nodesToUpdateWithoutRestart.append(node);
+        }
+    }
+    return nodes;
+}
+
+void scheduleInstallation(ScheduleBuilder &builder, const QStringList &targets,
+                          const NodesByAction &nodes)
+{
+    builder.addBatch(targets, [&nodes](const QString &node) {
+        if (nodes.splitsCluster)
+            return InstallFiles{RestartNeed::AllServersTogether};
+        return InstallFiles{nodes.nodesToUpdateWithoutRestart.contains(node)
+                                ? RestartNeed::None
+                                : RestartNeed::ThisServer};
+    });
+}
+
+void scheduleFullRestart(ScheduleBuilder &builder, const NodesByAction &nodes,
+                         const QList<KnownNode> &nodesToRemove)
+{
+    QStringList running = builder.nodesInStartOrder();
+    running.removeIf([&nodes](const QString &node) { return nodes.nodesToStart.contains(node); });
+    builder.describeNextStep(
+        running,
+        nodes.splitsCluster
+            ? Text::tr(
+                  "restarts together with all others, because the time zone, the cluster domain or "
+                  "the membership settings change")
+            : Text::tr("restarts together with all others, because the database "
+                       "password changes"));
+    scheduleInstallation(builder, builder.nodesInStartOrder(), nodes);
+    // Do not start the removed nodes again to hand over their part of the search index. They still
+    // have the old settings, so they could not connect.
+    builder.remove(nodesToRemove, Text::tr("is no longer in the plan"), false);
+    builder.stop(running);
+    builder.describeNextStep(nodes.nodesToStart, Text::tr("starts"));
+    builder.start(builder.nodesInStartOrder());
+}
+
+/// If Subversion is turned on in a running cluster, starts or restarts the committing node ahead of
+/// all others, and removes it from `nodes`.
+void scheduleFirstCommit(ScheduleBuilder &builder, NodesByAction &nodes)
+{
+    const QString committer = builder.pendingCommitter();
+    if (nodes.nodesToRestart.removeOne(committer)) {
+        builder.restart(committer, restartReason(nodes.pending[committer]));
+    } else if (!nodes.nodesToRestart.isEmpty() && nodes.nodesToStart.removeOne(committer)) {
+        builder.describeNextStep({committer}, Text::tr("starts"));
+        scheduleInstallation(builder, {committer}, nodes);
+        builder.start({committer});
+    }
+}
+
+/// Schedules a rolling deployment, which keeps the cluster running.
+///
+/// New nodes start first, so that they can do the work of those that stop. There are two
+/// exceptions:
+/// - A replacement node starts after the old node has stopped, because it reuses the old node's ID
+///   in the search index.
+/// - A new node that commits to Subversion starts after all restarts, so that two nodes never
+///   commit at the same time. This does not apply to the very first commit.
+void scheduleRollingChange(ScheduleBuilder &builder, NodesByAction nodes,
+                           QList<KnownNode> nodesToRemove, const ClusterPlan &plan)
+{
+    const bool stopsAnyNode = !nodesToRemove.isEmpty() || !nodes.nodesToRestart.isEmpty();
+    scheduleFirstCommit(builder, nodes);
+    QStringList nodesToStartLast;
+    for (const QString &node : std::as_const(nodes.nodesToStart)) {
+        const QString indexId = builder.indexOwners().inheritedIndexNodeId(node);
+        for (const KnownNode &former : QList(nodesToRemove)) {
+            if (former.id != node &&
+                (indexId.isEmpty() ||
+                 builder.nodeStateByName(former.displayName()).indexId != indexId))
+                continue;
+            builder.remove({former}, Text::tr("is replaced"));
+            nodesToRemove.removeAll(former);
+        }
+        if (!stopsAnyNode || !builder.isAnyServerRunning() ||
+            (node == plan.deploymentSync.autoCommitNodeId && !nodes.nodesToRestart.isEmpty())) {
+            nodesToStartLast.append(node);
+            continue;
+        }
+        builder.describeNextStep(
+            {node}, indexId.isEmpty() || !plan.node(node)->roles.testFlag(Role::Indexer)
+                        ? Text::tr("starts")
+                        : Text::tr("starts, and rebuilds the index shards of its "
+                                   "predecessor"));
+        scheduleInstallation(builder, {node}, nodes);
+        builder.start({node});
+    }
+    builder.remove(nodesToRemove, Text::tr("is no longer in the plan"));
+    for (const QString &node : builder.restartOrder(nodes.nodesToRestart))
+        builder.restart(node, restartReason(nodes.pending[node]));
+    if (stopsAnyNode || builder.isAnyServerRunning())
+        builder.describeNextStep(nodesToStartLast, Text::tr("starts"));
+    scheduleInstallation(builder, nodes.nodesToUpdateWithoutRestart + nodesToStartLast, nodes);
+    builder.start(nodesToStartLast);
+}
+
+/// Restarts an indexer that gives up the shards of former indexers, if no node would own some.
+void scheduleReleaseOfShards(ScheduleBuilder &builder, const ClusterPlan &plan,
+                             const QList<KnownNode> &leaving)
+{
+    const QStringList ids = builder.indexOwners().abandonedIndexNodeIds(leaving);
+    QStringList indexers = builder.nodesInStartOrder();
+    indexers.removeIf(
+        [&plan](const QString &node) { return !plan.node(node)->roles.testFlag(Role::Indexer); });
+    if (ids.isEmpty() || indexers.isEmpty())
+        return;
+    builder.restart(builder.restartOrder(indexers).first(),
+                    Text::tr("restarts, and takes over the index shards of former indexers"),
+                    {.keepsFiles = true, .releasedIndexIds = ids});
+}
+
+void describeNodesThatKeepRunning(ScheduleBuilder &builder, const NodesByAction &nodes)
+{
+    for (const QString &node : builder.nodesInStartOrder()) {
+        if (nodes.nodesToStart.contains(node) || nodes.nodesToRestart.contains(node))
+            continue;
+        const QString files = describeFilesWithEffect(nodes.pending[node], EditEffect::NextStart);
+        builder.describeUntouchedServer(
+            node, files.isEmpty()
+                      ? Text::tr("keeps running unchanged")
+                      : Text::tr("keeps running, and reads %1 at its next start").arg(files));
+    }
+}
+
+/// Returns the planned action of a former node that the deployment does not remove.
+QString describeUnremovedNode(const FormerNodeIdentity &identity, bool isGivenUp)
+{
+    using enum FormerNodeIdentity::Kind;
+    switch (identity.kind) {
+    case PlannedNode:
+        return Text::tr("is the same installation as %1, and is not removed")
+            .arg(identity.plannedNode);
+    case SkippedNode:
+        return Text::tr("stays as it is, because %1 is skipped").arg(identity.plannedNode);
+    case NotContacted:
+        return Text::tr("is not in the plan, and was not contacted, because only one host lists "
+                        "it. If its server still runs, it must be stopped");
+    case Unreachable:
+        return isGivenUp ? Text::tr("cannot be reached, and is given up. If its host returns, stop "
+                                    "its server and delete its folder, which has the passwords")
+                         : Text::tr("is no longer in the plan, but cannot be reached. It stays on "
+                                    "record, and a deployment removes it once it responds");
+    case Member:
+    case Stranger:
+        break;
+    }
+    return Text::tr("is not part of this cluster, and stays as it is");
+}
+
+/// The nodes that the plan no longer has, grouped by what the deployment does with them.
+struct FormerNodes {
+    QList<KnownNode> toRemove = {};
+    QList<KnownNode> toForget = {}; ///< These nodes leave the records, and include `toRemove`.
+    QList<KnownNode> unreachable = {};
+};
+
+/// Adds an explanation for the user for each former node that is not removed.
+FormerNodes groupFormerNodes(ScheduleBuilder &builder, const ScheduleInput &input,
+                             const ClusterPlan &plan, const ClusterState &state)
+{
+    using enum FormerNodeIdentity::Kind;
+    FormerNodes nodes;
+    for (const KnownNode &node : input.formerNodes) {
+        const FormerNodeIdentity identity = examineFormerNode(node, plan, state);
+        if (identity.kind == Member)
+            nodes.toRemove.append(node);
+        else
+            builder.describeUntouchedServer(
+                node.displayName(), describeUnremovedNode(identity, input.givesUpFormerNodes));
+        if (identity.kind == Unreachable)
+            nodes.unreachable.append(node);
+        if (identity.kind != SkippedNode &&
+            (identity.kind != Unreachable || input.givesUpFormerNodes))
+            nodes.toForget.append(node);
+    }
+    return nodes;
+}
+
+/// Returns true if the deployment records on any node are out of date: the node is still locked by
+/// an earlier deployment, has no installation ID, or is missing from its own list of nodes.
+bool needsHistoryUpdate(const ClusterPlan &plan, const ClusterState &state)
+{
+    return std::ranges::any_of(plan.nodes, [&state](const NodePlan &node) {
+        const NodeState *nodeState = state.find(node.id);
+        return nodeState != nullptr &&
+               (nodeState->lock || nodeState->installationId.isEmpty() ||
+                !nodeState->history.nodes.contains(KnownNode{node.id, node.ip, node.home}));
+    });
+}
+
+} // namespace
+
+bool startsOrStopsServer(const NodeAction &action)
+{
+    return std::holds_alternative<StartServer>(action) ||
+           std::holds_alternative<StopServer>(action) ||
+           std::holds_alternative<RestartServer>(action) ||
+           std::holds_alternative<RejoinIndexer>(action) ||
+           std::holds_alternative<RemoveNode>(action);
+}
+
+QString backupNameToRestoreTo(const NodeAction &action)
+{
+    return std::visit(
+        [](const auto &typedAction) {
+            if constexpr (requires { typedAction.restoreTo; })
+                return typedAction.restoreTo;
+            else
+                return QString();
+        },
+        action);
+}
+
+QString restoreTargetOf(const Schedule &schedule, const QString &node)
+{
+    for (const StepBatch &batch : schedule.batches) {
+        for (const NodeStep &step : batch) {
+            if (QString target = backupNameToRestoreTo(step.action);
+                step.node == node && !target.isEmpty())
+                return target;
+        }
+    }
+    return {};
+}
+
+QString unfinishedDeployment(const ClusterState &state)
+{
+    // Nothing records the end of a set of zips.
+    const QString id = lastAppliedDeployment(state);
+    const auto hasItFromRun = [&id](const NodeState &node) {
+        const InstalledBundle installed = node.history.installed();
+        return installed.deployment == id && !installed.runId.isEmpty();
+    };
+    return id > lastFinishedDeployment(state) && std::ranges::any_of(state.nodes, hasItFromRun)
+               ? id
+               : QString();
+}
+
+OperationRecord::ServerGoal serverGoalOf(const Schedule &schedule, const QString &node)
+{
+    using enum OperationRecord::ServerGoal;
+    OperationRecord::ServerGoal goal = Unchanged;
+    for (const StepBatch &batch : schedule.batches) {
+        const auto step = std::ranges::find(batch, node, &NodeStep::node);
+        if (step == batch.end())
+            continue;
+        if (std::holds_alternative<StartServer>(step->action) ||
+            std::holds_alternative<RestartServer>(step->action))
+            goal = Running;
+        else if (std::holds_alternative<StopServer>(step->action) ||
+                 std::holds_alternative<RemoveNode>(step->action))
+            goal = Stopped;
+    }
+    return goal;
+}
+
+Schedule schedule(const ClusterPlan &plan, const ClusterState &state, const ScheduleInput &input)
+{
+    ScheduleBuilder builder(plan, state);
+    builder.stopFailedServers(builder.nodesInStartOrder());
+    const NodesByAction nodes = groupNodesByAction(builder, input.pending);
+    const bool restartsAllServersAtOnce =
+        nodes.splitsCluster || (input.areDatabasePasswordsTested && nodes.replacesPassword);
+    const FormerNodes formerNodes = groupFormerNodes(builder, input, plan, state);
+    const QList<KnownNode> &nodesToRemove = formerNodes.toRemove;
+    QStringList nodesWithoutIndexId = nodes.nodesToStart;
+    nodesWithoutIndexId.removeIf([&](const QString &node) {
+        return !state.find(node)->indexId.isEmpty() && !nodes.pending[node].changesIndexId();
+    });
+    builder.indexOwners().assignIndexNodeIds(nodesWithoutIndexId, nodesToRemove);
+    if (restartsAllServersAtOnce) {
+        scheduleFullRestart(builder, nodes, nodesToRemove);
+    } else {
+        describeNodesThatKeepRunning(builder, nodes);
+        scheduleRollingChange(builder, nodes, nodesToRemove, plan);
+    }
+    scheduleReleaseOfShards(builder, plan, nodesToRemove);
+    Schedule scheduleWithDeploymentId;
+    assignDeploymentId(scheduleWithDeploymentId, state);
+    Schedule result =
+        builder.takeSchedule(scheduleWithDeploymentId.resumesDeployment ||
+                             !formerNodes.toForget.isEmpty() || needsHistoryUpdate(plan, state));
+    result.deployment = scheduleWithDeploymentId.deployment;
+    result.resumesDeployment = scheduleWithDeploymentId.resumesDeployment;
+    result.stopsAllServers = restartsAllServersAtOnce;
+    result.mixesDatabasePasswords = nodes.replacesPassword && !restartsAllServersAtOnce &&
+                                    builder.nodesInStartOrder().size() > 1;
+    result.removedNodes = formerNodes.toForget;
+    result.unreachableFormerNodes = formerNodes.unreachable;
+    return result;
+}
+
+Schedule scheduleFileInstallation(const ClusterState &state, const QStringList &nodes,
+                                  RestartNeed restartNeed)
+{
+    Schedule result;
+    assignDeploymentId(result, state);
+    StepBatch locks;
+    StepBatch installations;
+    for (const NodeState &node : state.nodes) {
+        if (nodes.contains(node.node))
+            installations.append({node.node, InstallFiles{restartNeed}});
+        else if (node.lock || result.resumesDeployment ||
+                 (node.history.isDeployed() && node.installationId.isEmpty()))
+            locks.append({node.node, LockNode{}});
+    }
+    result.batches = {locks, installations};
+    result.batches.removeIf([](const StepBatch &batch) { return batch.isEmpty(); });
+    return result;
+}
+
+} // namespace das

@@ -1,0 +1,181 @@
+#pragma once
+
+/// \file
+/// Decides what a deployment or its undo does on each node, and in which order. These functions
+/// contact no host. resources/node/README.md shows the command of node.sh for each action.
+
+#include "setup/review/pendingchanges.h"
+#include "setup/run/resumption.h"
+
+#include <variant>
+
+namespace das {
+
+/// An action that only locks a node, so that no other deployment can change it at the same time.
+struct LockNode {};
+/// Installs the pending files, and unpacks the product pack first if necessary.
+struct InstallFiles {
+    RestartNeed restartNeed = RestartNeed::ThisServer;
+};
+struct StartServer {
+    /// True for the first server of a stopped cluster. The deployment then waits only until its
+    /// cluster port is open, because it may be unable to finish starting until other servers join.
+    bool isFirstClusterMember = false;
+    QString indexId = {}; ///< The search index ID to inherit from a replaced node, if any.
+    /// True if the step ends only when the server has committed its artifacts to Subversion.
+    bool makesFirstCommit = false;
+};
+struct StopServer {};
+/// Stops the server, changes its files and starts it, as one job on the host.
+struct RestartServer {
+    /// The nodes that take over this node's roles during the restart.
+    QStringList failoverNodeIds = {};
+    /// Selects the files with which the server restarts:
+    /// - An empty string installs the new files.
+    /// - The name of a backup undoes all changes made after that backup.
+    /// - "-" undoes all changes.
+    QString restoreTo = {};
+    bool keepsFiles = false; ///< True to restart with the current files, and to change none.
+    /// The IDs of former indexers whose shards the node hands to the present ones meanwhile.
+    QStringList releasedIndexIds = {};
+};
+/// An action that restarts an indexer node that has dropped out of the cluster's group of indexers.
+/// No files change. The action is never scheduled in advance; the deployment runs it when it
+/// detects the dropout.
+struct RejoinIndexer {};
+/// An action that undoes all file changes made after the backup `restoreTo`. It neither stops nor
+/// restarts the server.
+struct RestoreFiles {
+    QString restoreTo;
+};
+/// An action that stops the server, undoes all file changes made after the backup `restoreTo`, and
+/// removes the system service.
+struct RemoveNode {
+    QString restoreTo;
+    bool keepsInstallationFolder =
+        false; ///< If false, a folder unpacked by a deployment is deleted.
+    /// True to start the server once more before the removal, so that it can hand its part of the
+    /// search index to the other nodes.
+    bool handsOverIndexShards = false;
+};
+/// An action that keeps clients away from the standby event receiver until that node becomes the
+/// active receiver. It runs in parallel with the restart of the other receiver. It is used only if
+/// the user allows the event ports to be closed temporarily.
+struct HoldClientsUntilReceiverIsActive {};
+
+using NodeAction =
+    std::variant<LockNode, InstallFiles, StartServer, StopServer, RestartServer, RejoinIndexer,
+                 RestoreFiles, RemoveNode, HoldClientsUntilReceiverIsActive>;
+
+/// Returns the `restoreTo` member of `action`, which names the newest backup that is not undone.
+/// Returns an empty string if the action restores no files.
+QString backupNameToRestoreTo(const NodeAction &action);
+
+/// Returns true if `action` changes the members of the cluster.
+bool startsOrStopsServer(const NodeAction &action);
+
+struct NodeStep {
+    QString node; ///< The name of the node, as in NodeState::node.
+    NodeAction action;
+};
+
+/// A batch of deployment steps that run in parallel on different nodes. All have the same kind of
+/// action. The cluster's health is checked before the next batch starts.
+using StepBatch = QList<NodeStep>;
+
+/// A message that tells the user what a deployment will do with a node.
+struct PlannedActionMessage {
+    QString node;
+    /// The node's position in the deployment order, starting at 1. The value is 0 if the deployment
+    /// neither starts nor stops the node's server.
+    int positionInDeploymentOrder = 0;
+    QString text;
+};
+
+struct Schedule {
+    QList<StepBatch> batches =
+        {}; ///< The batches in order. The list is empty if there is nothing to do.
+    /// The planned action of each node for display, in deployment order. Empty for a first
+    /// deployment, in which all nodes simply start in order.
+    QList<PlannedActionMessage> plannedActionMessages = {};
+    QList<KnownNode> removedNodes = {};           ///< The nodes that leave the cluster's records.
+    QList<KnownNode> unreachableFormerNodes = {}; ///< The nodes that could not be removed.
+    QString deployment = {};                      ///< The ID of the deployment. Empty for an undo.
+    bool resumesDeployment = false; ///< True if the schedule continues an unfinished deployment.
+    bool resumesOperation = false;  ///< True if it only finishes an interrupted undo or restart.
+    bool stopsServers = false;      ///< True if a running server stops, even for a restart.
+    bool stopsAllServers = false;   ///< True if the whole cluster is down for a while.
+    /// True if a server starts with another database password while others still run with theirs.
+    /// The running servers can then block that start (facts: databases, a changed password).
+    bool mixesDatabasePasswords = false;
+};
+
+/// The input of schedule(), besides the plan and the cluster's state.
+struct ScheduleInput {
+    QList<PendingChanges> pending;
+    /// The nodes that were deployed earlier but are no longer in the plan. Each is removed if
+    /// examineFormerNode() finds that it is a member.
+    QList<KnownNode> formerNodes = {};
+    /// True if the deployment tests the database passwords before it changes anything. Only then is
+    /// it safe to stop all servers at once in order to switch to a new password.
+    bool areDatabasePasswordsTested = false;
+    bool givesUpFormerNodes = false; ///< The value of RunRequest::givesUpFormerNodes.
+};
+
+/// Returns the steps that make the cluster match the plan. Nodes that `state` lacks are skipped.
+///
+/// New nodes start first, then removed nodes stop, and then changed nodes restart one at a time.
+/// The node that started first restarts second to last and the active event receiver restarts last,
+/// so that each leader role fails over only once. A new indexer inherits the search index shards of
+/// a removed one.
+///
+/// While the Subversion repository lacks the pack's artifacts, the committing node starts or
+/// restarts before all others, and they wait for its commit (facts: subversion, first commit).
+///
+/// If a database password changes, all servers restart together, because servers with the old
+/// password would block the others (facts: databases, a changed password). The same applies to the
+/// cluster domain and the membership settings, because a restarted server could not join the
+/// others.
+Schedule schedule(const ClusterPlan &plan, const ClusterState &state, const ScheduleInput &input);
+
+/// Returns the steps that undo the last deployment. A server that ran before that deployment runs
+/// again with its previous files, and a server that it added stops. If `interrupted` has the
+/// records of an earlier undo, the steps only finish that one.
+Schedule scheduleUndo(const ClusterPlan &plan, const ClusterState &state, bool mayRestartTogether,
+                      const OperationRecords &interrupted = {});
+
+/// Returns the steps that install the files of `nodes`, and start or stop no server. They also
+/// finish an interrupted deployment in the other folders.
+/// The bundles record `restartNeed` for a later run over SSH.
+Schedule scheduleFileInstallation(const ClusterState &state, const QStringList &nodes,
+                                  RestartNeed restartNeed);
+
+/// Returns the steps that restore the files from before the last deployment, or that finish the
+/// undo of `interrupted`. They start or stop no server.
+Schedule scheduleFileUndo(const ClusterState &state, const OperationRecords &interrupted);
+
+/// Returns the steps that start those of `nodes` that are stopped, in the start order. If a single
+/// server of a stopped cluster starts, the step ends as soon as others can join it.
+Schedule scheduleStart(const ClusterPlan &plan, const ClusterState &state,
+                       const QStringList &nodes);
+
+/// Returns the steps that stop those of `nodes` that run, in the reverse of the start order.
+Schedule scheduleStop(const ClusterPlan &plan, const ClusterState &state, const QStringList &nodes);
+
+/// Returns the steps that start those of `nodes` that are stopped, and then restart the others one
+/// at a time. Fails if the plan has other nodes for a role of a restarting node, but none of them
+/// runs, or if the servers must restart together. If `interrupted` is a restart of the same nodes,
+/// the servers that it has restarted are left alone, unless that is all of them.
+Result<Schedule> scheduleRestart(const ClusterPlan &plan, const ClusterState &state,
+                                 const QStringList &nodes, const OperationRecords &interrupted);
+
+/// Returns the state in which the steps of `schedule` leave the server of `node`.
+OperationRecord::ServerGoal serverGoalOf(const Schedule &schedule, const QString &node);
+
+/// Returns the result of backupNameToRestoreTo() for the first step of `node` that has one.
+QString restoreTargetOf(const Schedule &schedule, const QString &node);
+
+/// Returns the ID of the deployment that a run has begun and not finished, or an empty string.
+QString unfinishedDeployment(const ClusterState &state);
+
+} // namespace das

@@ -1,0 +1,85 @@
+#pragma once
+
+#include "operate/rollout/indexowners.h"
+#include "operate/rollout/schedule.h"
+
+namespace das {
+
+/// Builds the schedule of a deployment step by step, together with the messages that describe it to
+/// the user. Tracks which servers will be running after the steps added so far.
+class ScheduleBuilder {
+public:
+    ScheduleBuilder(const ClusterPlan &plan, const ClusterState &state);
+
+    /// Returns the inspected nodes of the plan in their start order.
+    const QStringList &nodesInStartOrder() const { return m_nodesInStartOrder; }
+    const NodeState &nodeStateByName(const QString &node) const { return *m_state.find(node); }
+    bool isAnyServerRunning() const { return !m_runningNodes.isEmpty(); }
+    bool isRunning(const QString &node) const { return m_runningNodes.contains(node); }
+    IndexOwners &indexOwners() { return m_indexOwners; }
+    /// Returns the node whose first commit to Subversion is not scheduled yet, or an empty string.
+    const QString &pendingCommitter() const { return m_pendingCommitter; }
+
+    /// Sorts `nodes` from start order into restart order: reversed, with the active receiver last.
+    QStringList restartOrder(QStringList nodes) const;
+
+    void describeNextStep(QStringList nodes, const QString &text);
+
+    void describeUntouchedServer(const QString &node, const QString &text);
+
+    void replaceActionDescription(const QString &node, const QString &text);
+
+    void addBatch(const QStringList &nodes,
+                  const std::function<NodeAction(const QString &)> &action);
+
+    void start(const QStringList &nodes);
+
+    /// Starts `nodes` while the other stopped servers stay stopped. A server that will be alone may
+    /// be unable to finish its start, so it is awaited only until other servers can join it.
+    void startOnly(const QStringList &nodes);
+
+    void stop(const QStringList &nodes);
+
+    /// Stops the servers among `nodes` whose start has failed or whose shutdown has begun, so
+    /// that they count as stopped and are started again. Call it before any other step is added.
+    void stopFailedServers(QStringList nodes);
+
+    void restart(const QString &node, const QString &reason, RestartServer action = {});
+
+    /// Adds the steps that remove `nodes` from the cluster. Some nodes must first be started once
+    /// more to hand over their part of the search index. These are removed one at a time.
+    void remove(const QList<KnownNode> &nodes, const QString &reason, bool canStart = true);
+
+    /// Returns the finished schedule, with a first step added that locks all nodes against other
+    /// deployments.
+    ///
+    /// Installing files also locks a node, so the step is omitted if the schedule begins by
+    /// installing files on all nodes. An empty schedule stays empty unless `shouldLockIfEmpty` is
+    /// true.
+    Schedule takeSchedule(bool shouldLockIfEmpty = false);
+
+private:
+    /// Starts `node`, but waits only until other servers can join it.
+    void startAheadOfOthers(const QString &node, bool makesFirstCommit);
+
+    /// Keeps `nodes` from starting before the first commit to Subversion has ended. Every start of
+    /// the committing node waits for that commit, even if its server is already running. Returns
+    /// true if such a start had to be added as a step of its own.
+    bool waitForFirstCommit(const QStringList &nodes);
+
+    const ClusterPlan &m_plan;
+    const ClusterState &m_state;
+    QList<QList<NodePlan>> m_startGroups;
+    IndexOwners m_indexOwners;
+    QString m_pendingCommitter;
+    QStringList m_nodesInStartOrder;
+    QStringList m_failedNodes; ///< The nodes whose restart stopFailedServers() has described.
+    QStringList m_runningNodes;
+    Schedule m_schedule;
+    int m_lastDeploymentPosition = 0;
+};
+
+/// Returns the ID of the last deployment whose files are still installed on any node.
+QString lastAppliedDeployment(const ClusterState &state);
+
+} // namespace das

@@ -1,0 +1,269 @@
+#include "base/support/text.h"
+#include "operate/rollout/schedulebuilder.h"
+#include "operate/status/diagnosis.h"
+
+#include <algorithm>
+
+namespace das {
+
+namespace {
+
+/// Returns, for each node, the bundles that a new undo takes back, oldest first. They all have the
+/// ID of the last deployment, so a node that has missed it has none.
+QHash<QString, QList<InstalledBundle>> newestBundles(const ClusterState &state)
+{
+    const QString deployment = lastAppliedDeployment(state);
+    QHash<QString, QList<InstalledBundle>> bundlesByNode;
+    for (const NodeState &node : state.nodes) {
+        for (QList<InstalledBundle> bundles = node.history.bundles;
+             !bundles.isEmpty() && bundles.last().deployment == deployment &&
+             !bundles.last().belongsToOtherCluster;)
+            bundlesByNode[node.node].prepend(bundles.takeLast());
+    }
+    return bundlesByNode;
+}
+
+/// Returns, for each node, the bundles that the undo of `interrupted` has yet to take back, or else
+/// those of a new undo.
+QHash<QString, QList<InstalledBundle>> bundlesToTakeBack(const ClusterState &state,
+                                                         const OperationRecords &interrupted)
+{
+    if (interrupted.isEmpty())
+        return newestBundles(state);
+    QHash<QString, QList<InstalledBundle>> bundlesByNode;
+    for (const auto &[node, record] : interrupted.asKeyValueRange()) {
+        for (const InstalledBundle &bundle : state.find(node)->history.bundles) {
+            if (!record.restoreTo.isEmpty() && bundle.name > record.restoreTo)
+                bundlesByNode[node].append(bundle);
+        }
+    }
+    return bundlesByNode;
+}
+
+/// Returns the name of the bundle before `bundles`, which are the newest of the node, or "-".
+QString bundleBefore(const QList<InstalledBundle> &bundles, const NodeState &node)
+{
+    const QList<InstalledBundle> &allBundles = node.history.bundles;
+    return allBundles.size() > bundles.size()
+               ? allBundles[allBundles.size() - bundles.size() - 1].name
+               : u"-"_s;
+}
+
+void describeRemovedNodes(ScheduleBuilder &builder, const ClusterState &state)
+{
+    const QString deployment = lastAppliedDeployment(state);
+    QStringList names;
+    for (const NodeState &node : state.nodes) {
+        for (const KnownNode &removed : node.history.removedNodes.value(deployment))
+            names.append(removed.displayName());
+    }
+    names.removeDuplicates();
+    for (const QString &name : deployment.isEmpty() ? QStringList() : names)
+        builder.describeUntouchedServer(
+            name, Text::tr("was removed by the last deployment and stays stopped: deploy a plan "
+                           "that contains it to add it again"));
+}
+
+/// The nodes of the plan, sorted by what an undo does to them. Each list is in start order.
+struct NodesByUndoAction {
+    QHash<QString, QString> restoreTo;
+    QStringList nodesToStop = {};
+    /// The indexer nodes that were added by the deployment being undone. Before they stop, they
+    /// must hand their part of the search index back to the other indexers.
+    QStringList indexersToStop = {};
+    QStringList nodesToRestart = {};
+    /// The nodes whose files an interrupted undo has restored, and whose start is not complete.
+    QStringList nodesToStart = {};
+    QStringList nodesToRestoreWithoutRestart =
+        {}; ///< These nodes get their previous files, and keep running.
+    bool restoresDatabasePassword = false;
+    bool splitsCluster = false; ///< True if a restarted server must not meet the running ones.
+};
+
+/// Adds what is left to do for a node whose files an interrupted undo has restored. The removal of
+/// a node is repeated, because it continues after the files.
+void addRemainingWork(ScheduleBuilder &builder, const NodeState &node,
+                      const OperationRecord &record, NodesByUndoAction &nodes)
+{
+    using enum OperationRecord::ServerGoal;
+    if (record.serverGoal == Stopped) {
+        nodes.restoreTo[node.node] = node.history.lastBackupName();
+        nodes.nodesToStop.append(node.node);
+    } else if (record.serverGoal == Running && serverStateOf(node) != ServerState::Running) {
+        nodes.nodesToStart.append(node.node);
+    } else {
+        builder.describeUntouchedServer(node.node, Text::tr("already has its previous files"));
+    }
+}
+
+NodesByUndoAction groupNodesForUndo(ScheduleBuilder &builder, const ClusterState &state,
+                                    const OperationRecords &interrupted)
+{
+    const QHash<QString, QList<InstalledBundle>> bundlesByNode =
+        bundlesToTakeBack(state, interrupted);
+    // An undo that was killed while it deleted a folder is finished first, even if its records were
+    // in that folder. Nothing else is undone.
+    const bool finishesDeletion =
+        interrupted.isEmpty() && std::ranges::any_of(state.nodes, &NodeState::isHalfDeleted);
+    NodesByUndoAction nodes;
+    for (const QString &node : builder.nodesInStartOrder()) {
+        const QList<InstalledBundle> bundles = bundlesByNode.value(node);
+        if (builder.nodeStateByName(node).isHalfDeleted) {
+            nodes.restoreTo[node] = u"-"_s;
+            nodes.nodesToStop.append(node);
+            continue;
+        }
+        if (bundles.isEmpty() && !interrupted[node].restoreTo.isEmpty()) {
+            addRemainingWork(builder, builder.nodeStateByName(node), interrupted[node], nodes);
+            continue;
+        }
+        if (bundles.isEmpty() || finishesDeletion) {
+            builder.describeUntouchedServer(node, Text::tr("does not change"));
+            continue;
+        }
+        const NodeState &nodeState = builder.nodeStateByName(node);
+        nodes.restoreTo[node] = bundleBefore(bundles, nodeState);
+        // Only a deployment over SSH starts a server. Whoever has started it after a later zip, or
+        // after a change in its folder, wants it to go on running.
+        const InstalledBundle &first = bundles.first();
+        const bool hasStartedServer = nodes.restoreTo[node] == "-"_L1 || !first.clusterId.isEmpty();
+        if (!first.wasServerRunning && (hasStartedServer || !nodeState.isRunning())) {
+            nodes.nodesToStop.append(node);
+            if (nodes.restoreTo[node] == "-"_L1 && builder.indexOwners().mustReleaseShards(node))
+                nodes.indexersToStop.append(node);
+        } else if (!nodeState.isRunning() ||
+                   std::ranges::any_of(bundles, &InstalledBundle::needsRestart)) {
+            nodes.nodesToRestart.append(node);
+            nodes.splitsCluster |= std::ranges::any_of(bundles, &InstalledBundle::splitsCluster);
+            nodes.restoresDatabasePassword =
+                nodes.restoresDatabasePassword || nodeState.history.lastDeploymentChangedPassword;
+        } else {
+            nodes.nodesToRestoreWithoutRestart.append(node);
+            builder.describeUntouchedServer(node,
+                                            Text::tr("keeps running with its previous files"));
+        }
+    }
+    if (nodes.nodesToStop.size() >= std::ranges::count_if(state.nodes, &NodeState::isInstalled))
+        nodes.indexersToStop.clear();
+    return nodes;
+}
+
+/// Restarts the nodes one after another. Stopped servers come first, and start together, because a
+/// server may be unable to finish its start until the others join.
+void restartWithPreviousFiles(ScheduleBuilder &builder, const NodesByUndoAction &nodes)
+{
+    QStringList remaining = builder.restartOrder(nodes.nodesToRestart);
+    const auto isStopped = [&builder](const QString &node) { return !builder.isRunning(node); };
+    const auto firstRunning = std::stable_partition(remaining.begin(), remaining.end(), isStopped);
+    const QStringList stopped(remaining.begin(), firstRunning);
+    if (stopped.size() > 1 || (stopped.size() == 1 && !builder.isAnyServerRunning()) ||
+        !nodes.nodesToStart.isEmpty()) {
+        builder.describeNextStep(stopped + nodes.nodesToStart,
+                                 Text::tr("starts with its previous files"));
+        builder.addBatch(
+            stopped, [&nodes](const QString &node) { return RestoreFiles{nodes.restoreTo[node]}; });
+        builder.startOnly(stopped + nodes.nodesToStart);
+        remaining.remove(0, stopped.size());
+    }
+    for (const QString &node : std::as_const(remaining))
+        builder.restart(node, Text::tr("restarts with its previous files"),
+                        {.restoreTo = nodes.restoreTo[node]});
+}
+
+} // namespace
+
+Schedule scheduleUndo(const ClusterPlan &plan, const ClusterState &state, bool mayRestartTogether,
+                      const OperationRecords &interrupted)
+{
+    ScheduleBuilder builder(plan, state);
+    const NodesByUndoAction nodes = groupNodesForUndo(builder, state, interrupted);
+    if (interrupted.isEmpty())
+        describeRemovedNodes(builder, state);
+    builder.stopFailedServers(nodes.nodesToStart);
+    const auto restoreFiles = [&nodes](const QString &node) {
+        return RestoreFiles{nodes.restoreTo[node]};
+    };
+    const bool restartsAllServersAtOnce =
+        nodes.splitsCluster || (mayRestartTogether && nodes.restoresDatabasePassword);
+    if (restartsAllServersAtOnce) {
+        builder.describeNextStep(
+            nodes.nodesToRestart,
+            nodes.splitsCluster
+                ? Text::tr("restarts together with all others, because the time zone, the cluster "
+                           "domain or the "
+                           "membership settings change")
+                : Text::tr("restarts together with all others; the database must accept the "
+                           "previous password"));
+        builder.stop(nodes.nodesToRestart);
+        builder.addBatch(nodes.nodesToRestart, restoreFiles);
+    } else {
+        restartWithPreviousFiles(builder, nodes);
+    }
+    builder.addBatch(nodes.nodesToRestoreWithoutRestart, restoreFiles);
+    builder.describeNextStep(nodes.nodesToStop,
+                             Text::tr("stops, and its previous files are restored"));
+    builder.addBatch(nodes.nodesToStop, [&](const QString &node) {
+        return RemoveNode{.restoreTo = nodes.restoreTo[node],
+                          .handsOverIndexShards =
+                              !restartsAllServersAtOnce && nodes.indexersToStop.contains(node)};
+    });
+    if (restartsAllServersAtOnce) {
+        builder.describeNextStep(nodes.nodesToStart, Text::tr("starts with its previous files"));
+        builder.start(nodes.nodesToRestart + nodes.nodesToStart);
+    }
+    QList<KnownNode> removedNodes;
+    for (const QString &id : nodes.nodesToStop) {
+        if (nodes.restoreTo[id] != "-"_L1)
+            continue;
+        removedNodes.append({id, plan.node(id)->ip, plan.node(id)->home});
+        builder.replaceActionDescription(
+            id, Text::tr("stops and leaves the cluster; the passwords and the key that DAS Setup "
+                         "wrote are deleted"));
+    }
+    for (const NodePlan &node : interrupted.isEmpty() ? QList<NodePlan>() : plan.nodes) {
+        // The interrupted undo has removed such a node together with its record.
+        if (const NodeState *nodeState = state.find(node.id);
+            nodeState != nullptr && !nodeState->isInstalled && !nodeState->isHalfDeleted)
+            removedNodes.append({node.id, node.ip, node.home});
+    }
+    Schedule result = builder.takeSchedule(!interrupted.isEmpty());
+    result.resumesOperation = !interrupted.isEmpty();
+    result.stopsAllServers = restartsAllServersAtOnce;
+    result.mixesDatabasePasswords = nodes.restoresDatabasePassword && !restartsAllServersAtOnce &&
+                                    nodes.nodesToRestart.size() > 1 &&
+                                    std::ranges::any_of(state.nodes, &NodeState::isRunning);
+    result.removedNodes = removedNodes;
+    return result;
+}
+
+Schedule scheduleFileUndo(const ClusterState &state, const OperationRecords &interrupted)
+{
+    const QHash<QString, QList<InstalledBundle>> bundlesByNode =
+        bundlesToTakeBack(state, interrupted);
+    Schedule result{.resumesOperation = !interrupted.isEmpty()};
+    StepBatch locks;
+    StepBatch steps;
+    for (const NodeState &node : state.nodes) {
+        if (node.history.isDeployed() || interrupted.contains(node.node))
+            locks.append({node.node, LockNode{}});
+        const QList<InstalledBundle> bundles = bundlesByNode.value(node.node);
+        QString description = Text::tr("does not change");
+        if (!bundles.isEmpty()) {
+            steps.append({node.node, RestoreFiles{bundleBefore(bundles, node)}});
+            description = Text::tr("its previous files are restored");
+        } else if (node.isHalfUnpacked || node.isHalfDeleted) {
+            steps.append({node.node, RestoreFiles{u"-"_s}});
+            description = Text::tr("its incomplete product is removed");
+        } else if (interrupted.value(node.node).restoreTo == "-"_L1) {
+            // The files are restored, but the folder may still have to be removed.
+            steps.append({node.node, RestoreFiles{u"-"_s}});
+        }
+        result.plannedActionMessages.append({node.node, 0, description});
+    }
+    if (!steps.isEmpty() || result.resumesOperation)
+        result.batches = {locks, steps};
+    result.batches.removeIf([](const StepBatch &batch) { return batch.isEmpty(); });
+    return result;
+}
+
+} // namespace das

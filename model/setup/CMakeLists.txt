@@ -1,0 +1,153 @@
+das_add_model_library(change
+    adminpassword.cpp
+    baseline.cpp
+    changecalculator.cpp
+    clusterkey.cpp
+    computechanges.cpp
+    driverchanges.cpp
+    fileeditor.cpp
+    fileedits.cpp
+    findfolders.cpp
+    guardedsettings.cpp
+    keypair.cpp
+    knownfiles.cpp
+    leftbehind.cpp
+    linediff.cpp
+    nodeagreement.cpp
+    nodefiles.cpp
+    nodehistory.cpp
+    noderecord.cpp
+    ownfiles.cpp
+    peerfiles.cpp
+    planpaths.cpp
+    previoushome.cpp
+    recordedfiles.cpp
+    secretchoice.cpp
+    settingeffects.cpp
+    timezonesettings.cpp
+    vaultnotes.cpp
+    withdrawal.cpp
+)
+target_link_libraries(das_change PUBLIC das_support das_plan das_document das_profile das_pack)
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 15)
+    # The diff library dtl 1.20 has an error in a template function that is never called. GCC reports it since version 15.
+    target_compile_options(das_change PRIVATE -Wno-template-body)
+endif()
+
+das_add_model_library(rules
+    clusterrules.cpp
+    connectionrules.cpp
+    databaserules.cpp
+    derivedvalues.cpp
+    initialplan.cpp
+    jarrules.cpp
+    keystorerules.cpp
+    noderules.cpp
+    packrules.cpp
+    portrules.cpp
+    ruletools.cpp
+    sparkrules.cpp
+    sshrules.cpp
+    stockrules.cpp
+    storerules.cpp
+    syncrules.cpp
+    textrules.cpp
+    unusedrules.cpp
+    urlproblems.cpp
+    validate.cpp
+)
+target_link_libraries(das_rules PUBLIC das_plan das_profile das_pack PRIVATE das_support das_change)
+
+das_add_model_library(drawing
+    cards.cpp
+    deviations.cpp
+    diagramheading.cpp
+    groupgrid.cpp
+    groups.cpp
+    nodecards.cpp
+    numberedtext.cpp
+    portsummary.cpp
+    primitives.cpp
+    services.cpp
+    textmeasure.cpp
+    topologycolours.cpp
+    topologylayout.cpp
+    topologystate.cpp
+    topologysvg.cpp
+)
+target_link_libraries(das_drawing PUBLIC das_plan das_profile PRIVATE das_support das_resources)
+
+add_subdirectory(services) # This folder has its own file, because it also builds helper programs.
+set_property(GLOBAL APPEND PROPERTY DAS_MODEL_FOLDERS setup/services)
+
+das_add_model_library(output
+    bundle.cpp
+    clientsteps.cpp
+    clusterfiles.cpp
+    connections.cpp
+    documenttemplate.cpp
+    handover.cpp
+    nodebundles.cpp
+    nodeneeds.cpp
+    recordtext.cpp
+    rootfiles.cpp
+    runbook.cpp
+    samplepackzip.cpp
+    stagedfolder.cpp
+    starthere.cpp
+    wholepack.cpp
+    zipcopy.cpp
+    zipentries.cpp
+    zipwriter.cpp
+)
+target_link_libraries(das_output
+    PUBLIC das_support das_plan das_profile das_pack das_change das_services
+    PRIVATE das_rules das_drawing das_script das_resources)
+
+das_add_model_library(script
+    hostshell.cpp
+    localtransport.cpp
+    nodeclient.cpp
+    operatescript.cpp
+    processcalls.cpp
+    readscript.cpp
+    sshrefusal.cpp
+)
+target_link_libraries(das_script
+    PUBLIC das_support das_profile das_pack das_change das_output das_ssh das_status
+    PRIVATE das_plan das_resources Qt6::Network)
+
+das_add_model_library(review
+    bundlereview.cpp
+    clones.cpp
+    deploymenthistory.cpp
+    nodeprogress.cpp
+    offlinereview.cpp
+    pendingchanges.cpp
+    review.cpp
+    reviewtexts.cpp
+    risk.cpp
+    secretdifferences.cpp
+    startcommand.cpp
+    timezonechange.cpp
+)
+target_link_libraries(das_review
+    PUBLIC das_plan das_profile das_change das_output das_run das_ssh das_status
+    PRIVATE das_support das_pack das_rules das_script das_logs das_rollout)
+
+das_add_model_library(run
+    comparephase.cpp
+    deployment.cpp
+    deploymentrun.cpp
+    folderphases.cpp
+    localfolders.cpp
+    outcome.cpp
+    resumption.cpp
+    reviewphases.cpp
+    runbundles.cpp
+    runidentity.cpp
+    stepcommands.cpp
+)
+target_link_libraries(das_run
+    PUBLIC das_change das_output das_script das_review das_ssh das_status das_rollout
+    PRIVATE das_support das_plan das_pack das_services)

@@ -1,0 +1,453 @@
+#include "setup/change/changecalculator.h"
+
+#include "base/pack/drivers.h"
+#include "base/pack/vaultinspection.h"
+#include "base/plan/storedplan.h"
+#include "base/support/text.h"
+#include "setup/change/driverchanges.h"
+#include "setup/change/guardedsettings.h"
+#include "setup/change/nodeagreement.h"
+#include "setup/change/ownfiles.h"
+#include "setup/change/peerfiles.h"
+#include "setup/change/recordedfiles.h"
+#include "setup/change/withdrawal.h"
+
+#include <QFileInfo>
+
+#include <algorithm>
+
+namespace das {
+
+namespace {
+
+bool hasOriginalSettings(const PackSource &files, const ProductProfile &profile)
+{
+    return PackFiles(files, profile).editedFiles().isEmpty();
+}
+
+bool hasVault(const NodeFiles &files, const ProductProfile &profile)
+{
+    PackFiles settings(files.current(), profile);
+    return hasSecureVault(profile, settings);
+}
+
+/// Fails if the plan describes a Secure Vault that `files` lack. `name` says whose files they are.
+Result<> checkPlannedVaultExists(const DeploymentInput &input, const NodeFiles &files,
+                                 const QString &name)
+{
+    if (!input.plan.cluster.usesSecureVault || hasVault(files, *input.profile))
+        return {};
+    return failAtPlanSetting(
+        u"cluster/secureVault"_s,
+        {Text::tr("%1 has no Secure Vault").arg(name) + u". "_s + secureVaultSetupAdvice()});
+}
+
+/// Returns the changes that `calculator` computes for `node` with the passwords that it needs.
+Result<ChangeSet> changesWithPasswords(NodeChangeCalculator &calculator,
+                                       const DeploymentInput &input, const NodePlan &node,
+                                       const NodeFiles *configured, bool keepsPasswords)
+{
+    return calculator.neededPasswordNames(node).and_then([&](const QStringList &neededNames) {
+        const ChosenSecrets secrets =
+            chooseSecrets(input, node, neededNames, configured, keepsPasswords);
+        return calculator.changesFor(node, secrets.values).map([&secrets](ChangeSet changes) {
+            changes.passwords = secrets.choice;
+            return changes;
+        });
+    });
+}
+
+} // namespace
+
+ChangeCalculator::ChangeCalculator(const DeploymentInput &input, QList<Baseline> known)
+    : m_input(input),
+      m_profile(*input.profile),
+      m_known(std::move(known))
+{
+}
+
+Result<ChangeSet> ChangeCalculator::changesFor(const Baseline &baseline)
+{
+    Result<ChangeSet> changes = chooseStartAndCompute(baseline);
+    if (!changes)
+        return changes;
+    if (!m_input.isPreview && !changes->passwords.missingNames.isEmpty())
+        return fail(Text::tr("%1 is missing; use --secrets FILE")
+                        .arg(changes->passwords.missingNames.first()));
+    if (!m_input.isPreview && !changes->refusalReason.isEmpty())
+        return fail(changes->refusalReason);
+    if (changes->isNew)
+        changes->effects = {.usesNewDatabase = changes->effects.usesNewDatabase,
+                            .enablesClustering = true,
+                            .newRetentionDays = m_input.plan.eventStore.eventRetentionDays};
+    return changes;
+}
+
+QHash<QString, CopiedPeer> ChangeCalculator::copiedPeers(const QList<Baseline> &baselines)
+{
+    QHash<QString, CopiedPeer> peers;
+    for (const Baseline &baseline : baselines) {
+        const Member *peer = findPeer(baseline.node);
+        if (peer == nullptr ||
+            chooseStartAndCompute(baseline).value_or(ChangeSet()).peerId.isEmpty())
+            continue;
+        PackInspectionResult files = inspectPackFiles(peer->files.current(), m_profile);
+        files.path = peer->baseline.path;
+        peers.insert(baseline.node.id, {peer->baseline.node.id, files});
+    }
+    return peers;
+}
+
+bool ChangeCalculator::hasClusterOwnAdminPassword()
+{
+    return std::ranges::any_of(members(), [this](const Member &member) {
+        return hasOwnAdminPassword(member.files.current(), m_profile);
+    });
+}
+
+/// Returns the nodes that have been deployed or imported, or whose files have clustering turned on,
+/// and those that the plan names as a peer. A node whose files cannot be read is left out,
+/// because its own changes report that.
+const QList<ChangeCalculator::Member> &ChangeCalculator::members()
+{
+    if (m_members)
+        return *m_members;
+    m_members.emplace();
+    for (const Baseline &baseline : std::as_const(m_known)) {
+        const Result<NodeFiles> files =
+            baseline.kind == BaselineKind::Pack || baseline.belongsToOtherCluster
+                ? fail({})
+                : openBaseline(baseline, m_profile);
+        if (!files)
+            continue;
+        PackFiles settings(files->current(), m_profile);
+        const bool isMember = files->hasRecord() || baseline.node.wasImported() ||
+                              settings.value(u"clustering.enable"_s).text != "false"_L1;
+        const bool isNamed =
+            std::ranges::count(m_input.plan.nodes, baseline.node.id, &NodePlan::templateNodeId) > 0;
+        const bool isConfigured = isMember && !settings.editedFiles().isEmpty();
+        if (isConfigured || isNamed)
+            m_members->append(
+                {baseline, *files, isConfigured, wasSetUpFromPack(*files, m_profile)});
+    }
+    QMap<QString, NodeHistory> histories;
+    for (const Member &member : std::as_const(*m_members)) {
+        const NodePlan &node = member.baseline.node;
+        histories[node.id] = readHistoryOfFiles(member.files.current(),
+                                                {m_input.plan.cluster.domain, node.ip, node.home});
+    }
+    const NodeAgreement agreement =
+        compareNodeHistories(m_input.plan, histories, NodePlace::Folders);
+    for (Member &member : *m_members)
+        member.hasMissedDeployment = agreement.missedDeployments.contains(member.baseline.node.id);
+    return *m_members;
+}
+
+/// Returns the value of InstalledSettings::isManaged for a member with `files`.
+bool ChangeCalculator::isManaged(const NodeFiles &files)
+{
+    return files.hasRecord() && std::ranges::none_of(m_input.plan.nodes, &NodePlan::wasImported) &&
+           std::ranges::all_of(members(), &Member::wasSetUpFromPack);
+}
+
+/// Returns the member whose files `node` should equal, or nullptr. That is the one which the plan
+/// names. Otherwise it has missed no deployment if possible, and is the node itself, or else
+/// preferably one with the same roles.
+const ChangeCalculator::Member *ChangeCalculator::findPeer(const NodePlan &node)
+{
+    const Member *peer = nullptr;
+    const auto rank = [&node](const Member &member) {
+        const NodePlan &other = member.baseline.node;
+        return std::tuple(other.id == node.templateNodeId, !member.hasMissedDeployment,
+                          other.id == node.id, other.roles == node.roles);
+    };
+    for (const Member &member : members()) {
+        if ((member.isConfigured || member.baseline.node.id == node.templateNodeId) &&
+            (peer == nullptr || rank(member) > rank(*peer)))
+            peer = &member;
+    }
+    return peer;
+}
+
+Result<NodeFiles> ChangeCalculator::openPack()
+{
+    if (m_pack)
+        return *m_pack;
+    return openBaseline({{}, m_input.source}, m_profile).map([this](const NodeFiles &pack) {
+        m_packCalculator.emplace(m_profile, m_input.plan, m_pack.emplace(pack).current(),
+                                 FileOrigin{.isNew = true});
+        return pack;
+    });
+}
+
+Result<ChangeSet> ChangeCalculator::chooseStartAndCompute(const Baseline &baseline)
+{
+    const Result<NodeFiles> files =
+        baseline.kind == BaselineKind::Pack ? openPack() : openBaseline(baseline, m_profile);
+    if (!files)
+        return tl::unexpected(files.error());
+    Result<ChangeSet> changes = changesFromFiles(baseline, *files);
+    if (!changes)
+        return changes;
+    keepOneDriver(m_profile, m_input.plan,
+                  baseline.listedJars.value_or(jarPathsIn(files->current(), m_profile)),
+                  files->current(), *changes);
+    if (baseline.isForBundle && baseline.kind != BaselineKind::Pack && !changes->isNew)
+        changes->startsFromCopy = true;
+    addRecord(baseline, *files, *changes);
+    return changes;
+}
+
+/// Adds to `changes`, which start from `files`, what the node's next record needs.
+void ChangeCalculator::addRecord(const Baseline &baseline, const NodeFiles &files,
+                                 ChangeSet &changes)
+{
+    const bool isPack = baseline.kind == BaselineKind::Pack;
+    if (isPack && m_guardedValuesOfPack.isEmpty())
+        m_guardedValuesOfPack = readGuardedValues(m_profile, m_input.plan, files.current());
+    changes.guardedSettings =
+        findGuardedSettings(m_profile, m_input.plan, baseline.node, files.current(),
+                            isPack ? m_guardedValuesOfPack
+                                   : readGuardedValues(m_profile, m_input.plan, files.current()),
+                            files.record(), changes);
+    changes.bundledFiles = findBundledFiles(m_input, baseline, files, changes);
+    if (!isPack)
+        changes.followedDeployment = files.hasRecord() ? files.record().deployment : u"-"_s;
+}
+
+Result<ChangeSet> ChangeCalculator::changesFromFiles(const Baseline &baseline,
+                                                     const NodeFiles &files)
+{
+    if (baseline.kind == BaselineKind::Pack ||
+        (!files.hasRecord() && hasOriginalSettings(files.current(), m_profile)))
+        return changesOfNewNode(baseline, files);
+    return checkPlannedVaultExists(m_input, files, baseline.node.id).and_then([&] {
+        return changesFromOwnFiles(
+            m_input, baseline.node, files,
+            {.isNew = baseline.belongsToOtherCluster, .isManaged = isManaged(files)});
+    });
+}
+
+/// Returns the changes of a node whose `files` are those of the product pack.
+Result<ChangeSet> ChangeCalculator::changesOfNewNode(const Baseline &baseline,
+                                                     const NodeFiles &files)
+{
+    const NodePlan &node = baseline.node;
+    const Member *peer = findPeer(node);
+    const bool namesPeer = !node.templateNodeId.isEmpty();
+    const bool isOriginal =
+        (namesPeer || peer != nullptr) && hasOriginalSettings(files.current(), m_profile);
+    if (isOriginal && namesPeer &&
+        (peer == nullptr || peer->baseline.node.id != node.templateNodeId))
+        return fail(Text::tr("%1 takes the settings of %2, whose files are not on this computer; "
+                             "deploy over SSH, or import a copy of the configuration of %2")
+                        .arg(node.id, node.templateNodeId));
+    if (isOriginal && (namesPeer || canCopyUnasked(baseline, *peer))) {
+        // Over SSH, a node does not send most of the files that the copies replace.
+        if (files.sentFiles() != nullptr && !QFileInfo::exists(m_input.source))
+            return fail(describeMissingPack(m_input, node.id));
+        Result<ChangeSet> copied = (files.sentFiles() == nullptr ? files : openPack())
+                                       .and_then([&](const NodeFiles &original) {
+                                           return changesFromPeer(node, original, *peer);
+                                       });
+        if (namesPeer || !copied || baseline.kind != BaselineKind::Folder ||
+            !replacesEditedFile(*copied, *peer))
+            return copied;
+    }
+
+    return changesWithoutCopies(baseline, files, peer);
+}
+
+/// Returns the changes of a new node that starts from its own `files`, and names what it will lack.
+/// `peer` can be nullptr.
+Result<ChangeSet> ChangeCalculator::changesWithoutCopies(const Baseline &baseline,
+                                                         const NodeFiles &files, const Member *peer)
+{
+    const NodePlan &node = baseline.node;
+    if (peer != nullptr && hasVault(peer->files, m_profile) && !hasVault(files, m_profile))
+        return fail(Text::tr("%1 would start from the product pack, and lack the cluster's Secure "
+                             "Vault. For a new node, choose the node whose settings it takes "
+                             "(\"like\"). For the bundle of an existing node, import a copy of its "
+                             "configuration")
+                        .arg(node.id));
+    if (const Result<> vaultCheck = checkPlannedVaultExists(
+            m_input, files,
+            baseline.kind == BaselineKind::Pack ? Text::tr("The product pack") : node.id);
+        !vaultCheck)
+        return tl::unexpected(vaultCheck.error());
+    Result<ChangeSet> changes =
+        baseline.kind == BaselineKind::Pack
+            ? changesWithPasswords(*m_packCalculator, m_input, node,
+                                   peer == nullptr ? nullptr : &peer->files, false)
+            : changesFromOwnFiles(m_input, node, files, {.isNew = !node.wasImported()});
+    if (changes && peer != nullptr && hasOriginalSettings(files.current(), m_profile))
+        noteDifferencesFromPeer(files, *peer, *changes);
+    return changes;
+}
+
+/// Returns true if the new node of `baseline` copies `peer` although the plan does not ask for it.
+bool ChangeCalculator::canCopyUnasked(const Baseline &baseline, const Member &peer) const
+{
+    // The copies would replace the node's own edits. A later bundle fits a node only if it starts
+    // from the same files as the first one.
+    if (baseline.differsFromPack || (baseline.isForBundle && peer.wasSetUpFromPack))
+        return false;
+    // A colleague who lacks the plan's pack is asked for it, because the node needs the peer's key.
+    const bool mayAskForPack = baseline.kind == BaselineKind::Node && !m_input.source.isEmpty() &&
+                               !baseline.node.wasImported();
+    return baseline.kind != BaselineKind::Node || mayAskForPack ||
+           QFileInfo::exists(m_input.source);
+}
+
+/// Returns true if the copies of `peer` in `changes` replace a file that somebody has edited in the
+/// new node's folder. That is known only if the product pack or the peer has the original file.
+bool ChangeCalculator::replacesEditedFile(const ChangeSet &changes, const Member &peer)
+{
+    const Result<NodeFiles> pack = openPack();
+    const OverlayPack original = peer.files.original();
+    return (pack || peer.wasSetUpFromPack) &&
+           std::ranges::any_of(changes.files, [&](const FileChange &file) {
+               return !file.isNew && file.before != bytesOrEmpty(original, file.path) &&
+                      !(pack && file.before == bytesOrEmpty(pack->current(), file.path));
+           });
+}
+
+Result<ChangeSet> ChangeCalculator::changesFromPeer(const NodePlan &node, const NodeFiles &original,
+                                                    const Member &peer)
+{
+    const NodePlan &peerNode = peer.baseline.node;
+    if (const Result<> vaultCheck = checkPlannedVaultExists(m_input, peer.files, peerNode.id);
+        !vaultCheck)
+        return tl::unexpected(vaultCheck.error());
+    // The values that belong to the peer alone, such as its heap size, are the model for the node.
+    const QStringList importedSettings = peerNode.id == node.id
+                                             ? peerNode.importedSettings
+                                             : withoutSettingsOfNode(peerNode.importedSettings);
+    const Result<HomeInMemory> copies =
+        withdrawSettings(m_profile, m_input.plan, node, peer.files, importedSettings)
+            .and_then([&](const QList<FileChange> &withdrawn) {
+                return filesToCopyFromPeer(m_profile, m_input.plan, peerNode, peer.files, withdrawn,
+                                           node);
+            });
+    if (!copies)
+        return tl::unexpected(copies.error());
+
+    OverlayPack start(original.current());
+    // Over SSH, the first comparison finds the peer, and knows only the names of its jars.
+    for (const QString &path : copies->listedPaths)
+        start.setFile(path, PackFile());
+    for (const auto &[path, file] : copies->files.asKeyValueRange())
+        start.setFile(path, PackFile{file.bytes});
+    const bool keepsKey = !reasonToKeepKey(m_profile, m_input.plan, peer.files).isEmpty();
+    NodeChangeCalculator calculator(m_profile, m_input.plan, start,
+                                    {.isManaged = isManaged(peer.files),
+                                     .isCopyOfPeer = peerNode.id != node.id,
+                                     .keepsKey = keepsKey});
+    return changesWithPasswords(calculator, m_input, node, &peer.files, true)
+        .and_then([&](ChangeSet changes) {
+            changes.isNew = true;
+            changes.startsFromCopy = peer.baseline.kind == BaselineKind::Copy;
+            QStringList &unrecorded = changes.unrecordedPaths;
+            unrecorded = findUnrecordedCopies(*copies, peer.files, peer.baseline.unconfirmedPaths,
+                                              original.current(), changes);
+            unrecorded += findUnplannedFiles({node, peerNode}, original,
+                                             withChanges(start, changes.files), keepsKey);
+            unrecorded.removeDuplicates();
+            unrecorded.sort();
+            if (peerNode.roles != node.roles &&
+                bytesOrEmpty(peer.files.current(), m_profile.launcher) !=
+                    bytesOrEmpty(original.current(), m_profile.launcher))
+                changes.notes.append(Text::tr("%1 is not copied, because %2 has other roles")
+                                         .arg(m_profile.launcher, peerNode.id));
+            changes.notes +=
+                uncopiedEmptyFileNotes(m_profile, peerNode.id, peer.files, original.current());
+            return addCopiedFiles(m_profile, m_input.plan, peerNode, *copies, original.current(),
+                                  changes)
+                .map([&changes] { return changes; });
+        });
+}
+
+/// Returns the paths of a new node's `files` that contain a line which the plan does not explain.
+/// A line is explained if the `original` file has it, or if the plan writes it for one of `nodes`.
+/// This check does not depend on the peer's record, which the servers' user can forge.
+QStringList ChangeCalculator::findUnplannedFiles(const QList<NodePlan> &nodes,
+                                                 const NodeFiles &original, const PackSource &files,
+                                                 bool keepsKey)
+{
+    // A colleague may lack the plan's jars, which the node gets from its peer.
+    OverlayPack withJars(original.current());
+    for (const QString &folder : {m_profile.driverFolder, m_profile.osgiBundleFolder}) {
+        for (const QString &name : files.fileNames(folder))
+            withJars.setFile(folder + u'/' + name, PackFile());
+    }
+    NodeChangeCalculator calculator(m_profile, m_input.plan, withJars,
+                                    {.isNew = true, .keepsKey = keepsKey});
+    QList<FileChange> planned;
+    for (const NodePlan &node : nodes)
+        planned += changesWithPasswords(calculator, m_input, node, nullptr, false)
+                       .value_or(ChangeSet())
+                       .files;
+    return filesWithUnplannedLines(m_profile, files, withJars, planned);
+}
+
+/// Names what a node that starts from its `original` files lacks, compared with `peer`. Refuses the
+/// changes if that is a user store, because the node would then not know the cluster's users.
+void ChangeCalculator::noteDifferencesFromPeer(const NodeFiles &original, const Member &peer,
+                                               ChangeSet &changes)
+{
+    const NodePlan &peerNode = peer.baseline.node;
+    const QStringList userStores = customUserStores(peer.files.current(), m_profile);
+    if (changes.refusalReason.isEmpty() && !peer.wasSetUpFromPack && !userStores.isEmpty() &&
+        userStores != customUserStores(original.current(), m_profile))
+        changes.refusalReason =
+            Text::tr("%1 would lack the user stores of %2 (%3). Choose the node whose settings it "
+                     "takes (\"like\")")
+                .arg(changes.nodeId, peerNode.id, userStores.join(u", "_s));
+
+    QStringList paths = peer.files.editedPaths();
+    if (!peer.wasSetUpFromPack && peer.files.sentFiles() != nullptr) {
+        NodeChangeCalculator calculator(m_profile, m_input.plan, original.current(),
+                                        {.isNew = true});
+        const Result<ChangeSet> asPlanned =
+            changesWithPasswords(calculator, m_input, peerNode, nullptr, false);
+        paths += filesWithOwnSettings(
+            m_profile, *peer.files.sentFiles(),
+            withChanges(original.current(), asPlanned.value_or(ChangeSet()).files));
+    }
+    paths.removeDuplicates();
+    if (!paths.isEmpty())
+        changes.notes.append(Text::tr("It starts from the product pack, so it lacks what was "
+                                      "changed by hand on %1, in: %2")
+                                 .arg(peerNode.id, paths.join(u", "_s)));
+}
+
+QString describeMissingPack(const DeploymentInput &input, const QString &nodeId)
+{
+    return input.source.isEmpty()
+               ? Text::tr("%1 is a new node; choose a product pack").arg(nodeId)
+               : Text::tr("%1 is a new node, and needs the product pack, which is missing: %2")
+                     .arg(nodeId, input.source);
+}
+
+Result<> forEachNode(ChangeCalculator &calculator, const QList<Baseline> &baselines,
+                     const NodeTask &task, const ProgressCallback &progress)
+{
+    bool wasCancelled = false;
+    Result<> result;
+    for (int index = 0; result && index < baselines.size(); ++index) {
+        const CancelCheck isCancelled = [&] {
+            wasCancelled = wasCancelled || (progress && !progress(index));
+            return wasCancelled;
+        };
+        if (!isCancelled())
+            result =
+                calculator.changesFor(baselines[index]).and_then([&](const ChangeSet &changes) {
+                    return task(index, changes, isCancelled);
+                });
+        if (wasCancelled)
+            return fail(Text::tr("stopped; nothing was changed"));
+    }
+    return result;
+}
+
+} // namespace das

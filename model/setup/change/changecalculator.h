@@ -1,0 +1,99 @@
+#pragma once
+
+/// \file
+/// Computes the changes of each node from the plan, its baseline and the passwords at hand. Every
+/// way to deploy, and every preview, gets its changes from here.
+///
+/// A configured node starts from its current files. The settings that have left the plan are taken
+/// back, and then the plan's edits are applied, so that nothing else changes. A new node starts
+/// from the files of a configured peer if there is one, and otherwise from its own original files.
+
+#include "base/pack/packinspection.h"
+#include "base/support/progresscallbacks.h"
+#include "setup/change/baseline.h"
+#include "setup/change/computechanges.h"
+#include "setup/change/secretchoice.h"
+
+namespace das {
+
+/// Computes the changes for one node after another, and reuses an opened pack between them. Use
+/// each instance from one thread.
+class ChangeCalculator {
+public:
+    /// `known` has the newest known files of the plan's nodes, among which peers are looked for.
+    /// `input` must outlive the instance.
+    ChangeCalculator(const DeploymentInput &input, QList<Baseline> known);
+    explicit ChangeCalculator(const DeploymentInput &input)
+        : ChangeCalculator(input, knownBaselines(input))
+    {
+    }
+
+    /// Returns the changes for one node. Fails if its files cannot be opened or belong to another
+    /// product, if the node would lack the Secure Vault of the plan or of its peers, or if
+    /// NodeChangeCalculator::changesFor() fails. Except in a preview, it also fails
+    /// if a password is missing or the changes have a refusal reason.
+    Result<ChangeSet> changesFor(const Baseline &baseline);
+
+    /// Returns the peers that the new nodes among `baselines` copy, by the ID of the new node. A
+    /// node whose changes cannot be computed has none.
+    QHash<QString, CopiedPeer> copiedPeers(const QList<Baseline> &baselines);
+
+    /// Returns true if a node is known to have another administrator's password than the default.
+    bool hasClusterOwnAdminPassword();
+
+private:
+    /// A node that is known to be a member of the cluster.
+    struct Member {
+        Baseline baseline;
+        NodeFiles files;
+        bool isConfigured = true;
+        /// True if its files were those of the product pack before its first deployment.
+        bool wasSetUpFromPack = false;
+        bool hasMissedDeployment = false;
+    };
+
+    const QList<Member> &members();
+    bool isManaged(const NodeFiles &files);
+    const Member *findPeer(const NodePlan &node);
+    Result<NodeFiles> openPack();
+    Result<ChangeSet> chooseStartAndCompute(const Baseline &baseline);
+    void addRecord(const Baseline &baseline, const NodeFiles &files, ChangeSet &changes);
+    Result<ChangeSet> changesFromFiles(const Baseline &baseline, const NodeFiles &files);
+    Result<ChangeSet> changesOfNewNode(const Baseline &baseline, const NodeFiles &files);
+    Result<ChangeSet> changesWithoutCopies(const Baseline &baseline, const NodeFiles &files,
+                                           const Member *peer);
+    bool canCopyUnasked(const Baseline &baseline, const Member &peer) const;
+    bool replacesEditedFile(const ChangeSet &changes, const Member &peer);
+    Result<ChangeSet> changesFromPeer(const NodePlan &node, const NodeFiles &original,
+                                      const Member &peer);
+    QStringList findUnplannedFiles(const QList<NodePlan> &nodes, const NodeFiles &original,
+                                   const PackSource &files, bool keepsKey);
+    void noteDifferencesFromPeer(const NodeFiles &original, const Member &peer, ChangeSet &changes);
+
+    const DeploymentInput &m_input;
+    const ProductProfile &m_profile;
+    QList<Baseline> m_known;
+    std::optional<QList<Member>> m_members;
+    std::optional<NodeFiles> m_pack;
+    std::optional<NodeChangeCalculator> m_packCalculator;
+    QMap<QString, QString> m_guardedValuesOfPack;
+};
+
+/// Returns the error for a new node that cannot be deployed without the product pack.
+QString describeMissingPack(const DeploymentInput &input, const QString &nodeId);
+
+/// Processes the file changes of the node at `index`. An error makes forEachNode() fail. A task
+/// that takes long should poll `isCancelled`.
+using NodeTask =
+    std::function<Result<>(int index, const ChangeSet &changes, const CancelCheck &isCancelled)>;
+
+/// Computes the changes of one node after another, and passes them to `task`. The changes are not
+/// kept, so memory use does not grow with the number of nodes. Fails with the first error, or if
+/// `progress` cancels the run.
+///
+/// `progress` receives the index of each node before it is processed, and again whenever `task`
+/// polls for cancellation. It is not called again after it has returned false.
+Result<> forEachNode(ChangeCalculator &calculator, const QList<Baseline> &baselines,
+                     const NodeTask &task, const ProgressCallback &progress = {});
+
+} // namespace das

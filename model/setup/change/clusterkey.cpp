@@ -1,0 +1,238 @@
+#include "setup/change/clusterkey.h"
+
+#include "base/pack/packfiles.h"
+#include "base/pack/vaultinspection.h"
+#include "base/support/fileio.h"
+#include "base/support/frontend.h"
+#include "base/support/text.h"
+
+#include <algorithm>
+
+#include <QFileInfo>
+
+namespace das {
+
+namespace {
+
+const QString kKeystoreSettingPath = u"security/keystore"_s;
+
+FileChange binaryFileChange(const QString &path, const std::optional<PackFile> &before,
+                            const QByteArray &after, int mode, const QString &reason)
+{
+    const Change change{u"keys.file"_s, 0, {}, path.section(u'/', -1), reason};
+    return {path, before.value_or(PackFile()).bytes, after, mode, !before, true, {change}};
+}
+
+/// Returns the password of the truststore, or an empty string if it is unknown.
+QString knownTruststorePassword(const QByteArray &truststore, PackFiles &files)
+{
+    const QString configuredPassword = files.value(u"truststore.password"_s).text.trimmed();
+    for (const QString &password : {configuredPassword, QString(kDefaultKeystorePassword)}) {
+        if (isJksPasswordCorrect(truststore, password))
+            return password;
+    }
+    return {};
+}
+
+/// Adds the certificate to the node's truststore, which keeps its other certificates and its
+/// password (facts: vault, truststore). If that is not possible, adds a note for the user.
+Result<> addCertificateToTruststore(const ProductProfile &profile, const PackSource &pack,
+                                    PackFiles &files, const ServerCertificate &certificate,
+                                    ChangeSet &changes)
+{
+    const QString location = files.value(u"truststore.location"_s).text;
+    const QString path = relativeKeystorePath(profile, location);
+    const QString keystorePath = relativeKeystorePath(profile, kInstalledKeystoreLocation);
+    if (path == keystorePath)
+        // The keystore doubles as the truststore, so it already contains the certificate.
+        return {};
+    const QString manualImportNote =
+        Text::tr("The truststore %1 is not changed, because it has its own password, format or "
+                 "folder; import the cluster's certificate there with keytool -importcert")
+            .arg(location);
+    // DAS Setup can edit the truststore only if it is a .jks file in the same folder as the
+    // keystore, because only those files are downloaded from a node. Otherwise, ask the user to
+    // import the certificate by hand.
+    if (!path.endsWith(".jks"_L1) ||
+        path.section(u'/', 0, -2) != keystorePath.section(u'/', 0, -2)) {
+        changes.notes.append(manualImportNote);
+        return {};
+    }
+    const Result<std::optional<PackFile>> file = pack.read(path);
+    if (!file)
+        return tl::unexpected(file.error());
+    const PackFile truststore = file->value_or(PackFile());
+    const QList<KeystoreEntry> entries =
+        readJksEntries(truststore.bytes).value_or(QList<KeystoreEntry>());
+    const auto hasCertificate = [&certificate](const KeystoreEntry &entry) {
+        return entry.certificate && entry.certificate->der == certificate.der;
+    };
+    if (std::ranges::any_of(entries, hasCertificate))
+        return {};
+    const QString password = *file ? knownTruststorePassword(truststore.bytes, files)
+                                   : QString(kDefaultKeystorePassword);
+    const bool canRewriteTruststore = !password.isEmpty() && !isPkcs12(truststore.bytes) &&
+                                      std::ranges::none_of(entries, &KeystoreEntry::isPrivateKey);
+    if (canRewriteTruststore)
+        changes.files.append(binaryFileChange(
+            path, *file, truststoreWithCertificate(entries, certificate, password), truststore.mode,
+            Text::tr("Trusts the cluster's certificate instead of WSO2's default one")));
+    else if (!isTrustedBy(certificate, entries))
+        changes.notes.append(manualImportNote);
+    return {};
+}
+
+/// Fails if the node has an encrypted vault that `key` could not open in place of the node's
+/// keystore. The vault needs the same key, alias and password (facts: vault, new key).
+Result<> checkVaultKeyIsUnchanged(const ProductProfile &profile, const PackSource &pack,
+                                  PackFiles &files, const ClusterKey &key, const QString &password)
+{
+    if (!isVaultEncrypted(profile, files))
+        return {};
+    const KeystoreInspectionResult installed =
+        inspectInstalledKeystore(pack, profile, files).inspection;
+    const QByteArray bytes =
+        bytesOrEmpty(pack, relativeKeystorePath(profile, files.value(u"keystore.location"_s).text));
+    const bool mayHaveSamePassword = password.isEmpty() || password == kMissingPassword ||
+                                     installed.isPkcs12 || isJksPasswordCorrect(bytes, password);
+    if (installed.certificate &&
+        installed.certificate->publicKey == key.inspection.certificate->publicKey &&
+        installed.alias.compare(key.inspection.alias, Qt::CaseInsensitive) == 0 &&
+        mayHaveSamePassword)
+        return {};
+    return failAtPlanSetting(
+        kKeystoreSettingPath,
+        {Text::tr("Secure Vault needs the node's current key, with its alias and password. To "
+                  "replace them, first enter all passwords here as plain text in square brackets, "
+                  "with the new keystore password. Then deploy, and run ciphertool.sh again"),
+         pack.describe(vaultFilePath(profile))});
+}
+
+} // namespace
+
+Result<ClusterKey> readClusterKey(const ClusterPlan &plan, const Secrets &secrets)
+{
+    const QString &path = plan.security.keystore;
+    if (!QFileInfo::exists(path))
+        return failAtPlanSetting(
+            kKeystoreSettingPath,
+            {remedyText(
+                 Text::tr("The cluster's keystore is needed, but is not on this computer. Ask "
+                          "whoever has created it for the file and its password, and copy it to "
+                          "%1. With access over SSH, `das-setup keys --from-nodes` fetches both"),
+                 Text::tr(
+                     "The cluster's keystore is needed, but is not on this computer. Ask whoever "
+                     "has created it for the file and its password, and copy it to %1"))
+                 .arg(path)});
+    const Result<QByteArray> bytes = readRegularFile(path);
+    if (!bytes)
+        return failAtPlanSetting(kKeystoreSettingPath, bytes.error());
+    const QString password = secrets.value(kKeystorePasswordName);
+    const KeystoreInspectionResult inspection =
+        inspectKeystoreCached(*bytes, password == kMissingPassword ? QString() : password);
+    if (const QList<KeystoreProblem> keystoreProblems = findKeystoreProblems(inspection);
+        !keystoreProblems.isEmpty())
+        return failAtPlanSetting(kKeystoreSettingPath, {keystoreProblems.first().text(), path});
+    return ClusterKey{*bytes, inspection};
+}
+
+QStringList deployedKeystorePaths(const ProductProfile &profile)
+{
+    const QString keystore = relativeKeystorePath(profile, kInstalledKeystoreLocation);
+    return {keystore, keystore.section(u'/', 0, -2) + u"/client-truststore.jks"_s};
+}
+
+bool isKeystoreEditApplicable(const EditOp &op, const QString &path, DocumentKind kind,
+                              PackFiles &files)
+{
+    const ConfigDocument &document = files.document(path, kind);
+    if (files.error() && document.source.text().isEmpty())
+        return true; // Keep the edit for an unreadable file, so that applying it reports the error.
+    if (kind != DocumentKind::Xml)
+        return !currentValue(kind, document.source, op).value_or(QString()).isEmpty();
+    const ConfigElement root{&document};
+    const QString secretAliasXPath = op.location.section("/@"_L1, 0, 0) + u"/@svns:secretAlias"_s;
+    return root.value(op.location).exists && !(op.secret && root.value(secretAliasXPath).exists);
+}
+
+bool replacesOwnKey(const ChangeSet &changes, const ProductProfile &profile)
+{
+    const FileChange *keystore = changes.findFile(deployedKeystorePaths(profile).first());
+    if (keystore == nullptr)
+        return false;
+    const FileChange &file = *keystore;
+    const std::optional<ServerCertificate> before =
+        inspectKeystoreCached(file.before, {}).certificate;
+    const std::optional<ServerCertificate> after =
+        inspectKeystoreCached(file.after, {}).certificate;
+    if (!before)
+        return isPkcs12(file.before);
+    return !before->isWso2Default && (!after || after->publicKey != before->publicKey);
+}
+
+bool isKeystoreInstalled(const ProductProfile &profile, const PackSource &pack,
+                         const QByteArray &keystore)
+{
+    const QByteArray installed = bytesOrEmpty(pack, deployedKeystorePaths(profile).first());
+    return !installed.isEmpty() && installed == keystore;
+}
+
+QString reasonToKeepKey(const ProductProfile &profile, const ClusterPlan &plan,
+                        const NodeFiles &node)
+{
+    if (!node.record().hasKeystore())
+        return {};
+    if (!hasKeystoreFile(plan))
+        return Text::tr("The plan has no keystore, so the nodes keep their key.");
+    if (!QFileInfo::exists(plan.security.keystore))
+        return Text::tr("The keystore is not on this computer, so the nodes keep their key.");
+    PackFiles files(node.current(), profile);
+    const std::optional<ServerCertificate> installed =
+        inspectInstalledKeystore(node.current(), profile, files).inspection.certificate;
+    const std::optional<ServerCertificate> planned =
+        inspectKeystoreFile(plan.security.keystore, {}).certificate;
+    return installed && planned && installed->publicKey == planned->publicKey &&
+                   installed->expiryTime > planned->expiryTime
+               ? Text::tr("The nodes keep their certificate, which is newer than the one in the "
+                          "plan's keystore.")
+               : QString();
+}
+
+Result<> addKeystoreFiles(const ProductProfile &profile, const PackSource &pack,
+                          const ClusterKey &key, const Secrets &secrets, ChangeSet &changes)
+{
+    const QString path = relativeKeystorePath(profile, kInstalledKeystoreLocation);
+    const Result<std::optional<PackFile>> installed = pack.read(path);
+    if (!installed)
+        return tl::unexpected(installed.error());
+    const bool isInstalled = isKeystoreInstalled(profile, pack, key.bytes);
+    if (!isInstalled && !secrets.contains(kKeystorePasswordName))
+        changes.refusalReason =
+            remedyText(Text::tr("%1 is missing; use --secrets FILE").arg(kKeystorePasswordName),
+                       Text::tr("Enter the keystore password on the Security page"));
+    else if (!isInstalled && !key.inspection.certificate)
+        changes.refusalReason =
+            remedyText(Text::tr("A keystore in the PKCS12 format cannot be read without "
+                                "its password; convert it with `das-setup keys`"),
+                       Text::tr("A keystore in the PKCS12 format cannot be read without its "
+                                "password; convert it on the Security page"));
+    if (!key.inspection.certificate)
+        return {};
+    changes.certificatePem = key.inspection.certificate->toPem();
+    PackFiles files(pack, profile);
+    if (!isInstalled) {
+        if (Result<> vaultKeyCheck = checkVaultKeyIsUnchanged(profile, pack, files, key,
+                                                              secrets.value(kKeystorePasswordName));
+            !vaultKeyCheck)
+            return vaultKeyCheck;
+        if (!files.value(u"keystore.password"_s).alias.isEmpty())
+            changes.notes.append(Text::tr("The keystore password is in Secure Vault, and is not "
+                                          "changed; make sure that it is the new keystore's"));
+        constexpr int kPrivateKeyMode = 0600;
+        changes.files.append(binaryFileChange(path, *installed, key.bytes, kPrivateKeyMode,
+                                              Text::tr("The cluster's key pair")));
+    }
+    return addCertificateToTruststore(profile, pack, files, *key.inspection.certificate, changes);
+}
+
+} // namespace das

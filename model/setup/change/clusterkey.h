@@ -1,0 +1,61 @@
+#pragma once
+
+/// \file
+/// Computes the file changes that install the cluster's keystore on a node and add its certificate
+/// to the node's truststore. The related configuration edits are defined in
+/// resources/profiles/parts/keystore.xml.
+
+#include "base/pack/keystoreinspection.h"
+#include "base/profile/templatevariables.h"
+#include "setup/change/changeset.h"
+#include "setup/change/nodefiles.h"
+
+namespace das {
+
+/// Stands in a preview for a password that the user must still enter. DAS Setup does not try to
+/// open a keystore with it.
+inline const QString kMissingPassword = QStringLiteral("@das-setup:not-given-yet");
+
+/// The contents of the plan's keystore file, and the result of inspecting it.
+struct ClusterKey {
+    QByteArray bytes;
+    /// The keystore's key aliases and certificate. The certificate is missing if the keystore is a
+    /// PKCS #12 file whose password is unknown.
+    KeystoreInspectionResult inspection;
+};
+
+/// Reads the keystore file that `plan` names. The plan must have one. Fails if the file is
+/// unreadable, if its password in `secrets` is wrong, or if a server could not use it.
+Result<ClusterKey> readClusterKey(const ClusterPlan &plan, const Secrets &secrets);
+
+/// Returns the paths of the keystore and of the truststore that a deployment changes in a product
+/// pack, relative to the installation folder.
+QStringList deployedKeystorePaths(const ProductProfile &profile);
+
+/// Returns true if the keystore edit `op` should be applied: the file at `path` contains the
+/// setting, and Secure Vault does not override its value.
+bool isKeystoreEditApplicable(const EditOp &op, const QString &path, DocumentKind kind,
+                              PackFiles &files);
+
+/// Returns true if `changes` replace the keystore by one with another key, unless the replaced key
+/// is WSO2's default. A renewed certificate has the same key. A PKCS #12 file cannot be read, so it
+/// counts as having another key.
+bool replacesOwnKey(const ChangeSet &changes, const ProductProfile &profile);
+
+/// Returns true if `pack` has the keystore with the contents `keystore`.
+bool isKeystoreInstalled(const ProductProfile &profile, const PackSource &pack,
+                         const QByteArray &keystore);
+
+/// Returns a translated sentence that says why `node` keeps the key that a deployment has given it,
+/// or an empty string if it gets the plan's keystore.
+QString reasonToKeepKey(const ProductProfile &profile, const ClusterPlan &plan,
+                        const NodeFiles &node);
+
+/// Adds the keystore and the truststore to `changes`, unless the node has them already.
+///
+/// Fails if a file of the node cannot be read, or if Secure Vault has encrypted its passwords with
+/// another key (facts: vault, new key).
+Result<> addKeystoreFiles(const ProductProfile &profile, const PackSource &pack,
+                          const ClusterKey &key, const Secrets &secrets, ChangeSet &changes);
+
+} // namespace das

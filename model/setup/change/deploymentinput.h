@@ -1,0 +1,27 @@
+#pragma once
+
+#include "base/plan/clusterplan.h"
+#include "base/plan/secrets.h"
+#include "base/profile/productprofile.h"
+
+namespace das {
+
+/// Everything from which the configuration of a cluster's nodes is computed. The struct holds
+/// copies, so it can be passed to a worker thread.
+struct DeploymentInput {
+    ClusterPlan plan; ///< The plan, with absolute paths of jars and folders.
+    Secrets secrets;
+    QString source; ///< The absolute path of the product pack.
+    const ProductProfile *profile = nullptr;
+    QString planFile = {}; ///< The path of the plan file. Empty if the plan is not saved.
+    /// True if the changes are only displayed and not deployed. They are then returned even for a
+    /// node that a deployment would refuse.
+    bool isPreview = false;
+    /// A temporary ID that identifies the plan while it is unsaved and so has no file path.
+    QString unsavedPlanId = {};
+    /// The names of those `secrets` that the user wants to give to nodes that have another password
+    /// already. The other ones are only remembered, and may be out of date.
+    QStringList newPasswordNames = {};
+};
+
+} // namespace das

@@ -1,0 +1,53 @@
+#pragma once
+
+#include "base/document/planedit.h"
+#include "setup/change/changeset.h"
+
+#include <optional>
+#include <vector>
+
+namespace das {
+
+/// The result of applying a list of edits to a file.
+struct FileEditResult {
+    QByteArray bytes;
+    QList<Change> changes; ///< The edited values, sorted by line number.
+};
+
+/// Returns `op` as Change::edit has it, so that no password is passed on.
+EditOp withoutValue(EditOp op);
+
+/// Produces each node's version of one configuration file by editing the original file. Caches
+/// intermediate results, because most edits are the same for all nodes.
+class FileEditor {
+public:
+    FileEditor(DocumentKind kind, const SourceText &originalText);
+
+    /// Returns the original file with `ops` applied in order. Fails if an edit cannot be applied.
+    Result<FileEditResult> apply(const QList<EditOp> &ops);
+
+private:
+    /// A changed value and its character offset in the file. The offset is updated when later edits
+    /// insert or remove text before it.
+    struct ChangeWithFileOffset {
+        Change change;
+        qsizetype offset = 0;
+    };
+
+    /// The text of the file and the changes recorded so far, after some of the edits were applied.
+    struct PartlyEditedFile {
+        SourceText source;
+        QList<ChangeWithFileOffset> changes;
+    };
+
+    Result<PartlyEditedFile> applyEdit(PartlyEditedFile state, const EditOp &op) const;
+
+    DocumentKind m_documentKind;
+    /// The edits that the previous call of apply() applied successfully.
+    QList<EditOp> m_appliedEdits;
+    /// The cached versions of the file. Element i is the file after the first i edits.
+    std::vector<PartlyEditedFile> m_fileAfterEachEdit;
+    std::optional<FileEditResult> m_cachedResult;
+};
+
+} // namespace das

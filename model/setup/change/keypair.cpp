@@ -1,0 +1,193 @@
+#include "setup/change/keypair.h"
+
+#include "base/pack/keytool.h"
+#include "base/support/fileio.h"
+#include "base/support/frontend.h"
+#include "base/support/shellquote.h"
+#include "base/support/text.h"
+#include "setup/change/clusterkey.h"
+
+#include <QDir>
+#include <QFileInfo>
+#include <QRegularExpression>
+
+namespace das {
+
+namespace {
+
+QString pathWithSuffix(const QString &path, const QString &suffix)
+{
+    const QFileInfo file(path);
+    return QDir::cleanPath(file.dir().filePath(file.completeBaseName() + suffix));
+}
+
+QStringList validCertificateNames(const ClusterPlan &plan)
+{
+    QStringList names = certificateNames(plan);
+    names.removeIf([](const QString &name) { return !isValidCertificateName(name); });
+    return names;
+}
+
+/// Returns a path for a new keystore, such as "orders.jks" for the plan "orders.dasplan".
+QString unusedKeystorePath(const QString &planFile)
+{
+    const QString plan = QFileInfo(planFile).absoluteFilePath();
+    QString path = pathWithSuffix(plan, u".jks"_s);
+    for (int number = 2;
+         QFileInfo::exists(path) || QFileInfo::exists(certificatePathForKeystore(path)); ++number)
+        path = pathWithSuffix(plan, u"-%1.jks"_s.arg(number));
+    return path;
+}
+
+Result<QByteArray> renewedKeystore(const ClusterPlan &plan, const QByteArray &keystore,
+                                   const QString &password)
+{
+    const KeystoreInspectionResult inspection = inspectKeystoreCached(keystore, {});
+    const ServerCertificate certificate = inspection.certificate.value_or(ServerCertificate());
+    if (!certificate.isSelfSigned())
+        return fail(Text::tr("An authority has issued this certificate. Request a new one for the "
+                             "same key with keytool -certreq, and import it with keytool "
+                             "-importcert"),
+                    plan.security.keystore);
+    QStringList names = certificate.names + validCertificateNames(plan);
+    names.removeDuplicates();
+    return withRenewedCertificate(keystore, inspection.alias, names, password);
+}
+
+/// Writes the certificate of the JKS `keystore` to a PEM file next to `path`, the keystore's path.
+/// The keystore itself is not written.
+Result<KeyPair> exportCertificate(const QString &path, const QByteArray &keystore)
+{
+    const KeyPair keyPair{
+        path, inspectKeystoreCached(keystore, {}).certificate.value_or(ServerCertificate())};
+    return writeFile(certificatePathForKeystore(path), keyPair.certificate.toPem(), kPublicFileMode)
+        .map([&keyPair] { return keyPair; });
+}
+
+/// Writes the certificate file and then the keystore. In this order, a failure leaves the previous
+/// keystore unchanged.
+Result<KeyPair> saveKeyPair(const QString &path, const QByteArray &keystore)
+{
+    return exportCertificate(path, keystore).and_then([&](const KeyPair &keyPair) {
+        return writeFile(path, keystore, kPrivateFileMode).map([&keyPair] { return keyPair; });
+    });
+}
+
+} // namespace
+
+void relativizeKeystorePath(ClusterPlan &plan, const QDir &planFolder)
+{
+    const QFileInfo keystore(plan.security.keystore);
+    if (keystore.isAbsolute() && keystore.path() == planFolder.absolutePath() &&
+        keystore.fileName() != kNewKeystorePathPlaceholder)
+        plan.security.keystore = keystore.fileName();
+}
+
+QStringList certificateNames(const ClusterPlan &plan)
+{
+    QStringList names{plan.cluster.loadBalancerHostName};
+    QStringList addresses;
+    for (const NodePlan &node : plan.nodes) {
+        names += {node.hostName, node.managementHostName};
+        addresses.append(node.ip);
+    }
+    for (const HostEntry &host : plan.hosts) {
+        if (addresses.contains(host.address))
+            names.append(host.name);
+    }
+    names += addresses + QStringList{u"localhost"_s, u"127.0.0.1"_s};
+    for (QString &name : names)
+        name = name.toLower();
+    names.removeAll(QString());
+    names.removeDuplicates();
+    return names;
+}
+
+bool isValidCertificateName(const QString &name)
+{
+    static const QRegularExpression hostNamePattern(
+        uR"(\A[a-z0-9][a-z0-9-]*(\.[a-z0-9][a-z0-9-]*)*\z)"_s);
+    return name.contains(hostNamePattern);
+}
+
+QStringList hostNamesMissingFromCertificate(const ServerCertificate &certificate,
+                                            const ClusterPlan &plan)
+{
+    static const QRegularExpression address(uR"(\A[0-9.]+\z)"_s);
+    QStringList names = validCertificateNames(plan);
+    names.removeIf([&](const QString &name) {
+        // A certificate from a certificate authority (CA) may omit two kinds of names that CAs do
+        // not certify. It may always omit IP addresses. It may omit "localhost" if the plan has a
+        // load balancer name, which the servers then use instead.
+        const bool caCertificateMayOmitName =
+            name.contains(address) ||
+            (name == "localhost"_L1 && !plan.cluster.loadBalancerHostName.isEmpty());
+        return certificate.isValidFor(name) || name == "127.0.0.1"_L1 ||
+               (caCertificateMayOmitName && !certificate.isSelfSigned());
+    });
+    return names;
+}
+
+QString certificatePathForKeystore(const QString &keystore)
+{
+    return pathWithSuffix(keystore, u"-certificate.pem"_s);
+}
+
+QString certificateImportCommand(const ClusterPlan &plan, const QString &certificateFile)
+{
+    return u"keytool -importcert -alias %1 -file %2 -keystore client-truststore.jks"_s.arg(
+        shellQuoted(plan.cluster.domain), shellQuoted(certificateFile));
+}
+
+Result<KeyPair> ensureKeyPairExists(const ClusterPlan &plan, const QString &planFile,
+                                    const QString &password, CertificateRenewal renewal)
+{
+    const auto saveKeystoreNextToPlan = [&planFile](const QByteArray &keystore) {
+        return saveKeyPair(unusedKeystorePath(planFile), keystore);
+    };
+    if (!hasKeystoreFile(plan))
+        return generateKeystore(validCertificateNames(plan), password)
+            .and_then(saveKeystoreNextToPlan);
+    const Result<ClusterKey> key = readClusterKey(plan, {{kKeystorePasswordName, password}});
+    if (!key)
+        return tl::unexpected(key.error());
+    Result<QByteArray> keystore =
+        key->inspection.isPkcs12 ? convertedToJks(key->bytes, password) : key->bytes;
+    if (keystore && renewal == CertificateRenewal::Renew)
+        keystore = renewedKeystore(plan, *keystore, password);
+    return keystore.and_then([&](const QByteArray &bytes) {
+        if (key->inspection.isPkcs12)
+            return saveKeystoreNextToPlan(bytes);
+        return bytes == key->bytes ? exportCertificate(plan.security.keystore, bytes)
+                                   : saveKeyPair(plan.security.keystore, bytes);
+    });
+}
+
+Result<KeyPair> saveKeystoreOfNodes(const ClusterPlan &plan, const QString &planFile,
+                                    const QByteArray &keystore)
+{
+    const QFileInfo planned(plan.security.keystore);
+    const bool canUsePlannedPath =
+        hasKeystoreFile(plan) && planned.dir().exists() &&
+        (!planned.exists() || readRegularFile(planned.filePath()) == keystore);
+    return saveKeyPair(canUsePlannedPath ? planned.filePath() : unusedKeystorePath(planFile),
+                       keystore);
+}
+
+QString certificateRenewalAdvice(const ServerCertificate &certificate)
+{
+    if (certificate.isWso2Default)
+        return remedyText(Text::tr("Run `das-setup keys` to create a key pair for this cluster"),
+                          Text::tr("Give the cluster its own key pair on the Security page"));
+    // Always advise renewing the certificate with the existing private key. With a new key, Secure
+    // Vault could no longer decrypt its passwords (facts: vault, new key).
+    return certificate.isSelfSigned()
+               ? remedyText(
+                     Text::tr("Renew it with the same key: with the keystore in the plan, run "
+                              "`das-setup keys --renew` and deploy"),
+                     Text::tr("With the keystore in the plan, click Renew certificate on the "
+                              "Security page"))
+               : Text::tr("Request a new certificate with the same key, using keytool -certreq");
+}
+
+} // namespace das

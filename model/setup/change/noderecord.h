@@ -1,0 +1,99 @@
+#pragma once
+
+/// \file
+/// Reads das-setup/node.txt, the record of the bundle that is installed in a folder.
+/// bundle/recordtext.cpp writes it, and resources/node/README.md describes its lines.
+
+#include "base/plan/clusterplan.h"
+
+#include <QDateTime>
+#include <QMap>
+
+namespace das {
+
+/// The paths of a node's memory, relative to its installation folder.
+inline const QString kRecordPath = u"das-setup/node.txt"_s;
+inline const QString kStoredPlanPath = u"das-setup/plan.dasplan"_s;
+inline const QString kOriginalsFolder = u"das-setup/originals"_s;
+inline const QString kBackupFolderName = u"das-setup-backup"_s;
+/// The folder of what only a run of DAS Setup needs, such as its lock and its history.
+inline const QString kStateFolderName = u"das-setup-state"_s;
+inline const QString kHistoryPath = u"das-setup-state/history"_s;
+
+/// Returns the ID of a set of bundles, or of a run, that is created at `time`. IDs sort by time.
+QString deploymentIdAt(const QDateTime &time);
+/// Returns the time at which the ID was created, in whole seconds, or an invalid time.
+QDateTime timeOfDeploymentId(const QString &id);
+
+/// Identifies the node to which an entry of the deployment history belongs. This is needed because
+/// an installation folder that was copied for another cluster still contains the history of the
+/// original node.
+struct NodeIdentity {
+    QString domain;
+    QString address;
+    QString home;
+
+    /// Returns true if both identities describe the same node. This is the case if the cluster
+    /// domain matches, or if both the address and the installation folder match. A node is
+    /// therefore still recognized after its domain has changed or it has moved, but not after both
+    /// at once. Without a domain and an address, `other` stands for whichever node is in a folder.
+    bool isSameNodeAs(const NodeIdentity &other) const
+    {
+        return domain == other.domain || (address == other.address && home == other.home) ||
+               (other.domain.isEmpty() && other.address.isEmpty());
+    }
+    bool operator==(const NodeIdentity &) const = default;
+};
+
+/// Tells which running servers must restart so that a node's new files take effect.
+enum class RestartNeed : quint8 {
+    None,
+    ThisServer,
+    AllServersTogether, ///< Servers with the old and the new files cannot form one cluster.
+};
+
+/// A file that a bundle maintains. The three versions are SHA-256 hashes, and are empty if the file
+/// does not exist in that version.
+struct RecordedFile {
+    QString path;          ///< Relative to the installation folder.
+    int mode = 0644;       ///< node.sh restricts the permissions if they are only for the owner.
+    QString original = {}; ///< The file before the first bundle.
+    /// The last version that no bundle has written. It differs from `original` if a bundle was made
+    /// from the file after somebody had edited it.
+    QString base = {};
+    QString installed = {}; ///< The file as the bundle has it.
+
+    bool isJar() const { return path.endsWith(".jar"_L1); }
+    bool operator==(const RecordedFile &) const = default;
+};
+
+/// The values that DAS Setup reads from a node's das-setup/node.txt. The user who runs the server
+/// can edit that file, so all values are untrusted.
+struct NodeRecord {
+    QString deployment = {}; ///< The ID that the bundles of one set, or of one run, share.
+    QString runId = {};      ///< The run that has installed the bundle. Empty for a zip.
+    QString author = {};     ///< The user of that run, as "user@computer".
+    QString clusterId = {};  ///< Empty unless the bundle was installed over SSH.
+    QString nodeId = {};
+    NodeIdentity identity = {};
+    Roles roles = {};
+    QString startCommand = {}; ///< The command that starts the server with these files.
+    /// The restart that a server needs if it was running during the installation.
+    RestartNeed restartNeed = RestartNeed::ThisServer;
+    /// The values of change/guardedsettings.h that these files have, by name.
+    QMap<QString, QString> settings = {};
+    QList<RecordedFile> files = {};
+
+    const RecordedFile *findFile(const QString &path) const;
+    /// Returns true if a bundle has installed a keystore.
+    bool hasKeystore() const;
+    bool operator==(const NodeRecord &) const = default;
+};
+
+/// Returns the word for `need` in a record.
+QString restartNeedWord(RestartNeed need);
+
+/// Returns std::nullopt if `text` is no record, or if a path in it leads out of the folder.
+std::optional<NodeRecord> parseNodeRecord(const QByteArray &text);
+
+} // namespace das

@@ -1,0 +1,414 @@
+#include "setup/change/peerfiles.h"
+
+#include "base/document/secretvalues.h"
+#include "base/pack/applications.h"
+#include "base/pack/drivers.h"
+#include "base/pack/homeinmemory.h"
+#include "base/pack/packfiles.h"
+#include "base/support/fileio.h"
+#include "base/support/text.h"
+
+#include <QDir>
+#include <QDirIterator>
+#include <QRegularExpression>
+
+#include <algorithm>
+
+namespace das {
+
+namespace {
+
+/// Returns `path` prefixed with the subfolder that contains the analytics server in a product with
+/// several servers, such as WSO2 EI. Returns `path` unchanged for other products.
+QString pathInAnalyticsServer(const ProductProfile &profile, const QString &path)
+{
+    return profile.analyticsFolder().isEmpty() ? path : profile.analyticsFolder() + u'/' + path;
+}
+
+/// Returns the paths of the deployed artifacts in `files` that are copied to a new node. Web
+/// applications are not copied.
+QStringList artifactPathsToCopy(const ProductProfile &profile, const HomeInMemory &files)
+{
+    QStringList paths = files.applications.keys();
+    paths.removeIf([&profile](const QString &path) {
+        return !path.startsWith(artifactFolder(profile) + u'/') || isWebApplication(profile, path);
+    });
+    return paths;
+}
+
+/// Reads the configuration, keystores, jars and applications of an installation folder on this
+/// computer into memory. Fails if a file cannot be read.
+Result<HomeInMemory> readInstallationFolder(const ProductProfile &profile, const PackSource &home)
+{
+    const QDir root(home.describe({}));
+    QStringList paths;
+    for (const QString &folder : pathsCopiedFromTemplateNode(profile)) {
+        if (QFileInfo(root.filePath(folder)).isFile())
+            paths.append(folder);
+        QDirIterator files(root.filePath(folder), QDir::Files, QDirIterator::Subdirectories);
+        while (files.hasNext())
+            paths.append(root.relativeFilePath(files.next()));
+    }
+    HomeInMemory copy;
+    copy.home = root.path();
+    copy.applications = readArtifactHashes(home, profile).value_or(ArtifactHashes());
+    paths += artifactPathsToCopy(profile, copy);
+    for (const QString &path : std::as_const(paths)) {
+        const Result<std::optional<PackFile>> file = home.read(path);
+        if (!file)
+            return tl::unexpected(file.error());
+        if (*file)
+            copy.files.insert(path, **file);
+    }
+    return copy;
+}
+
+/// Returns true if a new node should copy this file from the existing node that serves as its
+/// template. Files that each server generates for itself are excluded
+/// (facts: files, own files of a node).
+bool isCopiedFromTemplateNode(const ProductProfile &profile, const QString &path)
+{
+    const auto isPathInFolder = [&path](const QString &folder) {
+        return path == folder || path.startsWith(folder + u'/');
+    };
+    return std::ranges::any_of(pathsCopiedFromTemplateNode(profile), isPathInFolder) &&
+           !profile.traits.indexNodeIdPaths.contains(path) &&
+           !path.endsWith("/local-shard-allocation-config.conf"_L1) &&
+           !path.contains("/patch0000/"_L1);
+}
+
+/// Returns the paths of the OSGi bundles that a server with `files` generates when it starts
+/// (facts: files, own files of a node).
+QStringList generatedBundlePaths(const ProductProfile &profile, const PackSource &files)
+{
+    QStringList names{u"org.wso2.carbon.logging.propfile"_s};
+    for (const QString &jar : files.fileNames(profile.osgiBundleFolder)) {
+        if (jar.endsWith(".config_1.0.0.jar"_L1))
+            names.append(jar.section(u'_', 0, -2));
+    }
+    QStringList paths;
+    for (const QString &jar : files.fileNames(profile.driverFolder))
+        paths.append(profile.osgiBundleFolder + u'/' + generatedBundleName(jar));
+    for (const QString &name : std::as_const(names))
+        paths.append(u"%1/%2_1.0.0.jar"_s.arg(profile.osgiBundleFolder, name));
+    return paths;
+}
+
+/// Replaces the IP address and host names of `templateNode`, the node from which `files` were
+/// copied, with those of `node`. The cluster member list in axis2.xml is left unchanged.
+void replaceTemplateNodeAddresses(HomeInMemory &files, const ClusterPlan &plan,
+                                  const NodePlan &templateNode, const NodePlan &node)
+{
+    for (QString NodePlan::*addressMember :
+         {&NodePlan::managementHostName, &NodePlan::hostName, &NodePlan::ip}) {
+        const auto sharesAddressWithTemplate = [&](const NodePlan &candidateNode) {
+            return candidateNode.id != templateNode.id &&
+                   candidateNode.*addressMember == templateNode.*addressMember;
+        };
+        if ((templateNode.*addressMember).isEmpty() ||
+            templateNode.*addressMember == "localhost"_L1 ||
+            (addressMember != &NodePlan::ip &&
+             templateNode.*addressMember == plan.cluster.loadBalancerHostName) ||
+            (addressMember != &NodePlan::ip &&
+             std::ranges::any_of(plan.nodes, sharesAddressWithTemplate)))
+            // Leave this address unchanged in the copied files, because it does not identify a
+            // single node. It is empty, "localhost", or a shared host name such as a load
+            // balancer's.
+            continue;
+        const QString oldAddressPattern = addressPattern(templateNode.*addressMember);
+        const QString replacementAddress =
+            (node.*addressMember).isEmpty() ? node.ip : node.*addressMember;
+        for (auto [path, file] : files.files.asKeyValueRange()) {
+            const QString notInMemberListLookbehind =
+                path.endsWith("/axis2.xml"_L1) ? u"(?<!<hostName>)"_s : QString();
+            if (isFileWithNodeAddress(path))
+                file.bytes =
+                    QString::fromLatin1(file.bytes)
+                        .replace(QRegularExpression(notInMemberListLookbehind + oldAddressPattern),
+                                 replacementAddress)
+                        .toLatin1();
+        }
+    }
+}
+
+/// Returns `node` with the address and the names that its `files` have. They differ from those of
+/// the plan if the same deployment renames the node.
+NodePlan withInstalledAddresses(NodePlan node, const HomeInMemory &files,
+                                const ProductProfile &profile)
+{
+    PackFiles settings(files, profile);
+    const auto read = [&settings](const QString &id) {
+        const QString text = settings.value(id).text.trimmed();
+        return text.startsWith("127."_L1) || text.contains(u'$') ? QString() : text;
+    };
+    node.ip = read(u"clustering.host"_s);
+    node.hostName = read(u"server.hostName"_s);
+    node.managementHostName = read(u"server.managementHostName"_s);
+    return node;
+}
+
+/// Removes from the `files` of `peer` those that `node` does not copy.
+void removeUncopiedFiles(HomeInMemory &files, const ProductProfile &profile,
+                         const ClusterPlan &plan, const NodePlan &peer, const NodePlan &node)
+{
+    // Do not copy deployed artifacts if Subversion synchronizes them, because the copies would
+    // cause conflicts.
+    const QStringList applications = plan.deploymentSync.kind != DeploymentSyncKind::Svn
+                                         ? artifactPathsToCopy(profile, files)
+                                         : QStringList();
+    for (const QString &path : generatedBundlePaths(profile, files)) {
+        files.files.remove(path);
+        files.listedPaths.removeAll(path);
+    }
+    for (const QString &path : files.files.keys()) {
+        // Copy the start script only if both nodes have the same roles, because the script may
+        // contain Java options that select the roles (facts: launcher, flags).
+        if ((!isCopiedFromTemplateNode(profile, path) && !applications.contains(path)) ||
+            files.files.value(path).bytes.isEmpty() ||
+            (path == profile.launcher && peer.roles != node.roles))
+            files.files.remove(path);
+    }
+}
+
+/// Returns true if `bytes` has a line that none of `others` has. Passwords are not compared.
+bool hasLineMissingFrom(const QByteArray &bytes, const QByteArrayList &others)
+{
+    if (others.contains(bytes))
+        return false;
+    QString known;
+    for (const QByteArray &other : others)
+        known += withPasswordsMasked(QString::fromLatin1(other));
+    return std::ranges::any_of(
+        withPasswordsMasked(QString::fromLatin1(bytes)).split(u'\n'),
+        [&known](const QString &line) { return !known.contains(line.trimmed()); });
+}
+
+/// Returns the paths of the keystore and truststore that the user must copy to the new node by
+/// hand, because they are outside the folders that are copied automatically.
+QStringList keystoresToCopyByHand(const ProductProfile &profile,
+                                  const HomeInMemory &templateNodeFiles)
+{
+    PackFiles files(templateNodeFiles, profile);
+    QStringList paths{files.value(u"keystore.location"_s).text,
+                      files.value(u"truststore.location"_s).text};
+    paths.removeIf([&profile](QString path) {
+        return path.isEmpty() ||
+               isCopiedFromTemplateNode(
+                   profile, path.replace(u"${carbon.home}/"_s, pathInAnalyticsServer(profile, {})));
+    });
+    return paths;
+}
+
+/// Returns notes that tell the user which deployed artifacts are not copied from the existing node
+/// to the new one.
+QStringList uncopiedArtifactNotes(const ProductProfile &profile,
+                                  const HomeInMemory &templateNodeFiles,
+                                  const PackSource &originalPack, const QString &templateNodeId)
+{
+    QStringList notes;
+    for (QString path : templateNodeFiles.applications.keys()) {
+        if (isWebApplication(profile, path) &&
+            !originalPack.fileNames(path.section(u'/', 0, -2)).contains(path.section(u'/', -1)))
+            notes.append(Text::tr("The web application %1 is not copied; copy it from %2")
+                             .arg(path.remove(u"/jaggery.conf"_s), templateNodeId));
+    }
+    return notes;
+}
+
+/// Records in `changes` that a file is copied from an existing node to the new node. Does nothing
+/// if the file is identical to the product's original file.
+Result<> recordCopiedFile(const QString &path, const QByteArray &bytes,
+                          const PackSource &originalPack, const QString &templateNodeId,
+                          ChangeSet &changes)
+{
+    const Result<std::optional<PackFile>> originalFile = originalPack.read(path);
+    if (!originalFile)
+        return tl::unexpected(originalFile.error());
+    const PackFile fileBeforeCopy = originalFile->value_or(PackFile());
+    if (fileBeforeCopy.bytes == bytes)
+        return {};
+    auto file = std::ranges::find(changes.files, path, &FileChange::path);
+    if (file == changes.files.end())
+        file = changes.files.insert(file, {path, {}, bytes, fileBeforeCopy.mode, false, false, {}});
+    file->before = fileBeforeCopy.bytes;
+    file->isNew = !originalFile->has_value();
+    // A key or a password can be the whole content of a file, which must then not be shown.
+    static const QRegularExpression keyFile(uR"(/security/(?!.*\.(xml|properties|policy)\z))"_s);
+    file->isBinary = bytes.contains('\0') || path.contains(keyFile);
+    const bool containsSecrets = path.contains("/security/"_L1) ||
+                                 (!file->isBinary && !secretNamesIn(file->after).isEmpty());
+    file->mode =
+        containsSecrets ? fileBeforeCopy.mode & 0700 : fileBeforeCopy.mode & (file->mode | 0111);
+    file->changes.prepend({u"node.like"_s,
+                           0,
+                           {},
+                           path.section(u'/', -1),
+                           Text::tr("As on %1").arg(templateNodeId),
+                           false});
+    if (file->after == file->before)
+        changes.files.erase(file);
+    return {};
+}
+
+} // namespace
+
+bool isFileWithNodeAddress(const QString &path)
+{
+    static const QStringList filesWithNodeAddress{u"axis2.xml"_s,
+                                                  u"carbon.xml"_s,
+                                                  u"catalina-server.xml"_s,
+                                                  u"data-bridge-config.xml"_s,
+                                                  u"designer.json"_s,
+                                                  u"event-processor.xml"_s,
+                                                  u"hazelcast.properties"_s,
+                                                  u"jmx.xml"_s,
+                                                  u"metrics.xml"_s,
+                                                  u"spark-defaults.conf"_s,
+                                                  u"wso2server.sh"_s};
+    return filesWithNodeAddress.contains(path.section(u'/', -1));
+}
+
+QString addressPattern(const QString &address)
+{
+    return u"(?<![\\w.-])%1(?![\\w-]|\\.\\w)"_s.arg(QRegularExpression::escape(address));
+}
+
+QString userStoreFolder(const ProductProfile &profile)
+{
+    return pathInAnalyticsServer(profile, u"repository/deployment/server/userstores"_s);
+}
+
+QStringList pathsCopiedFromTemplateNode(const ProductProfile &profile)
+{
+    return {
+        profile.configuration,
+        pathInAnalyticsServer(profile, u"repository/resources/security"_s),
+        userStoreFolder(profile),
+        pathInAnalyticsServer(
+            profile, u"repository/deployment/server/jaggeryapps/portal/configs/designer.json"_s),
+        pathInAnalyticsServer(profile, u"bin/load-spark-env-vars.sh"_s),
+        profile.driverFolder,
+        profile.osgiBundleFolder,
+        QDir::cleanPath(profile.osgiBundleFolder + u"/../patches"_s),
+        profile.launcher};
+}
+
+Result<HomeInMemory> filesToCopyFromPeer(const ProductProfile &profile, const ClusterPlan &plan,
+                                         const NodePlan &peer, const NodeFiles &peerFiles,
+                                         const QList<FileChange> &withdrawn, const NodePlan &node)
+{
+    Result<HomeInMemory> files = peerFiles.sentFiles() != nullptr
+                                     ? *peerFiles.sentFiles()
+                                     : readInstallationFolder(profile, peerFiles.current());
+    if (!files)
+        return files;
+    const NodePlan installedPeer = withInstalledAddresses(peer, *files, profile);
+    for (const FileChange &file : withdrawn)
+        files->files[file.path].bytes = file.after;
+    removeUncopiedFiles(*files, profile, plan, peer, node);
+    replaceTemplateNodeAddresses(*files, plan, peer, node);
+    replaceTemplateNodeAddresses(*files, plan, installedPeer, node);
+    // Secure Vault names its keystore by an absolute path (facts: vault, ciphertool.sh).
+    if (const auto vaultSettings =
+            files->files.find(profile.configuration + u"/security/secret-conf.properties"_s);
+        vaultSettings != files->files.end() && !peer.home.isEmpty() && !node.home.isEmpty())
+        vaultSettings->bytes.replace('=' + peer.home.toUtf8() + '/',
+                                     '=' + node.home.toUtf8() + '/');
+    return files;
+}
+
+QStringList uncopiedEmptyFileNotes(const ProductProfile &profile, const QString &peerId,
+                                   const NodeFiles &peerFiles, const PackSource &originalPack)
+{
+    QStringList paths;
+    if (peerFiles.sentFiles() == nullptr) {
+        const QDir root(peerFiles.current().describe({}));
+        QDirIterator files(root.filePath(profile.configuration), QDir::Files,
+                           QDirIterator::Subdirectories);
+        while (files.hasNext()) {
+            if (const QFileInfo file = files.nextFileInfo(); file.size() == 0)
+                paths.append(root.relativeFilePath(file.filePath()));
+        }
+        paths.sort();
+    } else {
+        for (const auto &[path, file] : peerFiles.sentFiles()->files.asKeyValueRange()) {
+            if (file.bytes.isEmpty())
+                paths.append(path);
+        }
+    }
+    QStringList notes;
+    for (const QString &path : std::as_const(paths)) {
+        const std::optional<PackFile> original = originalPack.read(path).value_or(std::nullopt);
+        if (path.startsWith(profile.configuration + u'/') &&
+            isCopiedFromTemplateNode(profile, path) && (!original || !original->bytes.isEmpty()))
+            notes.append(
+                Text::tr("The empty file %1 is not copied; copy it from %2").arg(path, peerId));
+    }
+    return notes;
+}
+
+Result<> addCopiedFiles(const ProductProfile &profile, const ClusterPlan &plan,
+                        const NodePlan &peer, const HomeInMemory &files,
+                        const PackSource &originalPack, ChangeSet &changes)
+{
+    changes.peerId = peer.id;
+    for (const QString &path : keystoresToCopyByHand(profile, files))
+        changes.notes.append(
+            Text::tr("The keystore %1 is not copied; copy it from %2").arg(path, peer.id));
+    if (plan.deploymentSync.kind != DeploymentSyncKind::Svn)
+        changes.notes += uncopiedArtifactNotes(profile, files, originalPack, peer.id);
+    for (const auto &[path, file] : files.files.asKeyValueRange()) {
+        if (Result<> added = recordCopiedFile(path, file.bytes, originalPack, peer.id, changes);
+            !added)
+            return added;
+    }
+    return {};
+}
+
+QStringList findUnrecordedCopies(const HomeInMemory &copies, const NodeFiles &peerFiles,
+                                 const QStringList &unconfirmedPaths,
+                                 const PackSource &originalPack, const ChangeSet &changes)
+{
+    QStringList paths;
+    for (const auto &[path, file] : copies.files.asKeyValueRange()) {
+        if (file.bytes != bytesOrEmpty(originalPack, path) || unconfirmedPaths.contains(path))
+            paths.append(path);
+    }
+    const QStringList editedPaths = peerFiles.editedPaths() + unconfirmedPaths;
+    paths.removeIf([&](const QString &path) {
+        const bool isJarOfPlan = path.endsWith(".jar"_L1) && changes.findFile(path) != nullptr;
+        return isJarOfPlan ||
+               (peerFiles.record().findFile(path) != nullptr && !editedPaths.contains(path));
+    });
+    return paths;
+}
+
+QStringList filesWithUnplannedLines(const ProductProfile &profile, const PackSource &files,
+                                    const PackSource &original, const QList<FileChange> &planned)
+{
+    QStringList paths;
+    for (const FileEditRules &file : profile.files) {
+        QByteArrayList known{bytesOrEmpty(original, file.path)};
+        for (const FileChange &version : planned) {
+            if (version.path == file.path)
+                known.append(version.after);
+        }
+        if (hasLineMissingFrom(bytesOrEmpty(files, file.path), known))
+            paths.append(file.path);
+    }
+    return paths;
+}
+
+QStringList filesWithOwnSettings(const ProductProfile &profile, const HomeInMemory &files,
+                                 const PackSource &other)
+{
+    QStringList paths;
+    for (const auto &[path, file] : files.files.asKeyValueRange()) {
+        if (isCopiedFromTemplateNode(profile, path) && !file.bytes.contains('\0') &&
+            hasLineMissingFrom(file.bytes, {bytesOrEmpty(other, path)}))
+            paths.append(path);
+    }
+    return paths;
+}
+
+} // namespace das

@@ -1,0 +1,61 @@
+#pragma once
+
+#include "base/pack/packsource.h"
+#include "base/plan/secrets.h"
+#include "base/profile/productprofile.h"
+#include "setup/change/changeset.h"
+#include "setup/change/nodefiles.h"
+
+namespace das {
+
+/// Returns the relative paths of the files and folders that a new node copies from an existing
+/// node: configuration, keystores, jars, patches and the start script
+/// (facts: files, own files of a node). Deployed artifacts are copied too, but are not in this
+/// list.
+QStringList pathsCopiedFromTemplateNode(const ProductProfile &profile);
+
+/// Returns the folder of the secondary user stores, relative to the installation folder.
+QString userStoreFolder(const ProductProfile &profile);
+
+/// Returns true if `path` is a file, such as carbon.xml, in which a node stores its own address.
+/// When such a file is copied to another node, the address must be replaced.
+bool isFileWithNodeAddress(const QString &path);
+/// Returns a regular expression that matches `address` unless it is part of a longer address.
+QString addressPattern(const QString &address);
+
+/// Returns the files that the new `node` copies from `peer`, with the addresses of `node` in them.
+/// `withdrawn` takes back the settings of the peer that the node does not have. Deployed artifacts
+/// are copied too, unless Subversion distributes them. Fails if a file cannot be read.
+Result<HomeInMemory> filesToCopyFromPeer(const ProductProfile &profile, const ClusterPlan &plan,
+                                         const NodePlan &peer, const NodeFiles &peerFiles,
+                                         const QList<FileChange> &withdrawn, const NodePlan &node);
+
+/// Returns a note for each empty configuration file of a peer, unless `originalPack` has it empty
+/// too. Such a file cannot be copied, because a FileChange without content deletes its file.
+QStringList uncopiedEmptyFileNotes(const ProductProfile &profile, const QString &peerId,
+                                   const NodeFiles &peerFiles, const PackSource &originalPack);
+
+/// Makes `changes`, which start from the copied `files` of `peer`, start from `originalPack`, and
+/// adds notes about what is not copied. Fails if a file cannot be read.
+Result<> addCopiedFiles(const ProductProfile &profile, const ClusterPlan &plan,
+                        const NodePlan &peer, const HomeInMemory &files,
+                        const PackSource &originalPack, ChangeSet &changes);
+
+/// Returns the paths of the `copies` that differ from `originalPack`, although no deployment on the
+/// peer has written them, or that have changed since. Those among `unconfirmedPaths` count too.
+/// `changes` start from the copies.
+QStringList findUnrecordedCopies(const HomeInMemory &copies, const NodeFiles &peerFiles,
+                                 const QStringList &unconfirmedPaths,
+                                 const PackSource &originalPack, const ChangeSet &changes);
+
+/// Returns the paths of the files that a plan can edit, and that have a line in `files` which
+/// neither `original` nor one of the `planned` versions has. Passwords are not compared.
+QStringList filesWithUnplannedLines(const ProductProfile &profile, const PackSource &files,
+                                    const PackSource &original, const QList<FileChange> &planned);
+
+/// Returns the paths of the configuration files among `files` that have a line which `other` lacks.
+/// Passwords are not compared.
+QStringList filesWithOwnSettings(const ProductProfile &profile, const HomeInMemory &files,
+                                 const PackSource &other);
+
+} // namespace das

@@ -1,0 +1,129 @@
+#include "setup/drawing/cards.h"
+
+#include "base/support/text.h"
+
+#include <algorithm>
+#include <cmath>
+
+namespace das {
+
+namespace {
+
+constexpr QPointF kCardPadding{9, 5};
+constexpr qreal kMinimumCardWidth = 128;
+/// Longer texts are wrapped. The limit is that of a host name of about 55 characters and its port.
+constexpr qreal kMaximumCardWidth = 460;
+/// The list of a range's numbers is wrapped at this width.
+constexpr qreal kMaximumRangeCardWidth = 200;
+constexpr qreal kMinimumNodeCardHeight = 3 * kDiagramLineHeight + 2 * kCardPadding.y();
+
+QString cardStatusText(const DiagramElementState &state)
+{
+    if (!state.status.isEmpty())
+        return state.status;
+    switch (state.mark) {
+    case StatusMark::None:
+    case StatusMark::Busy:
+        break;
+    case StatusMark::Unknown:
+        return Text::tr("Not tested");
+    case StatusMark::Passed:
+        return Text::tr("Test passed");
+    case StatusMark::Warning:
+        return Text::tr("Warning");
+    case StatusMark::Error:
+        return state.reachable ? Text::tr("Error") : Text::tr("No response");
+    }
+    return {};
+}
+
+QString joinedByCommas(QStringList parts)
+{
+    parts.removeAll(QString());
+    return parts.join(", "_L1);
+}
+
+QList<Paragraph> cardParagraphs(const Card &card)
+{
+    const DiagramElementState &state = card.state;
+    const ColourRole colour = statusMarkColour(state.mark);
+    QList<Paragraph> paragraphs = QList<Paragraph>{{{card.name}, state.mark}} + card.lines;
+    if (card.isNode) {
+        // The green mark alone says that a test has passed.
+        const QString status =
+            state.mark == StatusMark::Passed ? state.status : cardStatusText(state);
+        paragraphs.append(
+            paragraph(joinedByCommas(QStringList{status} + state.failoverStates), colour));
+    } else if (state.mark != StatusMark::Passed && !cardStatusText(state).isEmpty()) {
+        paragraphs.first().runs.append({{u" "_s}, {cardStatusText(state), colour}});
+    }
+    return paragraphs;
+}
+
+DiagramBox cardBox(const Card &card, const QSizeF &size)
+{
+    DiagramBox box{.id = card.boxId,
+                   .rect = {{}, size},
+                   .radius = 6,
+                   .edge = ColourRole::Edge,
+                   .where = card.where,
+                   .label = cardLabel(card),
+                   .details = cardDetails(card),
+                   .foldedIds = card.foldedIds};
+    if (card.state.mark >= StatusMark::Warning) {
+        box.fill =
+            card.state.mark == StatusMark::Error ? ColourRole::ErrorTint : ColourRole::WarningTint;
+        box.edge = statusMarkColour(card.state.mark);
+        box.edgeWidth = 1.5;
+    }
+    return box;
+}
+
+} // namespace
+
+qreal cardWidth(const Card &card, const TextMeasure &measure)
+{
+    qreal textWidth = unwrappedWidth({{card.name}, StatusMark::Unknown}, measure);
+    for (const Paragraph &line : card.lines)
+        textWidth = std::max(textWidth, unwrappedWidth({line.runs}, measure));
+    const bool hasListOfNumbers =
+        !card.foldedIds.isEmpty() && (card.name.text + card.lines.first().text()).contains(u',');
+    return std::clamp(std::ceil(textWidth + 2 * kCardPadding.x()), kMinimumCardWidth,
+                      hasListOfNumbers ? kMaximumRangeCardWidth : kMaximumCardWidth);
+}
+
+TopologyDiagram layOutCard(const Card &card, QSizeF minimumSize, const TextMeasure &measure)
+{
+    TopologyDiagram text = layOutText(
+        cardParagraphs(card), {minimumSize.width() - 2 * kCardPadding.x(), card.boxId}, measure);
+    const QSizeF size(minimumSize.width(),
+                      std::max({minimumSize.height(), text.bounds.height() + 2 * kCardPadding.y(),
+                                card.isNode ? kMinimumNodeCardHeight : 0}));
+    TopologyDiagram shapes;
+    if (!card.foldedIds.isEmpty())
+        shapes.boxes.append(
+            {{}, BoxKind::Stack, {{3, 3}, size}, 6, ColourRole::Canvas, ColourRole::Edge});
+    addBox(shapes, cardBox(card, size));
+    place(shapes, std::move(text), kCardPadding);
+    return shapes;
+}
+
+QString cardLabel(const Card &card)
+{
+    return toDrawableText(joinedByCommas(QStringList{card.name.text, cardStatusText(card.state)} +
+                                         card.state.failoverStates));
+}
+
+QStringList cardDetails(const Card &card)
+{
+    QStringList details;
+    for (const Paragraph &line : card.lines)
+        details.append(line.text());
+    details += card.remarks;
+    details.append(card.state.issue);
+    std::ranges::transform(details, details.begin(), toDrawableText);
+    details.removeAll(QString());
+    return details;
+}
+
+} // namespace das

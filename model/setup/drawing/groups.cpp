@@ -1,0 +1,218 @@
+#include "setup/drawing/groups.h"
+
+#include "base/profile/ports.h"
+#include "base/support/text.h"
+#include "setup/drawing/nodecards.h"
+#include "setup/drawing/services.h"
+
+#include <algorithm>
+
+namespace das {
+
+namespace {
+
+/// Returns the number of the group's nodes if no card gives it, and the nodes in other groups that
+/// have its role too.
+QStringList nodeGroupRemarks(const CardGroup &group, Role role, const ClusterPlan &plan)
+{
+    constexpr qsizetype kMaxNamedNodes = 2;
+    int ownNodeCount = 0;
+    QStringList otherNames;
+    for (const NodePlan &node : plan.nodesWith(role)) {
+        if (mainRole(plan, node) == role)
+            ++ownNodeCount;
+        else
+            otherNames.append(node.id);
+    }
+    QStringList remarks;
+    if (ownNodeCount > group.cards.size() && group.cards.size() > 1)
+        remarks.append(Text::tr("%n nodes", nullptr, ownNodeCount));
+    if (otherNames.size() > kMaxNamedNodes)
+        remarks.append(Text::tr("and %n other nodes", nullptr, int(otherNames.size())));
+    else if (!otherNames.isEmpty())
+        //: Other nodes that have the role of a group, as in "Dashboard and analyzer2".
+        remarks.append(Text::tr("and %1").arg(otherNames.join(", "_L1)));
+    return remarks;
+}
+
+/// Returns a card that stands for the dashboards if they are drawn among the analyzers or indexers.
+/// The arrow to the users needs a place to start from.
+QList<Card> dashboardReference(const ClusterPlan &plan)
+{
+    const QList<NodePlan> dashboards = plan.nodesWith(Role::Dashboard);
+    if (dashboards.isEmpty() || std::ranges::any_of(dashboards, [&plan](const NodePlan &node) {
+            return mainRole(plan, node) == Role::Receiver;
+        }))
+        return {};
+    return {
+        {.boxId = u"role:dashboard"_s,
+         .where = settingPath(plan.nodes.indexOf(dashboards.first()), NodeProperty::RoleCount),
+         .name = {dashboards.size() == 1 ? dashboards.first().id
+                                         : Text::tr("%n nodes", nullptr, int(dashboards.size()))},
+         .lines = {paragraph(Text::tr("As a second role"), ColourRole::Secondary)}}};
+}
+
+void addNodeGroups(ClusterGroups &groups, const ClusterPlan &plan,
+                   const QMap<std::optional<Role>, QList<Card>> &cardsByRole)
+{
+    const QMap<Role, CardGroup *> groupsByRole{{Role::Receiver, &groups.receivers},
+                                               {Role::Analyzer, &groups.analyzers},
+                                               {Role::Indexer, &groups.indexers},
+                                               {Role::Dashboard, &groups.dashboards}};
+    for (const auto &[role, group] : groupsByRole.asKeyValueRange()) {
+        group->cards = cardsByRole.value(role);
+        QStringList remarks = nodeGroupRemarks(*group, role, plan);
+        if (role == Role::Analyzer)
+            remarks.append(isExternalSparkUrl(plan.spark.master)
+                               ? plan.spark.master
+                               : Text::tr("%n Spark masters", nullptr, plan.spark.masterCount));
+        group->caption = paragraph(remarks.join(", "_L1), ColourRole::Secondary);
+    }
+    if (groups.dashboards.cards.isEmpty()) {
+        groups.dashboards.cards = dashboardReference(plan);
+        groups.dashboards.caption = {};
+    }
+    groups.nodesWithoutRole.cards = cardsByRole.value(std::nullopt);
+    if (!haveReceiversAllRoles(plan))
+        return;
+    const bool isPair = plan.nodesWith(Role::Receiver).size() == 2;
+    groups.receivers.title = isPair ? Text::tr("High-availability pair") : Text::tr("All roles");
+    if (isPair)
+        groups.receivers.caption =
+            paragraph(Text::tr("Both nodes have all roles"), ColourRole::Secondary);
+}
+
+Paragraph retentionCaption(const ClusterPlan &plan)
+{
+    if (const int days = plan.eventStore.eventRetentionDays; days > 0)
+        return paragraph(Text::tr("Events are deleted after %n days", nullptr, days),
+                         ColourRole::Text, true);
+    // An imported node can have a purging task of its own, which the plan leaves alone.
+    return paragraph(std::ranges::any_of(plan.nodes, &NodePlan::wasImported)
+                         ? Text::tr("The plan deletes no events")
+                         : Text::tr("Events are never deleted"),
+                     ColourRole::Secondary);
+}
+
+/// Returns the line of one server of a service. A ZooKeeper server has a state of its own.
+Paragraph serverLine(const QString &address, const DiagramElementState &state)
+{
+    if (state.mark < StatusMark::Warning)
+        return paragraph(address.isEmpty() ? Text::tr("No address") : address);
+    return {{{address, statusMarkColour(state.mark)}}, state.mark};
+}
+
+void addServiceGroups(ClusterGroups &groups, const ClusterPlan &plan, const ProductProfile *profile,
+                      const TopologyState &state)
+{
+    const QStringList eventStoreIds{eventStoreBoxId(plan), kZooKeeperCardId, kHdfsCardId};
+    for (const TopologyService &service : topologyServices(plan, profile, state)) {
+        Card card{.boxId = service.boxId,
+                  .where = service.where,
+                  .name = {service.title, ColourRole::Text, true},
+                  .state = state.element(service.boxId)};
+        for (qsizetype i = 0; i < std::max<qsizetype>(1, service.addresses.size()); ++i) {
+            const DiagramElementState server =
+                service.boxId == kZooKeeperCardId
+                    ? state.element(zooKeeperServerKey(plan.eventStore.zookeeperQuorum.value(i)))
+                    : DiagramElementState();
+            card.lines.append(serverLine(service.addresses.value(i), server));
+            if (server.mark >= StatusMark::Warning && server.issue != card.state.issue)
+                card.remarks.append(server.issue);
+        }
+        card.lines.append(paragraph(service.detail, ColourRole::Secondary));
+        (eventStoreIds.contains(service.boxId) ? groups.eventStore : groups.sharedServices)
+            .cards.append(card);
+    }
+    groups.eventStore.caption = retentionCaption(plan);
+    if (!plan.cluster.loadBalancerHostName.isEmpty())
+        groups.loadBalancer = Card{.boxId = kLoadBalancerCardId,
+                                   .where = u"cluster/publicName"_s,
+                                   .name = {Text::tr("Load balancer"), ColourRole::Text, true},
+                                   .lines = {paragraph(plan.cluster.loadBalancerHostName)},
+                                   .state = state.element(kLoadBalancerCardId)};
+}
+
+/// Describes a port that clients connect to.
+struct ClientPort {
+    QLatin1StringView id; ///< The ID in the product profile.
+    QLatin1StringView protocol;
+    Role role;
+};
+
+/// Returns a label such as "Thrift 7611, 7612". A number is marked if it results from a port offset
+/// that deviates.
+Paragraph portLabel(const ClientPort &port, const ClusterPlan &plan,
+                    const QList<QList<EffectivePort>> &portsByNode,
+                    const QList<Deviation> &deviations)
+{
+    QMap<int, TextRun> runsByNumber;
+    for (qsizetype i = 0; i < plan.nodes.size(); ++i) {
+        const auto found = std::ranges::find(portsByNode[i], port.id, &EffectivePort::id);
+        if (!plan.nodes[i].roles.testFlag(port.role) || found == portsByNode[i].end())
+            continue;
+        const QString number = QString::number(found->number);
+        runsByNumber[found->number] =
+            findDeviation(deviations, i, NodeProperty::PortOffset) == nullptr
+                ? TextRun{number, ColourRole::Secondary}
+                : TextRun{number, ColourRole::MarkText, true,
+                          settingPath(i, NodeProperty::PortOffset)};
+    }
+    Paragraph label;
+    for (const TextRun &run : std::as_const(runsByNumber))
+        label.runs +=
+            {{label.runs.isEmpty() ? port.protocol + u' ' : u", "_s, ColourRole::Secondary}, run};
+    return label;
+}
+
+QList<Paragraph> legend(const ClusterPlan &plan, bool hasMarks)
+{
+    if (plan.nodes.isEmpty())
+        return {};
+    QStringList values = sharedNodeValues(plan);
+    if (!plan.cluster.domain.isEmpty())
+        values.append(plan.cluster.domain);
+    Paragraph sharedValues;
+    for (const QString &value : std::as_const(values)) {
+        if (!sharedValues.runs.isEmpty())
+            sharedValues.runs.append({u" · "_s, ColourRole::Secondary});
+        sharedValues.runs.append({value});
+    }
+    return {sharedValues,
+            paragraph(hasMarks ? Text::tr("A card shows only what differs from this line. Unusual "
+                                          "values are highlighted.")
+                               : Text::tr("A card shows only what differs from this line."),
+                      ColourRole::Secondary)};
+}
+
+} // namespace
+
+ClusterGroups clusterGroups(const ClusterPlan &plan, const ProductProfile *profile,
+                            const TopologyState &state, const QSet<QString> &unfoldedIds)
+{
+    ClusterGroups groups{
+        .receivers = {u"group:receivers"_s, ColourRole::ReceiverGroup, ColourRole::Receiver,
+                      Text::tr("Receivers")},
+        .analyzers = {u"group:analyzers"_s, ColourRole::AnalyzerGroup, ColourRole::Analyzer,
+                      Text::tr("Analyzers")},
+        .indexers = {u"group:indexers"_s, ColourRole::IndexerGroup, ColourRole::Indexer,
+                     Text::tr("Indexers")},
+        .dashboards = {u"group:dashboards"_s, ColourRole::DashboardGroup, ColourRole::Dashboard,
+                       Text::tr("Dashboard")},
+        .nodesWithoutRole = {.boxId = u"group:no-role"_s, .title = Text::tr("No role")},
+        .eventStore = {.boxId = u"group:event-store"_s, .title = Text::tr("Event store")},
+        .sharedServices = {.boxId = u"group:shared"_s, .title = Text::tr("Used by all nodes")}};
+    const QList<Deviation> deviations = findDeviations(plan);
+    addNodeGroups(groups, plan, nodeCardsByRole(plan, state, deviations, unfoldedIds));
+    addServiceGroups(groups, plan, profile, state);
+    const QList<QList<EffectivePort>> ports = effectivePortsPerNode(plan, profile);
+    groups.eventPorts =
+        portLabel({"thrift"_L1, "Thrift"_L1, Role::Receiver}, plan, ports, deviations);
+    groups.dashboardPorts =
+        portLabel({"https"_L1, "HTTPS"_L1, Role::Dashboard}, plan, ports, deviations);
+    groups.legend = legend(plan, !deviations.isEmpty());
+    groups.deviations = deviations;
+    return groups;
+}
+
+} // namespace das

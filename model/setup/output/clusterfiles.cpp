@@ -1,0 +1,164 @@
+#include "base/plan/databaseservers.h"
+#include "base/profile/ports.h"
+#include "base/support/languages.h"
+#include "base/support/text.h"
+#include "setup/drawing/topologylayout.h"
+#include "setup/drawing/topologysvg.h"
+#include "setup/output/bundle.h"
+#include "setup/output/clientsteps.h"
+#include "setup/output/connections.h"
+#include "setup/output/documenttemplate.h"
+#include "setup/output/nodebundles.h"
+#include "setup/services/databasescript.h"
+#include "setup/services/databasesql.h"
+
+namespace das {
+
+namespace {
+
+QByteArray csvLine(const QStringList &cells)
+{
+    QStringList quoted;
+    for (QString cell : cells)
+        quoted.append(u'"' + cell.replace(u'"', u"\"\""_s) + u'"');
+    return quoted.join(u',').toUtf8() + '\n';
+}
+
+/// The source or the destination of a firewall rule.
+struct FirewallEndpoint {
+    QString name;
+    QStringList addresses;
+};
+
+/// Returns the label and the addresses of `nodes` for a firewall rule. The label is "all nodes", a
+/// role followed by "nodes", or a list of node IDs.
+FirewallEndpoint firewallEndpointForNodes(const ClusterPlan &plan, const QList<NodePlan> &nodes)
+{
+    QStringList ids;
+    QStringList addresses;
+    for (const NodePlan &node : nodes) {
+        ids.append(node.id);
+        addresses.append(node.ip);
+    }
+    addresses.removeDuplicates();
+    if (nodes.size() == plan.nodes.size())
+        return {u"all nodes"_s, addresses};
+    for (const Role role : allRoles()) {
+        if (plan.nodesWith(role) == nodes)
+            return {roleName(role) + u" nodes"_s, addresses};
+    }
+    return {ids.join(u' '), addresses};
+}
+
+QByteArray firewallRuleCsvLine(const FirewallEndpoint &from, const FirewallEndpoint &to,
+                               const QString &port, const QString &purpose)
+{
+    return csvLine(
+        {from.name, to.name, port, purpose, from.addresses.join(u' '), to.addresses.join(u' ')});
+}
+
+/// Returns the firewall rules, as lines of ports.csv, for the ports on which the nodes listen. For
+/// a port that is used only within the cluster, the allowed sources are the nodes that listen on it
+/// too. For example, only analyzers connect to Spark's ports (facts: ports, port list).
+QByteArray firewallRulesForNodePorts(const ProductProfile &profile, const ClusterPlan &plan)
+{
+    QList<EffectivePort> ports;
+    QList<QList<NodePlan>> nodesByPort;
+    // The nodes that listen on each port. The key is the port's ID instead of its number, because
+    // the number depends on each node's port offset.
+    QHash<QString, QList<NodePlan>> nodesByPortId;
+    for (const NodePlan &node : plan.nodes) {
+        for (const EffectivePort &port : portsToOpen(profile, plan, node)) {
+            if (!ports.contains(port)) {
+                ports.append(port);
+                nodesByPort.emplaceBack();
+            }
+            nodesByPort[ports.indexOf(port)].append(node);
+            if (QList<NodePlan> &nodes = nodesByPortId[port.id]; !nodes.endsWith(node))
+                nodes.append(node);
+        }
+    }
+    QByteArray lines;
+    for (qsizetype i = 0; i < ports.size(); ++i) {
+        const EffectivePort &port = ports[i];
+        FirewallEndpoint from{port.peerKind == "people"_L1 ? u"users"_s : port.peerKind, {}};
+        if (port.peerKind == "cluster"_L1)
+            from = firewallEndpointForNodes(plan, nodesByPortId[port.id]);
+        if (from.addresses.size() != 1) // Traffic within one host passes no firewall.
+            lines += firewallRuleCsvLine(from, firewallEndpointForNodes(plan, nodesByPort[i]),
+                                         QString::number(port.number), port.description);
+    }
+    return lines;
+}
+
+/// Returns the list of firewall rules, with one line for each port and group of nodes.
+QByteArray portsCsv(const ProductProfile &profile, const ClusterPlan &plan)
+{
+    QByteArray csv =
+        csvLine({u"from"_s, u"to"_s, u"port"_s, u"why"_s, u"from addresses"_s, u"to addresses"_s}) +
+        firewallRulesForNodePorts(profile, plan);
+    const FirewallEndpoint allNodesEndpoint = firewallEndpointForNodes(plan, plan.nodes);
+    for (const NetworkEndpoint &service : externalServiceEndpoints(profile, plan)) {
+        if (!service.host.isEmpty() && allNodesEndpoint.addresses != QStringList(service.host))
+            csv += firewallRuleCsvLine(allNodesEndpoint, {service.host, {service.host}},
+                                       service.port, service.purpose);
+    }
+    return csv;
+}
+
+/// Returns the cluster diagram for the exported file topology.svg. Its title does not depend on the
+/// name of the plan file.
+QByteArray topologyDrawingSvg(const ProductProfile &profile, const ClusterPlan &plan,
+                              const TopologyState &state)
+{
+    return topologySvg(layoutTopology(plan, &profile, state),
+                       diagramHeading(clusterDisplayName(plan), plan, &profile, {}));
+}
+
+} // namespace
+
+QByteArray clientsDocument(const ProductProfile &profile, const ClusterPlan &plan)
+{
+    const EnglishTextScope english;
+    QList<ClientStep> ordered = publisherSetupSteps(profile, plan);
+    // The last of these steps opens the dashboard, which needs the load balancer.
+    const qsizetype position = std::max<qsizetype>(0, ordered.size() - 1);
+    ordered =
+        ordered.first(position) + loadBalancerSetupSteps(profile, plan) + ordered.sliced(position);
+    QVariantList steps;
+    for (const ClientStep &step : std::as_const(ordered))
+        steps.append(QVariantMap{
+            {u"title"_s, step.title}, {u"note"_s, step.note}, {u"text"_s, step.text.trimmed()}});
+    if (steps.isEmpty())
+        return {};
+    return renderDocument(u"clients.md"_s,
+                          {{u"cluster"_s, clusterDisplayName(plan)},
+                           {u"product"_s, profile.title},
+                           {u"hasOwnAdminPassword"_s, plan.security.hasCustomAdminPassword},
+                           {u"steps"_s, steps}});
+}
+
+QList<BundleFile> clusterWideFiles(const ProductProfile &profile, const ClusterPlan &originalPlan,
+                                   const QList<ChangeSet> &changes, const RunbookDetails &details)
+{
+    const EnglishTextScope englishTextScope;
+    const ClusterPlan plan = withConnectionsAddedFromJdbcUrls(originalPlan);
+    const TopologyState state = drawingState(profile, originalPlan, details.readiness);
+    QList<BundleFile> files{{kRunbookFileName, runbook(profile, originalPlan, changes, details)}};
+    for (const DatabaseConnection &connection : plan.connections)
+        files.append(
+            {creationSqlFileName(plan, connection),
+             createDatabasesSql(profile, planForSingleDatabaseServer(plan, connection)).toUtf8()});
+    files.append({kDatabaseScriptFileName, databaseCreationScript(profile, plan).toUtf8()});
+    if (const QByteArray clients = clientsDocument(profile, plan); !clients.isEmpty())
+        files.append({u"clients.md"_s, clients});
+    const auto firstNodeWithCertificate = std::ranges::find_if(
+        changes, [](const ChangeSet &node) { return !node.certificatePem.isEmpty(); });
+    if (firstNodeWithCertificate != changes.end())
+        files.append({kCertificateFileName, firstNodeWithCertificate->certificatePem});
+    files.append({{u"ports.csv"_s, portsCsv(profile, plan)},
+                  {u"topology.svg"_s, topologyDrawingSvg(profile, plan, state)}});
+    return files;
+}
+
+} // namespace das

@@ -1,0 +1,30 @@
+#pragma once
+
+/// \file
+/// Lists the outgoing connections of the nodes, for ports.csv and for `node.sh check`.
+
+#include "base/plan/clusterplan.h"
+#include "base/profile/ports.h"
+
+namespace das {
+
+/// A host and port to which nodes connect.
+struct NetworkEndpoint {
+    QString host;
+    QString port;
+    QString purpose; ///< The name of the service, such as "HBase master".
+    /// False if the port may be closed in a healthy setup, as on a host without a region server.
+    bool mustBeOpen = true;
+};
+
+/// Returns the external services to which every node connects: databases, Hadoop and Subversion.
+QList<NetworkEndpoint> externalServiceEndpoints(const ProductProfile &profile,
+                                                const ClusterPlan &plan);
+
+/// Returns the ports on other nodes to which `node` connects. All nodes connect to each other's
+/// Hazelcast port. Receivers also connect to each other's high-availability ports, and analyzers to
+/// each other's Spark ports (facts: ports, port list). Only the first 20 other nodes are included.
+QList<NetworkEndpoint> peerEndpoints(const ClusterPlan &plan, const PortAllocator &ports,
+                                     const NodePlan &node);
+
+} // namespace das

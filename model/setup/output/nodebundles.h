@@ -1,0 +1,39 @@
+#pragma once
+
+/// \file
+/// Provides the values and text helpers that the bundles and the runbook share.
+
+#include "base/plan/clusterplan.h"
+#include "base/profile/ports.h"
+#include "base/profile/productprofile.h"
+
+#include <QByteArray>
+#include <QString>
+
+namespace das {
+
+/// Returns true if `text` has the form of an IP address, and so cannot be a host name.
+bool looksLikeIpAddress(const QString &text);
+
+/// Returns the lines that every node needs in its hosts file: first the plan's host entries, then
+/// the names of the nodes.
+QByteArray hostsFileLines(const ClusterPlan &plan);
+
+/// Returns the node's installation folder, quoted as one shell word, or "$DAS_HOME" if the plan has
+/// none.
+QString shellQuotedInstallationFolder(const NodePlan &node);
+
+/// Returns the name of the systemd service of the node.
+QString serviceName(const NodePlan &node);
+
+/// Returns the name by which documents call the cluster: that of the plan, or else its domain.
+QString clusterDisplayName(const ClusterPlan &plan);
+
+/// Returns the path of the server's log, relative to the installation folder (facts: logs, file).
+QString logFile(const ProductProfile &profile);
+
+/// Returns the ports of `node` to which other hosts connect, and which a firewall must allow.
+QList<EffectivePort> portsToOpen(const ProductProfile &profile, const ClusterPlan &plan,
+                                 const NodePlan &node);
+
+} // namespace das

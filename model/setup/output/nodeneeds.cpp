@@ -1,0 +1,67 @@
+#include "setup/output/nodeneeds.h"
+
+#include "base/plan/sparklinks.h"
+#include "base/profile/startline.h"
+#include "setup/output/nodebundles.h"
+
+namespace das {
+
+NodeNeeds::NodeNeeds(const ProductProfile &profile, const ClusterPlan &plan)
+    : m_profile(profile),
+      m_plan(plan),
+      m_ports(plan, &profile),
+      m_services(externalServiceEndpoints(profile, plan)),
+      m_hostsLines(QString::fromUtf8(hostsFileLines(plan)).trimmed())
+{
+    m_services.removeIf([](const NetworkEndpoint &service) {
+        return service.host.isEmpty() || service.host.contains(u' ') || service.port.isEmpty();
+    });
+    for (const QStringList &group : firstStartOrder(plan)) {
+        for (const QString &id : group)
+            m_nodesInStartOrder.append(*plan.node(id));
+    }
+}
+
+QStringList NodeNeeds::eventPorts(const NodePlan &node) const
+{
+    QStringList numbers;
+    for (const EffectivePort &port : m_ports.portsOpenedBy(node)) {
+        if (port.peerKind == "clients"_L1)
+            numbers.append(QString::number(port.number));
+    }
+    return numbers;
+}
+
+QList<NodePlan> NodeNeeds::earlierNodes(const NodePlan &node) const
+{
+    constexpr qsizetype kMaxCount = 3;
+    if (m_nodesInStartOrder.isEmpty() || m_nodesInStartOrder.first().id == node.id)
+        return {};
+    QList<NodePlan> nodes = m_nodesInStartOrder.mid(0, kMaxCount + 1);
+    nodes.removeIf([&node](const NodePlan &other) { return other.id == node.id; });
+    return nodes.mid(0, kMaxCount);
+}
+
+QList<SparkLink> NodeNeeds::sparkLinks(const NodePlan &node) const
+{
+    QList<SparkLink> links;
+    // Spark needs the server's folder at the same path on all analyzer nodes, which a symbolic link
+    // can provide. Other nodes do not need the link (facts: spark, settings).
+    if (node.roles.testFlag(Role::Analyzer) && !sparkLinkPath(m_plan).isEmpty())
+        links.append({m_plan.spark.symbolicLink, true});
+    for (const QString &home : symlinkPathsForSpark(m_plan, node))
+        links.append({home});
+    return links;
+}
+
+QString NodeNeeds::javaHome(const NodePlan &node) const
+{
+    return node.javaHome.isEmpty() ? m_plan.cluster.javaHome : node.javaHome;
+}
+
+QString NodeNeeds::javaVersions() const
+{
+    return m_profile.traits.needsJava8 ? u"1.8"_s : u"1.7 1.8"_s;
+}
+
+} // namespace das

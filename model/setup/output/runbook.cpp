@@ -1,0 +1,270 @@
+#include "setup/output/runbook.h"
+
+#include "base/pack/keystoreinspection.h"
+#include "base/pack/keytool.h"
+#include "base/plan/databaseservers.h"
+#include "base/plan/hdfs.h"
+#include "base/plan/pooloptions.h"
+#include "base/profile/purging.h"
+#include "base/profile/startline.h"
+#include "base/support/languages.h"
+#include "base/support/shellquote.h"
+#include "setup/drawing/diagramheading.h"
+#include "setup/drawing/portsummary.h"
+#include "setup/drawing/services.h"
+#include "setup/drawing/topologylayout.h"
+#include "setup/drawing/topologysvg.h"
+#include "setup/output/clientsteps.h"
+#include "setup/output/documenttemplate.h"
+#include "setup/output/handover.h"
+#include "setup/output/nodebundles.h"
+#include "setup/rules/ruletools.h"
+#include "setup/rules/validate.h"
+#include "setup/services/databasesql.h"
+
+#include <QUrl>
+
+namespace das {
+
+namespace {
+
+QVariantList readinessValues(const QList<ReadinessRow> &rows)
+{
+    QVariantList values;
+    for (const ReadinessRow &row : rows)
+        values.append(QVariantMap{{u"state"_s, row.stateKeyword()},
+                                  {u"title"_s, row.title()},
+                                  {u"description"_s, row.description()}});
+    return values;
+}
+
+QVariantList nodeTableValues(const ProductProfile &profile, const ClusterPlan &plan,
+                             const QList<ChangeSet> &changes)
+{
+    QVariantList rows;
+    for (const NodePlan &node : plan.nodes) {
+        const auto own = std::ranges::find(changes, node.id, &ChangeSet::nodeId);
+        const bool areRolesInScript = own != changes.end() && own->areRolesSetInStartScript;
+        rows.append(QVariantMap{
+            {u"id"_s, node.id},
+            {u"roles"_s, roleNames(node.roles).join(", "_L1)},
+            {u"ip"_s, node.ip},
+            {u"hostName"_s, node.hostName},
+            {u"ports"_s, portSummary(portsToOpen(profile, plan, node), node)},
+            {u"home"_s, node.home},
+            {u"logOption"_s, shellQuoted(node.id) + u'=' + shellQuoted(node.id + u".log"_s)},
+            {u"startWords"_s, startCommandLine(profile, node, areRolesInScript).split(u' ')}});
+    }
+    return rows;
+}
+
+QVariantList tableKindValues(const PlannedDatabase &database)
+{
+    QVariantList kinds;
+    for (const TableCreationMethod tables : database.tableKinds)
+        kinds.append(
+            QVariantMap{{u"isFirstKind"_s, kinds.isEmpty()},
+                        {u"isCreatedByServer"_s, tables == TableCreationMethod::CreatedAtRuntime},
+                        {u"creationNote"_s, tableCreationNote(tables)}});
+    return kinds;
+}
+
+QVariantList databaseTableValues(const ClusterPlan &plan)
+{
+    QVariantList rows;
+    for (const DatabaseConnection &connection : plan.connections) {
+        const QString server =
+            u"%1, %2:%3"_s.arg(databaseServerDisplayName(plan, connection), connection.host,
+                               QString::number(connection.port));
+        for (const PlannedDatabase &database :
+             plannedDatabases(planForSingleDatabaseServer(plan, connection)))
+            rows.append(QVariantMap{{u"database"_s, database.name},
+                                    {u"purpose"_s, database.purpose},
+                                    {u"server"_s, server},
+                                    {u"user"_s, database.user},
+                                    {u"tables"_s, tableKindValues(database)}});
+    }
+    return rows;
+}
+
+QVariantList serviceTableValues(const ProductProfile &profile, const ClusterPlan &plan,
+                                const TopologyState &state)
+{
+    QVariantList rows;
+    for (const TopologyService &service : topologyServices(plan, &profile, state))
+        rows.append(QVariantMap{{u"title"_s, service.title},
+                                {u"addresses"_s, service.addresses.join(", "_L1)},
+                                {u"detail"_s, service.detail}});
+    return rows;
+}
+
+/// Returns a row for each database server, with the connection limit that it needs.
+QVariantList databaseServerValues(const ProductProfile &profile, const ClusterPlan &plan)
+{
+    QVariantList rows;
+    for (const DatabaseConnection &connection : plan.connections) {
+        const ClusterPlan server = planForSingleDatabaseServer(plan, connection);
+        const int databaseCount = databaseCountPerNode(server);
+        const int poolCount = connectionPoolCount(&profile, server);
+        if (databaseCount == 0)
+            continue;
+        rows.append(QVariantMap{
+            {u"title"_s, databaseServerDisplayName(plan, connection)},
+            {u"address"_s, serverAddressText(connection)},
+            {u"user"_s, connection.user},
+            {u"poolCount"_s, poolCount},
+            {u"poolSize"_s, connectionsPerPool(connection)},
+            {u"connectionCount"_s, plan.nodes.size() * poolCount * connectionsPerPool(connection)},
+            {u"limitSetting"_s, unsupportedJdbcScheme(plan, connection).isEmpty()
+                                    ? QString(connection.type->connectionLimitSettingName)
+                                    : QString()}});
+    }
+    return rows;
+}
+
+/// Returns the steps of the administrators of the databases and the other services.
+QVariantMap serviceStepValues(const ProductProfile &profile, const ClusterPlan &plan,
+                              const RemainingWork &work)
+{
+    const EventStorePlan &store = plan.eventStore;
+    return {{u"databaseServers"_s, databaseServerValues(profile, plan)},
+            {u"needsDatabases"_s, work.needsDatabases},
+            {u"databaseClient"_s, databaseServerDisplayName(plan, plan.connection())},
+            {u"usesMySql"_s, isMySql(*plan.connection().type) &&
+                                 unsupportedJdbcScheme(plan, plan.connection()).isEmpty()},
+            {u"needsHadoop"_s, work.needsHBase || work.needsHdfsFolder},
+            {u"needsHBase"_s, work.needsHBase},
+            {u"zooKeeperQuorum"_s, store.zookeeperQuorum.join(u", "_s)},
+            {u"zooKeeperPort"_s, store.zookeeperPort},
+            {u"hdfsUrl"_s, work.needsHdfsFolder ? hdfsFileSystemUrl(store) : QString()},
+            {u"needsSubversion"_s, work.needsSubversion},
+            {u"subversionUrl"_s,
+             plan.deploymentSync.url.contains(u'@')
+                 ? QUrl(plan.deploymentSync.url).toDisplayString(QUrl::RemoveUserInfo)
+                 : plan.deploymentSync.url},
+            {u"committer"_s, plan.deploymentSync.autoCommitNodeId}};
+}
+
+/// Returns the rows of "Who gets what, in this order".
+QVariantList handoverValues(const ClusterPlan &plan, const RemainingWork &work)
+{
+    QVariantList rows;
+    for (const HandoverStep &step : handoverSteps(plan, work)) {
+        QVariantList files;
+        for (const QString &name : step.clusterFiles)
+            files.append(QVariantMap{{u"file"_s, name}, {u"role"_s, QString()}});
+        for (const QString &id : step.nodes) {
+            const NodePlan &node = *plan.node(id);
+            const QStringList roles = roleNames(node.roles);
+            files.append(QVariantMap{{u"file"_s, handedOverPath(node, work.delivery)},
+                                     {u"role"_s, roles.size() == 1 ? roles.first() : QString()}});
+        }
+        rows.append(QVariantMap{{u"isDone"_s, step.isDone()},
+                                {u"section"_s, step.section},
+                                {u"recipient"_s, step.recipient},
+                                {u"task"_s, step.task},
+                                {u"files"_s, files}});
+    }
+    return rows;
+}
+
+/// Returns the hand-over and its steps. After earlier bundles, that of the first installation stays
+/// on the page, because they may not be installed.
+QVariantMap stepValues(const ProductProfile &profile, const ClusterPlan &plan,
+                       const RunbookDetails &details)
+{
+    RemainingWork work = workForBundles(profile, plan, details.readiness, details.earlier);
+    work.delivery = details.delivery;
+    const RemainingWork first = workForBundles(profile, plan, details.readiness, {});
+    QVariantMap values{{u"handover"_s, handoverValues(plan, work)},
+                       {u"isChange"_s, details.earlier.has_value()},
+                       {u"hasNewNodes"_s, !first.startGroups.isEmpty()},
+                       {u"needsFirewall"_s, first.needsFirewall || work.needsFirewall},
+                       {u"isNewCluster"_s, first.isNewCluster},
+                       {u"firstCommitter"_s, firstCommitterId(plan)}};
+    QVariantList firstInstallation;
+    if (details.earlier && !first.startGroups.isEmpty())
+        firstInstallation.append(QVariantMap{{u"handover"_s, handoverValues(plan, first)}});
+    values.insert(u"firstInstallation"_s, firstInstallation);
+    work.needsDatabases |= first.needsDatabases;
+    values.insert(serviceStepValues(profile, plan, first.isNewCluster ? first : work));
+    return values;
+}
+
+/// Returns the settings of the plan and the traits of the product that the steps mention.
+QVariantMap settingValues(const ProductProfile &profile, const ClusterPlan &plan)
+{
+    const QStringList purgedTables = plannedPurgedTables(profile);
+    const std::optional<Role> memberRole = plan.cluster.wellKnownMembers;
+    const int retentionDays = plan.eventStore.eventRetentionDays;
+    return {
+        {u"hasKeystore"_s, hasKeystoreFile(plan)},
+        {u"hasOwnAdminPassword"_s, plan.security.hasCustomAdminPassword},
+        {u"hasClients"_s, !plan.nodesWith(Role::Receiver).isEmpty()},
+        {u"waitsForPeers"_s, profile.traits.startupWaitsForPeers},
+        {u"hasStandby"_s, plan.nodesWith(Role::Receiver).size() > 1},
+        {u"loadBalancer"_s, plan.cluster.loadBalancerHostName},
+        {u"wellKnownRole"_s, memberRole ? roleName(*memberRole) : QString()},
+        {u"indexIdFiles"_s, profile.traits.indexNodeIdPaths.join(u" or "_s)},
+        {u"logFile"_s, logFile(profile)},
+        {u"consoleUrl"_s, consoleUrl(profile, plan)},
+        {u"serverUrl"_s, QUrl(consoleUrl(profile, plan)).toString(QUrl::RemovePath)},
+        {u"canReindex"_s, !profile.traits.hasAnalyticsFileSystem},
+        {u"dashboardUrl"_s, dashboardUrl(profile, plan)},
+        {u"timeZone"_s, plan.cluster.timeZone},
+        {u"retentionDays"_s, retentionDays > 0 ? QString::number(retentionDays) : QString()},
+        {u"purgedTables"_s, purgedTables == kPurgeAllTablesPatterns ? QStringList() : purgedTables},
+        {u"purgesAllTables"_s, purgedTables == kPurgeAllTablesPatterns},
+        // The product pack names a mail server that does not exist (facts: event processing,
+        // alerts).
+        {u"mailSettingsFile"_s, profile.id.startsWith("wso2am-"_L1)
+                                    ? profile.configuration + u"/output-event-adapters.xml"_s
+                                    : QString()},
+        {u"validityDays"_s, kCertificateValidityDays},
+        {u"expiryWarningDays"_s, kExpiryWarningDays}};
+}
+
+} // namespace
+
+TopologyState drawingState(const ProductProfile &profile, const ClusterPlan &plan,
+                           const Readiness &readiness)
+{
+    TopologyState state = topologyState(plan, validate(plan, &profile));
+    for (const auto &[id, tested] : readiness.drawing.elements.asKeyValueRange()) {
+        DiagramElementState &element = state.elements[id];
+        element.mark = std::max(element.mark, tested.mark);
+        element.reachable = tested.reachable;
+        element.product = tested.product;
+        element.version = tested.version;
+    }
+    return state;
+}
+
+QByteArray runbook(const ProductProfile &profile, const ClusterPlan &originalPlan,
+                   const QList<ChangeSet> &changes, const RunbookDetails &details)
+{
+    const EnglishTextScope english;
+    const ClusterPlan plan = withConnectionsAddedFromJdbcUrls(originalPlan);
+    const TopologyState state = drawingState(profile, originalPlan, details.readiness);
+    const QString name = clusterDisplayName(plan);
+    const QVariantList databases = databaseTableValues(plan);
+    const QVariantList services = serviceTableValues(profile, plan, state);
+    QVariantMap values{
+        {u"cluster"_s, name},
+        {u"summary"_s, diagramHeading(name, plan, &profile, {}).summary},
+        {u"domain"_s, plan.cluster.domain},
+        {u"drawing"_s, QString::fromUtf8(topologyInlineSvg(layoutTopology(plan, &profile, state)))},
+        {u"isForFolders"_s, details.delivery == Delivery::Folder},
+        {u"hasReadiness"_s, !details.readiness.rows.isEmpty()},
+        {u"readiness"_s, readinessValues(details.readiness.rows)},
+        {u"nodes"_s, nodeTableValues(profile, plan, changes)},
+        {u"hasDatabases"_s, !databases.isEmpty()},
+        {u"databases"_s, databases},
+        {u"hasServices"_s, !services.isEmpty()},
+        {u"services"_s, services}};
+    values.insert(settingValues(profile, plan));
+    values.insert(stepValues(profile, plan, details));
+    return renderDocument(kRunbookFileName, values);
+}
+
+} // namespace das

@@ -1,0 +1,31 @@
+#pragma once
+
+/// \file
+/// Generates runbook.html, the page for the people who coordinate the work on a cluster. Every
+/// export and every written folder has it.
+
+#include "setup/output/handover.h"
+
+namespace das {
+
+inline const QString kRunbookFileName = u"runbook.html"_s;
+
+/// The contents of a runbook that do not come from the plan.
+struct RunbookDetails {
+    Delivery delivery = Delivery::Bundle;
+    Readiness readiness = {};
+    /// If this is set, the runbook begins with the steps of the change.
+    std::optional<EarlierHandover> earlier = {};
+};
+
+/// Returns a self-contained HTML page with the drawing of the cluster, who gets what in which
+/// order, the readiness, and the steps that are still to do. The page is in English, contains no
+/// passwords, and can be printed.
+QByteArray runbook(const ProductProfile &profile, const ClusterPlan &plan,
+                   const QList<ChangeSet> &changes, const RunbookDetails &details = {});
+
+/// Returns the state for a drawing of `plan`, with its issues and the test results of `readiness`.
+TopologyState drawingState(const ProductProfile &profile, const ClusterPlan &plan,
+                           const Readiness &readiness);
+
+} // namespace das

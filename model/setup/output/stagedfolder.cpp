@@ -1,0 +1,369 @@
+#include "setup/output/stagedfolder.h"
+
+#include "base/support/fileio.h"
+#include "base/support/posixfile.h"
+#include "base/support/sha256.h"
+#include "base/support/text.h"
+
+#include <QDir>
+#include <QFileInfo>
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QJsonObject>
+
+#include <algorithm>
+#include <list>
+#include <utility>
+
+namespace das {
+
+namespace {
+
+/// The file in which an export lists the files that it wrote, in the format of sha256sum. The next
+/// export uses the hashes to detect edits by the user. Node bundles can be large, so they are
+/// listed with a # instead of a hash.
+const QString kExportFileListName = u".das-setup-files"_s;
+/// Each export stores a list of its files in the output folder. The line with this prefix
+/// identifies the plan that was exported.
+const QByteArray kPlanIdentityLinePrefix = "#plan ";
+const QByteArray kExportNoteLinePrefix = "#note ";
+
+/// Returns the text that follows the hash in a line of the list of exported files: two spaces, the
+/// file `name` and a line break.
+QByteArray checksumLineSuffix(const QString &name)
+{
+    return "  " + name.toUtf8() + '\n';
+}
+
+QByteArray checksumLineForFile(const QString &name, const QByteArray &bytes)
+{
+    return sha256HexDigest(bytes).toLatin1() + checksumLineSuffix(name);
+}
+
+QJsonObject planIdentity(const DeploymentInput &input)
+{
+    QJsonArray addresses;
+    for (const NodePlan &node : input.plan.nodes)
+        addresses.append(node.ip);
+    QJsonObject owner{{u"domain"_s, input.plan.cluster.domain}, {u"nodes"_s, addresses}};
+    if (input.planFile.isEmpty())
+        owner.insert(u"draft"_s, input.unsavedPlanId);
+    else
+        owner.insert(u"file"_s, QFileInfo(input.planFile).absoluteFilePath());
+    return owner;
+}
+
+QByteArray readExportFileList(const QString &folder)
+{
+    return readFile(folder + u'/' + kExportFileListName).value_or(QByteArray());
+}
+
+/// Returns the JSON that follows `prefix` in a line of the list of the files exported to `folder`.
+QJsonObject readExportedObject(const QString &folder, const QByteArray &prefix)
+{
+    for (const QByteArray &line : readExportFileList(folder).split('\n')) {
+        if (line.startsWith(prefix))
+            return QJsonDocument::fromJson(line.sliced(prefix.size())).object();
+    }
+    return {};
+}
+
+/// Returns true if the plan being exported (`current`) is the one that was last exported to the
+/// output folder (`recorded`).
+///
+/// A saved plan matches if its file path is the same. If the recorded file no longer exists, it may
+/// have been moved. The plan then also matches if its cluster domain and at least one node address
+/// are the same. An unsaved plan matches only by its draft ID.
+bool isSamePlan(const QJsonObject &current, const QJsonObject &recorded)
+{
+    if (current.contains(u"draft"_s))
+        return current[u"draft"_s] == recorded[u"draft"_s];
+    if (current[u"file"_s] == recorded[u"file"_s])
+        return true;
+    if (QFileInfo::exists(recorded[u"file"_s].toString()))
+        return false;
+    const QJsonArray nodes = recorded[u"nodes"_s].toArray();
+    return current[u"domain"_s] == recorded[u"domain"_s] &&
+           std::ranges::any_of(current[u"nodes"_s].toArray(),
+                               [&nodes](const QJsonValue &node) { return nodes.contains(node); });
+}
+
+/// Moves the files of an export from their temporary folder to the output folder. Unless keep() is
+/// called, the destructor undoes all moves.
+class FileMoveTransaction {
+public:
+    FileMoveTransaction(QString staged, QString replaced, QString folder)
+        : m_stagedFolder(std::move(staged)),
+          m_folderForReplacedFiles(std::move(replaced)),
+          m_folder(std::move(folder))
+    {
+    }
+    ~FileMoveTransaction()
+    {
+        if (m_isRollbackDisabled)
+            return;
+        for (const QString &name : m_filesMovedToTarget)
+            QFile::remove(m_folder + u'/' + name);
+        while (!m_movedFiles.isEmpty()) {
+            const MovedFile moved = m_movedFiles.takeLast();
+            QFile::rename(moved.currentPath, moved.originalPath);
+        }
+    }
+    Q_DISABLE_COPY_MOVE(FileMoveTransaction)
+
+    /// Moves the file `name` from the temporary folder to the output folder. If
+    /// `backsUpExistingFile` is true, a file that is already there is renamed to a backup copy
+    /// instead of being replaced.
+    Result<> place(const QString &name, bool backsUpExistingFile)
+    {
+        const QString target = m_folder + u'/' + name;
+        if (QFileInfo::exists(target)) {
+            if (Result<> movedAside =
+                    moveAside(target, backsUpExistingFile ? target + kBackupCopySuffix
+                                                          : m_folderForReplacedFiles + u'/' + name);
+                !movedAside)
+                return movedAside;
+        }
+        if (Result<> placed = renameFile(m_stagedFolder + u'/' + name, target); !placed)
+            return placed;
+        m_filesMovedToTarget.append(name);
+        return {};
+    }
+    /// Renames the file `target` to `destination`, replacing a copy that an earlier export left
+    /// there.
+    Result<> moveAside(const QString &target, const QString &destination)
+    {
+        if (QFileInfo(destination).isFile()) {
+            if (Result<> movedAside = moveAside(
+                    destination, m_folderForReplacedFiles + destination.sliced(m_folder.size()));
+                !movedAside)
+                return movedAside;
+        }
+        return renameFile(target, destination).map([&] {
+            m_movedFiles.append({destination, target});
+        });
+    }
+    void keep() { m_isRollbackDisabled = true; }
+
+private:
+    /// A file that was moved out of the way, and is moved back unless keep() is called.
+    struct MovedFile {
+        QString currentPath;
+        QString originalPath;
+    };
+
+    QString m_stagedFolder;
+    QString m_folderForReplacedFiles;
+    QString m_folder;
+    QStringList m_filesMovedToTarget;
+    QList<MovedFile> m_movedFiles;
+    bool m_isRollbackDisabled = false;
+};
+
+/// Removes the temporary folders that crashed exports left in `target`, because they may contain
+/// passwords. A folder may belong to a running export if it is locked or has no subfolder "new"
+/// yet. Such a folder is kept.
+void removeAbandonedStagingFolders(const QString &target)
+{
+    for (const QString &name :
+         QDir(target).entryList({u".das-setup-??????"_s}, QDir::Dirs | QDir::Hidden)) {
+        QDir folder(target + u'/' + name);
+        if (const FolderLock lock(folder.path()); lock.isHeld() && folder.exists(u"new"_s))
+            folder.removeRecursively();
+    }
+}
+
+} // namespace
+
+bool containsForeignFiles(const QString &folder, const DeploymentInput &input,
+                          const QStringList &names)
+{
+    if (const QJsonObject recorded = readExportedObject(folder, kPlanIdentityLinePrefix);
+        !recorded.isEmpty())
+        return !isSamePlan(planIdentity(input), recorded);
+    return std::ranges::any_of(
+        names, [&folder](const QString &name) { return QFileInfo::exists(folder + u'/' + name); });
+}
+
+QJsonObject readExportNote(const QString &folder)
+{
+    return readExportedObject(folder, kExportNoteLinePrefix);
+}
+
+FolderCreationGuard::FolderCreationGuard(const QString &path)
+{
+    for (QString folder = path; !QFileInfo::exists(folder); folder = QFileInfo(folder).path())
+        m_createdFolderPaths.append(folder);
+    m_folderExists = QDir().mkpath(path);
+}
+
+FolderCreationGuard::~FolderCreationGuard()
+{
+    if (m_isRollbackDisabled)
+        return;
+    for (const QString &folder : m_createdFolderPaths) // Innermost first. A non-empty folder stays.
+        QDir().rmdir(folder);
+}
+
+StagedFolder::StagedFolder(const QString &target, const DeploymentInput &input,
+                           ForeignExportPolicy foreignExportPolicy)
+    : m_targetFolder(QDir::cleanPath(QFileInfo(target).absoluteFilePath())),
+      m_targetFolderGuard(m_targetFolder),
+      m_stagingFolder(m_targetFolder + u"/.das-setup-XXXXXX"_s),
+      m_stagingLock(m_stagingFolder.path())
+{
+    removeAbandonedStagingFolders(m_targetFolder);
+    if (!m_targetFolderGuard.exists() || !m_stagingFolder.isValid() ||
+        !QDir().mkpath(stagedFilesFolder()) || !QDir().mkpath(replacedFilesFolder()))
+        m_state = fail(Text::tr("cannot be written to: %1; choose another folder")
+                           .arg(m_targetFolderGuard.exists() ? m_stagingFolder.errorString()
+                                                             : Text::tr("it cannot be created")),
+                       m_targetFolder);
+    const QJsonObject owner = planIdentity(input);
+    m_fileListLinesWithoutHash =
+        kPlanIdentityLinePrefix + QJsonDocument(owner).toJson(QJsonDocument::Compact) + '\n';
+    const QJsonObject previousPlanIdentity =
+        readExportedObject(m_targetFolder, kPlanIdentityLinePrefix);
+    if (!m_state || previousPlanIdentity.isEmpty() || isSamePlan(owner, previousPlanIdentity))
+        return;
+    m_replacesExportOfOtherPlan = foreignExportPolicy == ForeignExportPolicy::Replace;
+    if (m_replacesExportOfOtherPlan)
+        return;
+    const QString file = previousPlanIdentity[u"file"_s].toString();
+    m_state = fail(Text::tr("contains the files of another plan, %1; choose another folder")
+                       .arg(file.isEmpty() ? previousPlanIdentity[u"domain"_s].toString() : file),
+                   m_targetFolder);
+}
+
+QString StagedFolder::stage(const QString &name)
+{
+    m_fileListLinesWithoutHash += "#" + checksumLineSuffix(name);
+    return addStagingPath(name);
+}
+
+QString StagedFolder::addStagingPath(const QString &name)
+{
+    m_stagedFileNames.append(name);
+    m_stagedFileNameSet.insert(name);
+    const QString path = stagedFilesFolder() + u'/' + name;
+    QDir().mkpath(QFileInfo(path).path()); // If this fails, writing the file reports the reason.
+    return path;
+}
+
+void StagedFolder::add(const QString &name, const QByteArray &bytes)
+{
+    if (!m_state)
+        return;
+    m_fileListLinesWithHash += checksumLineForFile(name, bytes);
+    m_state = writeFile(addStagingPath(name), bytes, kPublicFileMode);
+}
+
+void StagedFolder::addNote(const QJsonObject &note)
+{
+    m_fileListLinesWithoutHash +=
+        kExportNoteLinePrefix + QJsonDocument(note).toJson(QJsonDocument::Compact) + '\n';
+}
+
+void StagedFolder::markFilesAsOutdated(const QString &folder, const QString &pattern)
+{
+    for (const QString &name :
+         QDir(m_targetFolder + u'/' + folder).entryList({pattern}, QDir::Files)) {
+        if (!isStaged(folder + name))
+            m_outdatedFileNames.append(folder + name);
+    }
+}
+
+/// Fails if something in the output folder is in the way of the export: a folder or symbolic link
+/// where a file must be written, or a file where a folder is needed.
+Result<> StagedFolder::checkTargetPaths() const
+{
+    for (const QString &name : subfolders()) {
+        const QFileInfo info(m_targetFolder + u'/' + name);
+        if (info.exists() && !info.isDir())
+            return fail(Text::tr("is not a folder; remove it, or choose another folder"),
+                        info.filePath());
+    }
+    for (const QString &name : m_stagedFileNames) {
+        const QFileInfo info(m_targetFolder + u'/' + name);
+        if (info.isSymLink() || (info.exists() && !info.isFile()))
+            return fail(Text::tr("is not a file; remove it, or choose another folder"),
+                        info.filePath());
+    }
+    return {};
+}
+
+/// Returns true if the export must back up the existing file `name` before replacing it. That is
+/// necessary if the user has edited the file, or if no earlier export of this plan wrote it.
+bool StagedFolder::mustPreserveExistingFile(const QString &name,
+                                            const QByteArray &previousFileList) const
+{
+    if (name == kExportFileListName)
+        return false;
+    // Node bundles are recorded without a hash, so edits to them cannot be detected. Preserve an
+    // existing bundle file only if the previous export did not write it.
+    if (!m_fileListLinesWithHash.contains(checksumLineSuffix(name)))
+        return QFileInfo::exists(m_targetFolder + u'/' + name) &&
+               !previousFileList.contains(checksumLineSuffix(name));
+    const Result<QByteArray> existingBytes = readFile(m_targetFolder + u'/' + name);
+    const QByteArray line = checksumLineForFile(name, existingBytes.value_or(QByteArray()));
+    return existingBytes && !m_fileListLinesWithHash.contains(line) &&
+           !previousFileList.contains(line);
+}
+
+/// Returns the folders of the staged files, with each parent before its children.
+QStringList StagedFolder::subfolders() const
+{
+    QSet<QString> folders;
+    for (const QString &name : m_stagedFileNames) {
+        for (qsizetype end = name.lastIndexOf(u'/'); end > 0; end = name.lastIndexOf(u'/', end - 1))
+            folders.insert(name.first(end));
+    }
+    QStringList sortedFolders(folders.cbegin(), folders.cend());
+    sortedFolders.sort();
+    return sortedFolders;
+}
+
+Result<QStringList> StagedFolder::place()
+{
+    if (m_state)
+        m_state = writeFile(addStagingPath(kExportFileListName),
+                            m_fileListLinesWithHash + m_fileListLinesWithoutHash, kPublicFileMode);
+    if (!m_state)
+        return tl::unexpected(m_state.error());
+    if (const Result<> pathCheck = checkTargetPaths(); !pathCheck)
+        return tl::unexpected(pathCheck.error());
+    const QByteArray previousFileList = readExportFileList(m_targetFolder);
+    std::list<FolderCreationGuard>
+        createdFolders; // Inner folders come first, so they are removed first.
+    for (const QString &folder : subfolders()) {
+        createdFolders.emplace_front(m_targetFolder + u'/' + folder);
+        QDir().mkpath(replacedFilesFolder() + u'/' + folder);
+    }
+    FileMoveTransaction fileMoves(stagedFilesFolder(), replacedFilesFolder(), m_targetFolder);
+    QStringList paths;
+    for (const QString &name : std::as_const(m_stagedFileNames)) {
+        const bool backsUpExistingFile = mustPreserveExistingFile(
+            name, m_replacesExportOfOtherPlan ? QByteArray() : previousFileList);
+        if (const Result<> placed = fileMoves.place(name, backsUpExistingFile); !placed)
+            return tl::unexpected(placed.error());
+        paths.append(m_targetFolder + u'/' + name);
+        if (backsUpExistingFile)
+            paths.append(paths.last() + kBackupCopySuffix);
+    }
+    paths.removeLast(); // Do not report the export's own bookkeeping file, which comes last.
+    for (const QString &name : std::as_const(m_outdatedFileNames)) {
+        const QString path = m_targetFolder + u'/' + name;
+        if (!previousFileList.contains(checksumLineSuffix(name)))
+            continue; // Leave files alone that no earlier export wrote.
+        paths.append(path + kBackupCopySuffix);
+        if (const Result<> movedAside = fileMoves.moveAside(path, paths.last()); !movedAside)
+            return tl::unexpected(movedAside.error());
+    }
+    fileMoves.keep();
+    for (FolderCreationGuard &folder : createdFolders)
+        folder.keep();
+    m_targetFolderGuard.keep();
+    return paths;
+}
+
+} // namespace das

@@ -1,0 +1,285 @@
+#include "setup/review/bundlereview.h"
+
+#include "base/pack/zippack.h"
+#include "base/support/fileio.h"
+#include "base/support/sha256.h"
+#include "base/support/text.h"
+#include "setup/change/guardedsettings.h"
+#include "setup/change/secretchoice.h"
+#include "setup/change/settingeffects.h"
+#include "setup/output/bundle.h"
+#include "setup/review/offlinereview.h"
+#include "setup/rules/validate.h"
+
+#include <QFileInfo>
+
+#include <algorithm>
+
+namespace das {
+
+namespace {
+
+/// The readable bundles of a cluster in an output folder.
+struct EarlierBundles {
+    ClusterState state; ///< The nodes as they are after installing these bundles.
+    QHash<QString, std::shared_ptr<const PackSource>> zipByNode;
+    std::optional<PastDeployment> newest;
+};
+
+EarlierBundles readEarlierBundles(const ClusterPlan &plan, const QString &folder)
+{
+    EarlierBundles earlier;
+    for (const NodePlan &node : plan.nodes) {
+        const QString path = folder + u'/' + handedOverPath(node, Delivery::Bundle);
+        if (folder.isEmpty() || !QFileInfo(path).isFile())
+            continue;
+        Result<std::unique_ptr<PackSource>> zip = openZipPack(path);
+        const NodeHistory history =
+            zip ? readHistoryOfFiles(**zip, {plan.cluster.domain, node.ip, node.home})
+                : NodeHistory();
+        // A zip with backups is no bundle, and its newest deployment may lack a plan.
+        if (history.bundles.size() != 1 || history.installed().nodeId != node.id ||
+            !history.storedPlan() ||
+            !compareNodeHistories(plan, {{node.id, history}}, NodePlace::Hosts)
+                 .foreignNodes.isEmpty())
+            continue;
+        earlier.state.nodes.append({.node = node.id, .history = history});
+        earlier.zipByNode.insert(node.id, std::move(*zip));
+    }
+    if (const QList<PastDeployment> history = deploymentHistory(earlier.state); !history.isEmpty())
+        earlier.newest = history.last();
+    return earlier;
+}
+
+/// Returns the edits of `file` whose values are known to differ between its two versions.
+QList<Change> editsThatDiffer(const FileChange &file, const ProductProfile &profile)
+{
+    const auto rules = std::ranges::find(profile.files, file.path, &FileEditRules::path);
+    if (rules == profile.files.end())
+        return file.changes;
+    const Result<SourceText> before = decodeDocument(rules->kind, file.before, file.path);
+    const Result<SourceText> after = decodeDocument(rules->kind, file.after, file.path);
+    QList<Change> edits;
+    for (Change change : before &&after ? file.changes : QList<Change>()) {
+        using enum EditVerb;
+        if (!QList{Set, Uncomment, JavaOption}.contains(change.edit.verb) ||
+            change.edit.location.isEmpty() ||
+            currentValue(rules->kind, *before, change.edit).value_or(QString()) ==
+                currentValue(rules->kind, *after, change.edit).value_or(QString()))
+            continue;
+        change.before.clear(); // That is the value of the product pack.
+        // node.sh asks for a restart after every bundle that changes a file.
+        if (change.effect == EditEffect::NextStart)
+            change.effect = EditEffect::NeedsRestart;
+        edits.append(change);
+    }
+    return edits;
+}
+
+/// Returns the files in which a bundle of `changes` differs from `zip`, which has `record`. Returns
+/// std::nullopt if one of them is damaged in `zip`.
+std::optional<QList<FileChange>> filesThatDiffer(const ChangeSet &changes, const PackSource &zip,
+                                                 const NodeRecord &record,
+                                                 const ProductProfile &profile)
+{
+    QMap<QString, BundledFile> nextFiles;
+    for (const RecordedFile &file : record.files) // A file that a bundle lacks is restored.
+        nextFiles[file.path] = {{.path = file.path, .installed = file.original},
+                                PackFile{bytesOrEmpty(zip, kOriginalsFolder + u'/' + file.path)}};
+    for (const BundledFile &file : changes.bundledFiles)
+        nextFiles[file.record.path] = file;
+    QList<FileChange> files;
+    for (const auto &[path, next] : nextFiles.asKeyValueRange()) {
+        const RecordedFile *earlier = record.findFile(path);
+        const FileChange *planned = changes.findFile(path);
+        if (earlier == nullptr && planned != nullptr)
+            files.append(*planned);
+        if (earlier == nullptr || earlier->installed == next.record.installed)
+            continue;
+        FileChange file = planned != nullptr ? *planned : FileChange();
+        file.path = path;
+        file.before = bytesOrEmpty(zip, path);
+        file.after = next.contents.value_or(PackFile()).bytes;
+        file.isNew = earlier->installed.isEmpty();
+        file.isBinary = file.isBinary || file.before.contains('\0');
+        if (!file.isNew && sha256HexDigest(file.before) != earlier->installed)
+            return std::nullopt;
+        file.changes = editsThatDiffer(file, profile);
+        files.append(file);
+    }
+    return files;
+}
+
+/// Turns `pending` into the difference from the earlier bundle of `node`, and returns the state of
+/// the node with that bundle. Without a readable one, `pending` keeps its files.
+NodeState compareWithEarlierBundle(PendingChanges &pending, const NodePlan &node,
+                                   const DeploymentInput &input, const EarlierBundles &earlier)
+{
+    const std::shared_ptr<const PackSource> zip = earlier.zipByNode.value(node.id);
+    NodeState state = zip ? *earlier.state.find(node.id) : NodeState{.node = node.id};
+    const InstalledBundle record = state.history.installed();
+    ChangeSet changes = pending.changes;
+    const auto files = zip ? filesThatDiffer(changes, *zip, record, *input.profile) : std::nullopt;
+    if (files) {
+        changes.files = *files;
+        changes.isNew = false;
+        changes.effects = compareSettings(*input.profile, *zip, withChanges(*zip, *files));
+        pending = pendingChangesOf(input, {node, {}, pending.baseline}, changes, state);
+    } else if (earlier.newest->plan->node(node.id) != nullptr) {
+        pending.changes.notes.append(Text::tr(
+            "Its earlier bundle is missing or damaged, so all its files count as changed"));
+    }
+    pending.installsBundle = true;
+    for (GuardedSetting &setting : changes.guardedSettings)
+        setting.before = record.settings.value(setting.name, kNoGuardedValue);
+    state.replacedDatabases = findReplacedDatabases(changes.guardedSettings);
+    return state;
+}
+
+/// Returns `whole`, the review for nodes without the `earlier` bundles, with the settings and files
+/// that differ from those bundles. It names the possible losses of both kinds of nodes.
+Review reviewAsChange(OfflineReview whole, const DeploymentInput &input,
+                      const EarlierBundles &earlier)
+{
+    ClusterState state;
+    for (const NodePlan &node : input.plan.nodes)
+        state.nodes.append(
+            compareWithEarlierBundle(whole.comparison.pending[node.id], node, input, earlier));
+    Review review = whole.review;
+    review.settings.clear();
+    addComparison(review, input, state, {}, whole.comparison);
+    review.earlierBundles = earlier.newest;
+    review.lastDeployment = whole.review.lastDeployment;
+    review.revertedKeys = whole.review.revertedKeys;
+    review.risks = whole.review.risks;
+    review.replacementWarnings.removeDuplicates();
+    review.notes.removeDuplicates();
+    if (review.changedHomeWarning.isEmpty())
+        review.changedHomeWarning = whole.review.changedHomeWarning;
+    return review;
+}
+
+/// Returns `input` with the values that the `earlier` bundles have for the passwords `names`.
+DeploymentInput withEarlierPasswords(DeploymentInput input, const QStringList &names,
+                                     const EarlierBundles &earlier)
+{
+    const QString node = earlier.newest->backups.firstKey();
+    const PackSource &zip = **earlier.zipByNode.constFind(node);
+    Secrets passwords = installedPasswords(input, *input.plan.node(node), zip);
+    passwords.removeIf(
+        [&names](Secrets::iterator password) { return !names.contains(password.key()); });
+    input.secrets.insert(passwords);
+    return input;
+}
+
+/// Returns the value of BundleReview::secretWarnings.
+QStringList describeReplacedSecrets(const DeploymentInput &input, const Comparison &comparison,
+                                    const EarlierBundles &earlier)
+{
+    const QMap<QString, QString> textByName{
+        {u"administrator"_s,
+         Text::tr("These bundles have another administrator's password than the files or the "
+                  "earlier bundles of: %1. If you intend that, tell their administrators to "
+                  "install with --accept password-change. Otherwise, create the bundles again with "
+                  "the cluster's password.")},
+        {u"key"_s,
+         Text::tr("These bundles have another key than the files or the earlier bundles of: %1. If "
+                  "you intend that, tell their administrators to install with --accept key-change. "
+                  "Otherwise, create the bundles again with the cluster's keystore.")}};
+    QMap<QString, QStringList> nodesByText;
+    for (const Baseline &baseline : knownBaselines(input)) {
+        const QString &node = baseline.node.id;
+        const Result<NodeFiles> files =
+            baseline.kind == BaselineKind::Pack ? fail({}) : openBaseline(baseline, *input.profile);
+        QMap<QString, QString> known;
+        if (files)
+            known = readGuardedValues(*input.profile, input.plan, files->current());
+        else if (const NodeState *state = earlier.state.find(node))
+            known = state->history.installed().settings;
+        const ChangeSet changes = comparison.pending[node].changes;
+        for (const auto &[name, before, after] : changes.guardedSettings) {
+            if (known.value(name, after) == after || known[name] == kNoGuardedValue)
+                continue;
+            if (textByName.contains(name))
+                nodesByText[textByName[name]].append(node);
+            else if (files && changes.isNew && name.startsWith(kGuardedPasswordPrefix))
+                nodesByText[Text::tr("These bundles have another database or Subversion password "
+                                     "than the folders of: %1.")]
+                    .append(node);
+        }
+    }
+    QStringList warnings;
+    for (const auto &[text, nodes] : nodesByText.asKeyValueRange()) {
+        nodes.removeDuplicates();
+        warnings.append(text.arg(nodes.join(u", "_s)));
+    }
+    return warnings;
+}
+
+/// Returns the value of BundleReview::earlier for bundles of `earlierPlan` in `folder`. A mere
+/// repetition keeps the steps of the bundles that it repeats, which nobody may have seen yet.
+std::optional<EarlierHandover> findEarlierHandover(const DeploymentInput &input,
+                                                   const OfflineReview &planned,
+                                                   const ClusterPlan &earlierPlan,
+                                                   const QString &folder)
+{
+    const auto earlierFile = [&folder](const QString &name) {
+        return readRegularFile(folder + u"/cluster/"_s + name).value_or(QByteArray());
+    };
+    if (!planned.review.hasChanges())
+        return readEarlierHandover(folder);
+    if (std::ranges::count(validate(input.plan, input.profile), Severity::Error, &Issue::severity) >
+        0)
+        return std::nullopt;
+    QList<ChangeSet> changes;
+    for (const PendingChanges &pending : planned.comparison.pending)
+        changes.append(pending.changes);
+    EarlierHandover handover{earlierPlan, {}};
+    for (const BundleFile &file : clusterWideFiles(*input.profile, input.plan, changes)) {
+        if (earlierFile(file.path) == file.bytes)
+            handover.unchangedFiles.append(file.path);
+    }
+    return handover;
+}
+
+} // namespace
+
+Result<BundleReview> reviewBundles(const DeploymentInput &input, const QString &folder,
+                                   const ProgressCallback &progress)
+{
+    const QList<Baseline> baselines = bundleBaselines(input);
+    return reviewOffline(input, baselines, progress).map([&](OfflineReview whole) {
+        const EarlierBundles earlier = readEarlierBundles(input.plan, folder);
+        const SecretChoice passwords = whole.review.passwords;
+        BundleReview result{whole.review, passwordRequestFor(input, whole.comparison)};
+        if (passwords.missingNames.isEmpty())
+            result.secretWarnings = describeReplacedSecrets(input, whole.comparison, earlier);
+        // Copies of the nodes' files tell more than the bundles that were installed in them.
+        const std::optional<PastDeployment> installed = whole.review.lastDeployment;
+        if (earlier.newest && (!installed || installed->time < earlier.newest->time)) {
+            // A password that is still to be entered is not a change.
+            if (!passwords.missingNames.isEmpty())
+                whole = reviewOffline(withEarlierPasswords(input, passwords.missingNames, earlier),
+                                      baselines, progress)
+                            .value_or(whole);
+            result.review = reviewAsChange(whole, input, earlier);
+            result.review.passwords = passwords;
+            result.review.changedPasswordNames.removeIf(
+                [&](const QString &name) { return passwords.missingNames.contains(name); });
+        }
+        if (earlier.newest)
+            result.earlier = findEarlierHandover(input, {result.review, whole.comparison},
+                                                 *earlier.newest->plan, folder);
+        // node.sh asks the node's administrator about the other risks.
+        result.review.risks.removeIf(
+            [](Risk risk) { return std::ranges::count(kExportRisks, risk) == 0; });
+        return result;
+    });
+}
+
+std::optional<PastDeployment> deploymentOfBundles(const ClusterPlan &plan, const QString &folder)
+{
+    return readEarlierBundles(plan, folder).newest;
+}
+
+} // namespace das

@@ -1,0 +1,72 @@
+#include "setup/review/deploymenthistory.h"
+
+#include "base/support/text.h"
+
+#include <algorithm>
+
+namespace das {
+
+namespace {
+
+void addBundleTo(PastDeployment &deployment, const QString &node, const InstalledBundle &bundle)
+{
+    deployment.time = timeOfDeploymentId(bundle.deployment);
+    deployment.author = bundle.author;
+    deployment.backups[node] = bundle.name;
+    deployment.hasBackups &= bundle.hasBackup;
+    deployment.hasChangedFiles |= !bundle.changedPaths.isEmpty();
+    if (!deployment.plan)
+        deployment.plan = readStoredPlan(bundle.plan);
+}
+
+} // namespace
+
+QString PastDeployment::timeAndAuthor() const
+{
+    const QString localTime = time.toLocalTime().toString(u"yyyy-MM-dd HH:mm"_s);
+    return author.isEmpty() ? Text::tr("%1, from bundles").arg(localTime)
+                            : Text::tr("%1, by %2").arg(localTime, author);
+}
+
+QStringList PastDeployment::describeChanges() const
+{
+    if (!hasBackups)
+        return {Text::tr(
+            "This deployment has no backup. An undo can only restore the original files.")};
+    if (isFirst)
+        return {Text::tr("The first deployment of the plan.")};
+    QStringList lines;
+    for (const SettingChange &setting : settings)
+        lines.append(setting.text());
+    if (lines.isEmpty())
+        lines.append(hasChangedFiles ? Text::tr("Files were changed, but no setting of the plan.")
+                                     : Text::tr("No configuration file was changed."));
+    else if (!hasChangedFiles)
+        lines.append(Text::tr("The plan was stored, but no configuration file was changed."));
+    return lines;
+}
+
+QList<PastDeployment> deploymentHistory(const ClusterState &state)
+{
+    QMap<QString, PastDeployment> deployments;
+    for (const NodeState &node : state.nodes) {
+        for (const InstalledBundle &bundle : node.history.bundles) {
+            if (!bundle.belongsToOtherCluster)
+                addBundleTo(deployments[bundle.deployment], node.node, bundle);
+        }
+    }
+    QList<PastDeployment> history;
+    for (PastDeployment deployment : std::as_const(deployments)) {
+        if (!deployment.hasBackups) // Another node may still have the backups of earlier ones.
+            history.clear();
+        const std::optional<ClusterPlan> previous =
+            history.isEmpty() ? std::nullopt : history.last().plan;
+        if (previous && deployment.plan)
+            deployment.settings = changedSettings(*previous, *deployment.plan);
+        deployment.isFirst = history.isEmpty();
+        history.append(deployment);
+    }
+    return history;
+}
+
+} // namespace das

@@ -1,0 +1,143 @@
+#include "setup/review/pendingchanges.h"
+
+#include <algorithm>
+
+namespace das {
+
+namespace {
+
+/// Determines how the change of `file` affects a running server.
+PendingFileChange describeFileChange(const FileChange &file, const SettingEffects &effects)
+{
+    const auto countEdits = [&file](EditEffect effect) {
+        return std::ranges::count(file.changes, effect, &Change::effect);
+    };
+    PendingFileChange pending{.path = file.path,
+                              .replacesPassword =
+                                  effects.pathsWithOnlyNewPassword.contains(file.path)};
+    // Some edits prevent a restarted server from rejoining the nodes that still run with the old
+    // settings. This does not matter if clustering is only now being enabled, because there is no
+    // cluster yet.
+    if (countEdits(EditEffect::SplitsCluster) > 0 && !effects.enablesClustering)
+        pending.effect = EditEffect::SplitsCluster;
+    else if (!file.changes.isEmpty() && countEdits(EditEffect::NextStart) == file.changes.size())
+        pending.effect = EditEffect::NextStart;
+    return pending;
+}
+
+/// Returns the value of Baseline::unconfirmedPaths. The server's user can forge a node's records,
+/// so the other nodes are asked too.
+QStringList findUnconfirmedPaths(const NodeState &node, const ClusterState &state)
+{
+    QMap<QString, QString> deployedHashes;
+    const InstalledBundle installed = node.history.installed();
+    for (const RecordedFile &file : installed.files)
+        deployedHashes[file.path] = file.installed;
+    const auto canConfirm = [&node](const NodeState &other) {
+        return other.node != node.node && other.history.isDeployed();
+    };
+    const bool hasWitness = std::ranges::any_of(state.nodes, canConfirm);
+    QStringList paths = deployedHashes.keys();
+    paths.removeIf([&](const QString &path) {
+        const auto confirms = [&](const NodeState &other) {
+            return canConfirm(other) && other.fileHashes.value(path) == deployedHashes[path];
+        };
+        const bool isShared = hasWitness && (path.endsWith(".jar"_L1) || path.endsWith(".jks"_L1));
+        return !node.fileHashes.contains(path) ||
+               (node.fileHashes[path] == deployedHashes[path] &&
+                (!isShared || std::ranges::any_of(state.nodes, confirms)));
+    });
+    return paths;
+}
+
+} // namespace
+
+bool PendingChanges::hasEffect(EditEffect effect) const
+{
+    return std::ranges::find(files, effect, &PendingFileChange::effect) != files.end();
+}
+
+PendingChanges pendingChangesOf(const DeploymentInput &input, const Baseline &baseline,
+                                const ChangeSet &changes, const NodeState &state)
+{
+    const ProductProfile &profile = *input.profile;
+    PendingChanges pending{.changes = changes, .baseline = baseline.kind};
+    for (const FileChange &file : changes.files)
+        pending.files.append(describeFileChange(file, changes.effects));
+    pending.startCommand = findStartCommandChange(profile, baseline.node, changes,
+                                                  state.history.startCommand(), !changes.isNew);
+    if (!changes.isNew || state.hasRun)
+        pending.timeZoneChange = findTimeZoneChange(profile, changes.files, state, input.plan);
+    return pending;
+}
+
+PasswordRequest passwordRequestFor(const DeploymentInput &input, const Comparison &comparison)
+{
+    const SecretChoice &passwords = comparison.passwords;
+    PasswordRequest request{.requiredNames = passwords.missingNames,
+                            .mayGenerateAdminPassword = comparison.isFirstAdminPassword &&
+                                                        !input.plan.security.adminPasswordExists};
+    if (passwords.writtenNames.contains(kDatabasePasswordName))
+        request.optionalNames = optionalSecretNames(input.plan);
+    request.optionalNames.removeIf([&](const QString &name) {
+        return input.secrets.contains(name) || request.requiredNames.contains(name);
+    });
+    return request;
+}
+
+void addRequestedPasswords(DeploymentInput &input, const PasswordRequest &request,
+                           const Secrets &answer)
+{
+    for (const QString &name : request.requiredNames + request.optionalNames) {
+        if (answer.contains(name))
+            input.secrets.insert(name, answer[name]);
+    }
+    input.newPasswordNames += request.optionalNames;
+}
+
+void markBaselines(QList<Baseline> &baselines, const ClusterState &state)
+{
+    for (Baseline &baseline : baselines) {
+        const NodeState *node = state.find(baseline.node.id);
+        baseline.belongsToOtherCluster =
+            node != nullptr && !node->history.bundles.isEmpty() && !node->history.isDeployed();
+        if (node != nullptr)
+            baseline.unconfirmedPaths = findUnconfirmedPaths(*node, state);
+    }
+}
+
+void markMissedDeployments(Comparison &comparison, const NodeAgreement &agreement)
+{
+    for (const auto &[node, pending] : comparison.pending.asKeyValueRange()) {
+        // A copy does not show what its node has now.
+        if (agreement.missedDeployments.contains(node) && !pending.changes.isNew &&
+            pending.baseline != BaselineKind::Copy)
+            pending.missed = agreement.missedDeployments[node];
+    }
+}
+
+Result<Comparison> compareWithPlan(DeploymentInput input, const QList<Baseline> &baselines,
+                                   const QList<Baseline> &known, const ClusterState &state,
+                                   const ProgressCallback &progress)
+{
+    input.isPreview = true;
+    ChangeCalculator calculator(input, known);
+    Comparison comparison;
+    const auto addNode = [&](int index, const ChangeSet &changes,
+                             const CancelCheck & /*isCancelled*/) {
+        comparison.passwords.unite(changes.passwords);
+        comparison.pending.insert(changes.nodeId, pendingChangesOf(input, baselines[index], changes,
+                                                                   *state.find(changes.nodeId)));
+        return Result<>();
+    };
+    return forEachNode(calculator, baselines, addNode, progress).map([&] {
+        // The plan does not show the passwords of a node's other folder.
+        comparison.isFirstAdminPassword =
+            std::ranges::all_of(state.nodes, &QString::isEmpty, &NodeState::otherHome) &&
+            comparison.passwords.writtenNames.contains(kAdminPasswordName) &&
+            !calculator.hasClusterOwnAdminPassword();
+        return comparison;
+    });
+}
+
+} // namespace das

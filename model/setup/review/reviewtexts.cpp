@@ -1,0 +1,366 @@
+#include "setup/review/review.h"
+
+#include "base/plan/secrets.h"
+#include "base/support/text.h"
+#include "setup/change/linediff.h"
+
+#include <algorithm>
+
+namespace das {
+
+namespace {
+
+QString describePasswordChange(const QString &name)
+{
+    if (name == kAdminPasswordName)
+        return Text::tr("The administrator's password changes.");
+    if (name == kKeystorePasswordName)
+        return Text::tr("The keystore password changes.");
+    return name == kSvnPasswordName ? Text::tr("The Subversion password changes.")
+                                    : Text::tr("The database password changes.");
+}
+
+QString describePurging(const Review &review)
+{
+    if (review.newRetentionDays == 0)
+        return {};
+    QStringList sentences{Text::tr("Events older than %n days will be deleted every day.", nullptr,
+                                   review.newRetentionDays)};
+    if (review.purgesSparkResults)
+        sentences.append(Text::tr("That includes the results of your Spark scripts, unless "
+                                  "analytics-config.xml has its own list of tables."));
+    sentences.append(Text::tr("An undo does not bring them back."));
+    return sentences.join(u' ');
+}
+
+QStringList describeLastDeployment(const Review &review)
+{
+    if (!review.lastDeployment)
+        return {};
+    return {(review.kind == DeploymentKind::Undo ? Text::tr("This undoes the deployment of %1.")
+                                                 : Text::tr("Last deployment: %1."))
+                .arg(review.lastDeployment->timeAndAuthor())};
+}
+
+/// Returns a numbered line for each node whose server the run starts or stops, followed by a line
+/// for each other node that has a planned action.
+QStringList describeActions(const Review &review)
+{
+    QStringList numberedLines;
+    QStringList otherLines;
+    for (const NodeProgress &node : review.isFilesOnly ? QList<NodeProgress>() : review.nodes) {
+        if (node.plannedAction.isEmpty())
+            continue;
+        const QString line = node.node + u"  "_s + node.plannedAction;
+        if (node.group == 0)
+            otherLines.append(line);
+        else
+            numberedLines.append(u"%1. %2"_s.arg(QString::number(node.group), line));
+    }
+    return numberedLines + otherLines;
+}
+
+QStringList describeEditedFiles(const Review &review)
+{
+    QStringList lines;
+    for (const auto &[node, files] : review.filesByNode.asKeyValueRange()) {
+        if (!files.editedPaths.isEmpty())
+            lines.append(Text::tr("Edited on %1 since the last deployment: %2")
+                             .arg(node, files.editedPaths.join(u", "_s)));
+    }
+    return lines;
+}
+
+/// Returns a sentence for each optional setting that has left the plan, with the value that the
+/// nodes get in its place.
+QStringList describeRestoredValues(const Review &review)
+{
+    QStringList lines;
+    for (const NodeReview &node : review.filesByNode) {
+        for (const FileChange &file : node.files) {
+            const QString fileName = file.path.section(u'/', -1);
+            for (const Change &change : file.changes) {
+                if (!change.isWithdrawal || !change.edit.unsetValue)
+                    continue;
+                const QString name = entryName(change.edit);
+                lines.append(
+                    change.after.isEmpty()
+                        ? Text::tr("%1 in %2 is no longer set.").arg(name, fileName)
+                        : Text::tr("%1 in %2 returns to %3.").arg(name, fileName, change.after));
+            }
+        }
+    }
+    lines.removeDuplicates();
+    return lines;
+}
+
+QStringList describePasswordsAtHand(const SecretChoice &passwords)
+{
+    QStringList lines;
+    if (!passwords.missingNames.isEmpty())
+        lines.append(Text::tr("The deployment needs these passwords: %1.")
+                         .arg(passwords.missingNames.join(u", "_s)));
+    for (const QString &name : passwords.differingNames) {
+        if (name == kAdminPasswordName)
+            lines.append(Text::tr("The nodes have another administrator's password than this "
+                                  "computer, and keep theirs."));
+        else if (name == kSvnPasswordName)
+            lines.append(Text::tr(
+                "The nodes have another Subversion password than this computer, and keep theirs."));
+        else
+            lines.append(Text::tr(
+                "The nodes have another database password than this computer, and keep theirs."));
+    }
+    lines.removeDuplicates();
+    return lines;
+}
+
+/// Returns the remarks on single nodes. Nodes with the same remark share a line.
+QStringList describeNodeNotes(const Review &review)
+{
+    QStringList refusals;
+    QStringList notes;
+    QHash<QString, QStringList> nodesByNote;
+    for (const auto &[id, node] : review.filesByNode.asKeyValueRange()) {
+        QStringList ownNotes = node.notes;
+        ownNotes.removeDuplicates();
+        for (const QString &note : std::as_const(ownNotes))
+            nodesByNote[note].append(id);
+        notes += ownNotes;
+        if (!node.refusalReason.isEmpty())
+            refusals.append(node.refusalReason);
+    }
+    notes.removeDuplicates();
+    refusals.removeDuplicates();
+    for (QString &note : notes)
+        note = Text::tr("%1: %2").arg(nodesByNote[note].join(u", "_s), note);
+    return refusals + notes;
+}
+
+bool changesEditedFile(const NodeReview &node)
+{
+    return std::ranges::any_of(node.files, [&node](const FileChange &file) {
+        return node.editedPaths.contains(file.path) || node.overwrittenPaths.contains(file.path);
+    });
+}
+
+QString questionOfDeployment(const Review &review)
+{
+    QStringList questions;
+    if (review.removedNodeCount > 0)
+        questions.append(
+            Text::tr("%n nodes are not in the plan. Stop their servers and restore the "
+                     "original files?",
+                     nullptr, review.removedNodeCount));
+    if (review.stopsAllServers)
+        questions.append(Text::tr(
+            "This change needs all servers stopped. Stop them all, and start them again?"));
+    if (!questions.isEmpty())
+        return questions.join(u' ');
+    if (review.stopsServers)
+        return Text::tr("Deploy these changes, and restart the servers one after another?");
+    const bool replacesOtherWork = !review.revertedKeys.isEmpty() ||
+                                   !review.changedPasswordNames.isEmpty() ||
+                                   std::ranges::any_of(review.filesByNode, changesEditedFile);
+    return replacesOtherWork ? Text::tr("Deploy these changes?") : QString();
+}
+
+bool hasNoFurtherLosses(const Review &review, const Review &shown)
+{
+    return std::ranges::all_of(review.losses(), [known = shown.losses()](const QString &loss) {
+        return known.contains(loss);
+    });
+}
+
+bool changesFilesAsShown(const Review &review, const Review &shown)
+{
+    const auto isSameChange = [](const FileChange &change, const FileChange &other) {
+        return change.path == other.path && change.before == other.before &&
+               change.after == other.after;
+    };
+    return std::ranges::all_of(review.nodes, [&](const NodeProgress &node) {
+        return shown.filesByNode.contains(node.node) &&
+               std::ranges::equal(review.filesByNode.value(node.node).files,
+                                  shown.filesByNode[node.node].files, isSameChange);
+    });
+}
+
+} // namespace
+
+bool Review::hasChanges() const
+{
+    const auto changesOtherwise = [](const NodeReview &node) {
+        return node.changesStartCommand() || node.isOutOfStep;
+    };
+    return !settings.isEmpty() || changedFileCount() > 0 || removedNodeCount > 0 ||
+           std::ranges::any_of(filesByNode, changesOtherwise);
+}
+
+int Review::changedFileCount() const
+{
+    qsizetype count = 0;
+    for (const NodeReview &node : filesByNode)
+        count += node.files.size();
+    return int(count);
+}
+
+bool Review::hasRefusedNodes() const
+{
+    return !std::ranges::all_of(filesByNode, &QString::isEmpty, &NodeReview::refusalReason);
+}
+
+QString Review::describeBaselines() const
+{
+    if (earlierBundles)
+        return (hasChanges() ? Text::tr("Compared with the bundles of %1. A node that has not "
+                                        "installed those also gets their changes.")
+                             : Text::tr("Nothing differs from the bundles of %1."))
+            .arg(earlierBundles->time.toLocalTime().toString(u"yyyy-MM-dd HH:mm"_s));
+    QStringList sentences;
+    // Over SSH, the pack is the baseline only of a node that was seen to have its files.
+    for (const NodeReview &node : filesByNode)
+        sentences.append(describeBaseline(isFilesOnly ? node.baseline : BaselineKind::Node));
+    sentences.removeDuplicates();
+    return sentences.join(u' ');
+}
+
+QStringList Review::describeOverwrittenEdits() const
+{
+    QStringList lines;
+    for (const auto &[node, files] : filesByNode.asKeyValueRange()) {
+        if (!files.overwrittenPaths.isEmpty())
+            lines.append(Text::tr("The plan overwrites values that were edited on %1, in: %2")
+                             .arg(node, files.overwrittenPaths.join(u", "_s)));
+        else if (kind == DeploymentKind::Undo && changesEditedFile(files))
+            lines.append(Text::tr("The undo replaces files that were edited on %1. The edited "
+                                  "versions are kept in das-setup-backup.")
+                             .arg(node));
+    }
+    return lines;
+}
+
+QStringList Review::describeChangesBesidesSettings() const
+{
+    QStringList lines;
+    for (const auto &[node, changes] : filesByNode.asKeyValueRange()) {
+        if (changes.startCommand)
+            lines.append(changes.startCommand->describe(node));
+    }
+    for (const QString &name : changedPasswordNames)
+        lines.append(describePasswordChange(name));
+    return lines;
+}
+
+QStringList Review::losses() const
+{
+    QStringList paragraphs{describePurging(*this), eventLossWarning, changedHomeWarning,
+                           timeZoneWarning, replacementWarnings.join(u' ')};
+    paragraphs.removeAll(QString());
+    return paragraphs + describeOverwrittenEdits();
+}
+
+QStringList Review::remarks() const
+{
+    QStringList lines;
+    if (resumesOperation)
+        lines.append(kind == DeploymentKind::Undo
+                         ? Text::tr("An undo was interrupted. This run only finishes it.")
+                         : Text::tr("A restart was interrupted. This run only finishes it."));
+    return lines + describeRestoredValues(*this) + notes + describeNodeNotes(*this) +
+           describeEditedFiles(*this);
+}
+
+QStringList Review::summary() const
+{
+    QStringList lines = describeLastDeployment(*this);
+    if (!revertedKeys.isEmpty())
+        lines.append(Text::tr("This plan lacks a change that a deployment has made. If that is not "
+                              "intended, get the current plan, or import it from the nodes."));
+    for (const SettingChange &setting : settings)
+        lines.append(setting.text());
+    lines += describeChangesBesidesSettings() + remarks() + describePasswordsAtHand(passwords) +
+             describeActions(*this) + laterSteps;
+    for (const QString &loss : losses())
+        lines.append(Text::tr("What may be lost: %1").arg(loss));
+    return lines;
+}
+
+QString Review::question() const
+{
+    QStringList questions;
+    if (restsOnOneNode)
+        questions.append(
+            Text::tr("Only one node confirms what is copied from it. Copy it anyway?"));
+    if (!changedHomeWarning.isEmpty())
+        questions.append(Text::tr("Deploy to the new installation folders?"));
+    if (!timeZoneWarning.isEmpty() && (isFilesOnly || kind != DeploymentKind::Undo))
+        questions.append(Text::tr("Change the time zone?"));
+    if (!std::ranges::all_of(filesByNode, &QStringList::isEmpty, &NodeReview::overwrittenPaths))
+        questions.append(Text::tr("Overwrite the edited values?"));
+    if (!questions.isEmpty() && stopsServers)
+        questions.append(questionOfDeployment(*this));
+    if (!questions.isEmpty())
+        return questions.join(u' ');
+    if (isFilesOnly)
+        return unmanagedServers.isEmpty() || kind == DeploymentKind::Undo
+                   ? QString()
+                   : Text::tr("Deploy anyway?");
+    if (kind == DeploymentKind::Undo)
+        return resumesOperation ? Text::tr("Finish the interrupted undo?")
+                                : Text::tr("Undo this deployment?");
+    // The command "start" needs no confirmation, because it stops only servers that failed to
+    // start.
+    if (kind == DeploymentKind::Start)
+        return {};
+    if (kind == DeploymentKind::Stop)
+        return Text::tr("Stop these servers?");
+    if (kind == DeploymentKind::Restart && stopsServers)
+        return Text::tr("Restart these servers, one after another?");
+    return questionOfDeployment(*this);
+}
+
+QString Review::consent() const
+{
+    QStringList sentences;
+    if (removedNodeCount > 0)
+        sentences.append(Text::tr("Stop and remove %n nodes.", nullptr, removedNodeCount));
+    if (stopsAllServers)
+        sentences.append(Text::tr("Stop all servers at the same time."));
+    if (std::ranges::any_of(filesByNode, changesEditedFile))
+        sentences.append(Text::tr("Change files that were edited on the nodes."));
+    if (!unmanagedServers.isEmpty())
+        sentences.append(Text::tr("Change the files of running servers, which then use old and new "
+                                  "values at once: %1.")
+                             .arg(unmanagedServers.join(u", "_s)));
+    if (restsOnOneNode)
+        sentences.append(Text::tr("Copy what only one node confirms."));
+    return sentences.join(u' ');
+}
+
+bool Review::isCoveredBy(const Review &shown) const
+{
+    if (isFilesOnly) // The user has seen a review that was made without a run.
+        return changesFilesAsShown(*this, shown) && hasNoFurtherLosses(*this, shown) &&
+               consent() == shown.consent();
+
+    const auto visibleText = [](const Review &review) {
+        QStringList lines = review.summary() + QStringList(review.question());
+        for (const NodeProgress &node : review.nodes) {
+            lines += {node.node, node.plannedAction};
+            // Only a deployment reads all files of the peer that a new node copies.
+            const NodeReview changes = review.filesByNode.value(node.node);
+            for (const FileChange &file :
+                 changes.peerId.isEmpty() ? changes.files : QList<FileChange>())
+                lines.append(unifiedDiff(node.node, file, PasswordVisibility::Masked).unified);
+        }
+        return lines;
+    };
+    // A note may have gone since, such as that about a password which is still to be entered.
+    Review confirmed = shown;
+    confirmed.notes.removeIf([this](const QString &note) { return !notes.contains(note); });
+    confirmed.passwords = passwords;
+    confirmed.laterSteps = laterSteps; // Only a password that was entered since can change them.
+    return visibleText(*this) == visibleText(confirmed);
+}
+
+} // namespace das

@@ -1,0 +1,109 @@
+#include "setup/review/risk.h"
+
+#include "base/support/frontend.h"
+#include "base/support/text.h"
+
+namespace das {
+
+RiskTexts riskTexts(Risk risk)
+{
+    switch (risk) {
+    case Risk::RegistryLoss:
+        return {
+            u"registry-loss"_s,
+            remedyText(
+                Text::tr("The plan sets registry/mount to \"replace\". A server that has run "
+                         "without the shared registry then deletes its dashboards and settings, "
+                         "and no undo restores them. Remove that key from the plan to keep them."),
+                Text::tr("The plan replaces the local registries with the shared one. A server "
+                         "that has run without the shared registry then deletes its dashboards and "
+                         "settings, and no undo restores them.")),
+            Text::tr("Delete the dashboards and settings in the local registries?"),
+            Text::tr("Delete the dashboards and settings in the local registries")};
+    case Risk::OtherCluster:
+        return {
+            u"other-cluster"_s,
+            Text::tr("A node of the plan belongs to another cluster, which would lose that "
+                     "node. To avoid this, remove the node from the plan. If you have only changed "
+                     "the name or the domain of the cluster, deploy that change without adding or "
+                     "removing nodes."),
+            Text::tr("Take the node away from the other cluster?"),
+            Text::tr("Take nodes away from another cluster")};
+    case Risk::OtherNode:
+        return {u"other-node"_s,
+                Text::tr("An installation folder was deployed as another node, and would lose that "
+                         "node's roles and settings. Check the addresses and the folders in the "
+                         "plan."),
+                Text::tr("Turn the folder into another node?"),
+                Text::tr("Turn folders into other nodes")};
+    case Risk::KeyChange:
+        return {
+            u"key-change"_s,
+            remedyText(
+                Text::tr("The nodes would lose their key, and get another one. Publishers that "
+                         "trust only the current certificate could no longer connect. To save the "
+                         "current key first, run `das-setup keys --from-nodes`."),
+                Text::tr("The nodes would lose their key, and get another one. Publishers that "
+                         "trust only the current certificate could no longer connect.")),
+            Text::tr("Replace the key of the nodes?"), Text::tr("Replace the key of the nodes")};
+    case Risk::DataLeftBehind:
+        return {u"data-left-behind"_s,
+                Text::tr("A server that has run gets other databases, and no longer shows what the "
+                         "old ones contain. To copy its events, users and dashboards, follow the "
+                         "page \"From one server to a cluster\" of the guide."),
+                Text::tr("Leave the data in the old databases?"),
+                Text::tr("Leave the data in the old databases")};
+    case Risk::OlderDriver:
+        return {u"older-driver"_s,
+                Text::tr("The plan's JDBC driver replaces one that is newer, or whose version "
+                         "cannot be compared with it. An older driver may be unable to connect. To "
+                         "keep the driver of the nodes, remove the jar from the plan."),
+                Text::tr("Replace the driver with one that may be older?"),
+                Text::tr("Replace the driver with one that may be older")};
+    case Risk::SharedDriver:
+        return {u"shared-driver"_s,
+                Text::tr("The plan's JDBC driver replaces one that all servers of Enterprise "
+                         "Integrator in that folder share. Restart the others too, if they use it. "
+                         "To keep the driver, remove the jar from the plan."),
+                Text::tr("Replace the driver for the other servers too?"),
+                Text::tr("Replace the driver for the other servers too")};
+    case Risk::RemoveCluster:
+        return {
+            u"remove-cluster"_s,
+            remedyText(Text::tr("This undoes the first deployment of at least one node. That node "
+                                "loses the settings, "
+                                "the passwords and the key that DAS Setup wrote. If it was set up "
+                                "from the product pack, it leaves the cluster. To save the key "
+                                "first, run `das-setup keys --from-nodes`."),
+                       Text::tr("This undoes the first deployment of at least one node. That node "
+                                "loses the settings, "
+                                "the passwords and the key that DAS Setup wrote. If it was set up "
+                                "from the product pack, it leaves the cluster.")),
+            Text::tr("Undo the first deployment of these nodes?"),
+            Text::tr("Undo the first deployment of nodes")};
+    case Risk::FailedTest:
+        return {u"failed-test"_s,
+                Text::tr("The servers may fail to start, or may lose events. To avoid this, "
+                         "correct the cause and test again."),
+                Text::tr("Continue although a test has failed?"),
+                Text::tr("Continue although a test has failed")};
+    case Risk::RootServer:
+        break;
+    }
+    return {u"root"_s,
+            Text::tr("A server would run as root, so anyone who can deploy a script to it controls "
+                     "its host. To avoid this, let another user own the installation folder and "
+                     "run the server."),
+            Text::tr("Run servers as root?"), Text::tr("Run servers as root")};
+}
+
+QList<Risk> risksOfPlan(const ClusterPlan &plan)
+{
+    // Such a mount deletes the content that it covers (facts: registry, shared registry).
+    if (plan.databases.registry.isPlanned() &&
+        plan.registry.mount == RegistryMountMode::DiscardExisting)
+        return {Risk::RegistryLoss};
+    return {};
+}
+
+} // namespace das

@@ -1,0 +1,53 @@
+#pragma once
+
+/// \file
+/// Declares the dangerous consequences of a deployment, each of which needs its own confirmation.
+/// The command line asks a question or takes `--accept NAME`, and the window shows a check box.
+/// `--yes` never accepts a risk.
+
+#include "base/plan/clusterplan.h"
+
+#include <array>
+
+namespace das {
+
+enum class Risk : quint8 {
+    RegistryLoss,   ///< The mounts delete what the nodes have in their local registries.
+    RootServer,     ///< A server runs as root.
+    OtherCluster,   ///< A node of the plan belongs to another cluster.
+    OtherNode,      ///< An installation folder was deployed as another node.
+    KeyChange,      ///< Nodes that have their own key get another one.
+    DataLeftBehind, ///< A server that has run gets other databases.
+    OlderDriver,    ///< A JDBC driver is replaced by one that may be older.
+    SharedDriver,   ///< A JDBC driver is replaced that the product's other servers load too.
+    RemoveCluster,  ///< An undo takes back the first installation of a node.
+    FailedTest,     ///< The test of a service that the nodes need has failed.
+};
+
+inline constexpr std::array kAllRisks{Risk::RegistryLoss, Risk::RootServer,   Risk::OtherCluster,
+                                      Risk::OtherNode,    Risk::KeyChange,    Risk::DataLeftBehind,
+                                      Risk::OlderDriver,  Risk::SharedDriver, Risk::RemoveCluster,
+                                      Risk::FailedTest};
+/// The subsets that a deployment, an undo, and the export of bundles can have.
+inline constexpr std::array kDeploymentRisks{
+    Risk::RegistryLoss,   Risk::RootServer,  Risk::OtherCluster, Risk::OtherNode, Risk::KeyChange,
+    Risk::DataLeftBehind, Risk::OlderDriver, Risk::SharedDriver, Risk::FailedTest};
+inline constexpr std::array kUndoRisks{Risk::KeyChange, Risk::RemoveCluster, Risk::FailedTest};
+inline constexpr std::array kExportRisks{Risk::RegistryLoss, Risk::KeyChange, Risk::OlderDriver,
+                                         Risk::SharedDriver, Risk::FailedTest};
+
+/// The texts with which the command line and the window ask the user to accept a risk.
+struct RiskTexts {
+    QString name;        ///< The untranslated value for --accept, such as "root".
+    QString explanation; ///< Translated sentences that say what happens, and how to avoid it.
+    QString question;    ///< The translated question on a terminal.
+    QString consent;     ///< The translated text of the check box.
+};
+
+RiskTexts riskTexts(Risk risk);
+
+/// Returns the risks that follow from `plan` alone. They apply to every way to deploy, including
+/// the creation of bundles, which cannot know what the nodes contain.
+QList<Risk> risksOfPlan(const ClusterPlan &plan);
+
+} // namespace das

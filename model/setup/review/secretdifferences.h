@@ -1,0 +1,22 @@
+#pragma once
+
+/// \file
+/// Finds the passwords and the keys in which the nodes differ, for example because one of them has
+/// missed a deployment. The plan contains neither, and DAS Setup never chooses between the values
+/// of the nodes, so the user must supply the right one.
+
+#include "setup/run/deploymentrun.h"
+
+namespace das {
+
+/// Returns a note for each password that will differ between the nodes of `baselines` after the
+/// changes in `comparison`, and a note that says how to correct that.
+QStringList describeDifferingPasswords(const DeploymentInput &input,
+                                       const QList<Baseline> &baselines,
+                                       const Comparison &comparison);
+
+/// Returns the translated reason why `node` would keep another keystore than a reference node, or
+/// an empty string if it would not.
+QString describeMissedKey(const DeploymentRun &run, const QString &node);
+
+} // namespace das

@@ -1,0 +1,296 @@
+#include "base/pack/keytool.h"
+#include "base/support/frontend.h"
+#include "base/support/text.h"
+#include "setup/change/keypair.h"
+#include "setup/rules/rules.h"
+#include "setup/rules/ruletools.h"
+
+#include <algorithm>
+
+namespace das {
+
+namespace {
+
+const QString kKeystoreSettingKey = u"security/keystore"_s;
+
+using KeystoreProblems = QList<KeystoreProblem>;
+/// A function that checks a keystore for one kind of problem.
+using KeystoreProblemFinder =
+    KeystoreProblems (*)(const RuleInput &input, const KeystoreInspectionResult &inspectedKeystore);
+
+QString keyPairCreationAdvice()
+{
+    if (const Result<QString> keytool = findKeytool(); !keytool)
+        return remedyText(Text::tr("%1. Then run `das-setup keys`").arg(keytool.error().message),
+                          keytool.error().message);
+    return remedyText(Text::tr("Run `das-setup keys` to create a key pair for this cluster"),
+                      Text::tr("Give the cluster its own key pair on the Security page"));
+}
+
+QString defaultPrivateKeyWarning()
+{
+    return Text::tr(
+        "Anyone with a product pack could decrypt the traffic or impersonate a server.");
+}
+
+KeystoreProblems findKeystoreStartupProblems(const RuleInput & /*input*/,
+                                             const KeystoreInspectionResult &inspectedKeystore)
+{
+    return inspectedKeystore.isMissing ? KeystoreProblems()
+                                       : findKeystoreProblems(inspectedKeystore);
+}
+
+/// An administrator needs no keystore to change nodes that have their key already.
+KeystoreProblems findMissingKeystore(const RuleInput & /*input*/,
+                                     const KeystoreInspectionResult &inspectedKeystore)
+{
+    if (!inspectedKeystore.isMissing)
+        return {};
+    return {
+        {Text::tr("The keystore is not on this computer"),
+         Text::tr(
+             "Deployed nodes keep their key. A first deployment and node bundles need the file."),
+         Text::tr("Copy the file here, or run `das-setup keys --from-nodes`")}};
+}
+
+KeystoreProblems findKeystoreFormatProblems(const RuleInput & /*input*/,
+                                            const KeystoreInspectionResult &inspectedKeystore)
+{
+    if (!inspectedKeystore.isPkcs12)
+        return {};
+    return {
+        {Text::tr("The keystore is in the PKCS12 format, which older versions of Java reject"),
+         Text::tr("Java 8u192 reports \"Invalid keystore format\" for the files of current "
+                  "tools. DAS Setup also cannot read the certificate of a running node."),
+         remedyText(
+             Text::tr("With this keystore in the plan, run `das-setup keys` to convert it to JKS"),
+             Text::tr(
+                 "With the keystore in the plan, click Convert to JKS on the Security page"))}};
+}
+
+KeystoreProblems findCertificateExpiryProblems(const RuleInput & /*input*/,
+                                               const KeystoreInspectionResult &inspectedKeystore)
+{
+    const QDateTime now = QDateTime::currentDateTimeUtc();
+    if (!inspectedKeystore.certificate ||
+        inspectedKeystore.certificate->expiryTime > now.addDays(kExpiryWarningDays))
+        return {};
+    const QDateTime &expiryTime = inspectedKeystore.certificate->expiryTime;
+    const QString message = expiryTime <= now ? Text::tr("The certificate has expired on %1")
+                                              : Text::tr("The certificate expires on %1");
+    return {{message.arg(expiryTime.date().toString(Qt::ISODate)),
+             Text::tr("Browsers warn about an expired certificate, and clients that trust only its "
+                      "issuer cannot send events."),
+             certificateRenewalAdvice(*inspectedKeystore.certificate)}};
+}
+
+KeystoreProblems findMissingHostNameProblems(const RuleInput &input,
+                                             const KeystoreInspectionResult &inspectedKeystore)
+{
+    const QStringList names =
+        inspectedKeystore.certificate
+            ? hostNamesMissingFromCertificate(*inspectedKeystore.certificate, input.plan)
+            : QStringList();
+    if (names.isEmpty())
+        return {};
+    return {{Text::tr("The certificate lacks these names: %1").arg(joinFirstFewNames(names)),
+             Text::tr("HTTPS clients refuse a server whose certificate lacks its name. Dashboards "
+                      "stay empty without the name by which the server calls itself."),
+             certificateRenewalAdvice(*inspectedKeystore.certificate)}};
+}
+
+KeystoreProblems findSkippedKeystoreChecks(const RuleInput & /*input*/,
+                                           const KeystoreInspectionResult &inspectedKeystore)
+{
+    if (inspectedKeystore.keyHasKeystorePassword ||
+        !findKeystoreProblems(inspectedKeystore).isEmpty())
+        return {};
+    const Result<QString> keytool = findKeytool();
+    return {
+        {inspectedKeystore.certificate ? Text::tr("The password of the key is not tested")
+                                       : Text::tr("The contents of the keystore are not checked"),
+         Text::tr("This needs the keystore password and Java's keytool."),
+         keytool ? remedyText(
+                       Text::tr("Enter the keystore password, which is called %1 in a secrets file")
+                           .arg(kKeystorePasswordName),
+                       Text::tr("Enter the keystore password"))
+                 : keytool.error().message}};
+}
+
+template <KeystoreProblemFinder findProblems>
+void checkKeystoreOfPlan(const RuleInput &input, Issues &issues)
+{
+    if (!hasKeystoreFile(input.plan) || !input.packs.keystore)
+        return;
+    for (const KeystoreProblem &problem : findProblems(input, *input.packs.keystore))
+        issues.add(kKeystoreSettingKey, problem.message, problem.consequence,
+                   manualFix(problem.fix));
+}
+
+void checkKeyPairNotYetCreated(const RuleInput &input, Issues &issues)
+{
+    if (input.plan.security.keystore == kNewKeystorePathPlaceholder)
+        issues.add(kKeystoreSettingKey, Text::tr("The cluster's key pair is not created yet"), {},
+                   manualFix(keyPairCreationAdvice()));
+}
+
+/// Returns the inspection result for the installation folder of the node at `index`. Returns
+/// nullptr if the folder was not inspected or contains another product.
+const PackInspectionResult *nodeInspectionResult(const RuleInput &input, qsizetype index)
+{
+    const auto home =
+        input.packs.homes.constFind(input.plan.nodes[index].currentConfigurationPath());
+    const bool holdsPlannedProduct = input.profile != nullptr &&
+                                     home != input.packs.homes.constEnd() &&
+                                     home->productId == input.profile->id;
+    return holdsPlannedProduct ? &*home : nullptr;
+}
+
+/// Runs `findProblems` on each node's installation folder, and adds one issue per keystore problem,
+/// listing the affected nodes. Does nothing if the plan names a keystore, because that keystore
+/// will replace those of the nodes.
+void addKeystoreIssuesForNodes(
+    const RuleInput &input, Issues &issues,
+    const std::function<KeystoreProblems(const PackInspectionResult &)> &findProblems)
+{
+    if (!input.plan.security.keystore.isEmpty())
+        return;
+    struct ProblemWithAffectedNodes {
+        KeystoreProblem problem;
+        qsizetype firstNodeIndex = 0;
+        QStringList nodes = {};
+    };
+    QList<ProblemWithAffectedNodes> problemsWithNodes;
+    for (qsizetype i = 0; i < input.plan.nodes.size(); ++i) {
+        const PackInspectionResult *home = nodeInspectionResult(input, i);
+        for (const KeystoreProblem &problem :
+             home == nullptr ? KeystoreProblems() : findProblems(*home)) {
+            auto matchingProblem = std::ranges::find_if(
+                problemsWithNodes, [&problem](const ProblemWithAffectedNodes &candidate) {
+                    return candidate.problem.message == problem.message;
+                });
+            if (matchingProblem == problemsWithNodes.end())
+                matchingProblem = problemsWithNodes.insert(matchingProblem, {problem, i});
+            matchingProblem->nodes.append(nodeLabel(input.plan, i));
+        }
+    }
+    for (const auto &[problem, firstNodeIndex, nodes] : std::as_const(problemsWithNodes))
+        issues.add(nodePlanKey(firstNodeIndex, "home"_L1),
+                   Text::tr("%1 (on %2)").arg(problem.message, joinFirstFewNames(nodes)),
+                   problem.consequence, manualFix(problem.fix));
+}
+
+void checkInstalledKeystores(const RuleInput &input, Issues &issues)
+{
+    addKeystoreIssuesForNodes(input, issues, [&input](const PackInspectionResult &home) {
+        const InstalledKeystore &keystore = home.keystore;
+        KeystoreProblems defects = findKeystoreProblems(keystore.inspection) +
+                                   findKeystoreFormatProblems(input, keystore.inspection);
+        if (keystore.inspection.isPkcs12 && !keystore.inspection.keyAliases && defects.size() == 1)
+            defects.append({Text::tr("The contents of the keystore are not checked"),
+                            Text::tr("Its password is in Secure Vault, or has stayed on the node."),
+                            Text::tr("Read its expiry date on the node with keytool -list -v")});
+        if (!keystore.configFilesWithDifferentKeystore.isEmpty())
+            defects.append(
+                {Text::tr("These files name another keystore than carbon.xml: %1")
+                     .arg(keystore.configFilesWithDifferentKeystore.join(u", "_s)),
+                 Text::tr("HTTPS or the receivers present the certificate of that keystore, which "
+                          "may be WSO2's default one."),
+                 Text::tr("Enter your keystore in the plan, so that all files name it")});
+        if (keystore.isCertificateMissingFromTruststore)
+            defects.append(
+                {Text::tr("The truststore lacks the server's own certificate"),
+                 Text::tr("The server refuses TLS connections to itself and to the other nodes."),
+                 Text::tr("Enter your keystore in the plan, or import its certificate with keytool "
+                          "-importcert")});
+        return defects;
+    });
+}
+
+void checkInstalledCertificates(const RuleInput &input, Issues &issues)
+{
+    addKeystoreIssuesForNodes(input, issues, [&input](const PackInspectionResult &home) {
+        return findCertificateExpiryProblems(input, home.keystore.inspection);
+    });
+}
+
+bool hasDefaultPrivateKey(const KeystoreInspectionResult &inspectedKeystore)
+{
+    return inspectedKeystore.certificate && inspectedKeystore.certificate->isWso2Default;
+}
+
+/// Returns true if a node will be installed from a product pack that still has WSO2's default
+/// private key.
+bool installsDefaultPrivateKey(const RuleInput &input)
+{
+    const std::optional<PackInspectionResult> &pack = input.packs.source;
+    if (!pack || !pack->isUsable() ||
+        (pack->keystore.inspection.certificate && !hasDefaultPrivateKey(pack->keystore.inspection)))
+        return false;
+    for (qsizetype i = 0; i < input.plan.nodes.size(); ++i) {
+        const NodePlan &node = input.plan.nodes[i];
+        if (nodeInspectionResult(input, i) == nullptr && !node.wasImported() &&
+            node.templateNodeId.isEmpty())
+            return true;
+    }
+    return false;
+}
+
+void checkDefaultPrivateKey(const RuleInput &input, Issues &issues)
+{
+    const QString message = Text::tr("The nodes will have WSO2's default private key");
+    if (input.plan.security.keystore.isEmpty() && installsDefaultPrivateKey(input))
+        issues.add(kKeystoreSettingKey, message, defaultPrivateKeyWarning(),
+                   manualFix(keyPairCreationAdvice()));
+    if (hasKeystoreFile(input.plan) &&
+        hasDefaultPrivateKey(input.packs.keystore.value_or(KeystoreInspectionResult())))
+        issues.add(
+            kKeystoreSettingKey, message, defaultPrivateKeyWarning(),
+            manualFix(Text::tr("Remove this keystore from the plan, and create a key pair")));
+    addKeystoreIssuesForNodes(input, issues, [](const PackInspectionResult &home) {
+        if (!hasDefaultPrivateKey(home.keystore.inspection))
+            return KeystoreProblems();
+        return KeystoreProblems{{Text::tr("The server still has WSO2's default private key"),
+                                 defaultPrivateKeyWarning(), keyPairCreationAdvice()}};
+    });
+}
+
+void checkDefaultKeystorePassword(const RuleInput &input, Issues &issues)
+{
+    addKeystoreIssuesForNodes(input, issues, [](const PackInspectionResult &home) {
+        if (!home.hasDefaultKeystorePassword || hasDefaultPrivateKey(home.keystore.inspection))
+            return KeystoreProblems();
+        return KeystoreProblems{
+            {Text::tr("The keystore still has the default password, wso2carbon"),
+             Text::tr("Only the file permissions protect the key."), keyPairCreationAdvice()}};
+    });
+}
+
+constexpr Rule kKeystoreRules[] = {
+    {"keystore.pending", Severity::Error, checkKeyPairNotYetCreated, "vault, keystore"},
+    {"keystore.unusable", Severity::Error, checkKeystoreOfPlan<findKeystoreStartupProblems>,
+     "vault, own keystore"},
+    {"keystore.missing", Severity::Warning, checkKeystoreOfPlan<findMissingKeystore>,
+     "vault, own keystore"},
+    {"keystore.format", Severity::Warning, checkKeystoreOfPlan<findKeystoreFormatProblems>,
+     "vault, own keystore"},
+    {"keystore.expiry", Severity::Warning, checkKeystoreOfPlan<findCertificateExpiryProblems>,
+     "vault, keystore"},
+    {"keystore.names", Severity::Warning, checkKeystoreOfPlan<findMissingHostNameProblems>,
+     "vault, certificate names"},
+    {"keystore.untested", Severity::Hint, checkKeystoreOfPlan<findSkippedKeystoreChecks>,
+     "vault, own keystore"},
+    {"pack.key", Severity::Warning, checkDefaultPrivateKey, "vault, keystore"},
+    {"pack.key-password", Severity::Hint, checkDefaultKeystorePassword, "vault, keystore"},
+    {"pack.keystore", Severity::Warning, checkInstalledKeystores, "vault, own keystore"},
+    {"pack.certificate", Severity::Warning, checkInstalledCertificates, "vault, keystore"},
+};
+
+} // namespace
+
+std::span<const Rule> keystoreRules()
+{
+    return kKeystoreRules;
+}
+
+} // namespace das

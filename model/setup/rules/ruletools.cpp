@@ -1,0 +1,194 @@
+#include "setup/rules/ruletools.h"
+
+#include "base/plan/sparklinks.h"
+#include "base/support/oneline.h"
+#include "base/support/text.h"
+
+#include <QDir>
+#include <QRegularExpression>
+#include <QSet>
+
+namespace das {
+
+namespace {
+
+bool matches(const QRegularExpression &pattern, QStringView text)
+{
+    return pattern.match(text).hasMatch();
+}
+
+} // namespace
+
+QString nodePlanKey(qsizetype index, QLatin1StringView key)
+{
+    return u"nodes/"_s + QString::number(index) + u'/' + key;
+}
+
+QString nodeLabel(const ClusterPlan &plan, qsizetype index)
+{
+    const QString id = plan.nodes.value(index).id.trimmed();
+    return id.isEmpty() ? Text::tr("node %1").arg(index + 1) : id;
+}
+
+QString joinFirstFewNames(const QStringList &names)
+{
+    // Show three names and "and N more". A list of exactly four is shown in full, because "and 1
+    // more" would save no space.
+    return joinNamesUpTo(names, names.size() == 4 ? 4 : 3);
+}
+
+Fix makeNodeFix(QString label, qsizetype index, std::function<void(NodePlan &)> apply)
+{
+    return {std::move(label), [index, apply = std::move(apply)](ClusterPlan &plan) {
+                if (index < plan.nodes.size())
+                    apply(plan.nodes[index]);
+            }};
+}
+
+Fix manualFix(QString label)
+{
+    return {std::move(label), {}};
+}
+
+Fix absolutePathFix(const QString &path,
+                    const std::function<void(ClusterPlan &, const QString &)> &storeAbsolutePath)
+{
+    static const QRegularExpression windowsPathPattern(uR"(\A[A-Za-z]:|\\)"_s);
+    if (matches(windowsPathPattern, path))
+        return manualFix(
+            Text::tr("Enter a path that begins with a slash. Windows hosts are not supported"));
+    if (path.startsWith(u'~'))
+        return manualFix(Text::tr("Enter the full path"));
+    const QString absolutePath = u'/' + path;
+    return {Text::tr("Use %1").arg(absolutePath),
+            [absolutePath, storeAbsolutePath](ClusterPlan &plan) {
+                storeAbsolutePath(plan, absolutePath);
+            }};
+}
+
+bool isIpv4(QStringView text)
+{
+    static const QRegularExpression pattern(
+        u"\\A(?:(?:25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)(?:\\.(?!\\z)|\\z)){4}\\z"_s);
+    return matches(pattern, text);
+}
+
+bool isLoopback(QStringView host)
+{
+    return (isIpv4(host) && host.startsWith("127."_L1)) || host == "::1"_L1 ||
+           host.compare("localhost"_L1, Qt::CaseInsensitive) == 0;
+}
+
+bool isLoopbackCluster(const ClusterPlan &plan)
+{
+    const QString address = plan.nodes.value(0).ip;
+    return isIpv4(address) && isLoopback(address) && address != "127.0.0.1"_L1 &&
+           std::ranges::count(plan.nodes, address, &NodePlan::ip) == plan.nodes.size();
+}
+
+bool isHostName(QStringView text)
+{
+    static const QRegularExpression pattern(
+        u"\\A[A-Za-z0-9](?:[A-Za-z0-9_-]{0,61}[A-Za-z0-9])?"
+        "(?:\\.[A-Za-z0-9](?:[A-Za-z0-9_-]{0,61}[A-Za-z0-9])?)*\\z"_s);
+    // The last part of a host name is never a number, so text that ends in ".123" is valid only as
+    // an IPv4 address.
+    static const QRegularExpression numericLastLabelPattern(u"(?:\\A|\\.)[0-9]+\\z"_s);
+    return text.size() <= 253 && matches(pattern, text) &&
+           (isIpv4(text) || !matches(numericLastLabelPattern, text));
+}
+
+QString hostFromEndpoint(QStringView endpoint)
+{
+    const qsizetype colonIndex = endpoint.lastIndexOf(u':');
+    return (colonIndex < 0 ? endpoint : endpoint.first(colonIndex)).toString();
+}
+
+bool isEndpoint(QStringView text)
+{
+    const qsizetype colonIndex = text.lastIndexOf(u':');
+    return colonIndex > 0 && isHostName(text.first(colonIndex)) &&
+           isValidPortNumber(text.sliced(colonIndex + 1).toInt());
+}
+
+bool isValidDatabaseName(QStringView name)
+{
+    static const QRegularExpression pattern(u"\\A[A-Za-z0-9_$-]{1,64}\\z"_s);
+    return matches(pattern, name);
+}
+
+bool haveDifferentHomePaths(const QList<NodePlan> &nodes)
+{
+    QSet<QString> homes;
+    for (const NodePlan &node : nodes) {
+        if (!node.home.isEmpty())
+            homes.insert(QDir::cleanPath(node.home));
+    }
+    return homes.size() > 1;
+}
+
+bool needsSparkLink(const ClusterPlan &plan)
+{
+    return haveDifferentHomePaths(plan.nodesWith(Role::Analyzer)) && !doAnalyzersShareHost(plan);
+}
+
+bool hasWideEventTables(const ProductProfile &profile)
+{
+    return !profile.id.startsWith("wso2das-"_L1);
+}
+
+QString urlOption(const QString &urlOptions, const QString &name)
+{
+    QString value; // If a parameter is repeated, the drivers use its last value.
+    for (const QString &option : urlOptions.split(u'&')) {
+        if (option.section(u'=', 0, 0).trimmed().compare(name, Qt::CaseInsensitive) == 0)
+            value = option.section(u'=', 1).trimmed();
+    }
+    return value;
+}
+
+QString withUrlOption(const QString &urlOptions, const QString &parameter)
+{
+    const QString others = withoutUrlOption(urlOptions, parameter.section(u'=', 0, 0));
+    return others.isEmpty() ? parameter : others + u'&' + parameter;
+}
+
+QString withoutUrlOption(const QString &urlOptions, const QString &name)
+{
+    QStringList options = urlOptions.split(u'&');
+    options.removeIf([&name](const QString &option) {
+        return option.section(u'=', 0, 0).trimmed().compare(name, Qt::CaseInsensitive) == 0;
+    });
+    return options.join(u'&');
+}
+
+bool isUnsupportedMariaDbDriver(const QVersionNumber &version)
+{
+    const auto isVersionInRange = [&version](const QVersionNumber &from,
+                                             const QVersionNumber &exclusiveEnd) {
+        return version >= from && version < exclusiveEnd;
+    };
+    return isVersionInRange({1, 8}, {2, 0}) || isVersionInRange({2, 4, 0}, {2, 4, 4}) ||
+           version.majorVersion() >= 4;
+}
+
+// Newer versions of MariaDB's JDBC driver work with the WSO2 products only with extra URL
+// parameters. Since version 2.4, the driver reports the database type as "MariaDB", which the
+// products do not recognize. Since version 3, it also rejects jdbc:mysql URLs by default.
+QStringList missingMariaDbOptions(const QVersionNumber &version, const QString &urlOptions)
+{
+    if (isUnsupportedMariaDbDriver(version))
+        return {};
+    QStringList requiredOptions;
+    if (version.isNull() || version >= QVersionNumber(3, 0))
+        requiredOptions.append(u"permitMysqlScheme=true"_s);
+    if (version.isNull() || version >= QVersionNumber(2, 4))
+        requiredOptions.append(u"useMysqlMetadata=true"_s);
+    const QStringList existingOptions = urlOptions.split(u'&');
+    requiredOptions.removeIf([&existingOptions](const QString &option) {
+        return existingOptions.contains(option, Qt::CaseInsensitive);
+    });
+    return requiredOptions;
+}
+
+} // namespace das

@@ -1,0 +1,390 @@
+#include "base/plan/hdfs.h"
+#include "base/profile/mysqlstores.h"
+#include "base/profile/purging.h"
+#include "base/support/text.h"
+#include "setup/rules/rules.h"
+#include "setup/rules/ruletools.h"
+
+#include <QRegularExpression>
+#include <QSet>
+#include <QUrl>
+
+#include <algorithm>
+
+namespace das {
+
+namespace {
+
+bool usesHBase(const RuleInput &input)
+{
+    return input.plan.eventStore.kind == EventStoreKind::HBase;
+}
+
+/// Returns true if the plan stores index data in HDFS, which only DAS 3.0.0 does
+/// (facts: event store, hdfs).
+bool usesHdfs(const RuleInput &input)
+{
+    return usesHBase(input) && input.profile != nullptr &&
+           input.profile->traits.hasAnalyticsFileSystem;
+}
+
+void checkEmptyZooKeeperQuorum(const RuleInput &input, Issues &issues)
+{
+    if (usesHBase(input) && input.plan.eventStore.zookeeperQuorum.isEmpty())
+        issues.add(u"eventStore/zookeeperQuorum"_s, Text::tr("The ZooKeeper quorum is empty"),
+                   Text::tr("The nodes find HBase through ZooKeeper."),
+                   manualFix(Text::tr("Enter the ZooKeeper hosts")));
+}
+
+void checkInvalidQuorumHosts(const RuleInput &input, Issues &issues)
+{
+    if (!usesHBase(input))
+        return;
+    for (const QString &entry : input.plan.eventStore.zookeeperQuorum) {
+        if (isHostName(entry.trimmed()))
+            continue;
+        Fix fix = manualFix(Text::tr("Enter host names only"));
+        if (isEndpoint(entry))
+            fix = {Text::tr("Remove the port from %1").arg(entry), [entry](ClusterPlan &plan) {
+                       std::ranges::replace(plan.eventStore.zookeeperQuorum, entry,
+                                            hostFromEndpoint(entry));
+                   }};
+        issues.add(u"eventStore/zookeeperQuorum"_s,
+                   Text::tr("\"%1\" is not a valid host name").arg(entry),
+                   Text::tr("Enter only the hosts. The port has its own field."), fix);
+    }
+}
+
+void checkDuplicateQuorumHosts(const RuleInput &input, Issues &issues)
+{
+    QStringList quorum = input.plan.eventStore.zookeeperQuorum;
+    if (usesHBase(input) && quorum.removeDuplicates() > 0)
+        issues.add(u"eventStore/zookeeperQuorum"_s, Text::tr("The quorum contains a host twice"),
+                   {}, {Text::tr("Remove the duplicate"), [](ClusterPlan &plan) {
+                            plan.eventStore.zookeeperQuorum.removeDuplicates();
+                        }});
+}
+
+void checkZooKeeperCountIsOdd(const RuleInput &input, Issues &issues)
+{
+    const qsizetype zooKeeperServerCount = input.plan.eventStore.zookeeperQuorum.size();
+    if (usesHBase(input) && zooKeeperServerCount > 0 && zooKeeperServerCount % 2 == 0)
+        issues.add(u"eventStore/zookeeperQuorum"_s,
+                   Text::tr("The quorum has an even number of hosts: %1").arg(zooKeeperServerCount),
+                   Text::tr("It survives no more failures than a quorum of %1.")
+                       .arg(zooKeeperServerCount - 1),
+                   manualFix(Text::tr("Check whether a host is missing")));
+}
+
+void checkZooKeeperPortRange(const RuleInput &input, Issues &issues)
+{
+    if (usesHBase(input) && !isValidPortNumber(input.plan.eventStore.zookeeperPort))
+        issues.add(u"eventStore/zookeeperPort"_s,
+                   Text::tr("%1 is not a valid port").arg(input.plan.eventStore.zookeeperPort),
+                   Text::tr("Enter a port from 1 to 65535."),
+                   {Text::tr("Use 2181"),
+                    [](ClusterPlan &plan) { plan.eventStore.zookeeperPort = 2181; }});
+}
+
+void checkHBaseMasterFormat(const RuleInput &input, Issues &issues)
+{
+    const QString master = input.plan.eventStore.hbaseMaster.trimmed();
+    if (!usesHBase(input) || master.isEmpty() || isEndpoint(master))
+        return;
+    Fix fix = manualFix(Text::tr("Enter host:port"));
+    if (isHostName(master))
+        fix = {Text::tr("Use %1:60000").arg(master),
+               [master](ClusterPlan &plan) { plan.eventStore.hbaseMaster = master + u":60000"_s; }};
+    issues.add(u"eventStore/hbaseMaster"_s,
+               Text::tr("\"%1\" does not have the form host:port").arg(master), {}, fix);
+}
+
+/// Returns true if every node has or may have a customized analytics-config.xml. That file defines
+/// where the search index is stored, so the plan then needs no HDFS address for the index.
+bool allNodesHaveEditedAnalyticsConfig(const RuleInput &input)
+{
+    const auto hasEditedAnalyticsConfig = [&input](const NodePlan &node) {
+        const NodePlan *peer = input.plan.node(node.templateNodeId);
+        const NodePlan &origin = peer == nullptr || node.templateNodeId.isEmpty() ? node : *peer;
+        const QString &folder = origin.currentConfigurationPath();
+        return (origin.wasImportedFromElsewhere() && !input.packs.homes.contains(folder)) ||
+               std::ranges::any_of(
+                   input.packs.homes.value(folder).editedFiles,
+                   [](const QString &path) { return path.endsWith("/analytics-config.xml"_L1); });
+    };
+    return !input.plan.nodes.isEmpty() &&
+           std::ranges::all_of(input.plan.nodes, hasEditedAnalyticsConfig);
+}
+
+void checkMissingHdfsUrl(const RuleInput &input, Issues &issues)
+{
+    if (!usesHdfs(input) || !hdfsFileSystemUrl(input.plan.eventStore).isEmpty() ||
+        allNodesHaveEditedAnalyticsConfig(input))
+        return;
+    Fix fix = manualFix(Text::tr("Enter hdfs://host:port of the NameNode"));
+    const QString host = hostFromEndpoint(input.plan.eventStore.hbaseMaster.trimmed());
+    if (isHostName(host)) {
+        const QString url = u"hdfs://"_s + host + u":9000"_s;
+        fix = {Text::tr("Use %1").arg(url),
+               [url](ClusterPlan &plan) { plan.eventStore.hdfs = url; }};
+    }
+    issues.add(u"eventStore/hdfs"_s, Text::tr("The HDFS address is missing"),
+               Text::tr("%1 stores its index files there.").arg(input.profile->title), fix);
+}
+
+void checkHdfsUrlFormat(const RuleInput &input, Issues &issues)
+{
+    const QString hdfsUrl = input.plan.eventStore.hdfs.trimmed();
+    static const QRegularExpression pattern(u"\\Ahdfs://([^/:]+)(?::(\\d{1,5}))?/?\\z"_s);
+    const QRegularExpressionMatch match = pattern.match(hdfsUrl);
+    if (!usesHBase(input) || hdfsUrl.isEmpty() ||
+        (match.hasMatch() && isHostName(match.captured(1)) &&
+         (match.captured(2).isEmpty() || isValidPortNumber(match.captured(2).toInt()))))
+        return;
+    Fix fix = manualFix(Text::tr("Enter hdfs://host:port"));
+    if (isEndpoint(hdfsUrl))
+        fix = {Text::tr("Use hdfs://%1").arg(hdfsUrl),
+               [hdfsUrl](ClusterPlan &plan) { plan.eventStore.hdfs = u"hdfs://"_s + hdfsUrl; }};
+    issues.add(u"eventStore/hdfs"_s,
+               Text::tr("\"%1\" does not have the form hdfs://host:port").arg(hdfsUrl), {}, fix);
+}
+
+void checkNameNodeFormat(const RuleInput &input, Issues &issues)
+{
+    for (const QString &nameNode : input.plan.eventStore.nameNodes) {
+        if (usesHBase(input) && !isEndpoint(nameNode.trimmed()))
+            issues.add(u"eventStore/nameNodes"_s,
+                       Text::tr("\"%1\" does not have the form host:port").arg(nameNode), {},
+                       manualFix(Text::tr("Enter host:port")));
+    }
+}
+
+void checkSingleNameNode(const RuleInput &input, Issues &issues)
+{
+    QStringList nameNodes = input.plan.eventStore.nameNodes;
+    nameNodes.removeDuplicates();
+    if (usesHBase(input) && nameNodes.size() == 1)
+        issues.add(u"eventStore/nameNodes"_s, Text::tr("A failover needs two different NameNodes"),
+                   {}, manualFix(Text::tr("Enter the active and the standby NameNode")));
+}
+
+void checkNameservice(const RuleInput &input, Issues &issues)
+{
+    const EventStorePlan &store = input.plan.eventStore;
+    if (const QString url = hdfsFileSystemUrl(store);
+        usesHBase(input) && !store.hdfs.isEmpty() && url != store.hdfs)
+        issues.add(u"eventStore/hdfs"_s,
+                   Text::tr("The NameNodes for failover replace %1").arg(store.hdfs), {},
+                   {Text::tr("Use %1").arg(url),
+                    [url](ClusterPlan &plan) { plan.eventStore.hdfs = url; }});
+}
+
+void checkUnusedHdfsSettings(const RuleInput &input, Issues &issues)
+{
+    const EventStorePlan &store = input.plan.eventStore;
+    // With HBase, the status asks the NameNode even if the product itself does not connect to it.
+    const bool isUrlUnused = !hdfsFileSystemUrl(store).isEmpty() && !usesHBase(input);
+    if (input.profile == nullptr || usesHdfs(input) || (!isUrlUnused && store.dfsDataDir.isEmpty()))
+        return;
+    issues.add(
+        isUrlUnused ? u"eventStore/hdfs"_s : u"eventStore/dfsDataDir"_s,
+        Text::tr("HDFS is not used"),
+        usesHBase(input)
+            ? Text::tr("%1 stores its index files on the nodes.").arg(input.profile->title)
+            : Text::tr("The events are stored in %1.").arg(input.plan.connection().type->title),
+        {Text::tr("Remove the value"), [isUrlUnused](ClusterPlan &plan) {
+             if (isUrlUnused) {
+                 plan.eventStore.hdfs.clear();
+                 plan.eventStore.nameNodes.clear();
+             }
+             plan.eventStore.dfsDataDir.clear();
+         }});
+}
+
+void checkDfsDataDirIsAbsolute(const RuleInput &input, Issues &issues)
+{
+    const QString folder = input.plan.eventStore.dfsDataDir.trimmed();
+    if (!usesHdfs(input) || folder.isEmpty() || folder.startsWith(u'/'))
+        return;
+    issues.add(u"eventStore/dfsDataDir"_s, Text::tr("\"%1\" is not a full path").arg(folder), {},
+               absolutePathFix(folder, [](ClusterPlan &plan, const QString &path) {
+                   plan.eventStore.dfsDataDir = path;
+               }));
+}
+
+/// Reports short Hadoop host names, such as "hadoop1", for which the plan has no /etc/hosts entry.
+/// Fully qualified names are not reported, because DNS usually resolves them
+/// (facts: clustering, host names).
+void checkUnlistedHadoopHostNames(const RuleInput &input, Issues &issues)
+{
+    if (!usesHBase(input))
+        return;
+    const EventStorePlan &store = input.plan.eventStore;
+    QSet<QString> listedOrReportedHosts;
+    for (const HostEntry &host : input.plan.hosts)
+        listedOrReportedHosts.insert(host.name);
+    const auto reportMissingHostsEntry = [&](const QString &name, const QString &instruction) {
+        if (name.isEmpty() || name.contains(u'.') || !isHostName(name) ||
+            listedOrReportedHosts.contains(name))
+            return;
+        listedOrReportedHosts.insert(name); // Report each host name only once.
+        issues.add(
+            u"hosts/"_s + name, Text::tr("The plan has no IP address for %1").arg(name),
+            Text::tr("Every node must resolve every Hadoop host, through DNS or its hosts file."),
+            manualFix(instruction));
+    };
+    const QString missingHostAdvice = Text::tr("Add it under Host names, or to DNS");
+    reportMissingHostsEntry(hostFromEndpoint(store.hbaseMaster.trimmed()), missingHostAdvice);
+    for (const QString &name : store.zookeeperQuorum)
+        reportMissingHostsEntry(name.trimmed(), missingHostAdvice);
+    for (const QUrl &nameNode : usesHdfs(input) ? nameNodeUrls(store) : QList<QUrl>())
+        reportMissingHostsEntry(nameNode.host(),
+                                nameNode.port() > 0
+                                    ? missingHostAdvice
+                                    : Text::tr("Add it under Host names. If it is a nameservice, "
+                                               "enter its NameNodes for failover"));
+}
+
+void checkInvalidHostEntryNames(const RuleInput &input, Issues &issues)
+{
+    for (const HostEntry &entry : input.plan.hosts) {
+        const QString name = entry.name;
+        if (isHostName(name) && !isIpv4(name))
+            continue;
+        issues.add(u"hosts/"_s + name,
+                   name.isEmpty() ? Text::tr("A line under Host names has no name")
+                                  : Text::tr("\"%1\" is not a valid host name").arg(name),
+                   Text::tr("It would make the hosts file invalid."),
+                   {Text::tr("Remove the line"), [name](ClusterPlan &plan) {
+                        plan.hosts.removeIf(
+                            [&name](const HostEntry &host) { return host.name == name; });
+                    }});
+    }
+}
+
+void checkHostsTableDuplicates(const RuleInput &input, Issues &issues)
+{
+    for (qsizetype j = 1; j < input.plan.hosts.size(); ++j) {
+        const QString name = input.plan.hosts[j].name;
+        const auto currentHostEntry = input.plan.hosts.begin() + j;
+        if (std::find_if(input.plan.hosts.begin(), currentHostEntry,
+                         [&name](const HostEntry &host) { return host.name == name; }) ==
+            currentHostEntry)
+            continue;
+        issues.add(u"hosts/"_s + name, Text::tr("%1 is listed twice under Host names").arg(name),
+                   Text::tr("Only the first line would be used."),
+                   {Text::tr("Remove the second line"), [j, name](ClusterPlan &plan) {
+                        if (j < plan.hosts.size() && plan.hosts[j].name == name)
+                            plan.hosts.removeAt(j);
+                    }});
+    }
+}
+
+void checkInvalidHostEntryAddresses(const RuleInput &input, Issues &issues)
+{
+    for (const HostEntry &host : input.plan.hosts) {
+        const QString address = host.address.trimmed();
+        // Skip completely empty entries, because checkInvalidHostEntryNames() already reports them.
+        const bool isEmptyHostEntry = address.isEmpty() && host.name.isEmpty();
+        if (isIpv4(address) || isLoopback(address) || isEmptyHostEntry)
+            continue;
+        issues.add(u"hosts/"_s + host.name,
+                   address.isEmpty() ? Text::tr("The address of %1 is missing").arg(host.name)
+                                     : Text::tr("\"%1\" is not a valid IPv4 address").arg(address),
+                   address.isEmpty() ? QString()
+                                     : Text::tr("It is the address of %1.").arg(host.name),
+                   manualFix(Text::tr("Enter the host's address")));
+    }
+}
+
+void checkLoopbackHostEntries(const RuleInput &input, Issues &issues)
+{
+    for (const HostEntry &host : input.plan.hosts)
+        if (isLoopback(host.address.trimmed()))
+            issues.add(u"hosts/"_s + host.name,
+                       Text::tr("%1 has the loopback address %2").arg(host.name, host.address),
+                       Text::tr("On each node, this address is the node itself."),
+                       manualFix(Text::tr("Enter the address, as seen from the nodes")));
+}
+
+void checkNegativeEventRetention(const RuleInput &input, Issues &issues)
+{
+    if (const int days = input.plan.eventStore.eventRetentionDays; days < 0)
+        issues.add(u"eventStore/keepDays"_s, Text::tr("%1 is not a valid number of days").arg(days),
+                   Text::tr("The servers would delete all events."),
+                   manualFix(Text::tr("Enter the number of days to keep events")));
+}
+
+void checkEventRetentionTooShort(const RuleInput &input, Issues &issues)
+{
+    if (input.plan.eventStore.eventRetentionDays == 1)
+        issues.add(u"eventStore/keepDays"_s,
+                   Text::tr("Events may be deleted before they are summarized"),
+                   Text::tr("With one day, the purge at midnight deletes all events of the day "
+                            "that has just ended."),
+                   {Text::tr("Keep events for two days"),
+                    [](ClusterPlan &plan) { plan.eventStore.eventRetentionDays = 2; }});
+}
+
+void checkPurgingDeletesSparkResults(const RuleInput &input, Issues &issues)
+{
+    if (input.plan.eventStore.eventRetentionDays > 1 && input.profile != nullptr &&
+        plannedPurgedTables(*input.profile) == kPurgeAllTablesPatterns)
+        issues.add(u"eventStore/keepDays"_s,
+                   Text::tr("Purging also deletes the old results of your Spark scripts"),
+                   Text::tr("It applies to all tables, unless analytics-config.xml lists others."),
+                   manualFix(Text::tr("To keep the results, list only the tables of events under "
+                                      "purge-include-tables in analytics-config.xml")));
+}
+
+/// Reports the purging of DAS 3.0.x on MyISAM tables. The later versions, which have the
+/// write-optimized store, purge with other code.
+void checkPurgingOnMyIsam(const RuleInput &input, Issues &issues)
+{
+    const EventStorePlan &store = input.plan.eventStore;
+    if (store.eventRetentionDays > 0 && !store.innoDb && input.profile != nullptr &&
+        !input.profile->traits.hasWriteOptimizedStore &&
+        hasMyIsamStoreByDefault(*input.profile, input.plan))
+        issues.add(
+            u"eventStore/innoDb"_s,
+            Text::tr("Purging can hang on the MyISAM tables of this version"),
+            Text::tr("New records then wait too. InnoDB applies to new tables, and the "
+                     "connection test lists those that you must convert."),
+            {Text::tr("Use InnoDB"), [](ClusterPlan &plan) { plan.eventStore.innoDb = true; }});
+}
+
+constexpr Rule kEventStoreRules[] = {
+    {"purging.days.range", Severity::Error, checkNegativeEventRetention, "event store, purging"},
+    {"purging.days.few", Severity::Warning, checkEventRetentionTooShort, "event store, purging"},
+    {"purging.myisam", Severity::Warning, checkPurgingOnMyIsam, "databases, kinds of table"},
+    {"purging.all-tables", Severity::Hint, checkPurgingDeletesSparkResults,
+     "event store, purged tables"},
+    {"hbase.quorum.empty", Severity::Error, checkEmptyZooKeeperQuorum, "event store, hbase"},
+    {"hbase.quorum.invalid", Severity::Error, checkInvalidQuorumHosts, "event store, hbase"},
+    {"hbase.quorum.duplicate", Severity::Warning, checkDuplicateQuorumHosts, "event store, hbase"},
+    {"hbase.quorum.even", Severity::Hint, checkZooKeeperCountIsOdd, "event store, hbase"},
+    {"hbase.zookeeper-port.range", Severity::Error, checkZooKeeperPortRange, "event store, hbase"},
+    {"hbase.master.format", Severity::Error, checkHBaseMasterFormat, "event store, hbase"},
+    {"hdfs.missing", Severity::Error, checkMissingHdfsUrl, "event store, hdfs"},
+    {"hdfs.format", Severity::Error, checkHdfsUrlFormat, "event store, hdfs"},
+    {"hdfs.name-nodes.format", Severity::Error, checkNameNodeFormat, "event store, hdfs"},
+    {"hdfs.name-nodes.single", Severity::Warning, checkSingleNameNode, "event store, hdfs"},
+    {"hdfs.nameservice", Severity::Hint, checkNameservice, "event store, hdfs"},
+    {"hdfs.unused", Severity::Hint, checkUnusedHdfsSettings, "event store, hdfs"},
+    {"hdfs.data-dir.not-absolute", Severity::Error, checkDfsDataDirIsAbsolute, "event store, hdfs"},
+    {"hosts.unlisted", Severity::Warning, checkUnlistedHadoopHostNames, "clustering, host names"},
+    {"hosts.name.invalid", Severity::Error, checkInvalidHostEntryNames, "clustering, host names"},
+    {"hosts.name.duplicate", Severity::Error, checkHostsTableDuplicates, "clustering, host names"},
+    {"hosts.address.invalid", Severity::Error, checkInvalidHostEntryAddresses,
+     "clustering, host names"},
+    {"hosts.address.loopback", Severity::Error, checkLoopbackHostEntries, "clustering, host names"},
+};
+
+} // namespace
+
+std::span<const Rule> eventStoreRules()
+{
+    return kEventStoreRules;
+}
+
+} // namespace das

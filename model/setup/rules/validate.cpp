@@ -1,0 +1,179 @@
+#include "setup/rules/validate.h"
+
+#include "base/pack/jardownloads.h"
+#include "base/plan/planvalues.h"
+#include "setup/rules/rulefacts.h"
+#include "setup/rules/rules.h"
+
+#include <QDir>
+#include <QHash>
+#include <QSet>
+
+#include <algorithm>
+#include <array>
+#include <vector>
+
+namespace das {
+
+namespace {
+
+/// Returns the rule tables of all topics, in the order in which they run.
+std::array<std::span<const Rule>, 15> allRuleTables()
+{
+    return {clusterRules(),        nodeRules(),  portRules(),     connectionRules(),
+            unusedKeyRules(),      jarRules(),   databaseRules(), eventStoreRules(),
+            deploymentSyncRules(), sparkRules(), packRules(),     insecureDefaultsRules(),
+            keystoreRules(),       sshRules(),   textRules()};
+}
+
+/// Returns the position of each setting in the plan file, for sorting issues. The keys are paths
+/// such as "cluster", "cluster/domain" or "nodes/0/port".
+QHash<QString, qsizetype> keyPositionsInPlanFile()
+{
+    QHash<QString, qsizetype> positionByPlanKey;
+    ClusterPlan plan;
+    plan.nodes.append(NodePlan());
+    plan.hosts.append(HostEntry());
+    for (const PlanValue &value : allPlanValues(plan)) {
+        const QString &key = value.key;
+        for (qsizetype end = key.indexOf(u'/'); end >= 0; end = key.indexOf(u'/', end + 1))
+            positionByPlanKey.insert(
+                key.first(end), positionByPlanKey.value(key.first(end), positionByPlanKey.size()));
+        positionByPlanKey.insert(key, positionByPlanKey.size());
+    }
+    return positionByPlanKey;
+}
+
+/// Converts a setting path such as "nodes/1/port" into a sort key, so that issues can be listed in
+/// the order of the plan file.
+std::vector<qsizetype> sortKeyForPlanKey(const QString &planKey)
+{
+    static const QHash<QString, qsizetype> positionByPlanKey = keyPositionsInPlanFile();
+    std::vector<qsizetype> sortKey;
+    QString key;
+    for (const QString &part : planKey.split(u'/')) {
+        bool isNumber = false;
+        const int number = part.toInt(&isNumber);
+        key += (key.isEmpty() ? QString() : u"/"_s) + (isNumber ? u"0"_s : part);
+        sortKey.push_back(isNumber ? number
+                                   : positionByPlanKey.value(key, positionByPlanKey.size()));
+    }
+    return sortKey;
+}
+
+bool concernsOnlyStartedServers(const Issue &issue)
+{
+    return issue.id.endsWith(".loopback"_L1) || issue.id == "spark.symbolic-link.missing"_L1 ||
+           issue.id == "pack.key"_L1;
+}
+
+bool isIssueOrderedBefore(const Issue &left, const Issue &right)
+{
+    if (left.severity != right.severity)
+        return left.severity > right.severity;
+    return sortKeyForPlanKey(left.where) < sortKeyForPlanKey(right.where);
+}
+
+} // namespace
+
+void Issues::add(const QString &planKey, const QString &message, const QString &detail, Fix fix)
+{
+    Q_ASSERT(!fix.label.isEmpty());
+    m_issues.append({m_ruleId, m_severity, planKey, message, detail, std::move(fix)});
+}
+
+void Issues::removeMisleadingIpv6Issues()
+{
+    const auto isIpv6Issue = [](const Issue &issue) { return issue.id.endsWith(".ipv6"_L1); };
+    QSet<QString> planKeysWithIpv6Issue;
+    for (const Issue &issue : std::as_const(m_issues)) {
+        if (isIpv6Issue(issue))
+            planKeysWithIpv6Issue.insert(issue.where);
+    }
+    m_issues.removeIf([&](const Issue &issue) {
+        return planKeysWithIpv6Issue.contains(issue.where) && !isIpv6Issue(issue);
+    });
+}
+
+JarInfo RuleInput::jar(const QString &path) const
+{
+    const auto found = packs.jars.jarInfoByPathInPlan.constFind(path);
+    return found == packs.jars.jarInfoByPathInPlan.constEnd() ? identifyJarByFileName(path)
+                                                              : *found;
+}
+
+QString RuleInput::realPath(const QString &folder) const
+{
+    return packs.realPathByFolder.value(folder, QDir::cleanPath(folder));
+}
+
+bool RuleInput::areInstalledJarsKnown() const
+{
+    const auto containsPlannedProduct = [this](const PackInspectionResult &inspection) {
+        return inspection.isUsable() && inspection.productId == plan.product;
+    };
+    if (packs.source && containsPlannedProduct(*packs.source))
+        return true;
+    return !plan.nodes.isEmpty() && std::ranges::all_of(plan.nodes, [&](const NodePlan &node) {
+        const auto home = packs.homes.constFind(node.currentConfigurationPath());
+        return home != packs.homes.constEnd() ? containsPlannedProduct(*home)
+                                              : node.wasImportedFromElsewhere();
+    });
+}
+
+QList<Issue> validate(const ClusterPlan &plan, const ProductProfile *profile,
+                      const PackInspectionResults &packs)
+{
+    // A node that copies a peer unasked is judged like one that names the peer.
+    ClusterPlan planWithPeers = plan;
+    for (qsizetype i = 0; i < plan.nodes.size(); ++i) {
+        const NodePlan &node = plan.nodes[i];
+        const auto peer = packs.peers.constFind(node.id);
+        if (peer != packs.peers.cend() && peer->id != node.id && node.templateNodeId.isEmpty() &&
+            plan.node(peer->id) != nullptr)
+            planWithPeers.nodes[i].templateNodeId = peer->id;
+    }
+    const RuleInput input{planWithPeers, profile, effectivePortsPerNode(plan, profile), packs,
+                          allPlanValues(plan)};
+    Issues issues;
+    for (const std::span<const Rule> table : allRuleTables()) {
+        for (const Rule &rule : table) {
+            issues.m_ruleId = QLatin1StringView(rule.id);
+            issues.m_severity = rule.severity;
+            rule.check(input, issues);
+        }
+    }
+    issues.removeMisleadingIpv6Issues();
+    if (usesSamplePack(plan))
+        issues.m_issues.removeIf(reportsMissingJar);
+    if (hasOnlySampleNodes(plan))
+        issues.m_issues.removeIf(concernsOnlyStartedServers);
+    std::ranges::stable_sort(issues.m_issues, isIssueOrderedBefore);
+    return issues.m_issues;
+}
+
+bool reportsMissingJar(const Issue &issue)
+{
+    return issue.id == "pack.driver"_L1 || issue.id == "pack.svn-client"_L1 ||
+           issue.id == "mysql.driver-jar.missing"_L1 || issue.id == "sync.client-jars.missing"_L1;
+}
+
+QStringList ruleIds()
+{
+    QStringList ids;
+    for (const std::span<const Rule> table : allRuleTables())
+        for (const Rule &rule : table)
+            ids.append(QLatin1StringView(rule.id));
+    return ids;
+}
+
+const ProductFact *documentationForRule(const QString &ruleId)
+{
+    for (const std::span<const Rule> table : allRuleTables())
+        for (const Rule &rule : table)
+            if (ruleId == QLatin1StringView(rule.id))
+                return findProductFact(QString::fromLatin1(rule.documentationSection));
+    return nullptr;
+}
+
+} // namespace das

@@ -1,0 +1,35 @@
+#pragma once
+
+/// \file
+/// Checks a plan against all validation rules. The wizard validates the plan whenever it changes,
+/// and the command line does so in `das-setup check` and before it uses a plan.
+#include "base/pack/packinspection.h"
+#include "base/plan/clusterplan.h"
+#include "base/plan/issue.h"
+#include "base/profile/productprofile.h"
+
+#include <QList>
+#include <QString>
+#include <QStringList>
+
+namespace das {
+
+/// Runs all rules on the plan. Returns the issues sorted by severity, errors first, and then in the
+/// order of the plan file. The function accesses neither files nor the network.
+///
+/// `profile` is null if the plan's product is not supported. `packs` describes the product pack and
+/// those installation folders that could be inspected.
+QList<Issue> validate(const ClusterPlan &plan, const ProductProfile *profile,
+                      const PackInspectionResults &packs = {});
+
+/// Returns true if the rule `ruleId` is about the contents of a product pack
+/// or installation folder.
+bool isPackContentRule(const QString &ruleId);
+
+/// Returns true if `issue` is about a missing JDBC driver or SVN client library.
+bool reportsMissingJar(const Issue &issue);
+
+/// Returns the IDs of all rules, in the order in which they run.
+QStringList ruleIds();
+
+} // namespace das

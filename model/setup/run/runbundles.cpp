@@ -1,0 +1,92 @@
+#include "setup/run/phases.h"
+
+#include "base/pack/packarchive.h"
+#include "setup/output/bundle.h"
+
+#include <QFileInfo>
+
+namespace das {
+
+namespace {
+
+const QString kClusterFolderInInstallation = u"das-setup/cluster/"_s;
+
+/// Returns true if the node is new, or may get another address, port, role, key or administrator.
+bool mayConcernPublishers(const PendingChanges &pending)
+{
+    static const QStringList fileNames =
+        u"axis2.xml carbon.xml data-bridge-config.xml user-mgt.xml wso2carbon.jks"_s.split(u' ');
+    return pending.changes.isNew || pending.changesStartCommand() ||
+           std::ranges::any_of(pending.changes.files, [](const FileChange &file) {
+               return fileNames.contains(file.path.section(u'/', -1));
+           });
+}
+
+} // namespace
+
+Result<> prepareFolderDocuments(DeploymentRun &run)
+{
+    const ClusterPlan &plan = run.input.plan;
+    Readiness &readiness = run.result.handover.work.readiness = run.request.readiness;
+    QList<ChangeSet> changes;
+    for (const PendingChanges &pending : std::as_const(run.comparison.pending)) {
+        readiness.distrustPasswords(pending.changes.passwords.differingNames);
+        changes.append(pending.changes);
+    }
+    if (run.schedule.batches.isEmpty())
+        return {};
+
+    run.clusterDocuments =
+        clusterWideFiles(*run.input.profile, plan, changes, {Delivery::Folder, readiness});
+    for (BundleFile &file : run.clusterDocuments)
+        file.path.prepend(kClusterFolderInInstallation);
+    return {};
+}
+
+QByteArray bundleArchive(const DeploymentRun &run, const QString &node, RestartNeed restartNeed,
+                         BundleContents contents)
+{
+    const BundleStamp stamp{run.schedule.deployment, run.identity.id(),
+                            run.identity.holder().section(u", "_s, 0, 0), run.agreement.clusterId,
+                            restartNeed};
+    const NodeBundles bundles(*run.input.profile, run.input.plan);
+    QMap<QString, PackFile> files;
+    for (const BundleFile &file : bundles.filesForNode(
+             *run.input.plan.node(node), run.comparison.pending.constFind(node)->changes, stamp,
+             Delivery::Folder, run.clusterDocuments)) {
+        if (contents == BundleContents::All || file.path == kNodeScriptPath ||
+            file.path == kRecordPath || file.path == kChecksumsPath)
+            files.insert(file.path, {file.bytes, file.mode});
+    }
+    return tarArchiveOf(files);
+}
+
+void describeFolderHandover(DeploymentRun &run, const QStringList &newNodes)
+{
+    FolderHandover &handover = run.result.handover;
+    QStringList existingNodes = run.nodeIds();
+    existingNodes.removeIf([&newNodes](const QString &node) { return newNodes.contains(node); });
+    RemainingWork &work = handover.work;
+    work = remainingWork(*run.input.profile, run.input.plan, work.readiness, existingNodes);
+    work.delivery = Delivery::Folder;
+    // The folders that were skipped or are unchanged need not be handed over.
+    for (QStringList &group : work.startGroups)
+        group.removeIf([&newNodes](const QString &node) { return !newNodes.contains(node); });
+    work.startGroups.removeAll(QStringList());
+    work.needsFirewall = !work.startGroups.isEmpty();
+    work.needsPublishers &= std::ranges::any_of(run.comparison.pending, mayConcernPublishers);
+    work.existingNodes.removeIf([&run](const QString &node) {
+        return run.progressForNode(node).step != DeploymentStep::Configured;
+    });
+    // Only a folder that this run has changed has the newest runbook.
+    for (const NodeProgress &node : std::as_const(run.result.nodes)) {
+        const QString path = run.input.plan.node(node.node)->folderOnThisComputer() + u'/' +
+                             kClusterFolderInInstallation + kRunbookFileName;
+        if (node.step == DeploymentStep::Configured && QFileInfo::exists(path)) {
+            handover.runbookPath = path;
+            return;
+        }
+    }
+}
+
+} // namespace das

@@ -1,0 +1,30 @@
+#pragma once
+
+/// \file
+/// Chooses the files that resources/node/operate/read.sh sends from a node. readScript() in
+/// bundle/operatescript.h adds the code to these settings.
+
+#include "base/profile/productprofile.h"
+
+namespace das {
+
+/// Selects the files that are read from a node. Its version, its record and its originals are
+/// always among them.
+struct FileSelection {
+    /// True to read all that a new node copies, including jars, patches and applications. Otherwise
+    /// only the configuration and the keystores are read.
+    bool isForNewNode = false;
+    QStringList furtherPaths = {}; ///< Further files, relative to the installation folder.
+    /// The installation folder to try if no server is found on the host. It may be empty.
+    QString usualHome = {};
+};
+
+/// Returns the shell assignments with which read.sh reads `selection` from a node of any of
+/// `profiles`.
+QString readScriptSettings(const QList<ProductProfile> &profiles, const FileSelection &selection);
+
+/// Returns shell patterns for the configuration files that the import compares between nodes. Each
+/// is a path, or a folder followed by "/*" and a suffix.
+QStringList filePatternsForNodeComparison(const ProductProfile &profile);
+
+} // namespace das

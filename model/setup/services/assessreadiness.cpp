@@ -1,0 +1,174 @@
+#include "setup/services/assessreadiness.h"
+
+#include "base/pack/drivers.h"
+#include "base/pack/jardownloads.h"
+#include "base/plan/databaseservers.h"
+#include "setup/services/databases/databasecheck.h"
+#include "setup/services/databases/nodedrivers.h"
+#include "setup/services/databasesql.h"
+#include "setup/services/hostaddress.h"
+#include "setup/services/probecatalog.h"
+#include "setup/services/probestate.h"
+
+#include <QJsonArray>
+
+namespace das {
+
+namespace {
+
+using Observation = ReadinessRow::Observation;
+using Subject = ReadinessRow::Subject;
+
+const ProbeReport *reportOfCheck(const QList<ProbeReport> &reports, const QString &check)
+{
+    const auto report = std::ranges::find(reports, check, &ProbeReport::check);
+    return report == reports.end() ? nullptr : &*report;
+}
+
+Observation observationOfReports(const QList<ProbeReport> &reports)
+{
+    const ProbeReport *signIn = reportOfCheck(reports, kSignInCheckId);
+    if (signIn != nullptr && signIn->status == ProbeStatus::Failed)
+        return Observation::SignInRefused;
+    switch (worstStatus(reports)) {
+    case ProbeStatus::Failed:
+        return Observation::TestFailed;
+    case ProbeStatus::Warned:
+        return Observation::ReadyWithWarnings;
+    case ProbeStatus::Passed:
+        return Observation::Ready;
+    case ProbeStatus::Skipped:
+        break;
+    }
+    return Observation::NotChecked;
+}
+
+/// Returns the row of the only database server of `plan`. `reports` are those of all its hosts.
+ReadinessRow databaseServerRow(const ClusterPlan &plan, const QList<ProbeReport> &reports)
+{
+    ReadinessRow row{.subject = Subject::Databases, .observation = observationOfReports(reports)};
+    bool wereDatabasesChecked = false;
+    for (const ProbeReport &report : reports) {
+        if (report.check == "databases"_L1 && report.status != ProbeStatus::Skipped &&
+            !std::exchange(wereDatabasesChecked, true))
+            row.names = unpreparedDatabases(plan, report);
+        if (report.check == "connections"_L1)
+            row.advisedMaxConnections =
+                std::max(row.advisedMaxConnections, report.facts[u"advised"_s].toInt());
+    }
+    const ProbeReport *driver = reportOfCheck(reports, u"driver"_s);
+    if (driver != nullptr && driver->status == ProbeStatus::Failed)
+        row.names.clear(); // Creating the databases would not help.
+    if (!row.names.isEmpty())
+        row.observation = Observation::DatabasesMissing;
+    else if (row.observation == Observation::Ready && !wereDatabasesChecked &&
+             reportOfCheck(reports, kSignInCheckId) != nullptr)
+        row.observation = Observation::OnlySignedIn;
+    else if (row.state() == ReadinessRow::State::Ok && !wereDatabasesChecked)
+        row.observation = driver != nullptr && driver->status == ProbeStatus::Passed
+                              ? Observation::DatabasesNotChecked
+                              : Observation::NotChecked;
+    return row;
+}
+
+/// Returns true if `report` has judged other drivers than those that the nodes will load.
+bool judgesOtherDrivers(const ProbeReport &report, const QList<NodeDriver> &drivers)
+{
+    QJsonArray names;
+    for (const NodeDriver &driver : drivers) {
+        if (!driver.path.isEmpty())
+            names.append(driver.name());
+    }
+    return !names.isEmpty() && report.facts.contains(kJudgedDriversJsonKey) &&
+           report.facts[kJudgedDriversJsonKey].toArray() != names;
+}
+
+QList<ReadinessRow> databaseRows(const ClusterPlan &plan, const PackInspectionResults &packs,
+                                 const TestResult &result)
+{
+    QList<ReadinessRow> rows;
+    for (const DatabaseServer &server : databaseServers(plan)) {
+        if (plannedDatabases(server.plan).isEmpty())
+            continue;
+        const DatabaseConnection &connection = server.plan.connection();
+        QStringList addresses;
+        for (const DatabaseHost &host : hostsInFailoverOrder(connection))
+            addresses.append(formatHostAndPort(host.name, host.port));
+        QList<ProbeReport> reports = result.reports;
+        reports.removeIf(
+            [&](const ProbeReport &report) { return !addresses.contains(report.target); });
+        const QList<NodeDriver> drivers = driversOfNodes(plan, *connection.type, packs);
+        const qsizetype outdatedCount = reports.removeIf(
+            [&drivers](const ProbeReport &report) { return judgesOtherDrivers(report, drivers); });
+        ReadinessRow row = databaseServerRow(server.plan, reports);
+        if (outdatedCount > 0 && row.state() == ReadinessRow::State::Ok)
+            row.observation = Observation::NotChecked;
+        row.address = addresses.join(u", "_s);
+        row.passwordNames = perDatabasePasswordNames(server.plan) << passwordName(plan, connection);
+        if (row.observation != Observation::NotChecked)
+            row.testedAt = result.time;
+        rows.append(row);
+    }
+    return rows;
+}
+
+ReadinessRow serviceRow(Subject subject, const TestResult &result)
+{
+    ReadinessRow row{.subject = subject, .observation = observationOfReports(result.reports)};
+    if (subject == Subject::Subversion)
+        row.passwordNames = {kSvnPasswordName};
+    if (row.observation != Observation::NotChecked)
+        row.testedAt = result.time;
+    return row;
+}
+
+} // namespace
+
+QStringList unpreparedDatabases(const ClusterPlan &plan, const ProbeReport &report)
+{
+    const QStringList emptyNames =
+        databasesLackingScriptTables(plan, report.facts[u"tableCounts"_s].toObject());
+    QStringList names;
+    for (const PlannedDatabase &database : plannedDatabases(plan)) {
+        if (report.facts[u"missing"_s].toArray().contains(database.name) ||
+            emptyNames.contains(database.name))
+            names.append(database.name);
+    }
+    names.removeDuplicates();
+    return names;
+}
+
+Readiness assessReadiness(const ProbeInput &input, const PackInspectionResults &packs,
+                          const TestResults &results)
+{
+    const ClusterPlan &plan = input.plan;
+    Readiness readiness{databaseRows(plan, packs, results[kDatabaseProbeName])};
+    if (plan.eventStore.kind == EventStoreKind::HBase) {
+        readiness.rows += {serviceRow(Subject::ZooKeeper, results[zooKeeperProbe().name]),
+                           serviceRow(Subject::HBase, results[hbaseProbe().name])};
+        if (input.profile != nullptr && input.profile->traits.hasAnalyticsFileSystem)
+            readiness.rows.append(serviceRow(Subject::Hdfs, results[hdfsProbe().name]));
+    }
+    if (plan.deploymentSync.kind == DeploymentSyncKind::Svn)
+        readiness.rows.append(serviceRow(Subject::Subversion, results[svnProbe().name]));
+
+    QStringList jars;
+    for (const JarDownloadInfo &jar : missingJars(plan, packs))
+        jars.append(jarForManualDownload(jar).name);
+    jars.removeDuplicates();
+    // The jars of a node that was imported over SSH are seen only by a deployment.
+    if (!jars.isEmpty() || std::ranges::none_of(plan.nodes, &NodePlan::wasImportedFromElsewhere))
+        readiness.rows.append(
+            {.subject = Subject::Jars,
+             .observation = jars.isEmpty() ? Observation::Ready : Observation::JarsMissing,
+             .names = jars});
+    readiness.rows.append({.subject = Subject::Hosts});
+
+    for (const auto &[probe, result] : results.asKeyValueRange()) {
+        if (probe != hostsProbe().name) // That test describes only this computer.
+            readiness.drawing = applyProbeReports(readiness.drawing, plan, result.reports);
+    }
+    return readiness;
+}
+
+} // namespace das

@@ -1,0 +1,25 @@
+#pragma once
+
+/// \file
+/// Recognizes a user database that already has an administrator, as one that is shared with API
+/// Manager does. A server then ignores the password in user-mgt.xml (facts: registry,
+/// administrator).
+
+#include "setup/services/probe.h"
+
+namespace das {
+
+/// The key in the facts of the check "databases" that exists if the administrator does. Its value
+/// is true if the secret admin.password was seen to be that administrator's password.
+inline constexpr QLatin1StringView kIsAdminPasswordRightJsonKey{"isAdminPasswordRight"};
+
+/// Returns the query for the password hash and the salt of the user admin. `quotedSchema` is the
+/// database or schema that has the table UM_USER.
+QString administratorQuery(const QString &quotedSchema);
+
+/// Returns `result` with a remark about the administrator. `row` is the row that
+/// administratorQuery() has found, or is empty. The remark is a warning if the plan sets a password
+/// that was not seen to match the hash in the user database.
+CheckResult withAdministrator(CheckResult result, const ProbeInput &input, const QStringList &row);
+
+} // namespace das

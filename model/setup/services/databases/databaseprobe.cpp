@@ -1,0 +1,142 @@
+#include "setup/services/databases/databaseclient.h"
+
+#include "base/support/text.h"
+#include "setup/rules/ruletools.h"
+#include "setup/rules/urlproblems.h"
+#include "setup/services/blocking.h"
+#include "setup/services/databases/databasehosts.h"
+#include "setup/services/databases/nodedrivers.h"
+#include "setup/services/jdbc/jdbcclient.h"
+#include "setup/services/probecatalog.h"
+
+namespace das {
+
+namespace {
+
+const QString kDriverCheckId{u"driver"_s};
+
+/// Returns all checks of a database connection test, in the order in which they are reported.
+QList<ProbeCheck> databaseChecks()
+{
+    return {{kServerCheckId, Text::tr("Server")},  {kTlsCheckId, Text::tr("Encryption")},
+            {kSignInCheckId, Text::tr("Sign-in")}, {u"databases"_s, Text::tr("Databases")},
+            {u"rights"_s, Text::tr("Privileges")}, {u"encoding"_s, Text::tr("Character sets")},
+            {u"settings"_s, Text::tr("Settings")}, {u"connections"_s, Text::tr("Connections")},
+            {kDriverCheckId, Text::tr("Driver")}};
+}
+
+/// Tests an Oracle or SQL Server host through its JDBC driver only. The driver signs in, but does
+/// not look at the tables or the privileges. The tests of the other types use native clients.
+void testThroughJdbcOnly(ProbeRun &run, const ProbeInput &input)
+{
+    const DatabaseConnection &server = input.plan.connection();
+    if (ProbeSocket socket(run, server.host.trimmed(), server.port); !socket.connectToHost())
+        return run.failAndSkipRemaining(kServerCheckId, socket.fault(server.type->title),
+                                        Text::tr("Requires the server"));
+    run.report(kServerCheckId, ProbeStatus::Passed,
+               Text::tr("%1 accepts connections").arg(databaseHostAndPort(server)));
+    run.report(u"databases"_s, ProbeStatus::Skipped,
+               Text::tr("DAS Setup does not check the tables and privileges on %1")
+                   .arg(server.type->title));
+    const CheckResult untested{
+        ProbeStatus::Warned, Text::tr("User and databases were not tested"),
+        hasJdbcHelper()
+            ? Text::tr("Install Java on this computer, and choose the JDBC driver in the plan")
+            : Text::tr("Install a JDK, and build DAS Setup again. This build lacks the program "
+                       "that runs JDBC drivers")};
+    reportResult(run, kDriverCheckId, judgeNodeDrivers(input, [&](const ProbeInput &withDriver) {
+                     return testWithJdbcDriver(run, withDriver).value_or(untested);
+                 }));
+}
+
+/// Tests the host at `index` of a failover list. That it is down or read-only is no failure while
+/// the driver would use another host that accepts writes.
+void testHostOfList(ProbeRun &run, const QList<ProbeInput> &hosts, qsizetype index)
+{
+    ProbeInput input = hosts[index];
+    const DatabaseType &type = *input.plan.connection().type;
+    const DatabaseClient client = databaseClientFor(type);
+    if (hosts.size() == 1 || client.isPrimary == nullptr)
+        return client.test(run, input);
+    QList<ProbeResult<bool>> answers(hosts.size());
+    runInParallel(hosts.size(), [&](qsizetype i) {
+        ProbeRun shortRun = run.withSeparateTimeout(run.budget() / 2);
+        answers[i] = client.isPrimary(shortRun, hosts[i]);
+    });
+    // Connector/J does not skip a read-only server (facts: databases, several hosts).
+    const auto used = std::ranges::find_if(answers, [&type](const ProbeResult<bool> &answer) {
+        return answer && (*answer || isMySql(type));
+    });
+    const qsizetype usedIndex = used - answers.begin();
+    input.isSpareHost = used != answers.end() && **used && usedIndex != index;
+    const ProbeResult<bool> &answer = answers[index];
+    if (!input.isSpareHost || answer || answer.error().kind != ProbeError::Kind::Unreachable)
+        return client.test(run, input);
+    run.report(kServerCheckId, ProbeStatus::Warned, answer.error().summary,
+               Text::tr("%1 works, but could not fail over to this server")
+                   .arg(databaseHostAndPort(hosts[usedIndex].plan.connection())));
+    run.skipRemainingChecks(Text::tr("Requires the server"));
+}
+
+/// Returns a test that fails without contacting a server, because it would have to guess which one
+/// the URL means.
+ProbeTask failingTaskFor(const MalformedUrl &url)
+{
+    return {kDatabaseProbeName,
+            url.planKey,
+            url.planKey,
+            databaseChecks(),
+            {},
+            {},
+            [url](ProbeRun &run) {
+                run.failAndSkipRemaining(kServerCheckId, {url.message, url.remedy},
+                                         Text::tr("Requires the server"));
+            }};
+}
+
+QList<ProbeTask> createDatabaseTestTasks(const ProbeInput &input)
+{
+    QList<ProbeTask> tasks;
+    for (const MalformedUrl &url : findMalformedUrls(input.plan))
+        tasks.append(failingTaskFor(url));
+    if (!tasks.isEmpty())
+        return tasks;
+    for (const ProbeInput &server : splitInputByServer(input)) {
+        const DatabaseClient client = databaseClientFor(*server.plan.connection().type);
+        QList<ProbeCheck> checks = databaseChecks();
+        checks.removeIf([&client](const ProbeCheck &check) {
+            return !client.checks.isEmpty() && !client.checks.contains(check.id);
+        });
+        QList<ProbeInput> hosts = splitInputByHost(server);
+        hosts.removeIf([](const ProbeInput &host) {
+            return host.plan.connection().host.isEmpty() ||
+                   !isValidPortNumber(host.plan.connection().port);
+        });
+        for (qsizetype i = 0; i < hosts.size(); ++i) {
+            const DatabaseConnection &connection = hosts.at(i).plan.connection();
+            tasks.append({kDatabaseProbeName, databaseHostAndPort(connection),
+                          connectionPlanKey(connection, "host"_L1), checks,
+                          plannedHostAddresses(input.plan), allPasswords(server),
+                          [hosts, i](ProbeRun &run) { testHostOfList(run, hosts, i); }});
+        }
+    }
+    return tasks;
+}
+
+} // namespace
+
+DatabaseClient databaseClientFor(const DatabaseType &type)
+{
+    if (isMySql(type))
+        return mySqlClient();
+    if (type.name == "postgresql"_L1)
+        return postgresClient();
+    return {{kServerCheckId, u"databases"_s, kDriverCheckId}, testThroughJdbcOnly};
+}
+
+Probe databaseProbe()
+{
+    return {kDatabaseProbeName, Text::tr("Databases"), createDatabaseTestTasks};
+}
+
+} // namespace das

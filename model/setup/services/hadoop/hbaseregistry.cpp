@@ -1,0 +1,223 @@
+#include "setup/services/hadoop/hbaseregistry.h"
+
+#include "base/support/text.h"
+#include "setup/services/blocking.h"
+#include "setup/services/hadoop/zookeeperhandshake.h"
+#include "setup/services/hadoop/zookeepersession.h"
+
+#include <QMutex>
+
+#include <algorithm>
+#include <atomic>
+
+namespace das {
+
+namespace {
+
+/// The HBase version is read from at most this many region servers.
+constexpr qsizetype kMaxRegionServersAskedForVersion = 20;
+
+/// Contacts all ZooKeeper servers in parallel, and returns the address of the first one that opens
+/// a session. If none does, fails with the error of the first server in `quorum`.
+ProbeResult<QString> findRespondingZooKeeper(ProbeRun &run, const QStringList &quorum, int port)
+{
+    std::atomic<bool> hasRespondingServer = false;
+    QMutex addressMutex;
+    ProbeResult<QString> address;
+    runInParallel(quorum.size(), [&](qsizetype i) {
+        ProbeRun handshakeRun(run.task(), run.budget(), {},
+                              [&] { return hasRespondingServer || run.isCancelled(); });
+        const ProbeResult<QString> handshake =
+            performZooKeeperHandshake(handshakeRun, quorum.at(i), port);
+        const QMutexLocker lock(&addressMutex);
+        if (!hasRespondingServer && (handshake || i == 0)) {
+            address = handshake;
+            hasRespondingServer = handshake.has_value();
+        }
+    });
+    return address;
+}
+
+/// Converts a ZooKeeper error to a failed check. "Access denied" is reported as "HBase requires
+/// Kerberos", because HBase restricts access to its ZooKeeper data when it is secured with
+/// Kerberos.
+CheckResult zooKeeperErrorResult(const Error &error, const ZooKeeperSession &session)
+{
+    if (session.wasAccessDenied())
+        return {ProbeStatus::Failed, Text::tr("HBase requires Kerberos"),
+                Text::tr("DAS does not support it. Use an HBase whose "
+                         "hbase.security.authentication is simple")};
+    return {ProbeStatus::Failed, error.message, Text::tr("Check the ZooKeeper logs")};
+}
+
+/// Returns the error for a missing `parentZnode`. The message suggests znodes with similar names,
+/// because HBase may be configured to use a different parent znode.
+CheckResult missingParentZnodeResult(ZooKeeperSession &session, const QString &parentZnode,
+                                     const ProbeRun &run)
+{
+    QStringList candidateParentZnodes;
+    if (const auto rootChildren = session.children(u"/"_s); rootChildren && *rootChildren) {
+        for (const QString &name : **rootChildren) {
+            if (name.contains(u"hbase"_s, Qt::CaseInsensitive))
+                candidateParentZnodes.append(run.redacted(u'/' + name));
+        }
+    }
+    const QString summary =
+        Text::tr("%1 is missing in ZooKeeper: HBase has never started with it").arg(parentZnode);
+    if (candidateParentZnodes.isEmpty())
+        return {ProbeStatus::Failed, summary,
+                Text::tr("Start HBase with this quorum, or enter the quorum that it uses")};
+    return {ProbeStatus::Failed,
+            Text::tr("HBase uses %1 in ZooKeeper, but DAS expects %2")
+                .arg(candidateParentZnodes.join(", "_L1), parentZnode),
+            Text::tr("Set eventStore/znodeParent in the plan file to the znode that HBase uses")};
+}
+
+QList<HBaseServer> parseServerNames(const QStringList &names)
+{
+    QList<HBaseServer> servers;
+    for (const QString &name : names) {
+        if (const std::optional<HBaseServer> server = parseHBaseServerName(name))
+            servers.append(*server);
+    }
+    return servers;
+}
+
+/// Returns the sorted names of a znode's children, or an empty list if the znode does not exist.
+Result<QStringList> sortedChildNames(ZooKeeperSession &session, const QString &path)
+{
+    const auto names = session.children(path);
+    if (!names)
+        return tl::unexpected(names.error());
+    QStringList sortedNames = names->value_or(QStringList());
+    sortedNames.sort();
+    return sortedNames;
+}
+
+Result<> readRegionServers(ZooKeeperSession &session, const QString &parentZnode,
+                           HBaseRegistry &registry)
+{
+    const QString regionServersZnode = parentZnode + u"/rs"_s;
+    const Result<QStringList> names = sortedChildNames(session, regionServersZnode);
+    if (!names)
+        return tl::unexpected(names.error());
+    registry.regionServers = parseServerNames(*names);
+    for (const QString &name :
+         names->first(std::min(names->size(), kMaxRegionServersAskedForVersion))) {
+        const auto znodeData = session.data(regionServersZnode + u'/' + name);
+        if (!znodeData)
+            return tl::unexpected(znodeData.error());
+        const QString version = parseHBaseVersion(znodeData->value_or(QByteArray()));
+        if (!version.isEmpty() && !registry.regionServerVersions.contains(version))
+            registry.regionServerVersions.append(version);
+    }
+    return {};
+}
+
+/// Returns the HBase server stored in the znode `path`, or std::nullopt if the znode does not
+/// exist.
+Result<std::optional<HBaseServer>> readServerZnode(ZooKeeperSession &session, const QString &path)
+{
+    const auto znodeData = session.data(path);
+    if (!znodeData)
+        return tl::unexpected(znodeData.error());
+    if (!*znodeData)
+        return std::nullopt;
+    const Result<HBaseServer> server = parseHBaseServerZnode(**znodeData);
+    if (!server)
+        return fail(
+            Text::tr("%1 in ZooKeeper cannot be read: %2").arg(path, server.error().message));
+    return *server;
+}
+
+Result<> readMasters(ZooKeeperSession &session, const QString &parentZnode, HBaseRegistry &registry)
+{
+    const auto master = readServerZnode(session, parentZnode + u"/master"_s);
+    if (!master)
+        return tl::unexpected(master.error());
+    registry.master = *master;
+    const auto metaTableServer = readServerZnode(session, parentZnode + u"/meta-region-server"_s);
+    if (!metaTableServer)
+        return tl::unexpected(metaTableServer.error());
+    registry.metaTableServer = *metaTableServer;
+    const Result<QStringList> backupMasterNames =
+        sortedChildNames(session, parentZnode + u"/backup-masters"_s);
+    if (!backupMasterNames)
+        return tl::unexpected(backupMasterNames.error());
+    registry.backupMasters = parseServerNames(*backupMasterNames);
+    return {};
+}
+
+Result<> readAccessControl(ZooKeeperSession &session, const QString &parentZnode,
+                           HBaseRegistry &registry)
+{
+    registry.usersWithAccess.emplace();
+    for (const QString &scope : {u"hbase:acl"_s, u"@default"_s}) {
+        const auto znodeData = session.data(parentZnode + u"/acl/"_s + scope);
+        if (!znodeData)
+            return tl::unexpected(znodeData.error());
+        *registry.usersWithAccess += parseHBaseUsersWithAccess(znodeData->value_or(QByteArray()));
+    }
+    return {};
+}
+
+} // namespace
+
+QStringList HBaseRegistry::hosts() const
+{
+    QStringList names;
+    if (master)
+        names.append(master->host);
+    for (const HBaseServer &server : backupMasters + regionServers)
+        names.append(server.host);
+    names.removeDuplicates();
+    return names;
+}
+
+bool HBaseRegistry::isMetaTableServerRunning() const
+{
+    return metaTableServer &&
+           (regionServers.contains(*metaTableServer) || master == metaTableServer);
+}
+
+tl::expected<HBaseRegistry, CheckResult> readHBaseRegistry(ProbeRun &run, const QStringList &quorum,
+                                                           const EventStorePlan &store)
+{
+    const int port = store.zookeeperPort;
+    const ProbeResult<QString> address = findRespondingZooKeeper(run, quorum, port);
+    if (!address) {
+        const QString &connectionFailure = address.error().summary;
+        return tl::unexpected(CheckResult{
+            ProbeStatus::Skipped,
+            quorum.size() > 1 ? Text::tr("No ZooKeeper server of the quorum opens a session: %1")
+                                    .arg(connectionFailure)
+                              : connectionFailure,
+            address.error().hint});
+    }
+    return readHBaseRegistryAt(run, *address, store);
+}
+
+tl::expected<HBaseRegistry, CheckResult> readHBaseRegistryAt(ProbeRun &run, const QString &address,
+                                                             const EventStorePlan &store)
+{
+    const QString &parentZnode = store.znodeParent;
+    ZooKeeperSession session(run);
+    if (const Result<> openResult = session.open(address, store.zookeeperPort); !openResult)
+        return tl::unexpected(zooKeeperErrorResult(openResult.error(), session));
+    const auto hbaseChildZnodes = session.children(parentZnode);
+    if (!hbaseChildZnodes)
+        return tl::unexpected(zooKeeperErrorResult(hbaseChildZnodes.error(), session));
+    if (!*hbaseChildZnodes)
+        return tl::unexpected(missingParentZnodeResult(session, parentZnode, run));
+    HBaseRegistry registry;
+    Result<> readResult = readMasters(session, parentZnode, registry).and_then([&] {
+        return readRegionServers(session, parentZnode, registry);
+    });
+    if (readResult && (*hbaseChildZnodes)->contains("acl"_L1))
+        readResult = readAccessControl(session, parentZnode, registry);
+    if (!readResult)
+        return tl::unexpected(zooKeeperErrorResult(readResult.error(), session));
+    return registry;
+}
+
+} // namespace das

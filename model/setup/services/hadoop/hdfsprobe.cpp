@@ -1,0 +1,451 @@
+#include "setup/services/blocking.h"
+#include "setup/services/hadoop/namenode.h"
+#include "setup/services/probecatalog.h"
+
+#include "base/network/http.h"
+#include "setup/services/hostaddress.h"
+#include "setup/services/pings.h"
+
+#include "base/plan/hdfs.h"
+#include "base/support/text.h"
+#include "namenode.pb.h"
+
+#include <QLocale>
+#include <QUrl>
+#include <QVersionNumber>
+
+#include <optional>
+
+namespace das {
+
+namespace {
+
+constexpr const char *kHdfsClientProtocol = "org.apache.hadoop.hdfs.protocol.ClientProtocol";
+constexpr HadoopRpcMethod kFileSystemStatisticsRpcMethod{kHdfsClientProtocol, "getFsStats"};
+constexpr HadoopRpcMethod kServerDefaultsRpcMethod{kHdfsClientProtocol, "getServerDefaults"};
+constexpr HadoopRpcMethod kSafeModeRpcMethod{kHdfsClientProtocol, "setSafeMode"};
+constexpr HadoopRpcMethod kHighAvailabilityStatusMethod{"org.apache.hadoop.ha.HAServiceProtocol",
+                                                        "getServiceStatus"};
+constexpr HadoopRpcMethod kVersionRpcMethod{
+    "org.apache.hadoop.hdfs.server.protocol.NamenodeProtocol", "versionRequest"};
+constexpr HadoopRpcMethod kFileInfoRpcMethod{kHdfsClientProtocol, "getFileInfo"};
+constexpr int kSafeModeQueryAction = 3;
+/// The HDFS folder in which DAS 3.0.0 stores its indexes.
+const QString kDasSearchIndexFolder = u"/_data"_s;
+/// The test warns if less than this fraction of the HDFS capacity is free.
+constexpr double kMinFreeSpaceRatio = 0.05;
+
+struct NameNodeAddress {
+    QString host;
+    int port = 0;
+    /// False if the hdfs:// URL has no port, as in "hdfs://mycluster". In that case, "mycluster"
+    /// may not be a host, but the name of a high-availability group of NameNodes.
+    bool hasExplicitPort = true;
+};
+
+template <typename Message>
+std::optional<Message> parseReplyBody(const ProbeResult<HadoopReply> &reply)
+{
+    Message message;
+    if (!reply || reply->status != HadoopStatus::Success ||
+        !message.ParseFromArray(reply->body.constData(), int(reply->body.size())))
+        return std::nullopt;
+    return message;
+}
+
+QString formatByteSize(quint64 bytes)
+{
+    return QLocale().formattedDataSize(qint64(bytes), 1, QLocale::DataSizeIecFormat);
+}
+
+/// Sends an HTTP request and returns whether a web server responds. This detects a web port that
+/// was entered instead of the NameNode's RPC port.
+bool isWebServer(ProbeRun &run, const NameNodeAddress &target)
+{
+    ProbeSocket socket(run, target.host, target.port);
+    return socket.connectToHost() && socket.write(formatHttpRequest("GET / HTTP/1.0")) &&
+           socket.read(5) == "HTTP/" && !socket.readUntil("IPC port", 400).endsWith("IPC port");
+}
+
+/// Returns the first line of a reply's error message, without the stack trace.
+QString firstErrorLine(const HadoopReply &reply, const ProbeRun &run)
+{
+    return run.redacted(reply.message.section(u'\n', 0, 0));
+}
+
+/// Returns the connection error `fault`, or a more helpful error if the HDFS URL has one of these
+/// common mistakes:
+/// - The URL names a high-availability group of NameNodes instead of a host.
+/// - The URL has the NameNode's web port instead of its RPC port.
+ProbeError withHintAboutHdfsUrl(const ProbeError &fault, ProbeRun &run, const NameNode &nameNode,
+                                const NameNodeAddress &target)
+{
+    if (nameNode.isHostUnresolved() && !target.hasExplicitPort)
+        return {fault.summary,
+                Text::tr("If it is a nameservice, enter its NameNodes for failover")};
+    if (nameNode.isServerSilent() && isWebServer(run, target))
+        return {Text::tr("%1 is not a NameNode, but a web server")
+                    .arg(formatHostAndPort(target.host, target.port)),
+                Text::tr("Enter the port of fs.defaultFS, usually 8020 or 9000, not the web port")};
+    return fault;
+}
+
+/// Returns the error in `reply` if it would make all further NameNode calls fail too, such as
+/// "Kerberos required". Otherwise returns an empty ProbeError.
+ProbeError findFatalErrorInReply(const HadoopReply &reply, const ProbeRun &run,
+                                 const QString &server)
+{
+    constexpr int kNoSuchProtocolError = 3;
+    if (reply.failedWithException("AccessControlException"_L1) &&
+        reply.message.contains("SIMPLE authentication is not enabled"_L1))
+        return {Text::tr("%1 requires Kerberos").arg(server),
+                Text::tr("DAS does not support it. Use a cluster whose "
+                         "hadoop.security.authentication is simple")};
+    if (reply.rpcErrorCode == kNoSuchProtocolError)
+        return {Text::tr("%1 is a Hadoop server, but not a NameNode").arg(server),
+                Text::tr("Enter the host and port of fs.defaultFS in core-site.xml")};
+    if (reply.failedWithException("RetriableException"_L1))
+        return {Text::tr("%1 is still starting").arg(server), Text::tr("Test again in a minute"),
+                ProbeError::Kind::NotServing};
+    if (reply.status == HadoopStatus::Fatal)
+        return {Text::tr("%1 refuses the connection: %2").arg(server, firstErrorLine(reply, run)),
+                Text::tr("Check the NameNode's log")};
+    if (!parseReplyBody<wire::FsStats>(reply) && !reply.failedWithException("StandbyException"_L1))
+        return {Text::tr("The NameNode responds with an error: %1").arg(firstErrorLine(reply, run)),
+                Text::tr("Check the NameNode's log")};
+    return {};
+}
+
+/// Reports that the NameNode responds, together with its Hadoop version if available. A NameNode
+/// reveals its version only to the HDFS superuser.
+void reportNameNodeVersion(ProbeRun &run, NameNode &nameNode, const HadoopReply &firstReply)
+{
+    QJsonObject facts;
+    if (firstReply.serverIpcVersion != 0)
+        facts.insert(u"ipcVersion"_s, firstReply.serverIpcVersion);
+    const auto version = parseReplyBody<wire::VersionReply>(nameNode.call(kVersionRpcMethod));
+    const QString versionText =
+        version ? run.redacted(QString::fromStdString(version->info().software_version()))
+                : QString();
+    if (versionText.isEmpty())
+        return run.report(u"server"_s, ProbeStatus::Passed,
+                          Text::tr("A NameNode. Only its superuser can see the version"), {},
+                          facts);
+    facts.insert(u"version"_s, versionText);
+    // DAS needs Hadoop 2.6.0 or later (facts: event store, hdfs).
+    const bool isVersionTooOld = QVersionNumber::fromString(versionText) < QVersionNumber(2, 6);
+    run.report(u"server"_s, isVersionTooOld ? ProbeStatus::Warned : ProbeStatus::Passed,
+               Text::tr("A NameNode of Hadoop %1").arg(versionText),
+               isVersionTooOld ? Text::tr("DAS needs Hadoop 2.6.0 or later") : QString(), facts);
+}
+
+QString standbyHint()
+{
+    return Text::tr("Enter both NameNodes for failover, and make one of them active");
+}
+
+/// Returns the address of the first of `nameNodes` that is active, or an empty string.
+QString findActiveNameNode(ProbeRun &run, const QList<NameNodeAddress> &nameNodes)
+{
+    for (const NameNodeAddress &address : nameNodes) {
+        if (parseReplyBody<wire::FsStats>(
+                NameNode(run, address.host, address.port).call(kFileSystemStatisticsRpcMethod)))
+            return formatHostAndPort(address.host, address.port);
+    }
+    return {};
+}
+
+/// Reports a NameNode that is on standby or down, if one of `others` is active. Returns false, and
+/// reports nothing, in all other cases. `reply` is the NameNode's reply to a request for
+/// statistics.
+bool reportSpareNameNode(ProbeRun &run, const ProbeResult<HadoopReply> &reply,
+                         const QList<NameNodeAddress> &others)
+{
+    if (reply && !reply->failedWithException("StandbyException"_L1))
+        return false;
+    const QString active = findActiveNameNode(run, others);
+    if (active.isEmpty())
+        return false;
+    if (reply)
+        run.report(u"server"_s, ProbeStatus::Passed,
+                   Text::tr("A standby NameNode; %1 is active").arg(active));
+    else
+        run.report(u"server"_s, ProbeStatus::Warned, reply.error().summary,
+                   Text::tr("%1 works, but could not fail over to this server").arg(active));
+    run.skipRemainingChecks(Text::tr("Only the active NameNode provides this"));
+    return true;
+}
+
+/// Reports whether the NameNode is active, and returns true if it is. For a standby or observer
+/// NameNode, skips the remaining checks and returns false.
+bool checkNameNodeIsActive(ProbeRun &run, NameNode &nameNode, const HadoopReply &stats)
+{
+    static const QStringList highAvailabilityStateNames{u"initializing"_s, u"active"_s,
+                                                        u"standby"_s, u"observer"_s};
+    const auto status =
+        parseReplyBody<wire::ServiceStatus>(nameNode.call(kHighAvailabilityStatusMethod));
+    QString state = stats.failedWithException("StandbyException"_L1) ? u"standby"_s : u"active"_s;
+    // Treat the NameNode as inactive if it reports the state "standby" (2) or "observer" (3).
+    // Ignore the state "initializing" (0), which a working NameNode also reports if high
+    // availability is off.
+    if (status && status->state() > 1 && status->state() < highAvailabilityStateNames.size())
+        state = highAvailabilityStateNames.at(status->state());
+    if (state == "active"_L1) {
+        run.report(u"state"_s, ProbeStatus::Passed, Text::tr("It is the active NameNode"), {},
+                   {{u"state"_s, state}});
+        return true;
+    }
+    run.failAndSkipRemaining(
+        u"state"_s,
+        {Text::tr("The NameNode is in state %1 and does not serve files").arg(state),
+         standbyHint()},
+        Text::tr("Only the active NameNode provides this"), {{u"state"_s, state}});
+    return false;
+}
+
+ProbeResult<HadoopReply> querySafeMode(NameNode &nameNode)
+{
+    wire::SafeModeRequest request;
+    request.set_action(kSafeModeQueryAction);
+    return nameNode.call(kSafeModeRpcMethod,
+                         QByteArray::fromStdString(request.SerializeAsString()));
+}
+
+void checkSafeMode(ProbeRun &run, NameNode &nameNode)
+{
+    const ProbeResult<HadoopReply> rpcReply = querySafeMode(nameNode);
+    const auto reply = parseReplyBody<wire::SafeModeReply>(rpcReply);
+    if (!reply)
+        return run.report(u"safe-mode"_s, ProbeStatus::Skipped,
+                          rpcReply ? Text::tr("The NameNode does not provide this: %1")
+                                         .arg(firstErrorLine(*rpcReply, run))
+                                   : rpcReply.error().summary);
+    run.report(
+        u"safe-mode"_s, reply->is_on() ? ProbeStatus::Warned : ProbeStatus::Passed,
+        reply->is_on() ? Text::tr("The NameNode is in safe mode, which is read-only")
+                       : Text::tr("Safe mode is off"),
+        reply->is_on()
+            ? Text::tr("Start the nodes after it has left safe mode: hdfs dfsadmin -safemode wait")
+            : QString(),
+        {{u"safeMode"_s, reply->is_on()}});
+}
+
+CheckResult checkHdfsSpace(const wire::FsStats &stats)
+{
+    if (stats.capacity() == 0)
+        return {ProbeStatus::Failed, Text::tr("No DataNode has joined, so HDFS has no space"),
+                Text::tr("Start the DataNodes, and check their logs")};
+    if (stats.missing_blocks() > 0 || stats.corrupt_blocks() > 0)
+        return {ProbeStatus::Warned,
+                Text::tr("%1 blocks are missing, %2 are corrupt")
+                    .arg(stats.missing_blocks())
+                    .arg(stats.corrupt_blocks()),
+                Text::tr("Start the missing DataNodes, then run hdfs fsck /")};
+    const QString freeSpaceText = formatByteSize(stats.remaining());
+    const QString capacityText = formatByteSize(stats.capacity());
+    if (double(stats.remaining()) < kMinFreeSpaceRatio * double(stats.capacity()))
+        return {ProbeStatus::Warned,
+                Text::tr("Only %1 of %2 are free").arg(freeSpaceText, capacityText),
+                Text::tr("Add space to the DataNodes")};
+    return {ProbeStatus::Passed, Text::tr("%1 of %2 are free").arg(freeSpaceText, capacityText)};
+}
+
+void checkStorageCapacity(ProbeRun &run, NameNode &nameNode, const wire::FsStats &stats)
+{
+    QJsonObject facts{{u"capacity"_s, qint64(stats.capacity())},
+                      {u"used"_s, qint64(stats.used())},
+                      {u"remaining"_s, qint64(stats.remaining())}};
+    if (const auto reply =
+            parseReplyBody<wire::ServerDefaultsReply>(nameNode.call(kServerDefaultsRpcMethod))) {
+        facts.insert(u"replication"_s, qint64(reply->defaults().replication()));
+        facts.insert(u"blockSize"_s, qint64(reply->defaults().block_size()));
+    }
+    const CheckResult freeSpaceResult = checkHdfsSpace(stats);
+    run.report(u"capacity"_s, freeSpaceResult.status, freeSpaceResult.summary, freeSpaceResult.hint,
+               facts);
+}
+
+/// Checks that the user may write to /_data, where DAS 3.0.0 stores its search indexes. If that
+/// folder does not exist yet, checks the HDFS root folder instead.
+void checkWritePermission(ProbeRun &run, NameNode &nameNode)
+{
+    constexpr quint32 kOwnerWriteBit = 0200;
+    constexpr quint32 kOthersWriteBit = 0002;
+    QString path = kDasSearchIndexFolder;
+    std::optional<wire::FileStatusReply> reply;
+    for (const QString &folder : {kDasSearchIndexFolder, u"/"_s}) {
+        wire::PathRequest request;
+        request.set_path(folder.toStdString());
+        path = folder;
+        reply = parseReplyBody<wire::FileStatusReply>(nameNode.call(
+            kFileInfoRpcMethod, QByteArray::fromStdString(request.SerializeAsString())));
+        if (reply && reply->has_file())
+            break;
+    }
+    if (!reply || !reply->has_file())
+        return run.report(u"writing"_s, ProbeStatus::Skipped,
+                          Text::tr("The NameNode does not show the permissions"));
+    const QString owner = run.redacted(QString::fromStdString(reply->file().owner()));
+    const quint32 permissionBits = reply->file().permission().mode();
+    const QJsonObject facts{
+        {u"folder"_s, path}, {u"owner"_s, owner}, {u"mode"_s, qint64(permissionBits)}};
+    const QString user = NameNode::user();
+    if ((permissionBits & kOthersWriteBit) != 0 ||
+        (owner == user && (permissionBits & kOwnerWriteBit) != 0))
+        return run.report(u"writing"_s, ProbeStatus::Passed,
+                          Text::tr("%1 can write to %2").arg(user, path), {}, facts);
+    run.report(u"writing"_s, ProbeStatus::Warned,
+               Text::tr("Only %1 can write to %2, where DAS stores its indexes").arg(owner, path),
+               path == kDasSearchIndexFolder
+                   ? Text::tr("Run DAS as %1 on every node, or with HADOOP_USER_NAME=%1").arg(owner)
+                   : Text::tr("As %1, with the user who runs DAS on every node: hdfs dfs -mkdir "
+                              "/_data; hdfs dfs -chown USER /_data")
+                         .arg(owner),
+               facts);
+}
+
+/// Returns the addresses of the DataNodes that report to the NameNode, or an empty list if its web
+/// server does not list them.
+QStringList addressesOfLiveDataNodes(ProbeRun &run, const NameNodeAddress &target)
+{
+    QStringList addresses;
+    for (const int port : kNameNodeWebPorts) {
+        ProbeRun shortTimeoutRun =
+            run.withSeparateTimeout(std::chrono::milliseconds(run.remainingMs() / 3));
+        for (const DataNode &node : fetchDataNodes(shortTimeoutRun, target.host, port)) {
+            if (!node.isSilent)
+                addresses.append(node.host + u':' + QString::number(node.port));
+        }
+        if (!addresses.isEmpty())
+            break;
+    }
+    return addresses;
+}
+
+/// Checks that each DataNode accepts connections at its registered address, because the nodes
+/// exchange file data directly with the DataNodes.
+void checkDataNodesReachable(ProbeRun &run, const NameNodeAddress &target)
+{
+    const QStringList dataNodeAddresses = addressesOfLiveDataNodes(run, target);
+    if (dataNodeAddresses.isEmpty())
+        return run.report(u"data-nodes"_s, ProbeStatus::Skipped,
+                          Text::tr("Not tested: the NameNode's web pages do not list them"));
+    QStringList failureSummaries(dataNodeAddresses.size());
+    runInParallel(dataNodeAddresses.size(), [&](qsizetype i) {
+        const qsizetype colonIndex = dataNodeAddresses.at(i).lastIndexOf(u':');
+        ProbeSocket socket(run, dataNodeAddresses.at(i).left(colonIndex),
+                           dataNodeAddresses.at(i).sliced(colonIndex + 1).toInt());
+        if (!socket.connectToHost())
+            failureSummaries[i] = socket.fault(u"HDFS"_s).summary;
+    });
+    failureSummaries.removeAll(QString());
+    const QJsonObject facts{{u"dataNodes"_s, dataNodeAddresses.join(", "_L1)}};
+    if (failureSummaries.isEmpty())
+        return run.report(u"data-nodes"_s, ProbeStatus::Passed,
+                          Text::tr("Accept connections: %1").arg(dataNodeAddresses.join(", "_L1)),
+                          {}, facts);
+    run.report(u"data-nodes"_s, ProbeStatus::Failed, failureSummaries.join(", "_L1),
+               Text::tr("Open the firewall. If a DataNode joined as 127.0.0.1, correct its hosts "
+                        "file and restart it"),
+               facts);
+}
+
+void testNameNode(ProbeRun &run, const NameNodeAddress &target,
+                  const QList<NameNodeAddress> &others)
+{
+    // Give the NameNode calls 80% of the test's time limit. If they time out, the remaining time is
+    // used to check whether the user entered the NameNode's web port instead of its RPC port.
+    ProbeRun shortTimeoutRun = run.withSeparateTimeout(run.budget() * 4 / 5);
+    NameNode nameNode(shortTimeoutRun, target.host, target.port);
+    const ProbeResult<HadoopReply> stats = nameNode.call(kFileSystemStatisticsRpcMethod);
+    if (reportSpareNameNode(run, stats, others))
+        return;
+    const ProbeError fault =
+        stats ? findFatalErrorInReply(*stats, run, formatHostAndPort(target.host, target.port))
+              : withHintAboutHdfsUrl(stats.error(), run, nameNode, target);
+    if (!stats || !fault.summary.isEmpty())
+        return run.failAndSkipRemaining(u"server"_s, fault,
+                                        Text::tr("The NameNode does not respond"));
+    reportNameNodeVersion(run, nameNode, *stats);
+    if (!checkNameNodeIsActive(run, nameNode, *stats))
+        return;
+    checkSafeMode(run, nameNode);
+    checkStorageCapacity(run, nameNode,
+                         parseReplyBody<wire::FsStats>(stats).value_or(wire::FsStats()));
+    checkWritePermission(run, nameNode);
+    checkDataNodesReachable(run, target);
+}
+
+/// Returns `host`, which QUrl has converted to lower case, as the plan's host names spell it.
+QString hostAsPlanned(const QString &host, const ClusterPlan &plan)
+{
+    const auto entry = std::ranges::find(
+        plan.hosts, host, [](const HostEntry &planned) { return planned.name.toLower(); });
+    return entry == plan.hosts.end() ? host : entry->name;
+}
+
+QList<ProbeTask> createHdfsTestTasks(const ProbeInput &input)
+{
+    const EventStorePlan &store = input.plan.eventStore;
+    if (store.kind != EventStoreKind::HBase || input.profile == nullptr ||
+        !input.profile->traits.hasAnalyticsFileSystem)
+        return {};
+    QList<NameNodeAddress> nameNodes;
+    for (const QUrl &url : nameNodeUrls(store)) {
+        if (url.isValid() && url.scheme() == "hdfs"_L1 && !url.host().isEmpty() &&
+            url.path().size() <= 1)
+            nameNodes.append({hostAsPlanned(url.host(), input.plan), url.port(kDefaultNameNodePort),
+                              url.port() >= 0});
+    }
+    QList<ProbeTask> tasks;
+    for (qsizetype i = 0; i < nameNodes.size(); ++i) {
+        QList<NameNodeAddress> others = nameNodes;
+        const NameNodeAddress target = others.takeAt(i);
+        tasks.append({u"hdfs"_s,
+                      formatHostAndPort(target.host, target.port),
+                      store.nameNodes.isEmpty() ? u"eventStore/hdfs"_s : u"eventStore/nameNodes"_s,
+                      {{u"server"_s, Text::tr("Server")},
+                       {u"state"_s, Text::tr("State")},
+                       {u"safe-mode"_s, Text::tr("Safe mode")},
+                       {u"capacity"_s, Text::tr("Capacity")},
+                       {u"writing"_s, Text::tr("Writing")},
+                       {u"data-nodes"_s, Text::tr("DataNodes")}},
+                      plannedHostAddresses(input.plan),
+                      {},
+                      [target, others](ProbeRun &run) { testNameNode(run, target, others); }});
+    }
+    return tasks;
+}
+
+} // namespace
+
+Probe hdfsProbe()
+{
+    return {u"hdfs"_s, Text::tr("HDFS"), createHdfsTestTasks};
+}
+
+ProbeError pingNameNode(ProbeRun &run, const QString &host, int port)
+{
+    NameNode nameNode(run, host, port);
+    const ProbeResult<HadoopReply> reply = nameNode.call(kFileSystemStatisticsRpcMethod);
+    if (!reply)
+        return reply.error();
+    if (ProbeError error = findFatalErrorInReply(*reply, run, formatHostAndPort(host, port));
+        !error.summary.isEmpty())
+        return error;
+    const auto statistics = parseReplyBody<wire::FsStats>(reply);
+    if (!statistics)
+        return {Text::tr("The NameNode is in state %1 and does not serve files").arg("standby"_L1),
+                standbyHint(), ProbeError::Kind::Standby};
+    if (const CheckResult space = checkHdfsSpace(*statistics); space.status == ProbeStatus::Failed)
+        return {space.summary, space.hint, ProbeError::Kind::NotServing};
+    if (const auto safeMode = parseReplyBody<wire::SafeModeReply>(querySafeMode(nameNode));
+        safeMode && safeMode->is_on())
+        return {Text::tr("The NameNode is in safe mode, which is read-only"),
+                Text::tr("After a start, wait until the DataNodes have reported. If safe mode was "
+                         "entered by hand, run: hdfs dfsadmin -safemode leave"),
+                ProbeError::Kind::NotServing};
+    return {};
+}
+
+} // namespace das

@@ -1,0 +1,121 @@
+#include "setup/services/probecatalog.h"
+
+#include "base/support/text.h"
+#include "setup/services/hadoop/zookeeperhandshake.h"
+#include "setup/services/hadoop/zookeepersession.h"
+#include "setup/services/hostaddress.h"
+
+#include <QSet>
+
+namespace das {
+
+namespace {
+
+struct ZooKeeperQuorumMember {
+    QString host;
+    int port = 0;
+    /// The number of distinct servers in the ZooKeeper quorum.
+    qsizetype quorumSize = 1;
+};
+
+/// Returns a sentence that states how many servers the ZooKeeper quorum needs.
+QString describeRequiredMajority(const ZooKeeperQuorumMember &member)
+{
+    if (member.quorumSize < 2)
+        return Text::tr("It is the only server of the quorum");
+    return Text::tr("The quorum needs %1 of its %2 servers")
+        .arg(member.quorumSize / 2 + 1)
+        .arg(member.quorumSize);
+}
+
+bool checkSessionOpens(ProbeRun &run, const ZooKeeperQuorumMember &member, const QString &address)
+{
+    ZooKeeperSession session(run);
+    const Result<> openResult = session.open(address, member.port);
+    const Result<std::optional<QStringList>> rootChildren =
+        openResult ? session.children(u"/"_s) : tl::unexpected(openResult.error());
+    if (!rootChildren) {
+        run.failAndSkipRemaining(
+            u"session"_s, {rootChildren.error().message, Text::tr("Check the log of that server")},
+            Text::tr("No session"));
+        return false;
+    }
+    run.report(u"session"_s, ProbeStatus::Passed, Text::tr("Opens a session"));
+    return true;
+}
+
+void checkZooKeeperServerMode(ProbeRun &run, const ZooKeeperQuorumMember &member)
+{
+    const Result<ZooKeeperStatus> status = queryZooKeeperStatus(run, member.host, member.port);
+    if (!status || !status->isServingRequests)
+        return run.report(u"role"_s, ProbeStatus::Skipped,
+                          Text::tr("It does not respond to the command srvr"));
+    const QJsonObject facts{{u"mode"_s, status->mode}, {u"version"_s, status->version}};
+    if (member.quorumSize > 1 && status->mode == "standalone"_L1)
+        return run.report(
+            u"role"_s, ProbeStatus::Failed,
+            Text::tr("It runs standalone, without the %1 other servers").arg(member.quorumSize - 1),
+            Text::tr("Add a server line for every server to each zoo.cfg, or enter only this "
+                     "server in the plan"),
+            facts);
+    run.report(u"role"_s, ProbeStatus::Passed,
+               Text::tr("ZooKeeper %1, %2").arg(status->version, status->mode), {}, facts);
+}
+
+void testQuorumMember(ProbeRun &run, const ZooKeeperQuorumMember &member)
+{
+    const ProbeResult<QString> address = performZooKeeperHandshake(run, member.host, member.port);
+    if (!address) {
+        ProbeError fault = address.error();
+        if (!fault.hint.isEmpty())
+            fault.hint.prepend(describeRequiredMajority(member) + u". "_s);
+        return run.failAndSkipRemaining(u"server"_s, fault,
+                                        Text::tr("The server does not respond"));
+    }
+    run.report(u"server"_s, ProbeStatus::Passed, Text::tr("A ZooKeeper server"), {},
+               {{u"address"_s, *address}});
+    if (checkSessionOpens(run, member, *address))
+        checkZooKeeperServerMode(run, member);
+}
+
+/// Returns the number of different ZooKeeper servers among the host names in `quorum`. Two names
+/// count as one server if `addressByHostName` maps them to the same IP address.
+qsizetype countDistinctServers(const QStringList &quorum,
+                               const QMap<QString, QString> &addressByHostName)
+{
+    QSet<QString> addresses;
+    for (const QString &host : quorum)
+        addresses.insert(addressByHostName.value(host, host));
+    return addresses.size();
+}
+
+QList<ProbeTask> createZooKeeperTestTasks(const ProbeInput &input)
+{
+    const EventStorePlan &store = input.plan.eventStore;
+    const QStringList quorum = zooKeeperQuorumHosts(store);
+    const QMap<QString, QString> addressByHostName = plannedHostAddresses(input.plan);
+    const qsizetype quorumSize = countDistinctServers(quorum, addressByHostName);
+    QList<ProbeTask> tasks;
+    for (const QString &host : quorum) {
+        const ZooKeeperQuorumMember member{host, store.zookeeperPort, quorumSize};
+        tasks.append({u"zookeeper"_s,
+                      formatHostAndPort(host, member.port),
+                      u"eventStore/zookeeperQuorum"_s,
+                      {{u"server"_s, Text::tr("Server")},
+                       {u"session"_s, Text::tr("Session")},
+                       {u"role"_s, Text::tr("Role")}},
+                      addressByHostName,
+                      {},
+                      [member](ProbeRun &run) { testQuorumMember(run, member); }});
+    }
+    return tasks;
+}
+
+} // namespace
+
+Probe zooKeeperProbe()
+{
+    return {u"zookeeper"_s, Text::tr("ZooKeeper"), createZooKeeperTestTasks};
+}
+
+} // namespace das

@@ -1,0 +1,97 @@
+#include "setup/services/mysql/mysqltls.h"
+
+#include "base/pack/jars.h"
+#include "setup/rules/ruletools.h"
+#include "setup/services/databases/databasetls.h"
+
+#include <QUrl>
+
+namespace das {
+
+namespace {
+
+/// Returns the file of trusted certificates that the URL parameters name for Connector/J or for
+/// MariaDB's driver, or an empty string.
+QString mySqlTrustFile(const QString &urlOptions)
+{
+    for (const QString &name :
+         {u"trustCertificateKeyStoreUrl"_s, u"serverSslCert"_s, u"trustStore"_s}) {
+        const QString value = QUrl::fromPercentEncoding(urlOption(urlOptions, name).toUtf8());
+        if (!value.isEmpty())
+            return value.startsWith("file:"_L1) ? QUrl(value).toLocalFile() : value;
+    }
+    return {};
+}
+
+} // namespace
+
+TlsMode mySqlTlsMode(const QString &urlOptions, bool isConnectorJ5)
+{
+    const auto isOn = [&urlOptions](const QString &name) {
+        const QString value = urlOption(urlOptions, name).toLower();
+        return value == "true"_L1 || value == "yes"_L1;
+    };
+    const auto isOff = [&urlOptions](const QString &name) {
+        const QString value = urlOption(urlOptions, name).toLower();
+        return value == "false"_L1 || value == "no"_L1;
+    };
+    const QString sslMode = urlOption(urlOptions, u"sslMode"_s).toUpper();
+    // The sslMode parameter of Connector/J 8 takes precedence over the older TLS parameters.
+    if (!sslMode.isEmpty()) {
+        const bool verifies = sslMode.startsWith("VERIFY"_L1);
+        return {sslMode == "DISABLED"_L1    ? TlsMode::Policy::NeverEncrypt
+                : sslMode == "PREFERRED"_L1 ? TlsMode::Policy::EncryptIfOffered
+                                            : TlsMode::Policy::AlwaysEncrypt,
+                true, verifies, verifies && !sslMode.endsWith("CA"_L1), mySqlTrustFile(urlOptions)};
+    }
+    if (isOff(u"useSSL"_s))
+        return {TlsMode::Policy::NeverEncrypt, true, false};
+    const bool isUseSslSet = !urlOption(urlOptions, u"useSSL"_s).isEmpty();
+    const bool isVerificationOn = isOn(u"verifyServerCertificate"_s);
+    const bool isVerificationOff =
+        isOff(u"verifyServerCertificate"_s) || isOn(u"trustServerCertificate"_s);
+    const bool isTlsRequired = isOn(u"requireSSL"_s) || isVerificationOn;
+    return {isTlsRequired ? TlsMode::Policy::AlwaysEncrypt : TlsMode::Policy::EncryptIfOffered,
+            isUseSslSet || isTlsRequired,
+            isVerificationOn || (isConnectorJ5 && isUseSslSet && !isVerificationOff), false,
+            mySqlTrustFile(urlOptions)};
+}
+
+TlsMode mySqlTlsModeOfServer(const ProbeInput &input)
+{
+    const DatabaseConnection &mysql = input.plan.connection();
+    const bool isConnectorJ5 = usesConnectorJ5(mysql);
+    const bool isMariaDbDriver = mysql.driverClass.startsWith("org.mariadb."_L1);
+    return strictestTlsMode(mysql, plannedDatasources(input), [&](const QString &urlOptions) {
+        TlsMode mode = mySqlTlsMode(urlOptions, isConnectorJ5);
+        // For MariaDB's driver, useSSL=true means the same as sslMode=verify-full.
+        if (isMariaDbDriver && mode.checksCertificate &&
+            urlOption(urlOptions, u"sslMode"_s).isEmpty()) {
+            mode.policy = TlsMode::Policy::AlwaysEncrypt;
+            mode.checksHostName =
+                urlOption(urlOptions, u"disableSslHostnameVerification"_s) != "true"_L1;
+        }
+        return mode;
+    });
+}
+
+bool usesConnectorJ5(const DatabaseConnection &mysql)
+{
+    return !identifyJar(mysql.driverJar).isConnectorJ8OrLater() &&
+           mysql.driverClass != "com.mysql.cj.jdbc.Driver"_L1;
+}
+
+bool usesTls(const DatabaseConnection &mysql, const MySqlGreeting &greeting)
+{
+    const TlsMode tlsMode = mySqlTlsMode(mysql.urlOptions);
+    if (!greeting.offersTls || tlsMode.policy == TlsMode::Policy::NeverEncrypt)
+        return false;
+    if (tlsMode.isSetInUrl || !usesConnectorJ5(mysql))
+        return true;
+    const QVersionNumber serverVersion = greeting.version.versionSeenByDriver();
+    return serverVersion >= QVersionNumber(5, 7, 6) ||
+           (serverVersion >= QVersionNumber(5, 6, 26) && serverVersion < QVersionNumber(5, 7)) ||
+           (serverVersion >= QVersionNumber(5, 5, 45) && serverVersion < QVersionNumber(5, 6));
+}
+
+} // namespace das

@@ -1,0 +1,295 @@
+#include "base/support/text.h"
+#include "setup/services/databases/administrator.h"
+#include "setup/services/databases/databaseclient.h"
+#include "setup/services/databases/databasetls.h"
+#include "setup/services/databases/nodedrivers.h"
+#include "setup/services/jdbc/jdbcclient.h"
+#include "setup/services/postgresql/postgrescreation.h"
+#include "setup/services/postgresql/postgresreader.h"
+#include "setup/services/postgresql/postgresrelay.h"
+#include "setup/services/postgresql/postgreswrites.h"
+
+#include <QJsonArray>
+
+namespace das {
+
+namespace {
+
+/// The maximum number of datasources to inspect. Each node has its own registry database, so a
+/// large cluster can have hundreds of datasources.
+constexpr qsizetype kMaxInspectedDatasources = 50;
+
+/// Reports whether the server responded and whether the connection is encrypted. If either check
+/// fails, skips the remaining checks and returns false.
+bool checkReachabilityAndTls(ProbeRun &run, const DatabaseConnection &server,
+                             const PostgresHandshakeResult &handshake)
+{
+    const PostgresHandshake &handshakeDetails =
+        handshake ? *handshake : handshake.error().handshake;
+    if (!handshake && handshake.error().check == kServerCheckId) {
+        run.failAndSkipRemaining(kServerCheckId, handshake.error().fault,
+                                 Text::tr("Requires the server"));
+        return false;
+    }
+    run.report(kServerCheckId, ProbeStatus::Passed,
+               Text::tr("%1 responds: %2").arg(databaseHostAndPort(server), server.type->title), {},
+               {{u"product"_s, server.type->title}});
+    if (!handshake && handshake.error().check == kTlsCheckId) {
+        run.failAndSkipRemaining(kTlsCheckId, handshake.error().fault,
+                                 Text::tr("Requires the encryption"));
+        return false;
+    }
+    const TlsMode &tlsMode = handshakeDetails.tlsMode;
+    const QJsonObject facts{{u"offered"_s, handshakeDetails.offersTls},
+                            {u"used"_s, !handshakeDetails.tlsVersion.isEmpty()},
+                            {u"version"_s, handshakeDetails.tlsVersion}};
+    if (tlsMode.policy == TlsMode::Policy::NeverEncrypt)
+        reportUnencryptedConnection(run, Text::tr("The URL parameters turn off encryption"), facts);
+    else if (handshakeDetails.tlsVersion.isEmpty())
+        reportUnencryptedConnection(run, {}, facts);
+    else
+        reportEncryptedConnection(run, tlsMode, handshakeDetails.tlsVersion, facts);
+    return true;
+}
+
+/// The sign-ins to attempt, one per database user. A user whose handshake has failed gets an error
+/// instead of an attempt.
+struct SignInAttempts {
+    /// One session for each user whose handshake succeeded.
+    QList<SqlSession> sessions;
+    /// One error for each user who cannot sign in.
+    QList<ProbeError> failures;
+    bool needsScram = false;
+};
+
+/// Asks the server which authentication method each database user needs, and stores the answers in
+/// `combinedHandshake`. Returns the sessions with which the users can then sign in.
+SignInAttempts prepareSignInAttempts(ProbeRun &run, const ProbeInput &input,
+                                     const PostgresHandshakeResult &mainUserHandshake,
+                                     const QList<PlannedDatasource> &datasources,
+                                     PostgresHandshake &combinedHandshake)
+{
+    SignInAttempts signInAttempts;
+    QStringList attemptedUsers;
+    const auto addSignInAttempt = [&](const PostgresHandshakeResult &handshake, const QString &user,
+                                      const QString &password) {
+        attemptedUsers.append(user);
+        if (!handshake)
+            return signInAttempts.failures.append(handshake.error().fault);
+        signInAttempts.sessions.append({handshake->database, user, password,
+                                        buildServerInfoQueries(datasources),
+                                        handshake->fallbackDatabase});
+        combinedHandshake.authMethodByUser.insert(handshake->authMethodByUser);
+        signInAttempts.needsScram = signInAttempts.needsScram ||
+                                    handshake->greeting.authMethod == PostgresAuthMethod::Scram;
+    };
+    addSignInAttempt(mainUserHandshake, input.plan.connection().user, mainDatabasePassword(input));
+    for (const PlannedDatasource &datasource : datasources) {
+        if (!attemptedUsers.contains(datasource.user))
+            addSignInAttempt(performPostgresHandshake(run, input.plan.connection(), datasources,
+                                                      datasource.user),
+                             datasource.user, datasource.password);
+    }
+    return signInAttempts;
+}
+
+/// Signs in as each user and reports the outcome to `run`. Returns false if no user could sign in.
+bool signIn(ProbeRun &run, const ProbeInput &input, const PostgresHandshake &handshake,
+            SignInAttempts &signInAttempts, PostgresServer &server)
+{
+    const DatabaseConnection &connection = input.plan.connection();
+    const auto reply = runPostgresSessions(run, connection, handshake, signInAttempts.sessions);
+    if (!reply || !reply->hasDriver) {
+        run.report(kSignInCheckId, ProbeStatus::Warned,
+                   Text::tr("User and databases were not tested"),
+                   reply ? missingPostgresDriverHint() : reply.error().text());
+        return false;
+    }
+    for (qsizetype i = 0; i < signInAttempts.sessions.size(); ++i) {
+        const SqlSession &session = signInAttempts.sessions[i];
+        if (const auto fault =
+                findPostgresSessionError(run, connection, session, reply->sessionResults[i]))
+            signInAttempts.failures.append(*fault);
+        else
+            parseServerInfo(server, session.user, reply->sessionResults[i]);
+    }
+    const QStringList signedInUsers = server.users.keys();
+    const ProbeError fault = signInAttempts.failures.value(
+        0, {Text::tr("%1 signed in").arg(abbreviatedList(signedInUsers)), {}});
+    run.report(kSignInCheckId,
+               signInAttempts.failures.isEmpty() ? ProbeStatus::Passed : ProbeStatus::Failed,
+               fault.summary, fault.hint,
+               {{u"version"_s, run.redacted(server.version)},
+                {u"accounts"_s, QJsonArray::fromStringList(signedInUsers)}});
+    return !signedInUsers.isEmpty();
+}
+
+/// Reads the schema and the privileges of each datasource, signed in as the datasource's user.
+void inspectDatasources(ProbeRun &run, const ProbeInput &input, const PostgresHandshake &handshake,
+                        PostgresServer &server)
+{
+    QList<SqlSession> sessions;
+    QList<PostgresDatasource *> datasourcesToInspect;
+    for (PostgresDatasource &datasource : server.datasources) {
+        if (sessions.size() == kMaxInspectedDatasources ||
+            !server.databases.contains(datasource.database) ||
+            !server.users.contains(datasource.user))
+            continue;
+        sessions.append({datasource.database,
+                         datasource.user,
+                         datasource.password,
+                         {schemaInfoQuery(datasource)}});
+        datasourcesToInspect.append(&datasource);
+    }
+    if (sessions.isEmpty())
+        return;
+    const auto reply = runPostgresSessions(run, input.plan.connection(), handshake, sessions);
+    for (qsizetype i = 0; i < datasourcesToInspect.size(); ++i) {
+        const SqlSessionResult sessionResult =
+            reply ? reply->sessionResults[i] : SqlSessionResult{{}, reply.error().text(), {}};
+        datasourcesToInspect[i]->inspectedSchema = parseSchemaInfo(sessionResult);
+        datasourcesToInspect[i]->fault =
+            findPostgresSessionError(run, input.plan.connection(), sessions[i], sessionResult)
+                .value_or(ProbeError());
+    }
+}
+
+/// Returns the row of administratorQuery(), or an empty list if there is none or it cannot be read.
+QStringList queryAdministrator(ProbeRun &run, const ProbeInput &input,
+                               const PostgresHandshake &handshake, const PostgresServer &server)
+{
+    const DatabaseConnection &connection = input.plan.connection();
+    for (const PostgresDatasource &datasource : server.datasources) {
+        const std::optional<PostgresSchema> &schema = datasource.inspectedSchema;
+        if (datasource.purpose != "users"_L1 || !schema || schema->tableCount == 0)
+            continue;
+        const SqlSession session{
+            datasource.database,
+            datasource.user,
+            datasource.password,
+            {administratorQuery(quotedIdentifier(*connection.type, schema->name))}};
+        if (const auto reply = runPostgresSessions(run, connection, handshake, {session}))
+            return reply->sessionResults.value(0).rowsPerStatement.value(0).value(0);
+    }
+    return {};
+}
+
+/// Returns a copy of `input` whose only datasource is in the database `name`.
+ProbeInput inputForSingleDatabase(ProbeInput input, const QString &name)
+{
+    input.plan.nodes.clear();
+    input.plan.databases = {};
+    input.plan.databases.users.name = name;
+    input.secrets = {{kDatabasePasswordName, mainDatabasePassword(input)}};
+    return input;
+}
+
+CheckResult testJdbcDriver(ProbeRun &run, const ProbeInput &input,
+                           const PostgresHandshake &handshake, bool needsScram,
+                           const QStringList &missingDatabaseNames)
+{
+    CheckResult result = checkJdbcDriver(input, needsScram);
+    if (result.status == ProbeStatus::Failed || input.isSpareHost) // The driver refuses a standby.
+        return result;
+    if (const std::optional<CheckResult> refusal =
+            findRefusedStartupParameter(run, input, handshake))
+        result = combineIssues({*refusal}, {}, {}, result.facts);
+    if (result.status == ProbeStatus::Failed)
+        return result;
+    // The driver verifies the certificate itself. On this computer it would reject a correct one if
+    // it lacks the file that DAS Setup has used, or if it gets an IP address for the host name.
+    const TlsMode &tlsMode = handshake.tlsMode;
+    if (tlsMode.checksCertificate &&
+        (tlsMode.trustFile.isEmpty() || trustFileOnThisComputer(tlsMode) != tlsMode.trustFile ||
+         run.task().hosts.contains(input.plan.connection().host)))
+        return result;
+    // On an unencrypted connection, a malicious server could obtain the password by requesting a
+    // weaker authentication method. The JDBC driver therefore connects through a local proxy (the
+    // relay) that blocks such requests.
+    const std::unique_ptr<Relay> relay =
+        handshake.tlsVersion.isEmpty() ? startPostgresRelay(handshake, input.plan.connection().port)
+                                       : nullptr;
+    const int relayPort = relay ? relay->port() : 0;
+    std::optional<CheckResult> jdbcResult =
+        testWithJdbcDriver(run, input, missingDatabaseNames, relayPort);
+    if (!jdbcResult) {
+        // None of the planned databases exists yet, so test the JDBC driver on the default database
+        // (usually "postgres"). Only a failure is reported, because a success would not prove that
+        // the driver can connect to the planned databases.
+        jdbcResult = testWithJdbcDriver(run, inputForSingleDatabase(input, handshake.database), {},
+                                        relayPort);
+        if (jdbcResult && jdbcResult->status != ProbeStatus::Failed)
+            return result;
+    }
+    // A timeout of the JDBC test is ignored. The server responded to the earlier checks, so Java
+    // was probably just slow to start.
+    return jdbcResult && run.remainingMs() > 0 ? *jdbcResult : result;
+}
+
+void testPostgres(ProbeRun &run, const ProbeInput &input)
+{
+    const DatabaseConnection &connection = input.plan.connection();
+    PostgresServer server;
+    const QList<PlannedDatasource> datasources = plannedDatasources(input);
+    for (const PlannedDatasource &datasource : datasources)
+        server.datasources.append({datasource});
+    const PostgresHandshakeResult mainUserHandshake =
+        performPostgresHandshake(run, connection, datasources, connection.user);
+    if (!checkReachabilityAndTls(run, connection, mainUserHandshake))
+        return;
+    PostgresHandshake handshake =
+        mainUserHandshake ? *mainUserHandshake : mainUserHandshake.error().handshake;
+    SignInAttempts signInAttempts =
+        prepareSignInAttempts(run, input, mainUserHandshake, datasources, handshake);
+    QStringList missingDatabaseNames;
+    if (signIn(run, input, handshake, signInAttempts, server)) {
+        inspectDatasources(run, input, handshake, server);
+        const CheckResult databasesResult = checkDatabasesExist(input, server);
+        missingDatabaseNames = databasesResult.facts[u"missing"_s].toVariant().toStringList();
+        reportResult(run, u"databases"_s,
+                     withAdministrator(databasesResult, input,
+                                       queryAdministrator(run, input, handshake, server)));
+        reportResult(run, u"rights"_s, checkPrivileges(server));
+        reportResult(run, u"encoding"_s, checkCharacterSets(server));
+        testWritesAndPreparedStatements(run, input, handshake, server);
+        reportResult(run, u"settings"_s, checkServerSettings(input, server));
+        reportResult(run, u"connections"_s, checkConnectionLimits(input, server));
+    }
+    if (signInAttempts.failures.isEmpty())
+        reportResult(run, u"driver"_s, judgeNodeDrivers(input, [&](const ProbeInput &withDriver) {
+                         return testJdbcDriver(run, withDriver, handshake,
+                                               signInAttempts.needsScram, missingDatabaseNames);
+                     }));
+    run.skipRemainingChecks(Text::tr("Requires the sign-in"));
+}
+
+ProbeResult<bool> isPostgresPrimary(ProbeRun &run, const ProbeInput &input)
+{
+    const DatabaseConnection &connection = input.plan.connection();
+    const PostgresHandshakeResult handshake =
+        performPostgresHandshake(run, connection, plannedDatasources(input), connection.user);
+    if (!handshake)
+        return tl::unexpected(handshake.error().fault);
+    const SqlSession session{handshake->database,
+                             connection.user,
+                             mainDatabasePassword(input),
+                             {u"SHOW transaction_read_only"_s},
+                             handshake->fallbackDatabase};
+    const auto reply = runPostgresSessions(run, connection, *handshake, {session});
+    if (!reply || !reply->hasDriver)
+        return tl::unexpected(
+            ProbeError{reply ? missingPostgresDriverHint() : reply.error().text()});
+    const SqlSessionResult &result = reply->sessionResults.first();
+    if (const auto fault = findPostgresSessionError(run, connection, session, result))
+        return tl::unexpected(*fault);
+    return result.rowsPerStatement.value(0).value(0).value(0) == "off"_L1;
+}
+
+} // namespace
+
+DatabaseClient postgresClient()
+{
+    return {{}, testPostgres, createPostgresDatabases, createPostgresTables, isPostgresPrimary};
+}
+
+} // namespace das

@@ -1,0 +1,132 @@
+#include "setup/services/probe.h"
+
+#include "base/plan/hostnames.h"
+#include "base/support/text.h"
+
+#include <QLocale>
+
+#include <algorithm>
+
+namespace das {
+
+QString probeStatusName(ProbeStatus status)
+{
+    switch (status) {
+    case ProbeStatus::Passed:
+        return u"passed"_s;
+    case ProbeStatus::Warned:
+        return u"warned"_s;
+    case ProbeStatus::Failed:
+        return u"failed"_s;
+    case ProbeStatus::Skipped:
+        break;
+    }
+    return u"skipped"_s;
+}
+
+ProbeRun::ProbeRun(ProbeTask task, std::chrono::milliseconds budget, ReportCallback onReport,
+                   CancelCheck isCancelled)
+    : m_task(std::move(task)),
+      m_timeBudget(budget),
+      m_onReport(std::move(onReport)),
+      m_isCancelled(std::move(isCancelled))
+{
+    m_elapsedTimer.start();
+}
+
+ProbeRun ProbeRun::withSeparateTimeout(std::chrono::milliseconds budget) const
+{
+    return {m_task, budget, {}, [this] { return isCancelled(); }};
+}
+
+int ProbeRun::remainingMs() const
+{
+    if (isCancelled())
+        return 0;
+    return int(std::max<qint64>(0, m_timeBudget.count() - m_elapsedTimer.elapsed()));
+}
+
+bool ProbeRun::waitUntil(const std::function<bool(int timeoutMs)> &waitOnce) const
+{
+    // The wait is split into intervals of this length, so that a timeout or cancellation is noticed
+    // promptly.
+    constexpr int kPollIntervalMs = 50;
+    while (const int timeLeftMs = remainingMs()) {
+        if (waitOnce(std::min(kPollIntervalMs, timeLeftMs)))
+            return true;
+    }
+    return false;
+}
+
+void ProbeRun::report(const QString &check, ProbeStatus status, const QString &summary,
+                      const QString &hint, const QJsonObject &facts)
+{
+    const auto declaredCheck = std::ranges::find(m_task.checks, check, &ProbeCheck::id);
+    Q_ASSERT(declaredCheck != m_task.checks.cend());
+    const qint64 elapsedMs = m_elapsedTimer.elapsed();
+    const std::chrono::milliseconds duration(elapsedMs - m_elapsedMsAtLastReport);
+    m_elapsedMsAtLastReport = elapsedMs;
+    m_reportedCheckIds.append(check);
+    if (m_onReport)
+        m_onReport({m_task.probe, check, declaredCheck->title, m_task.target, m_task.where, status,
+                    summary, hint, facts, duration});
+}
+
+void ProbeRun::skipRemainingChecks(const QString &skipReason)
+{
+    const QStringList previouslyReportedIds = m_reportedCheckIds;
+    for (const ProbeCheck &check : std::as_const(m_task.checks)) {
+        if (!previouslyReportedIds.contains(check.id))
+            report(check.id, ProbeStatus::Skipped, skipReason);
+    }
+}
+
+void ProbeRun::failAndSkipRemaining(const QString &check, const ProbeError &fault,
+                                    const QString &skipReason, const QJsonObject &facts)
+{
+    report(check, ProbeStatus::Failed, fault.summary, fault.hint, facts);
+    skipRemainingChecks(skipReason);
+}
+
+QString ProbeRun::redacted(const QString &externalText) const
+{
+    constexpr qsizetype kMaxDisplayedTextLength = 200;
+    QString text = externalText;
+    for (const QString &secret : m_task.secrets) {
+        if (!secret.isEmpty())
+            text.replace(secret, u"••••••••"_s);
+    }
+    std::ranges::replace_if(
+        text,
+        [](QChar c) {
+            return c.category() == QChar::Other_Control || c.category() == QChar::Other_Format;
+        },
+        u' ');
+    text = text.simplified();
+    return text.size() > kMaxDisplayedTextLength ? text.first(kMaxDisplayedTextLength - 1) + u'…'
+                                                 : text;
+}
+
+QMap<QString, QString> plannedHostAddresses(const ClusterPlan &plan)
+{
+    QMap<QString, QString> hosts;
+    const QSet<QString> balancerNames = loadBalancerNames(plan);
+    for (const NodePlan &node : plan.nodes) {
+        for (const QString &name : {node.hostName, node.managementHostName}) {
+            if (!name.isEmpty() && !node.ip.isEmpty() && !balancerNames.contains(name.toLower()))
+                hosts.insert(name, node.ip);
+        }
+    }
+    for (const HostEntry &entry : plan.hosts) {
+        if (!entry.name.isEmpty() && !entry.address.isEmpty())
+            hosts.insert(entry.name, entry.address);
+    }
+    return hosts;
+}
+
+QString formatSeconds(std::chrono::milliseconds duration)
+{
+    return Text::tr("%1 s").arg(QLocale().toString(double(duration.count()) / 1000, 'g', 3));
+}
+
+} // namespace das

@@ -1,0 +1,198 @@
+#pragma once
+
+/// \file
+/// Declares the building blocks of the connection tests, which the code calls probes.
+///
+/// A Probe turns a plan into one ProbeTask per server or host name. A task performs several checks
+/// and reports each result through a ProbeRun. `das-setup test` and the wizard's connection tests
+/// run the tasks with ProbeRunner.
+
+#include "base/plan/clusterplan.h"
+#include "base/plan/secrets.h"
+#include "base/profile/productprofile.h"
+#include "base/support/progresscallbacks.h"
+#include "base/support/result.h"
+
+#include <QElapsedTimer>
+#include <QJsonObject>
+#include <QMap>
+#include <QString>
+#include <QStringList>
+
+#include <chrono>
+#include <functional>
+
+namespace das {
+
+enum class ProbeStatus : quint8 { Passed, Warned, Failed, Skipped };
+/// Returns the untranslated name of a status: "passed", "warned", "failed" or "skipped".
+QString probeStatusName(ProbeStatus status);
+
+/// The name of the connection test for database servers of every type.
+inline constexpr QLatin1StringView kDatabaseProbeName{"databases"};
+
+/// The result of one check of a connection test, ready for display. It never contains a password.
+struct ProbeReport {
+    /// The name of the connection test, such as "hbase".
+    QString probe;
+    /// The ID of the check, such as "sign-in".
+    QString check;
+    /// The translated title of the check, such as "Sign-in".
+    QString title;
+    /// The server or host name that was tested, such as "192.0.2.53:3306".
+    QString target;
+    /// The path of the plan setting that contains the tested address, such as "eventStore/hdfs".
+    QString where;
+    ProbeStatus status = ProbeStatus::Skipped;
+    /// One sentence that describes the result.
+    QString summary;
+    /// Advice for the user. Empty if no action is needed.
+    QString hint;
+    /// Machine-readable details about the target, such as its version.
+    QJsonObject facts;
+    /// The time that the check took.
+    std::chrono::milliseconds duration{};
+};
+
+/// The outcome of one step of a connection test: its status, a message, advice for the user, and
+/// machine-readable details.
+struct CheckResult {
+    ProbeStatus status = ProbeStatus::Passed;
+    QString summary;
+    QString hint = {};
+    QJsonObject facts = {};
+};
+
+/// A translated description of a failure, and a hint on how to fix it.
+struct ProbeError {
+    enum class Kind : quint8 {
+        Other,
+        Unreachable, ///< This client got no connection. Another client might get one.
+        NotServing,  ///< The server itself has responded that it cannot do its work.
+        Standby,     ///< The server has responded that it waits to take over from another one.
+    };
+
+    QString summary;
+    QString hint = {};
+    Kind kind = Kind::Other;
+};
+/// The value that a request to a server produced, or the ProbeError that explains its failure.
+template <typename T>
+using ProbeResult = tl::expected<T, ProbeError>;
+
+/// The ID and title of one step of a connection test, such as the sign-in.
+struct ProbeCheck {
+    /// The untranslated ID of the check, such as "sign-in".
+    QString id;
+    /// The translated title of the check, such as "Sign-in".
+    QString title;
+};
+
+class ProbeRun;
+
+/// The connection test of one server or host name. Tasks are independent and run in parallel.
+struct ProbeTask {
+    /// The name of the connection test, such as "hbase".
+    QString probe;
+    /// The server (host:port) or host name to test.
+    QString target;
+    /// The path of the plan setting that contains the tested address, such as "eventStore/hdfs".
+    QString where;
+    /// The checks of the task, in the order in which they are performed.
+    QList<ProbeCheck> checks;
+    /// The IP addresses that the plan assigns, keyed by host name.
+    QMap<QString, QString> hosts;
+    /// The passwords that must be masked in the reports of this connection test.
+    QStringList secrets;
+    /// The function that performs the checks. It blocks until they are done or the task times out.
+    std::function<void(ProbeRun &)> run;
+    /// If it is not 0, all connections of the task go to this port of a Tunnel on 127.0.0.1.
+    int tunnelPort = 0;
+};
+
+/// The input of a connection test: the cluster plan, the description of its WSO2 product, and the
+/// passwords.
+struct ProbeInput {
+    ClusterPlan plan;
+    /// The profile of the plan's product, or nullptr if the product is unknown.
+    const ProductProfile *profile = nullptr;
+    Secrets secrets;
+    /// For the test of one database host, all hosts of its connection, such as "db1,db2:3307".
+    QString hostList = {};
+    /// True if the driver would use another host of that list now, and that host accepts writes.
+    bool isSpareHost = false;
+    /// The paths of the JDBC drivers that the nodes will load, by DatabaseType::name. An empty path
+    /// stands for a node without a known driver. See withNodeDrivers().
+    QMap<QString, QStringList> driversByType = {};
+};
+
+/// One kind of connection test, such as the HBase test. To add a new kind, declare a factory
+/// function in probecatalog.h and add it to the list in probeCatalog().
+struct Probe {
+    /// The name that `das-setup test --only` accepts, such as "hbase".
+    QString name;
+    /// The translated title, such as "HBase".
+    QString title;
+    /// Returns one task per server or host name to test. Returns an empty list if the plan does not
+    /// use the service or gives no address for it.
+    QList<ProbeTask> (*tasks)(const ProbeInput &input) = nullptr;
+};
+
+/// Tracks the timeout and cancellation of one running connection test, and passes the test's
+/// results to a callback. Use it only in the thread that runs the test.
+class ProbeRun {
+public:
+    using ReportCallback = std::function<void(const ProbeReport &)>;
+
+    /// Creates a run whose timeout starts counting now. If `onReport` is empty, the reports are
+    /// discarded.
+    ProbeRun(ProbeTask task, std::chrono::milliseconds budget, ReportCallback onReport,
+             CancelCheck isCancelled = {});
+
+    /// Returns a child ProbeRun with its own timeout, to limit the duration of a single step.
+    /// Reports made to the child are discarded. Cancelling the parent cancels the child. The child
+    /// must not outlive the parent.
+    ProbeRun withSeparateTimeout(std::chrono::milliseconds budget) const;
+
+    std::chrono::milliseconds budget() const { return m_timeBudget; }
+    /// Returns the remaining time budget in milliseconds, or 0 if it has expired or the run was
+    /// cancelled.
+    int remainingMs() const;
+    bool isCancelled() const { return m_isCancelled && m_isCancelled(); }
+    /// Calls `waitOnce` repeatedly until it returns true. `waitOnce` may block for the `timeoutMs`
+    /// that it receives. Returns false if the connection test times out or is cancelled first.
+    bool waitUntil(const std::function<bool(int timeoutMs)> &waitOnce) const;
+    const ProbeTask &task() const { return m_task; }
+
+    /// Reports the result of the check with the ID `check`. The time since the previous report is
+    /// recorded as the check's duration.
+    void report(const QString &check, ProbeStatus status, const QString &summary,
+                const QString &hint = {}, const QJsonObject &facts = {});
+    /// Reports every check that has no report yet as skipped, with `skipReason` as the summary.
+    void skipRemainingChecks(const QString &skipReason);
+    /// Reports `check` as failed, and all remaining checks as skipped with `skipReason`.
+    void failAndSkipRemaining(const QString &check, const ProbeError &fault,
+                              const QString &skipReason, const QJsonObject &facts = {});
+
+    /// Makes text from a server or library safe for a report: masks the task's passwords, removes
+    /// control characters, and shortens the text to one line of at most 200 characters.
+    QString redacted(const QString &externalText) const;
+
+private:
+    ProbeTask m_task;
+    std::chrono::milliseconds m_timeBudget;
+    ReportCallback m_onReport;
+    CancelCheck m_isCancelled;
+    QElapsedTimer m_elapsedTimer;
+    qint64 m_elapsedMsAtLastReport = 0;
+    QStringList m_reportedCheckIds;
+};
+
+/// Returns all IP addresses given in the plan, keyed by host name. They come from the nodes and
+/// from the plan's list of /etc/hosts entries.
+QMap<QString, QString> plannedHostAddresses(const ClusterPlan &plan);
+
+/// Formats a duration in seconds for display, such as "1.5 s".
+QString formatSeconds(std::chrono::milliseconds duration);
+
+} // namespace das

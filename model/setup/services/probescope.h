@@ -1,0 +1,30 @@
+#pragma once
+
+/// \file
+/// Determines which settings each connection test depends on, so that the wizard can mark a test
+/// result as outdated when the user changes one of those settings.
+
+#include "setup/services/probe.h"
+
+namespace das {
+
+/// A copy of only those plan settings and passwords that one connection test depends on. The test's
+/// results stay valid as long as this copy is unchanged.
+struct ProbeScope {
+    ClusterPlan plan;
+    Secrets secrets;
+    /// The planned IP addresses of the hosts that the test connects to, keyed by host name.
+    QMap<QString, QString> addresses;
+
+    bool operator==(const ProbeScope &) const = default;
+};
+
+/// Returns the plan settings and passwords on which the connection test named `probe` depends.
+/// Returns all of them for an unknown name.
+ProbeScope probeScope(const QString &probe, const ProbeInput &input);
+
+/// Returns the name of the first password that the given connection test needs but that has not
+/// been provided. Returns an empty string if no password is missing.
+QString firstMissingPasswordName(const QString &probe, const ProbeInput &input);
+
+} // namespace das

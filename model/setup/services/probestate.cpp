@@ -1,0 +1,183 @@
+#include "setup/services/probestate.h"
+
+#include <QRegularExpression>
+
+#include <algorithm>
+
+namespace das {
+
+namespace {
+
+StatusMark toDiagramStatusMark(ProbeStatus status)
+{
+    switch (status) {
+    case ProbeStatus::Skipped:
+        return StatusMark::Unknown;
+    case ProbeStatus::Passed:
+        return StatusMark::Passed;
+    case ProbeStatus::Warned:
+        return StatusMark::Warning;
+    case ProbeStatus::Failed:
+        break;
+    }
+    return StatusMark::Error;
+}
+
+/// Returns the host of a target of the form "host:port", without the brackets of an IPv6 address.
+QString hostWithoutPort(const QString &target)
+{
+    QString host = target.section(u':', 0, -2);
+    if (host.startsWith(u'[') && host.endsWith(u']'))
+        host = host.sliced(1, host.size() - 2);
+    return host.isEmpty() ? target : host;
+}
+
+/// One server or host name that a connection test has checked, with the reports of all its checks.
+struct ProbeReportsOfTarget {
+    QString probe;              ///< The name of the connection test, such as "zookeeper".
+    QString target;             ///< The host name, with the port if the target is a server.
+    QList<ProbeReport> reports; ///< The result of each check. The list is never empty.
+};
+
+QList<ProbeReportsOfTarget> groupByTarget(const QList<ProbeReport> &reports)
+{
+    QList<ProbeReportsOfTarget> targets;
+    for (const ProbeReport &report : reports) {
+        const auto existingGroup =
+            std::ranges::find_if(targets, [&report](const ProbeReportsOfTarget &candidate) {
+                return candidate.probe == report.probe && candidate.target == report.target;
+            });
+        if (existingGroup != targets.end())
+            existingGroup->reports.append(report);
+        else
+            targets.append({report.probe, report.target, {report}});
+    }
+    return targets;
+}
+
+/// Returns whether the tested server is unreachable: a check failed, and none passed or warned.
+bool isUnreachable(const QList<ProbeReport> &reports)
+{
+    const auto isPassedOrWarned = [](const ProbeReport &report) {
+        return report.status == ProbeStatus::Passed || report.status == ProbeStatus::Warned;
+    };
+    return worstStatus(reports) == ProbeStatus::Failed &&
+           std::ranges::none_of(reports, isPassedOrWarned);
+}
+
+/// Returns the numeric server version in the reports, such as "5.7.44" for "5.7.44-log". Skips
+/// MariaDB's prefix "5.5.5-". Returns an empty string if no report has a version.
+QString findServerVersion(const QList<ProbeReport> &reports)
+{
+    static const QRegularExpression versionPattern(uR"(^(?:5\.5\.5-)?(\d+(?:\.\d+)*))"_s);
+    for (const ProbeReport &report : reports) {
+        for (const QString &versionKey : {u"version"_s, u"serverVersion"_s}) {
+            const QString version = report.facts.value(versionKey).toString();
+            if (const auto match = versionPattern.match(version); match.hasMatch())
+                return match.captured(1);
+        }
+    }
+    return {};
+}
+
+/// Updates the status icon of a diagram element if the test result is worse than the one shown. The
+/// test for free ports never marks an element as passed, because a free port does not prove that a
+/// server works.
+void showReportOnDiagramElement(DiagramElementState &element, const ProbeReport &worstTargetReport)
+{
+    const StatusMark mark = toDiagramStatusMark(worstTargetReport.status);
+    if (worstTargetReport.probe == "hosts"_L1 && mark <= StatusMark::Passed)
+        return;
+    if (mark > element.mark && mark >= StatusMark::Warning)
+        element.issue = worstTargetReport.summary;
+    element.mark = std::max(element.mark, mark);
+}
+
+/// Shows the results of all ZooKeeper servers on the card of the quorum. A failed server is only a
+/// warning as long as a majority works, and the card is green only if every server has passed.
+void showZooKeeperResultsInDiagram(TopologyState &state,
+                                   const QList<ProbeReportsOfTarget> &zooKeeperServers)
+{
+    if (zooKeeperServers.isEmpty())
+        return;
+    const auto countWith = [&zooKeeperServers](ProbeStatus status) {
+        return std::ranges::count(zooKeeperServers, status, [](const ProbeReportsOfTarget &member) {
+            return worstStatus(member.reports);
+        });
+    };
+    DiagramElementState &card = state.elements[kZooKeeperCardId];
+    for (const ProbeReportsOfTarget &member : zooKeeperServers) {
+        ProbeReport report = *worstReport(member.reports);
+        if (report.status == ProbeStatus::Passed && countWith(ProbeStatus::Skipped) > 0)
+            continue;
+        if (report.status == ProbeStatus::Failed &&
+            2 * countWith(ProbeStatus::Failed) < zooKeeperServers.size())
+            report.status = ProbeStatus::Warned;
+        showReportOnDiagramElement(card, report);
+    }
+    card.reachable =
+        !std::ranges::all_of(zooKeeperServers, isUnreachable, &ProbeReportsOfTarget::reports);
+}
+
+/// Returns the ID of the diagram element on which a test result is shown. `nodeIds` holds the
+/// element ID of each node, in plan order.
+QString diagramElementId(const ProbeReport &report, const ClusterPlan &plan,
+                         const QStringList &nodeIds)
+{
+    if (report.probe == "zookeeper"_L1)
+        return zooKeeperServerKey(hostWithoutPort(report.target));
+    if (report.probe == "hbase"_L1)
+        return kHBaseCardId;
+    if (report.probe == "hdfs"_L1)
+        return kHdfsCardId;
+    if (report.where.startsWith("nodes/"_L1))
+        return nodeIds.value(report.where.section(u'/', 1, 1).toInt());
+    return boxIdForPlanKey(report.where, plan);
+}
+
+} // namespace
+
+ProbeStatus worstStatus(const QList<ProbeReport> &reports)
+{
+    const ProbeReport *worstTargetReport = worstReport(reports);
+    return worstTargetReport == nullptr ? ProbeStatus::Skipped : worstTargetReport->status;
+}
+
+const ProbeReport *worstReport(const QList<ProbeReport> &reports)
+{
+    const auto worstTargetReport = std::ranges::max_element(
+        reports, {}, [](const ProbeReport &report) { return toDiagramStatusMark(report.status); });
+    return worstTargetReport == reports.end() ? nullptr : &*worstTargetReport;
+}
+
+TopologyState applyProbeReports(TopologyState state, const ClusterPlan &plan,
+                                const QList<ProbeReport> &reports)
+{
+    const QStringList nodeIds = nodeBoxIds(plan);
+    QList<ProbeReportsOfTarget> zooKeeperServers;
+    for (const ProbeReportsOfTarget &target : groupByTarget(reports)) {
+        const ProbeReport &worstTargetReport = *worstReport(target.reports);
+        const QString id = diagramElementId(worstTargetReport, plan, nodeIds);
+        if (id.isEmpty())
+            continue;
+        DiagramElementState &element = state.elements[id];
+        showReportOnDiagramElement(element, worstTargetReport);
+        // Skip the test named "hosts". It only looks for free ports on this computer, so it cannot
+        // tell whether a server is reachable or which version it has.
+        if (target.probe == "hosts"_L1)
+            continue;
+        element.reachable = element.reachable && !isUnreachable(target.reports);
+        if (element.version.isEmpty())
+            element.version = findServerVersion(target.reports);
+        for (const ProbeReport &report : target.reports) {
+            if (element.product.isEmpty())
+                element.product = report.facts.value(u"product"_s).toString();
+        }
+        if (target.probe == "zookeeper"_L1)
+            zooKeeperServers.append(target);
+    }
+    showZooKeeperResultsInDiagram(state, zooKeeperServers);
+    return state;
+}
+
+} // namespace das

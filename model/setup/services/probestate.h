@@ -1,0 +1,24 @@
+#pragma once
+
+/// \file
+/// Summarises connection test reports, and applies them to the state that the wizard's topology
+/// diagram shows.
+
+#include "setup/drawing/topologystate.h"
+#include "setup/services/probe.h"
+
+namespace das {
+
+/// Returns the worst status of `reports`, in the order Failed, Warned, Passed, Skipped. Returns
+/// Skipped for an empty list.
+ProbeStatus worstStatus(const QList<ProbeReport> &reports);
+
+/// Returns the first report with the worst status, or nullptr for an empty list.
+const ProbeReport *worstReport(const QList<ProbeReport> &reports);
+
+/// Adds connection test results to the state of the topology diagram, and returns the new state.
+/// An issue that the diagram already shows is replaced only by a more severe one.
+TopologyState applyProbeReports(TopologyState state, const ClusterPlan &plan,
+                                const QList<ProbeReport> &reports);
+
+} // namespace das

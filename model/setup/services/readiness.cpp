@@ -1,0 +1,158 @@
+#include "setup/services/readiness.h"
+
+#include "base/support/literals.h"
+#include "base/support/oneline.h"
+#include "base/support/text.h"
+
+#include <algorithm>
+
+namespace das {
+
+namespace {
+
+QString observationSentence(const ReadinessRow &row)
+{
+    using enum ReadinessRow::Observation;
+    constexpr qsizetype kMaxListedNames = 6;
+    const QString names = joinNamesUpTo(row.names, kMaxListedNames);
+    switch (row.observation) {
+    case Ready:
+        return row.subject == ReadinessRow::Subject::Jars ? Text::tr("No jar is missing.")
+                                                          : Text::tr("The connection test passed.");
+    case ReadyWithWarnings:
+        return Text::tr("The connection test passed with warnings.");
+    case DatabasesNotChecked:
+    case OnlySignedIn:
+        return Text::tr("The password is right, but the databases were not checked.");
+    case OtherPassword:
+        return Text::tr("The nodes keep another password than the one that was tested.");
+    case TestFailed:
+        return Text::tr("The connection test failed.");
+    case SignInRefused:
+        return Text::tr("The server refused the sign-in with this user and password.");
+    case DatabasesMissing:
+        return Text::tr("These databases are missing, or have no tables: %1.").arg(names);
+    case JarsMissing:
+        return Text::tr("The nodes will lack %1.").arg(names);
+    case NotChecked:
+        break;
+    }
+    if (row.subject == ReadinessRow::Subject::Hosts)
+        return Text::tr("Java, disk space, names and ports were not checked.");
+    return row.passwordNames.isEmpty()
+               ? Text::tr("The connection was not tested.")
+               : Text::tr("The connection and its password were not tested.");
+}
+
+} // namespace
+
+ReadinessRow::State ReadinessRow::state() const
+{
+    if (observation <= Observation::ReadyWithWarnings)
+        return State::Ok;
+    return observation <= Observation::OtherPassword ? State::NotChecked : State::Failing;
+}
+
+ReadinessRow::Action ReadinessRow::action() const
+{
+    switch (observation) {
+    case Observation::Ready:
+    case Observation::ReadyWithWarnings:
+        return Action::None;
+    case Observation::OtherPassword:
+        return Action::DeployPassword;
+    case Observation::SignInRefused:
+        return Action::CorrectPassword;
+    case Observation::DatabasesNotChecked:
+    case Observation::DatabasesMissing:
+        return Action::CreateDatabases;
+    case Observation::JarsMissing:
+        return Action::AddJars;
+    case Observation::NotChecked:
+    case Observation::OnlySignedIn:
+    case Observation::TestFailed:
+        break;
+    }
+    return subject == Subject::Hosts ? Action::CheckHosts : Action::Test;
+}
+
+QString ReadinessRow::stateKeyword() const
+{
+    static const QStringList keywords{u"ok"_s, u"failing"_s, u"not checked"_s};
+    return observation == Observation::ReadyWithWarnings ? u"warning"_s
+                                                         : keywords[qsizetype(state())];
+}
+
+QString ReadinessRow::title() const
+{
+    switch (subject) {
+    case Subject::Databases:
+        return Text::tr("Database server %1").arg(address);
+    case Subject::ZooKeeper:
+        return Text::tr("ZooKeeper");
+    case Subject::HBase:
+        return Text::tr("HBase");
+    case Subject::Hdfs:
+        return Text::tr("HDFS");
+    case Subject::Subversion:
+        return Text::tr("Subversion");
+    case Subject::Jars:
+        return Text::tr("Jars");
+    case Subject::Hosts:
+        break;
+    }
+    return Text::tr("Hosts");
+}
+
+QString ReadinessRow::description() const
+{
+    QStringList sentences{observationSentence(*this)};
+    if (advisedMaxConnections > 0)
+        sentences.append(
+            Text::tr("The server allows too few connections: set max_connections to %1.")
+                .arg(advisedMaxConnections));
+    if (testedAt.isValid())
+        sentences.append(Text::tr("Time of the test: %1.")
+                             .arg(testedAt.toUTC().toString(u"yyyy-MM-dd HH:mm 'UTC'"_s)));
+    return sentences.join(u' ');
+}
+
+QList<ReadinessRow> Readiness::openRows() const
+{
+    QList<ReadinessRow> open = rows;
+    open.removeIf([](const ReadinessRow &row) {
+        return row.observation == ReadinessRow::Observation::Ready;
+    });
+    return open;
+}
+
+QStringList Readiness::describeFailedTests() const
+{
+    using enum ReadinessRow::Observation;
+    QStringList failures;
+    for (const ReadinessRow &row : rows) {
+        if (row.observation == TestFailed || row.observation == SignInRefused)
+            failures.append(Text::tr("%1: %2").arg(row.title(), row.description()));
+    }
+    return failures;
+}
+
+bool Readiness::isReady(ReadinessRow::Subject subject) const
+{
+    return std::ranges::count(rows, subject, &ReadinessRow::subject) > 0 &&
+           std::ranges::all_of(rows, [subject](const ReadinessRow &row) {
+               return row.subject != subject || row.state() == ReadinessRow::State::Ok;
+           });
+}
+
+void Readiness::distrustPasswords(const QStringList &passwordNames)
+{
+    const auto isDistrusted = [&](const QString &name) { return passwordNames.contains(name); };
+    for (ReadinessRow &row : rows) {
+        if (row.state() == ReadinessRow::State::Ok &&
+            std::ranges::any_of(row.passwordNames, isDistrusted))
+            row.observation = ReadinessRow::Observation::OtherPassword;
+    }
+}
+
+} // namespace das

@@ -1,0 +1,76 @@
+#pragma once
+
+/// \file
+/// Declares Readiness, the answer to the question "Will the nodes start?". assessReadiness() in
+/// services/ creates it. The command line, the runbook and START-HERE.txt show it.
+
+#include "setup/drawing/topologystate.h"
+
+#include <QDateTime>
+#include <QStringList>
+
+namespace das {
+
+/// Describes what is known about one thing that the nodes need, such as a database server. A row
+/// holds no sentences, so that it can be worded in any language.
+struct ReadinessRow {
+    enum class Subject : quint8 { Databases, ZooKeeper, HBase, Hdfs, Subversion, Jars, Hosts };
+    enum class Observation : quint8 {
+        Ready,
+        ReadyWithWarnings,
+        NotChecked,
+        DatabasesNotChecked, ///< The sign-in works, but the test could not look at the databases.
+        OnlySignedIn,        ///< The sign-in works, and the rest of the test has yet to run.
+        OtherPassword,       ///< The nodes keep another password than the one that was tested.
+        TestFailed,
+        SignInRefused,
+        DatabasesMissing, ///< The databases in `names` are missing, or lack their tables.
+        JarsMissing,      ///< The jars in `names` are missing.
+    };
+    enum class State : quint8 { Ok, Failing, NotChecked };
+    /// Lists the remedies for a row that is not ok. The command line words each as a sentence.
+    enum class Action : quint8 {
+        None,
+        Test,
+        CorrectPassword,
+        DeployPassword,
+        CreateDatabases,
+        AddJars,
+        CheckHosts,
+    };
+
+    Subject subject = Subject::Hosts;
+    Observation observation = Observation::NotChecked;
+    QString address = {}; ///< The host and port of a database server. Other subjects have none.
+    QStringList names = {};
+    QStringList passwordNames = {}; ///< The passwords with which the nodes sign in to the subject.
+    QDateTime testedAt = {};        ///< Invalid if the row does not rest on a connection test.
+    /// The value of max_connections that the test recommends, or 0 if the server allows enough.
+    int advisedMaxConnections = 0;
+
+    State state() const;
+    Action action() const;
+    /// Returns "ok", "warning", "failing" or "not checked". The keyword is not translated.
+    QString stateKeyword() const;
+    /// Returns the translated name of the subject, such as "Database server 192.0.2.53:3306".
+    QString title() const;
+    /// Returns the observation as a translated sentence, followed by the time of its test.
+    QString description() const;
+};
+
+struct Readiness {
+    QList<ReadinessRow> rows;
+    TopologyState drawing = {}; ///< The test results as marks for the drawing of the cluster.
+
+    /// Returns the rows that are failing, not checked or have warnings.
+    QList<ReadinessRow> openRows() const;
+    /// Returns translated sentences for each service whose connection test has failed.
+    QStringList describeFailedTests() const;
+    /// Returns true if there are rows for `subject`, and all of them are ok.
+    bool isReady(ReadinessRow::Subject subject) const;
+    /// Withdraws the successful tests that rest on one of `passwordNames`, because the nodes keep
+    /// other values for these passwords.
+    void distrustPasswords(const QStringList &passwordNames);
+};
+
+} // namespace das

@@ -1,0 +1,121 @@
+#include "setup/services/testresults.h"
+
+#include "base/plan/planjson.h"
+#include "base/support/fileio.h"
+#include "base/support/sha256.h"
+#include "setup/services/probecatalog.h"
+#include "setup/services/probescope.h"
+
+#include <QDir>
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QPasswordDigestor>
+#include <QStandardPaths>
+#include <QUuid>
+
+namespace das {
+
+namespace {
+
+QDir testResultFolder()
+{
+    return {QStandardPaths::writableLocation(QStandardPaths::GenericDataLocation) +
+            u"/das-setup/test-results"_s};
+}
+
+QByteArray serializedPairs(const QMap<QString, QString> &values)
+{
+    QJsonObject object;
+    for (const auto &[name, value] : values.asKeyValueRange())
+        object.insert(name, value);
+    return QJsonDocument(object).toJson(QJsonDocument::Compact);
+}
+
+/// Returns the file for a test with these settings. Its name does not depend on any password.
+QString testResultPath(const QString &probe, const ProbeScope &scope)
+{
+    return testResultFolder().filePath(
+        probe + u'-' + sha256HexDigest(planToJson(scope.plan) + serializedPairs(scope.addresses)));
+}
+
+QString testedPasswordsHash(const ProbeScope &scope, const QString &salt)
+{
+    constexpr int kIterationCount = 50'000;
+    constexpr int kByteCount = 16;
+    if (scope.secrets.isEmpty())
+        return {};
+    return QString::fromLatin1(QPasswordDigestor::deriveKeyPbkdf2(
+                                   QCryptographicHash::Sha256, serializedPairs(scope.secrets),
+                                   salt.toLatin1(), kIterationCount, kByteCount)
+                                   .toHex());
+}
+
+bool isTestResultExpired(const QFileInfo &file)
+{
+    return file.lastModified().addDays(1) < QDateTime::currentDateTime();
+}
+
+} // namespace
+
+void rememberTestResults(const ProbeInput &input, const QList<ProbeReport> &reports)
+{
+    const QDir folder = testResultFolder();
+    folder.mkpath(u"."_s);
+    for (const QFileInfo &file : folder.entryInfoList(QDir::Files)) {
+        if (isTestResultExpired(file))
+            QFile::remove(file.filePath());
+    }
+    QMap<QString, QJsonArray> reportsByProbe;
+    for (const ProbeReport &report : reports)
+        reportsByProbe[report.probe].append(QJsonObject{{u"check"_s, report.check},
+                                                        {u"target"_s, report.target},
+                                                        {u"where"_s, report.where},
+                                                        {u"status"_s, int(report.status)},
+                                                        {u"facts"_s, report.facts}});
+    for (const auto &[probe, reportsOfProbe] : reportsByProbe.asKeyValueRange()) {
+        const ProbeScope scope = probeScope(probe, input);
+        const QString salt = QUuid::createUuid().toString(QUuid::Id128);
+        const QJsonObject result{{u"salt"_s, salt},
+                                 {u"passwords"_s, testedPasswordsHash(scope, salt)},
+                                 {u"reports"_s, reportsOfProbe}};
+        // An older result must not outlive a test whose own result cannot be saved.
+        if (!writeFile(testResultPath(probe, scope), QJsonDocument(result).toJson(),
+                       kPrivateFileMode))
+            forgetTestResult(probe, input);
+    }
+}
+
+TestResults rememberedTestResults(const ProbeInput &input)
+{
+    TestResults results;
+    for (const Probe &probe : probeCatalog()) {
+        const ProbeScope scope = probeScope(probe.name, input);
+        const QFileInfo file(testResultPath(probe.name, scope));
+        if (!file.exists() || isTestResultExpired(file))
+            continue;
+        const QJsonDocument saved =
+            QJsonDocument::fromJson(readRegularFile(file.filePath()).value_or(QByteArray()));
+        if (saved[u"passwords"_s] != testedPasswordsHash(scope, saved[u"salt"_s].toString()))
+            continue;
+        TestResult &result = results[probe.name];
+        result.time = file.lastModified();
+        for (const QJsonValue &value : saved[u"reports"_s].toArray()) {
+            ProbeReport &report = result.reports.emplaceBack();
+            report.probe = probe.name;
+            report.check = value[u"check"_s].toString();
+            report.target = value[u"target"_s].toString();
+            report.where = value[u"where"_s].toString();
+            report.status = ProbeStatus(std::clamp(
+                value[u"status"_s].toInt(int(ProbeStatus::Skipped)), 0, int(ProbeStatus::Skipped)));
+            report.facts = value[u"facts"_s].toObject();
+        }
+    }
+    return results;
+}
+
+void forgetTestResult(const QString &probe, const ProbeInput &input)
+{
+    QFile::remove(testResultPath(probe, probeScope(probe, input)));
+}
+
+} // namespace das

@@ -1,0 +1,55 @@
+#include "setup/services/trypasswords.h"
+
+#include "base/support/text.h"
+#include "setup/services/preparedatabases.h"
+#include "setup/services/probecatalog.h"
+#include "setup/services/proberunner.h"
+
+#include <algorithm>
+
+namespace das {
+
+namespace {
+
+/// Runs the whole test, because a repository that everyone may read asks for the password only
+/// when a commit begins.
+QStringList refusalsOfSubversion(const ProbeInput &input, const CancelCheck &isCancelled)
+{
+    const Probe probe = svnProbe();
+    QStringList refusals;
+    const auto keepRefusal = [&](const ProbeReport &report) {
+        if (report.status == ProbeStatus::Failed &&
+            QStringList{u"sign-in"_s, u"read"_s, u"commit"_s}.contains(report.check))
+            refusals.append(Text::tr("%1: %2").arg(probe.title, report.summary));
+    };
+    for (const ProbeTask &task : probe.tasks(input)) {
+        ProbeRun run(task, kDefaultProbeTimeout, keepRefusal, isCancelled);
+        task.run(run);
+    }
+    return refusals;
+}
+
+bool hasTestOfEachServer(const Readiness &readiness, ReadinessRow::Subject subject)
+{
+    return !readiness.rows.isEmpty() &&
+           std::ranges::all_of(readiness.rows, [subject](const ReadinessRow &row) {
+               return row.subject != subject || row.testedAt.isValid();
+           });
+}
+
+} // namespace
+
+QStringList tryUntestedPasswords(const QStringList &names, const ProbeInput &input,
+                                 const Readiness &readiness, const CancelCheck &isCancelled)
+{
+    using enum ReadinessRow::Subject;
+    QStringList refusals;
+    if (names.contains(kDatabasePasswordName) && !hasTestOfEachServer(readiness, Databases))
+        refusals += refusedDatabaseSignIns(input, isCancelled);
+    if (names.contains(kSvnPasswordName) && input.secrets.contains(kSvnPasswordName) &&
+        !hasTestOfEachServer(readiness, Subversion))
+        refusals += refusalsOfSubversion(input, isCancelled);
+    return refusals;
+}
+
+} // namespace das

@@ -1,0 +1,248 @@
+#include "frame/page/dialogs.h"
+
+#include "frame/look/appstyle.h"
+#include "frame/look/grid.h"
+#include "frame/widgets/helppanel.h"
+
+#include <QDesktopServices>
+#include <QDialogButtonBox>
+#include <QDir>
+#include <QFileDialog>
+#include <QFileInfo>
+#include <QInputDialog>
+#include <QLabel>
+#include <QLineEdit>
+#include <QMessageBox>
+#include <QPushButton>
+#include <QSettings>
+#include <QStandardPaths>
+
+// Registers the files of the user's guide with Qt's resource system. This function is at global
+// scope, because the macro Q_INIT_RESOURCE cannot be used inside a namespace.
+static void initGuideResource()
+{
+    Q_INIT_RESOURCE(guide);
+}
+
+namespace das {
+
+namespace {
+
+constexpr qreal kDialogWidthLines = 27;
+const QString kLastFolderSettingsKey = u"folders/last"_s;
+
+QString folderSettingsKey(const QString &fileCategory)
+{
+    return u"folders/"_s + fileCategory;
+}
+
+/// Returns the folder in which a file dialog starts: the folder last used for `fileCategory`, else
+/// the folder last used for any file, else the user's Downloads or home folder.
+QString initialFolderFor(const QString &fileCategory)
+{
+    const QSettings settings;
+    for (const QString &key : {folderSettingsKey(fileCategory), kLastFolderSettingsKey}) {
+        const QString folder = settings.value(key).toString();
+        if (!folder.isEmpty() && QDir(folder).exists())
+            return folder;
+    }
+    const QString downloadsFolder =
+        QStandardPaths::writableLocation(QStandardPaths::DownloadLocation);
+    const bool startsInDownloadsFolder = fileCategory == "packs"_L1 || fileCategory == "jars"_L1;
+    return startsInDownloadsFolder && QDir(downloadsFolder).exists() ? downloadsFolder
+                                                                     : QDir::homePath();
+}
+
+void showFileDialog(QFileDialog *dialog, const QString &fileCategory,
+                    const std::function<void(const QStringList &)> &callback)
+{
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setDirectory(initialFolderFor(fileCategory));
+    const auto onSelected = [fileCategory, callback](const QStringList &paths) {
+        if (paths.isEmpty())
+            return;
+        for (const QString &key : {folderSettingsKey(fileCategory), kLastFolderSettingsKey})
+            QSettings().setValue(key, QFileInfo(paths.first()).absolutePath());
+        callback(paths);
+    };
+    QObject::connect(dialog, &QFileDialog::filesSelected, dialog, onSelected);
+    dialog->open();
+}
+
+void showFileDialog(QFileDialog *dialog, const QString &fileCategory,
+                    const Dialogs::PathCallback &callback)
+{
+    showFileDialog(dialog, fileCategory,
+                   [callback](const QStringList &paths) { callback(paths.first()); });
+}
+
+QMessageBox *newMessageBox(QWidget *window, const QString &text, const QString &detail = {})
+{
+    auto *box = new QMessageBox(window);
+    box->setAttribute(Qt::WA_DeleteOnClose);
+    box->setText(text);
+    // QMessageBox has no function for the font of its text, and takes its width from that label.
+    for (QLabel *label : box->findChildren<QLabel *>()) {
+        if (label->text() != text)
+            continue;
+        label->setFont(scaledFont(label->font(), 1.2, QFont::Bold));
+        label->setMinimumWidth(Grid(box).lines(kDialogWidthLines));
+    }
+    box->setInformativeText(detail);
+    return box;
+}
+
+void openAcceptRejectMessageBox(QMessageBox *box, const QString &acceptText,
+                                QMessageBox::ButtonRole acceptRole, const QString &rejectText,
+                                const std::function<void(bool)> &reportIsAccepted)
+{
+    QPushButton *acceptButton = box->addButton(acceptText, acceptRole);
+    QPushButton *rejectButton = box->addButton(rejectText, QMessageBox::RejectRole);
+    box->setDefaultButton(acceptRole == QMessageBox::DestructiveRole ? rejectButton : acceptButton);
+    setEmphasis(*acceptButton, acceptRole == QMessageBox::DestructiveRole
+                                   ? ButtonEmphasis::Destructive
+                                   : ButtonEmphasis::Main);
+    box->setEscapeButton(rejectButton);
+    QObject::connect(box, &QMessageBox::finished, box, [box, acceptButton, reportIsAccepted] {
+        reportIsAccepted(box->clickedButton() == acceptButton);
+    });
+    box->open();
+}
+
+} // namespace
+
+Dialogs::Dialogs(QWidget *window) : m_window(window) {}
+
+void Dialogs::openFile(const QString &title, const QString &filter, const QString &fileCategory,
+                       const PathCallback &callback)
+{
+    auto *dialog = new QFileDialog(m_window, title, {}, filter);
+    dialog->setFileMode(QFileDialog::ExistingFile);
+    showFileDialog(dialog, fileCategory, callback);
+}
+
+void Dialogs::openFiles(const QString &title, const QString &filter, const QString &fileCategory,
+                        const std::function<void(const QStringList &)> &callback)
+{
+    auto *dialog = new QFileDialog(m_window, title, {}, filter);
+    dialog->setFileMode(QFileDialog::ExistingFiles);
+    showFileDialog(dialog, fileCategory, callback);
+}
+
+void Dialogs::saveFile(const QString &title, const QString &filter, const QString &fileCategory,
+                       const QString &suggestedName, const PathCallback &callback)
+{
+    auto *dialog = new QFileDialog(m_window, title, {}, filter);
+    dialog->setAcceptMode(QFileDialog::AcceptSave);
+    dialog->setDefaultSuffix(QFileInfo(suggestedName).suffix());
+    showFileDialog(dialog, fileCategory, callback);
+    dialog->selectFile(suggestedName);
+    // Select the file name without its extension, so that typing replaces it. Qt's non-native
+    // dialog selects nothing by default.
+    if (auto *fileNameEdit = dialog->findChild<QLineEdit *>(u"fileNameEdit"_s))
+        fileNameEdit->setSelection(0, int(QFileInfo(suggestedName).completeBaseName().size()));
+}
+
+void Dialogs::chooseFolder(const QString &title, const QString &fileCategory,
+                           const PathCallback &callback)
+{
+    auto *dialog = new QFileDialog(m_window, title);
+    dialog->setFileMode(QFileDialog::Directory);
+    dialog->setOption(QFileDialog::ShowDirsOnly);
+    showFileDialog(dialog, fileCategory, callback);
+}
+
+void Dialogs::askToSave(const QString &planName, const std::function<void(SaveAnswer)> &callback)
+{
+    QMessageBox *box =
+        newMessageBox(m_window, tr("Save changes to %1 before closing?").arg(planName));
+    QPushButton *saveButton = box->addButton(tr("&Save"), QMessageBox::AcceptRole);
+    QPushButton *discardButton =
+        box->addButton(tr("&Close without saving"), QMessageBox::DestructiveRole);
+    QPushButton *keepEditingButton = box->addButton(tr("&Keep editing"), QMessageBox::RejectRole);
+    setEmphasis(*saveButton, ButtonEmphasis::Main);
+    box->setDefaultButton(saveButton);
+    box->setEscapeButton(keepEditingButton);
+    connect(box, &QMessageBox::finished, box, [box, saveButton, discardButton, callback] {
+        if (box->clickedButton() == saveButton)
+            callback(SaveAnswer::Save);
+        else if (box->clickedButton() == discardButton)
+            callback(SaveAnswer::CloseWithoutSaving);
+        else
+            callback(SaveAnswer::KeepEditing);
+    });
+    box->open();
+}
+
+void Dialogs::ask(const QString &text, const QString &detail, const QString &acceptText,
+                  const QString &rejectText, const std::function<void(bool)> &callback)
+{
+    openAcceptRejectMessageBox(newMessageBox(m_window, text, detail), acceptText,
+                               QMessageBox::AcceptRole, rejectText, callback);
+}
+
+void Dialogs::confirm(const QString &text, const QString &detail, const QString &acceptText,
+                      const QString &rejectText, const std::function<void(bool)> &callback)
+{
+    openAcceptRejectMessageBox(newMessageBox(m_window, text, detail), acceptText,
+                               QMessageBox::DestructiveRole, rejectText, callback);
+}
+
+void Dialogs::askForPassword(const QString &label, const QString &acceptText,
+                             const std::function<void(QString)> &callback)
+{
+    auto *dialog = new QInputDialog(m_window);
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setLabelText(label);
+    dialog->setTextEchoMode(QLineEdit::Password);
+    dialog->setOkButtonText(acceptText);
+    dialog->resize(Grid(dialog).lines(kDialogWidthLines), dialog->sizeHint().height());
+    if (const auto *buttons = dialog->findChild<QDialogButtonBox *>())
+        setEmphasis(*buttons->button(QDialogButtonBox::Ok), ButtonEmphasis::Main);
+    connect(dialog, &QDialog::finished, dialog, [dialog, callback](int result) {
+        callback(result == QDialog::Accepted ? dialog->textValue() : QString());
+    });
+    dialog->open();
+}
+
+void Dialogs::showText(const QString &text, const QString &detail)
+{
+    QMessageBox *box = newMessageBox(m_window, text, detail);
+    box->addButton(QMessageBox::Close);
+    box->open();
+}
+
+void Dialogs::showHelp(const QString &title, const QString &text, const QList<FieldHelp> &fields)
+{
+    QString html;
+    for (const QString &paragraph : text.split(u"\n\n"_s))
+        html += u"<p>%1</p>"_s.arg(paragraph.toHtmlEscaped());
+    for (const FieldHelp &field : fields)
+        html += u"<p><b>%1</b><br>%2</p>"_s.arg(field.label.toHtmlEscaped(),
+                                                field.text.toHtmlEscaped());
+    initGuideResource();
+    html += u"<p><a href=\"qrc:/das/guide/README.md\">%1</a></p>"_s.arg(
+        tr("User's guide").toHtmlEscaped());
+    HelpPanel::open(*m_window, title).setHtml(html);
+}
+
+void Dialogs::openInBrowser(const QString &path)
+{
+    if (!QFileInfo::exists(path))
+        showError(tr("Cannot open the page"), {tr("The file no longer exists"), path});
+    else if (!QDesktopServices::openUrl(QUrl::fromLocalFile(path)))
+        showError(tr("Cannot open the page"), {tr("Open this file in a browser yourself"), path});
+}
+
+void Dialogs::showGuide()
+{
+    initGuideResource();
+    HelpPanel::open(*m_window, tr("User's guide")).setSource(QUrl(u"qrc:/das/guide/README.md"_s));
+}
+
+void Dialogs::showError(const QString &text, const Error &error)
+{
+    showText(text, error.text());
+}
+
+} // namespace das

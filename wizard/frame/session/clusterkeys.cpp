@@ -1,0 +1,172 @@
+#include "frame/session/clusterkeys.h"
+
+#include "base/plan/secretsfile.h"
+#include "base/support/fileio.h"
+#include "frame/session/generatedpasswords.h"
+#include "frame/session/plansession.h"
+
+#include <QPointer>
+#include <QtConcurrentRun>
+
+#include <algorithm>
+
+using namespace std::chrono_literals;
+
+namespace das {
+
+ClusterKeys &ClusterKeys::of(PlanSession &session)
+{
+    auto *found = session.findChild<ClusterKeys *>({}, Qt::FindDirectChildrenOnly);
+    return found != nullptr ? *found : *new ClusterKeys(session);
+}
+
+ClusterKeys::ClusterKeys(PlanSession &session) : QObject(&session), m_session(session)
+{
+    m_inspectionDelayTimer.setSingleShot(true);
+    m_inspectionDelayTimer.setInterval(300ms);
+    connect(&m_inspectionDelayTimer, &QTimer::timeout, this, &ClusterKeys::startKeystoreInspection);
+    connect(&m_inspectionWatcher, &QFutureWatcherBase::finished, this, [this] {
+        if (!m_inspectionWatcher.isCanceled())
+            m_session.setKeystoreInspection(m_inspectionWatcher.result());
+        emit changed();
+    });
+    connect(&m_keytoolWatcher, &QFutureWatcherBase::finished, this, [this] {
+        if (!m_keytoolWatcher.isCanceled())
+            finish(m_keytoolWatcher.result());
+    });
+    connect(&session, &PlanSession::planReplaced, this, [this] {
+        m_keytoolWatcher.setFuture({});
+        m_createdKeystorePath.clear();
+        m_errorText.clear();
+        m_isBusy = false;
+    });
+    connect(&session, &PlanSession::planChanged, this, &ClusterKeys::scheduleInspectionIfChanged);
+    connect(&session, &PlanSession::secretsChanged, this,
+            &ClusterKeys::scheduleInspectionIfChanged);
+    scheduleInspectionIfChanged();
+}
+
+void ClusterKeys::createKeyPairIfMissing()
+{
+    if (m_session.plan().security.keystore != kNewKeystorePathPlaceholder || m_isBusy ||
+        !m_errorText.isEmpty())
+        return;
+    const QList<Issue> issues = m_session.issues() + m_session.missingValueIssues();
+    const auto isNodeOrPublicNameError = [](const Issue &issue) {
+        return issue.severity == Severity::Error &&
+               matchesAnySettingPrefix(issue.where, {u"nodes"_s, u"cluster/publicName"_s});
+    };
+    const QString password = m_session.secrets().value(kKeystorePasswordName);
+    if (!m_createdKeystorePath.isEmpty() &&
+        isJksPasswordCorrect(readRegularFile(m_createdKeystorePath).value_or(QByteArray()),
+                             password))
+        // A keystore file was already created for this plan, but its path was then removed from the
+        // plan, for example with Undo. Reuse the file instead of creating another.
+        storeKeystorePathInPlan(m_createdKeystorePath);
+    else if (!m_session.filePath().isEmpty() &&
+             std::ranges::none_of(issues, isNodeOrPublicNameError))
+        createOrRenewKeystore(CertificateRenewal::Keep);
+}
+
+void ClusterKeys::createOrRenewKeystore(CertificateRenewal renewal)
+{
+    if (m_isBusy)
+        return;
+    m_isBusy = true;
+    m_errorText.clear();
+    m_keystorePathBeforeKeytoolRun = m_session.plan().security.keystore;
+    GeneratedPasswords &passwords = GeneratedPasswords::of(m_session);
+    if (!hasKeystoreFile(m_session.plan()) && !m_session.secrets().contains(kKeystorePasswordName))
+        m_session.setSecret(kKeystorePasswordName, generatePassword());
+    emit changed();
+    // Save the keystore's password before creating the keystore. If the password were lost, nobody
+    // could open the keystore.
+    passwords.saveAsync([self = QPointer(this), renewal](const Result<> &saved) {
+        if (!self.isNull() && saved)
+            self->startKeytool(renewal);
+        else if (!self.isNull())
+            self->finish(tl::unexpected(saved.error()));
+    });
+}
+
+QString ClusterKeys::reasonNotReady() const
+{
+    if (m_isBusy)
+        return tr("Preparing the key pair...");
+    if (m_session.plan().security.keystore != kNewKeystorePathPlaceholder)
+        return {};
+    if (!m_errorText.isEmpty())
+        return tr("The key pair is not created: %1").arg(m_errorText);
+    return m_session.filePath().isEmpty()
+               ? tr("Save the plan, so that its key pair can be created beside it")
+               : tr("Complete the nodes, so that the key pair can be created");
+}
+
+ClusterPlan ClusterKeys::planWithAbsoluteKeystorePath() const
+{
+    ClusterPlan plan = m_session.plan();
+    if (hasKeystoreFile(plan))
+        plan.security.keystore = m_session.resolvePath(plan.security.keystore);
+    return plan;
+}
+
+/// Schedules a background check of the keystore file if its path or password has changed since the
+/// last check. The result is used to validate the plan.
+void ClusterKeys::scheduleInspectionIfChanged()
+{
+    const QString keystore = planWithAbsoluteKeystorePath().security.keystore;
+    const QString password = m_session.secrets().value(kKeystorePasswordName);
+    if (keystore == m_inspectedKeystorePath && password == m_inspectedKeystorePassword)
+        return;
+    m_inspectedKeystorePassword = password;
+    m_inspectionWatcher.setFuture({});
+    m_errorText.clear();
+    if (std::exchange(m_inspectedKeystorePath, keystore) != keystore)
+        m_session.setKeystoreInspection(std::nullopt);
+    if (hasKeystoreFile(m_session.plan()))
+        m_inspectionDelayTimer.start();
+    emit changed();
+}
+
+void ClusterKeys::startKeystoreInspection()
+{
+    if (hasKeystoreFile(m_session.plan()))
+        m_inspectionWatcher.setFuture(QtConcurrent::run(
+            inspectKeystoreFile, m_inspectedKeystorePath, m_inspectedKeystorePassword));
+}
+
+void ClusterKeys::startKeytool(CertificateRenewal renewal)
+{
+    m_keytoolWatcher.setFuture(
+        QtConcurrent::run(ensureKeyPairExists, planWithAbsoluteKeystorePath(), m_session.filePath(),
+                          m_session.secrets().value(kKeystorePasswordName), renewal));
+}
+
+void ClusterKeys::finish(const Result<KeyPair> &pair)
+{
+    m_isBusy = false;
+    if (!pair) {
+        m_errorText = pair.error().text();
+    } else if (m_session.plan().security.keystore == m_keystorePathBeforeKeytoolRun) {
+        if (m_keystorePathBeforeKeytoolRun == kNewKeystorePathPlaceholder)
+            m_createdKeystorePath = pair->keystore;
+        storeKeystorePathInPlan(pair->keystore);
+        startKeystoreInspection();
+    }
+    emit changed();
+}
+
+/// Stores the path `keystore` in the plan. If the plan had no unsaved changes, it is also saved at
+/// once, so that the plan file refers to the new keystore.
+void ClusterKeys::storeKeystorePathInPlan(const QString &keystore)
+{
+    if (keystore == planWithAbsoluteKeystorePath().security.keystore)
+        return;
+    const bool hadNoUnsavedChanges = !m_session.isModified() && !m_session.hasFileChangedOnDisk();
+    m_session.update(tr("change of the keystore"),
+                     [&keystore](ClusterPlan &plan) { plan.security.keystore = keystore; });
+    if (hadNoUnsavedChanges) // If saving fails, the window shows that the plan has unsaved changes.
+        std::ignore = m_session.save(m_session.filePath());
+}
+
+} // namespace das

@@ -1,0 +1,125 @@
+#include "frame/session/deploymentstate.h"
+
+#include "setup/review/deploymenthistory.h"
+#include "setup/script/nodeclient.h"
+
+#include <QFileInfo>
+#include <QSettings>
+
+#include <algorithm>
+
+namespace das {
+
+namespace {
+
+/// The QSettings key of a map from the path of a plan file to the addresses of its deployed nodes.
+const QString kDeployedPlansSettingsKey = u"deployedPlans"_s;
+
+} // namespace
+
+DeploymentState &DeploymentState::of(PlanSession &session)
+{
+    auto *found = session.findChild<DeploymentState *>({}, Qt::FindDirectChildrenOnly);
+    return found != nullptr ? *found : *new DeploymentState(session);
+}
+
+DeploymentState::DeploymentState(PlanSession &session) : QObject(&session), m_session(session)
+{
+    connect(&session, &PlanSession::planReplaced, this, &DeploymentState::load);
+    connect(&session, &PlanSession::fileStateChanged, this, &DeploymentState::save);
+    connect(&session, &PlanSession::planChanged, this, &DeploymentState::findPendingSettings);
+    connect(this, &DeploymentState::nodesChanged, this, &DeploymentState::forgetStoredPlans);
+    load();
+}
+
+bool DeploymentState::isKnownAsDeployed() const
+{
+    return std::ranges::any_of(m_session.plan().nodes, [this](const NodePlan &node) {
+        return m_deployedAddresses.contains(node.ip);
+    });
+}
+
+void DeploymentState::markAsDeployed()
+{
+    m_deployedAddresses.clear();
+    for (const NodePlan &node : m_session.plan().nodes)
+        m_deployedAddresses.append(node.ip);
+    save();
+    emit changed();
+}
+
+void DeploymentState::setStoredPlans(const QList<ClusterPlan> &plans)
+{
+    if (plans.isEmpty() || std::exchange(m_storedPlans, plans) == plans)
+        return;
+    markAsDeployed();
+    findPendingSettings();
+}
+
+void DeploymentState::setLastDeployment(const PastDeployment &deployment)
+{
+    markAsDeployed();
+    if (deployment.plan)
+        setStoredPlans({*deployment.plan});
+}
+
+void DeploymentState::forgetStoredPlans()
+{
+    m_storedPlans.clear();
+    findPendingSettings();
+}
+
+void DeploymentState::findPendingSettings()
+{
+    QList<SettingChange> settings;
+    for (const ClusterPlan &stored : std::as_const(m_storedPlans)) {
+        for (const SettingChange &change : changedSettings(stored, m_session.plan())) {
+            if (std::ranges::count(settings, change.key, &SettingChange::key) == 0)
+                settings.append(change);
+        }
+    }
+    if (std::exchange(m_pendingSettings, settings) != settings)
+        emit changed();
+}
+
+SshAccess DeploymentState::access() const
+{
+    SshAccess access = sshAccessFromPlan(m_session.plan());
+    access.keyFile = m_session.resolvePath(access.keyFile);
+    access.password = m_passwords.password;
+    access.sudoPassword = m_passwords.sudoPassword;
+    access.jumpHostPasswords = m_passwords.jumpHostPasswords;
+    return access;
+}
+
+void DeploymentState::setPassword(PasswordKind kind, const QString &host, const QString &password)
+{
+    if (!password.isEmpty())
+        m_passwords.setPassword(kind, host, password);
+}
+
+void DeploymentState::forgetPasswords()
+{
+    m_passwords = {};
+}
+
+void DeploymentState::load()
+{
+    forgetPasswords();
+    const QVariantMap plans = QSettings().value(kDeployedPlansSettingsKey).toMap();
+    m_deployedAddresses = plans.value(m_session.filePath()).toStringList();
+    forgetStoredPlans();
+}
+
+void DeploymentState::save() const
+{
+    if (m_session.filePath().isEmpty() || m_deployedAddresses.isEmpty())
+        return;
+    QSettings settings;
+    QVariantMap plans = settings.value(kDeployedPlansSettingsKey).toMap();
+    plans.removeIf([](auto entry) { return !QFileInfo::exists(entry.key()); });
+    plans.insert(m_session.filePath(), m_deployedAddresses);
+    settings.setValue(kDeployedPlansSettingsKey, plans);
+}
+
+} // namespace das

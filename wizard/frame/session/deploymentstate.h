@@ -1,0 +1,68 @@
+#pragma once
+
+#include "base/plan/storedplan.h"
+#include "frame/session/plansession.h"
+#include "operate/ssh/sshaccess.h"
+#include "operate/ssh/sshtransport.h"
+
+#include <QObject>
+
+namespace das {
+
+struct PastDeployment;
+
+/// Holds how the window signs in to the nodes of the open plan, and whether it may do so unasked.
+class DeploymentState : public QObject {
+    Q_OBJECT
+
+public:
+    /// Returns the instance for `session`, creating it on first use. The session owns it.
+    static DeploymentState &of(PlanSession &session);
+
+    /// Returns true if this computer has deployed the plan over SSH, has imported it, or has seen
+    /// a deployment on its nodes. It returns false for a plan that has none of those hosts any
+    /// more.
+    ///
+    /// The answer only decides whether the window is a wizard, and whether pages observe the nodes
+    /// without being asked. What a run does always follows from the nodes themselves.
+    bool isKnownAsDeployed() const;
+    /// Makes isKnownAsDeployed() return true, also when the plan file is opened again.
+    void markAsDeployed();
+    /// Sets the plans that the nodes were seen to have. They stay until nodesChanged(). An empty
+    /// list is ignored, so that pending changes do not vanish when the nodes cannot be reached.
+    void setStoredPlans(const QList<ClusterPlan> &plans);
+    /// Marks the plan as deployed, and takes the stored plan from `deployment` if that has one.
+    void setLastDeployment(const PastDeployment &deployment);
+    /// Returns the settings in which the open plan differs from a stored one. An empty list does
+    /// not prove that nothing is pending: only a Review compares files, and the nodes may be
+    /// unobserved.
+    const QList<SettingChange> &pendingSettings() const { return m_pendingSettings; }
+    /// Returns the SSH settings of the plan together with the passwords that the user has entered.
+    SshAccess access() const;
+    /// Remembers a password for all pages, in memory only, until another plan is opened.
+    void setPassword(PasswordKind kind, const QString &host, const QString &password);
+    /// Discards the passwords, so that the next sign-in asks again.
+    void forgetPasswords();
+
+signals:
+    /// Emitted when isKnownAsDeployed() or pendingSettings() may have changed.
+    void changed();
+    /// Emitted after a run that changes nodes or servers, which makes earlier observations out of
+    /// date.
+    void nodesChanged();
+
+private:
+    explicit DeploymentState(PlanSession &session);
+    void forgetStoredPlans();
+    void findPendingSettings();
+    void load();
+    void save() const;
+
+    PlanSession &m_session;
+    QStringList m_deployedAddresses; ///< The addresses of the nodes at markAsDeployed().
+    QList<ClusterPlan> m_storedPlans;
+    QList<SettingChange> m_pendingSettings;
+    SshAccess m_passwords; ///< Only its passwords are set.
+};
+
+} // namespace das

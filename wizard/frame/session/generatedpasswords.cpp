@@ -1,0 +1,204 @@
+#include "frame/session/generatedpasswords.h"
+
+#include "base/plan/secretsfile.h"
+#include "base/support/fileio.h"
+#include "frame/session/homepath.h"
+#include "frame/session/plansession.h"
+#include "keyring/keyringkeys.h"
+
+#include <QPointer>
+
+#include <utility>
+
+namespace das {
+
+namespace {
+
+/// Returns true if the plan's JKS keystore cannot be opened with `password`. A wrong password must
+/// not be saved, because it could overwrite the only copy of the correct one.
+bool isWrongKeystorePassword(const PlanSession &session, const QString &password)
+{
+    if (!hasKeystoreFile(session.plan()))
+        return false;
+    const Result<QByteArray> keystore =
+        readRegularFile(session.resolvePath(session.plan().security.keystore));
+    return keystore && !isPkcs12(*keystore) && !isJksPasswordCorrect(*keystore, password);
+}
+
+} // namespace
+
+GeneratedPasswords &GeneratedPasswords::of(PlanSession &session)
+{
+    auto *existing = session.findChild<GeneratedPasswords *>();
+    return existing == nullptr ? *new GeneratedPasswords(session) : *existing;
+}
+
+GeneratedPasswords::GeneratedPasswords(PlanSession &session) : QObject(&session), m_session(session)
+{
+    connect(&session, &PlanSession::planChanged, this, &GeneratedPasswords::loadRequiredPasswords);
+    connect(&session, &PlanSession::fileStateChanged, this,
+            &GeneratedPasswords::savePasswordsIfPlanIsSaved);
+    connect(&session, &PlanSession::secretsChanged, this, &GeneratedPasswords::changed);
+    loadRequiredPasswords();
+}
+
+void GeneratedPasswords::setKeyring(Keyring &keyring)
+{
+    m_keyring = &keyring;
+    for (const QString &name : std::as_const(m_requiredPasswordNames))
+        load(name, false);
+}
+
+void GeneratedPasswords::generate(const QString &name)
+{
+    m_session.setSecret(name, generatePassword());
+    save();
+}
+
+void GeneratedPasswords::save()
+{
+    // No error handling is needed here, because storageLocationMessage() tells the user if saving
+    // has failed.
+    saveAsync([](const Result<> & /*result*/) {});
+}
+
+void GeneratedPasswords::saveAsync(const std::function<void(const Result<> &)> &onDone)
+{
+    const QStringList names = unsavedPasswordNames();
+    if (names.isEmpty())
+        return onDone({});
+    if (m_planFile.isEmpty())
+        return onDone(fail(tr("Save the plan first. Its passwords are saved when the plan is.")));
+    const QString &name = names.first();
+    const QString password = m_session.secrets().value(name);
+    const auto finish = [this, name, password, onDone](const KeyringReply &reply) {
+        const bool isInKeyring = reply.kind == KeyringReply::Done;
+        const Result<> result =
+            isInKeyring ? Result<>() : saveSecretForPlan(m_planFile, name, password);
+        if (result)
+            m_savedPasswords.insert(name, {password, isInKeyring});
+        m_errorText = result ? QString() : result.error().text();
+        emit changed();
+        if (result)
+            saveAsync(onDone);
+        else
+            onDone(result);
+    };
+    // Use the secrets file if there is no keyring. Also use it if it already has an entry for this
+    // password: loading prefers the file, so an old entry there would hide a new one in the
+    // keyring.
+    if (m_keyring == nullptr ||
+        readSecretsFileOfPlan(m_planFile).value_or(Secrets()).contains(name))
+        return finish({});
+    m_keyring->write(generatedPasswordKey(m_planFile, name), password,
+                     ignoreReplyIfPlanChanges(finish));
+}
+
+QString GeneratedPasswords::storageLocationMessage(const QString &name) const
+{
+    const bool hasPassword = m_session.secrets().contains(name);
+    if (hasPassword && name == kKeystorePasswordName &&
+        isWrongKeystorePassword(m_session, m_session.secrets().value(name)))
+        return tr("This password does not open the keystore, so it is not saved.");
+    if (hasPassword && !unsavedPasswordNames().contains(name))
+        return m_savedPasswords.value(name).isInKeyring
+                   ? tr("The password is saved in the keyring, not in the plan.")
+                   : tr("The password is saved in %1, which only you can read.")
+                         .arg(withTildeForHome(secretsFilePathForPlan(m_planFile)));
+    if (!m_errorText.isEmpty())
+        return m_errorText;
+    return hasPassword ? tr("The password will be saved in the keyring, or else in a private file "
+                            "beside the plan.")
+                       : tr("No password is saved for this plan. Enter the one that the cluster "
+                            "has, or generate one for a new cluster.");
+}
+
+/// Loads the saved administrator or keystore password when the plan starts to need it.
+///
+/// If no administrator password is saved, one is generated in two cases: the plan is new, or the
+/// user has just turned on the custom password. Merely opening or importing a plan generates no
+/// password, because that cluster may already have one. Neither does a plan which records that it
+/// exists.
+void GeneratedPasswords::loadRequiredPasswords()
+{
+    const bool isDifferentPlanOpen =
+        std::exchange(m_planId, m_session.currentPlanId()) != m_session.currentPlanId();
+    if (isDifferentPlanOpen) {
+        m_planFile = m_session.filePath();
+        m_requiredPasswordNames.clear();
+        m_savedPasswords.clear();
+        m_errorText.clear();
+    }
+    const QStringList names = generatedPasswordNames(m_session.plan());
+    const QStringList previousPasswordNames = std::exchange(m_requiredPasswordNames, names);
+    if (previousPasswordNames.contains(kAdminPasswordName) && !names.contains(kAdminPasswordName))
+        m_session.setSecret(kAdminPasswordName, std::nullopt);
+    for (const QString &name : names) {
+        if (!previousPasswordNames.contains(name))
+            load(name, name == kAdminPasswordName &&
+                           !m_session.plan().security.adminPasswordExists &&
+                           (!isDifferentPlanOpen || m_session.isNew()));
+    }
+}
+
+void GeneratedPasswords::savePasswordsIfPlanIsSaved()
+{
+    if (m_planId != m_session.currentPlanId() || m_session.isModified())
+        return;
+    if (std::exchange(m_planFile, m_session.filePath()) != m_session.filePath())
+        m_savedPasswords.clear();
+    save();
+}
+
+void GeneratedPasswords::load(const QString &name, bool generatesIfAbsent)
+{
+    const Result<Secrets> fileSecrets = readSecretsFileOfPlan(m_planFile);
+    if (!fileSecrets) {
+        m_errorText = fileSecrets.error().text();
+        emit changed();
+        return;
+    }
+    if (fileSecrets->contains(name))
+        return applySavedPassword(name, {fileSecrets->value(name), false});
+    const auto finish = [this, name, generatesIfAbsent](const KeyringReply &reply) {
+        if (reply.kind == KeyringReply::Done)
+            applySavedPassword(name, {reply.password, true});
+        else if (generatesIfAbsent && reply.kind != KeyringReply::Denied &&
+                 m_requiredPasswordNames.contains(name) && !m_session.secrets().contains(name))
+            generate(name);
+    };
+    if (m_keyring == nullptr || m_planFile.isEmpty())
+        return finish({});
+    m_keyring->read(generatedPasswordKey(m_planFile, name), ignoreReplyIfPlanChanges(finish));
+}
+
+void GeneratedPasswords::applySavedPassword(const QString &name, const SavedPassword &saved)
+{
+    m_savedPasswords.insert(name, saved);
+    if (m_requiredPasswordNames.contains(name) && !m_session.secrets().contains(name))
+        m_session.setSecret(name, saved.password);
+    emit changed();
+}
+
+QStringList GeneratedPasswords::unsavedPasswordNames() const
+{
+    QStringList names = m_requiredPasswordNames;
+    names.removeIf([this](const QString &name) {
+        const QString password = m_session.secrets().value(name);
+        return password.isEmpty() || password == m_savedPasswords.value(name).password ||
+               (name == kKeystorePasswordName && isWrongKeystorePassword(m_session, password));
+    });
+    return names;
+}
+
+Keyring::ReplyCallback
+GeneratedPasswords::ignoreReplyIfPlanChanges(const Keyring::ReplyCallback &onReply)
+{
+    return [self = QPointer(this), planId = m_planId, planFile = m_planFile,
+            onReply](const KeyringReply &reply) {
+        if (!self.isNull() && self->m_planId == planId && self->m_planFile == planFile)
+            onReply(reply);
+    };
+}
+
+} // namespace das

@@ -1,0 +1,181 @@
+#include "frame/session/recentplans.h"
+
+#include "base/plan/planjson.h"
+#include "base/profile/profilecatalog.h"
+#include "base/support/fileio.h"
+#include "base/support/sha256.h"
+#include "base/support/text.h"
+
+#include <QFileInfo>
+#include <QSettings>
+
+namespace das {
+
+namespace {
+
+constexpr qsizetype kMaxRecentPlans = 10;
+
+const QString kRecentPlansKey = u"recentPlans"_s;
+const QString kClusterStatesKey = u"clusterStates"_s;
+const QString kPlansCreatedInWizardKey = u"begunPlans"_s;
+const QString kLastOutputsKey = u"lastOutputs"_s;
+const QString kVisitedStepsKey = u"visitedSteps"_s;
+
+QVariant valueForPlanFile(const QString &settingsKey, const QString &path)
+{
+    return QSettings().value(settingsKey).toMap().value(path);
+}
+
+/// Stores `value` for the plan file `path`, and forgets the values of files that no longer exist.
+void setValueForPlanFile(const QString &settingsKey, const QString &path, const QVariant &value)
+{
+    QSettings settings;
+    QVariantMap values = settings.value(settingsKey).toMap();
+    if (path.isEmpty() || values.value(path) == value)
+        return;
+    values.removeIf([](auto entry) { return !QFile::exists(entry.key()); });
+    values.insert(path, value);
+    settings.setValue(settingsKey, values);
+}
+
+QString relativeDateText(const QDateTime &timestamp, const QDateTime &now)
+{
+    const QLocale locale;
+    const qint64 daysAgo = timestamp.date().daysTo(now.date());
+    if (daysAgo == 0)
+        return Text::tr("today %1").arg(locale.toString(timestamp.time(), u"HH:mm"_s));
+    if (daysAgo == 1)
+        return Text::tr("yesterday");
+    const bool isThisYear = timestamp.date().year() == now.date().year();
+    return locale.toString(timestamp.date(), isThisYear ? u"d MMMM"_s : u"d MMMM yyyy"_s);
+}
+
+QStringList addressesOfNodes(const ClusterPlan &plan)
+{
+    QStringList addresses;
+    for (const NodePlan &node : plan.nodes)
+        addresses.append(node.ip);
+    return addresses;
+}
+
+QString lastKnownStateText(StatusMark mark, bool isPast)
+{
+    if (mark == StatusMark::Passed)
+        return isPast ? Text::tr("The cluster worked") : Text::tr("The cluster works");
+    if (mark == StatusMark::Error)
+        return isPast ? Text::tr("The cluster had errors") : Text::tr("The cluster has errors");
+    if (mark == StatusMark::Warning)
+        return isPast ? Text::tr("The cluster had warnings") : Text::tr("The cluster has warnings");
+    return mark == StatusMark::Busy ? Text::tr("Servers were starting") : Text::tr("Not observed");
+}
+
+QString lastOutputText(const QString &path, const QDateTime &now)
+{
+    const QVariantMap record = valueForPlanFile(kLastOutputsKey, path).toMap();
+    const QDateTime writtenAt = record[u"time"_s].toDateTime().toLocalTime();
+    const QString time = QLocale().toString(
+        writtenAt, writtenAt.date() == now.date() ? u"HH:mm"_s : u"d MMM yyyy"_s);
+    switch (rememberedLastOutput(path)) {
+    case PlanOutput::Bundles:
+        return Text::tr("Bundles of %1").arg(time);
+    case PlanOutput::Folders:
+        return Text::tr("Folders of %1").arg(time);
+    case PlanOutput::Ssh:
+        return Text::tr("Deployment of %1").arg(time);
+    case PlanOutput::Undo:
+        return Text::tr("Undo of %1").arg(time);
+    case PlanOutput::None:
+        break;
+    }
+    return {};
+}
+
+} // namespace
+
+QStringList recentPlanPaths()
+{
+    QStringList paths = QSettings().value(kRecentPlansKey).toStringList();
+    paths.removeIf([](const QString &path) { return !QFileInfo(path).isFile(); });
+    return paths;
+}
+
+void addRecentPlan(const QString &path)
+{
+    QStringList paths = QSettings().value(kRecentPlansKey).toStringList();
+    paths.removeAll(path);
+    paths.prepend(path);
+    QSettings().setValue(kRecentPlansKey, paths.mid(0, kMaxRecentPlans));
+}
+
+void rememberClusterState(const QString &path, const ClusterPlan &plan, StatusMark mark,
+                          const QDateTime &observedAt)
+{
+    // The seconds are dropped, so that an unchanged state is written only once a minute.
+    const QVariantMap state{{u"mark"_s, int(mark)},
+                            {u"minute"_s, observedAt.toSecsSinceEpoch() / 60},
+                            {u"addresses"_s, addressesOfNodes(plan)}};
+    setValueForPlanFile(kClusterStatesKey, path, state);
+}
+
+void rememberLastOutput(const QString &path, PlanOutput output)
+{
+    setValueForPlanFile(
+        kLastOutputsKey, path,
+        QVariantMap{{u"output"_s, int(output)}, {u"time"_s, QDateTime::currentDateTimeUtc()}});
+}
+
+PlanOutput rememberedLastOutput(const QString &path)
+{
+    return PlanOutput(valueForPlanFile(kLastOutputsKey, path).toMap().value(u"output"_s).toInt());
+}
+
+RecentPlan describeRecentPlan(const QString &path, const QDateTime &now)
+{
+    const Result<QByteArray> fileContent = readFile(path);
+    const Result<ClusterPlan> plan =
+        fileContent ? planFromJson(*fileContent, path) : tl::unexpected(fileContent.error());
+    RecentPlan row{path, QFileInfo(path).completeBaseName(), Text::tr("cannot be read"),
+                   lastKnownStateText(StatusMark::Unknown, false)};
+    if (!plan)
+        return row;
+    if (!plan->name.isEmpty())
+        row.name = plan->name;
+    const ProductProfile *profile = profileById(plan->product);
+    row.description = Text::tr("%1, %n nodes", nullptr, int(plan->nodes.size()))
+                          .arg(profile != nullptr ? profile->title : plan->product);
+    row.lastOutput = lastOutputText(path, now);
+    const QVariantMap state = valueForPlanFile(kClusterStatesKey, path).toMap();
+    if (state.isEmpty() || state[u"addresses"_s].toStringList() != addressesOfNodes(*plan))
+        return row;
+    const auto observedAt = QDateTime::fromSecsSinceEpoch(state[u"minute"_s].toLongLong() * 60);
+    const auto mark = StatusMark(state[u"mark"_s].toInt());
+    const bool isPast = observedAt.addDays(1) < now;
+    row.state = lastKnownStateText(mark, isPast);
+    row.mark = isPast || mark == StatusMark::Busy ? StatusMark::Unknown : mark;
+    row.observedAt = relativeDateText(observedAt, now);
+    return row;
+}
+
+bool wasCreatedInWizard(const QString &path, const QByteArray &fileContent)
+{
+    return valueForPlanFile(kPlansCreatedInWizardKey, path).toString() ==
+           sha256HexDigest(fileContent);
+}
+
+void setCreatedInWizard(const QString &path, const QByteArray &fileContent, bool isCreatedInWizard)
+{
+    setValueForPlanFile(kPlansCreatedInWizardKey, path,
+                        isCreatedInWizard ? QVariant(sha256HexDigest(fileContent)) : QVariant());
+}
+
+QStringList rememberedVisitedSteps(const QString &path)
+{
+    return valueForPlanFile(kVisitedStepsKey, path).toStringList();
+}
+
+void rememberVisitedSteps(const QString &path, const QStringList &stepIds)
+{
+    setValueForPlanFile(kVisitedStepsKey, path, stepIds);
+}
+
+} // namespace das

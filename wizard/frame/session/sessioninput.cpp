@@ -1,0 +1,19 @@
+#include "frame/session/sessioninput.h"
+
+#include "frame/session/plansession.h"
+#include "setup/change/planpaths.h"
+
+namespace das {
+
+DeploymentInput deploymentInputFromSession(const PlanSession &session)
+{
+    DeploymentInput deploymentInput{session.planWithDownloadedJars(), session.secrets(),
+                                    session.resolvePath(session.plan().source), session.profile(),
+                                    session.filePath()};
+    deploymentInput.unsavedPlanId = session.currentPlanId();
+    deploymentInput.newPasswordNames = session.newPasswordNames();
+    resolvePlanPaths(deploymentInput.plan, session.filePath());
+    return deploymentInput;
+}
+
+} // namespace das

@@ -1,0 +1,114 @@
+#include "frame/steps/stepstatus.h"
+
+#include "base/support/text.h"
+
+#include <algorithm>
+
+namespace das {
+
+QString withFullStop(const QString &text)
+{
+    constexpr QChar kIdeographicFullStop(0x3002);
+    if (text.isEmpty() || text.endsWith(u'.') || text.endsWith(kIdeographicFullStop))
+        return text;
+    const bool isChinese = std::ranges::any_of(
+        text, [](QChar character) { return character.script() == QChar::Script_Han; });
+    return text + (isChinese ? kIdeographicFullStop : QChar(u'.'));
+}
+
+QString withFixInstructions(const QString &sentence, const Fix &fix)
+{
+    if (fix.apply || fix.label.isEmpty())
+        return sentence;
+    return QStringList{withFullStop(sentence), withFullStop(fix.label)}.join(u' ').trimmed();
+}
+
+IssueCounts countIssues(const QList<Issue> &issues)
+{
+    const auto count = [&issues](Severity severity) {
+        return std::ranges::count(issues, severity, &Issue::severity);
+    };
+    return {count(Severity::Error), count(Severity::Warning), count(Severity::Hint)};
+}
+
+QString errorAndWarningCountText(const IssueCounts &counts)
+{
+    QStringList parts;
+    if (counts.errors > 0)
+        parts.append(Text::tr("%n errors", nullptr, static_cast<int>(counts.errors)));
+    if (counts.warnings > 0)
+        parts.append(Text::tr("%n warnings", nullptr, static_cast<int>(counts.warnings)));
+    return parts.join(u", "_s);
+}
+
+StepStatus combineStatusWithIssues(const StepStatus &pageStatus, bool visited,
+                                   const QList<Issue> &issues)
+{
+    const bool shouldHideIssueCounts = pageStatus.state == StepState::Running ||
+                                       pageStatus.state == StepState::Locked ||
+                                       pageStatus.state == StepState::NotNeeded;
+    if (shouldHideIssueCounts)
+        return pageStatus;
+    if (!visited)
+        return {.summary = {}, .state = StepState::NotVisited};
+    const IssueCounts counts = countIssues(issues);
+    const QString issueCountsText = errorAndWarningCountText(counts);
+    if (issueCountsText.isEmpty())
+        return pageStatus;
+    StepStatus combinedStatus = pageStatus;
+    if (counts.errors > 0)
+        combinedStatus.state = StepState::Error;
+    else if (pageStatus.state != StepState::Error)
+        combinedStatus.state = StepState::Warning;
+    const bool pageReportsWarningOrError =
+        pageStatus.state == StepState::Warning || pageStatus.state == StepState::Error;
+    const QString summaryPrefix =
+        pageReportsWarningOrError ? pageStatus.summary : pageStatus.subject;
+    combinedStatus.summary =
+        summaryPrefix.isEmpty() ? issueCountsText : summaryPrefix + u", "_s + issueCountsText;
+    return combinedStatus;
+}
+
+QString stepIconName(StepState state)
+{
+    switch (state) {
+    case StepState::Complete:
+        return u"ok"_s;
+    case StepState::Warning:
+        return u"warning"_s;
+    case StepState::Error:
+        return u"error"_s;
+    case StepState::Running:
+        return u"running"_s;
+    case StepState::Locked:
+        return u"locked"_s;
+    case StepState::NotNeeded:
+        return u"skipped"_s;
+    case StepState::NotVisited:
+        break;
+    }
+    return u"todo"_s;
+}
+
+QString stepStateName(StepState state)
+{
+    switch (state) {
+    case StepState::Complete:
+        return Text::tr("complete");
+    case StepState::Warning:
+        return Text::tr("warning");
+    case StepState::Error:
+        return Text::tr("error");
+    case StepState::Running:
+        return Text::tr("running");
+    case StepState::Locked:
+        return Text::tr("locked");
+    case StepState::NotNeeded:
+        return Text::tr("not needed");
+    case StepState::NotVisited:
+        break;
+    }
+    return Text::tr("not visited");
+}
+
+} // namespace das

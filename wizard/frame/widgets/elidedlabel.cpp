@@ -1,0 +1,105 @@
+#include "frame/widgets/elidedlabel.h"
+
+#include "frame/look/appstyle.h"
+#include "frame/look/colours.h"
+#include "frame/look/grid.h"
+
+#include <QApplication>
+#include <QPainter>
+#include <QTextLayout>
+
+#include <algorithm>
+
+namespace das {
+
+ElidedLabel::ElidedLabel(int maxLines, TextColour textColour, QFont::Weight weight, QWidget *parent)
+    : QWidget(parent),
+      m_maxLines(maxLines),
+      m_textColour(textColour)
+{
+    setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Fixed);
+    setFont(scaledFont(QApplication::font(), 1, weight));
+}
+
+void ElidedLabel::setText(const QString &text, const QString &toolTip)
+{
+    m_text = text;
+    m_toolTip = toolTip;
+    setAccessibleName(text);
+    updateToolTip();
+    updateGeometry();
+    update();
+}
+
+QSize ElidedLabel::sizeHint() const
+{
+    const QFontMetrics metrics(font());
+    return {metrics.horizontalAdvance(m_text) + 1, m_maxLines * lineHeight()};
+}
+
+QSize ElidedLabel::minimumSizeHint() const
+{
+    const QSize preferredSize = sizeHint();
+    return {std::min(preferredSize.width(), Grid(this).chars(4)), preferredSize.height()};
+}
+
+void ElidedLabel::paintEvent(QPaintEvent * /*event*/)
+{
+    QPainter painter(this);
+    painter.setPen(m_textColour == TextColour::Secondary
+                       ? secondaryTextColour(palette())
+                       : palette().color(QPalette::Active, QPalette::WindowText));
+    const int height = lineHeight();
+    int top = 0;
+    for (const QString &line : visibleLines()) {
+        painter.drawText(QRect(0, top, width(), height),
+                         Qt::AlignLeading | Qt::AlignVCenter | Qt::TextSingleLine,
+                         withBidiIsolates(line));
+        top += height;
+    }
+}
+
+void ElidedLabel::resizeEvent(QResizeEvent *event)
+{
+    QWidget::resizeEvent(event);
+    updateToolTip();
+}
+
+/// Returns the line height in pixels. It depends on the text, because characters of other scripts
+/// may come from a taller fallback font.
+int ElidedLabel::lineHeight() const
+{
+    const QFontMetrics metrics(font());
+    return std::max(metrics.lineSpacing(), metrics.size(Qt::TextSingleLine, m_text).height());
+}
+
+QStringList ElidedLabel::visibleLines() const
+{
+    QTextLayout layout(m_text, font());
+    QStringList lines;
+    layout.beginLayout();
+    for (QTextLine line = layout.createLine(); line.isValid(); line = layout.createLine()) {
+        line.setLineWidth(width());
+        if (lines.size() + 1 == m_maxLines) {
+            lines.append(QFontMetrics(font()).elidedText(m_text.sliced(line.textStart()),
+                                                         Qt::ElideRight, width()));
+            break;
+        }
+        lines.append(m_text.sliced(line.textStart(), line.textLength()).trimmed());
+    }
+    layout.endLayout();
+    return lines;
+}
+
+void ElidedLabel::updateToolTip()
+{
+    if (!m_toolTip.isEmpty()) {
+        setToolTip(m_toolTip);
+        return;
+    }
+    const QStringList lines = visibleLines();
+    const bool isElided = !lines.isEmpty() && lines.last().endsWith(u'…');
+    setToolTip(isElided ? m_text : QString());
+}
+
+} // namespace das

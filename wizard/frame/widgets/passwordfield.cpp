@@ -1,0 +1,126 @@
+#include "frame/widgets/passwordfield.h"
+
+#include "frame/look/icons.h"
+#include "frame/session/generatedpasswords.h"
+#include "frame/session/plansession.h"
+#include "frame/session/rememberedpasswords.h"
+#include "frame/widgets/fieldhelp.h"
+
+#include <QAction>
+#include <QClipboard>
+#include <QGuiApplication>
+#include <QMimeData>
+#include <QSignalBlocker>
+
+namespace das {
+
+namespace {
+
+QString helpForPassword(const QString &name)
+{
+    if (name == kSvnPasswordName)
+        return PasswordField::tr("Sets SvnPassword in carbon.xml. It is not "
+                                 "saved in the plan. Press Ctrl+E to show it.");
+    if (name == kAdminPasswordName)
+        return PasswordField::tr("Sets the password of AdminUser in user-mgt.xml. Press Ctrl+E to "
+                                 "show it, or Ctrl+G in the empty field to generate one.");
+    if (name == kKeystorePasswordName)
+        return PasswordField::tr("The password of the keystore and of its key. It is not saved in "
+                                 "the plan. Press Ctrl+E to show it.");
+    return PasswordField::tr("The password in every datasource. It is not "
+                             "saved in the plan. Press Ctrl+E to show it.");
+}
+
+} // namespace
+
+void copyPasswordToClipboard(const QString &password)
+{
+    auto *data = new QMimeData;
+    data->setText(password);
+    // Mark the clipboard content as a secret, so that clipboard managers do not store the password
+    // in their history.
+    data->setData(u"x-kde-passwordManagerHint"_s, "secret");
+    QGuiApplication::clipboard()->setMimeData(data);
+}
+
+PasswordField::PasswordField(PlanSession &session, const QString &passwordName,
+                             const QString &objectName, QWidget *parent)
+    : QLineEdit(parent),
+      m_session(session),
+      m_passwordName(passwordName),
+      m_revealAction(addAction(icon(u"eye"_s), TrailingPosition))
+{
+    setObjectName(objectName);
+    m_revealAction->setObjectName(objectName + u"Eye"_s);
+    m_revealAction->setShortcut(QKeyCombination(Qt::CTRL, Qt::Key_E));
+    m_revealAction->setShortcutContext(Qt::WidgetShortcut);
+    setRevealed(false);
+    setHelp(*this, helpForPassword(passwordName));
+    if (passwordName == kAdminPasswordName)
+        addGeneratePasswordAction();
+    connect(m_revealAction, &QAction::triggered, this, [this] { setRevealed(!isRevealed()); });
+    connect(this, &QLineEdit::textChanged, this, [this](const QString &text) {
+        m_session.setSecret(m_passwordName, text.isEmpty() ? std::nullopt : std::optional(text));
+        emit passwordEdited();
+    });
+    connect(this, &QLineEdit::editingFinished, this, [this] {
+        RememberedPasswords::of(m_session).updateKeyringAfterEdit(m_passwordName);
+        GeneratedPasswords::of(m_session).save();
+        m_session.finishPasswordEntry(m_passwordName);
+    });
+    connect(&session, &PlanSession::secretsChanged, this, &PasswordField::load);
+    load();
+}
+
+void PasswordField::setPasswordName(const QString &name)
+{
+    if (name == m_passwordName)
+        return;
+    m_passwordName = name;
+    setRevealed(false);
+    load();
+}
+
+void PasswordField::setRevealed(bool revealed)
+{
+    setEchoMode(revealed ? QLineEdit::Normal : QLineEdit::Password);
+    m_revealAction->setIcon(icon(revealed ? u"eyeoff"_s : u"eye"_s));
+    m_revealAction->setText(revealed ? tr("Hide the password") : tr("Show the password"));
+}
+
+void PasswordField::hideEvent(QHideEvent *event)
+{
+    QLineEdit::hideEvent(event);
+    setRevealed(false);
+}
+
+/// Adds a button that generates a random password. The button is visible only while the field is
+/// empty, so that a click cannot overwrite the only copy of a password that is in use.
+void PasswordField::addGeneratePasswordAction()
+{
+    QAction *action = addAction(icon(u"add"_s), TrailingPosition);
+    action->setObjectName(objectName() + u"Generate"_s);
+    action->setText(tr("Generate a password"));
+    action->setShortcut(QKeyCombination(Qt::CTRL, Qt::Key_G));
+    action->setShortcutContext(Qt::WidgetShortcut);
+    setPlaceholderText(tr("Enter it, or click + to generate one"));
+    connect(action, &QAction::triggered, this, [this] {
+        GeneratedPasswords::of(m_session).generate(m_passwordName);
+        emit passwordEdited();
+    });
+    const auto updateGenerateActionVisibility = [this, action] {
+        action->setVisible(!m_session.secrets().contains(m_passwordName));
+    };
+    connect(&m_session, &PlanSession::secretsChanged, this, updateGenerateActionVisibility);
+    updateGenerateActionVisibility();
+}
+
+void PasswordField::load()
+{
+    const QSignalBlocker blocker(this);
+    const QString password = m_session.secrets().value(m_passwordName);
+    if (text() != password)
+        setText(password);
+}
+
+} // namespace das

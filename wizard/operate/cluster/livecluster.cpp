@@ -1,0 +1,300 @@
+#include "operate/cluster/livecluster.h"
+
+#include "base/pack/jardownloads.h"
+#include "frame/page/dialogs.h"
+#include "frame/session/deploymentstate.h"
+#include "frame/session/recentplans.h"
+#include "frame/widgets/logdialog.h"
+#include "operate/status/diagnosismarks.h"
+#include "operate/status/verdicts.h"
+#include "setup/review/interactiverun.h"
+
+#include <algorithm>
+
+using namespace std::chrono_literals;
+
+namespace das {
+
+namespace {
+
+/// The status of the nodes counts as outdated if no newer status arrives within this time, for
+/// example because a host hangs.
+constexpr std::chrono::milliseconds kMaxNodeStatusAge = 30s;
+constexpr int kShownLogLines = 1000;
+
+bool haveSameServerStates(const ClusterDiagnosis &a, const ClusterDiagnosis &b)
+{
+    return std::ranges::equal(
+               a.nodes, b.nodes,
+               [](const NodeDiagnosis &x, const NodeDiagnosis &y) { return x.state == y.state; }) &&
+           std::ranges::equal(a.services, b.services, {}, &ServiceState::health,
+                              &ServiceState::health);
+}
+
+} // namespace
+
+LiveCluster::LiveCluster(PlanSession &session, const PlanPage &page)
+    : m_session(session),
+      m_plan(session.plan()),
+      m_tasks(session, page)
+{
+    m_diagnosisExpiryTimer.setSingleShot(true);
+    connect(&m_diagnosisExpiryTimer, &QTimer::timeout, this, &LiveCluster::discardNodeStatus);
+    connect(&session, &PlanSession::planReplaced, this, &LiveCluster::resetForNewPlan);
+    connect(&DeploymentState::of(session), &DeploymentState::nodesChanged, this,
+            &LiveCluster::forgetObservation);
+    connect(&session, &PlanSession::planChanged, this, &LiveCluster::handlePlanChange);
+    connect(&session, &PlanSession::secretsChanged, this, &LiveCluster::restartPolling);
+}
+
+bool LiveCluster::canConnect() const
+{
+    return m_tasks.canConnect() && !hasOnlySampleNodes(m_session.plan());
+}
+
+void LiveCluster::setPollingEnabled(bool isPollingEnabled)
+{
+    if (std::exchange(m_isPollingEnabled, isPollingEnabled) != isPollingEnabled)
+        restartPolling();
+}
+
+void LiveCluster::checkStatusNow()
+{
+    if (std::ranges::count(m_lastKnownDiagnosis.nodes, ServerState::Unreachable,
+                           &NodeDiagnosis::state) > 0)
+        // A node may be unreachable because a password was mistyped, so ask for the passwords
+        // again.
+        DeploymentState::of(m_session).forgetPasswords();
+    m_wasStatusCheckRequested = true;
+    restartPolling();
+}
+
+QDateTime LiveCluster::observedAt() const
+{
+    QDateTime oldestObservationTime;
+    for (const NodeDiagnosis &node : m_lastKnownDiagnosis.nodes) {
+        if (node.observedAt.isValid() &&
+            (!oldestObservationTime.isValid() || node.observedAt < oldestObservationTime))
+            oldestObservationTime = node.observedAt;
+    }
+    return oldestObservationTime.toLocalTime();
+}
+
+void LiveCluster::controlServers(const ServerCommand &command)
+{
+    m_runningCommand = command;
+    m_isCommandCancelled = false;
+    const auto finish = [this, command](const Outcome &outcome) {
+        m_runningCommand.reset();
+        emit DeploymentState::of(m_session).nodesChanged();
+        if (outcome.severity == Outcome::Severity::Error ||
+            outcome.severity == Outcome::Severity::Warning ||
+            (command.kind == DeploymentKind::Reindex && outcome.isComplete()))
+            m_tasks.dialogs().showText(outcome.headline, outcomeText(outcome));
+    };
+    m_tasks.start([this, command, finish](ClusterTask &task, const DeploymentInput &input,
+                                          const NodeAccess &access) {
+        const RunRequest request{.kind = command.kind,
+                                 .access = access.access,
+                                 .isLocal = access.isLocal,
+                                 .selectedNode = command.node};
+        RunCallbacks callbacks{.signIn = access.signIn};
+        callbacks.confirmChanges = [this, &task](const Review &review) {
+            return task.ask<bool>(
+                [this, review](const auto &answer) { confirmCommand(review, answer); });
+        };
+        callbacks.stopRequest = [this, &task] {
+            if (task.isCancelled())
+                return StopRequest::Now;
+            return m_isCommandCancelled ? StopRequest::AfterStep : StopRequest::None;
+        };
+        const Outcome outcome =
+            InteractiveRun(m_tasks, task).deploy(input, request, callbacks).outcome;
+        task.postToGuiThread([finish, outcome] { finish(outcome); });
+    });
+    emit changed();
+}
+
+void LiveCluster::cancelCommand()
+{
+    m_isCommandCancelled = true;
+    emit changed();
+}
+
+void LiveCluster::confirmCommand(const Review &review, const std::function<void(bool)> &answer)
+{
+    const auto proceed = [this, answer](bool isConfirmed) {
+        if (m_runningCommand)
+            m_runningCommand->isConfirmed = isConfirmed;
+        emit changed();
+        answer(isConfirmed);
+    };
+    if (review.question().isEmpty())
+        return proceed(true);
+    const auto count = int(std::ranges::count_if(
+        review.nodes, [](const NodeProgress &node) { return node.group > 0; }));
+    m_tasks.dialogs().confirm(review.question(), review.summary().join(u'\n'),
+                              review.kind == DeploymentKind::Stop
+                                  ? tr("&Stop %n nodes", nullptr, count)
+                                  : tr("&Restart %n nodes", nullptr, count),
+                              tr("Cancel"), proceed);
+}
+
+void LiveCluster::followLog(const QString &node, LogDialog &dialog)
+{
+    const std::shared_ptr<ClusterTask> reader = m_tasks.start(
+        [node, &dialog](ClusterTask &task, const DeploymentInput &input, const NodeAccess &access) {
+            NodeClient nodeClient(input, access);
+            while (!task.isCancelled()) {
+                const Result<QString> log = readServerLog(nodeClient, node, kShownLogLines);
+                task.postToGuiThread([&dialog, log] { dialog.showLog(log); });
+                task.sleepUnlessCancelled(kClusterPollInterval);
+            }
+        });
+    // A cancelled task delivers nothing any more, so it never uses the deleted dialog.
+    connect(&dialog, &QObject::destroyed, this, [reader] { reader->cancel(); });
+    connect(&m_session, &PlanSession::planReplaced, &dialog, &QDialog::reject);
+}
+
+void LiveCluster::sendTestEvent()
+{
+    m_latestEventTest = TestEventState{QDateTime::currentDateTime()};
+    const auto finish = [this](const TestEventResult &result) {
+        m_latestEventTest->result = result;
+        m_latestEventTest->isRunning = false;
+        m_currentDiagnosis = withTestEvent(m_currentDiagnosis, result.eventSteps);
+        emit changed();
+    };
+    m_tasks.start(
+        [this, finish](ClusterTask &task, const DeploymentInput &input, const NodeAccess &options) {
+            ClusterMonitor monitor(input, options);
+            monitor.refresh();
+            const TestEventResult result = das::sendTestEvent(
+                monitor, createTestEventOptions(task, input.secrets.value(kAdminPasswordName)));
+            task.postToGuiThread([finish, result] { finish(result); });
+        });
+    emit changed();
+}
+
+void LiveCluster::forgetObservation()
+{
+    m_lastKnownDiagnosis = {};
+    rememberClusterState(m_session.filePath(), m_plan, StatusMark::Unknown,
+                         QDateTime::currentDateTime());
+    restartPolling();
+}
+
+void LiveCluster::handlePlanChange()
+{
+    if (m_plan == m_session.plan())
+        return;
+    m_plan = m_session.plan();
+    // Editing the plan mends nothing, so an error stays until the nodes are observed again.
+    if (clusterStatusMark(m_lastKnownDiagnosis) != StatusMark::Error)
+        m_lastKnownDiagnosis = {};
+    restartPolling();
+}
+
+void LiveCluster::resetForNewPlan()
+{
+    m_tasks.cancelAll();
+    m_plan = m_session.plan();
+    m_wasStatusCheckRequested = false;
+    m_runningCommand.reset();
+    m_latestEventTest.reset();
+    m_lastKnownDiagnosis = {};
+    restartPolling();
+}
+
+void LiveCluster::restartPolling()
+{
+    if (m_pollingTask != nullptr)
+        std::exchange(m_pollingTask, nullptr)->cancel();
+    if (m_isPollingEnabled && canConnect() &&
+        (m_wasStatusCheckRequested || DeploymentState::of(m_session).isKnownAsDeployed() ||
+         m_tasks.areNodesLocal())) {
+        m_pollingTask = m_tasks.start(
+            [this](ClusterTask &task, const DeploymentInput &input, const NodeAccess &options) {
+                ClusterMonitor monitor(input, options);
+                while (!task.isCancelled()) {
+                    task.postToGuiThread([this, diagnosis = withFirstStartAsHint(monitor.poll())] {
+                        storeDiagnosis(diagnosis);
+                    });
+                    if (!options.isLocal) {
+                        task.postToGuiThread([this, plans = monitor.storedPlans()] {
+                            DeploymentState::of(m_session).setStoredPlans(plans);
+                        });
+                    }
+                    task.sleepUnlessCancelled(kClusterPollInterval);
+                }
+            });
+    }
+    discardNodeStatus();
+}
+
+void LiveCluster::storeDiagnosis(const ClusterDiagnosis &diagnosis)
+{
+    if (m_latestEventTest && !m_latestEventTest->isRunning &&
+        !haveSameServerStates(diagnosis, m_lastKnownDiagnosis))
+        m_latestEventTest.reset();
+    // The cause of a failed test event can end without a trace, so it counts only for a while.
+    constexpr qint64 kTestEventValiditySeconds = 600;
+    const bool isTestRecent =
+        m_latestEventTest && m_latestEventTest->startedAt.secsTo(QDateTime::currentDateTime()) <
+                                 kTestEventValiditySeconds;
+    m_currentDiagnosis = m_lastKnownDiagnosis =
+        isTestRecent ? withTestEvent(diagnosis, m_latestEventTest->result.eventSteps) : diagnosis;
+    rememberClusterState(m_session.filePath(), m_plan, clusterStatusMark(m_currentDiagnosis),
+                         observedAt());
+    m_diagnosisExpiryTimer.start(kMaxNodeStatusAge);
+    emit changed();
+}
+
+void LiveCluster::discardNodeStatus()
+{
+    m_diagnosisExpiryTimer.stop();
+    m_currentDiagnosis = {};
+    if (m_latestEventTest && !m_latestEventTest->isRunning)
+        m_latestEventTest.reset();
+    emit changed();
+}
+
+/// Returns the options for sending a test event. Their callbacks use `task` to reach the GUI
+/// thread. This function runs in the task's worker thread.
+TestEventOptions LiveCluster::createTestEventOptions(ClusterTask &task, const QString &password)
+{
+    TestEventOptions options{.password = password};
+    options.askPassword = [this, &task](const QString &user) {
+        const auto enteredPassword = task.ask<QString>([this, user](const auto &answer) {
+            m_tasks.dialogs().askForPassword(tr("Password of the DAS user %1").arg(user),
+                                             tr("&Sign in"), answer);
+        });
+        return enteredPassword.isEmpty() ? std::nullopt : std::optional(enteredPassword);
+    };
+    options.confirmDeployment = [this, &task](const QString &question) {
+        return task.ask<bool>([this, question](const auto &answer) {
+            m_tasks.dialogs().ask(tr("Send a test event?"), question, tr("&Send test event"),
+                                  tr("Cancel"), answer);
+        });
+    };
+    options.reportStep = [this, &task](const TestEventStep &eventStep) {
+        task.postToGuiThread([this, eventStep] { recordTestEventStep(eventStep); });
+    };
+    options.isCancelled = [&task] { return task.isCancelled(); };
+    return options;
+}
+
+/// Records the progress of one step of the end-to-end event test. The new report replaces an
+/// earlier "running" report for that step.
+void LiveCluster::recordTestEventStep(const TestEventStep &eventStep)
+{
+    m_latestEventTest->result.eventSteps.removeIf([&eventStep](const TestEventStep &other) {
+        return other.outcome == TestEventStepOutcome::Running && other.kind == eventStep.kind &&
+               other.receiver == eventStep.receiver &&
+               (!eventStep.receiver.isEmpty() || other.node == eventStep.node);
+    });
+    m_latestEventTest->result.eventSteps.append(eventStep);
+    emit changed();
+}
+
+} // namespace das

@@ -1,0 +1,55 @@
+#pragma once
+
+#include "frame/page/clustertasks.h"
+#include "frame/page/planpage.h"
+#include "setup/deploy/deploypanel.h"
+#include "setup/run/deployment.h"
+
+class QPushButton;
+
+namespace das {
+
+/// Lists the deployments that are in effect on the nodes and in the folders on this computer, as
+/// `das-setup undo --list` does, and offers to undo the newest one. It also lists the last bundles.
+class HistoryPage : public PlanPage {
+    Q_OBJECT
+
+public:
+    explicit HistoryPage(PlanSession &session);
+
+    StepStatus status() const override { return {.state = StepState::NotVisited}; }
+    bool hasFooter() const override { return false; }
+    QString helpText() const override;
+
+signals:
+    /// Asks the window to show the undo `request` on the Review page.
+    void undoRequested(const das::RunRequest &request);
+
+protected:
+    void load(const ClusterPlan &plan) override;
+    void hideEvent(QHideEvent *event) override;
+
+private:
+    /// What was read from each place. A place that was not asked has no value.
+    struct Histories {
+        std::optional<DeploymentResult> ofNodes;
+        std::optional<DeploymentResult> ofFolders;
+        std::optional<PastDeployment> lastBundles;
+    };
+
+    RunRequest requestForFolders(DeploymentKind kind) const;
+    QString reasonNotToAskNodes() const;
+    void readHistories(bool asksNodes);
+    void showHistories(const Histories &histories);
+    void showCards(const Histories &histories);
+
+    DeployPanel *m_panel;
+    QPushButton *m_undoButton;
+    QWidget *m_list = nullptr;
+    bool m_isNewestInFolders = false;
+    std::optional<ClusterPlan> m_listedPlan; ///< The plan whose history the visible page shows.
+    /// This member is declared last so that its worker thread ends before the others are destroyed.
+    ClusterTasks m_tasks;
+};
+
+} // namespace das

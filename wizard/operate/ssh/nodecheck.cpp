@@ -1,0 +1,195 @@
+#include "operate/ssh/nodecheck.h"
+#include "base/pack/jardownloads.h"
+#include "frame/page/planpage.h"
+#include "frame/session/deploymentstate.h"
+#include "frame/session/sessioninput.h"
+#include "setup/review/interactiverun.h"
+
+namespace das {
+
+namespace {
+
+/// Stores `folders`, which are keyed by node ID, in the plan: once for the cluster if all nodes
+/// have the same one, and otherwise for each node.
+void useJavaFolders(ClusterPlan &plan, const QMap<QString, QString> &folders)
+{
+    const bool isSameEverywhere = folders.values().count(folders.first()) == plan.nodes.size();
+    if (isSameEverywhere)
+        plan.cluster.javaHome = folders.first();
+    for (NodePlan &node : plan.nodes)
+        node.javaHome = isSameEverywhere ? QString() : folders.value(node.id, node.javaHome);
+}
+
+bool haveSameHostSettings(const ClusterPlan &first, const ClusterPlan &second)
+{
+    return first.nodes == second.nodes && first.ssh == second.ssh &&
+           first.cluster == second.cluster && first.spark == second.spark &&
+           first.product == second.product && first.pattern == second.pattern &&
+           first.source == second.source;
+}
+
+} // namespace
+
+NodeCheck &NodeCheck::of(PlanSession &session, PlanPage &page)
+{
+    auto *check = session.findChild<NodeCheck *>({}, Qt::FindDirectChildrenOnly);
+    if (check == nullptr)
+        check = new NodeCheck(session, page);
+    check->m_tasks.setPage(page);
+    disconnect(check->m_pageConnection);
+    // No signal is emitted here, because the other pages are being destroyed too.
+    check->m_pageConnection = connect(&page, &QObject::destroyed, check, [check] {
+        const QSignalBlocker blocker(check);
+        check->invalidate();
+    });
+    return *check;
+}
+
+NodeCheck::NodeCheck(PlanSession &session, PlanPage &page)
+    : QObject(&session),
+      m_session(session),
+      m_tasks(session, page)
+{
+    connect(&session, &PlanSession::planReplaced, this, [this] {
+        m_trustedHostKeys.clear();
+        m_hosts.clear();
+        m_outdatedHosts.clear();
+    });
+    connect(&session, &PlanSession::planChanged, this, &NodeCheck::discardOutdatedResults);
+    connect(&session, &PlanSession::newPasswordNamesChanged, this, &NodeCheck::invalidate);
+    connect(&DeploymentState::of(session), &DeploymentState::nodesChanged, this,
+            &NodeCheck::discardAllResults);
+}
+
+bool NodeCheck::canConnect() const
+{
+    return m_tasks.canConnect() && !hasOnlySampleNodes(m_session.plan());
+}
+
+void NodeCheck::start(const RunRequest &request)
+{
+    m_tasks.cancelAll();
+    m_state = State::Running;
+    m_isDryRun = request.kind == DeploymentKind::DryRun;
+    m_result = {};
+    m_hosts.clear();
+    m_outdatedHosts.clear();
+    m_checkedPlan = m_session.plan();
+    m_tasks.start([this, request, trustedKeys = m_trustedHostKeys,
+                   input = deploymentInputFromSession(m_session)](
+                      ClusterTask &task, const DeploymentInput & /*inputWithoutPasswords*/,
+                      const NodeAccess &access) {
+        RunRequest signedInRequest = request;
+        signedInRequest.access = access.access;
+        RunCallbacks callbacks;
+        callbacks.signIn.askForPassword = access.signIn.askForPassword;
+        callbacks.signIn.trustHostKeys = [&trustedKeys](const QList<HostKey> &keys) {
+            return std::ranges::all_of(keys, [&trustedKeys](const HostKey &key) {
+                return trustedKeys.contains(key.fingerprint);
+            });
+        };
+        const DeploymentResult result =
+            InteractiveRun(m_tasks, task).deploy(input, signedInRequest, callbacks);
+        task.postToGuiThread(
+            [this, result, diffs = diffsOfReview(result.review.value_or(Review()))] {
+                finish(result, diffs);
+            });
+    });
+    emit changed();
+}
+
+void NodeCheck::checkHosts()
+{
+    if (canConnect())
+        start({.kind = DeploymentKind::Check, .allowsMissingDriver = true});
+}
+
+void NodeCheck::invalidate()
+{
+    if (std::exchange(m_state, State::NotAsked) == State::NotAsked)
+        return;
+    m_tasks.cancelAll();
+    m_result = {};
+    m_diffs = {};
+    emit changed();
+}
+
+void NodeCheck::applyRemedyAndCheckAgain(HostIssue::Remedy remedy)
+{
+    QMap<QString, QString> valueByNode;
+    for (const CheckedHost &host : m_hosts + m_outdatedHosts) {
+        for (const HostIssue &issue : host.issues) {
+            if (issue.remedy == remedy)
+                valueByNode.insert(host.node, issue.remedyValue);
+        }
+    }
+    if (remedy == HostIssue::Remedy::TrustHostKey)
+        m_trustedHostKeys += valueByNode.values();
+    else if (!valueByNode.isEmpty())
+        m_session.update(tr("change of the Java folder"),
+                         [&valueByNode](ClusterPlan &plan) { useJavaFolders(plan, valueByNode); });
+    if (m_state != State::Running)
+        discardAllResults();
+    if (m_state == State::NotAsked) // The Review page has not begun its dry run by itself.
+        checkHosts();
+}
+
+void NodeCheck::discardOutdatedResults()
+{
+    const bool dependsOnServices = std::ranges::any_of(m_hosts, [](const CheckedHost &host) {
+        return std::ranges::any_of(host.issues, &HostIssue::dependsOnServices);
+    });
+    const bool areHostsOutdated =
+        !m_hosts.isEmpty() &&
+        (dependsOnServices || !haveSameHostSettings(m_checkedPlan, m_session.plan()));
+    if (areHostsOutdated)
+        m_outdatedHosts = std::exchange(m_hosts, {});
+    const auto removedCount = m_outdatedHosts.removeIf(
+        [this](const CheckedHost &host) { return m_session.plan().node(host.node) == nullptr; });
+    if (m_state != State::NotAsked)
+        invalidate();
+    else if (areHostsOutdated || removedCount > 0)
+        emit changed();
+}
+
+void NodeCheck::discardAllResults()
+{
+    const bool hadHosts = !m_hosts.isEmpty() || !m_outdatedHosts.isEmpty();
+    m_hosts.clear();
+    m_outdatedHosts.clear();
+    if (m_state != State::NotAsked)
+        invalidate();
+    else if (hadHosts)
+        emit changed();
+}
+
+void NodeCheck::finish(const DeploymentResult &result, const ReviewDiffs &diffs)
+{
+    m_result = result;
+    m_diffs = diffs;
+    m_hosts = checkedHostsOf(result, m_checkedPlan);
+    m_checkedAt = QTime::currentTime();
+    m_state = stateOfResult();
+    DeploymentState &deployment = DeploymentState::of(m_session);
+    if (m_state == State::Unreachable)
+        deployment.forgetPasswords(); // One of them may be mistyped.
+    else if (result.review && hasDeployedNodes(*result.review))
+        deployment.setLastDeployment(result.review->lastDeployment.value_or(PastDeployment()));
+    emit changed();
+}
+
+NodeCheck::State NodeCheck::stateOfResult() const
+{
+    if (m_result.outcome.isComplete())
+        return State::Passed;
+    if (std::ranges::any_of(m_result.nodes, &NodeProgress::hasNewHostKey))
+        return State::UnknownHostKeys;
+    if (std::ranges::any_of(m_result.nodes, &NodeProgress::isUnreachable))
+        return State::Unreachable;
+    if (!std::ranges::all_of(m_result.nodes, &QString::isEmpty, &NodeProgress::suitableJava))
+        return State::UnsuitableJava;
+    return std::ranges::any_of(m_result.nodes, &NodeProgress::hasFailed) ? State::HostErrors
+                                                                         : State::FailedLocally;
+}
+
+} // namespace das

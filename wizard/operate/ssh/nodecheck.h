@@ -1,0 +1,87 @@
+#pragma once
+
+#include "frame/page/clustertasks.h"
+#include "operate/ssh/hostissues.h"
+#include "setup/review/reviewdiffs.h"
+#include "setup/run/deployment.h"
+
+namespace das {
+
+class PlanPage;
+class PlanSession;
+
+/// Asks the nodes of the open plan over SSH, and changes nothing. It checks the hosts as `das-setup
+/// deploy --check` does, or reviews a deployment as `--dry-run` does. The result is discarded when
+/// the plan or the nodes change. The pages Nodes and Review share one instance.
+class NodeCheck : public QObject {
+    Q_OBJECT
+
+public:
+    /// The states after Passed name the first thing that the user must resolve.
+    enum class State : quint8 {
+        NotAsked,
+        Running,
+        Passed,
+        UnknownHostKeys,
+        Unreachable,
+        UnsuitableJava,
+        HostErrors,
+        FailedLocally
+    };
+
+    /// Returns the instance for `session`, which owns it. From now on, it asks its questions in the
+    /// window of `page`.
+    static NodeCheck &of(PlanSession &session, PlanPage &page);
+
+    /// Returns true if the plan says how to reach its nodes.
+    bool canConnect() const;
+    /// Starts a run of the kind Check or DryRun, and adds the sign-in to `request`. A host whose
+    /// key is unknown gets no credentials before the user has trusted that key.
+    void start(const RunRequest &request);
+    /// Starts a run that only checks the hosts, if the plan says how to reach them.
+    void checkHosts();
+    /// Discards the state and the result. hosts() stays as it is.
+    void invalidate();
+    /// Trusts the unknown host keys, or enters the proposed JDKs in the plan, and checks again.
+    void applyRemedyAndCheckAgain(HostIssue::Remedy remedy);
+
+    State state() const { return m_state; }
+    /// Returns true unless the state is that of a dry run.
+    bool needsDryRun() const { return m_state == State::NotAsked || !m_isDryRun; }
+    const DeploymentResult &result() const { return m_result; }
+    /// Returns the diffs of the result's review.
+    const ReviewDiffs &diffs() const { return m_diffs; }
+    /// Returns what the last run has found on each host. A change of the plan discards result(),
+    /// but keeps this list unless the change concerns the hosts.
+    const QList<CheckedHost> &hosts() const { return m_hosts; }
+    /// Returns what hosts() was before a change of the plan, until the next run. The user can thus
+    /// resolve one issue after the other.
+    const QList<CheckedHost> &outdatedHosts() const { return m_outdatedHosts; }
+    QTime checkedAt() const { return m_checkedAt; }
+
+signals:
+    void changed();
+
+private:
+    NodeCheck(PlanSession &session, PlanPage &page);
+    void discardOutdatedResults();
+    void discardAllResults();
+    void finish(const DeploymentResult &result, const ReviewDiffs &diffs);
+    State stateOfResult() const;
+
+    PlanSession &m_session;
+    State m_state = State::NotAsked;
+    bool m_isDryRun = false;
+    QList<CheckedHost> m_hosts;
+    QList<CheckedHost> m_outdatedHosts;
+    ClusterPlan m_checkedPlan; ///< The plan for which m_hosts was found.
+    QTime m_checkedAt;
+    QMetaObject::Connection m_pageConnection;
+    DeploymentResult m_result;
+    ReviewDiffs m_diffs;
+    QStringList m_trustedHostKeys;
+    /// This member is declared last so that its worker threads end before the others are destroyed.
+    ClusterTasks m_tasks;
+};
+
+} // namespace das

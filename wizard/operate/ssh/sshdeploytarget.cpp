@@ -1,0 +1,339 @@
+#include "operate/ssh/sshdeploytarget.h"
+
+#include "base/pack/jardownloads.h"
+#include "frame/session/clusterkeys.h"
+#include "frame/session/deploymentstate.h"
+#include "frame/widgets/controls.h"
+#include "frame/widgets/fieldhelp.h"
+#include "frame/widgets/logdialog.h"
+#include "frame/widgets/wrappingcheckbox.h"
+#include "operate/rollout/progressmarks.h"
+#include "operate/ssh/hostcheckrows.h"
+#include "operate/ssh/nodecheck.h"
+#include "operate/status/diagnosismarks.h"
+#include "setup/connections/connectiontests.h"
+#include "setup/deploy/clusterrun.h"
+#include "setup/diagram/diagramview.h"
+#include "setup/review/interactiverun.h"
+#include "setup/run/deployment.h"
+#include "setup/services/probecatalog.h"
+
+#include <QCheckBox>
+#include <QHBoxLayout>
+#include <QPushButton>
+
+#include <algorithm>
+
+namespace das {
+
+namespace {
+
+/// Shows the lines of the log that were read when `node` failed.
+void openLogOfFailure(const NodeProgress &node, QWidget *window)
+{
+    auto *dialog = new LogDialog(node.node, window);
+    dialog->showExcerpt(node.details.join(u'\n'));
+    dialog->open();
+}
+
+} // namespace
+
+SshDeployTarget::SshDeployTarget(PlanPage &page, PlanSession &session, NodeCheck &nodeCheck)
+    : DeployTarget(
+          page, session,
+          {u"rollout"_s, PlanOutput::Ssh, tr("Over SSH"), tr("Configure and start the nodes.")}),
+      m_nodeCheck(nodeCheck),
+      m_run(new ClusterRun(session, page)),
+      m_fields(new QWidget),
+      m_progressDiagram(new DiagramView)
+{
+    m_progressDiagram->setObjectName(u"sshDeployView"_s);
+    m_progressDiagram->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::MinimumExpanding);
+    addFields();
+    connect(&nodeCheck, &NodeCheck::changed, this, &DeployTarget::changed);
+    connect(&session, &PlanSession::planChanged, this, [this] {
+        m_skippedNodeIds.clear();
+        m_skipsHostChecks = false;
+    });
+    connect(m_run, &ClusterRun::progressChanged, this, &SshDeployTarget::showNodeProgress);
+    connect(m_run, &ClusterRun::questionAsked, this, &DeployTarget::questionAsked);
+    connect(m_run, &ClusterRun::finished, this, &SshDeployTarget::finish);
+}
+
+void SshDeployTarget::addFields()
+{
+    m_createDatabasesCheckBox = new QCheckBox(tr("Create d&atabases and tables"));
+    m_createDatabasesCheckBox->setObjectName(u"sshDeployDatabasesCheck"_s);
+    setHelp(*m_createDatabasesCheckBox, tr("Creates missing databases and tables before the first "
+                                           "start. This computer must reach the database server."));
+    m_createDatabasesCheckBox->setChecked(true);
+    m_giveUpCheckBox = new WrappingCheckBox(tr("Give up the removed nodes that cannot be reached"),
+                                            u"sshDeployGiveUpCheck"_s,
+                                            tr("Select this if their hosts are gone for good. "
+                                               "Otherwise, each deployment tries to remove them."));
+    QPushButton *settingsButton = newLinkButton(tr("Change SSH settings"), u"sshSettingsButton"_s);
+    connect(settingsButton, &QPushButton::clicked, this,
+            [this] { emit page().goToFieldRequested(u"ssh/user"_s); });
+    auto *row = newLayout<QHBoxLayout>(m_fields);
+    row->addWidget(m_createDatabasesCheckBox, 1);
+    row->addWidget(settingsButton);
+    m_giveUpCheckBox->setParent(m_fields); // A row of checkRows() shows the box when it is needed.
+    m_giveUpCheckBox->hide();
+    for (const QCheckBox *option : {m_createDatabasesCheckBox, m_giveUpCheckBox})
+        connect(option, &QCheckBox::clicked, &m_nodeCheck, &NodeCheck::invalidate);
+    connect(&session(), &PlanSession::planReplaced, this, [this] {
+        m_createDatabasesCheckBox->setChecked(true);
+        m_giveUpCheckBox->setChecked(false);
+        m_hasUnreachableFormerNodes = false;
+    });
+}
+
+void SshDeployTarget::checkAgain()
+{
+    m_skippedNodeIds.clear();
+    m_skipsHostChecks = false;
+    m_nodeCheck.invalidate();
+}
+
+QWidget *SshDeployTarget::progressView() const
+{
+    return m_progressDiagram;
+}
+
+void SshDeployTarget::refresh()
+{
+    m_resumeAtNodeId.clear();
+    if (m_nodeCheck.state() > NodeCheck::State::Running) {
+        m_hasUnreachableFormerNodes = review().hasUnreachableFormerNodes;
+        m_giveUpCheckBox->setChecked(m_hasUnreachableFormerNodes && m_giveUpCheckBox->isChecked());
+    }
+    if (m_nodeCheck.needsDryRun() && reasonImpossible().isEmpty() &&
+        countIssues(session().issues()).errors == 0 &&
+        ClusterKeys::of(session()).reasonNotReady().isEmpty())
+        m_nodeCheck.start(createRequest(DeploymentKind::DryRun));
+}
+
+/// Returns why the plan cannot be deployed over SSH at all, or an empty string.
+QString SshDeployTarget::reasonImpossible() const
+{
+    if (const Result<> supported = checkSshDeploymentSupport(plan()); !supported)
+        return supported.error().text();
+    if (hasOnlySampleNodes(plan()))
+        return tr("The sample pack contains no server to start.");
+    return m_nodeCheck.canConnect() ? QString()
+                                    : tr("Enter the address and folder of each node first.");
+}
+
+QString SshDeployTarget::reasonNotReady() const
+{
+    if (!m_resumeAtNodeId.isEmpty() ||
+        (m_nodeCheck.state() == NodeCheck::State::Passed && !m_nodeCheck.needsDryRun()))
+        return {};
+    if (!reasonImpossible().isEmpty())
+        return tr("This plan cannot be deployed over SSH");
+    return m_nodeCheck.state() > NodeCheck::State::Passed ? tr("The hosts are not ready")
+                                                          : tr("Checking the hosts");
+}
+
+Review SshDeployTarget::review() const
+{
+    return m_nodeCheck.result().review.value_or(DeployTarget::review());
+}
+
+QString SshDeployTarget::question() const
+{
+    return tr("Deploy %1 to %n nodes?", nullptr, count()).arg(session().name());
+}
+
+QList<CheckRow> SshDeployTarget::checkRows()
+{
+    if (const QString reason = reasonImpossible(); !reason.isEmpty())
+        return {{u"hosts"_s, CheckRow::State::Error, tr("This plan cannot be deployed over SSH"),
+                 reason}};
+    QList<CheckRow> rows = hostCheckRows(m_nodeCheck, page());
+    if (m_skipsHostChecks && m_nodeCheck.state() == NodeCheck::State::Passed)
+        rows = {{u"hosts"_s, CheckRow::State::Warning, tr("The host check is skipped"),
+                 tr("Servers may fail to start or to join.")}};
+    if (const std::optional<CheckAction> skip = skipAction())
+        rows.first().actions.append(*skip);
+    for (const QString &failure : m_nodeCheck.result().failedTests)
+        rows.append({u"outage:"_s + failure, CheckRow::State::Error, failure});
+    if (m_hasUnreachableFormerNodes)
+        rows.append({.id = u"formerNodes"_s,
+                     .state = CheckRow::State::Hint,
+                     .title = tr("Some removed nodes cannot be reached"),
+                     .field = m_giveUpCheckBox});
+    if (!m_skippedNodeIds.isEmpty())
+        rows.append({u"skippedNodes"_s, CheckRow::State::Warning,
+                     tr("These nodes are skipped: %1").arg(m_skippedNodeIds.join(u", "_s))});
+    return rows + rowsForChangesToHosts();
+}
+
+/// Returns the button that lets the user deploy in spite of the failed check, if that is possible.
+std::optional<CheckAction> SshDeployTarget::skipAction()
+{
+    const NodeCheck::State state = m_nodeCheck.state();
+    if (state == NodeCheck::State::HostErrors && !m_skipsHostChecks)
+        return CheckAction{tr("Skip the host check"), u"skipButton"_s, [this] {
+                               m_skipsHostChecks = true;
+                               m_nodeCheck.invalidate();
+                           }};
+    QStringList unreachableNodes;
+    for (const NodeProgress &node : m_nodeCheck.result().nodes) {
+        if (node.isUnreachable())
+            unreachableNodes.append(node.node);
+    }
+    if (state != NodeCheck::State::Unreachable || unreachableNodes.size() >= count())
+        return std::nullopt;
+    return CheckAction{tr("Skip th&ose nodes"), u"skipButton"_s, [this, unreachableNodes] {
+                           m_skippedNodeIds += unreachableNodes;
+                           m_nodeCheck.invalidate();
+                       }};
+}
+
+/// Returns what a first deployment changes outside the installation folders.
+QList<CheckRow> SshDeployTarget::rowsForChangesToHosts() const
+{
+    QStringList sentences;
+    if (plan().ssh.managesHostsFile)
+        sentences.append(tr("Missing names of the cluster are added to /etc/hosts."));
+    if (plan().ssh.installsService)
+        sentences.append(tr("Each server becomes a systemd service."));
+    if (sentences.isEmpty() || DeploymentState::of(session()).isKnownAsDeployed())
+        return {};
+    return {{u"changesToHosts"_s, CheckRow::State::Hint,
+             tr("With root or sudo, the deployment also changes the hosts"), sentences.join(u' ')}};
+}
+
+/// Deployed nodes have their jars already, unless the kind of a service changes. A failed check can
+/// also be due to a missing driver.
+bool SshDeployTarget::mayNodesLackJars() const
+{
+    const DeploymentState &state = DeploymentState::of(session());
+    return !state.isKnownAsDeployed() || m_nodeCheck.state() == NodeCheck::State::HostErrors ||
+           std::ranges::any_of(state.pendingSettings(), [](const SettingChange &change) {
+               return matchesAnySettingPrefix(change.key,
+                                              {u"deploymentSync/kind"_s, u"connections/*/type"_s});
+           });
+}
+
+bool SshDeployTarget::createsDatabases() const
+{
+    return m_createDatabasesCheckBox->isChecked();
+}
+
+QString SshDeployTarget::nextButtonText(bool hasFailedTests) const
+{
+    if (hasFailedTests)
+        return tr("&Deploy to %n nodes anyway", nullptr, count());
+    return m_resumeAtNodeId.isEmpty() ? tr("&Deploy to %n nodes", nullptr, count())
+                                      : tr("&Resume from %1").arg(m_resumeAtNodeId);
+}
+
+RunRequest SshDeployTarget::createRequest(DeploymentKind kind) const
+{
+    return {.kind = kind,
+            .skipsHostChecks = m_skipsHostChecks,
+            .createsDatabases = createsDatabases(),
+            .givesUpFormerNodes = m_giveUpCheckBox->isChecked(),
+            .skippedNodes = m_skippedNodeIds,
+            .readiness = ConnectionTests::of(session()).readiness(packs()),
+            .acceptedFailures = m_nodeCheck.result().failedTests};
+}
+
+void SshDeployTarget::start()
+{
+    if (std::exchange(m_resumeAtNodeId, {}).isEmpty())
+        m_confirmedReview = review();
+    m_run->start(createRequest(DeploymentKind::Deploy), m_confirmedReview);
+}
+
+void SshDeployTarget::stop()
+{
+    m_run->stop();
+}
+
+QString SshDeployTarget::progressHeadline(int /*completedCount*/) const
+{
+    return m_run->headline();
+}
+
+QString SshDeployTarget::stopButtonToolTip() const
+{
+    return tr("Stops after the current step. Running servers keep running.");
+}
+
+QString SshDeployTarget::progressDetail() const
+{
+    // One server needs a minute, but those of a group do not all start at once.
+    constexpr int kMinutesPerGroup = 3;
+    QSet<int> groups;
+    for (const NodeProgress &node : m_run->nodes()) {
+        if (node.group > 0 && node.step < DeploymentStep::Joined)
+            groups.insert(node.group);
+    }
+    return groups.isEmpty() || m_run->isStopping()
+               ? QString()
+               : tr("About %n minutes left.", nullptr, int(groups.size()) * kMinutesPerGroup);
+}
+
+int SshDeployTarget::count() const
+{
+    return int(plan().nodes.size() - m_skippedNodeIds.size());
+}
+
+void SshDeployTarget::showNodeProgress()
+{
+    m_progressDiagram->setCluster(plan(), session().profile(),
+                                  topologyStateForProgress(plan(), m_run->nodes()));
+    emit progressChanged(
+        int(std::ranges::count(m_run->nodes(), DeploymentStep::Joined, &NodeProgress::step)));
+}
+
+void SshDeployTarget::finish(const DeploymentResult &deployment)
+{
+    using enum DeploymentResult::Status;
+    // The test would otherwise still report the databases that the deployment has created.
+    ConnectionTests &tests = ConnectionTests::of(session());
+    if (createsDatabases() &&
+        std::ranges::count(tests.readiness(packs()).rows, ReadinessRow::Action::CreateDatabases,
+                           &ReadinessRow::action) > 0)
+        tests.renew({kDatabaseProbeName});
+    if (deployment.status == NotWorking || deployment.outcome.isComplete())
+        return finishCompleted(deployment);
+
+    DeployResult result = resultForOutcome(deployment.outcome);
+    for (const NodeProgress &node : deployment.nodes) {
+        if (node.step >= DeploymentStep::Configured)
+            DeploymentState::of(session()).markAsDeployed();
+        if (node.hasFailed && !node.details.isEmpty() && !result.secondaryAction)
+            result.secondaryAction = {tr("Show lo&g"), u"showFailureLogButton"_s,
+                                      [this, node] { openLogOfFailure(node, page().window()); }};
+        if (deployment.status != Declined && node.group > 0 && node.step < DeploymentStep::Joined &&
+            !m_skippedNodeIds.contains(node.node) && m_resumeAtNodeId.isEmpty())
+            m_resumeAtNodeId = node.node;
+    }
+    emit finished(deployment.status == Failed ? DeployPhase::Failed : DeployPhase::Stopped, result);
+}
+
+/// Reports a deployment that has made all of its changes, even if the cluster does not work.
+void SshDeployTarget::finishCompleted(const DeploymentResult &deployment)
+{
+    DeploymentState::of(session()).setStoredPlans({plan()});
+    m_progressDiagram->setCluster(plan(), session().profile(),
+                                  topologyStateForDiagnosis(plan(), deployment.diagnosis, {}));
+    DeployResult result = resultForOutcome(deployment.outcome);
+    result.isFirstDeployment = !hasDeployedNodes(m_confirmedReview);
+    result.stepsHeading = tr("What was done, and what comes next");
+    result.steps = {{u"deployed"_s, CheckRow::State::Passed,
+                     tr("%n nodes have the settings of the plan", nullptr, count())}};
+    if (deployment.outcome.severity != Outcome::Severity::Success)
+        result.steps.append(
+            {.id = u"readIssues"_s,
+             .title = tr("Read the issues and their remedies on the Cluster page")});
+    result.steps.append(
+        {.id = u"sendEvent"_s, .title = tr("Send a test event on the Cluster page")});
+    emit finished(DeployPhase::Written, result);
+}
+
+} // namespace das

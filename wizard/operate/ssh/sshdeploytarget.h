@@ -1,0 +1,70 @@
+#pragma once
+
+#include "setup/deploy/deploytarget.h"
+#include "setup/run/deployment.h"
+
+namespace das {
+
+class ClusterRun;
+class DiagramView;
+class NodeCheck;
+
+/// Deploys to the nodes over SSH, as the command line does. As soon as the page shows this method,
+/// a dry run checks the hosts and compares them with the plan. The deployment asks again only if it
+/// finds something that the dry run has not shown.
+class SshDeployTarget : public DeployTarget {
+    Q_OBJECT
+
+public:
+    SshDeployTarget(PlanPage &page, PlanSession &session, NodeCheck &nodeCheck);
+
+    /// Returns the drawing that shows the progress and the result. The page owns it.
+    QWidget *progressView() const;
+
+    QWidget *fields() override { return m_fields; }
+    void refresh() override;
+    QString reasonNotReady() const override;
+    Review review() const override;
+    QStringList missingPasswords() const override { return {}; }
+    bool requiresOfflineReview() const override { return false; }
+    QString question() const override;
+    QList<CheckRow> checkRows() override;
+    /// Also discards the user's decisions to skip nodes or checks.
+    void checkAgain() override;
+    bool mayNodesLackJars() const override;
+    bool createsDatabases() const override;
+    bool canResume() const override { return !m_resumeAtNodeId.isEmpty(); }
+    QString nextButtonText(bool hasFailedTests) const override;
+    void start() override;
+    void stop() override;
+    QString progressHeadline(int completedCount) const override;
+    QString stopButtonToolTip() const override;
+    QString progressDetail() const override;
+    int count() const override;
+
+private:
+    void addFields();
+    RunRequest createRequest(DeploymentKind kind) const;
+    void showNodeProgress();
+    QString reasonImpossible() const;
+    std::optional<CheckAction> skipAction();
+    QList<CheckRow> rowsForChangesToHosts() const;
+    void finish(const DeploymentResult &deployment);
+    void finishCompleted(const DeploymentResult &deployment);
+
+    NodeCheck &m_nodeCheck;
+    ClusterRun *m_run;
+    QWidget *m_fields;
+    QCheckBox *m_createDatabasesCheckBox = nullptr;
+    QCheckBox *m_giveUpCheckBox = nullptr;
+    DiagramView *m_progressDiagram;
+    QStringList m_skippedNodeIds;
+    bool m_skipsHostChecks = false;
+    /// Whether the last check that has ended could not reach a node that the plan has removed.
+    bool m_hasUnreachableFormerNodes = false;
+    /// The review that the user has confirmed. It also applies when the deployment is resumed.
+    Review m_confirmedReview;
+    QString m_resumeAtNodeId; ///< The node at which a stopped deployment resumes.
+};
+
+} // namespace das

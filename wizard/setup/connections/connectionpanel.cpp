@@ -1,0 +1,216 @@
+#include "setup/connections/connectionpanel.h"
+
+#include "base/plan/databases.h"
+#include "frame/session/plansession.h"
+#include "frame/steps/stepstatus.h"
+#include "frame/widgets/controls.h"
+#include "frame/widgets/planissuelist.h"
+#include "frame/widgets/screenreader.h"
+#include "setup/connections/connectionrows.h"
+#include "setup/services/databases/databasefixes.h"
+
+#include <QClipboard>
+#include <QPushButton>
+
+namespace das {
+
+ConnectionPanel::ConnectionPanel(PlanSession &session, QStringList probeNames)
+    : ConnectionPanel(session, std::move(probeNames), newButton({}, u"testConnectionButton"_s))
+{
+}
+
+ConnectionPanel::ConnectionPanel(PlanSession &session, QStringList probeNames,
+                                 QPushButton *testButton)
+    : CheckPanel(tr("Connection"), u"testConnection"_s, testButton),
+      m_session(session),
+      m_connectionTests(ConnectionTests::of(session)),
+      m_probeNames(std::move(probeNames)),
+      m_testButton(testButton)
+{
+    setFixedHeight(Grid(this).lines(15.5));
+    QSizePolicy policy = sizePolicy();
+    policy.setRetainSizeWhenHidden(true);
+    setSizePolicy(policy);
+    m_testButton->setToolTip(tr("Ctrl+T"));
+    // A click takes the focus only in startOrStopTests(). Otherwise, pressing the button would
+    // start the test of a password that was just typed, and releasing it would stop that test.
+    m_testButton->setFocusPolicy(Qt::TabFocus);
+    connect(m_testButton, &QPushButton::clicked, this, &ConnectionPanel::startOrStopTests);
+    connect(&m_connectionTests, &ConnectionTests::changed, this, &ConnectionPanel::refresh);
+    connect(&session, &PlanSession::issuesChanged, this, &ConnectionPanel::refresh);
+    connect(&session, &PlanSession::planChanged, this, &ConnectionPanel::clearError);
+    connect(&session, &PlanSession::secretsChanged, this, &ConnectionPanel::clearError);
+    refresh();
+}
+
+void ConnectionPanel::setIssueSettings(const QStringList &settingPathPrefixes)
+{
+    m_issueSettings = settingPathPrefixes;
+    refresh();
+}
+
+void ConnectionPanel::setServiceUsed(bool isUsed)
+{
+    if (std::exchange(m_isServiceUsed, isUsed) != isUsed)
+        refresh();
+}
+
+void ConnectionPanel::startTests()
+{
+    if (!m_isServiceUsed)
+        return;
+    m_errorRow.reset();
+    m_connectionTests.start(m_probeNames);
+    const QStringList passwordNames = m_connectionTests.missingPasswordNames(m_probeNames);
+    if (!passwordNames.isEmpty())
+        emit fieldRequested(planKeyForPassword(passwordNames.first()));
+}
+
+void ConnectionPanel::showError(const QString &title, const QString &detail)
+{
+    m_errorRow = CheckRow{u"actionError"_s, CheckRow::State::Error, title, detail};
+    refresh();
+    announce(*list(), withFullStop(title) + u' ' + detail);
+}
+
+void ConnectionPanel::clearError()
+{
+    m_errorRow.reset();
+    refresh();
+}
+
+void ConnectionPanel::startOrStopTests()
+{
+    const bool shouldStop = m_isTestRunning;
+    m_testButton->setFocus(Qt::MouseFocusReason);
+    if (shouldStop)
+        m_connectionTests.stop(m_probeNames);
+    else
+        startTests();
+}
+
+void ConnectionPanel::setOtherRows(const QList<CheckRow> &rows)
+{
+    m_otherRows = rows;
+    refresh();
+}
+
+void ConnectionPanel::refresh()
+{
+    const ConnectionTestCounts testCounts = counts();
+    const bool isRunning = testCounts.runningCount > 0 && !testCounts.isStale;
+    const bool wasRunning = std::exchange(m_isTestRunning, isRunning);
+    const bool hasResults = m_isServiceUsed && !isRunning && !testCounts.isStale &&
+                            testCounts.lastTestEndedAt.isValid();
+    m_testButton->setText(isRunning    ? tr("Sto&p test")
+                          : hasResults ? tr("Test aga&in")
+                                       : tr("Test connect&ion"));
+    m_testButton->setEnabled(testCounts.targetCount > 0);
+    m_testButton->setVisible(m_isServiceUsed);
+    const QString time = testCounts.lastTestEndedAt.time().toString(u"HH:mm"_s);
+    setStatus(!hasResults                   ? QString()
+              : testCounts.stoppedCount > 0 ? tr("Stopped at %1").arg(time)
+                                            : tr("Tested at %1").arg(time));
+
+    const QList<CheckRow> issues = issueRows();
+    QList<CheckRow> rows = m_errorRow ? QList<CheckRow>{*m_errorRow} : QList<CheckRow>();
+    // The errors of the plan precede those of the tests, because only they disable Next.
+    rows += issues + (m_isServiceUsed ? m_otherRows + testRows() : QList<CheckRow>());
+    std::ranges::stable_sort(rows, {}, [](const CheckRow &row) {
+        if (row.state == CheckRow::State::Error)
+            return 0;
+        return row.state == CheckRow::State::Passed ? 1 : row.isProblem() ? 2 : 3;
+    });
+    list()->setRows(rows);
+    if (parentWidget() != nullptr)
+        setVisible(!rows.isEmpty());
+    announceChanges(issues, wasRunning && hasResults);
+}
+
+/// Returns a row for each rule that the plan breaks. If a rule has several issues, the row shows
+/// the first one and counts the others.
+QList<CheckRow> ConnectionPanel::issueRows()
+{
+    const QList<Issue> issues = m_session.issuesForSettings(m_issueSettings);
+    QList<CheckRow> rows;
+    for (const Issue &issue : issues) {
+        if (std::ranges::find(rows, issue.id, &CheckRow::id) != rows.end())
+            continue;
+        const int otherCount = int(std::ranges::count(issues, issue.id, &Issue::id)) - 1;
+        rows.append(checkRowForIssue(issue, {issueAction(issue)}, *list()));
+        if (otherCount > 0)
+            rows.last().title = tr("%1 (and %n more)", nullptr, otherCount).arg(issue.message);
+    }
+    return rows;
+}
+
+CheckAction ConnectionPanel::issueAction(const Issue &issue)
+{
+    if (issue.fix.apply)
+        return {issue.fix.label, u"fixIssueButton"_s, [this, issue] { m_session.applyFix(issue); }};
+    return {tr("Go to field"), u"goToFieldButton"_s,
+            [this, planKey = issue.where] { emit fieldRequested(planKey); }};
+}
+
+QList<CheckRow> ConnectionPanel::testRows()
+{
+    QList<CheckRow> rows;
+    for (const ProbeReport &problem : mergedProblems(m_connectionTests.reports(m_probeNames))) {
+        CheckRow row = problemRow(problem);
+        row.id = u"problem%1"_s.arg(rows.size());
+        row.actions = problemActions(problem);
+        rows.append(row);
+    }
+    rows += progressRows(m_connectionTests.tests(m_probeNames));
+    return rows.isEmpty() ? QList<CheckRow>{untestedRow()} : rows;
+}
+
+QList<CheckAction> ConnectionPanel::problemActions(const ProbeReport &problem)
+{
+    if (const int advised = advisedMaxConnections(problem); advised > 0)
+        return {{tr("Copy setting"), u"copySettingButton"_s, [this, advised] {
+                     const QString setting = u"max_connections = %1"_s.arg(advised);
+                     QApplication::clipboard()->setText(setting);
+                     setStatus(tr("Copied: %1").arg(setting));
+                     announce(*list(), tr("Copied: %1").arg(setting));
+                 }}};
+    const QString fixId = problem.facts.value(kSuggestedFixJsonKey).toString();
+    if (fixId == kCreateTablesFixId)
+        return {{tr("Create tables..."), u"createTablesButton"_s,
+                 [this] { emit createTablesRequested(); }}};
+    const Fix fix = fixSuggestedByDatabaseTest(fixId, problem.target);
+    if (!fix.apply)
+        return {};
+    return {{fix.label, u"connectionFixButton"_s, [this, fix] {
+                 m_session.update(fix.label, fix.apply);
+                 startTests();
+             }}};
+}
+
+CheckRow ConnectionPanel::untestedRow() const
+{
+    const ConnectionTestCounts testCounts = counts();
+    QString detail = tr("The test changes nothing on the server.");
+    if (testCounts.targetCount == 0)
+        detail = tr("Enter the server to test the connection.");
+    else if (!m_connectionTests.missingPasswordNames(m_probeNames).isEmpty())
+        detail = tr("Enter the password to test the connection.");
+    else if (testCounts.isStale)
+        detail = tr("The values have changed since the last test.");
+    return {u"notTested"_s, CheckRow::State::NotChecked, tr("Not tested"), detail};
+}
+
+/// Tells a screen reader about the new issues of the plan, and about the results of a test.
+void ConnectionPanel::announceChanges(const QList<CheckRow> &issues, bool hasTestEnded)
+{
+    const QStringList announcedIssues = std::exchange(m_announcedIssues, {});
+    for (const CheckRow &issue : issues) {
+        m_announcedIssues.append(issue.title);
+        if (!announcedIssues.contains(issue.title))
+            announce(*list(), issue.title);
+    }
+    if (hasTestEnded)
+        announce(*list(), list()->accessibleDescription());
+}
+
+} // namespace das

@@ -1,0 +1,207 @@
+#include "setup/connections/connectionrows.h"
+
+#include "base/support/oneline.h"
+#include "base/support/text.h"
+#include "frame/steps/stepstatus.h"
+#include "setup/services/databases/databasecheck.h"
+#include "setup/services/databases/databasefixes.h"
+#include "setup/services/probecatalog.h"
+#include "setup/services/probestate.h"
+
+#include <QLocale>
+
+#include <algorithm>
+
+namespace das {
+
+namespace {
+
+/// The number of servers that a row names before it only counts the others.
+constexpr qsizetype kMaxNamedServers = 3;
+
+bool offersToCreateDatabases(const ProbeReport &report)
+{
+    return report.facts.value(kSuggestedFixJsonKey).toString() == kCreateDatabasesFixId;
+}
+
+bool isProblemReport(const ProbeReport &report)
+{
+    // The table of databases shows missing databases and tables. Their report has advice only if
+    // something else is wrong, such as the case of a name.
+    const bool isShownInTable =
+        offersToCreateDatabases(report) ||
+        report.facts.value(kSuggestedFixJsonKey).toString() == kCreateTablesFixId;
+    if (report.status == ProbeStatus::Warned)
+        return !isShownInTable || !report.hint.isEmpty();
+    return report.status == ProbeStatus::Failed;
+}
+
+/// Returns whether two servers have the same issue. A report with a button keeps its own row,
+/// because the button applies to one server.
+bool isSameProblem(const ProbeReport &a, const ProbeReport &b)
+{
+    return a.probe == b.probe && a.check == b.check && a.status == b.status && a.where == b.where &&
+           a.hint == b.hint && !a.facts.contains(kSuggestedFixJsonKey) &&
+           advisedMaxConnections(a) == 0;
+}
+
+QString summaryWithServer(const ProbeReport &report)
+{
+    return report.summary.contains(report.target) ? report.summary
+                                                  : report.target + u": "_s + report.summary;
+}
+
+/// Returns one report for the servers in `group`. Its summary is that of the first, and its hint
+/// lists what the others have reported.
+ProbeReport mergedReport(const QList<ProbeReport> &group)
+{
+    ProbeReport merged = group.first();
+    merged.summary = Text::tr("%1 (likewise for %n more servers)", nullptr, int(group.size() - 1))
+                         .arg(summaryWithServer(merged));
+    QStringList lines;
+    for (const ProbeReport &report : group.mid(1, kMaxNamedServers - 1))
+        lines.append(summaryWithServer(report));
+    merged.hint = (lines << merged.hint).join(u'\n').trimmed();
+    return merged;
+}
+
+/// Returns a row for each major check that the only server of a page has passed.
+QList<CheckRow> confirmationRows(const ConnectionTest &test)
+{
+    static const QStringList majorChecks{u"server"_s, u"sign-in"_s, u"commit"_s};
+    const bool mayCreateDatabases = std::ranges::any_of(test.reports, offersToCreateDatabases);
+    QList<CheckRow> rows;
+    for (const ProbeReport &report : test.reports) {
+        if (report.status != ProbeStatus::Passed || !majorChecks.contains(report.check))
+            continue;
+        rows.append({u"passed-"_s + report.check, CheckRow::State::Passed,
+                     report.check == "sign-in"_L1 && mayCreateDatabases
+                         ? Text::tr("The user can sign in and create the databases")
+                         : report.summary});
+    }
+    return rows;
+}
+
+/// Returns a hint for each server whose connection is not encrypted. Such a check counts as
+/// skipped, so it has no row among the problems.
+QList<CheckRow> unencryptedConnectionRows(const QList<ConnectionTest> &tests)
+{
+    QList<CheckRow> rows;
+    for (const ConnectionTest &test : tests) {
+        for (const ProbeReport &report : test.reports) {
+            // A check that was skipped after a failure does not have the fact "used".
+            if (report.check == kTlsCheckId && report.status == ProbeStatus::Skipped &&
+                !report.facts[u"used"_s].toBool(true))
+                rows.append({u"unencrypted%1"_s.arg(rows.size()), CheckRow::State::Hint,
+                             tests.size() == 1 ? report.summary : summaryWithServer(report),
+                             withFullStop(report.hint)});
+        }
+    }
+    return rows;
+}
+
+/// Returns the servers of the test `probe` for which `matches` returns true, as a short list.
+QString serverListText(const QList<ConnectionTest> &tests, const QString &probe,
+                       const std::function<bool(const ConnectionTest &)> &matches)
+{
+    QStringList servers;
+    for (const ConnectionTest &test : tests) {
+        if (test.task.probe == probe && matches(test))
+            servers.append(test.task.target);
+    }
+    return joinNamesUpTo(servers, kMaxNamedServers);
+}
+
+bool isTestRunning(const ConnectionTest &test)
+{
+    return test.state == ConnectionTestState::Running;
+}
+
+/// Returns whether the test has ended without a verdict, because it was stopped or skipped.
+bool isTestUnfinished(const ConnectionTest &test)
+{
+    return test.state == ConnectionTestState::Stopped ||
+           (test.state == ConnectionTestState::Done &&
+            worstStatus(test.reports) == ProbeStatus::Skipped);
+}
+
+bool hasPassedWithoutProblems(const ConnectionTest &test)
+{
+    return test.hasPassed() && std::ranges::none_of(test.reports, isProblemReport);
+}
+
+} // namespace
+
+QList<ProbeReport> mergedProblems(const QList<ProbeReport> &reports)
+{
+    QList<QList<ProbeReport>> groups;
+    for (const ProbeReport &report : reports) {
+        if (!isProblemReport(report))
+            continue;
+        const auto group = std::ranges::find_if(groups, [&](const QList<ProbeReport> &candidate) {
+            return isSameProblem(candidate.first(), report);
+        });
+        (group == groups.end() ? groups.emplaceBack() : *group).append(report);
+    }
+    const bool hasSeveralServers = std::ranges::any_of(
+        reports, [&](const ProbeReport &report) { return report.target != reports[0].target; });
+    QList<ProbeReport> problems;
+    for (const QList<ProbeReport> &group : std::as_const(groups)) {
+        problems.append(group.size() == 1 ? group.first() : mergedReport(group));
+        if (group.size() == 1 && hasSeveralServers)
+            problems.last().summary = summaryWithServer(group.first());
+    }
+    std::ranges::stable_sort(problems, std::ranges::greater(), &ProbeReport::status);
+    return problems;
+}
+
+CheckRow problemRow(const ProbeReport &problem)
+{
+    CheckRow row{.id = {},
+                 .state = problem.status == ProbeStatus::Failed ? CheckRow::State::Error
+                                                                : CheckRow::State::Warning,
+                 .title = problem.summary,
+                 .detail = withFullStop(problem.hint)};
+    if (const int advised = advisedMaxConnections(problem); advised > 0) {
+        const auto number = [&problem](const QString &key) { return problem.facts[key].toInt(); };
+        row.title = Text::tr("The server allows %1 connections, but %2 are needed")
+                        .arg(QLocale().toString(number(u"maxConnections"_s)),
+                             QLocale().toString(number(u"needed"_s) + number(u"others"_s)));
+        row.detail = Text::tr("Set max_connections to %1 on %2.")
+                         .arg(QString::number(advised), problem.target);
+    }
+    return row;
+}
+
+QList<CheckRow> progressRows(const QList<ConnectionTest> &tests)
+{
+    QList<CheckRow> rows = tests.size() == 1 ? confirmationRows(tests.first()) : QList<CheckRow>();
+    const bool needsPassedRows = rows.isEmpty();
+    for (const Probe &probe : probeCatalog()) {
+        const auto addRow = [&](const QString &id, CheckRow::State state, const QString &title,
+                                bool (*matches)(const ConnectionTest &)) {
+            if (const QString servers = serverListText(tests, probe.name, matches);
+                !servers.isEmpty())
+                rows.append({probe.name + id, state, title.arg(probe.title), servers});
+        };
+        if (needsPassedRows)
+            addRow(u"Passed"_s, CheckRow::State::Passed, Text::tr("%1: test passed"),
+                   hasPassedWithoutProblems);
+        addRow(u"Running"_s, CheckRow::State::Running, Text::tr("%1: testing"), isTestRunning);
+        addRow(u"Unfinished"_s, CheckRow::State::NotChecked, Text::tr("%1: not tested"),
+               isTestUnfinished);
+    }
+    return rows + unencryptedConnectionRows(tests);
+}
+
+int advisedMaxConnections(const ProbeReport &report)
+{
+    return report.check == "connections"_L1 ? report.facts.value(u"advised"_s).toInt() : 0;
+}
+
+QStringList stringListFromReport(const ProbeReport &report, const QString &reportKey)
+{
+    return report.facts.value(reportKey).toVariant().toStringList();
+}
+
+} // namespace das

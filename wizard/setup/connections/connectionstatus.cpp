@@ -1,0 +1,41 @@
+#include "setup/connections/connectionstatus.h"
+
+#include "base/plan/databases.h"
+#include "base/plan/secrets.h"
+#include "base/support/text.h"
+
+namespace das {
+
+QString serviceTitlesForPasswords(const ClusterPlan &plan, const QStringList &passwordNames)
+{
+    QStringList titles;
+    for (const QString &name : passwordNames) {
+        if (name == kAdminPasswordName) {
+            titles.append(Text::tr("administrator"));
+            continue;
+        }
+        const auto usesThisPassword = [&](const DatabaseConnection &connection) {
+            return passwordName(plan, connection) == name;
+        };
+        const auto connection = std::ranges::find_if(plan.connections, usesThisPassword);
+        titles.append(name == kSvnPasswordName               ? u"Subversion"_s
+                      : connection == plan.connections.end() ? name
+                                                             : QString(connection->type->title));
+    }
+    titles.removeDuplicates();
+    return titles.join(u", "_s);
+}
+
+StepStatus statusWithPendingTests(const StepStatus &pageStatus, const ConnectionTestCounts &counts)
+{
+    if (pageStatus.state != StepState::Complete || counts.untestedOrFailedCount == 0)
+        return pageStatus;
+    if (counts.runningCount > 0)
+        return {.summary = Text::tr("Testing"), .state = StepState::Running};
+    if (!counts.isStale)
+        return {.summary = Text::tr("Not tested"), .state = StepState::NotVisited};
+    const QString text = Text::tr("Test outdated");
+    return {.summary = text, .state = StepState::NotVisited, .subject = text};
+}
+
+} // namespace das

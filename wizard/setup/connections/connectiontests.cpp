@@ -1,0 +1,403 @@
+#include "setup/connections/connectiontests.h"
+
+#include "frame/session/plansession.h"
+#include "frame/session/sessioninput.h"
+#include "setup/connections/connectionrows.h"
+#include "setup/services/assessreadiness.h"
+#include "setup/services/databases/databasefixes.h"
+#include "setup/services/databases/nodedrivers.h"
+#include "setup/services/probecatalog.h"
+#include "setup/services/probestate.h"
+
+#include <algorithm>
+
+using namespace std::chrono_literals;
+
+namespace das {
+
+namespace {
+
+/// The minimum time between two changed() signals, so that a burst of test results does not refresh
+/// the window for each result.
+constexpr auto kChangedSignalThrottleInterval = 100ms;
+/// The list of servers to test is rebuilt only after the user has stopped typing for this long,
+/// because rebuilding is slow for a thousand nodes.
+constexpr auto kTestListRebuildDelay = 300ms;
+
+bool isFailureOrWarning(const ProbeReport &report)
+{
+    return report.status == ProbeStatus::Failed || report.status == ProbeStatus::Warned;
+}
+
+void addTestToCounts(ConnectionTestCounts &counts, const ConnectionTest &test, bool isStale)
+{
+    ++counts.targetCount;
+    counts.isStale = counts.isStale || isStale;
+    if (test.state == ConnectionTestState::Running)
+        ++counts.runningCount;
+    if (test.state == ConnectionTestState::Stopped)
+        ++counts.stoppedCount;
+    const ProbeStatus worstReportStatus = worstStatus(test.reports);
+    const bool hasFailed = worstReportStatus == ProbeStatus::Failed && !isStale;
+    // Count the servers that still need a successful test with their current settings. Host name
+    // lookups (the "hosts" test) are an exception: they count only if they have failed.
+    if (test.task.probe == "hosts"_L1 ? hasFailed : isStale || !test.hasPassed())
+        ++counts.untestedOrFailedCount;
+    if (hasFailed)
+        ++counts.failedCount;
+    else if (!isStale && worstReportStatus == ProbeStatus::Warned && test.hasPassed())
+        ++counts.passedWithWarningsCount;
+}
+
+} // namespace
+
+bool ConnectionTest::hasPassed() const
+{
+    if (state != ConnectionTestState::Done || isStale)
+        return false;
+    const ProbeStatus worstReportStatus = worstStatus(reports);
+    return worstReportStatus == ProbeStatus::Passed || worstReportStatus == ProbeStatus::Warned;
+}
+
+bool ConnectionTests::ConnectionTestRun::isRunning() const
+{
+    return std::ranges::any_of(tests, [](const ConnectionTest &test) {
+        return test.state == ConnectionTestState::Running;
+    });
+}
+
+void ConnectionTests::ConnectionTestRun::cancel()
+{
+    for (const auto &watcher : watchers)
+        watcher->future().cancel();
+    // Delete the future watchers, so that results that arrive after the cancellation are ignored.
+    watchers.clear();
+}
+
+ConnectionTests &ConnectionTests::of(PlanSession &session)
+{
+    auto *found = session.findChild<ConnectionTests *>({}, Qt::FindDirectChildrenOnly);
+    return found != nullptr ? *found : *new ConnectionTests(session);
+}
+
+ConnectionTests::ConnectionTests(PlanSession &session)
+    : QObject(&session),
+      m_session(session),
+      m_taskFactory([&session](const ProbeInput &input) {
+          return probeTasks(withNodeDrivers(input, session.packs()));
+      })
+{
+    // Connect reportIssuesToSession() before any other slot, so that the session's list of issues
+    // is already up to date when the other receivers of changed() run.
+    connect(this, &ConnectionTests::changed, this, &ConnectionTests::reportIssuesToSession);
+    m_changedSignalThrottleTimer.setSingleShot(true);
+    m_changedSignalThrottleTimer.setInterval(kChangedSignalThrottleInterval);
+    connect(&m_changedSignalThrottleTimer, &QTimer::timeout, this, &ConnectionTests::changed);
+    m_testListRebuildTimer.setSingleShot(true);
+    m_testListRebuildTimer.setInterval(kTestListRebuildDelay);
+    const auto refreshTestList = [this] {
+        invalidateTestCache();
+        emit changed();
+    };
+    connect(&m_testListRebuildTimer, &QTimer::timeout, this, refreshTestList);
+    connect(&session, &PlanSession::planChanged, &m_testListRebuildTimer,
+            qOverload<>(&QTimer::start));
+    connect(&session, &PlanSession::planReplaced, this, &ConnectionTests::discardAllRuns);
+    connect(&session, &PlanSession::secretsChanged, this, refreshTestList);
+    connect(&session, &PlanSession::passwordEntered, this, &ConnectionTests::testEnteredPassword);
+}
+
+void ConnectionTests::setTaskFactory(const ProbeTaskFactory &factory)
+{
+    m_taskFactory = factory;
+    discardAllRuns();
+    emit changed();
+}
+
+QList<ConnectionTest> ConnectionTests::tests(const QStringList &probeNames) const
+{
+    QList<ConnectionTest> allTests;
+    for (const QString &probeName : testKindsWithServersToTest(probeNames)) {
+        const bool isStale = areResultsStale(probeName);
+        for (ConnectionTest test :
+             isStale ? cachedTestsByKind().value(probeName) : latestTests(probeName)) {
+            test.isStale = isStale;
+            allTests.append(test);
+        }
+    }
+    return allTests;
+}
+
+ConnectionTestCounts ConnectionTests::counts(const QStringList &probeNames) const
+{
+    ConnectionTestCounts counts;
+    for (const QString &probeName : testKindsWithServersToTest(probeNames)) {
+        const bool isStale = areResultsStale(probeName);
+        const QList<ConnectionTest> testsOfThisKind = latestTests(probeName);
+        for (const ConnectionTest &test : testsOfThisKind)
+            addTestToCounts(counts, test, isStale);
+        const auto run = m_latestRunByTestKind.find(probeName);
+        if (run == m_latestRunByTestKind.end() || !run->second.endedAt.isValid())
+            continue;
+        if (!counts.lastTestEndedAt.isValid() || counts.lastTestEndedAt < run->second.endedAt)
+            counts.lastTestEndedAt = run->second.endedAt;
+    }
+    return counts;
+}
+
+QList<ProbeReport> ConnectionTests::reports(const QStringList &probeNames) const
+{
+    QList<ProbeReport> reports;
+    for (const ConnectionTest &test : tests(probeNames)) {
+        for (const ProbeReport &report : test.reports) {
+            if (isFailureOrWarning(report) || test.state == ConnectionTestState::Done)
+                reports.append(report);
+        }
+    }
+    return reports;
+}
+
+Readiness ConnectionTests::readiness(const PackInspectionResults &packs) const
+{
+    TestResults results;
+    for (const QString &probeName : testKindsWithServersToTest({})) {
+        const ConnectionTestCounts progress = counts({probeName});
+        QList<ProbeReport> known = reports({probeName});
+        // A test that has not reached its end proves only its failures.
+        if (progress.runningCount + progress.stoppedCount > 0)
+            known.removeIf(
+                [](const ProbeReport &report) { return report.status != ProbeStatus::Failed; });
+        results.insert(probeName, {known, progress.lastTestEndedAt});
+    }
+    return assessReadiness(input(), packs, results);
+}
+
+QStringList ConnectionTests::missingPasswordNames(const QStringList &probeNames) const
+{
+    QStringList passwordNames;
+    for (const QString &probeName : testKindsWithServersToTest(probeNames)) {
+        if (const QString passwordName = firstMissingPasswordName(probeName, input());
+            !passwordName.isEmpty())
+            passwordNames.append(passwordName);
+    }
+    return passwordNames;
+}
+
+void ConnectionTests::start(const QStringList &probeNames)
+{
+    // Discard the cached list of servers, so that the tests start from the current settings.
+    invalidateTestCache();
+    for (const QString &probeName : testKindsWithServersToTest(probeNames)) {
+        const auto run = m_latestRunByTestKind.find(probeName);
+        const bool isAlreadyRunning = run != m_latestRunByTestKind.end() &&
+                                      run->second.isRunning() &&
+                                      run->second.scope == probeScope(probeName, input());
+        if (!isAlreadyRunning && firstMissingPasswordName(probeName, input()).isEmpty())
+            startTestsOfKind(probeName);
+    }
+    emit changed();
+}
+
+void ConnectionTests::startMissing()
+{
+    invalidateTestCache();
+    QStringList probeNames = testKindsWithServersToTest({});
+    probeNames.removeIf([this](const QString &name) {
+        return counts({name}).untestedOrFailedCount == 0 || wasPasswordRefused(name);
+    });
+    if (m_areTestsAutomatic && !probeNames.isEmpty())
+        start(probeNames);
+}
+
+void ConnectionTests::repeat()
+{
+    QStringList probeNames = testKindsWithServersToTest({});
+    probeNames.removeIf([this](const QString &name) {
+        return !m_latestRunByTestKind.contains(name) || wasPasswordRefused(name);
+    });
+    if (m_areTestsAutomatic && !probeNames.isEmpty())
+        start(probeNames);
+    startMissing();
+}
+
+void ConnectionTests::renew(const QStringList &probeNames)
+{
+    for (const QString &probeName : testKindsWithServersToTest(probeNames)) {
+        m_latestRunByTestKind[probeName].cancel();
+        m_latestRunByTestKind.erase(probeName);
+    }
+    start(probeNames);
+}
+
+void ConnectionTests::stop(const QStringList &probeNames)
+{
+    for (const QString &probeName : testKindsWithServersToTest(probeNames)) {
+        const auto found = m_latestRunByTestKind.find(probeName);
+        if (found == m_latestRunByTestKind.end())
+            continue;
+        ConnectionTestRun &run = found->second;
+        run.cancel();
+        for (qsizetype i = 0; i < run.tests.size(); ++i)
+            endTest(probeName, i, ConnectionTestState::Stopped);
+    }
+    emit changed();
+}
+
+/// Starts the tests that use the password, unless they have already run with the current values.
+void ConnectionTests::testEnteredPassword(const QString &passwordName)
+{
+    invalidateTestCache();
+    QStringList probeNames = testKindsWithServersToTest({});
+    probeNames.removeIf([&](const QString &name) {
+        return !probeScope(name, input()).secrets.contains(passwordName) ||
+               (m_latestRunByTestKind.contains(name) && !areResultsStale(name));
+    });
+    if (m_areTestsAutomatic && !probeNames.isEmpty())
+        start(probeNames);
+    else
+        emit changed();
+}
+
+/// Returns whether a check that signs in has failed with the current settings. On Oracle and SQL
+/// Server, only the check of the JDBC driver signs in.
+bool ConnectionTests::wasPasswordRefused(const QString &probeName) const
+{
+    return std::ranges::any_of(reports({probeName}), [](const ProbeReport &report) {
+        return report.status == ProbeStatus::Failed &&
+               (report.check == "sign-in"_L1 || report.check == "driver"_L1);
+    });
+}
+
+/// Passes the failures and warnings to the session, which counts them with all other
+/// issues.
+void ConnectionTests::reportIssuesToSession()
+{
+    QList<Issue> issues;
+    for (const ProbeReport &report : mergedProblems(reports())) {
+        const Fix suggestedPlanFix = fixSuggestedByDatabaseTest(
+            report.facts.value(kSuggestedFixJsonKey).toString(), report.target);
+        issues.append(
+            {.id = u"test."_s + report.probe,
+             .severity = report.status == ProbeStatus::Failed ? Severity::Error : Severity::Warning,
+             .where = report.where,
+             .message = report.summary,
+             .fix = suggestedPlanFix.apply ? suggestedPlanFix : Fix{report.hint}});
+    }
+    m_session.setConnectionTestIssues(issues);
+}
+
+void ConnectionTests::invalidateTestCache()
+{
+    m_testListRebuildTimer.stop();
+    m_isTestCacheValid = false;
+}
+
+void ConnectionTests::discardAllRuns()
+{
+    for (auto &[probeName, run] : m_latestRunByTestKind)
+        run.cancel();
+    m_latestRunByTestKind.clear();
+    invalidateTestCache();
+}
+
+ProbeInput ConnectionTests::input() const
+{
+    const DeploymentInput deployment = deploymentInputFromSession(m_session);
+    return {deployment.plan, deployment.profile, deployment.secrets};
+}
+
+const QMap<QString, QList<ConnectionTest>> &ConnectionTests::cachedTestsByKind() const
+{
+    if (!m_isTestCacheValid) {
+        m_cachedTestsByKind.clear();
+        m_testKindsInDisplayOrder.clear();
+        for (const ProbeTask &task : m_taskFactory(input())) {
+            if (!m_testKindsInDisplayOrder.contains(task.probe))
+                m_testKindsInDisplayOrder.append(task.probe);
+            m_cachedTestsByKind[task.probe].append(
+                {task, ConnectionTestState::Untested, false, {}});
+        }
+        m_isTestCacheValid = true;
+    }
+    return m_cachedTestsByKind;
+}
+
+QList<ConnectionTest> ConnectionTests::latestTests(const QString &probeName) const
+{
+    const auto run = m_latestRunByTestKind.find(probeName);
+    return run == m_latestRunByTestKind.end() ? cachedTestsByKind().value(probeName)
+                                              : run->second.tests;
+}
+
+/// Returns whether the user has changed the tested settings since the test last ran. `probeName` is
+/// the kind of connection test, such as "hbase".
+bool ConnectionTests::areResultsStale(const QString &probeName) const
+{
+    const auto run = m_latestRunByTestKind.find(probeName);
+    return run != m_latestRunByTestKind.end() &&
+           run->second.scope != probeScope(probeName, input());
+}
+
+/// Returns the kinds of connection test, such as "hbase", that have at least one server or host
+/// name to test. If `probeNames` is not empty, only the kinds in that list are considered.
+QStringList ConnectionTests::testKindsWithServersToTest(const QStringList &probeNames) const
+{
+    cachedTestsByKind();
+    QStringList names = m_testKindsInDisplayOrder;
+    if (!probeNames.isEmpty())
+        names.removeIf([&probeNames](const QString &name) { return !probeNames.contains(name); });
+    return names;
+}
+
+void ConnectionTests::startTestsOfKind(const QString &probeName)
+{
+    ConnectionTestRun &run = m_latestRunByTestKind[probeName];
+    run.cancel();
+    run = {};
+    run.scope = probeScope(probeName, input());
+    run.tests = cachedTestsByKind().value(probeName);
+    for (ConnectionTest &test : run.tests)
+        test.state = ConnectionTestState::Running;
+    for (qsizetype i = 0; i < run.tests.size(); ++i)
+        watchTest(probeName, i, m_runner.start(run.tests[i].task));
+}
+
+void ConnectionTests::watchTest(const QString &probeName, qsizetype index,
+                                const QFuture<ProbeReport> &future)
+{
+    ConnectionTestRun &run = m_latestRunByTestKind[probeName];
+    run.watchers.push_back(std::make_unique<QFutureWatcher<ProbeReport>>());
+    QFutureWatcher<ProbeReport> *watcher = run.watchers.back().get();
+    connect(watcher, &QFutureWatcherBase::resultReadyAt, this,
+            [this, watcher, probeName, index](int resultIndex) {
+                m_latestRunByTestKind[probeName].tests[index].reports.append(
+                    watcher->resultAt(resultIndex));
+                scheduleChangedSignal();
+            });
+    connect(watcher, &QFutureWatcherBase::finished, this, [this, probeName, index] {
+        endTest(probeName, index, ConnectionTestState::Done);
+        scheduleChangedSignal();
+    });
+    watcher->setFuture(future);
+}
+
+/// Schedules the changed() signal. A running timer is not restarted, because a steady stream of
+/// reports would then delay the signal forever.
+void ConnectionTests::scheduleChangedSignal()
+{
+    if (!m_changedSignalThrottleTimer.isActive())
+        m_changedSignalThrottleTimer.start();
+}
+
+void ConnectionTests::endTest(const QString &probeName, qsizetype index, ConnectionTestState state)
+{
+    ConnectionTestRun &run = m_latestRunByTestKind[probeName];
+    if (run.tests[index].state != ConnectionTestState::Running)
+        return;
+    run.tests[index].state = state;
+    if (run.isRunning())
+        return;
+    run.endedAt = QDateTime::currentDateTime();
+}
+
+} // namespace das

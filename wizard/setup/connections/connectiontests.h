@@ -1,0 +1,157 @@
+#pragma once
+
+/// \file
+/// Runs the connection tests (probes) for the wizard and keeps their results. The pages show the
+/// results through ConnectionPanel; the Review page and the main window also use them.
+
+#include "base/pack/packinspection.h"
+#include "setup/services/proberunner.h"
+#include "setup/services/probescope.h"
+#include "setup/services/readiness.h"
+
+#include <QDateTime>
+#include <QFutureWatcher>
+#include <QMap>
+#include <QObject>
+#include <QTimer>
+
+#include <functional>
+#include <map>
+#include <memory>
+#include <vector>
+
+namespace das {
+
+class PlanSession;
+
+enum class ConnectionTestState : quint8 { Untested, Running, Stopped, Done };
+
+/// A target of a connection test, such as one server, and the results of its latest test.
+struct ConnectionTest {
+    ProbeTask task;
+    ConnectionTestState state = ConnectionTestState::Untested;
+    bool isStale = false; ///< Whether the tested settings have changed since the test.
+    /// The result of each check (test step), in order. The list is incomplete while the test is
+    /// running.
+    QList<ProbeReport> reports;
+
+    /// Returns whether the test has finished, is up to date and passed, possibly with warnings.
+    bool hasPassed() const;
+};
+
+/// Counts how many of the servers and host names to test are in each test state.
+struct ConnectionTestCounts {
+    int targetCount = 0;
+    /// The number of servers that have not passed a test with their current settings. Host name
+    /// lookups are included only if they failed.
+    int untestedOrFailedCount = 0;
+    /// The number of servers whose test has failed with the current settings.
+    int failedCount = 0;
+    /// The number of servers whose test passed with warnings.
+    int passedWithWarningsCount = 0;
+    int runningCount = 0;
+    int stoppedCount = 0;
+    /// Whether the settings of any server have changed since that server was tested.
+    bool isStale = false;
+    /// The time when the latest test ended; invalid if no test has ended.
+    QDateTime lastTestEndedAt;
+};
+
+/// Runs the connection tests for the plan of a session and keeps their results.
+///
+/// A password is tested once when the user has entered it, on whichever page that happens.
+///
+/// The tests run in worker threads, so no function blocks. Many member functions take a list of
+/// names, such as "hbase", that selects the kinds of test. An empty list selects all kinds.
+class ConnectionTests : public QObject {
+    Q_OBJECT
+
+public:
+    using ProbeTaskFactory = std::function<QList<ProbeTask>(const ProbeInput &)>;
+
+    /// Returns the instance for `session`, creating it on first use. The session owns the instance.
+    static ConnectionTests &of(PlanSession &session);
+    /// Replaces the function that lists the connection tests to run, and discards all results. Unit
+    /// tests use it to supply fake connection tests.
+    void setTaskFactory(const ProbeTaskFactory &factory);
+
+    /// Returns each server or host name to test, together with its latest test results.
+    ///
+    /// The list is built from the plan, and is updated shortly after each edit. If the tested
+    /// settings have changed, the servers are listed as untested and without their reports.
+    QList<ConnectionTest> tests(const QStringList &probeNames = {}) const;
+    ConnectionTestCounts counts(const QStringList &probeNames = {}) const;
+    /// Returns the test results that are still valid for the current settings. For an unfinished
+    /// test, the successful steps are left out, so that the test does not look as if it had passed.
+    QList<ProbeReport> reports(const QStringList &probeNames = {}) const;
+    /// Returns what reports() and the jars of `packs` say about the start of the nodes.
+    Readiness readiness(const PackInspectionResults &packs) const;
+    /// Returns the names of the passwords (see plan/secrets.h) that the user must still enter.
+    /// start() skips the connection tests that need them.
+    QStringList missingPasswordNames(const QStringList &probeNames = {}) const;
+
+    /// Starts the connection tests named in `probeNames`. Skips a test that is already running with
+    /// the current settings, or whose password is missing.
+    void start(const QStringList &probeNames = {});
+    /// Starts the tests that have not passed with the current settings, as start() does. A refused
+    /// password is not tried again, because a server may lock the user after a few attempts.
+    void startMissing();
+    /// Does the same as startMissing(), but also repeats the tests that have passed.
+    void repeat();
+    /// Discards the results of the tests named in `probeNames`, and starts them again even if they
+    /// are running. Call this after changing a server, for example after creating its databases.
+    void renew(const QStringList &probeNames);
+    /// Turns off startMissing(), repeat() and the test of an entered password, so that no server is
+    /// contacted without a request.
+    void disableAutomaticTests() { m_areTestsAutomatic = false; }
+    /// Stops the tests immediately and keeps the results received so far.
+    void stop(const QStringList &probeNames = {});
+
+signals:
+    /// Emitted when a test starts, ends or reports a result, or when the list of servers to test
+    /// may have changed. Results that arrive in quick succession cause only one signal.
+    void changed();
+
+private:
+    /// The state and results of one kind of connection test, such as the test of all HBase servers.
+    struct ConnectionTestRun {
+        ProbeScope scope;
+        QList<ConnectionTest> tests;
+        std::vector<std::unique_ptr<QFutureWatcher<ProbeReport>>> watchers;
+        QDateTime endedAt;
+
+        bool isRunning() const;
+        void cancel();
+    };
+
+    explicit ConnectionTests(PlanSession &session);
+    void testEnteredPassword(const QString &passwordName);
+    bool wasPasswordRefused(const QString &probeName) const;
+    void reportIssuesToSession();
+    void invalidateTestCache();
+    void discardAllRuns();
+    ProbeInput input() const;
+    const QMap<QString, QList<ConnectionTest>> &cachedTestsByKind() const;
+    QList<ConnectionTest> latestTests(const QString &probeName) const;
+    bool areResultsStale(const QString &probeName) const;
+    QStringList testKindsWithServersToTest(const QStringList &probeNames) const;
+    void startTestsOfKind(const QString &probeName);
+    void watchTest(const QString &probeName, qsizetype index, const QFuture<ProbeReport> &future);
+    void scheduleChangedSignal();
+    void endTest(const QString &probeName, qsizetype index, ConnectionTestState state);
+
+    PlanSession &m_session;
+    ProbeTaskFactory m_taskFactory;
+    bool m_areTestsAutomatic = true;
+    /// A cache of the servers to test, keyed by the kind of test, such as "hbase".
+    mutable QMap<QString, QList<ConnectionTest>> m_cachedTestsByKind;
+    /// The kinds of connection test, such as "hbase", in display order.
+    mutable QStringList m_testKindsInDisplayOrder;
+    mutable bool m_isTestCacheValid = false;
+    QTimer m_changedSignalThrottleTimer;
+    QTimer m_testListRebuildTimer;
+    ProbeRunner m_runner; ///< The runner's destructor cancels the tests that are still running.
+    std::map<QString, ConnectionTestRun> m_latestRunByTestKind;
+};
+
+} // namespace das

@@ -1,0 +1,294 @@
+#include "setup/deploy/bundlestarget.h"
+
+#include "base/support/fileio.h"
+#include "frame/session/sessioninput.h"
+#include "frame/widgets/controls.h"
+#include "frame/widgets/fieldhelp.h"
+#include "frame/widgets/wrappingcheckbox.h"
+#include "setup/change/changecalculator.h"
+#include "setup/connections/connectiontests.h"
+#include "setup/output/bundle.h"
+#include "setup/review/plannedchanges.h"
+
+#include <QCheckBox>
+#include <QDateTime>
+#include <QDir>
+#include <QFileInfo>
+#include <QLineEdit>
+#include <QLocale>
+#include <QPushButton>
+#include <QSettings>
+
+#include <algorithm>
+
+namespace das {
+
+namespace {
+
+QString sizeText(qint64 size)
+{
+    return QLocale().formattedDataSize(size, size < 1'000'000 ? 0 : 1, QLocale::DataSizeSIFormat);
+}
+
+/// The QSettings key that stores, for each plan file, the folder in which its node bundles were
+/// last created.
+const QString kBundleFoldersSettingsKey = u"write/writeFolderEdit"_s;
+
+} // namespace
+
+QString rememberedBundleFolder(const PlanSession &session)
+{
+    const QString defaultFolder = session.defaultPlanFolder() + u"/bundles"_s;
+    const QVariantMap folders = QSettings().value(kBundleFoldersSettingsKey).toMap();
+    return session.resolvePath(
+        folders.value(session.filePath(), defaultFolder).toString().trimmed());
+}
+
+BundlesTarget::BundlesTarget(PlanPage &page, PlanSession &session)
+    : DeployTarget(page, session,
+                   {u"bundles"_s, PlanOutput::Bundles, tr("Node bund&les"),
+                    tr("One zip for each administrator.")})
+{
+    addFields();
+}
+
+QCheckBox *BundlesTarget::rareOption()
+{
+    return m_includeProductCheckBox;
+}
+
+void BundlesTarget::refresh()
+{
+    prefillOutputFolder();
+    // All folders without bundles have the same review, so typing a path does not repeat it.
+    changes().requestFor(Delivery::Bundle, existingBundles().isEmpty() ? QString() : folder());
+    // The option "Include the whole product" copies entries directly from WSO2's zip file into each
+    // bundle. It is therefore disabled if the user has chosen an unpacked folder instead.
+    const QFileInfo source(session().resolvePath(plan().source));
+    const bool isZip = !plan().source.isEmpty() && source.isFile();
+    m_includeProductCheckBox->setEnabled(isZip);
+    m_includeProductCheckBox->setLabel(
+        isZip ? tr("Include the whole product (about %1 each)").arg(sizeText(source.size()))
+              : tr("Include the whole product (requires the pack's zip)"));
+}
+
+QString BundlesTarget::reasonNotReady() const
+{
+    if (isProductPackMissing())
+        return tr("Choose a product pack");
+    if (!changes().error().message.isEmpty())
+        return tr("The bundles cannot be created yet");
+    if (folder().isEmpty())
+        return tr("Choose a folder");
+    return QDir::isAbsolutePath(folder()) ? QString() : tr("Enter the full path of the folder");
+}
+
+QString BundlesTarget::question() const
+{
+    const Review &planned = changes().review();
+    if (const auto changeCount = int(planned.settings.size() + planned.changedPasswordNames.size());
+        changeCount > 0)
+        return tr("Create %n bundles with %1 for %2?", "with 3 changes", count())
+            .arg(tr("%n changes", nullptr, changeCount), session().name());
+    return tr("Create %n bundles for %1?", nullptr, count()).arg(session().name());
+}
+
+QString BundlesTarget::nextStepText() const
+{
+    return tr("The administrator of each node installs its new zip.");
+}
+
+QList<CheckRow> BundlesTarget::checkRows()
+{
+    QList<CheckRow> rows;
+    if (isProductPackMissing())
+        rows.append({u"comparison"_s,
+                     CheckRow::State::Error,
+                     tr("Choose a product pack"),
+                     tr("Bundles are created from the original files."),
+                     {{tr("Go to %1").arg(stepTitle(u"product"_s)), u"goToStepButton"_s,
+                       [this] { emit page().stepRequested(u"product"_s); }}}});
+    else if (!changes().error().message.isEmpty())
+        rows.append(rowForImpossibleComparison(tr("The bundles cannot be created yet")));
+    if (const QFileInfoList existing = existingBundles();
+        !existing.isEmpty() && !changes().review().earlierBundles)
+        rows.append({u"replacedBundles"_s, CheckRow::State::Hint,
+                     tr("%n bundles of %1 will be replaced", nullptr, int(existing.size()))
+                         .arg(existing.first().lastModified().toString(u"yyyy-MM-dd HH:mm"_s))});
+    return rows + rowsForSecretWarnings() +
+           rowsForUncontactedHosts(tr("Each bundle checks its own host."));
+}
+
+QList<CheckRow> BundlesTarget::rowsForSecretWarnings() const
+{
+    QList<CheckRow> rows;
+    for (const QString &warning : changes().details().secretWarnings)
+        rows.append({u"replacedSecret%1"_s.arg(rows.size()), CheckRow::State::Warning,
+                     tr("The bundles replace a password or the key"), warning});
+    return rows;
+}
+
+PackInspectionResults BundlesTarget::packs() const
+{
+    PackInspectionResults packs = packsBehindBundles(plan(), session().packs());
+    packs.peers = changes().peers();
+    return packs;
+}
+
+Review BundlesTarget::review() const
+{
+    return {.risks = risksOfPlan(plan()) + changes().review().risks};
+}
+
+QString BundlesTarget::nextButtonText(bool hasFailedTests) const
+{
+    if (hasFailedTests)
+        return tr("&Create %n bundles anyway", nullptr, count());
+    return tr("&Create %n bundles", nullptr, count());
+}
+
+void BundlesTarget::confirm(const std::function<void(bool)> &answer)
+{
+    const bool hasFilesNotFromThisPlan =
+        containsForeignFiles(folder(), deploymentInputFromSession(session()), outputFileNames());
+    m_foreignFileOverwritePolicy =
+        hasFilesNotFromThisPlan ? ForeignExportPolicy::Replace : ForeignExportPolicy::Refuse;
+    if (!hasFilesNotFromThisPlan)
+        return answer(true);
+    page().dialogs().confirm(
+        tr("Replace files that this plan did not create?"),
+        tr("%1 already contains such files. To keep them in place, choose another folder.")
+                .arg(folder()) +
+            u' ' + tr("Replaced files are kept, with ~ at the end of their names."),
+        tr("&Replace files"), tr("Cancel"), answer);
+}
+
+void BundlesTarget::start()
+{
+    QVariantMap folders = QSettings().value(kBundleFoldersSettingsKey).toMap();
+    folders.removeIf([](auto entry) { return !QFile::exists(entry.key()); });
+    // Remember the output folder for the next time, keyed by the path of the plan file. This is not
+    // possible for a plan that has not been saved yet.
+    if (!session().filePath().isEmpty()) {
+        m_prefilledOutputFolder = m_folder->text();
+        folders.insert(session().filePath(), m_prefilledOutputFolder);
+    }
+    QSettings().setValue(kBundleFoldersSettingsKey, folders);
+    const bool includesProductFiles =
+        m_includeProductCheckBox->isChecked() && m_includeProductCheckBox->isEnabled();
+    m_secretWarnings = rowsForSecretWarnings();
+    m_runbookDetails = {.readiness = ConnectionTests::of(session()).readiness(packs()),
+                        .earlier = changes().details().earlier};
+    startWriting([input = deploymentInputFromSession(session()), path = folder(),
+                  details = m_runbookDetails, foreignExportPolicy = m_foreignFileOverwritePolicy,
+                  kind = includesProductFiles ? BundleKind::WholePack : BundleKind::ChangedFiles](
+                     const ProgressCallback &progress) {
+        return writeBundles(input, path, progress, kind, foreignExportPolicy, details);
+    });
+}
+
+QString BundlesTarget::progressHeadline(int completedCount) const
+{
+    return tr("Creating bundle %1 of %2: %3")
+        .arg(completedCount + 1)
+        .arg(count())
+        .arg(plan().nodes.value(completedCount).id);
+}
+
+QString BundlesTarget::folder() const
+{
+    const QString path = m_folder->text().trimmed();
+    return path.isEmpty() ? path : QDir::cleanPath(session().resolvePath(path));
+}
+
+void BundlesTarget::addFields()
+{
+    m_folder = new QLineEdit;
+    m_folder->setObjectName(u"writeFolderEdit"_s);
+    setHelp(*m_folder,
+            tr("The files are created here, on this computer. They are not copied to the nodes."));
+    QPushButton *chooseButton = newButton(tr("Choose..."), u"chooseFolderButton"_s);
+    connect(chooseButton, &QPushButton::clicked, this, [this] {
+        page().dialogs().chooseFolder(tr("Folder for the bundles"), methodDescription().id,
+                                      [this](const QString &path) { m_folder->setText(path); });
+    });
+    connect(m_folder, &QLineEdit::textChanged, this, &DeployTarget::deploymentResultOutdated);
+    m_includeProductCheckBox = new WrappingCheckBox(
+        {}, u"wholePacksCheck"_s,
+        tr("Each bundle contains the complete server, for hosts without a product pack."));
+    connect(m_includeProductCheckBox, &QCheckBox::toggled, this,
+            &DeployTarget::deploymentResultOutdated);
+    m_fields = newFolderFieldRow(tr("Folder for the bundles"), m_folder, chooseButton);
+}
+
+void BundlesTarget::prefillOutputFolder()
+{
+    if (m_folder->text() != m_prefilledOutputFolder)
+        return;
+    m_prefilledOutputFolder = rememberedBundleFolder(session());
+    const QSignalBlocker blocker(m_folder);
+    if (m_folder->text() != m_prefilledOutputFolder) // Setting a text discards the selection.
+        m_folder->setText(m_prefilledOutputFolder);
+}
+
+/// Returns the names to create in the output folder: "NODE.zip" for each node, and "cluster/".
+QStringList BundlesTarget::outputFileNames() const
+{
+    QStringList names;
+    for (const NodePlan &node : plan().nodes)
+        names.append(node.id + u".zip"_s);
+    return names.isEmpty() ? names : names << u"cluster/"_s;
+}
+
+QFileInfoList BundlesTarget::existingBundles() const
+{
+    QFileInfoList bundles;
+    for (const NodePlan &node : plan().nodes) {
+        if (const QFileInfo bundle(folder() + u'/' + node.id + u".zip"_s); bundle.exists())
+            bundles.append(bundle);
+    }
+    return bundles;
+}
+
+bool BundlesTarget::isProductPackMissing() const
+{
+    return !QFileInfo::exists(session().resolvePath(plan().source)) && needsProductPack(plan());
+}
+
+void BundlesTarget::finishWriting(const Result<QStringList> &paths)
+{
+    if (paths)
+        return emit finished(DeployPhase::Written, resultForBundles(*paths));
+    if (isStopRequested())
+        return emit finished(DeployPhase::Stopped, {tr("Stopped. Nothing was created"),
+                                                    tr("The folder has not changed.")});
+    emit finished(DeployPhase::Failed,
+                  {.headline = tr("The bundles were not created"),
+                   .problems = {{u"cause"_s, CheckRow::State::Error, paths.error().text()}},
+                   .hasFailed = true});
+}
+
+DeployResult BundlesTarget::resultForBundles(const QStringList &paths) const
+{
+    QStringList sentences{
+        tr("They are in %1. The zips contain passwords, so send them over a secure channel.")
+            .arg(folder())};
+    if (std::ranges::any_of(paths,
+                            [](const QString &path) { return path.endsWith(kBackupCopySuffix); }))
+        sentences.append(tr("Replaced files are kept, with ~ at the end of their names."));
+    if (m_runbookDetails.earlier && existingNodesOfPlan(plan()).isEmpty())
+        sentences.append(tr("If the nodes are not installed yet, follow the runbook instead."));
+    DeployResult result{tr("%n bundles are ready to hand over", nullptr, count()),
+                        sentences.join(u' ')};
+    result.problems = m_secretWarnings;
+    addHandover(result,
+                workForBundles(*session().profile(), plan(), m_runbookDetails.readiness,
+                               m_runbookDetails.earlier),
+                folder() + u"/cluster/"_s + kRunbookFileName, [this](const NodePlan &node) {
+                    const QString name = node.id + u".zip"_s;
+                    return Chip{name, node.roles, folder() + u'/' + name};
+                });
+    return result;
+}
+
+} // namespace das

@@ -1,0 +1,65 @@
+#pragma once
+
+#include "setup/deploy/deploytarget.h"
+#include "setup/output/runbook.h"
+#include "setup/output/stagedfolder.h"
+
+#include <QFileInfo>
+
+namespace das {
+
+class WrappingCheckBox;
+
+/// Returns the folder in which the bundles of the session's plan were last created, or else a
+/// folder that is named after the plan.
+QString rememberedBundleFolder(const PlanSession &session);
+
+/// The deployment method that creates a zip file (bundle) for each node, and a "cluster" folder
+/// with the shared files, as `das-setup bundle` does.
+class BundlesTarget : public DeployTarget {
+    Q_OBJECT
+
+public:
+    BundlesTarget(PlanPage &page, PlanSession &session);
+
+    QWidget *fields() override { return m_fields; }
+    QCheckBox *rareOption() override;
+    void refresh() override;
+    QString reasonNotReady() const override;
+    QString question() const override;
+    QString nextStepText() const override;
+    QList<CheckRow> checkRows() override;
+    PackInspectionResults packs() const override;
+    Review review() const override;
+    QString nextButtonText(bool hasFailedTests) const override;
+    void confirm(const std::function<void(bool)> &answer) override;
+    void start() override;
+    QString progressHeadline(int completedCount) const override;
+    int count() const override { return int(plan().nodes.size()); }
+    QString folder() const override;
+
+private:
+    void addFields();
+    void prefillOutputFolder();
+    QStringList outputFileNames() const;
+    QFileInfoList existingBundles() const;
+    QList<CheckRow> rowsForSecretWarnings() const;
+    bool isProductPackMissing() const;
+    void finishWriting(const Result<QStringList> &paths) override;
+    DeployResult resultForBundles(const QStringList &paths) const;
+
+    QWidget *m_fields = nullptr;
+    QLineEdit *m_folder = nullptr;
+    WrappingCheckBox *m_includeProductCheckBox = nullptr;
+    /// The warnings about the last bundles, and what their runbook was told.
+    QList<CheckRow> m_secretWarnings;
+    RunbookDetails m_runbookDetails;
+    /// The output folder that was last filled in automatically. If the folder field has a different
+    /// text, the user has changed it.
+    QString m_prefilledOutputFolder;
+    /// Whether start() may replace files in the output folder that this plan did not create.
+    /// confirm() sets this value.
+    ForeignExportPolicy m_foreignFileOverwritePolicy = ForeignExportPolicy::Refuse;
+};
+
+} // namespace das

@@ -1,0 +1,51 @@
+#pragma once
+
+#include "frame/page/clustertasks.h"
+#include "setup/deploy/interruptionmarker.h"
+#include "setup/review/runquestion.h"
+#include "setup/run/deployment.h"
+
+namespace das {
+
+class ClusterTask;
+class PlanPage;
+class PlanSession;
+
+/// Carries out a deployment or an undo in a worker thread, and describes its progress.
+class ClusterRun : public QObject {
+    Q_OBJECT
+
+public:
+    ClusterRun(PlanSession &session, PlanPage &page);
+
+    /// Starts a run with the open plan, and adds the sign-in to `request`. The run emits
+    /// questionAsked() unless `confirmedReview` covers what it finds.
+    void start(const RunRequest &request, const Review &confirmedReview = {});
+    /// Ends the run after its current step.
+    void stop();
+    bool isStopping() const { return m_isStopping; }
+
+    /// Returns the progress of the nodes in the current or last run.
+    const QList<NodeProgress> &nodes() const { return m_nodes; }
+    /// Returns what the run is doing, such as "Starting group 2 of 3".
+    QString headline() const;
+
+signals:
+    void progressChanged();
+    void questionAsked(const das::RunQuestion &question);
+    void finished(const das::DeploymentResult &result);
+
+private:
+    bool askToConfirm(ClusterTask &task, const Review &review);
+    void reportProgressTo(ClusterTask &task, RunCallbacks &callbacks);
+    void finish(const DeploymentResult &result);
+
+    QList<NodeProgress> m_nodes;
+    QString m_phaseTitle;
+    std::atomic_bool m_isStopping = false;
+    InterruptionMarker m_interruptionMarker;
+    /// This member is declared last so that its worker thread ends before the others are destroyed.
+    ClusterTasks m_tasks;
+};
+
+} // namespace das

@@ -1,0 +1,781 @@
+#include "setup/deploy/deploypage.h"
+
+#include "base/pack/jardownloads.h"
+#include "frame/session/clusterkeys.h"
+#include "frame/session/deploymentstate.h"
+#include "frame/session/generatedpasswords.h"
+#include "frame/session/recentplans.h"
+#include "frame/session/sandboxrun.h"
+#include "frame/widgets/controls.h"
+#include "frame/widgets/passwordfield.h"
+#include "operate/ssh/nodecheck.h"
+#include "operate/ssh/sshdeploytarget.h"
+#include "setup/connections/connectiontests.h"
+#include "setup/deploy/bundlestarget.h"
+#include "setup/deploy/deploypanel.h"
+#include "setup/deploy/deployrisks.h"
+#include "setup/deploy/deploytargets.h"
+#include "setup/deploy/localdeploytarget.h"
+#include "setup/deploy/readinesspanel.h"
+#include "setup/deploy/resultview.h"
+#include "setup/deploy/undotarget.h"
+#include "setup/review/changetexts.h"
+#include "setup/review/interactiverun.h"
+#include "setup/review/plannedchanges.h"
+#include "setup/review/reviewview.h"
+#include "setup/run/deployment.h"
+
+#include <QDesktopServices>
+#include <QFileInfo>
+#include <QHBoxLayout>
+#include <QHideEvent>
+#include <QKeyEvent>
+#include <QPointer>
+#include <QPushButton>
+#include <QShowEvent>
+#include <QStandardPaths>
+
+using namespace std::chrono_literals;
+
+namespace das {
+
+namespace {
+
+/// Returns `status` with the numbers of errors and warnings among `problems`, if there are any.
+StepStatus statusWithProblems(const StepStatus &status, const QList<CheckRow> &problems)
+{
+    const IssueCounts counts{
+        .errors = std::ranges::count(problems, CheckRow::State::Error, &CheckRow::state),
+        .warnings = std::ranges::count(problems, CheckRow::State::Warning, &CheckRow::state)};
+    if (counts.errors + counts.warnings == 0)
+        return status;
+    return {.summary = errorAndWarningCountText(counts),
+            .state = counts.errors > 0 ? StepState::Error : StepState::Warning};
+}
+
+/// Adds `needs` to the `result` of a run that has written files. Its headline announces no success
+/// above an error.
+void addUnmetNeeds(DeployResult &result, const QList<CheckRow> &needs)
+{
+    result.problems = needs + result.problems;
+    if (const auto count =
+            int(std::ranges::count(result.problems, CheckRow::State::Error, &CheckRow::state)))
+        result.headline =
+            DeployPage::tr("The files were written, but %n errors remain", nullptr, count);
+}
+
+} // namespace
+
+DeployPage::DeployPage(PlanSession &session)
+    : PlanPage(session, u"review"_s, {}),
+      m_nodeCheck(&NodeCheck::of(session, *this)),
+      m_sshMethod(new SshDeployTarget(*this, session, *m_nodeCheck)),
+      m_localFoldersMethod(new LocalDeployTarget(*this, session)),
+      m_bundlesMethod(new BundlesTarget(*this, session)),
+      m_undo(new UndoTarget(*this, session)),
+      m_target(m_bundlesMethod),
+      m_reviewView(new ReviewView(session, *this, *m_nodeCheck)),
+      m_readinessPanel(new ReadinessPanel(session, *this)),
+      m_reviewArea(new QWidget),
+      m_deployMethodChooser(new DeployTargets(deployMethods())),
+      m_consentList(new CheckList(u"runConsents"_s, tr("Confirmations"))),
+      m_consents(new DeployRisks(*m_consentList)),
+      m_progressPanel(new DeployPanel),
+      m_resultView(new ResultView(session)),
+      m_returnButton(newLinkButton(tr("Return to the revie&w"), u"returnToReviewButton"_s)),
+      m_openFolder([](const QUrl &url) { QDesktopServices::openUrl(url); })
+{
+    arrangeWidgets();
+    connectWidgets();
+    connectSession();
+    m_doubleClickGuard.setSingleShot(true);
+    m_doubleClickGuard.setInterval(1s);
+    connect(&m_doubleClickGuard, &QTimer::timeout, this, &PlanPage::statusChanged);
+}
+
+QList<DeployTarget *> DeployPage::deployMethods() const
+{
+    return {m_sshMethod, m_localFoldersMethod, m_bundlesMethod};
+}
+
+void DeployPage::arrangeWidgets()
+{
+    headerButtonLayout()->addWidget(m_reviewView->links(), 0, Qt::AlignTop);
+    headerButtonLayout()->addWidget(m_returnButton, 0, Qt::AlignTop);
+    m_reviewView->addTable(m_localFoldersMethod->table());
+    auto *columns = newLayout<QHBoxLayout>(m_reviewArea, 2.0 / 3);
+    columns->addWidget(m_reviewView, 1);
+    columns->addWidget(m_readinessPanel);
+    body()->addWidget(m_reviewArea, 1);
+    body()->addWidget(m_deployMethodChooser);
+    body()->addWidget(m_consentList);
+    body()->addWidget(m_progressPanel);
+    body()->addWidget(m_resultView);
+    body()->addWidget(m_sshMethod->progressView(), 1);
+    body()->addStretch();
+}
+
+void DeployPage::connectWidgets()
+{
+    connect(m_deployMethodChooser, &DeployTargets::chosen, this, &DeployPage::chooseDeployMethod);
+    connect(m_localFoldersMethod, &LocalDeployTarget::bundlesRequested, this,
+            [this] { chooseDeployMethod(m_bundlesMethod); });
+    for (const DeployTarget *target : deployMethods() + QList<DeployTarget *>{m_undo}) {
+        connect(target, &DeployTarget::changed, this, &DeployPage::refresh);
+        connect(target, &DeployTarget::deploymentResultOutdated, this, &DeployPage::returnToReview);
+        connect(target, &DeployTarget::questionAsked, this, &DeployPage::showQuestion);
+        connect(target, &DeployTarget::progressChanged, this, &DeployPage::showProgress);
+        connect(target, &DeployTarget::finished, this, &DeployPage::finish);
+    }
+    connect(m_consents, &DeployRisks::changed, this, &PlanPage::statusChanged);
+    connect(m_progressPanel, &DeployPanel::stopRequested, this, &DeployPage::stopRun);
+    connect(m_returnButton, &QPushButton::clicked, this, [this] {
+        checkAgain();
+        focusInitialField();
+    });
+    connect(m_reviewView, &ReviewView::diffShownChanged, this, &DeployPage::refresh);
+    connect(m_readinessPanel, &ReadinessPanel::changed, this, &DeployPage::refresh);
+    connect(m_readinessPanel, &ReadinessPanel::testRequested, this, &DeployPage::testConnections);
+    // The dry run also compares the passwords of the nodes with those of this computer.
+    connect(&session(), &PlanSession::passwordEntered, this, [this] {
+        if (isVisible() && m_target == m_sshMethod && m_phase == DeployPhase::Ready)
+            m_nodeCheck->invalidate();
+    });
+}
+
+void DeployPage::connectSession()
+{
+    connect(&ConnectionTests::of(session()), &ConnectionTests::changed, this,
+            &DeployPage::finishEarlyClick, Qt::QueuedConnection);
+    connect(&PlannedChanges::of(session()), &PlannedChanges::changed, this,
+            &DeployPage::finishEarlyClick, Qt::QueuedConnection);
+    connect(&session(), &PlanSession::planChanged, this, &DeployPage::returnToReview);
+    // A change of the plan on this page, such as a new driver, can outdate the test results.
+    const auto renewTests = [this] {
+        if (isVisible() && m_phase == DeployPhase::Ready)
+            ConnectionTests::of(session()).startMissing();
+    };
+    connect(&session(), &PlanSession::planChanged, this, renewTests, Qt::QueuedConnection);
+    connect(&session(), &PlanSession::secretsChanged, this, &DeployPage::returnToReview);
+    connect(&session(), &PlanSession::planReplaced, this, [this] {
+        m_hasUserChosenDeployMethod = false;
+        // No host is contacted before the new plan has chosen its method.
+        m_target = m_bundlesMethod;
+        m_readinessPanel->reset();
+    });
+    // This connection is queued, because the session does not have the new plan yet.
+    connect(&session(), &PlanSession::planReplaced, this, &DeployPage::beginReview,
+            Qt::QueuedConnection);
+    connect(&DeploymentState::of(session()), &DeploymentState::nodesChanged, this,
+            &DeployPage::returnToReview);
+    connect(&PlannedChanges::of(session()), &PlannedChanges::changed, this, &DeployPage::refresh);
+    connect(&ClusterKeys::of(session()), &ClusterKeys::changed, this, &DeployPage::refresh);
+}
+
+StepStatus DeployPage::status() const
+{
+    if (m_phase == DeployPhase::Writing)
+        return {.summary = tr("%1 of %2").arg(m_deployedItemCount).arg(m_target->count()),
+                .state = StepState::Running};
+    if (hasEnded() && m_result.hasFailed)
+        return {.summary = tr("Failed"), .state = StepState::Error};
+    if (m_phase == DeployPhase::Asking || isUndoing())
+        return {.state = StepState::NotVisited};
+    if (m_phase != DeployPhase::Written)
+        return statusOfReview();
+    return statusWithProblems({.summary = tr("Done at %1").arg(m_finishedAt.toString(u"HH:mm"_s))},
+                              m_result.problems);
+}
+
+StepStatus DeployPage::statusOfReview() const
+{
+    if (!isVisible()) // The other steps show their issues, and the list is not up to date.
+        return {.state = StepState::NotVisited};
+    if (isComparing())
+        return {.summary = tr("Comparing"), .state = StepState::Running};
+    StepStatus status{.state = StepState::NotVisited};
+    const Review *review = comparison();
+    if (review != nullptr && review->changedFileCount() > 0)
+        status.summary = tr("%n files will change", nullptr, review->changedFileCount());
+    else if (review != nullptr && review->hasChanges())
+        status.summary = tr("Pending changes");
+    else if (review != nullptr && review->filesByNode.size() >= plan().nodes.size())
+        status = {.summary = pendingChangesHeadline(*review)};
+    status = statusWithProblems(status, m_readinessPanel->problems());
+    if (const int count = m_readinessPanel->deviationCount(); count > 0) {
+        const QString differing = tr("%n values differ", nullptr, count);
+        status.summary = m_readinessPanel->problems().isEmpty()
+                             ? differing
+                             : status.summary + u", "_s + differing;
+    }
+    return status;
+}
+
+QString DeployPage::reasonNotReady() const
+{
+    if (m_phase == DeployPhase::Writing)
+        return isUndoing() ? tr("Undo in progress") : tr("Deployment in progress");
+    if (m_phase == DeployPhase::Asking)
+        return m_consents->reasonNotReady();
+    if (isDeployed() || needsNewReview())
+        return {};
+    if (hasPlanErrors())
+        return tr("Fix this first: %1").arg(session().issues().first().message);
+    if (const QString reason = ClusterKeys::of(session()).reasonNotReady(); !reason.isEmpty())
+        return reason;
+    if (isComparing() && isTyping())
+        return {}; // validatePage() waits for the comparison.
+    if (const QString reason = m_target->reasonNotReady(); !reason.isEmpty())
+        return reason;
+    if (isComparing())
+        return tr("Comparing the files...");
+    if (const QStringList missing = m_target->missingPasswords(); !missing.isEmpty())
+        return passwordRequestText(plan(), missing.first());
+    return m_doubleClickGuard.isActive() ? tr("Check what the next deployment will change.")
+                                         : m_readinessPanel->reasonNotReady();
+}
+
+QString DeployPage::helpText() const
+{
+    return QStringList{
+        tr("The drawing shows the plan, and its arrows show the flow of events. Double-click a "
+           "card "
+           "to change its values, and click a range of nodes to unfold it."),
+        tr("The panel beside the drawing shows what was tested and what is still missing. Testing "
+           "changes nothing."),
+        tr("\"Is this intended?\" lists values that differ from those of the other nodes. They do "
+           "not prevent a deployment. Click one to go to its field."),
+        tr("The changed files show every line that will change, with the reason. Press F8 for the "
+           "next change, Shift+F8 for the previous one, and Ctrl+F to search."),
+        tr("Over SSH, DAS Setup configures all nodes or none, and starts them in order. You can "
+           "stop and resume at any time."),
+        tr("Into DAS_HOME folders, DAS Setup writes directly on this computer, and keeps a backup. "
+           "Either all nodes change or none."),
+        tr("A node bundle is a zip with the changed files and the instructions for its node. "
+           "Bundles contain passwords, so only you can read them.")}
+        .join(u"\n\n"_s);
+}
+
+/// The only settings on this page are the folders, whose keys have the form "nodes/1/localFolder".
+bool DeployPage::focusField(const QString &planKey)
+{
+    chooseDeployMethod(m_localFoldersMethod);
+    m_localFoldersMethod->focusFolder(planKey.section(u'/', 1, 1).toInt());
+    return true;
+}
+
+bool DeployPage::goToNextItem(bool forward)
+{
+    return m_reviewView->goToNextChange(forward);
+}
+
+void DeployPage::testConnections()
+{
+    if (m_phase != DeployPhase::Ready)
+        return;
+    m_reviewView->setDiffShown(false);
+    ConnectionTests::of(session()).start();
+    checkAgain();
+}
+
+void DeployPage::stopRun()
+{
+    m_target->stop();
+}
+
+bool DeployPage::blocksNavigation() const
+{
+    return m_phase == DeployPhase::Writing;
+}
+
+QString DeployPage::nextButtonText() const
+{
+    if (isUndoing() && hasEnded())
+        return tr("&Show history");
+    if (needsNewReview())
+        return tr("Chec&k again");
+    if (!isDeployed())
+        return m_target->nextButtonText(continuesAnyway());
+    if (opensFolder())
+        return tr("&Open folder");
+    return DeploymentState::of(session()).isKnownAsDeployed() ? tr("Show &cluster") : QString();
+}
+
+bool DeployPage::continuesAnyway() const
+{
+    return m_phase == DeployPhase::Ready && !isDeployed() &&
+           !m_readinessPanel->failedTests().isEmpty();
+}
+
+std::optional<CheckAction> DeployPage::secondaryAction()
+{
+    if (m_phase == DeployPhase::Writing)
+        return std::nullopt;
+    if (m_phase == DeployPhase::Asking)
+        return CheckAction{tr("Cancel"), u"cancelReviewButton"_s, [this] {
+                               if (isUndoing())
+                                   emit stepRequested(u"history"_s);
+                               else
+                                   checkAgain();
+                           }};
+    if (hasEnded())
+        return m_result.secondaryAction;
+    if (!DeploymentState::of(session()).isKnownAsDeployed() || isDeployed())
+        return std::nullopt;
+    return CheckAction{tr("Cancel"), u"cancelReviewButton"_s,
+                       [this] { emit stepRequested(u"cluster"_s); }};
+}
+
+bool DeployPage::validatePage()
+{
+    if (m_phase == DeployPhase::Asking) {
+        if (reasonNotReady().isEmpty())
+            answerQuestion(true);
+        return false;
+    }
+    if (isUndoing()) {
+        emit stepRequested(u"history"_s);
+        return false;
+    }
+    if (opensFolder()) {
+        m_openFolder(QUrl::fromLocalFile(m_target->folder()));
+        return false;
+    }
+    if (isDeployed())
+        return true;
+    if (needsNewReview()) {
+        m_doubleClickGuard.start();
+        checkAgain();
+        focusInitialField();
+        return false;
+    }
+    // The button leaves the focus where it is, but a password is tested when its field loses it.
+    const bool wasTyping = isTyping();
+    if (wasTyping) // This is not the second half of the double click that opened the page.
+        m_doubleClickGuard.stop();
+    if (wasTyping || qobject_cast<PasswordField *>(focusWidget()) != nullptr)
+        m_readinessPanel->list()->setFocus();
+    if (reasonNotReady().isEmpty())
+        confirmFailedTestsAndDeploy();
+    else if (wasTyping)
+        m_summaryAtEarlyClick = m_reviewView->summaryText();
+    return false;
+}
+
+/// Carries out a click that has come before the test or the comparison of what was just typed. It
+/// is dropped if those have found a change or a loss that the page did not show.
+void DeployPage::finishEarlyClick()
+{
+    const ConnectionTestCounts tests = ConnectionTests::of(session()).counts();
+    if (!m_summaryAtEarlyClick || tests.runningCount > 0 || isComparing())
+        return;
+    const bool isAsShown = std::exchange(m_summaryAtEarlyClick, {}) == m_reviewView->summaryText();
+    if (isAsShown && tests.stoppedCount == 0 && isVisible() && m_phase == DeployPhase::Ready &&
+        !isDeployed() && reasonNotReady().isEmpty())
+        confirmFailedTestsAndDeploy();
+}
+
+bool DeployPage::isTyping() const
+{
+    // Over SSH, a password leads to a new dry run, which the user must see first.
+    const auto *field = qobject_cast<QLineEdit *>(focusWidget());
+    return field != nullptr && field->hasFocus() && field->isModified() && m_target != m_sshMethod;
+}
+
+/// Enter in a password field only has the password tested, so that the user sees the result first.
+void DeployPage::keyPressEvent(QKeyEvent *event)
+{
+    const bool isEnter = event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter;
+    if (!isEnter || qobject_cast<PasswordField *>(focusWidget()) == nullptr)
+        PlanPage::keyPressEvent(event);
+}
+
+void DeployPage::showEvent(QShowEvent *event)
+{
+    PlanPage::showEvent(event);
+    if (!event->spontaneous())
+        beginReview();
+}
+
+void DeployPage::hideEvent(QHideEvent *event)
+{
+    PlanPage::hideEvent(event);
+    if (event->spontaneous())
+        return;
+    if (m_phase == DeployPhase::Asking)
+        returnToReview();
+    m_sshMethod->checkAgain(); // The nodes may change before the user returns.
+}
+
+void DeployPage::load(const ClusterPlan & /*plan*/)
+{
+    refresh();
+}
+
+/// Returns the deployment method to preselect for the plan. Its last way and what it says about its
+/// nodes come before the user's last choice. A plan without SSH settings contacts no host unless
+/// the user has chosen SSH before.
+DeployTarget *DeployPage::defaultDeployMethod() const
+{
+    for (DeployTarget *method : deployMethods()) {
+        if (method != m_sshMethod &&
+            method->methodDescription().output == rememberedLastOutput(session().filePath()))
+            return method;
+    }
+    const bool hasSsh =
+        !QStandardPaths::findExecutable(u"ssh"_s).isEmpty() && checkSshDeploymentSupport(plan());
+    if (hasSsh && DeploymentState::of(session()).isKnownAsDeployed())
+        return m_sshMethod;
+    if (std::ranges::any_of(plan().nodes, isCopyOfConfiguration, &NodePlan::localFolder))
+        return m_bundlesMethod;
+    const bool hasAnyLocalFolder = std::ranges::any_of(plan().nodes, [](const NodePlan &node) {
+        return !node.wasImportedFromElsewhere() && QFileInfo(node.folderOnThisComputer()).isDir();
+    });
+    if (SandboxRun::of(session()).state() == SandboxRun::State::Open ||
+        (hasAnyLocalFolder && plan().source.isEmpty()) ||
+        !std::ranges::all_of(plan().nodes, &QString::isEmpty, &NodePlan::localFolder))
+        return m_localFoldersMethod;
+    if (hasSsh && sshAccessFromPlan(plan()) != SshAccess())
+        return m_sshMethod;
+    if (DeployTarget *lastUsed = m_deployMethodChooser->lastUsedMethod();
+        lastUsed != nullptr && (hasSsh || lastUsed != m_sshMethod))
+        return lastUsed;
+    return hasAnyLocalFolder ? m_localFoldersMethod : m_bundlesMethod;
+}
+
+void DeployPage::chooseDeployMethod(DeployTarget *target)
+{
+    m_hasUserChosenDeployMethod = true;
+    m_target = target;
+    if (target != m_sshMethod)
+        m_sshMethod->checkAgain();
+    m_readinessPanel->reset();
+    m_reviewView->reset();
+    returnToReview();
+    if (target == m_localFoldersMethod)
+        m_reviewView->scrollToTable();
+}
+
+void DeployPage::beginReview()
+{
+    if (!isVisible() || m_phase == DeployPhase::Writing)
+        return;
+    emit folderScanRequested();
+    if (!m_hasUserChosenDeployMethod)
+        m_target = defaultDeployMethod();
+    m_doubleClickGuard.start();
+    m_readinessPanel->reset();
+    m_reviewView->reset();
+    {
+        // Files may have been edited since the last review. The page is refreshed once, below.
+        PlannedChanges &changes = PlannedChanges::of(session());
+        const QSignalBlocker blocker(changes);
+        changes.invalidate();
+    }
+    returnToReview();
+    if (m_target == m_localFoldersMethod && m_localFoldersMethod->hasNoFolder())
+        m_reviewView->scrollToTable();
+    ConnectionTests::of(session()).repeat();
+}
+
+/// Discards the question or the result of the last run, which no longer matches the plan or the
+/// fields.
+void DeployPage::returnToReview()
+{
+    m_summaryAtEarlyClick.reset();
+    if (m_phase == DeployPhase::Writing)
+        return;
+    if (m_phase == DeployPhase::Asking)
+        answerQuestion(false);
+    m_phase = DeployPhase::Ready;
+    if (isUndoing()) {
+        m_target = defaultDeployMethod();
+        m_doubleClickGuard.start(); // A click that was meant for the undo must not deploy.
+    }
+    refresh();
+}
+
+void DeployPage::checkAgain()
+{
+    emit folderScanRequested();
+    m_target->checkAgain();
+    returnToReview();
+    ConnectionTests::of(session()).repeat();
+}
+
+void DeployPage::refresh()
+{
+    if (!isVisible())
+        return emit statusChanged();
+    const bool isReviewing = m_phase == DeployPhase::Ready;
+    const bool isAsking = m_phase == DeployPhase::Asking;
+    if (isReviewing)
+        refreshReview();
+    else
+        showHeaderOfRun();
+    const bool showsReview = isReviewing || isAsking;
+    const bool showsDiff = m_reviewView->isDiffShown(); // The diff needs all the room.
+    m_reviewView->links()->setVisible(showsReview);
+    m_reviewArea->setVisible(showsReview);
+    m_readinessPanel->setVisible(isReviewing && !showsDiff);
+    m_deployMethodChooser->setVisible(isReviewing && !showsDiff);
+    m_consentList->setVisible(isAsking && !m_consentList->rows().isEmpty());
+    m_progressPanel->setVisible(m_phase == DeployPhase::Writing);
+    m_resultView->setVisible(hasEnded());
+    m_returnButton->setVisible(hasEnded() && !isUndoing());
+    m_sshMethod->progressView()->setVisible(!showsReview && m_target == m_sshMethod);
+    emit statusChanged();
+}
+
+void DeployPage::showHeaderOfRun()
+{
+    const std::optional<PastDeployment> &undone = m_question.review.lastDeployment;
+    if (hasEnded())
+        setHeader(m_result.headline, m_result.summary);
+    else if (m_phase == DeployPhase::Writing)
+        setHeader(reasonNotReady(), withoutMnemonic(m_target->methodDescription().title));
+    else if (isUndoing())
+        setHeader(m_target->question(),
+                  undone ? tr("Last deployment: %1.").arg(undone->timeAndAuthor()) : QString());
+    else
+        setHeader(tr("Review this again before you deploy"),
+                  tr("The deployment has found something that the review did not show, and waits "
+                     "for you."));
+}
+
+void DeployPage::refreshReview()
+{
+    m_deployMethodChooser->setOffered(m_sshMethod, !hasOnlySampleNodes(plan()));
+    m_deployMethodChooser->setChosen(m_target);
+    m_target->refresh();
+    {
+        // The signal of this request would only repeat the refresh that is under way.
+        PlannedChanges &changes = PlannedChanges::of(session());
+        const QSignalBlocker blocker(changes);
+        changes.request();
+    }
+    m_reviewView->refresh(hasComparison(), m_target == m_localFoldersMethod,
+                          m_target->nextStepText());
+    m_readinessPanel->refresh(*m_target, comparison(), !m_reviewView->describesChange());
+    setHeader(reviewTitle(), reviewSubtitle());
+}
+
+QString DeployPage::reviewTitle() const
+{
+    const Review *review = comparison();
+    if (m_target == m_bundlesMethod)
+        return m_target->question();
+    if (m_target == m_sshMethod && m_reviewView->describesChange()) {
+        const auto count =
+            int(review != nullptr ? review->settings.size()
+                                  : DeploymentState::of(session()).pendingSettings().size());
+        return (count == 0 ? tr("Deploy the changes to %1?")
+                           : tr("Deploy %n changes to %1?", nullptr, count))
+            .arg(session().name());
+    }
+    const bool isUpToDate = review != nullptr && hasDeployedNodes(*review) &&
+                            !review->filesByNode.isEmpty() && !review->hasChanges();
+    return isUpToDate ? pendingChangesHeadline(*review) : m_target->question();
+}
+
+QString DeployPage::reviewSubtitle() const
+{
+    const Review *review = comparison();
+    if (review == nullptr || !hasDeployedNodes(*review))
+        return m_target == m_localFoldersMethod && !m_reviewView->describesChange()
+                   ? tr("The folders are below the drawing.")
+                   : QString();
+    if (m_target == m_localFoldersMethod && review->lastDeployment)
+        return tr("Compared with the folders, which were last written on %1.")
+            .arg(review->lastDeployment->timeAndAuthor());
+    if (review->isFilesOnly)
+        return review->describeBaselines();
+    return tr("Compared with the nodes at %1.")
+        .arg(review->observedAt.toLocalTime().toString(u"HH:mm"_s));
+}
+
+void DeployPage::confirmFailedTestsAndDeploy()
+{
+    refresh(); // The panel learns of a result only after a delay.
+    if (!continuesAnyway())
+        return savePasswordsAndDeploy();
+    askAboutFailedTests(dialogs(), m_readinessPanel->failedTests(), nextButtonText(),
+                        [this](bool isConfirmed) {
+                            if (isConfirmed)
+                                savePasswordsAndDeploy();
+                        });
+}
+
+/// Saves the generated passwords, and then deploys. Saving first ensures that no node receives a
+/// password of which the user has no copy.
+void DeployPage::savePasswordsAndDeploy()
+{
+    GeneratedPasswords::of(session()).saveAsync([page = QPointer(this), target = m_target,
+                                                 confirmedPlan = plan()](const Result<> &saved) {
+        // The keyring may have kept the user waiting, who has meanwhile chosen something else.
+        if (page.isNull() || !page->isVisible() || page->blocksNavigation() ||
+            page->m_target != target || page->plan() != confirmedPlan)
+            return;
+        if (!saved)
+            return page->finish(
+                DeployPhase::Failed,
+                {.headline = tr("The generated passwords are not saved, so nothing was deployed"),
+                 .problems = {{u"cause"_s, CheckRow::State::Error, saved.error().text()}},
+                 .hasFailed = true});
+        target->confirm([page](bool isConfirmed) {
+            if (isConfirmed && page->reasonNotReady().isEmpty())
+                page->start();
+        });
+    });
+}
+
+void DeployPage::startUndo(const RunRequest &request)
+{
+    m_undo->setRequest(request);
+    m_target = m_undo;
+    start();
+}
+
+void DeployPage::start()
+{
+    enterWritingPhase();
+    m_target->start();
+    showProgress(0);
+}
+
+void DeployPage::showQuestion(const RunQuestion &question)
+{
+    m_phase = DeployPhase::Asking;
+    m_question = question;
+    m_reviewView->showQuestion(m_question);
+    m_consentList->setRows(m_consents->rowsFor(m_question.review));
+    refresh();
+    m_reviewView->setFocus(); // With the focus on a button, Enter would confirm.
+}
+
+void DeployPage::answerQuestion(bool isConfirmed)
+{
+    std::exchange(m_question, {}).answer(isConfirmed);
+    m_consentList->setRows(m_consents->rowsFor({}));
+    m_reviewView->reset();
+    if (isConfirmed)
+        enterWritingPhase();
+}
+
+void DeployPage::enterWritingPhase()
+{
+    m_phase = DeployPhase::Writing;
+    m_reviewView->setDiffShown(false);
+    refresh();
+    // The main button is disabled now. The focus must not move on to the Stop button, where a
+    // second key press would stop the deployment.
+    (m_target == m_sshMethod ? m_sshMethod->progressView() : m_progressPanel)->setFocus();
+}
+
+void DeployPage::showProgress(int completedCount)
+{
+    if (m_phase != DeployPhase::Writing)
+        return;
+    m_deployedItemCount = completedCount;
+    m_progressPanel->showProgress(completedCount, m_target->count(),
+                                  m_target->progressHeadline(completedCount),
+                                  m_target->progressDetail());
+    m_progressPanel->setStopToolTip(m_target->stopButtonToolTip());
+    emit statusChanged();
+}
+
+void DeployPage::finish(DeployPhase finalPhase, DeployResult result)
+{
+    const bool hasSucceeded = finalPhase == DeployPhase::Written;
+    // Over SSH, the deployment has seen the servers start, which the tests could only predict.
+    if (hasSucceeded && m_target != m_sshMethod && !isUndoing())
+        addUnmetNeeds(result, m_readinessPanel->unmetNeeds(result.isFirstDeployment));
+    m_phase = finalPhase;
+    m_result = std::move(result);
+    m_finishedAt = QTime::currentTime();
+    if (hasSucceeded)
+        rememberLastOutput(session().filePath(), m_target->methodDescription().output);
+    const bool hadFocus = m_progressPanel->hasFocus() || m_sshMethod->progressView()->hasFocus();
+    if (hasSucceeded && !isUndoing())
+        recordSuccess();
+    // Compare again, because the folders may have changed.
+    PlannedChanges::of(session()).invalidate();
+    PlannedChanges::of(session()).request();
+    emit folderScanRequested();
+    m_resultView->showResult(m_result);
+    refresh();
+    if (hadFocus && (hasSucceeded || isUndoing()))
+        emit nextButtonFocusRequested();
+    else if (hadFocus)
+        m_returnButton->setFocus();
+}
+
+/// Updates the session after a deployment that has succeeded.
+void DeployPage::recordSuccess()
+{
+    if (m_target != m_bundlesMethod) {
+        // Importing the cluster may have reported issues in the nodes' configuration files. The
+        // deployment has just replaced those files, so clear the issues.
+        session().setImportIssues({});
+        // The nodes have the new passwords now. A later deployment must not write them again,
+        // because a colleague may change them in the meantime.
+        session().clearNewPasswordNames();
+    }
+    // Saving records in the plan file that the password exists. If it fails, the nodes still refuse
+    // another one.
+    if (const SecurityPlan &security = plan().security;
+        security.hasCustomAdminPassword && !security.adminPasswordExists &&
+        !session().filePath().isEmpty() && !session().isModified() &&
+        !session().hasFileChangedOnDisk())
+        std::ignore = session().save(session().filePath());
+}
+
+bool DeployPage::isUndoing() const
+{
+    return m_target == m_undo;
+}
+
+bool DeployPage::isComparing() const
+{
+    if (!m_target->requiresOfflineReview())
+        return m_nodeCheck->state() == NodeCheck::State::Running;
+    const PlannedChanges::State state = PlannedChanges::of(session()).state();
+    return state == PlannedChanges::State::Outdated || state == PlannedChanges::State::Running;
+}
+
+bool DeployPage::hasComparison() const
+{
+    // This method names the folder that prevents a comparison.
+    if (m_target == m_localFoldersMethod)
+        return PlannedChanges::of(session()).state() != PlannedChanges::State::NotPossible;
+    return m_target->requiresOfflineReview() || m_nodeCheck->result().review;
+}
+
+const Review *DeployPage::comparison() const
+{
+    return hasComparison() ? m_reviewView->review() : nullptr;
+}
+
+bool DeployPage::isDeployed() const
+{
+    return m_phase == DeployPhase::Written ||
+           (m_phase == DeployPhase::Ready && m_target->isAlreadyDeployed() && !hasPlanErrors());
+}
+
+bool DeployPage::opensFolder() const
+{
+    return isDeployed() && !m_target->folder().isEmpty();
+}
+
+bool DeployPage::needsNewReview() const
+{
+    return (m_phase == DeployPhase::Stopped || m_phase == DeployPhase::Failed) &&
+           !m_target->canResume();
+}
+
+bool DeployPage::hasPlanErrors() const
+{
+    return countIssues(session().issues()).errors > 0;
+}
+
+} // namespace das

@@ -1,0 +1,175 @@
+#pragma once
+
+#include "base/support/progresscallbacks.h"
+#include "frame/page/planpage.h"
+#include "frame/session/plansession.h"
+#include "frame/session/recentplans.h"
+#include "frame/widgets/checklist.h"
+#include "setup/output/handover.h"
+#include "setup/review/review.h"
+#include "setup/review/risk.h"
+#include "setup/review/runquestion.h"
+
+#include <QFutureWatcher>
+#include <QObject>
+#include <QStringList>
+
+#include <atomic>
+#include <memory>
+
+class QCheckBox;
+class QLineEdit;
+
+namespace das {
+
+class PlannedChanges;
+struct Outcome;
+
+/// The texts, rows and button that the Review page shows after a deployment has ended.
+struct DeployResult {
+    QString headline;
+    QString summary = {};          ///< The sentences below the headline.
+    QList<CheckRow> problems = {}; ///< The errors and warnings above the steps.
+    bool hasFailed = false;
+    /// True if the nodes have got the password and the key that the user must now keep.
+    bool isFirstDeployment = false;
+    QString stepsHeading = {};
+    QList<CheckRow> steps = {};
+    std::optional<CheckAction> secondaryAction = {}; ///< The button beside the main button.
+};
+
+/// Returns the result that shows `outcome`. It has no steps and no button.
+DeployResult resultForOutcome(const Outcome &outcome);
+
+/// Returns a widget with the `field` for a folder and its button. `name` is the field's placeholder
+/// and its name for screen readers.
+QWidget *newFolderFieldRow(const QString &name, QLineEdit *field, QWidget *chooseButton);
+
+/// Describes the button with which the user chooses a deployment method.
+struct DeployMethodDescription {
+    QString id; ///< An ID such as "bundles", which is used in object names and in the settings.
+    PlanOutput output;
+    QString title;
+    QString explanation = {};
+};
+
+/// The phase of a deployment: not started (Ready), in progress (Writing), waiting for the
+/// answer to a RunQuestion (Asking), succeeded (Written), stopped or failed.
+enum class DeployPhase : quint8 { Ready, Writing, Asking, Written, Stopped, Failed };
+
+/// The base class of a deployment method, such as SSH or node bundles. Each method has its own
+/// fields, rows in the ReadinessPanel and result. The Review page provides everything else.
+///
+/// To add a method, derive from this class and add it in DeployPage::deployMethods().
+class DeployTarget : public QObject {
+    Q_OBJECT
+
+public:
+    DeployTarget(PlanPage &page, PlanSession &session, DeployMethodDescription methodDescription);
+    ~DeployTarget() override;
+
+    const DeployMethodDescription &methodDescription() const { return m_methodDescription; }
+
+    /// Returns the widget with this deployment method's input fields, which is one line high. The
+    /// page owns it. Returns nullptr if there are no such fields.
+    virtual QWidget *fields() { return nullptr; }
+    /// Returns the check box behind "More options", or nullptr. The page owns it.
+    virtual QCheckBox *rareOption() { return nullptr; }
+    /// Updates the fields and the table from the plan. Called while the page shows this target.
+    virtual void refresh() {}
+    /// Returns the reason why this deployment method cannot start, or an empty string if it can.
+    /// Errors in the plan and missing passwords are not included; the Review page checks those.
+    virtual QString reasonNotReady() const { return {}; }
+    /// Returns the title of the page for a new cluster, such as "Create 7 bundles for Orders?".
+    virtual QString question() const = 0;
+    /// Returns how a change reaches the nodes after this method, unless it does that itself.
+    virtual QString nextStepText() const { return {}; }
+    /// Returns what this method adds to the ReadinessPanel.
+    virtual QList<CheckRow> checkRows() { return {}; }
+    /// Discards what is known about the nodes or folders, so that refresh() reads them again.
+    virtual void checkAgain();
+    /// Returns the packs and folders whose jars the nodes will have.
+    virtual PackInspectionResults packs() const { return m_session.packs(); }
+    /// Returns false if the nodes have their jars, whatever packs() contains.
+    virtual bool mayNodesLackJars() const { return true; }
+    /// Returns true if the deployment creates the databases that are missing.
+    virtual bool createsDatabases() const { return false; }
+    /// Returns the names of the passwords that the user must enter first.
+    virtual QStringList missingPasswords() const;
+    /// Returns the review whose risks the user must accept. The page does not deploy before that.
+    virtual Review review() const { return {.risks = risksOfPlan(plan())}; }
+    /// Returns whether start() depends on the offline comparison in PlannedChanges.
+    virtual bool requiresOfflineReview() const { return true; }
+
+    /// Returns true if the nodes already match the plan. The Next button then goes to the next page
+    /// without deploying.
+    virtual bool isAlreadyDeployed() const { return false; }
+    /// Returns true if start() would continue the deployment that has just stopped or failed. Any
+    /// other deployment needs a new review.
+    virtual bool canResume() const { return false; }
+    /// Returns the text of the Next button, such as "Create 7 bundles", or "Create 7 bundles
+    /// anyway" after a failed test.
+    virtual QString nextButtonText(bool hasFailedTests) const = 0;
+    /// Asks for any confirmation that the deployment needs, and passes the decision to `answer`.
+    virtual void confirm(const std::function<void(bool)> &answer) { answer(true); }
+    virtual void start() = 0;
+    /// Stops the deployment before the next node.
+    virtual void stop() { *m_isStopRequested = true; }
+    /// Returns the headline above the progress bar, after `completedCount` nodes or bundles.
+    virtual QString progressHeadline(int completedCount) const = 0;
+    /// Returns the tool tip of the Stop button, which explains what stopping does.
+    virtual QString stopButtonToolTip() const;
+    /// Returns the text below the progress bar, such as an estimate of the remaining time.
+    virtual QString progressDetail() const { return {}; }
+    /// Returns the number of nodes or bundles to deploy, which is the maximum of the progress bar.
+    virtual int count() const = 0;
+    /// Returns the folder that contains everything that was written, if there is one.
+    virtual QString folder() const { return {}; }
+
+signals:
+    /// Emitted when the result of checkRows() or reasonNotReady() changes.
+    void changed();
+    /// Emitted when the user's input has changed, so that the page should stop showing the result
+    /// of the last deployment.
+    void deploymentResultOutdated();
+    void progressChanged(int completedCount);
+    void questionAsked(const das::RunQuestion &question);
+    void finished(das::DeployPhase end, const das::DeployResult &result);
+
+protected:
+    /// A function that writes files and returns their paths. It runs in a worker thread, so it must
+    /// capture everything by value.
+    using WriteFunction = std::function<Result<QStringList>(const ProgressCallback &progress)>;
+
+    /// Runs `work` in a worker thread, and then calls finishWriting() with its result.
+    void startWriting(const WriteFunction &work);
+    virtual void finishWriting(const Result<QStringList> & /*paths*/) {}
+    /// Resets the stop request, and returns a thread-safe function that returns true once stop()
+    /// has been called.
+    CancelCheck resetStopAndCreateCancelCheck();
+    bool isStopRequested() const { return *m_isStopRequested; }
+
+    /// Returns the rows about the hosts, for a method that does not contact them. `advice` says who
+    /// checks them.
+    QList<CheckRow> rowsForUncontactedHosts(const QString &advice) const;
+    /// Returns the row that says why the offline comparison is not possible.
+    CheckRow rowForImpossibleComparison(const QString &title) const;
+    /// Adds the steps of the hand-over to `result`, with the button that opens the runbook.
+    /// `chipOfNode` describes a node's zip or folder.
+    void addHandover(DeployResult &result, const RemainingWork &work, const QString &runbookPath,
+                     const std::function<Chip(const NodePlan &)> &chipOfNode) const;
+
+    PlanSession &session() const { return m_session; }
+    const ClusterPlan &plan() const { return m_session.plan(); }
+    PlanPage &page() const { return m_page; }
+    PlannedChanges &changes() const;
+
+private:
+    PlanPage &m_page;
+    PlanSession &m_session;
+    DeployMethodDescription m_methodDescription;
+    QFutureWatcher<Result<QStringList>> m_writeWatcher;
+    std::shared_ptr<std::atomic_bool> m_isStopRequested = std::make_shared<std::atomic_bool>(false);
+};
+
+} // namespace das

@@ -1,0 +1,136 @@
+#include "setup/deploy/deploytargets.h"
+
+#include "frame/widgets/controls.h"
+#include "frame/widgets/segmentbutton.h"
+#include "frame/widgets/wrappingrow.h"
+#include "setup/deploy/deploytarget.h"
+
+#include <QButtonGroup>
+#include <QCheckBox>
+#include <QPushButton>
+#include <QSettings>
+
+#include <algorithm>
+
+namespace das {
+
+namespace {
+
+const QString kLastMethodSettingsKey = u"write/target"_s;
+
+} // namespace
+
+DeployTargets::DeployTargets(const QList<DeployTarget *> &methods)
+    : m_deployMethods(methods),
+      m_moreOptionsButton(newLinkButton(tr("More options"), u"moreOptionsButton"_s)),
+      m_optionLine(new QWidget)
+{
+    setAccessibleName(tr("Way to deploy"));
+    auto *row = new WrappingRow(2.0 / 3, this);
+    row->setContentsMargins(0, Grid(this).lines(1.0 / 4), 0, 0);
+    row->addLayout(createButtons());
+    row->addWidget(createFieldsArea(), 1);
+    connect(m_moreOptionsButton, &QPushButton::clicked, this, [this] {
+        m_optionLine->setVisible(m_optionLine->isHidden());
+        showFieldsOfChosenMethod();
+    });
+}
+
+QLayout *DeployTargets::createButtons()
+{
+    using enum SegmentButton::Position;
+    auto *layout = newLayout<QHBoxLayout>(nullptr, 0);
+    layout->setAlignment(Qt::AlignLeading | Qt::AlignTop);
+    auto *group = new QButtonGroup(this);
+    for (DeployTarget *method : std::as_const(m_deployMethods)) {
+        const DeployMethodDescription &description = method->methodDescription();
+        auto *button = new SegmentButton(description.title, description.id + u"TargetRadio"_s,
+                                         method == m_deployMethods.constFirst()  ? First
+                                         : method == m_deployMethods.constLast() ? Last
+                                                                                 : Middle);
+        button->setToolTip(description.explanation);
+        button->setAccessibleDescription(description.explanation);
+        connect(button, &SegmentButton::clicked, this, [this, method] {
+            QSettings().setValue(kLastMethodSettingsKey, method->methodDescription().id);
+            emit chosen(method);
+        });
+        group->addButton(button);
+        layout->addWidget(button);
+        m_methodButtons.append(button);
+    }
+    return layout;
+}
+
+QWidget *DeployTargets::createFieldsArea()
+{
+    auto *area = new QWidget;
+    auto *column = newLayout<QVBoxLayout>(area, 1.0 / 4);
+    auto *fieldLine = new QWidget;
+    auto *fields = newLayout<QHBoxLayout>(fieldLine);
+    auto *options = newLayout<QHBoxLayout>(m_optionLine);
+    fieldLine->setMinimumHeight(Grid(this).controlHeight());
+    column->addWidget(fieldLine);
+    int minimumWidth = 0;
+    for (DeployTarget *method : std::as_const(m_deployMethods)) {
+        if (method->fields() == nullptr)
+            continue;
+        fields->addWidget(method->fields(), 1);
+        int width = method->fields()->minimumSizeHint().width();
+        if (QCheckBox *option = method->rareOption()) {
+            options->addWidget(option);
+            connect(option, &QCheckBox::toggled, this, &DeployTargets::showFieldsOfChosenMethod);
+            width += fields->spacing() + m_moreOptionsButton->sizeHint().width();
+        }
+        minimumWidth = std::max(minimumWidth, width);
+    }
+    fields->addWidget(m_moreOptionsButton);
+    column->addWidget(m_optionLine);
+    m_optionLine->setMinimumHeight(Grid(this).lines(4.0 / 3));
+    m_optionLine->hide();
+    area->setMinimumWidth(minimumWidth); // Whether the row wraps must not depend on the method.
+    return area;
+}
+
+DeployTarget *DeployTargets::lastUsedMethod() const
+{
+    const auto method = std::ranges::find(
+        m_deployMethods, QSettings().value(kLastMethodSettingsKey).toString(),
+        [](const DeployTarget *target) { return target->methodDescription().id; });
+    return method == m_deployMethods.end() ? nullptr : *method;
+}
+
+void DeployTargets::setChosen(DeployTarget *method)
+{
+    m_chosenMethod = method;
+    m_methodButtons[m_deployMethods.indexOf(method)]->setChecked(true);
+    showFieldsOfChosenMethod();
+}
+
+void DeployTargets::setOffered(DeployTarget *method, bool isOffered)
+{
+    m_methodButtons[m_deployMethods.indexOf(method)]->setEnabled(isOffered);
+}
+
+void DeployTargets::showFieldsOfChosenMethod()
+{
+    bool hasOption = false;
+    bool isAnyOptionChecked = false;
+    for (DeployTarget *method : std::as_const(m_deployMethods)) {
+        if (QWidget *fields = method->fields())
+            fields->setVisible(method == m_chosenMethod);
+        if (QCheckBox *option = method->rareOption()) {
+            option->setVisible(method == m_chosenMethod);
+            hasOption = hasOption || method == m_chosenMethod;
+            isAnyOptionChecked = isAnyOptionChecked || option->isChecked();
+        }
+    }
+    // An option that is in effect stays in sight.
+    if (isAnyOptionChecked)
+        m_optionLine->show();
+    m_moreOptionsButton->setEnabled(!isAnyOptionChecked);
+    m_moreOptionsButton->setVisible(hasOption);
+    m_moreOptionsButton->setText(m_optionLine->isHidden() ? tr("More options")
+                                                          : tr("Fewer options"));
+}
+
+} // namespace das

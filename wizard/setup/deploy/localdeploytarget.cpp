@@ -1,0 +1,446 @@
+#include "setup/deploy/localdeploytarget.h"
+
+#include "base/pack/jardownloads.h"
+#include "base/pack/packarchive.h"
+#include "base/pack/packsource.h"
+#include "base/support/oneline.h"
+#include "frame/session/homepath.h"
+#include "frame/session/sessioninput.h"
+#include "frame/widgets/controls.h"
+#include "frame/widgets/secondarylabel.h"
+#include "setup/change/findfolders.h"
+#include "setup/connections/connectiontests.h"
+#include "setup/deploy/clusterrun.h"
+#include "setup/review/plannedchanges.h"
+
+#include <QBoxLayout>
+#include <QDir>
+#include <QFileInfo>
+#include <QPushButton>
+#include <QtConcurrentRun>
+
+#include <algorithm>
+
+namespace das {
+
+namespace {
+
+using FolderState = FolderRow::State;
+
+/// Returns the reason why the product pack cannot fill the missing folders of `input`, or an empty
+/// string if it can or if no folder is missing.
+QString packRefusalReason(const DeploymentInput &input)
+{
+    if (input.profile == nullptr || std::ranges::none_of(input.plan.nodes, needsUnpacking))
+        return {};
+    if (!QFileInfo::exists(input.source))
+        return LocalDeployTarget::tr(
+            "Choose the product pack, which is needed to fill this folder");
+    QStringList folders;
+    for (const NodePlan &node : input.plan.nodes) {
+        if (needsUnpacking(node) || QFileInfo(node.folderOnThisComputer()).isDir())
+            folders.append(node.folderOnThisComputer());
+    }
+    const Result<> checked = checkPackFolderCanBeCopied(input.source, *input.profile, folders);
+    return checked ? QString() : checked.error().text();
+}
+
+/// Returns the folder that a deployment would write for `node`, or an empty string. `preview` is
+/// nullptr if the node was not compared.
+QString chosenFolderOf(const NodePlan &node, const NodeReview *preview)
+{
+    const bool isHomeHere = preview != nullptr
+                                ? preview->baseline == BaselineKind::Folder
+                                : !node.wasImportedFromElsewhere() && QFileInfo(node.home).isDir();
+    return isHomeHere ? node.folderOnThisComputer() : node.localFolder;
+}
+
+/// Returns why the chosen `folder` of `node` cannot be written, as far as no comparison is needed.
+QString folderRefusalReason(const NodePlan &node, const QString &folder, const QString &packRefusal)
+{
+    if (!QDir::isAbsolutePath(folder))
+        return LocalDeployTarget::tr("Enter the full path of the folder");
+    QFileInfo existing(folder);
+    while (!existing.exists())
+        existing = QFileInfo(existing.path());
+    if (!existing.isDir() || !existing.isWritable())
+        return LocalDeployTarget::tr("Choose another folder, because you cannot write into %1")
+            .arg(existing.filePath());
+    if (!needsUnpacking(node))
+        return {};
+    return node.wasImported() && node.templateNodeId.isEmpty()
+               ? LocalDeployTarget::tr(
+                     "Choose a folder that contains the configuration of this node")
+               : packRefusal;
+}
+
+/// Returns what a deployment does in the folder of `node`, or an empty string if it is up to date.
+QString plannedFolderAction(const NodePlan &node, const Review &review)
+{
+    const NodeReview changes = review.filesByNode.value(node.id);
+    if (needsUnpacking(node))
+        return LocalDeployTarget::tr("The pack is unpacked and configured");
+    if (!changes.files.isEmpty())
+        return LocalDeployTarget::tr("%n files change", nullptr, int(changes.files.size()));
+    if (changes.changesStartCommand())
+        return LocalDeployTarget::tr("The start command changes");
+    return changes.isOutOfStep || !review.settings.isEmpty()
+               ? LocalDeployTarget::tr("Only its record changes")
+               : QString();
+}
+
+QString folderKeyOf(const ClusterPlan &plan, const QString &node)
+{
+    return u"nodes/%1/localFolder"_s.arg(std::ranges::find(plan.nodes, node, &NodePlan::id) -
+                                         plan.nodes.begin());
+}
+
+bool runsInOtherFolder(const NodePlan &node)
+{
+    return !node.localFolder.isEmpty() && !node.wasImported() &&
+           node.localFolder != QDir::cleanPath(node.home);
+}
+
+} // namespace
+
+LocalDeployTarget::LocalDeployTarget(PlanPage &page, PlanSession &session)
+    : DeployTarget(page, session,
+                   {u"homes"_s, PlanOutput::Folders, tr("&Into DAS_HOME folders"),
+                    tr("Write to folders on this computer.")}),
+      m_run(new ClusterRun(session, page)),
+      m_table(new FolderTable),
+      m_section(new QWidget),
+      m_otherFoldersNote(new QWidget)
+{
+    arrangeSection();
+    connect(m_table, &FolderTable::pathEdited, this, &LocalDeployTarget::setFolder);
+    connect(m_table, &FolderTable::editingFinished, &session, &PlanSession::endUndoMerging);
+    connect(m_table, &FolderTable::chooseRequested, this, &LocalDeployTarget::chooseFolder);
+    connect(m_run, &ClusterRun::progressChanged, this, [this] {
+        emit progressChanged(int(std::ranges::count_if(
+            m_run->nodes(), [changing = nodesIn(FolderState::Changed)](const NodeProgress &node) {
+                return node.step == DeploymentStep::Configured && changing.contains(node.node);
+            })));
+    });
+    connect(m_run, &ClusterRun::questionAsked, this, &DeployTarget::questionAsked);
+    connect(m_run, &ClusterRun::finished, this, &LocalDeployTarget::finish);
+}
+
+void LocalDeployTarget::arrangeSection()
+{
+    QPushButton *findButton =
+        newLinkButton(tr("&Find them in one folder..."), u"chooseParentFolderButton"_s);
+    findButton->setToolTip(
+        tr("Gives each node one of the unpacked packs in that folder, or a new folder there."));
+    connect(findButton, &QPushButton::clicked, this, [this] {
+        page().dialogs().chooseFolder(tr("Parent folder of the installation folders"), u"homes"_s,
+                                      [this](const QString &path) { findFoldersIn(path); });
+    });
+    auto *header = newLayout<QHBoxLayout>();
+    header->addWidget(newHeading(tr("Folders"), 1.15), 1);
+    header->addWidget(findButton);
+
+    QPushButton *runHereButton =
+        newLinkButton(tr("Run them in these folders"), u"runInFoldersButton"_s);
+    connect(runHereButton, &QPushButton::clicked, this, &LocalDeployTarget::runNodesInTheirFolders);
+    auto *note = newLayout<QHBoxLayout>(m_otherFoldersNote);
+    note->addWidget(new SecondaryLabel(tr("The nodes run in other folders than these.")), 1);
+    note->addWidget(runHereButton);
+
+    auto *column = newLayout<QVBoxLayout>(m_section, 1.0 / 6);
+    column->addLayout(header);
+    column->addWidget(m_table);
+    column->addWidget(m_otherFoldersNote);
+}
+
+void LocalDeployTarget::refresh()
+{
+    changes().requestFor(Delivery::Folder);
+    const DeploymentInput input = deploymentInputFromSession(session());
+    const QString packRefusal = isReading() ? QString() : packRefusalReason(input);
+    QList<FolderRow> rows;
+    for (const NodePlan &node : input.plan.nodes)
+        rows.append(rowForNode(node, packRefusal));
+    m_table->setRows(rows);
+    m_otherFoldersNote->setVisible(std::ranges::any_of(input.plan.nodes, runsInOtherFolder));
+}
+
+FolderRow LocalDeployTarget::rowForNode(const NodePlan &node, const QString &packRefusal) const
+{
+    const QMap<QString, NodeReview> &reviews = changes().review().filesByNode;
+    const NodeReview *preview = reviews.contains(node.id) ? &*reviews.find(node.id) : nullptr;
+    const QString folder = chosenFolderOf(node, preview);
+    const auto row = [&](FolderState state, const QString &text) {
+        return FolderRow{node.id, folder, state, text, node.ip, node.home};
+    };
+    if (folder.isEmpty())
+        return row(FolderState::NotChosen, tr("No folder is chosen"));
+    if (isCopyOfConfiguration(folder))
+        return row(FolderState::NotChosen, tr("Only a copy; create bundles"));
+    if (const QString reason = folderRefusalReason(node, folder, packRefusal); !reason.isEmpty())
+        return row(FolderState::Refused, reason);
+    const Issue issue = session().issuesForSettings({folderKeyOf(plan(), node.id)}).value(0);
+    const QString issueText =
+        issue.message.isEmpty() ? QString() : withFullStop(issue.message) + u' ' + issue.detail;
+    if (!issueText.isEmpty() && issue.severity == Severity::Error)
+        return row(FolderState::Refused, issueText);
+    if (preview == nullptr) {
+        const Error &error = changes().error();
+        if (QString(QDir::cleanPath(error.file) + u'/').startsWith(QDir::cleanPath(folder) + u'/'))
+            return row(FolderState::Refused, issueText.isEmpty() ? error.text() : issueText);
+        return row(FolderState::NotCompared, isReading() ? tr("Reading...") : tr("Not compared"));
+    }
+    if (!preview->refusalReason.isEmpty())
+        return row(FolderState::Refused, preview->refusalReason);
+    const QString action = plannedFolderAction(node, changes().review());
+    return action.isEmpty() ? row(FolderState::UpToDate, tr("Up to date"))
+                            : row(FolderState::Changed, action);
+}
+
+QStringList LocalDeployTarget::nodesIn(FolderState state) const
+{
+    QStringList nodes;
+    for (const FolderRow &row : m_table->rows()) {
+        if (row.state == state)
+            nodes.append(row.node);
+    }
+    return nodes;
+}
+
+int LocalDeployTarget::count() const
+{
+    return int(nodesIn(FolderState::Changed).size());
+}
+
+bool LocalDeployTarget::isReading() const
+{
+    return changes().state() == PlannedChanges::State::Outdated ||
+           changes().state() == PlannedChanges::State::Running;
+}
+
+bool LocalDeployTarget::hasNoFolder() const
+{
+    return nodesIn(FolderState::NotChosen).size() == m_table->rows().size();
+}
+
+QString LocalDeployTarget::reasonNotReady() const
+{
+    if (isReading())
+        return tr("Reading the installation folders");
+    if (const auto count = int(nodesIn(FolderState::Refused).size()))
+        return tr("%n nodes cannot be changed", nullptr, count);
+    if (hasNoFolder())
+        return tr("Choose the folders");
+    return count() == 0 ? tr("The changes cannot be computed yet") : QString();
+}
+
+QString LocalDeployTarget::question() const
+{
+    const Review &planned = changes().review();
+    const auto changeCount = int(planned.settings.size() + planned.changedPasswordNames.size());
+    return (changeCount == 0 ? tr("Write the folders of %1?")
+                             : tr("Write %n changes into the folders of %1?", nullptr, changeCount))
+        .arg(session().name());
+}
+
+QString LocalDeployTarget::nextStepText() const
+{
+    return std::ranges::any_of(plan().nodes, runsInOtherFolder)
+               ? tr("Only these folders change, and each keeps a backup. To bring the change to a "
+                    "node that already runs in a copy, create node bundles.")
+               : tr("Each folder keeps a backup.");
+}
+
+QList<CheckRow> LocalDeployTarget::checkRows()
+{
+    QList<CheckRow> rows = rowsForRefusedFolders();
+    if (nodesIn(FolderState::Refused).isEmpty() && !hasNoFolder() &&
+        changes().state() == PlannedChanges::State::NotPossible)
+        rows.append(rowForImpossibleComparison(tr("The changes cannot be computed yet")));
+    if (const QStringList skipped = nodesIn(FolderState::NotChosen);
+        !skipped.isEmpty() && !hasNoFolder())
+        rows.append({u"skippedFolders"_s,
+                     CheckRow::State::Warning,
+                     tr("%n nodes have no folder and are skipped", nullptr, int(skipped.size())),
+                     {},
+                     {goToFolderAction(skipped.first())}});
+    return rows + rowsForUncontactedHosts(tr("Each folder has a script that checks its host."));
+}
+
+/// Returns a row for each reason why folders cannot be changed, with the nodes that it concerns.
+QList<CheckRow> LocalDeployTarget::rowsForRefusedFolders()
+{
+    constexpr qsizetype kMaxNamedNodes = 3;
+    QMap<QString, QStringList> nodesByReason;
+    for (const FolderRow &row : m_table->rows()) {
+        // The panel lists the issues of the plan by itself.
+        if (row.state == FolderState::Refused &&
+            session().issuesForSettings({folderKeyOf(plan(), row.node)}).isEmpty())
+            nodesByReason[row.text].append(row.node);
+    }
+    QList<CheckRow> rows;
+    for (const auto &[reason, nodes] : nodesByReason.asKeyValueRange())
+        rows.append({u"refusedFolder:"_s + reason,
+                     CheckRow::State::Error,
+                     tr("Cannot change %1").arg(joinNamesUpTo(nodes, kMaxNamedNodes)),
+                     reason,
+                     {goToFolderAction(nodes.first())}});
+    return rows;
+}
+
+CheckAction LocalDeployTarget::goToFolderAction(const QString &node)
+{
+    return {tr("Go to the folder"), u"goToFolderButton"_s,
+            [this, node] { emit page().goToFieldRequested(folderKeyOf(plan(), node)); }, true};
+}
+
+QStringList LocalDeployTarget::missingPasswords() const
+{
+    return changes().review().passwords.missingNames;
+}
+
+bool LocalDeployTarget::isAlreadyDeployed() const
+{
+    return changes().state() == PlannedChanges::State::Ready && !hasNoFolder() &&
+           (nodesIn(FolderState::UpToDate) + nodesIn(FolderState::NotChosen)).size() ==
+               m_table->rows().size();
+}
+
+QString LocalDeployTarget::nextButtonText(bool hasFailedTests) const
+{
+    if (hasFailedTests && count() > 0)
+        return tr("&Write %n folders anyway", nullptr, count());
+    return count() == 0 ? tr("&Write folders") : tr("&Write %n folders", nullptr, count());
+}
+
+Review LocalDeployTarget::review() const
+{
+    return changes().state() == PlannedChanges::State::Ready ? changes().review()
+                                                             : DeployTarget::review();
+}
+
+void LocalDeployTarget::start()
+{
+    m_run->start({.isLocal = true,
+                  .writesInPortions = true,
+                  .skippedNodes = nodesIn(FolderState::NotChosen),
+                  .readiness = ConnectionTests::of(session()).readiness(session().packs())},
+                 review());
+}
+
+void LocalDeployTarget::stop()
+{
+    m_run->stop();
+}
+
+QString LocalDeployTarget::progressHeadline(int completedCount) const
+{
+    return tr("%1 of %n folders written", nullptr, count()).arg(completedCount);
+}
+
+QString LocalDeployTarget::progressDetail() const
+{
+    return m_run->headline();
+}
+
+void LocalDeployTarget::setFolder(qsizetype row, const QString &path)
+{
+    const QString folder = QDir::cleanPath(session().resolvePath(path.trimmed()));
+    session().update(
+        tr("change of %1").arg(plan().nodes[row].id),
+        [&](ClusterPlan &plan) {
+            plan.nodes[row].localFolder =
+                QDir::isAbsolutePath(folder) ? nearestPackRoot(folder) : folder;
+        },
+        folderKeyOf(plan(), plan().nodes[row].id));
+}
+
+void LocalDeployTarget::chooseFolder(qsizetype row)
+{
+    page().dialogs().chooseFolder(
+        tr("Installation folder (DAS_HOME) of %1").arg(plan().nodes[row].id), u"homes"_s,
+        [this, row](const QString &path) {
+            setFolder(row, path);
+            session().endUndoMerging();
+        });
+}
+
+void LocalDeployTarget::findFoldersIn(const QString &parent)
+{
+    if (session().profile() == nullptr)
+        return;
+    auto *search = new QFutureWatcher<QHash<QString, QString>>(this);
+    connect(search, &QFutureWatcherBase::finished, this, [this, search, nodes = plan().nodes] {
+        search->deleteLater();
+        if (plan().nodes != nodes || page().blocksNavigation())
+            return; // The user has not waited for the search.
+        session().update(tr("change of the folders"),
+                         [folders = search->result()](ClusterPlan &plan) {
+                             for (NodePlan &node : plan.nodes)
+                                 node.localFolder = folders.value(node.id);
+                         });
+    });
+    search->setFuture(
+        QtConcurrent::run(findNodeFolders, deploymentInputFromSession(session()), parent));
+}
+
+void LocalDeployTarget::runNodesInTheirFolders()
+{
+    session().update(tr("change of the folders"), [](ClusterPlan &plan) {
+        for (NodePlan &node : plan.nodes) {
+            if (runsInOtherFolder(node))
+                node.home = node.localFolder;
+        }
+    });
+}
+
+/// Returns the innermost folder that contains all chosen folders.
+QString LocalDeployTarget::folder() const
+{
+    QString common;
+    for (const FolderRow &row : m_table->rows()) {
+        if (!QDir::isAbsolutePath(row.path))
+            continue;
+        common = common.isEmpty() ? row.path : common;
+        while (!QDir(common).isRoot() && !QString(row.path + u'/').startsWith(common + u'/'))
+            common = QFileInfo(common).path();
+    }
+    return common;
+}
+
+void LocalDeployTarget::finish(const DeploymentResult &deployment)
+{
+    DeployResult result = resultForOutcome(deployment.outcome);
+    if (!deployment.outcome.isComplete())
+        return emit finished(result.hasFailed ? DeployPhase::Failed : DeployPhase::Stopped, result);
+    for (const NodeProgress &node : deployment.nodes) {
+        for (const QString &warning : node.warnings)
+            result.problems.append({u"warning:%1"_s.arg(result.problems.size()),
+                                    CheckRow::State::Warning,
+                                    tr("%1: %2").arg(node.node, warning)});
+    }
+    if (!deployment.handover.runbookPath.isEmpty())
+        addNextSteps(result, deployment);
+    if (hasOnlySampleNodes(plan()))
+        result.secondaryAction = {tr("Create bundles"), u"createBundlesButton"_s,
+                                  [this] { emit bundlesRequested(); }};
+    emit finished(DeployPhase::Written, result);
+}
+
+void LocalDeployTarget::addNextSteps(DeployResult &result, const DeploymentResult &deployment)
+{
+    const FolderHandover &handover = deployment.handover;
+    constexpr qsizetype kMaxNamedFolders = 7;
+    QStringList folders;
+    for (const FolderRow &row : m_table->rows()) {
+        if (row.state == FolderState::Changed)
+            folders.append(tr("%1 (%2)").arg(withTildeForHome(row.path), row.node));
+    }
+    result.summary.prepend(tr("Written to %1.").arg(joinNamesUpTo(folders, kMaxNamedFolders)) +
+                           u'\n');
+    addHandover(result, handover.work, handover.runbookPath, [this](const NodePlan &node) {
+        return Chip{node.id, node.roles, session().resolvePath(node.folderOnThisComputer())};
+    });
+}
+
+} // namespace das

@@ -1,0 +1,65 @@
+#pragma once
+
+#include "setup/deploy/deploytarget.h"
+#include "setup/deploy/foldertable.h"
+
+namespace das {
+
+class ClusterRun;
+struct DeploymentResult;
+
+/// The deployment method that writes the reviewed changes into installation folders on this
+/// computer, as `das-setup deploy --local` does. The run asks again if a file was edited after
+/// the user reviewed it.
+class LocalDeployTarget : public DeployTarget {
+    Q_OBJECT
+
+public:
+    LocalDeployTarget(PlanPage &page, PlanSession &session);
+
+    /// Returns the table with the folder of each node, with its heading and links. The page owns
+    /// it.
+    QWidget *table() const { return m_section; }
+    bool hasNoFolder() const;
+    void focusFolder(qsizetype nodeIndex) { m_table->focusRow(nodeIndex); }
+
+    void refresh() override;
+    QString reasonNotReady() const override;
+    QString question() const override;
+    QString nextStepText() const override;
+    QList<CheckRow> checkRows() override;
+    QStringList missingPasswords() const override;
+    bool isAlreadyDeployed() const override;
+    QString nextButtonText(bool hasFailedTests) const override;
+    Review review() const override;
+    void start() override;
+    void stop() override;
+    QString progressHeadline(int completedCount) const override;
+    QString progressDetail() const override;
+    int count() const override;
+    QString folder() const override;
+
+signals:
+    void bundlesRequested();
+
+private:
+    void arrangeSection();
+    void setFolder(qsizetype row, const QString &path);
+    void chooseFolder(qsizetype row);
+    void findFoldersIn(const QString &parent);
+    void runNodesInTheirFolders();
+    FolderRow rowForNode(const NodePlan &node, const QString &packRefusal) const;
+    QStringList nodesIn(FolderRow::State state) const;
+    bool isReading() const;
+    QList<CheckRow> rowsForRefusedFolders();
+    CheckAction goToFolderAction(const QString &node);
+    void finish(const DeploymentResult &deployment);
+    void addNextSteps(DeployResult &result, const DeploymentResult &deployment);
+
+    ClusterRun *m_run;
+    FolderTable *m_table;
+    QWidget *m_section;
+    QWidget *m_otherFoldersNote; ///< Says that the nodes run in other folders than the chosen ones.
+};
+
+} // namespace das

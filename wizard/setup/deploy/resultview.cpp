@@ -1,0 +1,83 @@
+#include "setup/deploy/resultview.h"
+
+#include "frame/session/generatedpasswords.h"
+#include "frame/session/homepath.h"
+#include "frame/widgets/controls.h"
+#include "frame/widgets/passwordfield.h"
+#include "setup/deploy/deploytarget.h"
+
+#include <QBoxLayout>
+#include <QFileInfo>
+#include <QLabel>
+#include <QPushButton>
+
+namespace das {
+
+ResultView::ResultView(PlanSession &session)
+    : m_session(session),
+      m_problems(new CheckList(u"resultProblems"_s, tr("Issues"))),
+      m_stepsHeading(newHeading({}, 1.15)),
+      m_steps(new CheckList(u"resultSteps"_s, {}, CheckList::Appearance::Framed)),
+      m_keepLabel(new QLabel),
+      m_copyPasswordButton(newLinkButton(tr("Copy &password"), u"copyAdminPasswordButton"_s)),
+      m_keepSection(createKeepSection())
+{
+    auto *column = newLayout<QVBoxLayout>(this);
+    for (QWidget *part :
+         std::initializer_list<QWidget *>{m_problems, m_stepsHeading, m_steps, m_keepSection})
+        column->addWidget(part);
+}
+
+QWidget *ResultView::createKeepSection()
+{
+    m_keepLabel->setObjectName(u"resultKeep"_s);
+    m_keepLabel->setTextFormat(Qt::PlainText);
+    m_keepLabel->setWordWrap(true);
+    m_keepLabel->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    connect(m_copyPasswordButton, &QPushButton::clicked, this, [this] {
+        copyPasswordToClipboard(m_session.secrets().value(kAdminPasswordName));
+        showFeedback(tr("Copied"), *m_copyPasswordButton);
+    });
+    auto *row = newLayout<QHBoxLayout>();
+    row->addWidget(m_keepLabel, 1);
+    row->addWidget(m_copyPasswordButton, 0, Qt::AlignTop);
+    auto *section = new QWidget;
+    auto *column = newLayout<QVBoxLayout>(section, 1.0 / 6);
+    column->setContentsMargins(0, Grid(this).lines(1.0 / 2), 0, 0);
+    column->addWidget(newHeading(tr("What you keep"), 1.15));
+    column->addLayout(row);
+    return section;
+}
+
+void ResultView::showResult(const DeployResult &result)
+{
+    m_problems->setRows(result.problems);
+    m_problems->setVisible(!result.problems.isEmpty());
+    m_stepsHeading->setText(result.stepsHeading);
+    m_stepsHeading->setVisible(!result.steps.isEmpty());
+    m_steps->setAccessibleName(result.stepsHeading);
+    m_steps->setRows(result.steps);
+    m_steps->setVisible(!result.steps.isEmpty());
+    showWhatToKeep();
+    m_keepSection->setVisible(result.isFirstDeployment && !m_keepLabel->text().isEmpty());
+}
+
+void ResultView::showWhatToKeep()
+{
+    const ClusterPlan &plan = m_session.plan();
+    const bool hasPassword =
+        plan.security.hasCustomAdminPassword && m_session.secrets().contains(kAdminPasswordName);
+    QStringList sentences;
+    if (hasPassword)
+        sentences.append(
+            tr("Administrator password: %1")
+                .arg(GeneratedPasswords::of(m_session).storageLocationMessage(kAdminPasswordName)));
+    if (const QFileInfo keystore(m_session.resolvePath(plan.security.keystore));
+        hasKeystoreFile(plan) && keystore.exists())
+        sentences.append(tr("The cluster's key is in %1. Back up that folder.")
+                             .arg(withTildeForHome(keystore.path())));
+    m_keepLabel->setText(sentences.join(u'\n'));
+    m_copyPasswordButton->setVisible(hasPassword);
+}
+
+} // namespace das

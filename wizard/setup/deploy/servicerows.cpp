@@ -1,0 +1,160 @@
+#include "setup/deploy/servicerows.h"
+
+#include "base/support/text.h"
+#include "frame/page/planpage.h"
+#include "setup/connections/connectionrows.h"
+#include "setup/services/databases/databasecheck.h"
+#include "setup/services/probecatalog.h"
+
+namespace das {
+
+namespace {
+
+const QString kServiceRowIdPrefix = u"service:"_s;
+
+QString probeNameOfService(const ReadinessRow &service)
+{
+    using enum ReadinessRow::Subject;
+    static const QMap<ReadinessRow::Subject, QString> names{{Databases, kDatabaseProbeName},
+                                                            {ZooKeeper, zooKeeperProbe().name},
+                                                            {HBase, hbaseProbe().name},
+                                                            {Hdfs, hdfsProbe().name},
+                                                            {Subversion, svnProbe().name}};
+    return names.value(service.subject);
+}
+
+QList<ProbeReport> reportsOfService(PlanSession &session, const ReadinessRow &service)
+{
+    QList<ProbeReport> reports =
+        ConnectionTests::of(session).reports({probeNameOfService(service)});
+    const QStringList addresses = service.address.split(u", "_s, Qt::SkipEmptyParts);
+    reports.removeIf([&addresses](const ProbeReport &report) {
+        return !addresses.isEmpty() && !addresses.contains(report.target);
+    });
+    return reports;
+}
+
+/// Returns a name such as "MariaDB". One of several database servers is named by its address.
+QString serviceName(const ClusterPlan &plan, const Readiness &readiness,
+                    const ReadinessRow &service)
+{
+    if (service.subject != ReadinessRow::Subject::Databases ||
+        std::ranges::count(readiness.rows, service.subject, &ReadinessRow::subject) > 1)
+        return service.title();
+    const QString product = readiness.drawing.elements.value(kDatabaseCardId).product;
+    return product.isEmpty() ? QString(plan.connection().type->title) : product;
+}
+
+CheckRow rowForMissingDatabases(PlanPage &page, int count, bool createsDatabases)
+{
+    if (createsDatabases)
+        return {.id = {},
+                .state = CheckRow::State::Hint,
+                .title = Text::tr("The deployment prepares %n databases", nullptr, count)};
+    return {
+        .id = {},
+        .state = CheckRow::State::Warning,
+        .title = Text::tr("%n databases are not ready", nullptr, count),
+        .detail = Text::tr("The servers do not start without them and their tables."),
+        .actions = {{Text::tr("Go to %1").arg(stepTitle(u"databases"_s)), u"goToDatabasesButton"_s,
+                     [&page] { emit page.stepRequested(u"databases"_s); }}}};
+}
+
+/// Returns the row that states the observation of `service`. It has no ID.
+CheckRow rowForObservation(const ReadinessRow &service, const QString &name)
+{
+    using enum ReadinessRow::Observation;
+    using State = CheckRow::State;
+    const QString accepted = Text::tr("%1 accepts the password").arg(name);
+    switch (service.observation) {
+    case Ready:
+    case ReadyWithWarnings:
+        if (service.subject == ReadinessRow::Subject::Databases)
+            return {{}, State::Passed, accepted, Text::tr("All databases exist.")};
+        return {{},
+                State::Passed,
+                service.passwordNames.isEmpty() ? Text::tr("%1 responds").arg(name) : accepted};
+    case DatabasesMissing:
+        return {{}, State::Passed, accepted};
+    case DatabasesNotChecked:
+    case OnlySignedIn:
+        return {{}, State::NotChecked, accepted, Text::tr("The databases were not checked.")};
+    case SignInRefused:
+    case TestFailed:
+        return {{}, State::Error, Text::tr("The test of %1 failed").arg(name)};
+    case NotChecked:
+    case OtherPassword:
+    case JarsMissing:
+        break;
+    }
+    return {{}, State::NotChecked, Text::tr("%1 was not tested").arg(name)};
+}
+
+} // namespace
+
+CheckAction goToFieldAction(PlanPage &page, const QString &planKey)
+{
+    return {Text::tr("Go to field"), u"goToCauseButton"_s,
+            [&page, planKey] { emit page.goToFieldRequested(planKey); }};
+}
+
+QList<CheckRow> rowsForFailedChecks(PlanPage &page, const QList<ProbeReport> &reports)
+{
+    QList<CheckRow> rows;
+    for (const ProbeReport &problem : mergedProblems(reports)) {
+        CheckRow row = problemRow(problem);
+        row.id = u"test:"_s + row.title;
+        row.detail.clear(); // The remedy is on the service's page, which has the room for it.
+        row.actions = {goToFieldAction(page, problem.where)};
+        // The action names the page, because the remedy can also be a setting of the server.
+        if (const QString step = stepForPlanKey(problem.where); !step.isEmpty())
+            row.actions.first().text = Text::tr("Go to %1").arg(stepTitle(step));
+        rows.append(row);
+    }
+    return rows;
+}
+
+bool isServiceRow(const CheckRow &row)
+{
+    return row.id.startsWith(kServiceRowIdPrefix);
+}
+
+bool hasSignedIn(PlanSession &session, const ReadinessRow &service)
+{
+    return service.observation != ReadinessRow::Observation::SignInRefused &&
+           std::ranges::any_of(reportsOfService(session, service), [](const ProbeReport &report) {
+               return report.check == kSignInCheckId && report.status != ProbeStatus::Failed &&
+                      report.status != ProbeStatus::Skipped;
+           });
+}
+
+QList<CheckRow> rowsForService(PlanSession &session, PlanPage &page, const Readiness &readiness,
+                               const ReadinessRow &service, bool createsDatabases)
+{
+    const QString probeName = probeNameOfService(service);
+    const QString id = kServiceRowIdPrefix + probeName + service.address;
+    const QString name = serviceName(session.plan(), readiness, service);
+    if (ConnectionTests::of(session).counts({probeName}).runningCount > 0)
+        return {{id, CheckRow::State::Running, Text::tr("Testing %1...").arg(name)}};
+
+    const bool lacksDatabases = service.observation == ReadinessRow::Observation::DatabasesMissing;
+    QList<ProbeReport> reports = reportsOfService(session, service);
+    reports.removeIf([lacksDatabases](const ProbeReport &report) {
+        return lacksDatabases && report.check == "databases"_L1;
+    });
+    QList<CheckRow> rows = rowsForFailedChecks(page, reports);
+    for (CheckRow &row : rows) {
+        row.id.prepend(id);
+        row.title = Text::tr("%1: %2").arg(name, row.title);
+    }
+    if (rows.isEmpty() || rows.first().state != CheckRow::State::Error)
+        rows.prepend(rowForObservation(service, name));
+    rows.first().id = id;
+    if (lacksDatabases) {
+        rows.append(rowForMissingDatabases(page, int(service.names.size()), createsDatabases));
+        rows.last().id = u"databases:"_s + service.address;
+    }
+    return rows;
+}
+
+} // namespace das

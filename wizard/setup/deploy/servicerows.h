@@ -1,0 +1,33 @@
+#pragma once
+
+/// \file
+/// Words the rows of Readiness that describe a service, for the ReadinessPanel.
+
+#include "frame/widgets/checklist.h"
+#include "setup/services/readiness.h"
+
+namespace das {
+
+class PlanPage;
+class PlanSession;
+struct ProbeReport;
+
+/// Returns the rows for the database server or the other service that `service` describes. There is
+/// at least one, and the first concerns the sign-in or the worst problem. Pass true for
+/// `createsDatabases` if the deployment creates the missing databases.
+QList<CheckRow> rowsForService(PlanSession &session, PlanPage &page, const Readiness &readiness,
+                               const ReadinessRow &service, bool createsDatabases);
+
+/// Returns true if `row` is one of rowsForService() that states the result of a test.
+bool isServiceRow(const CheckRow &row);
+
+/// Returns a row for each failure and warning in `reports`. Its button leads to the tested setting.
+QList<CheckRow> rowsForFailedChecks(PlanPage &page, const QList<ProbeReport> &reports);
+
+/// Returns true if a test has signed in to `service` with the passwords of the session.
+bool hasSignedIn(PlanSession &session, const ReadinessRow &service);
+
+/// Returns the button that shows the field for the setting `planKey`.
+CheckAction goToFieldAction(PlanPage &page, const QString &planKey);
+
+} // namespace das

@@ -1,0 +1,55 @@
+#include "setup/deploy/undotarget.h"
+
+#include "setup/deploy/clusterrun.h"
+
+#include <algorithm>
+
+namespace das {
+
+UndoTarget::UndoTarget(PlanPage &page, PlanSession &session)
+    : DeployTarget(page, session, {u"undo"_s, PlanOutput::Undo, tr("Undo the last deployment")}),
+      m_run(new ClusterRun(session, page))
+{
+    connect(m_run, &ClusterRun::questionAsked, this, &DeployTarget::questionAsked);
+    connect(m_run, &ClusterRun::progressChanged, this, [this] {
+        emit progressChanged(
+            int(std::ranges::count(m_run->nodes(), DeploymentStep::Restored, &NodeProgress::step)));
+    });
+    connect(m_run, &ClusterRun::finished, this, [this](const DeploymentResult &undo) {
+        const DeployResult result = resultForOutcome(undo.outcome);
+        const DeployPhase earlyEnd = result.hasFailed ? DeployPhase::Failed : DeployPhase::Stopped;
+        emit finished(undo.outcome.isComplete() ? DeployPhase::Written : earlyEnd, result);
+    });
+}
+
+QString UndoTarget::question() const
+{
+    return tr("Undo the last deployment of %1?").arg(session().name());
+}
+
+QString UndoTarget::nextButtonText(bool /*hasFailedTests*/) const
+{
+    return tr("&Undo deployment");
+}
+
+void UndoTarget::start()
+{
+    m_run->start(m_request);
+}
+
+void UndoTarget::stop()
+{
+    m_run->stop();
+}
+
+QString UndoTarget::progressHeadline(int /*completedCount*/) const
+{
+    return m_run->headline();
+}
+
+int UndoTarget::count() const
+{
+    return int(plan().nodes.size() - m_request.skippedNodes.size());
+}
+
+} // namespace das

@@ -1,0 +1,50 @@
+#pragma once
+
+/// \file
+/// The wizard's page for the deployment synchronizer, which copies deployed artifacts between
+/// nodes. The page table in wizard/frame/window/pagetable.cpp creates the page.
+
+#include "frame/page/planpage.h"
+
+namespace das {
+
+class ChoiceCard;
+class ConnectionPanel;
+class Form;
+class FormRow;
+class MissingJars;
+class PathList;
+
+/// Lets the user choose whether deployed artifacts reach the other nodes through Subversion, and
+/// edits the repository settings.
+class DeploymentSyncPage : public PlanPage {
+    Q_OBJECT
+
+public:
+    explicit DeploymentSyncPage(PlanSession &session);
+
+    StepStatus status() const override;
+    bool focusField(const QString &settingPath) override;
+    QString helpText() const override;
+
+protected:
+    void load(const ClusterPlan &plan) override;
+
+private:
+    void addSyncKindCards();
+    void addRepositoryRows();
+    void addJarRow();
+    void addSvnCommitNodeRow();
+    void setSyncKind(DeploymentSyncKind kind);
+    void addSvnClientLibrary();
+
+    Form *m_form = nullptr;
+    ChoiceCard *m_svnCard = nullptr;
+    ChoiceCard *m_noSyncCard = nullptr;
+    QList<QWidget *> m_svnWidgets; ///< The widgets that are visible only if Subversion is chosen.
+    PathList *m_svnLibraryList = nullptr;
+    ConnectionPanel *m_connectionTestPanel = nullptr;
+    MissingJars *m_missingJars = nullptr;
+};
+
+} // namespace das

@@ -1,0 +1,53 @@
+#pragma once
+
+/// \file
+/// The wizard's Event store page. The page table in wizard/frame/window/pagetable.cpp creates it.
+
+#include "frame/page/planpage.h"
+
+namespace das {
+
+class ChoiceCard;
+class ConnectionPanel;
+class Form;
+class FormRow;
+class HostsPanel;
+
+/// Lets the user store events in HBase or in a database, and edits the Hadoop hosts for HBase.
+class EventStorePage : public PlanPage {
+    Q_OBJECT
+
+public:
+    explicit EventStorePage(PlanSession &session);
+
+    StepStatus status() const override;
+    bool focusField(const QString &settingPath) override;
+    QString helpText() const override;
+
+protected:
+    void load(const ClusterPlan &plan) override;
+    void keyPressEvent(QKeyEvent *event) override;
+
+private:
+    void addStoreKindCards();
+    void addZooKeeperQuorumRow();
+    void addNameNodesRow();
+    void addAdvancedRows();
+    void addDatabaseRow();
+    void setEventStoreKind(EventStoreKind kind);
+
+    Form *m_form = nullptr;
+    ChoiceCard *m_hbaseCard = nullptr;
+    ChoiceCard *m_databaseCard = nullptr;
+    FormRow *m_zooKeeperQuorumRow = nullptr;
+    FormRow *m_hdfsRow = nullptr;
+    FormRow *m_databaseRow = nullptr;
+    FormRow *m_useInnoDbRow = nullptr;
+    QWidget *m_advancedSection = nullptr;
+    FormRow *m_nameNodesRow = nullptr;
+    FormRow *m_dataFolderRow = nullptr;
+    HostsPanel *m_hostsPanel;
+    ConnectionPanel *m_connectionTestPanel = nullptr;
+};
+
+} // namespace das

@@ -1,0 +1,123 @@
+#include "setup/review/changetexts.h"
+
+#include "base/support/text.h"
+
+#include <QRegularExpression>
+
+#include <algorithm>
+
+namespace das {
+
+namespace {
+
+/// Returns "old → new" with only the part of the values that differs, such as the host of a URL.
+/// Returns an empty string if a value is missing, secret or an XML fragment.
+QString valueDifferenceText(const Change &edit)
+{
+    const auto isSingleLineText = [](const QString &value) {
+        return !value.isEmpty() && !value.contains(u'<') && !value.contains(u'\n');
+    };
+    if (edit.secret || !isSingleLineText(edit.before) || !isSingleLineText(edit.after))
+        return {};
+    static const QRegularExpression urlDelimiterPattern(u"(?<=[/:?&;@])|(?=[/:?&;@])"_s);
+    QStringList before = edit.before.split(urlDelimiterPattern, Qt::SkipEmptyParts);
+    QStringList after = edit.after.split(urlDelimiterPattern, Qt::SkipEmptyParts);
+    const auto bothValuesHaveSeveralParts = [&] { return before.size() > 1 && after.size() > 1; };
+    while (bothValuesHaveSeveralParts() && before.first() == after.first()) {
+        before.removeFirst();
+        after.removeFirst();
+    }
+    while (bothValuesHaveSeveralParts() && before.last() == after.last()) {
+        before.removeLast();
+        after.removeLast();
+    }
+    return Text::tr("%1 → %2").arg(before.join(QString()), after.join(QString()));
+}
+
+/// Returns a short text for each value or file that will change on `node`, such as "carbon.xml: 0 →
+/// 1". It serves for nodes whose changes do not follow from a stored plan.
+QStringList describeChanges(const NodeReview &node)
+{
+    QStringList texts;
+    for (const FileChange &file : node.files) {
+        const QString fileName = file.path.section(u'/', -1);
+        if (file.isBinary || file.changes.isEmpty()) {
+            texts.append(fileName);
+            continue;
+        }
+        for (const Change &edit : file.changes) {
+            const QString difference = valueDifferenceText(edit);
+            texts.append(difference.isEmpty() ? fileName
+                                              : Text::tr("%1: %2").arg(fileName, difference));
+        }
+    }
+    texts.removeDuplicates();
+    return texts;
+}
+
+} // namespace
+
+QString pendingChangesHeadline(const Review &review)
+{
+    const auto changedNodeCount = int(std::ranges::count_if(
+        review.filesByNode, [](const NodeReview &node) { return !node.files.isEmpty(); }));
+    if (changedNodeCount > 0)
+        return Text::tr("%1 on %2 will change", "28 files, 7 nodes")
+            .arg(Text::tr("%n files", nullptr, review.changedFileCount()),
+                 Text::tr("%n nodes", nullptr, changedNodeCount));
+    if (std::ranges::any_of(review.filesByNode, &NodeReview::changesStartCommand))
+        return Text::tr("Only start commands will change");
+    return review.hasChanges() || review.stopsServers ? Text::tr("The plan differs from the nodes")
+                                                      : Text::tr("No pending changes");
+}
+
+QStringList describeChangesWithoutStoredPlan(const Review &review)
+{
+    if (review.kind ==
+        DeploymentKind::Undo) // An undo restores whole files, and knows no single edits.
+        return review.settings.isEmpty() && review.changedFileCount() > 0
+                   ? QStringList(pendingChangesHeadline(review))
+                   : QStringList();
+    QStringList texts;
+    QHash<QString, QStringList> nodeIdsByText;
+    for (const auto &[id, node] : review.filesByNode.asKeyValueRange()) {
+        if (node.files.isEmpty() ||
+            (node.hasStoredPlan && review.settings.size() + review.changedPasswordNames.size() > 0))
+            continue;
+        for (const QString &text : node.isNew
+                                       ? QStringList(Text::tr("Complete cluster configuration"))
+                                       : describeChanges(node)) {
+            if (!nodeIdsByText.contains(text))
+                texts.append(text);
+            nodeIdsByText[text].append(id);
+        }
+    }
+    for (QString &text : texts) {
+        const QStringList nodes = nodeIdsByText.value(text);
+        text = Text::tr("%1 (%2)").arg(
+            text,
+            nodes.size() == 1 ? nodes.first() : Text::tr("%n nodes", nullptr, int(nodes.size())));
+    }
+    return texts;
+}
+
+QString restartRequirementText(const Review &review)
+{
+    QList<EditEffect> effects;
+    if (review.kind == DeploymentKind::Undo && review.isFilesOnly && review.changedFileCount() > 0)
+        effects.append(EditEffect::NeedsRestart);
+    for (const NodeReview &node : review.filesByNode) {
+        if (node.changesStartCommand())
+            effects.append(EditEffect::NeedsRestart);
+        if (!node.isNew)
+            effects += node.effects;
+    }
+    if (effects.contains(EditEffect::SplitsCluster))
+        return Text::tr("Running servers must restart, and servers with the old and the new values "
+                        "do not form one cluster.");
+    if (effects.contains(EditEffect::NeedsRestart))
+        return Text::tr("Running servers must restart to use the new values.");
+    return effects.isEmpty() ? QString() : Text::tr("Running servers need no restart.");
+}
+
+} // namespace das

@@ -1,0 +1,145 @@
+#include "setup/review/passwordchange.h"
+
+#include "base/plan/databases.h"
+#include "frame/session/plansession.h"
+#include "frame/widgets/controls.h"
+#include "frame/widgets/fieldhelp.h"
+#include "frame/widgets/passwordfield.h"
+#include "frame/widgets/screenreader.h"
+#include "frame/widgets/secondarylabel.h"
+#include "setup/connections/connectionstatus.h"
+
+#include <QComboBox>
+#include <QFormLayout>
+#include <QPushButton>
+
+#include <algorithm>
+
+namespace das {
+
+namespace {
+
+constexpr qreal kPasswordPopoverWidthChars = 64;
+
+bool isSuccessfulSignIn(const ProbeReport &report)
+{
+    return report.check == "sign-in"_L1 &&
+           (report.status == ProbeStatus::Passed || report.status == ProbeStatus::Warned);
+}
+
+} // namespace
+
+PasswordChange::PasswordChange(PlanSession &session, QWidget *coveredWidget)
+    : Popover(coveredWidget),
+      m_session(session),
+      m_serviceComboBox(new QComboBox),
+      m_passwordField(new PasswordField(session, kDatabasePasswordName, u"newPasswordEdit"_s)),
+      m_testStatusLabel(new SecondaryLabel),
+      m_testButton(newButton(tr("Test and use"), u"useNewPasswordButton"_s))
+{
+    setObjectName(u"passwordChange"_s);
+    m_serviceComboBox->setObjectName(u"newPasswordServiceBox"_s);
+    setHelp(*m_serviceComboBox, tr("The service whose password has changed."));
+    m_testStatusLabel->setObjectName(u"newPasswordState"_s);
+    m_testStatusLabel->setAlignment(Qt::AlignTop);
+    m_testStatusLabel->setMinimumHeight(Grid(this).lines(3));
+    auto *fields = newLayout<QFormLayout>();
+    fields->addRow(tr("Service"), m_serviceComboBox);
+    fields->addRow(tr("New password"), m_passwordField);
+    QPushButton *cancelButton = newButton(tr("Cancel"), u"cancelNewPasswordButton"_s);
+    auto *buttons = newLayout<QHBoxLayout>();
+    buttons->addStretch();
+    buttons->addWidget(cancelButton);
+    buttons->addWidget(m_testButton);
+    QVBoxLayout *layout = createTitledLayout(tr("Change password"));
+    layout->addLayout(fields);
+    layout->addWidget(m_testStatusLabel, 1);
+    layout->addLayout(buttons);
+    connect(m_serviceComboBox, &QComboBox::activated, this, [this] {
+        m_passwordField->setPasswordName(passwordName());
+        cancelTest();
+    });
+    connect(m_passwordField, &QLineEdit::textChanged, this, &PasswordChange::cancelTest);
+    connect(this, &Popover::closed, this, &PasswordChange::cancelTest);
+    connect(cancelButton, &QPushButton::clicked, this, &Popover::closeAndReturnFocus);
+    connect(m_testButton, &QPushButton::clicked, this, &PasswordChange::accept);
+    connect(&ConnectionTests::of(session), &ConnectionTests::changed, this,
+            &PasswordChange::showTestResult);
+}
+
+void PasswordChange::open(QWidget *anchor)
+{
+    const ClusterPlan &plan = m_session.plan();
+    QStringList names = databasePasswordNames(plan) + perDatabasePasswordNames(plan);
+    if (plan.deploymentSync.kind == DeploymentSyncKind::Svn)
+        names.append(kSvnPasswordName);
+    m_serviceComboBox->clear();
+    for (const QString &name : std::as_const(names))
+        m_serviceComboBox->addItem(serviceTitlesForPasswords(plan, {name}), name);
+    m_passwordField->setPasswordName(passwordName());
+    cancelTest();
+    openAt(anchor, Grid(this).chars(kPasswordPopoverWidthChars));
+    m_passwordField->setFocus();
+    m_passwordField->selectAll();
+}
+
+void PasswordChange::accept()
+{
+    if (!m_testButton->isEnabled())
+        return;
+    ConnectionTests &tests = ConnectionTests::of(m_session);
+    if (const QStringList missing = tests.missingPasswordNames(connectionTestNames());
+        !missing.isEmpty())
+        return showTestStatus(tr("Enter the %1 password too. The test needs it.")
+                                  .arg(serviceTitlesForPasswords(m_session.plan(), missing)));
+    tests.start(connectionTestNames());
+    m_isTesting = true;
+    showTestStatus(tr("Testing the password..."));
+    showTestResult();
+}
+
+QString PasswordChange::passwordName() const
+{
+    return m_serviceComboBox->currentData().toString();
+}
+
+QStringList PasswordChange::connectionTestNames() const
+{
+    return {passwordName() == kSvnPasswordName ? u"svn"_s : QString(kDatabaseProbeName)};
+}
+
+void PasswordChange::cancelTest()
+{
+    m_isTesting = false;
+    m_testButton->setEnabled(!m_passwordField->text().isEmpty());
+    m_testStatusLabel->setText(
+        tr("Change the password on its server first. DAS Setup signs in with it, "
+           "and the next deployment writes it to the nodes."));
+}
+
+void PasswordChange::showTestResult()
+{
+    const ConnectionTests &tests = ConnectionTests::of(m_session);
+    if (!m_isTesting || tests.counts(connectionTestNames()).runningCount > 0)
+        return;
+    m_isTesting = false;
+    const QList<ProbeReport> reports = tests.reports(connectionTestNames());
+    const auto failure = std::ranges::find(reports, ProbeStatus::Failed, &ProbeReport::status);
+    if (failure != reports.end())
+        return showTestStatus(
+            tr("The test failed, so the nodes keep their password. %1").arg(failure->summary));
+    if (std::ranges::none_of(reports, isSuccessfulSignIn))
+        return showTestStatus(
+            tr("This computer could not sign in, so the nodes keep their password."));
+    m_session.setPasswordIsNew(passwordName(), true);
+    closeAndReturnFocus();
+}
+
+void PasswordChange::showTestStatus(const QString &text)
+{
+    m_testStatusLabel->setText(text);
+    growToFitContent();
+    announce(*m_testStatusLabel, text);
+}
+
+} // namespace das

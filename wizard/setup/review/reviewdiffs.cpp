@@ -1,0 +1,48 @@
+#include "setup/review/reviewdiffs.h"
+
+#include "base/document/secretvalues.h"
+#include "setup/review/review.h"
+
+namespace das {
+
+namespace {
+
+QList<FilePreview> createFilePreviews(const QString &node, const QList<FileChange> &files)
+{
+    QList<FilePreview> previews;
+    for (const FileChange &file : files) {
+        const FileDiff maskedDiff = unifiedDiff(node, file, PasswordVisibility::Masked);
+        const bool diffContainsPassword = maskedDiff.unified.contains(kMaskedPassword);
+        previews.append({file, maskedDiff,
+                         diffContainsPassword
+                             ? unifiedDiff(node, file, PasswordVisibility::Shown).unified
+                             : maskedDiff.unified});
+    }
+    return previews;
+}
+
+} // namespace
+
+int ReviewDiffs::lineCount() const
+{
+    int count = 0;
+    for (const NodeDiffs &node : nodes) {
+        for (const FilePreview &file : node.files)
+            count += file.maskedDiff.addedLineCount + file.maskedDiff.removedLineCount;
+    }
+    return count;
+}
+
+ReviewDiffs diffsOfReview(const Review &review)
+{
+    ReviewDiffs diffs;
+    for (const NodeProgress &progress : review.nodes) {
+        if (review.filesByNode.contains(progress.node))
+            diffs.nodes.append(
+                {progress.node,
+                 createFilePreviews(progress.node, review.filesByNode[progress.node].files)});
+    }
+    return diffs;
+}
+
+} // namespace das

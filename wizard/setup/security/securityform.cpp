@@ -1,0 +1,63 @@
+#include "setup/security/securityform.h"
+
+#include "base/plan/databases.h"
+#include "base/plan/secretsfile.h"
+#include "frame/page/planpage.h"
+#include "frame/session/deploymentstate.h"
+#include "frame/session/generatedpasswords.h"
+#include "frame/widgets/fieldhelp.h"
+#include "frame/widgets/passwordfield.h"
+#include "setup/security/keypairrows.h"
+
+#include <QPushButton>
+
+namespace das {
+
+SecurityForm::SecurityForm(PlanSession &session, PlanPage &page) : Form(session, &page)
+{
+    FormRow *row = addRow();
+    row->addCheckBox(u"security/ownAdminLogin"_s, u"ownAdminPasswordCheck"_s);
+    row->setExplanation(tr("The servers take the password at the cluster's first start. After "
+                           "that, change it in the management console first, and then here."));
+    addPasswordRow(tr("&Password"), kAdminPasswordName, u"adminPassword"_s);
+    addGap();
+    auto *keyPairRows = new KeyPairRows(*this, page);
+    addPasswordRow(tr("Keystore password"), kKeystorePasswordName, u"keystorePassword"_s);
+    keyPairRows->addCertificateRow();
+}
+
+FormRow *SecurityForm::addPasswordRow(const QString &label, const QString &name,
+                                      const QString &objectName)
+{
+    FormRow *row = addRow();
+    auto *field = new PasswordField(session(), name, objectName + u"Edit"_s);
+    row->addField(label, field, planKeyForPassword(name), kNameFieldWidthChars,
+                  [row, name](const ClusterPlan &plan) {
+                      // Hide the keystore password until the keystore file exists, because the
+                      // password is generated together with the file.
+                      row->setVisible(name == kKeystorePasswordName
+                                          ? hasKeystoreFile(plan)
+                                          : generatedPasswordNames(plan).contains(name));
+                  });
+    if (name == kAdminPasswordName)
+        connect(field, &PasswordField::passwordEdited, this, [this, field] {
+            const bool mayBeDeployed =
+                !session().isNew() || DeploymentState::of(session()).isKnownAsDeployed();
+            session().setPasswordIsNew(kAdminPasswordName,
+                                       mayBeDeployed && !field->text().isEmpty());
+        });
+    QPushButton *copyButton = row->addButton(tr("Copy"), objectName + u"CopyButton"_s);
+    setHelp(*copyButton, tr("Copies the password to the clipboard."));
+    connect(copyButton, &QPushButton::clicked, this,
+            [field] { copyPasswordToClipboard(field->text()); });
+    GeneratedPasswords &passwords = GeneratedPasswords::of(session());
+    const auto updateCopyButtonAndExplanation = [this, row, copyButton, name, &passwords] {
+        copyButton->setEnabled(session().secrets().contains(name));
+        row->setExplanation(passwords.storageLocationMessage(name));
+    };
+    connect(&passwords, &GeneratedPasswords::changed, this, updateCopyButtonAndExplanation);
+    updateCopyButtonAndExplanation();
+    return row;
+}
+
+} // namespace das

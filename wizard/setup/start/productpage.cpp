@@ -1,0 +1,310 @@
+#include "setup/start/productpage.h"
+
+#include "base/plan/planvalues.h"
+#include "base/profile/productprofile.h"
+#include "base/support/text.h"
+#include "frame/session/startplan.h"
+#include "frame/widgets/choicecard.h"
+#include "frame/widgets/controls.h"
+#include "frame/widgets/fieldhelp.h"
+#include "frame/widgets/panel.h"
+#include "frame/widgets/secondarylabel.h"
+#include "operate/import/importissues.h"
+#include "setup/product/packchoice.h"
+#include "setup/start/patternpicture.h"
+#include "setup/start/productchoice.h"
+
+#include <QDragEnterEvent>
+#include <QFileInfo>
+#include <QHBoxLayout>
+#include <QLineEdit>
+#include <QMimeData>
+#include <QPushButton>
+#include <QRadioButton>
+#include <QUrl>
+#include <QVBoxLayout>
+
+namespace das {
+
+namespace {
+
+/// The length of the cluster name is limited, because the name is also used as a file name, which
+/// can have at most 255 bytes.
+constexpr int kMaxClusterNameLength = 60;
+constexpr qreal kClusterNameWidthChars = 36;
+
+/// Returns the file or folder that the user drags onto the page, if there is exactly one. Returns
+/// an empty string for a plan file, because the main window handles dropped plan files.
+QString draggedProductPackPath(const QMimeData &data)
+{
+    const QString path =
+        data.urls().size() == 1 ? data.urls().constFirst().toLocalFile() : QString();
+    return QFileInfo::exists(path) && !path.endsWith(".dasplan"_L1) ? path : QString();
+}
+
+} // namespace
+
+ProductPage::ProductPage(PlanSession &session)
+    : PlanPage(session, u"product"_s,
+               tr("Name the cluster, and choose its product and its deployment pattern."))
+{
+    const Grid grid(this);
+    // Reserve space for the name and product fields, which addDeferredWidgets() creates later.
+    body()->addSpacing(grid.lines(6.4));
+    body()->addSpacing(grid.lines(1.0 / 2));
+    addDeploymentPatternCards();
+    body()->addStretch(1);
+    connect(&session, &PlanSession::issuesChanged, this, &ProductPage::addDeferredWidgets);
+    connect(this, &PlanPage::statusChanged, this, &ProductPage::continueIfPackIsRead);
+    addDeferredWidgets();
+}
+
+StepStatus ProductPage::status() const
+{
+    return m_pack == nullptr ? StepStatus{.state = StepState::NotVisited} : m_pack->status();
+}
+
+QString ProductPage::reasonNotReady() const
+{
+    if (m_pack != nullptr && !m_pack->reasonNotReady().isEmpty())
+        return m_pack->reasonNotReady();
+    const bool isBlankPlan = session().isNew() && session().filePath().isEmpty() &&
+                             std::ranges::all_of(plan().nodes, &QString::isEmpty, &NodePlan::ip);
+    return isBlankPlan && plan().name.isEmpty() ? tr("Enter a name for the cluster") : QString();
+}
+
+bool ProductPage::validatePage()
+{
+    m_awaitedPack = m_pack != nullptr && m_pack->isReading() ? plan().source : QString();
+    return m_awaitedPack.isEmpty();
+}
+
+void ProductPage::continueIfPackIsRead()
+{
+    if (m_awaitedPack.isEmpty() || m_pack->isReading())
+        return;
+    if (std::exchange(m_awaitedPack, {}) == plan().source && isVisible() && isComplete())
+        emit stepRequested(u"nodes"_s);
+}
+
+bool ProductPage::focusField(const QString &settingPath)
+{
+    if (m_pack == nullptr || settingPath != "source"_L1)
+        return false;
+    // Focus the cluster name in a new, blank plan, and otherwise the path of the product pack.
+    const bool isBlank = plan().name.isEmpty() && plan().source.isEmpty() && session().isNew();
+    (isBlank ? m_clusterNameEdit : m_pack->findChild<QLineEdit *>())
+        ->setFocus(Qt::OtherFocusReason);
+    return true;
+}
+
+QString ProductPage::helpText() const
+{
+    return tr("Enter a name for the cluster. The plan then saves itself in the folder "
+              "~/das-setup.") +
+           u"\n\n"_s +
+           tr("Choose the product pack: the zip that you downloaded from WSO2, or the folder it "
+              "was unpacked to. DAS Setup only reads it. The version in bin/version.txt determines "
+              "which files change.") +
+           u"\n\n"_s +
+           tr("Do not use a pack that has been started: all nodes would share "
+              "its node ID. You can plan without a pack, but not create bundles.") +
+           u"\n\n"_s +
+           tr("Choose the product on the nodes and how the roles are spread over them. You can "
+              "change everything later. A plan is one file without passwords. Another pattern does "
+              "not "
+              "overwrite the values that you have entered.");
+}
+
+void ProductPage::load(const ClusterPlan &plan)
+{
+    if (m_pack != nullptr) {
+        if (m_clusterNameEdit->text().trimmed() != plan.name)
+            m_clusterNameEdit->setText(plan.name);
+        m_pack->load(plan);
+        m_productChoice->load(plan);
+        const std::optional<PackInspectionResult> &pack = session().packs().source;
+        m_productChoice->setVisible(!pack || pack->productId != plan.product);
+    }
+    const ProductProfile *profile =
+        session().isValidationDeferred() ? nullptr : session().profile();
+    for (const auto &[pattern, card] : m_cards.asKeyValueRange()) {
+        card->setChosen(pattern == plan.pattern);
+        const bool isSupported = profile == nullptr || profile->patterns.contains(pattern);
+        card->setEnabled(pattern == plan.pattern || isSupported);
+        card->setReasonUnavailable(
+            isSupported ? QString()
+                        : tr("%1 does not support this deployment pattern.").arg(profile->title));
+    }
+}
+
+void ProductPage::dragEnterEvent(QDragEnterEvent *event)
+{
+    if (!draggedProductPackPath(*event->mimeData()).isEmpty())
+        event->acceptProposedAction();
+    else
+        event->ignore(); // The main window handles dropped plan files.
+}
+
+void ProductPage::dropEvent(QDropEvent *event)
+{
+    const QString pack = draggedProductPackPath(*event->mimeData());
+    if (pack.isEmpty())
+        return event->ignore();
+    event->acceptProposedAction();
+    m_pack->choosePack(pack);
+}
+
+/// Adds the Product page's widgets that need the product profiles, such as the product selector.
+/// The profiles are slow to load, so these widgets are not created until the window is visible.
+void ProductPage::addDeferredWidgets()
+{
+    if (m_productChoice != nullptr || session().isValidationDeferred())
+        return;
+    delete body()->takeAt(body()->count() - 1);
+    addIssueList({u"product"_s, u"pattern"_s}, u"startFindings"_s);
+    body()->addSpacing(Grid(this).lines(1.0 / 2));
+    addImportPanel();
+    body()->addStretch(1);
+    setAcceptDrops(true);
+    connect(&session(), &PlanSession::planReplaced, this, [this] {
+        m_importedCluster.reset();
+        updateImportPanel();
+    });
+    updateImportPanel();
+    const QList<QWidget *> existingTabStops = tabStops();
+    QWidget *nameRow = createClusterNameRow();
+    m_productChoice = new ProductChoice(session());
+    m_pack = new PackChoice(*this, session());
+    delete body()->takeAt(0);
+    const QList<QWidget *> rows{nameRow, m_pack, m_productChoice};
+    for (QWidget *row : rows)
+        body()->insertWidget(int(rows.indexOf(row)), row);
+
+    QList<QWidget *> tabOrder = tabStops();
+    tabOrder.removeIf(
+        [&existingTabStops](const QWidget *stop) { return existingTabStops.contains(stop); });
+    tabOrder += existingTabStops;
+    for (qsizetype i = 1; i < tabOrder.size(); ++i)
+        setTabOrder(tabOrder[i - 1], tabOrder[i]);
+    if (!isVisible())
+        return;
+    reload();
+    nameRow->show();
+    m_pack->show();
+    focusInitialField();
+}
+
+QWidget *ProductPage::createClusterNameRow()
+{
+    const Setting &setting = *settingForPlanKey(u"name"_s);
+    m_clusterNameEdit = new QLineEdit(plan().name);
+    m_clusterNameEdit->setObjectName(u"clusterNameEdit"_s);
+    m_clusterNameEdit->setPlaceholderText(tr("such as Orders"));
+    m_clusterNameEdit->setMaxLength(kMaxClusterNameLength);
+    m_clusterNameEdit->setMaximumWidth(Grid(this).chars(kClusterNameWidthChars));
+    setHelp(*m_clusterNameEdit, Text::tr(setting.help));
+    connect(m_clusterNameEdit, &QLineEdit::textEdited, this,
+            [this](const QString &text) { session().rename(text.trimmed()); });
+    return withLabelAbove(Text::tr(setting.label), m_clusterNameEdit);
+}
+
+void ProductPage::addDeploymentPatternCards()
+{
+    const auto addCard = [this](Pattern pattern, const QString &title, const QString &explanation) {
+        auto *card = new ChoiceCard(title, explanation, patternName(pattern) + u"Radio"_s,
+                                    new PatternPicture(pattern));
+        card->setMinimumHeight(Grid(this).lines(12.65));
+        connect(card, &ChoiceCard::chosen, this, [this, pattern] { choosePattern(pattern); });
+        m_cards.insert(pattern, card);
+    };
+    addCard(Pattern::FullyDistributed, tr("&Fully distributed"),
+            tr("Separate nodes for receiving, analysis, indexing and dashboards."));
+    addCard(Pattern::MinimumHa, tr("&Minimum high availability"),
+            tr("Two identical nodes. If one fails, the other takes over.") + u' ' +
+                tr("If the network between them fails, both become active."));
+    addCard(Pattern::Custom, tr("&Custom"), tr("Any number of nodes with any mix of roles."));
+    body()->addLayout(ChoiceCard::createRow(m_cards.values()));
+}
+
+void ProductPage::addImportPanel()
+{
+    const Grid grid(this);
+    m_importPanel = new QWidget;
+    m_importPanel->setObjectName(u"reading"_s);
+    auto *layout = new QVBoxLayout(m_importPanel);
+    layout->setContentsMargins(0, 0, 0, grid.lines());
+    auto *panel = new Panel;
+    layout->addWidget(panel);
+    auto *row = newLayout<QHBoxLayout>(panel);
+    m_importSummaryLabel = new SecondaryLabel;
+    m_importSummaryLabel->setObjectName(u"readingText"_s);
+    m_issuesButton = newButton(tr("S&how issues"), u"showReadingButton"_s);
+    connect(m_issuesButton, &QPushButton::clicked, this, &ProductPage::showIssues);
+    row->addWidget(m_importSummaryLabel, 1);
+    row->addWidget(m_issuesButton);
+    body()->addWidget(m_importPanel);
+}
+
+void ProductPage::choosePattern(Pattern pattern)
+{
+    const bool isUnedited = isUneditedInitialPlan(plan());
+    session().update(tr("choice of the pattern"), [&](ClusterPlan &changed) {
+        if (isUnedited)
+            changed = recreatePlanForPattern(changed, pattern);
+        else
+            changed.pattern = pattern;
+    });
+}
+
+void ProductPage::showImportedCluster(const ImportedCluster &cluster)
+{
+    m_importedCluster = cluster;
+    updateImportPanel();
+    const IssueCounts counts = countIssues(cluster.issues);
+    if (isVisible() || counts.errors + counts.warnings > 0)
+        showIssues();
+}
+
+void ProductPage::updateImportPanel()
+{
+    m_importPanel->setVisible(m_importedCluster.has_value());
+    if (!m_importedCluster)
+        return;
+    const auto homes = static_cast<int>(m_importedCluster->plan.nodes.size());
+    m_importSummaryLabel->setText(
+        tr("This cluster was imported from %n installation folders: %1.", nullptr, homes)
+            .arg(importIssueCountsText(m_importedCluster->issues)));
+}
+
+void ProductPage::showIssues()
+{
+    if (m_issuesPopover == nullptr) {
+        m_issuesPopover = new ImportIssues(window());
+        connect(m_issuesPopover, &ImportIssues::activated, this, &ProductPage::goToFieldRequested);
+        connect(m_issuesPopover, &ImportIssues::fixRequested, this, &ProductPage::fixImportIssue);
+        connect(m_issuesPopover, &ImportIssues::reviewRequested, this,
+                [this] { emit stepRequested(u"review"_s); });
+    }
+    m_issuesPopover->openFor(*m_importedCluster, m_issuesButton);
+}
+
+/// Applies the automatic correction for an issue that was found while importing a cluster. The plan
+/// may have changed since the import, so the correction is applied only if validation still reports
+/// the issue.
+void ProductPage::fixImportIssue(const Issue &issue)
+{
+    const auto isSameIssue = [&issue](const Issue &other) {
+        return other.id == issue.id && other.where == issue.where;
+    };
+    const QList<Issue> issues = session().issues();
+    if (const auto currentIssue = std::ranges::find_if(issues, isSameIssue);
+        currentIssue != issues.end())
+        session().applyFix(*currentIssue);
+    m_importedCluster->issues.removeIf(isSameIssue);
+    m_issuesPopover->closeAndReturnFocus();
+    updateImportPanel();
+    showIssues();
+}
+
+} // namespace das

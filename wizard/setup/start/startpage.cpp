@@ -1,0 +1,201 @@
+#include "setup/start/startpage.h"
+
+#include "frame/session/plansession.h"
+#include "frame/session/sandboxrun.h"
+#include "frame/widgets/applogo.h"
+#include "frame/widgets/controls.h"
+#include "frame/widgets/pagebody.h"
+#include "frame/widgets/secondarylabel.h"
+#include "operate/import/readclusterpopover.h"
+#include "setup/start/startbuttons.h"
+
+#include <QBoxLayout>
+#include <QDir>
+#include <QDropEvent>
+#include <QMenu>
+
+namespace das {
+
+namespace {
+
+/// Adds a band of the colour `background` to `page`, and returns the column in its middle.
+QVBoxLayout *addCentredSection(QVBoxLayout &page, QPalette::ColorRole background)
+{
+    constexpr qreal kColumnWidthLines = 51;
+    auto *band = new QWidget;
+    band->setBackgroundRole(background);
+    band->setAutoFillBackground(true);
+    page.addWidget(band);
+    const Grid grid(band);
+    auto *column = new QWidget;
+    column->setMaximumWidth(grid.lines(kColumnWidthLines));
+    auto *row = newLayout<QHBoxLayout>(band);
+    row->setContentsMargins(QMargins() + grid.lines(2));
+    row->addWidget(column);
+    return newLayout<QVBoxLayout>(column, 2);
+}
+
+} // namespace
+
+StartPage::StartPage(PlanSession &session, QWidget *parent) : QWidget(parent), m_session(session)
+{
+    setObjectName(u"startPage"_s);
+    setAccessibleName(tr("All clusters"));
+    setAcceptDrops(true);
+    auto *body = new PageBody;
+    newLayout<QVBoxLayout>(this)->addWidget(body);
+    QVBoxLayout *content = body->contentLayout();
+    content->setSpacing(0);
+    QVBoxLayout *top = addCentredSection(*content, QPalette::AlternateBase);
+    top->addLayout(createTitle());
+    top->addLayout(createCards());
+    m_listSection = addCentredSection(*content, QPalette::Window);
+    content->addStretch(1);
+}
+
+void StartPage::setLanguageMenu(QMenu *menu)
+{
+    m_languageButton->setText(withoutMnemonic(menu->title()));
+    m_languageButton->setMenu(menu);
+}
+
+void StartPage::openImport(const QStringList &folders)
+{
+    if (m_importPopover == nullptr) {
+        m_importPopover = new ReadClusterPopover(this);
+        connect(m_importPopover, &ReadClusterPopover::clusterImported, this,
+                [this](const ImportedCluster &cluster) {
+                    emit clusterImported(cluster, m_importPopover->importsOverSsh());
+                });
+        connect(m_importPopover, &ReadClusterPopover::addFolderRequested, this,
+                &StartPage::importFolderRequested);
+    }
+    if (m_importPopover->isVisible())
+        m_importPopover->addInstallationFolders(folders);
+    else
+        m_importPopover->openWithFolders(folders, m_importCard);
+}
+
+void StartPage::showEvent(QShowEvent *event)
+{
+    if (event->spontaneous())
+        return;
+    listClusters();
+    m_newCard->setFocus();
+}
+
+void StartPage::hideEvent(QHideEvent *event)
+{
+    if (!event->spontaneous() && m_importPopover != nullptr)
+        m_importPopover->closeAndReturnFocus();
+}
+
+void StartPage::keyPressEvent(QKeyEvent *event)
+{
+    auto *button = qobject_cast<QAbstractButton *>(focusWidget());
+    if (button != nullptr && (event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter))
+        button->click();
+    else
+        QWidget::keyPressEvent(event);
+}
+
+void StartPage::dragEnterEvent(QDragEnterEvent *event)
+{
+    // The main window handles dropped plan files.
+    event->setAccepted(!draggedFolders(*event->mimeData()).isEmpty());
+}
+
+void StartPage::dropEvent(QDropEvent *event)
+{
+    const QStringList folders = draggedFolders(*event->mimeData());
+    event->setAccepted(!folders.isEmpty());
+    if (!folders.isEmpty())
+        openImport(folders);
+}
+
+QLayout *StartPage::createTitle()
+{
+    auto *purpose = new SecondaryLabel(
+        tr("Set up a WSO2 analytics cluster, change it safely, and see that it works."));
+    purpose->setFontScale(1.2);
+    QPushButton *help = newLinkButton(tr("Help"), u"startHelpButton"_s);
+    connect(help, &QPushButton::clicked, this, &StartPage::helpRequested);
+    auto *cells = newLayout<QGridLayout>(nullptr, 1);
+    cells->setVerticalSpacing(0);
+    cells->setColumnStretch(1, 1);
+    cells->addWidget(new AppLogo(Grid(this).lines(3.6)), 0, 0, 2, 1);
+    cells->addWidget(newHeading(u"DAS Setup"_s, 2.1), 0, 1, Qt::AlignLeft);
+    m_languageButton = newLinkButton({}, u"languageButton"_s);
+    cells->addWidget(m_languageButton, 0, 2);
+    cells->addWidget(help, 0, 3);
+    cells->addWidget(purpose, 1, 1, 1, 3);
+    return cells;
+}
+
+QLayout *StartPage::createCards()
+{
+    auto *create = new StartCard(u"newcluster"_s, tr("&New cluster"),
+                                 tr("Enter the hosts and databases, test them, and deploy."),
+                                 u"newClusterButton"_s);
+    create->makeMain();
+    connect(create, &StartCard::clicked, this, &StartPage::newPlanRequested);
+    auto *read =
+        new StartCard(u"importcluster"_s, tr("&Import existing cluster"),
+                      tr("Read a cluster over SSH or from its folders. Nothing on it is changed."),
+                      u"readClusterButton"_s);
+    connect(read, &StartCard::clicked, this, [this] { openImport({}); });
+    auto *sandbox =
+        new StartCard(u"thiscomputer"_s, tr("&Try it on this computer"),
+                      tr("Explore a sample cluster. No other host is needed."), u"sandboxButton"_s);
+    connect(sandbox, &StartCard::clicked, this, &StartPage::startSandbox);
+    m_newCard = create;
+    m_importCard = read;
+    auto *row = newLayout<QHBoxLayout>(nullptr, 1);
+    for (StartCard *card : {create, read, sandbox})
+        row->addWidget(card, 1);
+    return row;
+}
+
+void StartPage::listClusters()
+{
+    delete std::exchange(m_list, new QWidget);
+    auto *rows = newLayout<QVBoxLayout>(m_list, 0);
+    auto *heading = newLayout<QHBoxLayout>();
+    rows->addLayout(heading);
+    const QStringList paths = recentPlanPaths();
+    if (!paths.isEmpty()) {
+        heading->addWidget(newHeading(tr("Your clusters"), 1.2));
+        rows->addLayout(RecentPlanButton::createHeader());
+    }
+    heading->addStretch();
+    if (m_session.filePath().isEmpty() ? m_session.isModified()
+                                       : !paths.contains(m_session.filePath())) {
+        QPushButton *back =
+            newLinkButton(tr("&Return to the open cluster"), u"returnToPlanButton"_s);
+        connect(back, &QPushButton::clicked, this, &StartPage::returnRequested);
+        heading->addWidget(back);
+    }
+    QPushButton *open = newLinkButton(tr("&Open a saved cluster..."), u"openPlanButton"_s);
+    connect(open, &QPushButton::clicked, this, [this] { emit openPlanRequested({}); });
+    heading->addWidget(open);
+    for (const QString &path : paths) {
+        auto *row = new RecentPlanButton(describeRecentPlan(path, QDateTime::currentDateTime()));
+        connect(row, &QPushButton::clicked, this, [this, path] {
+            // Opening the same plan again would discard its passwords and its undo steps.
+            if (path == m_session.filePath() && !m_session.hasFileChangedOnDisk())
+                emit returnRequested();
+            else
+                emit openPlanRequested(path);
+        });
+        rows->addWidget(row);
+    }
+    m_listSection->addWidget(m_list);
+    m_list->show();
+}
+
+void StartPage::startSandbox()
+{
+    SandboxRun::of(m_session).start(QDir::homePath() + u"/das-setup/sandbox-sample"_s);
+}
+
+} // namespace das
