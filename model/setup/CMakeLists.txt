@@ -89,6 +89,7 @@ das_add_model_library(output
     handover.cpp
     nodebundles.cpp
     nodeneeds.cpp
+    nodescript.cpp
     recordtext.cpp
     rootfiles.cpp
     runbook.cpp
@@ -102,7 +103,7 @@ das_add_model_library(output
 )
 target_link_libraries(das_output
     PUBLIC das_support das_plan das_profile das_pack das_change das_services
-    PRIVATE das_rules das_drawing das_script das_resources)
+    PRIVATE das_rules das_drawing das_resources)
 
 das_add_model_library(script
     hostshell.cpp

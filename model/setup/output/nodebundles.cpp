@@ -10,8 +10,8 @@
 #include "setup/change/noderecord.h"
 #include "setup/output/bundle.h"
 #include "setup/output/documenttemplate.h"
+#include "setup/output/nodescript.h"
 #include "setup/output/rootfiles.h"
-#include "setup/script/operatescript.h"
 
 #include <QSet>
 

@@ -6,20 +6,14 @@
 #include "base/plan/storedplan.h"
 #include "base/profile/hostneeds.h"
 #include "base/profile/startline.h"
-#include "base/support/fileio.h"
 #include "base/support/shellquote.h"
 #include "setup/change/clusterkey.h"
 #include "setup/output/nodebundles.h"
+#include "setup/output/nodescript.h"
 
 #include <QDir>
 #include <QRegularExpression>
 #include <QUrl>
-
-// This function is outside the namespace, because Q_INIT_RESOURCE works only in the global one.
-static void initNodeResources()
-{
-    Q_INIT_RESOURCE(node);
-}
 
 namespace das {
 
@@ -30,18 +24,11 @@ namespace {
 const QString kScriptHeader =
     u"#!/bin/sh\n# shellcheck disable=SC2016,SC2030,SC2031\nset -u\nLC_ALL=C\nexport LC_ALL\n"_s;
 
-/// Returns the contents of the file `path` in resources/node/.
-QByteArray shellFile(const QString &path)
-{
-    initNodeResources();
-    return readFile(u":/das/node/"_s + path).value_or(QByteArray());
-}
-
 QByteArray operateFiles(const QStringList &names)
 {
     QByteArray text;
     for (const QString &name : names)
-        text += shellFile(u"operate/"_s + name);
+        text += shellFiles({u"operate/"_s + name});
     return text;
 }
 
@@ -49,14 +36,14 @@ QByteArray operateFiles(const QStringList &names)
 /// main.sh runs the command.
 QByteArray operateCode()
 {
-    initNodeResources();
+    const QByteArray main = operateFiles({u"main.sh"_s}); // This also registers the resources.
     QStringList names = u"output.sh owner.sh common.sh home.sh server.sh log.sh network.sh "
                         "events.sh portguard.sh"_s.split(u' ');
     names += QDir(u":/das/node/operate"_s).entryList(QDir::Files, QDir::Name);
     names.removeDuplicates();
     names.removeOne("read.sh"_L1);
     names.removeOne("main.sh"_L1);
-    return operateFiles(names << u"main.sh"_s);
+    return operateFiles(names) + main;
 }
 
 QString shellAssignment(QLatin1StringView variable, const QString &value)
@@ -263,12 +250,6 @@ QString hostSettings(const NodeNeeds &needs, const NodePlan &node)
 }
 
 } // namespace
-
-QByteArray nodeScript()
-{
-    static const QByteArray script = shellFile(u"node.sh"_s);
-    return script;
-}
 
 QByteArray operateScript(const NodeNeeds &needs, const NodePlan &node, const QString &startCommand)
 {

@@ -1,8 +1,8 @@
 #pragma once
 
 /// \file
-/// Provides the scripts of resources/node/: node.sh, which every bundle has, and the script from
-/// operate/, which DAS Setup sends to a node for each of its own commands.
+/// Provides the script from resources/node/operate/, which DAS Setup sends to a node for each of
+/// its own commands.
 
 #include "setup/output/nodeneeds.h"
 #include "setup/script/readscript.h"
@@ -10,9 +10,6 @@
 #include <QByteArray>
 
 namespace das {
-
-/// Returns resources/node/node.sh.
-QByteArray nodeScript();
 
 /// Returns the settings of `node`, followed by the files of resources/node/operate/, for
 /// HostCommand::script. `startCommand` starts a server whose folder has no record.

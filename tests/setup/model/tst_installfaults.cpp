@@ -1,3 +1,4 @@
+#include "setup/output/nodescript.h"
 #include "support/bundlescriptfixture.h"
 #include "support/serverprocess.h"
 #include "support/testmain.h"

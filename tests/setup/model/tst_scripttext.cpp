@@ -2,6 +2,7 @@
 #include "base/profile/profilecatalog.h"
 #include "base/support/fileio.h"
 #include "setup/output/bundle.h"
+#include "setup/output/nodescript.h"
 #include "setup/output/samplepackzip.h"
 #include "setup/script/operatescript.h"
 #include "support/resultmacros.h"

@@ -1,0 +1,17 @@
+#pragma once
+
+/// \file
+/// Provides the shell code of resources/node/, which is compiled into the programs.
+
+#include <QByteArray>
+#include <QStringList>
+
+namespace das {
+
+/// Returns the contents of the files `paths` in resources/node/, one after the other.
+QByteArray shellFiles(const QStringList &paths);
+
+/// Returns resources/node/node.sh, which every bundle has.
+QByteArray nodeScript();
+
+} // namespace das
