@@ -1,11 +1,12 @@
 # The commands are built as a library, so that tests can call runCli() without starting a process.
 add_library(das_cli STATIC
+    cli/frame/acceptrisks.cpp
     cli/frame/cli.cpp
     cli/frame/commandcontext.cpp
+    cli/frame/commonoptions.cpp
     cli/frame/help.cpp
     cli/frame/interruption.cpp
     cli/frame/terminal.cpp
-    cli/frame/timeoutoption.cpp
     cli/frame/waitreporter.cpp
     cli/operate/importcommand.cpp
     cli/operate/servercommands.cpp
@@ -13,7 +14,6 @@ add_library(das_cli STATIC
     cli/operate/statuscommand.cpp
     cli/operate/statusevent.cpp
     cli/operate/statusreport.cpp
-    cli/setup/acceptrisks.cpp
     cli/setup/bundlecommand.cpp
     cli/setup/checkcommand.cpp
     cli/setup/databasescommand.cpp

@@ -4,7 +4,7 @@
 // Usage: generate-docs TEMPLATE_FOLDER OUTPUT_FOLDER
 
 #include "base/support/fileio.h"
-#include "cli/frame/commands.h"
+#include "cli/setup/commands.h"
 #include "docs/completions.h"
 #include "docs/manpage.h"
 #include "frame/steps/stepnames.h"

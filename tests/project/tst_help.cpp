@@ -1,5 +1,5 @@
-#include "cli/frame/commands.h"
 #include "cli/frame/help.h"
+#include "cli/setup/commands.h"
 #include "support/clirun.h"
 #include "support/programdocs.h"
 #include "support/stock.h"

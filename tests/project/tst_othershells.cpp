@@ -1,4 +1,4 @@
-#include "cli/frame/commands.h"
+#include "cli/setup/commands.h"
 #include "support/programdocs.h"
 #include "support/serverprocess.h"
 #include "support/testmain.h"

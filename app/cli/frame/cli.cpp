@@ -3,9 +3,9 @@
 #include "base/plan/closestword.h"
 #include "base/support/oneline.h"
 #include "base/support/text.h"
-#include "cli/frame/commands.h"
+#include "cli/frame/acceptrisks.h"
 #include "cli/frame/help.h"
-#include "cli/setup/acceptrisks.h"
+#include "cli/setup/commands.h"
 
 #include <CLI/CLI.hpp>
 

@@ -8,7 +8,7 @@
 #include "base/support/oneline.h"
 #include "base/support/shellquote.h"
 #include "base/support/text.h"
-#include "cli/frame/commands.h"
+#include "cli/setup/commands.h"
 #include "setup/change/knownfiles.h"
 #include "setup/change/planpaths.h"
 #include "setup/rules/validate.h"

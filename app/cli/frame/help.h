@@ -1,6 +1,6 @@
 #pragma once
 
-#include "cli/frame/commands.h"
+#include "cli/setup/commands.h"
 
 namespace das {
 

@@ -1,4 +1,4 @@
-#include "cli/frame/commands.h"
+#include "cli/setup/commands.h"
 
 #include "base/plan/planjson.h"
 #include "base/support/text.h"

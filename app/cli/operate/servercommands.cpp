@@ -1,8 +1,8 @@
-#include "cli/frame/commands.h"
+#include "cli/setup/commands.h"
 
 #include "base/support/text.h"
+#include "cli/frame/acceptrisks.h"
 #include "cli/operate/signin.h"
-#include "cli/setup/acceptrisks.h"
 #include "cli/setup/rundeployment.h"
 #include "cli/setup/secretsource.h"
 #include "operate/status/clustermonitor.h"

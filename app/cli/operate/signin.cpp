@@ -1,7 +1,7 @@
 #include "cli/operate/signin.h"
 
 #include "base/support/text.h"
-#include "cli/frame/commands.h"
+#include "cli/setup/commands.h"
 #include "cli/setup/secretsource.h"
 #include "setup/script/nodeclient.h"
 

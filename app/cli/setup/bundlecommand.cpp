@@ -1,9 +1,9 @@
-#include "cli/frame/commands.h"
+#include "cli/setup/commands.h"
 
 #include "base/support/oneline.h"
 #include "base/support/text.h"
+#include "cli/frame/acceptrisks.h"
 #include "cli/frame/interruption.h"
-#include "cli/setup/acceptrisks.h"
 #include "cli/setup/fetchjars.h"
 #include "cli/setup/printreadiness.h"
 #include "cli/setup/secretsource.h"

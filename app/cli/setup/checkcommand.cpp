@@ -1,4 +1,4 @@
-#include "cli/frame/commands.h"
+#include "cli/setup/commands.h"
 
 #include "base/pack/jardownloads.h"
 #include "base/support/folderpaths.h"

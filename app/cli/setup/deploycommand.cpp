@@ -1,7 +1,7 @@
-#include "cli/frame/commands.h"
+#include "cli/setup/commands.h"
 
 #include "base/support/text.h"
-#include "cli/setup/acceptrisks.h"
+#include "cli/frame/acceptrisks.h"
 #include "cli/setup/fetchjars.h"
 #include "cli/setup/printreadiness.h"
 #include "cli/setup/rundeployment.h"

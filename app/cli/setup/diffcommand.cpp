@@ -1,4 +1,4 @@
-#include "cli/frame/commands.h"
+#include "cli/setup/commands.h"
 
 #include "base/support/text.h"
 #include "cli/operate/signin.h"

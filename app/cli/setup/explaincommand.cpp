@@ -1,8 +1,8 @@
-#include "cli/frame/commands.h"
+#include "cli/setup/commands.h"
 
 #include "base/plan/closestword.h"
 #include "base/support/text.h"
-#include "cli/setup/explanations.h"
+#include "cli/setup/explaincommand.h"
 
 #include <QJsonObject>
 

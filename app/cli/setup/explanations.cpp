@@ -1,4 +1,4 @@
-#include "cli/setup/explanations.h"
+#include "cli/setup/explaincommand.h"
 
 #include "base/support/fileio.h"
 #include "base/support/text.h"

@@ -1,4 +1,4 @@
-#include "cli/frame/commands.h"
+#include "cli/setup/commands.h"
 
 #include "base/pack/keytool.h"
 #include "base/plan/secretsfile.h"

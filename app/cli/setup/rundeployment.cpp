@@ -1,11 +1,11 @@
 #include "cli/setup/rundeployment.h"
 
 #include "base/support/text.h"
+#include "cli/frame/acceptrisks.h"
 #include "cli/frame/interruption.h"
 #include "cli/frame/waitreporter.h"
 #include "cli/operate/signin.h"
 #include "cli/operate/statusreport.h"
-#include "cli/setup/acceptrisks.h"
 #include "cli/setup/printreadiness.h"
 #include "cli/setup/secretsource.h"
 #include "operate/rollout/formernodes.h"

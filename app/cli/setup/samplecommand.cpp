@@ -1,4 +1,4 @@
-#include "cli/frame/commands.h"
+#include "cli/setup/commands.h"
 
 #include "base/pack/packsource.h"
 #include "base/plan/planjson.h"

@@ -1,4 +1,4 @@
-#include "cli/frame/commands.h"
+#include "cli/setup/commands.h"
 
 #include "base/plan/databases.h"
 #include "base/support/shellquote.h"

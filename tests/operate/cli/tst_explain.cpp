@@ -1,6 +1,6 @@
 #include "base/support/fileio.h"
 #include "cli/frame/cli.h"
-#include "cli/setup/explanations.h"
+#include "cli/setup/explaincommand.h"
 #include "operate/status/servicestate.h"
 #include "support/clirun.h"
 #include "support/stock.h"
@@ -34,8 +34,7 @@ QSet<QString> idsInSources()
 {
     const QString literal = u"\"([a-z]+(?:\\.[a-z0-9-]+)+)\""_s;
     QSet<QString> ids;
-    for (const QString &folder :
-         {u"model/operate"_s, u"model/setup/run"_s, u"app/cli"_s})
+    for (const QString &folder : {u"model/operate"_s, u"model/setup/run"_s, u"app/cli"_s})
         ids += findInFiles(folder, literal);
     // Settings, passwords and files have names of the same form.
     ids -= findInFiles(u"resources/profiles"_s, u" id="_s + literal);

@@ -1,4 +1,4 @@
-#include "cli/frame/timeoutoption.h"
+#include "cli/frame/commonoptions.h"
 
 #include "base/support/text.h"
 

@@ -1,4 +1,4 @@
-#include "cli/setup/acceptrisks.h"
+#include "cli/frame/acceptrisks.h"
 
 #include "base/support/text.h"
 #include "setup/change/changecalculator.h"
