@@ -8,7 +8,10 @@ add_library(das_cli STATIC
     cli/frame/interruption.cpp
     cli/frame/terminal.cpp
     cli/frame/waitreporter.cpp
+    cli/operate/commands.cpp
+    cli/operate/explanations.cpp
     cli/operate/importcommand.cpp
+    cli/operate/keysfromnodes.cpp
     cli/operate/servercommands.cpp
     cli/operate/signin.cpp
     cli/operate/statuscommand.cpp
@@ -16,12 +19,12 @@ add_library(das_cli STATIC
     cli/operate/statusreport.cpp
     cli/setup/bundlecommand.cpp
     cli/setup/checkcommand.cpp
+    cli/setup/commands.cpp
     cli/setup/databasescommand.cpp
     cli/setup/deploycommand.cpp
     cli/setup/diagramcommand.cpp
     cli/setup/diffcommand.cpp
     cli/setup/explaincommand.cpp
-    cli/setup/explanations.cpp
     cli/setup/fetchjars.cpp
     cli/setup/keyscommand.cpp
     cli/setup/printreadiness.cpp

@@ -1,6 +1,6 @@
 #include "base/plan/secrets.h"
 #include "base/support/languages.h"
-#include "cli/frame/cli.h"
+#include "cli/operate/commands.h"
 #include "keyring/desktopkeyring.h"
 
 #include <QCoreApplication>
@@ -22,7 +22,7 @@ int main(int argc, char *argv[])
     das::DesktopKeyring keyring(isatty(STDIN_FILENO) != 0 ? 60s : 5s);
     const das::Secrets environment = das::secretsFromEnvironment();
     das::clearPasswordVariables();
-    return das::runCli(QCoreApplication::arguments(),
+    return das::runCli(das::allCommands(), QCoreApplication::arguments(),
                        {std::cin, std::cout, std::cerr, environment, &keyring,
                         das::terminalOf(STDOUT_FILENO), das::terminalOf(STDERR_FILENO)});
 }

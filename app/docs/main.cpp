@@ -4,7 +4,7 @@
 // Usage: generate-docs TEMPLATE_FOLDER OUTPUT_FOLDER
 
 #include "base/support/fileio.h"
-#include "cli/setup/commands.h"
+#include "cli/operate/commands.h"
 #include "docs/completions.h"
 #include "docs/manpage.h"
 #include "frame/steps/stepnames.h"
@@ -34,7 +34,7 @@ Program commandLineProgram()
     command.name = u"das-setup"_s;
     return {.command = command,
             .printAndExitOptions = {kHelpOption, {u"--version"_s, {}, u"Prints the version"_s}},
-            .subcommands = commands(),
+            .subcommands = allCommands(),
             .subcommandPrintAndExitOptions = {kHelpOption}};
 }
 

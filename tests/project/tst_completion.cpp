@@ -1,4 +1,4 @@
-#include "cli/setup/commands.h"
+#include "cli/operate/commands.h"
 #include "support/programdocs.h"
 #include "support/testmain.h"
 
@@ -15,7 +15,7 @@ const QString kProgram = u"das-setup"_s;
 QSet<QString> commandNames()
 {
     QSet<QString> names;
-    for (const Command &command : commands())
+    for (const Command &command : allCommands())
         names.insert(command.name);
     return names;
 }
@@ -41,7 +41,7 @@ void TestCompletion::bash_offers_every_command_and_option()
 {
     QCOMPARE(toSet(bashCompletions({kProgram, {}}, {})), commandNames());
     QCOMPARE(toSet(bashCompletions({kProgram, u"--"_s}, {})), (QSet{u"--help"_s, u"--version"_s}));
-    for (const Command &command : commands())
+    for (const Command &command : allCommands())
         QCOMPARE(toSet(bashCompletions({kProgram, command.name, u"--"_s}, {})),
                  acceptedLongOptions(command) + QSet{u"--help"_s});
 }

@@ -1,5 +1,5 @@
 #include "cli/frame/help.h"
-#include "cli/setup/commands.h"
+#include "cli/operate/commands.h"
 #include "support/clirun.h"
 #include "support/programdocs.h"
 #include "support/stock.h"
@@ -52,10 +52,10 @@ QStringList findCommandLines(const QString &text)
 /// Returns the reason why `commandLine` is invalid, or an empty string if it is valid.
 QString commandLineError(const QString &commandLine)
 {
-    const QList<Command> allCommands = commands();
+    const QList<Command> commands = allCommands();
     const auto command =
-        std::ranges::find(allCommands, commandLine.section(u' ', 1, 1), &Command::name);
-    if (command == allCommands.end())
+        std::ranges::find(commands, commandLine.section(u' ', 1, 1), &Command::name);
+    if (command == commands.end())
         return u"no such verb"_s;
     const QSet<QString> givenOptions = longOptionsIn(commandLine);
     if (!acceptedLongOptions(*command).contains(givenOptions))
@@ -83,7 +83,7 @@ QString generateCommandsPage()
 {
     QString overviewRows;
     QString commandSections;
-    for (const Command &command : commands()) {
+    for (const Command &command : allCommands()) {
         const QString text = command.description + u". "_s + command.longDescription;
         overviewRows += u"| [`%1`](#%1) | %2 |\n"_s.arg(command.name, command.description);
         commandSections += u"\n## "_s + command.name + u"\n\n"_s + text.trimmed() + u'\n' +
@@ -122,7 +122,7 @@ private slots:
 
 void TestHelp::every_command_has_help()
 {
-    for (const Command &command : commands()) {
+    for (const Command &command : allCommands()) {
         const CliRun run = runCliCommand({command.name, u"--help"_s});
         QCOMPARE(run.exitCode, 0);
         const QString help = QString::fromUtf8(run.out);
@@ -149,7 +149,7 @@ void TestHelp::every_help_text_is_translatable()
 {
     BracketingTranslator translator;
     QCoreApplication::installTranslator(&translator);
-    for (const Command &command : commands()) {
+    for (const Command &command : allCommands()) {
         QVERIFY(command.description.startsWith(u'<'));
         QVERIFY(command.longDescription.isEmpty() || command.longDescription.startsWith(u'<'));
         for (const CommandOption &option : command.options)
@@ -165,7 +165,7 @@ void TestHelp::main_help_lists_commands_variables_and_exit_codes()
     const CliRun run = runCliCommand({u"--help"_s});
     QCOMPARE(run.exitCode, 0);
     const QString help = QString::fromUtf8(run.out);
-    for (const Command &command : commands())
+    for (const Command &command : allCommands())
         QVERIFY(help.simplified().contains(command.name + u' ' + command.description));
     for (const char *expectedText :
          {"DAS_SETUP_MYSQL_PASSWORD", "DAS_SETUP_SVN_PASSWORD", "--secrets", "--version",
@@ -268,7 +268,7 @@ void TestHelp::man_page_lists_every_command()
 {
     const QString page = manPageSource(kProgram);
     QSet<QString> allOptions{u"--help"_s, u"--version"_s};
-    for (const Command &command : commands()) {
+    for (const Command &command : allCommands()) {
         const QString section = manSection(page, u".SS "_s + command.name + u'\n');
         QVERIFY2(section.contains(subcommandSynopsis(command)), qPrintable(command.name));
         for (const CommandOption &option : command.options)

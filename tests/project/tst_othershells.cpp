@@ -1,4 +1,4 @@
-#include "cli/setup/commands.h"
+#include "cli/operate/commands.h"
 #include "support/programdocs.h"
 #include "support/serverprocess.h"
 #include "support/testmain.h"
@@ -39,7 +39,7 @@ private slots:
                                  {kProgram, u"--"_s},
                                  {kWizardProgram, u"--"_s},
                                  {kWizardProgram, u"--page"_s, {}}};
-        for (const Command &command : commands())
+        for (const Command &command : allCommands())
             lines.append({kProgram, command.name, u"--"_s});
         for (const QStringList &line : std::as_const(lines)) {
             const QStringList offers = sorted(bashCompletions(line));

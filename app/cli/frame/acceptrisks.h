@@ -1,6 +1,5 @@
 #pragma once
 
-#include "cli/frame/command.h"
 #include "cli/frame/commandcontext.h"
 #include "setup/review/risk.h"
 

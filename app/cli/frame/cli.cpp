@@ -5,7 +5,6 @@
 #include "base/support/text.h"
 #include "cli/frame/acceptrisks.h"
 #include "cli/frame/help.h"
-#include "cli/setup/commands.h"
 
 #include <CLI/CLI.hpp>
 
@@ -92,8 +91,8 @@ QString describeUnknownArgument(const CLI::App &rootParser, const QString &word)
     if (!subcommandParsers.empty())
         return Text::tr("unknown argument: %1").arg(word);
     QStringList names;
-    for (const Command &command : commands())
-        names.append(command.name);
+    for (const CLI::App *parser : rootParser.get_subcommands({}))
+        names.append(QString::fromStdString(parser->get_name()));
     return appendSuggestion(Text::tr("unknown command: %1").arg(word), closestWord(word, names));
 }
 
@@ -127,40 +126,6 @@ QString usageErrorMessage(const CLI::App *rootParser, const CLI::Error &error)
     const QString helpHint = Text::tr("See `%1`.").arg(helpCommandLine);
     return describeParseError(*rootParser, error) + u'\n' + helpHint + u'\n';
 }
-
-} // namespace
-
-QList<Command> commands()
-{
-    return {sandboxCommand(), sampleCommand(),  productsCommand(),  checkCommand(),  keysCommand(),
-            explainCommand(), testCommand(),    diffCommand(),      deployCommand(), undoCommand(),
-            bundleCommand(),  diagramCommand(), databasesCommand(), statusCommand(), startCommand(),
-            stopCommand(),    restartCommand(), reindexCommand(),   importCommand()};
-}
-
-CommandOption planOption()
-{
-    return {u"PLAN"_s,
-            OptionKind::Required,
-            Text::tr("The plan file"),
-            {},
-            Completion::file(u"dasplan"_s)};
-}
-
-CommandOption secretsOption()
-{
-    return {u"--secrets"_s, OptionKind::Text,
-            Text::tr("JSON file with the passwords, readable only by you"), u"FILE"_s,
-            Completion::file(u"json"_s)};
-}
-
-CommandOption jsonOption(const QString &commaSeparatedKeys)
-{
-    return {u"--json"_s, OptionKind::Flag,
-            Text::tr("Prints a JSON array of objects with these keys: %1").arg(commaSeparatedKeys)};
-}
-
-namespace {
 
 /// Returns the arguments after the program's name, with "help COMMAND" turned into
 /// "COMMAND --help".
@@ -217,9 +182,8 @@ void parseAndRunCommand(const QStringList &arguments, CommandContext &context)
     CLI::App rootParser("", "das-setup");
     rootParser.set_version_flag("--version", std::string("das-setup ") + DAS_SETUP_VERSION);
     rootParser.require_subcommand(1);
-    const QList<Command> allCommands = commands();
-    setHelp(rootParser, programHelp(allCommands));
-    for (const Command &command : allCommands)
+    setHelp(rootParser, programHelp(context.commands));
+    for (const Command &command : context.commands)
         addSubcommand(rootParser, command);
 
     std::vector<std::string> parserArguments;
@@ -240,7 +204,7 @@ void parseAndRunCommand(const QStringList &arguments, CommandContext &context)
         context.exitCode = ExitUsage;
         return;
     }
-    for (const Command &command : allCommands) {
+    for (const Command &command : context.commands) {
         const CLI::App &subcommandParser = *rootParser.get_subcommand(command.name.toStdString());
         if (!subcommandParser.parsed())
             continue;
@@ -252,13 +216,13 @@ void parseAndRunCommand(const QStringList &arguments, CommandContext &context)
 
 } // namespace
 
-int runCli(const QStringList &arguments, CliStreams streams)
+int runCli(const QList<Command> &commands, const QStringList &arguments, CliStreams streams)
 {
-    CommandContext context{streams};
+    CommandContext context{streams, commands};
     if (arguments.size() > 1) {
         parseAndRunCommand(arguments, context);
     } else {
-        context.printMultilineText(programHelp(commands()));
+        context.printMultilineText(programHelp(commands));
         context.exitCode = ExitUsage;
     }
     if (streams.out.flush())

@@ -4,9 +4,8 @@
 /// Declares the entry point of the das-setup command line. main() calls runCli() with the standard
 /// streams, and tests call it with string streams.
 #include "base/plan/secrets.h"
+#include "cli/frame/command.h"
 #include "cli/frame/terminal.h"
-
-#include <QStringList>
 
 #include <iosfwd>
 
@@ -33,8 +32,8 @@ enum ExitCode : int {
     ExitFailure = 3, ///< Reading or writing failed. Existing files are unchanged.
 };
 
-/// Runs one subcommand, such as `check`, and returns the exit code. The first of `arguments` is
-/// the program's name.
-int runCli(const QStringList &arguments, CliStreams streams);
+/// Runs the one of `commands` that `arguments` name, and returns the exit code. The first of
+/// `arguments` is the program's name.
+int runCli(const QList<Command> &commands, const QStringList &arguments, CliStreams streams);
 
 } // namespace das

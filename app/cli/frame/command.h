@@ -3,6 +3,7 @@
 #include <QList>
 #include <QStringList>
 
+#include <algorithm>
 #include <functional>
 
 namespace das {
@@ -72,7 +73,14 @@ struct Command {
     QString longDescription; ///< Additional text for the subcommand's --help. May be empty.
     QStringList examples;    ///< Complete example command lines.
     QList<CommandOption> options;
-    void (*run)(CommandContext &context) = nullptr;
+    std::function<void(CommandContext &context)> run = {};
+
+    /// Inserts `newOptions` before the option `nextOption`, which must exist.
+    void insertOptionsBefore(const QString &nextOption, const QList<CommandOption> &newOptions)
+    {
+        for (const CommandOption &option : newOptions)
+            options.insert(std::ranges::find(options, nextOption, &CommandOption::name), option);
+    }
 };
 
 } // namespace das

@@ -8,7 +8,7 @@
 #include "base/support/oneline.h"
 #include "base/support/shellquote.h"
 #include "base/support/text.h"
-#include "cli/setup/commands.h"
+#include "setup/change/keypair.h"
 #include "setup/change/knownfiles.h"
 #include "setup/change/planpaths.h"
 #include "setup/rules/validate.h"
@@ -31,9 +31,8 @@ namespace {
 /// space. It gets none if it has no plan, or needs further arguments that are unknown.
 QString argumentsForCommand(const QString &name, const CommandContext &context)
 {
-    const QList<Command> all = commands();
-    const auto command = std::ranges::find(all, name, &Command::name);
-    if (command == all.end() || !QFileInfo(context.planFile()).isFile())
+    const auto command = std::ranges::find(context.commands, name, &Command::name);
+    if (command == context.commands.end() || !QFileInfo(context.planFile()).isFile())
         return {};
     QString arguments;
     for (const CommandOption &option : command->options) {
@@ -76,6 +75,12 @@ void writeRows(QList<Row> rows, std::ostream &stream, const Terminal &terminal,
 }
 
 } // namespace
+
+QStringList CommandContext::givenOptions(QStringList names) const
+{
+    names.removeIf([this](const QString &name) { return text(name).isEmpty(); });
+    return names;
+}
 
 void CommandContext::print(const QString &paragraph) const
 {
@@ -195,22 +200,18 @@ void CommandContext::reportError(const Error &error)
 bool rejectOptions(const QStringList &options, const QString &conflictingOption,
                    CommandContext &context)
 {
-    for (const QString &option : options) {
-        if (!context.text(option).isEmpty()) {
-            context.reportError(
-                ExitUsage, {Text::tr("%1 cannot be used with %2").arg(option, conflictingOption)});
-            return true;
-        }
-    }
-    return false;
+    const QStringList given = context.givenOptions(options);
+    if (!given.isEmpty())
+        context.reportError(
+            ExitUsage,
+            {Text::tr("%1 cannot be used with %2").arg(given.first(), conflictingOption)});
+    return !given.isEmpty();
 }
 
 void warnOfIgnoredOptions(const QStringList &options, const QString &reason,
                           const CommandContext &context)
 {
-    QStringList given = options;
-    given.removeIf([&context](const QString &option) { return context.text(option).isEmpty(); });
-    if (!given.isEmpty())
+    if (const QStringList given = context.givenOptions(options); !given.isEmpty())
         context.printMessageRows({{severityName(Severity::Warning), given.join(u", "_s), reason}});
 }
 
@@ -246,6 +247,16 @@ Result<> updatePlanFile(const QString &planFile, const std::function<void(Cluste
             const QFileInfo file(planFile);
             return writeFile(file.canonicalFilePath(), planToJson(plan), file.permissions());
         });
+}
+
+Result<> enterKeystoreInPlanFile(const DeploymentInput &input, const QString &keystore)
+{
+    if (keystore == input.plan.security.keystore)
+        return {};
+    return updatePlanFile(input.planFile, [&](ClusterPlan &plan) {
+        plan.security.keystore = keystore;
+        relativizeKeystorePath(plan, QFileInfo(input.planFile).absoluteDir());
+    });
 }
 
 std::optional<DeploymentInput> loadSupportedPlan(const QString &file, CommandContext &context)

@@ -22,6 +22,7 @@ namespace das {
 /// The streams, parsed arguments and exit code of the running subcommand.
 struct CommandContext {
     CliStreams streams;
+    QList<Command> commands = {}; ///< All commands of the program.
     int exitCode = ExitDone;
     /// The values from the command line, keyed by option name, such as "PLAN" or "--out".
     QHash<QString, QStringList> arguments = {};
@@ -30,6 +31,8 @@ struct CommandContext {
     QString text(const QString &name) const { return optionValues(name).value(0); }
     bool hasFlag(const QString &name) const { return text(name) == "true"_L1; }
     QStringList optionValues(const QString &name) const { return arguments.value(name); }
+    /// Returns those of the options `names` that have a value.
+    QStringList givenOptions(QStringList names) const;
     QString planFile() const { return text(u"PLAN"_s); }
     bool wantsJson() const { return hasFlag(u"--json"_s); }
 
@@ -142,5 +145,7 @@ QJsonObject issueToJson(const Issue &issue);
 /// Applies `edit` to the plan in `planFile`, and saves it. The plan is read from disk again,
 /// because loadPlan() has made all its paths absolute, and they must not be saved in that form.
 Result<> updatePlanFile(const QString &planFile, const std::function<void(ClusterPlan &)> &edit);
+/// Saves the path `keystore` in the plan file of `input`, unless the plan already has it.
+Result<> enterKeystoreInPlanFile(const DeploymentInput &input, const QString &keystore);
 
 } // namespace das

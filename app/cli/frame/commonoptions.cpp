@@ -6,6 +6,28 @@
 
 namespace das {
 
+CommandOption planOption()
+{
+    return {u"PLAN"_s,
+            OptionKind::Required,
+            Text::tr("The plan file"),
+            {},
+            Completion::file(u"dasplan"_s)};
+}
+
+CommandOption secretsOption()
+{
+    return {u"--secrets"_s, OptionKind::Text,
+            Text::tr("JSON file with the passwords, readable only by you"), u"FILE"_s,
+            Completion::file(u"json"_s)};
+}
+
+CommandOption jsonOption(const QString &commaSeparatedKeys)
+{
+    return {u"--json"_s, OptionKind::Flag,
+            Text::tr("Prints a JSON array of objects with these keys: %1").arg(commaSeparatedKeys)};
+}
+
 CommandOption timeoutOption()
 {
     return {u"--timeout"_s,

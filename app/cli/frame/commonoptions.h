@@ -1,11 +1,18 @@
 #pragma once
 
-#include "cli/frame/command.h"
+/// \file
+/// Declares the options that several commands share.
 #include "cli/frame/commandcontext.h"
 
 #include <chrono>
 
 namespace das {
+
+CommandOption planOption();
+CommandOption secretsOption();
+/// Returns the --json option. `commaSeparatedKeys` lists the keys of the printed objects, such as
+/// "id, title".
+CommandOption jsonOption(const QString &commaSeparatedKeys);
 
 /// Returns the option --timeout of the commands that connect to services.
 CommandOption timeoutOption();

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "cli/setup/commands.h"
+#include "cli/frame/command.h"
 
 namespace das {
 

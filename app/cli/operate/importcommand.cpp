@@ -1,7 +1,8 @@
-#include "cli/setup/commands.h"
+#include "cli/operate/commands.h"
 
 #include "base/plan/planjson.h"
 #include "base/support/text.h"
+#include "cli/operate/signin.h"
 #include "cli/setup/secretsource.h"
 #include "operate/import/remoteimport.h"
 

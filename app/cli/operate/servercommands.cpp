@@ -1,4 +1,4 @@
-#include "cli/setup/commands.h"
+#include "cli/operate/commands.h"
 
 #include "base/support/text.h"
 #include "cli/frame/acceptrisks.h"
@@ -55,7 +55,7 @@ QList<CommandOption> serverCommandOptions(const QList<CommandOption> &ownOptions
         planOption(),
         {u"--node"_s, OptionKind::Text, Text::tr("Only this node"), u"ID"_s, Completion::node()},
         takeOverOption()};
-    return options + ownOptions + signInOptions();
+    return options + ownOptions + sshOptions() << secretsOption();
 }
 
 CommandOption skipConfirmationOption()
@@ -119,7 +119,8 @@ Command reindexCommand()
              Text::tr("Also indexes all events since this local time, such as 2026-05-04T11:15"),
              u"TIME"_s},
             takeOverOption()} +
-            signInOptions(),
+                sshOptions()
+            << secretsOption(),
         runReindex};
 }
 

@@ -1,7 +1,6 @@
 #include "cli/operate/signin.h"
 
 #include "base/support/text.h"
-#include "cli/setup/commands.h"
 #include "cli/setup/secretsource.h"
 #include "setup/script/nodeclient.h"
 
@@ -13,7 +12,7 @@ CommandOption trustNewHostKeysOption()
             Text::tr("Trusts unknown host keys. A changed host key is always rejected")};
 }
 
-QList<CommandOption> signInOptions()
+QList<CommandOption> sshOptions()
 {
     return {{u"--user"_s, OptionKind::Text,
              Text::tr("The SSH user. Default: from the plan, or from your SSH configuration"),
@@ -23,8 +22,7 @@ QList<CommandOption> signInOptions()
                       "sudo. Default: the owner of each folder, who must be the SSH user unless "
                       "that is root"),
              u"NAME"_s, Completion::user()},
-            trustNewHostKeysOption(),
-            secretsOption()};
+            trustNewHostKeysOption()};
 }
 
 QStringList sshOptionNames()

@@ -4,14 +4,14 @@
 /// Declares the command line options and terminal prompts for signing in to hosts over SSH. The
 /// commands `deploy`, `undo` and `status` share them.
 
-#include "cli/frame/command.h"
 #include "cli/frame/commandcontext.h"
 #include "operate/ssh/sshtransport.h"
 
 namespace das {
 
-QList<CommandOption> signInOptions();
-/// Returns the names of those of signInOptions() that concern only SSH.
+CommandOption trustNewHostKeysOption();
+/// Returns the options that say how to sign in to the hosts.
+QList<CommandOption> sshOptions();
 QStringList sshOptionNames();
 
 /// Returns the plan's SSH settings, overridden by the command line options. Fails if the secrets

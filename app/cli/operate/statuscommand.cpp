@@ -1,4 +1,4 @@
-#include "cli/setup/commands.h"
+#include "cli/operate/commands.h"
 
 #include "base/support/text.h"
 #include "cli/frame/interruption.h"
@@ -170,13 +170,9 @@ void warnOfIgnoredStatusOptions(const CommandContext &context)
 
 void runStatus(CommandContext &context)
 {
-    QStringList mutuallyExclusiveOptions{u"--watch"_s, u"--event"_s, u"--logs"_s};
-    mutuallyExclusiveOptions.removeIf(
-        [&context](const QString &option) { return context.text(option).isEmpty(); });
-    if (mutuallyExclusiveOptions.size() > 1)
-        return context.reportError(
-            ExitUsage, {Text::tr("%1 cannot be used with %2")
-                            .arg(mutuallyExclusiveOptions[0], mutuallyExclusiveOptions[1])});
+    const QStringList modes = context.givenOptions({u"--watch"_s, u"--event"_s, u"--logs"_s});
+    if (modes.size() > 1 && rejectOptions({modes[0]}, modes[1], context))
+        return;
     warnOfIgnoredStatusOptions(context);
     std::optional<DeploymentInput> input = loadNonEmptyPlan(context);
     if (!input)
@@ -238,7 +234,7 @@ Command statusCommand()
         {u"das-setup status orders.dasplan"_s, u"das-setup status orders.dasplan --watch"_s,
          u"das-setup status orders.dasplan --event"_s,
          u"das-setup status orders.dasplan --logs node1=node1.log node2=node2.log"_s},
-        options + signInOptions(),
+        options + sshOptions() << secretsOption(),
         runStatus};
 }
 

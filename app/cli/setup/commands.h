@@ -1,42 +1,28 @@
 #pragma once
 
-#include "cli/frame/command.h"
-#include "cli/frame/commandcontext.h"
+#include "cli/frame/commonoptions.h"
+#include "cli/setup/explaincommand.h"
 
 namespace das {
 
-/// Returns all subcommands of das-setup, in the order in which the help lists them.
-QList<Command> commands();
+/// Returns the commands that set up a cluster, in the order in which the help lists them. The
+/// command `explain` knows the IDs of `listExplanations`.
+QList<Command> setupCommands(ExplanationSource listExplanations = ruleExplanations);
 
-// Each of the following functions describes one subcommand. To add a subcommand, create
-// <name>command.cpp, declare its function here, and add it to commands() in cli.cpp.
+// Each of the following functions describes one command. To add a command, create
+// <name>command.cpp, declare its function here, and add it to setupCommands().
 Command sandboxCommand();
 Command sampleCommand();
 Command productsCommand();
 Command checkCommand();
 Command keysCommand();
-Command explainCommand();
 Command testCommand();
 Command diffCommand();
 Command deployCommand();
 Command undoCommand();
-Command startCommand();
-Command stopCommand();
-Command restartCommand();
-Command reindexCommand();
 Command bundleCommand();
 Command diagramCommand();
 Command databasesCommand();
-Command statusCommand();
-Command importCommand();
-
-// The following functions return the options that several subcommands share.
-CommandOption planOption();
-CommandOption secretsOption();
-/// Returns the --json option. `commaSeparatedKeys` lists the keys of the printed objects, such as
-/// "id, title".
-CommandOption jsonOption(const QString &commaSeparatedKeys);
-CommandOption trustNewHostKeysOption();
 
 /// Returns the IDs of the supported products, for the completion of --product.
 QStringList productIds();

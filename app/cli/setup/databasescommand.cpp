@@ -1,8 +1,8 @@
+#include "cli/setup/commands.h"
+
 #include "base/plan/databases.h"
 #include "base/plan/databaseservers.h"
 #include "base/support/text.h"
-#include "cli/frame/commonoptions.h"
-#include "cli/setup/commands.h"
 #include "cli/setup/secretsource.h"
 #include "setup/services/databases/preparation.h"
 #include "setup/services/databasescript.h"

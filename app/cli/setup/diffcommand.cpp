@@ -154,7 +154,8 @@ Command diffCommand()
                  u"ID"_s, Completion::node()},
                 {u"--offline"_s, OptionKind::Flag, Text::tr("Does not ask the nodes")},
                 jsonOption(u"node, path, added, removed, diff"_s)} +
-                signInOptions(),
+                    sshOptions()
+                << secretsOption(),
             runDiff};
 }
 

@@ -1,9 +1,6 @@
 #pragma once
 
-/// \file
-/// Provides the texts of `das-setup explain` for every ID that a command can print.
-
-#include <QStringList>
+#include "cli/frame/command.h"
 
 namespace das {
 
@@ -14,9 +11,14 @@ struct Explanation {
     QString fact = {}; ///< For a rule of `check`, the name of the fact behind it.
 };
 
-/// Returns the explanations of the rules, of the known errors of the logs, and of the issues in
-/// resources/explanations/issues.md.
-QList<Explanation> explanations();
+/// Lists explanations on demand, so that only `explain` takes the time to read them.
+using ExplanationSource = QList<Explanation> (*)();
+
+/// Returns the command `explain` for the IDs that `listExplanations` returns.
+Command explainCommand(ExplanationSource listExplanations);
+
+/// Returns the explanations of the rules of `check`.
+QList<Explanation> ruleExplanations();
 
 /// Converts `markdown` to paragraphs of plain text, each on one line. Each row of a table and each
 /// item of a list is a paragraph that begins with "- ". Empty strings separate the blocks.

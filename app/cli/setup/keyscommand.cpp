@@ -1,15 +1,10 @@
 #include "cli/setup/commands.h"
 
 #include "base/pack/keytool.h"
-#include "base/plan/secretsfile.h"
-#include "base/support/fileio.h"
 #include "base/support/text.h"
-#include "cli/operate/signin.h"
 #include "cli/setup/secretsource.h"
-#include "operate/status/nodekeystore.h"
 #include "setup/change/keypair.h"
 
-#include <QDir>
 #include <QFileInfo>
 
 namespace das {
@@ -28,14 +23,6 @@ Result<> checkCertificateHostNamesAreValid(const DeploymentInput &input)
             return fail(u"%1: %2"_s.arg(issue.where, issue.text()), input.planFile);
     }
     return {};
-}
-
-Result<> saveKeystorePathInPlanFile(const QString &planFile, const QString &keystore)
-{
-    return updatePlanFile(planFile, [&](ClusterPlan &plan) {
-        plan.security.keystore = keystore;
-        relativizeKeystorePath(plan, QFileInfo(planFile).absoluteDir());
-    });
 }
 
 /// Fails if the key pair cannot be created or renewed, for example because keytool is missing. The
@@ -123,76 +110,8 @@ void printKeyPair(const ClusterPlan &plan, const KeyPair &keyPair, const Command
     context.suggestNextCommand(u"check"_s);
 }
 
-/// Saves the password of the nodes' keystore beside the plan. A different one that is saved there
-/// belongs to another keystore, so the file is copied first.
-Result<> saveKeystorePassword(const QString &password, const CommandContext &context)
-{
-    const QString file = secretsFilePathForPlan(context.planFile());
-    const auto keepCopy = [&](const QByteArray &bytes) {
-        context.printWrittenPaths({file + kBackupCopySuffix});
-        return writeFile(file + kBackupCopySuffix, bytes, kPrivateFileMode);
-    };
-    return readSecretsFileOfPlan(context.planFile())
-        .and_then([&](const Secrets &saved) {
-            return saved.value(kKeystorePasswordName, password) == password
-                       ? Result<>()
-                       : readRegularFile(file).and_then(keepCopy);
-        })
-        .and_then(
-            [&] { return saveSecretForPlan(context.planFile(), kKeystorePasswordName, password); });
-}
-
-Result<KeyPair> saveKeystore(const DeploymentInput &input, const NodeKeystore &keystore,
-                             const CommandContext &context)
-{
-    const Result<> savedPassword =
-        keystore.password.isEmpty() ? Result<>() : saveKeystorePassword(keystore.password, context);
-    return savedPassword
-        .and_then([&] { return saveKeystoreOfNodes(input.plan, input.planFile, keystore.bytes); })
-        .and_then([&input](const KeyPair &keyPair) {
-            const Result<> entered =
-                keyPair.keystore == input.plan.security.keystore
-                    ? Result<>()
-                    : saveKeystorePathInPlanFile(input.planFile, keyPair.keystore);
-            return entered.map([&keyPair] { return keyPair; });
-        });
-}
-
-void fetchKeystore(CommandContext &context)
-{
-    if (rejectOptions({u"--renew"_s}, u"--from-nodes"_s, context))
-        return;
-    const std::optional<DeploymentInput> input = loadValidPlan(context);
-    if (!input)
-        return;
-    const Result<SshAccess> access = sshAccessFromPlan(input->plan, context);
-    if (!access)
-        return context.reportError(ExitUsage, access.error());
-    const Result<NodeKeystore> keystore = readKeystoreFromNodes(
-        *input, {.access = *access, .signIn = terminalSignInCallbacks(context)});
-    const Result<KeyPair> keyPair = keystore.and_then(
-        [&](const NodeKeystore &read) { return saveKeystore(*input, read, context); });
-    if (!keyPair)
-        return context.reportError(ExitFailure, keyPair.error());
-    context.printMessage(Text::tr("Fetched the keystore from %1. Keep it private, and back it up.")
-                             .arg(keystore->node));
-    context.printMessage(keystore->password.isEmpty()
-                             ? Text::tr("Its password could not be read from carbon.xml.")
-                             : Text::tr("Its password was saved in %1.")
-                                   .arg(secretsFilePathForPlan(input->planFile)));
-    context.print(Text::tr("Keystore: %1").arg(keyPair->keystore));
-    context.print(Text::tr("Certificate: %1").arg(certificatePathForKeystore(keyPair->keystore)));
-}
-
 void runKeys(CommandContext &context)
 {
-    if (context.hasFlag(u"--from-nodes"_s))
-        return fetchKeystore(context);
-    if (!(context.text(u"--user"_s) + context.text(u"--owner"_s) + context.text(u"--new-keys"_s))
-             .isEmpty())
-        return context.reportError(
-            ExitUsage,
-            {Text::tr("--user, --owner and --new-keys can only be used with --from-nodes")});
     const std::optional<DeploymentInput> input = loadPlan(context.planFile(), context);
     if (!input)
         return;
@@ -211,13 +130,10 @@ void runKeys(CommandContext &context)
         ensureKeyPairExists(input->plan, input->planFile, *password, renewal);
     if (!keyPair)
         return context.reportError(ExitFailure, keyPair.error());
-    if (keyPair->keystore != input->plan.security.keystore) {
-        if (const Result<> entered = saveKeystorePathInPlanFile(input->planFile, keyPair->keystore);
-            !entered) {
-            QFile::remove(keyPair->keystore);
-            QFile::remove(certificatePathForKeystore(keyPair->keystore));
-            return context.reportError(ExitFailure, entered.error());
-        }
+    if (const Result<> entered = enterKeystoreInPlanFile(*input, keyPair->keystore); !entered) {
+        QFile::remove(keyPair->keystore);
+        QFile::remove(certificatePathForKeystore(keyPair->keystore));
+        return context.reportError(ExitFailure, entered.error());
     }
     printKeystoreOutcome(input->plan, *keyPair, renewal, context);
     if (renewal == CertificateRenewal::Renew)
@@ -229,23 +145,18 @@ void runKeys(CommandContext &context)
 
 Command keysCommand()
 {
-    return {
-        u"keys"_s,
-        Text::tr("Creates the cluster's key pair, or renews its certificate"),
-        Text::tr("Creates a keystore and its certificate file beside the plan, and enters the "
-                 "keystore in the plan. Without a password for it, one is generated. If the "
-                 "plan has a keystore, its key is never replaced, but a PKCS12 file is copied "
-                 "into the JKS format. This command needs Java's keytool."),
-        {u"das-setup keys orders.dasplan"_s, u"das-setup keys orders.dasplan --renew"_s},
-        QList<CommandOption>{
-            planOption(),
-            {u"--renew"_s, OptionKind::Flag,
-             Text::tr("Creates a new certificate for the same key, with the names of all nodes")},
-            {u"--from-nodes"_s, OptionKind::Flag,
-             Text::tr("Fetches the keystore and its password from a node over SSH, and saves both "
-                      "beside the plan")}} +
-            signInOptions(),
-        runKeys};
+    return {u"keys"_s,
+            Text::tr("Creates the cluster's key pair, or renews its certificate"),
+            Text::tr("Creates a keystore and its certificate file beside the plan, and enters the "
+                     "keystore in the plan. Without a password for it, one is generated. If the "
+                     "plan has a keystore, its key is never replaced, but a PKCS12 file is copied "
+                     "into the JKS format. This command needs Java's keytool."),
+            {u"das-setup keys orders.dasplan"_s, u"das-setup keys orders.dasplan --renew"_s},
+            {planOption(),
+             {u"--renew"_s, OptionKind::Flag,
+              Text::tr("Creates a new certificate for the same key, with the names of all nodes")},
+             secretsOption()},
+            runKeys};
 }
 
 } // namespace das

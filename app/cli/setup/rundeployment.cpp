@@ -2,6 +2,7 @@
 
 #include "base/support/text.h"
 #include "cli/frame/acceptrisks.h"
+#include "cli/frame/commonoptions.h"
 #include "cli/frame/interruption.h"
 #include "cli/frame/waitreporter.h"
 #include "cli/operate/signin.h"
@@ -329,7 +330,7 @@ QList<CommandOption> deploymentOptions()
         takeOverOption(),
         closeEventPortsOption(),
         {u"--no-databases"_s, OptionKind::Flag, Text::tr("Does not create databases and tables")}};
-    return options + signInOptions();
+    return options + sshOptions() << secretsOption();
 }
 
 QStringList optionsThatNeedHosts()

@@ -30,8 +30,8 @@ Result<> runSubcommandForSandbox(const Sandbox &sandbox, const QStringList &comm
     const QStringList files{sandbox.input().planFile, u"--secrets"_s, sandbox.secretsFile()};
     std::istringstream emptyInputStream;
     std::ostringstream output;
-    if (runCli(QStringList{u"das-setup"_s} + command + files, {emptyInputStream, output, output}) ==
-        ExitDone)
+    if (runCli(context.commands, QStringList{u"das-setup"_s} + command + files,
+               {emptyInputStream, output, output}) == ExitDone)
         return {};
     context.streams.err << output.str();
     return fail(Text::tr("%1 has failed").arg(u"das-setup "_s + command.first()));

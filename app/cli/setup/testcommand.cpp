@@ -1,7 +1,7 @@
+#include "cli/setup/commands.h"
+
 #include "base/plan/databases.h"
 #include "base/support/text.h"
-#include "cli/frame/commonoptions.h"
-#include "cli/setup/commands.h"
 #include "cli/setup/secretsource.h"
 #include "setup/change/knownfiles.h"
 #include "setup/services/databases/databasefixes.h"

@@ -1,6 +1,6 @@
 #include "base/support/fileio.h"
 #include "cli/frame/cli.h"
-#include "cli/setup/explaincommand.h"
+#include "cli/operate/commands.h"
 #include "operate/status/servicestate.h"
 #include "support/clirun.h"
 #include "support/stock.h"
@@ -56,7 +56,7 @@ private slots:
         QSet<QString> unexplained = idsInSources();
         QVERIFY(unexplained.contains(u"start.stopped"_s));
         QSet<QString> explained;
-        for (const Explanation &explanation : explanations()) {
+        for (const Explanation &explanation : allExplanations()) {
             QVERIFY2(!explained.contains(explanation.id), qPrintable(explanation.id));
             QVERIFY2(!explanation.title.isEmpty() && !explanation.text.isEmpty(),
                      qPrintable(explanation.id));
@@ -69,7 +69,7 @@ private slots:
     void no_explanation_has_markup_or_a_list_of_sources()
     {
         static const QRegularExpression unwanted(u"(?m)^(\\||Read: |Run: )|`|\\]\\("_s);
-        for (const Explanation &explanation : explanations()) {
+        for (const Explanation &explanation : allExplanations()) {
             const QString text = plainParagraphs(explanation.text).join(u'\n');
             QVERIFY2(!text.contains(unwanted), qPrintable(text));
         }

@@ -1,6 +1,7 @@
 #include "base/plan/planjson.h"
 #include "base/plan/sampleplan.h"
 #include "base/support/fileio.h"
+#include "cli/operate/commands.h"
 #include "keyring/desktopkeyring.h"
 #include "support/configurationcopy.h"
 #include "support/mariadbserver.h"
@@ -417,18 +418,12 @@ void TestPasswordLeaks::keystore_password_is_in_no_output_and_no_process_list()
 /// Fails if a command was added to das-setup without a test for password leaks in this file.
 void TestPasswordLeaks::every_command_was_tested_for_leaks()
 {
-    const QString help = QString::fromUtf8(run({u"--help"_s}).out)
-                             .section(u"\nCommands:"_s, 1)
-                             .section(u"\n\n"_s, 0, 0);
-    QVERIFY(!help.isEmpty());
-    static const QRegularExpression commandPattern(u"^  (\\S+)"_s,
-                                                   QRegularExpression::MultilineOption);
     // The sandbox command reads none of the user's passwords. tst_sandbox covers the passwords that
     // it generates. The keys command is tested without PasswordLeakChecker.
     const QSet<QString> testedCommands =
         m_leakChecker.testedCommands() + QSet{u"sandbox"_s, u"keys"_s};
-    for (const QRegularExpressionMatch &match : commandPattern.globalMatch(help))
-        QVERIFY2(testedCommands.contains(match.captured(1)), qPrintable(match.captured(1)));
+    for (const Command &command : allCommands())
+        QVERIFY2(testedCommands.contains(command.name), qPrintable(command.name));
 }
 
 const test::Registration<TestPasswordLeaks> registration;

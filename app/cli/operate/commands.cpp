@@ -1,0 +1,18 @@
+#include "cli/operate/commands.h"
+
+#include "base/support/text.h"
+
+namespace das {
+
+QList<Command> allCommands()
+{
+    QList<Command> commands = setupCommands(allExplanations);
+    const auto commandNamed = [&commands](const QString &name) -> Command & {
+        return *std::ranges::find(commands, name, &Command::name);
+    };
+    extendKeysCommand(commandNamed(u"keys"_s));
+    return commands + QList<Command>{statusCommand(),  startCommand(),   stopCommand(),
+                                     restartCommand(), reindexCommand(), importCommand()};
+}
+
+} // namespace das
