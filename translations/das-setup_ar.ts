@@ -6297,8 +6297,12 @@
         <translation>يجرّبه على هذا الحاسوب</translation>
     </message>
     <message>
-        <source>Commands:</source>
-        <translation>الأوامر:</translation>
+        <source>Commands that set up a cluster:</source>
+        <translation>أوامر إعداد العنقود:</translation>
+    </message>
+    <message>
+        <source>Commands that operate a running cluster:</source>
+        <translation>أوامر تشغيل عنقود قيد العمل:</translation>
     </message>
     <message>
         <source>imported nodes: %1, issues: %2</source>

@@ -6269,8 +6269,12 @@
         <translation>probiert es auf diesem Computer aus</translation>
     </message>
     <message>
-        <source>Commands:</source>
-        <translation>Befehle:</translation>
+        <source>Commands that set up a cluster:</source>
+        <translation>Befehle zum Einrichten eines Clusters:</translation>
+    </message>
+    <message>
+        <source>Commands that operate a running cluster:</source>
+        <translation>Befehle für den Betrieb eines laufenden Clusters:</translation>
     </message>
     <message>
         <source>imported nodes: %1, issues: %2</source>

@@ -6269,8 +6269,12 @@
         <translation>lo prueba en este equipo</translation>
     </message>
     <message>
-        <source>Commands:</source>
-        <translation>Comandos:</translation>
+        <source>Commands that set up a cluster:</source>
+        <translation>Comandos para configurar un clúster:</translation>
+    </message>
+    <message>
+        <source>Commands that operate a running cluster:</source>
+        <translation>Comandos para operar un clúster en ejecución:</translation>
     </message>
     <message>
         <source>imported nodes: %1, issues: %2</source>

@@ -6269,8 +6269,12 @@
         <translation>experimenta neste computador</translation>
     </message>
     <message>
-        <source>Commands:</source>
-        <translation>Comandos:</translation>
+        <source>Commands that set up a cluster:</source>
+        <translation>Comandos para configurar um cluster:</translation>
+    </message>
+    <message>
+        <source>Commands that operate a running cluster:</source>
+        <translation>Comandos para operar um cluster em execução:</translation>
     </message>
     <message>
         <source>imported nodes: %1, issues: %2</source>

@@ -6262,8 +6262,12 @@
         <translation>在本机上试用</translation>
     </message>
     <message>
-        <source>Commands:</source>
-        <translation>命令：</translation>
+        <source>Commands that set up a cluster:</source>
+        <translation>用于搭建集群的命令：</translation>
+    </message>
+    <message>
+        <source>Commands that operate a running cluster:</source>
+        <translation>用于运维正在运行的集群的命令：</translation>
     </message>
     <message>
         <source>imported nodes: %1, issues: %2</source>

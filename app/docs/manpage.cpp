@@ -2,6 +2,8 @@
 
 #include <QRegularExpression>
 
+#include <utility>
+
 namespace das {
 
 namespace {
@@ -49,7 +51,10 @@ QString manOptions(const Program &program)
 QString manSubcommands(const Program &program)
 {
     QString lines;
+    QString heading;
     for (const Command &subcommand : program.subcommands) {
+        if (std::exchange(heading, subcommand.heading) != subcommand.heading)
+            lines += u".SH "_s + roffLine(heading.toUpper().remove(u':'));
         lines += u".SS "_s + roffLine(subcommand.name) + boldLine(subcommandSynopsis(subcommand));
         lines += u".PP\n"_s + roffLine(subcommand.description + u'.');
         if (!subcommand.longDescription.isEmpty())

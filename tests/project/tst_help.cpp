@@ -110,6 +110,7 @@ private slots:
     void every_command_has_help();
     void every_help_text_is_translatable();
     void main_help_lists_commands_variables_and_exit_codes();
+    void commands_that_set_up_a_cluster_are_listed_first();
     void help_is_printed_without_arguments_and_for_the_word_help();
     void old_command_name_gets_one_line_with_the_new_name();
     void usage_error_is_explained_data();
@@ -171,6 +172,22 @@ void TestHelp::main_help_lists_commands_variables_and_exit_codes()
          {"DAS_SETUP_MYSQL_PASSWORD", "DAS_SETUP_SVN_PASSWORD", "--secrets", "--version",
           "man das-setup", "  0  ", "  1  ", "  2  ", "  3  "})
         QVERIFY2(run.out.contains(expectedText), expectedText);
+}
+
+void TestHelp::commands_that_set_up_a_cluster_are_listed_first()
+{
+    static const QRegularExpression entry(u"(?m)^Commands.*|(?<=^  )[a-z]+(?=  )"_s);
+    QStringList entries;
+    for (const QRegularExpressionMatch &match :
+         entry.globalMatch(QString::fromUtf8(runCliCommand({u"--help"_s}).out)))
+        entries.append(match.captured());
+    QCOMPARE(entries.join(u' '),
+             u"Commands that set up a cluster: sandbox sample products check keys explain test "
+             "diff deploy undo bundle diagram databases "
+             "Commands that operate a running cluster: status start stop restart reindex import"_s);
+    const QString page = manPageSource(kProgram);
+    QVERIFY(page.contains(u"\n.SH COMMANDS THAT SET UP A CLUSTER\n.SS sandbox\n"_s));
+    QVERIFY(page.contains(u"\n.SH COMMANDS THAT OPERATE A RUNNING CLUSTER\n.SS status\n"_s));
 }
 
 void TestHelp::help_is_printed_without_arguments_and_for_the_word_help()

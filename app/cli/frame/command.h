@@ -74,6 +74,7 @@ struct Command {
     QStringList examples;    ///< Complete example command lines.
     QList<CommandOption> options;
     std::function<void(CommandContext &context)> run = {};
+    QString heading = {}; ///< The heading under which the program's help lists the command.
 
     /// Inserts `newOptions` before the option `nextOption`, which must exist.
     void insertOptionsBefore(const QString &nextOption, const QList<CommandOption> &newOptions)

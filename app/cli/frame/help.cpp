@@ -5,6 +5,7 @@
 #include "cli/frame/terminal.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace das {
 
@@ -127,14 +128,17 @@ QString subcommandSynopsis(const Command &command)
 
 QString programHelp(const QList<Command> &commands)
 {
-    QList<HelpRow> subcommandRows;
-    for (const Command &command : commands)
-        subcommandRows.append({command.name, command.description});
+    QString commandSections;
+    QList<HelpRow> rows;
+    for (qsizetype i = 0; i < commands.size(); ++i) {
+        rows.append({commands[i].name, commands[i].description});
+        if (commands.value(i + 1).heading != commands[i].heading)
+            commandSections += formatSection(commands[i].heading, std::exchange(rows, {}));
+    }
     return usageLine(u"das-setup COMMAND ..."_s) +
            formatParagraph(Text::tr(
                "Sets up a cluster of WSO2 DAS or other WSO2 analytics from one plan file.")) +
-           formatSection(Text::tr("Commands:"), subcommandRows) +
-           formatSection(Text::tr("First steps:"), gettingStartedRows()) +
+           commandSections + formatSection(Text::tr("First steps:"), gettingStartedRows()) +
            formatSection(Text::tr("Options:"),
                          {helpOptionRow(), {u"--version"_s, Text::tr("Prints the version")}}) +
            formatSection(Text::tr("Environment:"), environmentVariableRows()) +

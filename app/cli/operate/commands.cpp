@@ -11,8 +11,12 @@ QList<Command> allCommands()
         return *std::ranges::find(commands, name, &Command::name);
     };
     extendKeysCommand(commandNamed(u"keys"_s));
-    return commands + QList<Command>{statusCommand(),  startCommand(),   stopCommand(),
-                                     restartCommand(), reindexCommand(), importCommand()};
+    for (Command command : {statusCommand(), startCommand(), stopCommand(), restartCommand(),
+                            reindexCommand(), importCommand()}) {
+        command.heading = Text::tr("Commands that operate a running cluster:");
+        commands.append(command);
+    }
+    return commands;
 }
 
 } // namespace das

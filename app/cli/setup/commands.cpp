@@ -1,14 +1,19 @@
 #include "cli/setup/commands.h"
 
+#include "base/support/text.h"
+
 namespace das {
 
 QList<Command> setupCommands(ExplanationSource listExplanations)
 {
-    return {sandboxCommand(),  sampleCommand(), productsCommand(),
-            checkCommand(),    keysCommand(),   explainCommand(listExplanations),
-            testCommand(),     diffCommand(),   deployCommand(),
-            undoCommand(),     bundleCommand(), diagramCommand(),
-            databasesCommand()};
+    QList<Command> commands{sandboxCommand(),  sampleCommand(), productsCommand(),
+                            checkCommand(),    keysCommand(),   explainCommand(listExplanations),
+                            testCommand(),     diffCommand(),   deployCommand(),
+                            undoCommand(),     bundleCommand(), diagramCommand(),
+                            databasesCommand()};
+    for (Command &command : commands)
+        command.heading = Text::tr("Commands that set up a cluster:");
+    return commands;
 }
 
 } // namespace das
