@@ -21,7 +21,7 @@ trap 'rm -f "$data"' EXIT
     cat resources/profiles/*.xml resources/profiles/parts/*.xml | extract_texts profile 'why\|what'
     extract_texts das 'means\|lost\|cure' <resources/logs/knownerrors.xml
     # The texts of the host check of a deployment. grep also finds a second text in one line.
-    grep -h -v '^ *#' resources/node/operate/*.sh | grep -o -E '\b((failed|warned) [a-z-]+|format_message) "([^"$\\]|\\")+"' |
+    grep -h -v '^ *#' resources/node/*/*.sh | grep -o -E '\b((failed|warned) [a-z-]+|format_message) "([^"$\\]|\\")+"' |
         sed 's/^[^"]*\(.*\)/QT_TRANSLATE_NOOP("node.sh", \1),/' | sort -u
     echo '};'
 } >"$data"

@@ -3,7 +3,7 @@
 /// \file Lists the applications of a node: the deployed artifacts in repository/deployment/server,
 /// such as streams, event receivers and .car files (facts: files, applications). The import
 /// compares them between nodes, and a new node copies them from an existing node.
-/// resources/node/operate/read.sh lists the same files.
+/// resources/node/run/read.sh lists the same files.
 
 #include "base/pack/packsource.h"
 #include "base/profile/productprofile.h"

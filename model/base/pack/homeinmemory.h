@@ -35,7 +35,7 @@ struct HomeInMemory final : PackSource {
     QString describe(const QString &path) const override { return location() + u'/' + path; }
 };
 
-/// Parses what resources/node/operate/read.sh has printed on the host `address`, and returns each
+/// Parses what resources/node/run/read.sh has printed on the host `address`, and returns each
 /// installation folder in it. Text before the first one is skipped, and so is a file whose path
 /// leads out of its folder. Fails if the output is truncated or damaged.
 Result<QList<HomeInMemory>> parseSentHomes(const QByteArray &output, const QString &address);

@@ -180,7 +180,7 @@ bool wasSetUpFromPack(const NodeFiles &files, const ProductProfile &profile)
 
 bool isMissingOrEmpty(const QString &folder)
 {
-    // These are the rules of is_home_empty in resources/node/operate/home.sh.
+    // These are the rules of is_home_empty in resources/node/run/home.sh.
     static const QRegularExpression ignoredName(uR"(\A(\.?das-setup-.*|lost\+found)\z)"_s);
     const QString state = folder + u'/' + kStateFolderName;
     const QFileInfo info(folder);

@@ -78,7 +78,7 @@ struct OperationRecord {
 };
 
 /// The history of earlier deployments, as stored on one node. It comes from the record, from the
-/// backups, and from the file that resources/node/operate/deployment.sh describes.
+/// backups, and from the file that resources/node/run/deployment.sh describes.
 struct NodeHistory {
     QList<InstalledBundle> bundles = {}; ///< Oldest first. The last one is installed.
     QList<KnownNode> nodes = {};         ///< The nodes that may be part of the cluster.

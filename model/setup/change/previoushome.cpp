@@ -13,7 +13,7 @@ namespace das {
 
 namespace {
 
-/// Returns true if a server has run in `folder`. This is has_run of resources/node/operate/home.sh.
+/// Returns true if a server has run in `folder`. This is has_run of resources/node/run/home.sh.
 bool hasServerRunIn(const ProductProfile &profile, const QString &folder)
 {
     const QStringList traces =

@@ -3,7 +3,7 @@
 /// \file
 /// Detects that the plan gives a node another installation folder than the one in which it has run.
 /// DAS Setup copies nothing between the two, so the review must warn of that (facts: files, updated
-/// pack). On a node's host, resources/node/operate/otherhome.sh does the search.
+/// pack). On a node's host, resources/node/run/otherhome.sh does the search.
 
 #include "base/plan/clusterplan.h"
 #include "base/profile/productprofile.h"

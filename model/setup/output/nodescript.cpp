@@ -2,6 +2,8 @@
 
 #include "base/support/fileio.h"
 
+#include <QDir>
+
 // This function is outside the namespace, because Q_INIT_RESOURCE works only in the global one.
 static void initNodeResources()
 {
@@ -9,6 +11,15 @@ static void initNodeResources()
 }
 
 namespace das {
+
+QStringList shellFilePaths(const QString &folder)
+{
+    initNodeResources();
+    QStringList paths;
+    for (const QString &name : QDir(u":/das/node/"_s + folder).entryList(QDir::Files, QDir::Name))
+        paths.append(folder + u'/' + name);
+    return paths;
+}
 
 QByteArray shellFiles(const QStringList &paths)
 {

@@ -8,6 +8,9 @@
 
 namespace das {
 
+/// Returns the paths of the scripts in `folder`, relative to resources/node/ and sorted by name.
+QStringList shellFilePaths(const QString &folder);
+
 /// Returns the contents of the files `paths` in resources/node/, one after the other.
 QByteArray shellFiles(const QStringList &paths);
 

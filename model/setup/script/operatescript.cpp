@@ -11,7 +11,6 @@
 #include "setup/output/nodebundles.h"
 #include "setup/output/nodescript.h"
 
-#include <QDir>
 #include <QRegularExpression>
 #include <QUrl>
 
@@ -24,26 +23,18 @@ namespace {
 const QString kScriptHeader =
     u"#!/bin/sh\n# shellcheck disable=SC2016,SC2030,SC2031\nset -u\nLC_ALL=C\nexport LC_ALL\n"_s;
 
-QByteArray operateFiles(const QStringList &names)
-{
-    QByteArray text;
-    for (const QString &name : names)
-        text += shellFiles({u"operate/"_s + name});
-    return text;
-}
-
 /// Returns the code of the script. portguard.sh needs the files up to itself in one piece, and
 /// main.sh runs the command.
 QByteArray operateCode()
 {
-    const QByteArray main = operateFiles({u"main.sh"_s}); // This also registers the resources.
-    QStringList names = u"output.sh owner.sh common.sh home.sh server.sh log.sh network.sh "
-                        "events.sh portguard.sh"_s.split(u' ');
-    names += QDir(u":/das/node/operate"_s).entryList(QDir::Files, QDir::Name);
-    names.removeDuplicates();
-    names.removeOne("read.sh"_L1);
-    names.removeOne("main.sh"_L1);
-    return operateFiles(names) + main;
+    QStringList paths =
+        u"run/output.sh run/owner.sh run/common.sh run/home.sh run/server.sh operate/log.sh "
+        "operate/network.sh operate/events.sh operate/portguard.sh"_s.split(u' ');
+    paths += shellFilePaths(u"run"_s) + shellFilePaths(u"operate"_s);
+    paths.removeDuplicates();
+    paths.removeOne("run/read.sh"_L1);
+    paths.removeOne("operate/main.sh"_L1);
+    return shellFiles(paths << u"operate/main.sh"_s);
 }
 
 QString shellAssignment(QLatin1StringView variable, const QString &value)
@@ -115,7 +106,7 @@ QString serverPathVariables(const ProductProfile &profile)
            shellAssignment("log"_L1, logFile(profile));
 }
 
-/// Returns the value of `planned_databases`, which operate/databases.sh describes.
+/// Returns the value of `planned_databases`, which run/databases.sh describes.
 QString plannedDatabaseTable(const ClusterPlan &plan, const NodePlan &node)
 {
     QStringList rows;
@@ -265,7 +256,8 @@ QByteArray operateScript(const NodeNeeds &needs, const NodePlan &node, const QSt
 QByteArray readScript(const QList<ProductProfile> &profiles, const FileSelection &selection)
 {
     return (kScriptHeader + readScriptSettings(profiles, selection)).toUtf8() +
-           operateFiles({u"output.sh"_s, u"owner.sh"_s, u"read.sh"_s}) + "\nrun_read \"$@\"\n";
+           shellFiles({u"run/output.sh"_s, u"run/owner.sh"_s, u"run/read.sh"_s}) +
+           "\nrun_read \"$@\"\n";
 }
 
 } // namespace das

@@ -1,7 +1,7 @@
 #pragma once
 
 /// \file
-/// Chooses the files that resources/node/operate/read.sh sends from a node. readScript() in
+/// Chooses the files that resources/node/run/read.sh sends from a node. readScript() in
 /// bundle/operatescript.h adds the code to these settings.
 
 #include "base/profile/productprofile.h"

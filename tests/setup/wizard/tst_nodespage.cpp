@@ -5,6 +5,7 @@
 #include "operate/ssh/nodecheck.h"
 #include "setup/nodes/nodetable.h"
 #include "setup/nodes/nodetablemodel.h"
+#include "setup/output/nodescript.h"
 #include "support/clirun.h"
 #include "support/fakenodes.h"
 #include "support/resultmacros.h"
@@ -507,9 +508,8 @@ void TestNodesPage::no_message_of_the_host_check_names_an_option_or_a_plan_key()
     const QRegularExpression idPattern(u"report_check \\w+ ([a-z-]+)"_s);
     const QRegularExpression forbiddenPattern(u" --[a-z]|javaHome|\\b(ssh|cluster)\\.[a-z]"_s);
     NodeProgress node{.node = u"receiver1"_s, .step = DeploymentStep::Reached};
-    const QDir scripts(test::projectRootFolder() + u"/resources/node/operate"_s);
-    for (const QFileInfo &script : scripts.entryInfoList({u"*.sh"_s})) {
-        const QString text = QString::fromUtf8(readFile(script.filePath()).value());
+    for (const QString &path : shellFilePaths(u"run"_s) + shellFilePaths(u"operate"_s)) {
+        const QString text = QString::fromUtf8(shellFiles({path}));
         for (const QRegularExpressionMatch &match : messagePattern.globalMatch(text)) {
             // A text of format_message is reported with the next ID in its file.
             const QString id = match.capturedLength(1) > 0
