@@ -2,6 +2,7 @@
 #include "base/support/text.h"
 #include "frame/look/desktoplook.h"
 #include "frame/page/planpage.h"
+#include "frame/session/connectiontests.h"
 #include "frame/session/generatedpasswords.h"
 #include "frame/session/plansession.h"
 #include "frame/session/recentplans.h"
@@ -14,7 +15,6 @@
 #include "frame/window/setupwizard.h"
 #include "frame/window/wizardwindow.h"
 #include "keyring/desktopkeyring.h"
-#include "setup/connections/connectiontests.h"
 #include "wizardcommand.h"
 
 #include <QApplication>

@@ -1,5 +1,8 @@
 # The wizard is the only library that depends on Qt Widgets.
 add_library(das_wizard STATIC
+    frame/connections/connectionpanel.cpp
+    frame/connections/connectionrows.cpp
+    frame/connections/connectionstatus.cpp
     frame/look/appstyle.cpp
     frame/look/colours.cpp
     frame/look/controlpainter.cpp
@@ -8,9 +11,12 @@ add_library(das_wizard STATIC
     frame/look/icons.cpp
     frame/page/clustertasks.cpp
     frame/page/dialogs.cpp
+    frame/page/interruptionmarker.cpp
     frame/page/planpage.cpp
     frame/session/clusterkeys.cpp
+    frame/session/connectiontests.cpp
     frame/session/deploymentstate.cpp
+    frame/session/folderscanner.cpp
     frame/session/generatedpasswords.cpp
     frame/session/planrecovery.cpp
     frame/session/plansession.cpp
@@ -64,6 +70,8 @@ add_library(das_wizard STATIC
     frame/window/planfiles.cpp
     frame/window/sandboxbanner.cpp
     frame/window/setupwizard.cpp
+    frame/window/startbuttons.cpp
+    frame/window/startpage.cpp
     frame/window/wizardactions.cpp
     frame/window/wizardfooter.cpp
     frame/window/wizardgeometry.cpp
@@ -75,6 +83,7 @@ add_library(das_wizard STATIC
     operate/cluster/livecluster.cpp
     operate/cluster/verdictbar.cpp
     operate/history/historypage.cpp
+    operate/history/undotarget.cpp
     operate/import/importissues.cpp
     operate/import/readclusterpopover.cpp
     operate/ssh/accesspanel.cpp
@@ -82,10 +91,6 @@ add_library(das_wizard STATIC
     operate/ssh/hostissues.cpp
     operate/ssh/nodecheck.cpp
     operate/ssh/sshdeploytarget.cpp
-    setup/connections/connectionpanel.cpp
-    setup/connections/connectionrows.cpp
-    setup/connections/connectionstatus.cpp
-    setup/connections/connectiontests.cpp
     setup/databases/databasecreation.cpp
     setup/databases/databaseedits.cpp
     setup/databases/databasemodel.cpp
@@ -102,12 +107,10 @@ add_library(das_wizard STATIC
     setup/deploy/deploytargets.cpp
     setup/deploy/deviationlist.cpp
     setup/deploy/foldertable.cpp
-    setup/deploy/interruptionmarker.cpp
     setup/deploy/localdeploytarget.cpp
     setup/deploy/readinesspanel.cpp
     setup/deploy/resultview.cpp
     setup/deploy/servicerows.cpp
-    setup/deploy/undotarget.cpp
     setup/deploymentsync/deploymentsyncpage.cpp
     setup/diagram/accessiblediagram.cpp
     setup/diagram/diagramexport.cpp
@@ -127,11 +130,13 @@ add_library(das_wizard STATIC
     setup/nodes/nodetablemodel.cpp
     setup/nodes/rangeexpansion.cpp
     setup/nodes/suggestions.cpp
-    setup/product/folderscanner.cpp
     setup/product/missingjars.cpp
     setup/product/packchoice.cpp
     setup/product/packinspection.cpp
     setup/product/packview.cpp
+    setup/product/patternpicture.cpp
+    setup/product/productchoice.cpp
+    setup/product/productpage.cpp
     setup/review/changelist.cpp
     setup/review/changesview.cpp
     setup/review/changetexts.cpp
@@ -149,11 +154,6 @@ add_library(das_wizard STATIC
     setup/security/keypairrows.cpp
     setup/security/securityform.cpp
     setup/security/securitypage.cpp
-    setup/start/patternpicture.cpp
-    setup/start/productchoice.cpp
-    setup/start/productpage.cpp
-    setup/start/startbuttons.cpp
-    setup/start/startpage.cpp
 )
 set_target_properties(das_wizard PROPERTIES UNITY_BUILD_BATCH_SIZE 56)
 target_include_directories(das_wizard PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})

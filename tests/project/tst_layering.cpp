@@ -23,15 +23,15 @@ const QStringList kModelLayers =
 
 /// The folders of wizard/, from the lowest layer to the highest.
 const QStringList kWizardLayers =
-    u"frame/look frame/session frame/steps frame/widgets frame/page frame/window setup/connections "
-    "setup/product setup/diagram setup/review setup/deploy setup/start setup/nodes setup/databases "
+    u"frame/look frame/session frame/steps frame/widgets frame/connections frame/page frame/window "
+    "setup/product setup/diagram setup/review setup/deploy setup/nodes setup/databases "
     "setup/eventstore setup/deploymentsync setup/security operate/ssh operate/import "
     "operate/cluster operate/history"_s.split(u' ');
 
 /// The folders that still include headers of later ones.
 const QStringList kUnseparatedFolders =
     u"setup/script setup/review setup/run frame/session frame/page frame/window setup/review "
-    "setup/deploy setup/start setup/nodes"_s.split(u' ');
+    "setup/deploy setup/product setup/nodes"_s.split(u' ');
 
 /// Returns the layer of a path below model/ or wizard/, such as "base/plan" or "sandbox".
 QString layerOf(const QString &path)

@@ -1,8 +1,8 @@
 #pragma once
 
 #include "base/plan/sampleplan.h"
+#include "frame/session/connectiontests.h"
 #include "frame/session/plansession.h"
-#include "setup/connections/connectiontests.h"
 #include "support/wizarddriver.h"
 
 #include <QAbstractButton>

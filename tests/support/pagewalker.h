@@ -2,8 +2,8 @@
 
 #include "base/plan/sampleplan.h"
 #include "frame/page/planpage.h"
+#include "frame/session/connectiontests.h"
 #include "frame/window/wizardwindow.h"
-#include "setup/connections/connectiontests.h"
 #include "setup/output/samplepackzip.h"
 #include "support/timeouts.h"
 #include "support/windowtexts.h"

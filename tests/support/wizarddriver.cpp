@@ -2,7 +2,7 @@
 
 #include "frame/look/desktoplook.h"
 #include "frame/page/planpage.h"
-#include "setup/connections/connectiontests.h"
+#include "frame/session/connectiontests.h"
 #include "support/simulateduser.h"
 
 #include <QAbstractSpinBox>

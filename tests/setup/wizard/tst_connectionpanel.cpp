@@ -1,4 +1,4 @@
-#include "setup/connections/connectionpanel.h"
+#include "frame/connections/connectionpanel.h"
 
 #include "base/plan/sampleplan.h"
 #include "frame/page/planpage.h"

@@ -1,4 +1,4 @@
-#include "setup/connections/connectionrows.h"
+#include "frame/connections/connectionrows.h"
 
 #include "setup/databases/databasetests.h"
 #include "support/scriptedprobes.h"

@@ -1,4 +1,4 @@
-#include "setup/connections/connectiontests.h"
+#include "frame/session/connectiontests.h"
 
 #include "base/plan/sampleplan.h"
 #include "frame/session/plansession.h"

@@ -1,4 +1,4 @@
-#include "setup/connections/connectiontests.h"
+#include "frame/session/connectiontests.h"
 #include "setup/deploy/deploypage.h"
 #include "setup/deploy/readinesspanel.h"
 #include "support/clirun.h"

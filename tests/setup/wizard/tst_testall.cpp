@@ -1,7 +1,7 @@
 #include "base/plan/sampleplan.h"
 #include "frame/page/planpage.h"
+#include "frame/session/connectiontests.h"
 #include "frame/widgets/elidedlabel.h"
-#include "setup/connections/connectiontests.h"
 #include "setup/diagram/diagramview.h"
 #include "setup/drawing/topologystate.h"
 #include "setup/services/probesocket.h"

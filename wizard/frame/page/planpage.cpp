@@ -1,5 +1,6 @@
 #include "frame/page/planpage.h"
 
+#include "frame/connections/connectionpanel.h"
 #include "frame/steps/stepnames.h"
 #include "frame/widgets/controls.h"
 #include "frame/widgets/form.h"
@@ -9,7 +10,6 @@
 #include "frame/widgets/screenreader.h"
 #include "frame/widgets/secondarylabel.h"
 #include "frame/widgets/wrappingrow.h"
-#include "setup/connections/connectionpanel.h"
 #include "setup/rules/derivedvalues.h"
 
 #include <QEvent>

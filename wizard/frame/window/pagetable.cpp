@@ -7,8 +7,8 @@
 #include "setup/deploymentsync/deploymentsyncpage.h"
 #include "setup/eventstore/eventstorepage.h"
 #include "setup/nodes/nodespage.h"
+#include "setup/product/productpage.h"
 #include "setup/security/securitypage.h"
-#include "setup/start/productpage.h"
 
 namespace das {
 

@@ -1,12 +1,12 @@
 #include "frame/window/sandboxbanner.h"
 
 #include "frame/page/planpage.h"
+#include "frame/session/connectiontests.h"
 #include "frame/session/sandboxrun.h"
 #include "frame/widgets/controls.h"
 #include "frame/widgets/panel.h"
 #include "frame/window/planfiles.h"
 #include "frame/window/setupwizard.h"
-#include "setup/connections/connectiontests.h"
 
 #include <QAccessible>
 #include <QHBoxLayout>

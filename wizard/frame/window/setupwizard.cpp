@@ -2,7 +2,10 @@
 
 #include "base/profile/productprofile.h"
 #include "base/support/frontend.h"
+#include "frame/page/interruptionmarker.h"
+#include "frame/session/connectiontests.h"
 #include "frame/session/deploymentstate.h"
+#include "frame/session/folderscanner.h"
 #include "frame/session/generatedpasswords.h"
 #include "frame/session/startplan.h"
 #include "frame/widgets/controls.h"
@@ -16,17 +19,14 @@
 #include "frame/window/pendingbar.h"
 #include "frame/window/planfiles.h"
 #include "frame/window/sandboxbanner.h"
+#include "frame/window/startpage.h"
 #include "frame/window/wizardactions.h"
 #include "frame/window/wizardfooter.h"
 #include "frame/window/wizardgeometry.h"
 #include "frame/window/wizardpages.h"
 #include "operate/history/historypage.h"
-#include "setup/connections/connectiontests.h"
 #include "setup/deploy/deploypage.h"
-#include "setup/deploy/interruptionmarker.h"
-#include "setup/product/folderscanner.h"
-#include "setup/start/productpage.h"
-#include "setup/start/startpage.h"
+#include "setup/product/productpage.h"
 
 #include <QAbstractSpinBox>
 #include <QApplication>

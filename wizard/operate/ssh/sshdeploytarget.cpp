@@ -2,6 +2,7 @@
 
 #include "base/pack/jardownloads.h"
 #include "frame/session/clusterkeys.h"
+#include "frame/session/connectiontests.h"
 #include "frame/session/deploymentstate.h"
 #include "frame/widgets/controls.h"
 #include "frame/widgets/fieldhelp.h"
@@ -11,7 +12,6 @@
 #include "operate/ssh/hostcheckrows.h"
 #include "operate/ssh/nodecheck.h"
 #include "operate/status/diagnosismarks.h"
-#include "setup/connections/connectiontests.h"
 #include "setup/deploy/clusterrun.h"
 #include "setup/diagram/diagramview.h"
 #include "setup/review/interactiverun.h"

@@ -1,8 +1,8 @@
 #include "setup/databases/databasecreation.h"
 
+#include "frame/session/connectiontests.h"
 #include "frame/session/plansession.h"
 #include "setup/change/planpaths.h"
-#include "setup/connections/connectiontests.h"
 #include "setup/services/databases/preparation.h"
 #include "setup/services/preparedatabases.h"
 

@@ -1,6 +1,8 @@
 #include "setup/databases/databasespage.h"
 
 #include "base/support/text.h"
+#include "frame/connections/connectionpanel.h"
+#include "frame/connections/connectionstatus.h"
 #include "frame/look/icons.h"
 #include "frame/widgets/controls.h"
 #include "frame/widgets/elidedlabel.h"
@@ -12,8 +14,6 @@
 #include "frame/widgets/popover.h"
 #include "frame/widgets/screenreader.h"
 #include "frame/widgets/secondarylabel.h"
-#include "setup/connections/connectionpanel.h"
-#include "setup/connections/connectionstatus.h"
 #include "setup/databases/databasecreation.h"
 #include "setup/databases/databaseedits.h"
 #include "setup/databases/databasemodel.h"

@@ -3,7 +3,7 @@
 #include "base/plan/databases.h"
 #include "base/plan/databaseservers.h"
 #include "base/support/text.h"
-#include "setup/connections/connectionrows.h"
+#include "frame/connections/connectionrows.h"
 #include "setup/services/assessreadiness.h"
 
 #include <QJsonArray>

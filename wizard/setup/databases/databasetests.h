@@ -1,7 +1,7 @@
 #pragma once
 
+#include "frame/session/connectiontests.h"
 #include "frame/steps/stepstatus.h"
-#include "setup/connections/connectiontests.h"
 
 namespace das {
 

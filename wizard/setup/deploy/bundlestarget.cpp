@@ -1,12 +1,12 @@
 #include "setup/deploy/bundlestarget.h"
 
 #include "base/support/fileio.h"
+#include "frame/session/connectiontests.h"
 #include "frame/session/sessioninput.h"
 #include "frame/widgets/controls.h"
 #include "frame/widgets/fieldhelp.h"
 #include "frame/widgets/wrappingcheckbox.h"
 #include "setup/change/changecalculator.h"
-#include "setup/connections/connectiontests.h"
 #include "setup/output/bundle.h"
 #include "setup/review/plannedchanges.h"
 

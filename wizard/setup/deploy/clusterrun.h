@@ -1,7 +1,7 @@
 #pragma once
 
 #include "frame/page/clustertasks.h"
-#include "setup/deploy/interruptionmarker.h"
+#include "frame/page/interruptionmarker.h"
 #include "setup/review/runquestion.h"
 #include "setup/run/deployment.h"
 

@@ -4,12 +4,12 @@
 #include "base/pack/packarchive.h"
 #include "base/pack/packsource.h"
 #include "base/support/oneline.h"
+#include "frame/session/connectiontests.h"
 #include "frame/session/homepath.h"
 #include "frame/session/sessioninput.h"
 #include "frame/widgets/controls.h"
 #include "frame/widgets/secondarylabel.h"
 #include "setup/change/findfolders.h"
-#include "setup/connections/connectiontests.h"
 #include "setup/deploy/clusterrun.h"
 #include "setup/review/plannedchanges.h"
 

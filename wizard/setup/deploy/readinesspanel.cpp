@@ -1,10 +1,10 @@
 #include "setup/deploy/readinesspanel.h"
 
+#include "frame/connections/connectionstatus.h"
+#include "frame/session/connectiontests.h"
 #include "frame/widgets/controls.h"
 #include "frame/widgets/passwordfield.h"
 #include "frame/widgets/screenreader.h"
-#include "setup/connections/connectionstatus.h"
-#include "setup/connections/connectiontests.h"
 #include "setup/deploy/deployrisks.h"
 #include "setup/deploy/deploytarget.h"
 #include "setup/deploy/deviationlist.h"

@@ -1,8 +1,8 @@
 #include "setup/deploy/servicerows.h"
 
 #include "base/support/text.h"
+#include "frame/connections/connectionrows.h"
 #include "frame/page/planpage.h"
-#include "setup/connections/connectionrows.h"
 #include "setup/services/databases/databasecheck.h"
 #include "setup/services/probecatalog.h"
 

@@ -1,13 +1,13 @@
 #include "setup/deploymentsync/deploymentsyncpage.h"
 
+#include "frame/connections/connectionpanel.h"
+#include "frame/connections/connectionstatus.h"
 #include "frame/widgets/choicecard.h"
 #include "frame/widgets/controls.h"
 #include "frame/widgets/form.h"
 #include "frame/widgets/passwordfield.h"
 #include "frame/widgets/pathlist.h"
 #include "frame/widgets/rememberpasswordcheckbox.h"
-#include "setup/connections/connectionpanel.h"
-#include "setup/connections/connectionstatus.h"
 #include "setup/product/missingjars.h"
 
 #include <QHBoxLayout>

@@ -2,8 +2,8 @@
 
 #include "base/support/fileio.h"
 #include "frame/page/planpage.h"
+#include "frame/session/connectiontests.h"
 #include "frame/widgets/controls.h"
-#include "setup/connections/connectiontests.h"
 #include "setup/diagram/diagramview.h"
 #include "setup/drawing/deviations.h"
 #include "setup/services/probestate.h"

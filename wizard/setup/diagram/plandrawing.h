@@ -1,6 +1,6 @@
 #pragma once
 
-#include "setup/connections/connectiontests.h"
+#include "frame/session/connectiontests.h"
 #include "setup/diagram/diagramexport.h"
 
 #include <QWidget>

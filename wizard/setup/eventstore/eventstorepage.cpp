@@ -2,12 +2,12 @@
 
 #include "base/plan/databases.h"
 #include "base/profile/mysqlstores.h"
+#include "frame/connections/connectionpanel.h"
+#include "frame/connections/connectionstatus.h"
 #include "frame/widgets/choicecard.h"
 #include "frame/widgets/controls.h"
 #include "frame/widgets/fieldhelp.h"
 #include "frame/widgets/form.h"
-#include "setup/connections/connectionpanel.h"
-#include "setup/connections/connectionstatus.h"
 #include "setup/eventstore/hadoophosts.h"
 #include "setup/eventstore/hostspanel.h"
 

@@ -1,8 +1,8 @@
 #include "setup/product/missingjars.h"
 
+#include "frame/connections/connectionpanel.h"
 #include "frame/page/planpage.h"
 #include "frame/session/deploymentstate.h"
-#include "setup/connections/connectionpanel.h"
 
 #include <QDesktopServices>
 #include <QFileInfo>

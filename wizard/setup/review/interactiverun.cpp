@@ -2,12 +2,12 @@
 
 #include "base/plan/secretsfile.h"
 #include "base/support/text.h"
+#include "frame/connections/connectionstatus.h"
 #include "frame/page/clustertasks.h"
 #include "frame/page/dialogs.h"
 #include "frame/session/generatedpasswords.h"
 #include "frame/session/plansession.h"
 #include "operate/rollout/formernodes.h"
-#include "setup/connections/connectionstatus.h"
 
 #include <algorithm>
 

@@ -1,13 +1,13 @@
 #include "setup/review/passwordchange.h"
 
 #include "base/plan/databases.h"
+#include "frame/connections/connectionstatus.h"
 #include "frame/session/plansession.h"
 #include "frame/widgets/controls.h"
 #include "frame/widgets/fieldhelp.h"
 #include "frame/widgets/passwordfield.h"
 #include "frame/widgets/screenreader.h"
 #include "frame/widgets/secondarylabel.h"
-#include "setup/connections/connectionstatus.h"
 
 #include <QComboBox>
 #include <QFormLayout>

@@ -1,4 +1,4 @@
-#include "setup/connections/connectionrows.h"
+#include "frame/connections/connectionrows.h"
 
 #include "base/support/oneline.h"
 #include "base/support/text.h"

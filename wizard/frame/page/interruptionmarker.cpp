@@ -1,4 +1,4 @@
-#include "setup/deploy/interruptionmarker.h"
+#include "frame/page/interruptionmarker.h"
 
 #include "frame/session/deploymentstate.h"
 

@@ -1,4 +1,4 @@
-#include "setup/start/productpage.h"
+#include "setup/product/productpage.h"
 
 #include "base/plan/planvalues.h"
 #include "base/profile/productprofile.h"
@@ -11,8 +11,8 @@
 #include "frame/widgets/secondarylabel.h"
 #include "operate/import/importissues.h"
 #include "setup/product/packchoice.h"
-#include "setup/start/patternpicture.h"
-#include "setup/start/productchoice.h"
+#include "setup/product/patternpicture.h"
+#include "setup/product/productchoice.h"
 
 #include <QDragEnterEvent>
 #include <QFileInfo>

@@ -1,12 +1,12 @@
-#include "setup/connections/connectionpanel.h"
+#include "frame/connections/connectionpanel.h"
 
 #include "base/plan/databases.h"
+#include "frame/connections/connectionrows.h"
 #include "frame/session/plansession.h"
 #include "frame/steps/stepstatus.h"
 #include "frame/widgets/controls.h"
 #include "frame/widgets/planissuelist.h"
 #include "frame/widgets/screenreader.h"
-#include "setup/connections/connectionrows.h"
 #include "setup/services/databases/databasefixes.h"
 
 #include <QClipboard>

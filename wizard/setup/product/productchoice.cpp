@@ -1,4 +1,4 @@
-#include "setup/start/productchoice.h"
+#include "setup/product/productchoice.h"
 
 #include "base/profile/profilecatalog.h"
 #include "frame/look/colours.h"

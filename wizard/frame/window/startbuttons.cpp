@@ -1,4 +1,4 @@
-#include "setup/start/startbuttons.h"
+#include "frame/window/startbuttons.h"
 
 #include "base/support/text.h"
 #include "frame/look/controlpainter.h"

@@ -1,4 +1,4 @@
-#include "setup/start/startpage.h"
+#include "frame/window/startpage.h"
 
 #include "frame/session/plansession.h"
 #include "frame/session/sandboxrun.h"
@@ -6,8 +6,8 @@
 #include "frame/widgets/controls.h"
 #include "frame/widgets/pagebody.h"
 #include "frame/widgets/secondarylabel.h"
+#include "frame/window/startbuttons.h"
 #include "operate/import/readclusterpopover.h"
-#include "setup/start/startbuttons.h"
 
 #include <QBoxLayout>
 #include <QDir>

@@ -1,4 +1,4 @@
-#include "setup/connections/connectionstatus.h"
+#include "frame/connections/connectionstatus.h"
 
 #include "base/plan/databases.h"
 #include "base/plan/secrets.h"

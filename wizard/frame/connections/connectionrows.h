@@ -3,8 +3,8 @@
 /// \file
 /// Words the results of the connection tests as the rows of a ConnectionPanel.
 
+#include "frame/session/connectiontests.h"
 #include "frame/widgets/checklist.h"
-#include "setup/connections/connectiontests.h"
 
 namespace das {
 

@@ -1,4 +1,4 @@
-#include "setup/product/folderscanner.h"
+#include "frame/session/folderscanner.h"
 
 #include "base/support/folderpaths.h"
 #include "frame/session/plansession.h"

@@ -1,4 +1,4 @@
-#include "setup/start/patternpicture.h"
+#include "setup/product/patternpicture.h"
 
 #include "frame/look/colours.h"
 #include "frame/look/grid.h"

@@ -1,7 +1,7 @@
 #pragma once
 
+#include "frame/session/connectiontests.h"
 #include "frame/widgets/checklist.h"
-#include "setup/connections/connectiontests.h"
 
 #include <optional>
 

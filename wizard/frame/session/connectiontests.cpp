@@ -1,8 +1,8 @@
-#include "setup/connections/connectiontests.h"
+#include "frame/session/connectiontests.h"
 
+#include "frame/connections/connectionrows.h"
 #include "frame/session/plansession.h"
 #include "frame/session/sessioninput.h"
-#include "setup/connections/connectionrows.h"
 #include "setup/services/assessreadiness.h"
 #include "setup/services/databases/databasefixes.h"
 #include "setup/services/databases/nodedrivers.h"

@@ -1,4 +1,4 @@
-#include "setup/deploy/undotarget.h"
+#include "operate/history/undotarget.h"
 
 #include "setup/deploy/clusterrun.h"
 
