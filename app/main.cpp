@@ -166,11 +166,11 @@ int main(int argc, char *argv[])
     session.deferValidation(); // Show the window first, and validate the plan afterwards.
     const das::WizardWindow window(session);
     das::SetupWizard &wizard = window.wizard();
-    das::SandboxRun &sandbox = das::SandboxRun::of(session);
+    das::SandboxRun &sandbox = session.sandbox();
     if (const QString folder = parser.value(u"sandbox"_s); !folder.isEmpty())
         sandbox.start(folder);
     if (parser.isSet(screenshotsOptionName)) {
-        das::ConnectionTests::of(session).disableAutomaticTests();
+        session.connectionTests().disableAutomaticTests();
         while (sandbox.state() == das::SandboxRun::State::Starting)
             QApplication::processEvents(QEventLoop::WaitForMoreEvents);
         return writeScreenshots(wizard, parser.value(screenshotsOptionName));
@@ -186,8 +186,8 @@ int main(int argc, char *argv[])
         // Rendering the icon and loading the keyring library are slow, so do both only after the
         // window has appeared.
         QApplication::setWindowIcon(das::applicationIcon());
-        das::RememberedPasswords::of(session).setKeyring(keyring);
-        das::GeneratedPasswords::of(session).setKeyring(keyring);
+        session.rememberedPasswords().setKeyring(keyring);
+        session.generatedPasswords().setKeyring(keyring);
         if (hasPlanFile && !parser.isSet(pageOptionName))
             wizard.showOpenedPlan();
         wizard.offerRecovery();

@@ -14,6 +14,7 @@ add_library(das_wizard STATIC
     frame/page/interruptionmarker.cpp
     frame/page/planpage.cpp
     frame/session/clusterkeys.cpp
+    frame/session/connectionproblems.cpp
     frame/session/connectiontests.cpp
     frame/session/deploymentstate.cpp
     frame/session/folderscanner.cpp

@@ -106,7 +106,7 @@ int main(int argc, char *argv[])
     for (const auto &name : {kDatabasePasswordName, kSvnPasswordName, kAdminPasswordName})
         session.setSecret(name, QStringLiteral("sample"));
     // The addresses of the plan do not exist, so neither a test nor ssh may contact them.
-    ConnectionTests::of(session).disableAutomaticTests();
+    session.connectionTests().disableAutomaticTests();
     qputenv("PATH", {});
     SetupWizard wizard(session);
     QEventLoop wizardStartupLoop;

@@ -20,7 +20,7 @@ struct ShownPageFixture {
     explicit ShownPageFixture(const ClusterPlan &plan = samplePlan(Pattern::FullyDistributed,
                                                                    QStringLiteral("wso2das-3.0.0")))
     {
-        ConnectionTests::of(session).setTaskFactory(
+        session.connectionTests().setTaskFactory(
             [](const ProbeInput &) { return QList<ProbeTask>(); });
         session.start(plan);
         page = std::make_unique<Page>(session);

@@ -51,7 +51,7 @@ class PageWalker {
 public:
     PageWalker()
     {
-        ConnectionTests::of(session).setTaskFactory(
+        session.connectionTests().setTaskFactory(
             [](const ProbeInput &) { return QList<ProbeTask>(); });
         ClusterPlan plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
         plan.source = writeSamplePack(settings.path(u"pack"_s)).value_or(QString());

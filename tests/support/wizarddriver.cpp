@@ -102,7 +102,7 @@ TemporarySettings::TemporarySettings()
 WizardDriver::WizardDriver(const ClusterPlan &plan, const QList<PageEntry> &pages)
     : m_wizard(m_session, pages)
 {
-    ConnectionTests::of(m_session).setTaskFactory(
+    m_session.connectionTests().setTaskFactory(
         [](const ProbeInput &) { return QList<ProbeTask>(); });
     m_session.start(plan);
     m_wizard.setDialogs(m_dialogs);

@@ -284,7 +284,7 @@ private slots:
         const QString file = driver.files().path(u"pair.dasplan"_s);
         QVERIFY(writeFile(file, planToJson(remoteHaPairPlan()), kPublicFileMode));
         QVERIFY(driver.session().open(file));
-        DeploymentState::of(driver.session()).markAsDeployed();
+        driver.session().deploymentState().markAsDeployed();
         driver.session().start({});
         QVERIFY(driver.session().open(file));
         driver.wizard().showOpenedPlan();

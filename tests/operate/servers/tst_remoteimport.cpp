@@ -175,13 +175,13 @@ private slots:
                                   test::kBackgroundWorkTimeoutMs);
         QCOMPARE(driver.session().plan().nodes.last().roles, m_cluster.plan.nodes.last().roles);
         QCOMPARE(driver.session().plan().ssh.user, firstNodeAddress().section(u'@', 0, 0));
-        QVERIFY(DeploymentState::of(driver.session()).isKnownAsDeployed());
+        QVERIFY(driver.session().deploymentState().isKnownAsDeployed());
         driver.saveScreenshot(u"start-imported"_s);
         driver.click(u"closeReadingButton"_s);
 
         QVERIFY_OK(driver.session().save(m_cluster.path(u"window.dasplan"_s)));
         driver.session().update({}, [](ClusterPlan &plan) { plan.cluster.domain = u"other"_s; });
-        const QList<SettingChange> &edits = DeploymentState::of(driver.session()).pendingSettings();
+        const QList<SettingChange> &edits = driver.session().deploymentState().pendingSettings();
         QCOMPARE(edits.size(), 1);
         QCOMPARE(edits.first().key, u"cluster/domain"_s);
     }

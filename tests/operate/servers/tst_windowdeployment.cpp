@@ -194,8 +194,7 @@ class TestWindowDeployment : public QObject {
         QCOMPARE(driver().step(), u"cluster"_s);
         QTRY_COMPARE_WITH_TIMEOUT(driver().wizard().currentPage()->status().summary,
                                   u"7 of 7 running"_s, kDeploymentTimeoutMs);
-        for (const SettingChange &change :
-             DeploymentState::of(driver().session()).pendingSettings())
+        for (const SettingChange &change : driver().session().deploymentState().pendingSettings())
             QFAIL(qPrintable(u"The import has changed "_s + change.key));
         driver().session().setSecrets({});
     }

@@ -148,7 +148,7 @@ public:
 
     void setDatabaseSignInResult(ProbeStatus status)
     {
-        ConnectionTests::of(driver.session()).setTaskFactory([status](const ProbeInput &) {
+        driver.session().connectionTests().setTaskFactory([status](const ProbeInput &) {
             return QList{test::fakeConnectionTest(kDatabaseProbeName, u"192.0.2.53:3306"_s,
                                                   u"connections/main/host"_s,
                                                   {{u"Sign-in"_s, status, u"Access denied"_s}})};

@@ -107,7 +107,7 @@ private slots:
         fixture.driver.click(u"writeRemedyButton"_s);
         fixture.waitForHeadline(u"No deployment to undo"_s);
         fixture.driver.session().start({});
-        QCOMPARE(DeploymentState::of(fixture.driver.session()).access().password, QString());
+        QCOMPARE(fixture.driver.session().deploymentState().access().password, QString());
     }
 
     void equal_warnings_of_several_hosts_are_one_line()
@@ -290,7 +290,7 @@ private slots:
         fixture.driver.click(u"writeRemedyButton"_s);
         QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"No deployment to undo"_s,
                                   test::kBackgroundWorkTimeoutMs);
-        QVERIFY(!DeploymentState::of(fixture.driver.session()).isKnownAsDeployed());
+        QVERIFY(!fixture.driver.session().deploymentState().isKnownAsDeployed());
     }
 
     void failed_node_is_named_and_deployment_resumes_at_it()
@@ -465,7 +465,7 @@ private slots:
         QVERIFY(
             fixture.plan().ssh ==
             SshPlan({u"admin"_s, 2222, u"key"_s, u"gateway"_s, u"wso2"_s, true, true, 600, {}}));
-        const SshAccess access = DeploymentState::of(session).access();
+        const SshAccess access = session.deploymentState().access();
         QCOMPARE(access.keyFile, fixture.path(u"key"_s));
         session.undoStack().undo();
         QCOMPARE(fixture.driver.find<QLineEdit>(u"sshOwnerEdit"_s)->text(), QString());

@@ -30,7 +30,7 @@ class TestDatabasesWindow : public QObject {
     QTemporaryDir m_packFolder;
     std::unique_ptr<test::SimulatedUser> m_user;
 
-    ConnectionTests &connectionTests() { return ConnectionTests::of(m_user->driver().session()); }
+    ConnectionTests &connectionTests() { return m_user->driver().session().connectionTests(); }
 
     QPushButton *visibleButton(const QString &text)
     {

@@ -42,8 +42,8 @@ public:
         click(name);
     }
 
-    ConnectionTests &connectionTests() { return ConnectionTests::of(driver().session()); }
-    SandboxRun &sandbox() { return SandboxRun::of(driver().session()); }
+    ConnectionTests &connectionTests() { return driver().session().connectionTests(); }
+    SandboxRun &sandbox() { return driver().session().sandbox(); }
     QString bannerText() { return driver().find<QLabel>(u"sandboxBannerText"_s)->text(); }
 
     int clickCount = 0;

@@ -81,9 +81,8 @@ struct ConnectionPanelFixture {
     explicit ConnectionPanelFixture(const QString &step, const QList<ProbeTask> &tasks)
         : driver(samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s))
     {
-        ConnectionTests::of(driver.session()).setTaskFactory([tasks](const ProbeInput &) {
-            return tasks;
-        });
+        driver.session().connectionTests().setTaskFactory(
+            [tasks](const ProbeInput &) { return tasks; });
         driver.session().setSecrets(
             {{kDatabasePasswordName, u"s3cret"_s}, {kSvnPasswordName, u"s3cret"_s}});
         driver.wizard().resize(1180, 800);
@@ -128,7 +127,7 @@ struct ConnectionPanelFixture {
     void runConnectionTest()
     {
         // The side list learns of the results only with the signal that follows the last one.
-        ConnectionTests &tests = ConnectionTests::of(driver.session());
+        ConnectionTests &tests = driver.session().connectionTests();
         bool hasReportedEnd = false;
         const QObject context;
         driver.click(kTestButtonName);
@@ -292,11 +291,11 @@ private slots:
         QStringList passedTestKinds;
         const auto collectPassedTestKinds = [&fixture, &passedTestKinds] {
             passedTestKinds.clear();
-            for (const ConnectionTest &test : ConnectionTests::of(fixture.driver.session()).tests())
+            for (const ConnectionTest &test : fixture.driver.session().connectionTests().tests())
                 if (test.hasPassed())
                     passedTestKinds.append(test.task.probe);
             return !passedTestKinds.isEmpty() &&
-                   ConnectionTests::of(fixture.driver.session()).counts().runningCount == 0;
+                   fixture.driver.session().connectionTests().counts().runningCount == 0;
         };
         QTRY_VERIFY(collectPassedTestKinds());
         QTEST(passedTestKinds, "probes");
@@ -549,7 +548,7 @@ private slots:
         fixture.driver.click(u"databaseRadio"_s);
         QVERIFY(!fixture.driver.find(kTestButtonName)->isVisible());
         fixture.page()->testConnections();
-        QCOMPARE(ConnectionTests::of(fixture.driver.session()).counts().runningCount, 0);
+        QCOMPARE(fixture.driver.session().connectionTests().counts().runningCount, 0);
     }
 
     void results_are_visible_in_a_small_window()

@@ -52,7 +52,7 @@ struct ConnectionTestsFixture {
         });
     }
 
-    ConnectionTests &tests() { return ConnectionTests::of(session); }
+    ConnectionTests &tests() { return session.connectionTests(); }
     ConnectionTestCounts counts(const QStringList &probes = {}) { return tests().counts(probes); }
     /// Starts the given connection tests and waits until they have finished.
     void runTests(const QStringList &probes = {})
@@ -365,7 +365,7 @@ private slots:
         const test::HangGuard hangGuard;
         {
             PlanSession session;
-            ConnectionTests &tests = ConnectionTests::of(session);
+            ConnectionTests &tests = session.connectionTests();
             tests.setTaskFactory([](const ProbeInput &) {
                 QList<ProbeTask> tasks;
                 for (int i = 0; i < 20; ++i)

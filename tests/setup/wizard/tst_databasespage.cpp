@@ -503,7 +503,7 @@ void TestDatabasesPage::test_result_shows_the_state_of_each_database()
         {u"missing"_s, QJsonArray{u"metrics"_s}},
         {u"notCreatable"_s, QJsonArray()},
         {u"tableCounts"_s, QJsonObject{{u"userdb"_s, 40}, {u"regdb"_s, 0}}}};
-    ConnectionTests &tests = ConnectionTests::of(fixture.session);
+    ConnectionTests &tests = fixture.session.connectionTests();
     tests.setTaskFactory([databaseReportDetails](const ProbeInput &) {
         return QList<ProbeTask>{test::fakeConnectionTest(
             kDatabaseProbeName, u"192.0.2.53:3306"_s, u"connections/main/host"_s,
@@ -534,7 +534,7 @@ void TestDatabasesPage::hint_names_the_script_for_tables_that_the_page_cannot_cr
     PageFixture fixture(plan);
     const QJsonObject facts{{u"missing"_s, QJsonArray()},
                             {u"tableCounts"_s, QJsonObject{{u"regdb"_s, 0}}}};
-    ConnectionTests &tests = ConnectionTests::of(fixture.session);
+    ConnectionTests &tests = fixture.session.connectionTests();
     tests.setTaskFactory([facts](const ProbeInput &) {
         return QList<ProbeTask>{test::fakeConnectionTest(
             kDatabaseProbeName, u"192.0.2.53:1433"_s, u"connections/main/host"_s,
@@ -550,7 +550,7 @@ void TestDatabasesPage::hint_names_the_script_for_tables_that_the_page_cannot_cr
 void TestDatabasesPage::failed_test_leaves_the_databases_untested()
 {
     PageFixture fixture;
-    ConnectionTests &tests = ConnectionTests::of(fixture.session);
+    ConnectionTests &tests = fixture.session.connectionTests();
     tests.setTaskFactory([](const ProbeInput &) {
         return QList<ProbeTask>{test::fakeConnectionTest(
             kDatabaseProbeName, u"10.20.0.10:3306"_s, u"connections/main/host"_s,

@@ -66,7 +66,7 @@ public:
 /// Tests the connections with a Subversion server that refuses every password.
 void refuseSubversionPassword(WizardDriver &driver)
 {
-    ConnectionTests &tests = ConnectionTests::of(driver.session());
+    ConnectionTests &tests = driver.session().connectionTests();
     tests.setTaskFactory([](const ProbeInput &) {
         return QList{
             test::fakeConnectionTest(u"svn"_s, u"svn"_s, u"deploymentSync/url"_s,
@@ -342,7 +342,7 @@ private slots:
     void mistyped_password_is_tested_before_any_bundle_is_written()
     {
         SampleWizardFixture fixture;
-        ConnectionTests::of(fixture.driver.session()).setTaskFactory([](const ProbeInput &input) {
+        fixture.driver.session().connectionTests().setTaskFactory([](const ProbeInput &input) {
             const bool isRight = input.secrets.value(kSvnPasswordName) == "svn-pass"_L1;
             return QList{test::fakeConnectionTest(
                 u"svn"_s, u"svn"_s, u"deploymentSync/url"_s,

@@ -36,7 +36,7 @@ struct SecurityPageFixture {
         screen.page->focusField(u"admin/password"_s);
     }
 
-    GeneratedPasswords &passwords() { return GeneratedPasswords::of(screen.session); }
+    GeneratedPasswords &passwords() { return screen.session.generatedPasswords(); }
     QString password() const { return screen.session.secrets().value(kAdminPasswordName); }
     QString planFile(const QString &name = u"orders"_s) const
     {

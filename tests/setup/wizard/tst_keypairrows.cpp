@@ -71,9 +71,9 @@ private slots:
         PlanSession &session = fixture.screen.session;
         QVERIFY(fixture.screen.find<QCheckBox>("ownKeyPairCheck")->isChecked());
         QVERIFY(!fixture.hasIssue(u"keystore.pending"_s));
-        QVERIFY(!ClusterKeys::of(session).reasonNotReady().isEmpty());
+        QVERIFY(!session.clusterKeys().reasonNotReady().isEmpty());
         QVERIFY(fixture.requestPreviewAndAwaitKeystore());
-        QCOMPARE(ClusterKeys::of(session).reasonNotReady(), u""_s);
+        QCOMPARE(session.clusterKeys().reasonNotReady(), u""_s);
         QCOMPARE(planFromJson(readFile(session.filePath()).value(), {}).value().security.keystore,
                  u"orders.jks"_s);
         const QString password =

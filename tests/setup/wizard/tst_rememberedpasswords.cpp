@@ -41,7 +41,7 @@ struct PageWithKeyring {
     {
         keyring.entries = entries;
         keyring.replyStatus = keyringStatus;
-        RememberedPasswords::of(screen.session).setKeyring(keyring);
+        screen.session.rememberedPasswords().setKeyring(keyring);
         waitForLookup(keyring);
     }
 
@@ -109,7 +109,7 @@ void TestRememberedPasswords::typed_password_takes_precedence_over_the_keyring()
     FakeKeyring keyring;
     keyring.entries = {{kMysqlKeyringEntry, u"s3cret"_s}};
     ShownPageFixture<DatabasesPage> screen;
-    RememberedPasswords::of(screen.session).setKeyring(keyring);
+    screen.session.rememberedPasswords().setKeyring(keyring);
     QTest::keyClicks(screen.find<QLineEdit>("mysqlPasswordEdit"), u"typed"_s);
     waitForLookup(keyring);
     QCOMPARE(screen.find<QLineEdit>("mysqlPasswordEdit")->text(), u"typed"_s);
@@ -196,7 +196,7 @@ void TestRememberedPasswords::keyring_reply_for_a_destroyed_session_is_ignored()
     {
         PlanSession session;
         session.start(samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s));
-        RememberedPasswords::of(session).setKeyring(keyring);
+        session.rememberedPasswords().setKeyring(keyring);
         // Process one batch of events at a time, so that the replies are still pending afterwards.
         while (keyring.readCount == 0)
             QCoreApplication::processEvents(QEventLoop::WaitForMoreEvents);

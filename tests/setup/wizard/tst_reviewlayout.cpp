@@ -92,7 +92,7 @@ struct ReviewOfSample {
     {
         driver.session().setSecret(kDatabasePasswordName, u"mysql-pass"_s);
         driver.session().setSecret(kSvnPasswordName, u"svn-pass"_s);
-        ConnectionTests::of(driver.session()).setTaskFactory(passingConnectionTests);
+        driver.session().connectionTests().setTaskFactory(passingConnectionTests);
         driver.click(u"testAllButton"_s);
         QTRY_VERIFY_WITH_TIMEOUT(driver.isNextEnabled(), test::kBackgroundWorkTimeoutMs);
         QCoreApplication::processEvents();
@@ -329,7 +329,7 @@ private slots:
         review.reopen();
         QCOMPARE(review.heading(), u"Nothing was tested"_s);
 
-        ConnectionTests &tests = ConnectionTests::of(session);
+        ConnectionTests &tests = session.connectionTests();
         tests.setTaskFactory(
             connectionTestsWithHBase(ProbeStatus::Passed, std::make_shared<QSemaphore>()));
         review.driver.click(u"testAllButton"_s);
@@ -376,8 +376,8 @@ private slots:
         QCOMPARE(spoken->text(QAccessible::Name), u"indexer2 is in another network"_s);
         QVERIFY(spoken->text(QAccessible::Description).contains(u"192.0.2.x"_s));
 
-        ConnectionTests::of(review.driver.session())
-            .setTaskFactory(connectionTestsWithHBase(ProbeStatus::Failed));
+        review.driver.session().connectionTests().setTaskFactory(
+            connectionTestsWithHBase(ProbeStatus::Failed));
         review.driver.click(u"testAllButton"_s);
         QTRY_COMPARE(review.driver.wizard().currentPage()->status().summary,
                      u"1 error, 2 values differ"_s);

@@ -157,7 +157,7 @@ private slots:
         ClusterPlan deployed = validPlan();
         deployed.connection().port = 3307;
         QVERIFY(driver.wizard().goToStep(u"security"_s));
-        DeploymentState::of(driver.session()).setStoredPlans({deployed});
+        driver.session().deploymentState().setStoredPlans({deployed});
         QCOMPARE(steps->indexOfStep(u"history"_s).row(), 1);
         QVERIFY(!steps->indexOfStep(u"review"_s).isValid());
         QCOMPARE(steps->index(2).data(StepModel::HeadingRole).toString(), u"Settings"_s);
@@ -474,7 +474,7 @@ private slots:
         // Cause a validation error, so that the pages also show their lists of issues.
         plan.nodes.first().ip.clear();
         session.start(plan);
-        RememberedPasswords::of(session).setKeyring(keyring);
+        session.rememberedPasswords().setKeyring(keyring);
         const ShownWindowRecorder windowRecorder;
         for (const PageEntry &entry : pageTable()) {
             const std::unique_ptr<PlanPage> page(entry.create(session));

@@ -103,7 +103,7 @@ struct ReviewPageFixture {
         QApplication::processEvents();
     }
 
-    ConnectionTests &tests() { return ConnectionTests::of(driver.session()); }
+    ConnectionTests &tests() { return driver.session().connectionTests(); }
     QString statusText() { return driver.find<QLabel>(u"readinessStatus"_s)->text(); }
     QString buttonText()
     {
@@ -260,7 +260,7 @@ private slots:
     void entering_the_page_also_repeats_the_tests_that_have_passed()
     {
         test::WizardDriver driver(samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s));
-        ConnectionTests &tests = ConnectionTests::of(driver.session());
+        ConnectionTests &tests = driver.session().connectionTests();
         tests.setTaskFactory([](const ProbeInput &) { return sampleConnectionTests(); });
         QVERIFY(driver.wizard().goToStep(u"review"_s));
         QCOMPARE(tests.counts({u"hbase"_s}).runningCount, 1);

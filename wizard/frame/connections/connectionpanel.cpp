@@ -23,7 +23,7 @@ ConnectionPanel::ConnectionPanel(PlanSession &session, QStringList probeNames,
                                  QPushButton *testButton)
     : CheckPanel(tr("Connection"), u"testConnection"_s, testButton),
       m_session(session),
-      m_connectionTests(ConnectionTests::of(session)),
+      m_connectionTests(session.connectionTests()),
       m_probeNames(std::move(probeNames)),
       m_testButton(testButton)
 {

@@ -4,7 +4,6 @@
 #include "base/support/text.h"
 #include "frame/steps/stepstatus.h"
 #include "setup/services/databases/databasecheck.h"
-#include "setup/services/databases/databasefixes.h"
 #include "setup/services/probecatalog.h"
 #include "setup/services/probestate.h"
 
@@ -15,55 +14,6 @@
 namespace das {
 
 namespace {
-
-/// The number of servers that a row names before it only counts the others.
-constexpr qsizetype kMaxNamedServers = 3;
-
-bool offersToCreateDatabases(const ProbeReport &report)
-{
-    return report.facts.value(kSuggestedFixJsonKey).toString() == kCreateDatabasesFixId;
-}
-
-bool isProblemReport(const ProbeReport &report)
-{
-    // The table of databases shows missing databases and tables. Their report has advice only if
-    // something else is wrong, such as the case of a name.
-    const bool isShownInTable =
-        offersToCreateDatabases(report) ||
-        report.facts.value(kSuggestedFixJsonKey).toString() == kCreateTablesFixId;
-    if (report.status == ProbeStatus::Warned)
-        return !isShownInTable || !report.hint.isEmpty();
-    return report.status == ProbeStatus::Failed;
-}
-
-/// Returns whether two servers have the same issue. A report with a button keeps its own row,
-/// because the button applies to one server.
-bool isSameProblem(const ProbeReport &a, const ProbeReport &b)
-{
-    return a.probe == b.probe && a.check == b.check && a.status == b.status && a.where == b.where &&
-           a.hint == b.hint && !a.facts.contains(kSuggestedFixJsonKey) &&
-           advisedMaxConnections(a) == 0;
-}
-
-QString summaryWithServer(const ProbeReport &report)
-{
-    return report.summary.contains(report.target) ? report.summary
-                                                  : report.target + u": "_s + report.summary;
-}
-
-/// Returns one report for the servers in `group`. Its summary is that of the first, and its hint
-/// lists what the others have reported.
-ProbeReport mergedReport(const QList<ProbeReport> &group)
-{
-    ProbeReport merged = group.first();
-    merged.summary = Text::tr("%1 (likewise for %n more servers)", nullptr, int(group.size() - 1))
-                         .arg(summaryWithServer(merged));
-    QStringList lines;
-    for (const ProbeReport &report : group.mid(1, kMaxNamedServers - 1))
-        lines.append(summaryWithServer(report));
-    merged.hint = (lines << merged.hint).join(u'\n').trimmed();
-    return merged;
-}
 
 /// Returns a row for each major check that the only server of a page has passed.
 QList<CheckRow> confirmationRows(const ConnectionTest &test)
@@ -132,29 +82,6 @@ bool hasPassedWithoutProblems(const ConnectionTest &test)
 
 } // namespace
 
-QList<ProbeReport> mergedProblems(const QList<ProbeReport> &reports)
-{
-    QList<QList<ProbeReport>> groups;
-    for (const ProbeReport &report : reports) {
-        if (!isProblemReport(report))
-            continue;
-        const auto group = std::ranges::find_if(groups, [&](const QList<ProbeReport> &candidate) {
-            return isSameProblem(candidate.first(), report);
-        });
-        (group == groups.end() ? groups.emplaceBack() : *group).append(report);
-    }
-    const bool hasSeveralServers = std::ranges::any_of(
-        reports, [&](const ProbeReport &report) { return report.target != reports[0].target; });
-    QList<ProbeReport> problems;
-    for (const QList<ProbeReport> &group : std::as_const(groups)) {
-        problems.append(group.size() == 1 ? group.first() : mergedReport(group));
-        if (group.size() == 1 && hasSeveralServers)
-            problems.last().summary = summaryWithServer(group.first());
-    }
-    std::ranges::stable_sort(problems, std::ranges::greater(), &ProbeReport::status);
-    return problems;
-}
-
 CheckRow problemRow(const ProbeReport &problem)
 {
     CheckRow row{.id = {},
@@ -192,11 +119,6 @@ QList<CheckRow> progressRows(const QList<ConnectionTest> &tests)
                isTestUnfinished);
     }
     return rows + unencryptedConnectionRows(tests);
-}
-
-int advisedMaxConnections(const ProbeReport &report)
-{
-    return report.check == "connections"_L1 ? report.facts.value(u"advised"_s).toInt() : 0;
 }
 
 QStringList stringListFromReport(const ProbeReport &report, const QString &reportKey)

@@ -3,15 +3,11 @@
 /// \file
 /// Words the results of the connection tests as the rows of a ConnectionPanel.
 
+#include "frame/session/connectionproblems.h"
 #include "frame/session/connectiontests.h"
 #include "frame/widgets/checklist.h"
 
 namespace das {
-
-/// Returns the failures and warnings among `reports`, with the failures first. Servers that have
-/// the same issue share one report. Missing databases are left out if the database user has the
-/// privilege to create them.
-QList<ProbeReport> mergedProblems(const QList<ProbeReport> &reports);
 
 /// Returns the row for a report of mergedProblems(), without an ID and without buttons.
 CheckRow problemRow(const ProbeReport &problem);
@@ -20,9 +16,6 @@ CheckRow problemRow(const ProbeReport &problem);
 /// service with several servers has one row for each of these states. A hint follows for each
 /// connection that is not encrypted.
 QList<CheckRow> progressRows(const QList<ConnectionTest> &tests);
-
-/// Returns the value of max_connections that `report` recommends, or 0 if it recommends none.
-int advisedMaxConnections(const ProbeReport &report);
 
 /// Returns the list of strings that a connection test has stored in `report` under `reportKey`. For
 /// example, the key "missing" gives the names of the missing databases. The list is empty if the

@@ -91,7 +91,7 @@ bool ClusterTasks::areNodesLocal() const
     // another host. Such a copy must not be monitored or started, so also check the addresses.
     const ClusterPlan &plan = m_session.plan();
     return areAllNodeAddressesLocal(plan) &&
-           areNodesOnThisComputer(plan, DeploymentState::of(m_session).access());
+           areNodesOnThisComputer(plan, m_session.deploymentState().access());
 }
 
 Dialogs &ClusterTasks::dialogs() const
@@ -106,7 +106,7 @@ QWidget *ClusterTasks::window() const
 
 NodeAccess ClusterTasks::createNodeAccess(ClusterTask &task)
 {
-    NodeAccess options{.access = DeploymentState::of(m_session).access()};
+    NodeAccess options{.access = m_session.deploymentState().access()};
     options.isLocal = areNodesLocal();
     options.isCancelled = [&task] { return task.isCancelled(); };
     options.signIn.trustHostKeys = [this, &task](const QList<HostKey> &keys) {
@@ -135,7 +135,7 @@ void ClusterTasks::askForPassword(PasswordKind kind, const QString &host,
 {
     dialogs().askForPassword(passwordQuestion(kind, host), tr("&Sign in"),
                              [this, kind, host, answer](const QString &password) {
-                                 DeploymentState::of(m_session).setPassword(kind, host, password);
+                                 m_session.deploymentState().setPassword(kind, host, password);
                                  answer(password);
                              });
 }

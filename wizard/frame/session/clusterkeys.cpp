@@ -14,13 +14,7 @@ using namespace std::chrono_literals;
 
 namespace das {
 
-ClusterKeys &ClusterKeys::of(PlanSession &session)
-{
-    auto *found = session.findChild<ClusterKeys *>({}, Qt::FindDirectChildrenOnly);
-    return found != nullptr ? *found : *new ClusterKeys(session);
-}
-
-ClusterKeys::ClusterKeys(PlanSession &session) : QObject(&session), m_session(session)
+ClusterKeys::ClusterKeys(PlanSession &session) : m_session(session)
 {
     m_inspectionDelayTimer.setSingleShot(true);
     m_inspectionDelayTimer.setInterval(300ms);
@@ -75,7 +69,7 @@ void ClusterKeys::createOrRenewKeystore(CertificateRenewal renewal)
     m_isBusy = true;
     m_errorText.clear();
     m_keystorePathBeforeKeytoolRun = m_session.plan().security.keystore;
-    GeneratedPasswords &passwords = GeneratedPasswords::of(m_session);
+    GeneratedPasswords &passwords = m_session.generatedPasswords();
     if (!hasKeystoreFile(m_session.plan()) && !m_session.secrets().contains(kKeystorePasswordName))
         m_session.setSecret(kKeystorePasswordName, generatePassword());
     emit changed();

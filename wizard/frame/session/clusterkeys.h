@@ -19,8 +19,7 @@ class ClusterKeys : public QObject {
     Q_OBJECT
 
 public:
-    /// Returns the instance for `session`, creating it on first use. The session owns it.
-    static ClusterKeys &of(PlanSession &session);
+    explicit ClusterKeys(PlanSession &session);
 
     /// Creates the cluster's key pair if the plan's keystore path is still the placeholder "new".
     ///
@@ -46,7 +45,6 @@ signals:
     void changed();
 
 private:
-    explicit ClusterKeys(PlanSession &session);
     /// Returns a copy of the plan in which the path of the keystore is absolute.
     ClusterPlan planWithAbsoluteKeystorePath() const;
     void scheduleInspectionIfChanged();

@@ -1,6 +1,6 @@
 #include "frame/session/connectiontests.h"
 
-#include "frame/connections/connectionrows.h"
+#include "frame/session/connectionproblems.h"
 #include "frame/session/plansession.h"
 #include "frame/session/sessioninput.h"
 #include "setup/services/assessreadiness.h"
@@ -74,15 +74,8 @@ void ConnectionTests::ConnectionTestRun::cancel()
     watchers.clear();
 }
 
-ConnectionTests &ConnectionTests::of(PlanSession &session)
-{
-    auto *found = session.findChild<ConnectionTests *>({}, Qt::FindDirectChildrenOnly);
-    return found != nullptr ? *found : *new ConnectionTests(session);
-}
-
 ConnectionTests::ConnectionTests(PlanSession &session)
-    : QObject(&session),
-      m_session(session),
+    : m_session(session),
       m_taskFactory([&session](const ProbeInput &input) {
           return probeTasks(withNodeDrivers(input, session.packs()));
       })

@@ -69,8 +69,8 @@ class ConnectionTests : public QObject {
 public:
     using ProbeTaskFactory = std::function<QList<ProbeTask>(const ProbeInput &)>;
 
-    /// Returns the instance for `session`, creating it on first use. The session owns the instance.
-    static ConnectionTests &of(PlanSession &session);
+    explicit ConnectionTests(PlanSession &session);
+
     /// Replaces the function that lists the connection tests to run, and discards all results. Unit
     /// tests use it to supply fake connection tests.
     void setTaskFactory(const ProbeTaskFactory &factory);
@@ -124,7 +124,6 @@ private:
         void cancel();
     };
 
-    explicit ConnectionTests(PlanSession &session);
     void testEnteredPassword(const QString &passwordName);
     bool wasPasswordRefused(const QString &probeName) const;
     void reportIssuesToSession();

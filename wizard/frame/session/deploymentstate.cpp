@@ -17,13 +17,7 @@ const QString kDeployedPlansSettingsKey = u"deployedPlans"_s;
 
 } // namespace
 
-DeploymentState &DeploymentState::of(PlanSession &session)
-{
-    auto *found = session.findChild<DeploymentState *>({}, Qt::FindDirectChildrenOnly);
-    return found != nullptr ? *found : *new DeploymentState(session);
-}
-
-DeploymentState::DeploymentState(PlanSession &session) : QObject(&session), m_session(session)
+DeploymentState::DeploymentState(PlanSession &session) : m_session(session)
 {
     connect(&session, &PlanSession::planReplaced, this, &DeploymentState::load);
     connect(&session, &PlanSession::fileStateChanged, this, &DeploymentState::save);

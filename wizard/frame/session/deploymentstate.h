@@ -16,8 +16,7 @@ class DeploymentState : public QObject {
     Q_OBJECT
 
 public:
-    /// Returns the instance for `session`, creating it on first use. The session owns it.
-    static DeploymentState &of(PlanSession &session);
+    explicit DeploymentState(PlanSession &session);
 
     /// Returns true if this computer has deployed the plan over SSH, has imported it, or has seen
     /// a deployment on its nodes. It returns false for a plan that has none of those hosts any
@@ -52,7 +51,6 @@ signals:
     void nodesChanged();
 
 private:
-    explicit DeploymentState(PlanSession &session);
     void forgetStoredPlans();
     void findPendingSettings();
     void load();

@@ -27,13 +27,7 @@ bool isWrongKeystorePassword(const PlanSession &session, const QString &password
 
 } // namespace
 
-GeneratedPasswords &GeneratedPasswords::of(PlanSession &session)
-{
-    auto *existing = session.findChild<GeneratedPasswords *>();
-    return existing == nullptr ? *new GeneratedPasswords(session) : *existing;
-}
-
-GeneratedPasswords::GeneratedPasswords(PlanSession &session) : QObject(&session), m_session(session)
+GeneratedPasswords::GeneratedPasswords(PlanSession &session) : m_session(session)
 {
     connect(&session, &PlanSession::planChanged, this, &GeneratedPasswords::loadRequiredPasswords);
     connect(&session, &PlanSession::fileStateChanged, this,

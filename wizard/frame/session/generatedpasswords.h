@@ -19,8 +19,8 @@ class GeneratedPasswords : public QObject {
     Q_OBJECT
 
 public:
-    /// Returns the instance for `session`, creating it on first use. The session owns it.
-    static GeneratedPasswords &of(PlanSession &session);
+    explicit GeneratedPasswords(PlanSession &session);
+
     /// Sets the keyring to use. The keyring is not owned and must outlive the session.
     void setKeyring(Keyring &keyring);
 
@@ -47,7 +47,6 @@ private:
         bool isInKeyring = false;
     };
 
-    explicit GeneratedPasswords(PlanSession &session);
     void loadRequiredPasswords();
     void savePasswordsIfPlanIsSaved();
     void load(const QString &name, bool generatesIfAbsent);

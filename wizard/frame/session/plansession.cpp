@@ -8,7 +8,13 @@
 #include "base/plan/planvalues.h"
 #include "base/profile/profilecatalog.h"
 #include "base/support/fileio.h"
+#include "frame/session/clusterkeys.h"
+#include "frame/session/connectiontests.h"
+#include "frame/session/deploymentstate.h"
+#include "frame/session/generatedpasswords.h"
 #include "frame/session/recentplans.h"
+#include "frame/session/rememberedpasswords.h"
+#include "frame/session/sandboxrun.h"
 #include "frame/session/windowremedy.h"
 #include "setup/change/keypair.h"
 #include "setup/change/planpaths.h"
@@ -143,10 +149,18 @@ private:
     int m_undoMergeGroupId;
 };
 
-PlanSession::PlanSession(QObject *parent) : QObject(parent)
+PlanSession::PlanSession()
+    : m_generatedPasswords(std::make_unique<GeneratedPasswords>(*this)),
+      m_rememberedPasswords(std::make_unique<RememberedPasswords>(*this)),
+      m_clusterKeys(std::make_unique<ClusterKeys>(*this)),
+      m_connectionTests(std::make_unique<ConnectionTests>(*this)),
+      m_deploymentState(std::make_unique<DeploymentState>(*this)),
+      m_sandbox(std::make_unique<SandboxRun>(*this))
 {
     connect(&m_undoStack, &QUndoStack::cleanChanged, this, &PlanSession::fileStateChanged);
 }
+
+PlanSession::~PlanSession() = default;
 
 ClusterPlan PlanSession::planWithDownloadedJars() const
 {

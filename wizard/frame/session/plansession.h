@@ -14,18 +14,37 @@
 #include <QUndoStack>
 
 #include <functional>
+#include <memory>
 
 namespace das {
 
+class ClusterKeys;
+class ConnectionTests;
+class DeploymentState;
+class GeneratedPasswords;
+class RememberedPasswords;
+class SandboxRun;
+
 /// Owns the plan that is being edited, with its file, undo stack, passwords and validation issues.
 /// Pages read plan() and change it only through update().
+///
+/// The session also owns the objects that work on the plan for all pages, such as the connection
+/// tests. They outlive the window, which is created anew when the language changes.
 class PlanSession : public QObject {
     Q_OBJECT
 
 public:
     using PlanEdit = std::function<void(ClusterPlan &)>;
 
-    explicit PlanSession(QObject *parent = nullptr);
+    PlanSession();
+    ~PlanSession() override;
+
+    GeneratedPasswords &generatedPasswords() const { return *m_generatedPasswords; }
+    RememberedPasswords &rememberedPasswords() const { return *m_rememberedPasswords; }
+    ClusterKeys &clusterKeys() const { return *m_clusterKeys; }
+    ConnectionTests &connectionTests() const { return *m_connectionTests; }
+    DeploymentState &deploymentState() const { return *m_deploymentState; }
+    SandboxRun &sandbox() const { return *m_sandbox; }
 
     const ClusterPlan &plan() const { return m_plan; }
     /// Returns the plan with the jars that were downloaded earlier, which the command line uses
@@ -224,6 +243,14 @@ private:
     mutable QList<Issue> m_missingValueIssues;
     mutable bool m_isIssueCacheValid = false;
     bool m_isValidationDeferred = false;
+
+    // These members use the ones above, so they are constructed last and destroyed first.
+    std::unique_ptr<GeneratedPasswords> m_generatedPasswords;
+    std::unique_ptr<RememberedPasswords> m_rememberedPasswords;
+    std::unique_ptr<ClusterKeys> m_clusterKeys;
+    std::unique_ptr<ConnectionTests> m_connectionTests;
+    std::unique_ptr<DeploymentState> m_deploymentState;
+    std::unique_ptr<SandboxRun> m_sandbox;
 };
 
 /// Returns whether the setting path `settingPath`, such as "cluster/domain", equals one of

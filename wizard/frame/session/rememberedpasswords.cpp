@@ -9,15 +9,7 @@ using namespace std::chrono_literals;
 
 namespace das {
 
-RememberedPasswords &RememberedPasswords::of(PlanSession &session)
-{
-    auto *existing = session.findChild<RememberedPasswords *>();
-    return existing == nullptr ? *new RememberedPasswords(session) : *existing;
-}
-
-RememberedPasswords::RememberedPasswords(PlanSession &session)
-    : QObject(&session),
-      m_session(session)
+RememberedPasswords::RememberedPasswords(PlanSession &session) : m_session(session)
 {
     m_lookupTimer.setSingleShot(true);
     m_lookupTimer.setInterval(400ms); // Wait until the user has finished typing a user name.

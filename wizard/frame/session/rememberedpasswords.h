@@ -21,8 +21,8 @@ class RememberedPasswords : public QObject {
     Q_OBJECT
 
 public:
-    /// Returns the instance for `session`, creating it on first use. The session owns it.
-    static RememberedPasswords &of(PlanSession &session);
+    explicit RememberedPasswords(PlanSession &session);
+
     /// Sets the keyring to use. The keyring is not owned and must outlive the session.
     void setKeyring(Keyring &keyring);
 
@@ -54,7 +54,6 @@ private:
         std::optional<QString> storedPassword = {}; ///< The password in the keyring, if known.
     };
 
-    explicit RememberedPasswords(PlanSession &session);
     void syncKeyringEntriesWithPlan();
     void lookUpPasswords();
     void applyStoredPassword(const QString &name, const QString &password);

@@ -8,13 +8,7 @@
 
 namespace das {
 
-SandboxRun &SandboxRun::of(PlanSession &session)
-{
-    auto *existing = session.findChild<SandboxRun *>();
-    return existing == nullptr ? *new SandboxRun(session) : *existing;
-}
-
-SandboxRun::SandboxRun(PlanSession &session) : QObject(&session), m_session(session)
+SandboxRun::SandboxRun(PlanSession &session) : m_session(session)
 {
     m_threadPool.setMaxThreadCount(1);
     connect(&session, &PlanSession::planReplaced, this, [this] {

@@ -25,8 +25,7 @@ public:
         Open,  ///< The servers are running, and the session has the sandbox's plan.
     };
 
-    /// Returns the instance for `session`, creating it on first use.
-    static SandboxRun &of(PlanSession &session);
+    explicit SandboxRun(PlanSession &session);
     ~SandboxRun() override;
 
     /// Starts the trial cluster (sandbox) in `folder`. A new one has the sample pack.
@@ -49,7 +48,6 @@ signals:
     void ready();
 
 private:
-    explicit SandboxRun(PlanSession &session);
     void runInThread(QPromise<void> &promise, int runId, const QString &folder);
     void setState(State state, const QString &message = {});
 

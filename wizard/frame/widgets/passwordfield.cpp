@@ -64,8 +64,8 @@ PasswordField::PasswordField(PlanSession &session, const QString &passwordName,
         emit passwordEdited();
     });
     connect(this, &QLineEdit::editingFinished, this, [this] {
-        RememberedPasswords::of(m_session).updateKeyringAfterEdit(m_passwordName);
-        GeneratedPasswords::of(m_session).save();
+        m_session.rememberedPasswords().updateKeyringAfterEdit(m_passwordName);
+        m_session.generatedPasswords().save();
         m_session.finishPasswordEntry(m_passwordName);
     });
     connect(&session, &PlanSession::secretsChanged, this, &PasswordField::load);
@@ -105,7 +105,7 @@ void PasswordField::addGeneratePasswordAction()
     action->setShortcutContext(Qt::WidgetShortcut);
     setPlaceholderText(tr("Enter it, or click + to generate one"));
     connect(action, &QAction::triggered, this, [this] {
-        GeneratedPasswords::of(m_session).generate(m_passwordName);
+        m_session.generatedPasswords().generate(m_passwordName);
         emit passwordEdited();
     });
     const auto updateGenerateActionVisibility = [this, action] {

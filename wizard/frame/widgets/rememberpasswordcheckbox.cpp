@@ -8,7 +8,7 @@ namespace das {
 RememberPasswordCheckBox::RememberPasswordCheckBox(PlanSession &session, QString passwordName,
                                                    const QString &objectName, QWidget *parent)
     : QCheckBox(tr("Save the password in the &keyring"), parent),
-      m_rememberedPasswords(RememberedPasswords::of(session)),
+      m_rememberedPasswords(session.rememberedPasswords()),
       m_passwordName(std::move(passwordName))
 {
     setObjectName(objectName);

@@ -19,7 +19,7 @@ SandboxBanner::SandboxBanner(SetupWizard &wizard, PlanSession &session)
     : QWidget(&wizard),
       m_wizard(wizard),
       m_session(session),
-      m_sandbox(SandboxRun::of(session)),
+      m_sandbox(session.sandbox()),
       m_text(new QLabel),
       m_button(newButton({}, u"sandboxBannerButton"_s))
 {
@@ -54,7 +54,7 @@ void SandboxBanner::openSandboxPlan()
         if (m_sandbox.state() != SandboxRun::State::Open)
             return;
         m_wizard.showOpenedPlan();
-        ConnectionTests::of(m_session).start();
+        m_session.connectionTests().start();
     });
 }
 

@@ -6,7 +6,6 @@
 #include "frame/session/connectiontests.h"
 #include "frame/session/deploymentstate.h"
 #include "frame/session/folderscanner.h"
-#include "frame/session/generatedpasswords.h"
 #include "frame/session/startplan.h"
 #include "frame/widgets/controls.h"
 #include "frame/widgets/fieldhelp.h"
@@ -53,8 +52,6 @@ SetupWizard::SetupWizard(PlanSession &session, const QList<PageEntry> &pages)
     installAccessibilityWorkarounds();
     new WheelGuard(this);
     useRemediesOfWindow();
-    // Creating GeneratedPasswords loads the saved passwords, which any page may need.
-    GeneratedPasswords::of(session);
     setWindowFlags(Qt::Window);
     setAcceptDrops(true);
     installEventFilter(m_planFiles); // PlanFiles opens plan files that are dropped on the window.
@@ -140,7 +137,7 @@ void SetupWizard::goToField(const QString &settingPath)
 
 void SetupWizard::showOpenedPlan()
 {
-    if (DeploymentState::of(m_session).isKnownAsDeployed())
+    if (m_session.deploymentState().isKnownAsDeployed())
         goToStep(u"cluster"_s);
     else
         goToStep(stepIds()[m_pages->firstUnfinishedPageId()]);
@@ -190,7 +187,7 @@ void SetupWizard::openImportedCluster(const ImportedCluster &cluster, bool isOve
     m_planFiles->startUnsavedPlan(cluster.plan, [this, cluster, isOverSsh] {
         if (isOverSsh) // The window then lists the edits since the import, even without a
                        // connection.
-            DeploymentState::of(m_session).setStoredPlans({planToStore(cluster.plan)});
+            m_session.deploymentState().setStoredPlans({planToStore(cluster.plan)});
         m_session.setImportIssues(cluster.issues);
         goToStep(isOverSsh ? u"cluster"_s : stepIds().first());
         if (auto *product = qobject_cast<ProductPage *>(page(stepIds().first())))
@@ -369,10 +366,8 @@ void SetupWizard::connectSession()
 {
     connect(&m_session, &PlanSession::planChanged, this, &SetupWizard::refresh);
     connect(&m_session, &PlanSession::issuesChanged, this, &SetupWizard::refresh);
-    connect(&ConnectionTests::of(m_session), &ConnectionTests::changed, this,
-            &SetupWizard::refresh);
-    connect(&DeploymentState::of(m_session), &DeploymentState::changed, this,
-            &SetupWizard::refresh);
+    connect(&m_session.connectionTests(), &ConnectionTests::changed, this, &SetupWizard::refresh);
+    connect(&m_session.deploymentState(), &DeploymentState::changed, this, &SetupWizard::refresh);
     connect(&m_session, &PlanSession::secretsChanged, this, &SetupWizard::refreshFooter);
     connect(&m_session.undoStack(), &QUndoStack::canUndoChanged, this, &SetupWizard::refreshFooter);
     connect(&m_session, &PlanSession::visitedStepsChanged, this, &SetupWizard::refreshSidePanel);
@@ -430,7 +425,7 @@ void SetupWizard::refreshFooter()
         if (nextId >= 0 && nextId < m_pages->entries().size())
             nextText = WizardFooter::tr("&Next: %1").arg(m_pages->entries()[nextId].title());
     }
-    const DeploymentState &deployment = DeploymentState::of(m_session);
+    const DeploymentState &deployment = m_session.deploymentState();
     // A page with settings always has the bar, so that nothing moves when the user begins to type.
     const bool hasBar = deployment.isKnownAsDeployed() &&
                         (m_pages->entries()[id].section == StepSection::Plan ||
@@ -471,7 +466,7 @@ void SetupWizard::updateTabOrder()
 
 void SetupWizard::goToAdjacentStep(bool forward)
 {
-    if (DeploymentState::of(m_session).isKnownAsDeployed()) {
+    if (m_session.deploymentState().isKnownAsDeployed()) {
         const QModelIndex row = m_stepModel->indexOfStep(currentStepId());
         return goToListedStep(row.isValid() ? row.row() + (forward ? 1 : -1) : 0);
     }

@@ -195,7 +195,7 @@ void StartPage::listClusters()
 
 void StartPage::startSandbox()
 {
-    SandboxRun::of(m_session).start(QDir::homePath() + u"/das-setup/sandbox-sample"_s);
+    m_session.sandbox().start(QDir::homePath() + u"/das-setup/sandbox-sample"_s);
 }
 
 } // namespace das

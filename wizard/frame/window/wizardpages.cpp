@@ -75,7 +75,7 @@ QList<PlanPage *> WizardPages::ensureAllPages()
 
 QList<Step> WizardPages::steps()
 {
-    const bool isDeployed = DeploymentState::of(m_session).isKnownAsDeployed();
+    const bool isDeployed = m_session.deploymentState().isKnownAsDeployed();
     const auto stepsOfSection = [this, isDeployed](StepSection section) {
         QList<Step> steps;
         for (int id = 0; id < m_pageEntries.size(); ++id) {
@@ -119,7 +119,7 @@ Step WizardPages::stepForPage(int id, bool isDeployed)
     step.hasPendingSettings =
         isDeployed &&
         std::ranges::any_of(
-            DeploymentState::of(m_session).pendingSettings(), [page](const SettingChange &change) {
+            m_session.deploymentState().pendingSettings(), [page](const SettingChange &change) {
                 return matchesAnySettingPrefix(change.key, page->settingPathPrefixes());
             });
     return step;

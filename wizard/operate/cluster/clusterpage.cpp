@@ -90,7 +90,7 @@ ClusterPage::ClusterPage(PlanSession &session)
     m_drawingAndDetails->addWidget(m_detailsPanel);
 
     connect(m_cluster, &LiveCluster::changed, this, &ClusterPage::handleClusterChange);
-    connect(&DeploymentState::of(session), &DeploymentState::changed, this,
+    connect(&session.deploymentState(), &DeploymentState::changed, this,
             &ClusterPage::updateHeaderButtons);
     connect(m_detailsPanel, &ClusterPanel::overviewRequested, this,
             [this] { m_diagramView->selectCard({}); });
@@ -275,7 +275,7 @@ void ClusterPage::updateHeaderButtons()
     m_openDashboardButton->setEnabled(m_cluster->canConnect() &&
                                       (isAnyRunning || !diagnosis.isObserved()) &&
                                       !dashboardUrl(*session().profile(), plan()).isEmpty());
-    const bool hasPendingBar = !DeploymentState::of(session()).pendingSettings().isEmpty();
+    const bool hasPendingBar = !session().deploymentState().pendingSettings().isEmpty();
     setEmphasis(*m_openDashboardButton, diagnosis.isWorking() && !hasPendingBar
                                             ? ButtonEmphasis::Main
                                             : ButtonEmphasis::Normal);

@@ -41,7 +41,7 @@ LiveCluster::LiveCluster(PlanSession &session, const PlanPage &page)
     m_diagnosisExpiryTimer.setSingleShot(true);
     connect(&m_diagnosisExpiryTimer, &QTimer::timeout, this, &LiveCluster::discardNodeStatus);
     connect(&session, &PlanSession::planReplaced, this, &LiveCluster::resetForNewPlan);
-    connect(&DeploymentState::of(session), &DeploymentState::nodesChanged, this,
+    connect(&session.deploymentState(), &DeploymentState::nodesChanged, this,
             &LiveCluster::forgetObservation);
     connect(&session, &PlanSession::planChanged, this, &LiveCluster::handlePlanChange);
     connect(&session, &PlanSession::secretsChanged, this, &LiveCluster::restartPolling);
@@ -64,7 +64,7 @@ void LiveCluster::checkStatusNow()
                            &NodeDiagnosis::state) > 0)
         // A node may be unreachable because a password was mistyped, so ask for the passwords
         // again.
-        DeploymentState::of(m_session).forgetPasswords();
+        m_session.deploymentState().forgetPasswords();
     m_wasStatusCheckRequested = true;
     restartPolling();
 }
@@ -86,7 +86,7 @@ void LiveCluster::controlServers(const ServerCommand &command)
     m_isCommandCancelled = false;
     const auto finish = [this, command](const Outcome &outcome) {
         m_runningCommand.reset();
-        emit DeploymentState::of(m_session).nodesChanged();
+        emit m_session.deploymentState().nodesChanged();
         if (outcome.severity == Outcome::Severity::Error ||
             outcome.severity == Outcome::Severity::Warning ||
             (command.kind == DeploymentKind::Reindex && outcome.isComplete()))
@@ -211,7 +211,7 @@ void LiveCluster::restartPolling()
     if (m_pollingTask != nullptr)
         std::exchange(m_pollingTask, nullptr)->cancel();
     if (m_isPollingEnabled && canConnect() &&
-        (m_wasStatusCheckRequested || DeploymentState::of(m_session).isKnownAsDeployed() ||
+        (m_wasStatusCheckRequested || m_session.deploymentState().isKnownAsDeployed() ||
          m_tasks.areNodesLocal())) {
         m_pollingTask = m_tasks.start(
             [this](ClusterTask &task, const DeploymentInput &input, const NodeAccess &options) {
@@ -222,7 +222,7 @@ void LiveCluster::restartPolling()
                     });
                     if (!options.isLocal) {
                         task.postToGuiThread([this, plans = monitor.storedPlans()] {
-                            DeploymentState::of(m_session).setStoredPlans(plans);
+                            m_session.deploymentState().setStoredPlans(plans);
                         });
                     }
                     task.sleepUnlessCancelled(kClusterPollInterval);

@@ -73,7 +73,7 @@ HistoryPage::HistoryPage(PlanSession &session)
                                                : RunRequest{.kind = DeploymentKind::Undo});
     });
     connect(m_panel, &DeployPanel::fixButtonClicked, this, [this, &session] {
-        readHistories(!m_isNewestInFolders || DeploymentState::of(session).isKnownAsDeployed());
+        readHistories(!m_isNewestInFolders || session.deploymentState().isKnownAsDeployed());
     });
 }
 
@@ -86,7 +86,7 @@ QString HistoryPage::helpText() const
 void HistoryPage::load(const ClusterPlan &plan)
 {
     if (std::exchange(m_listedPlan, plan) != plan)
-        readHistories(DeploymentState::of(session()).isKnownAsDeployed() &&
+        readHistories(session().deploymentState().isKnownAsDeployed() &&
                       reasonNotToAskNodes().isEmpty());
 }
 
@@ -145,7 +145,7 @@ void HistoryPage::showHistories(const Histories &histories)
 {
     showCards(histories);
     const std::optional<DeploymentResult> &nodes = histories.ofNodes;
-    DeploymentState &state = DeploymentState::of(session());
+    DeploymentState &state = session().deploymentState();
     if (nodes && std::ranges::any_of(nodes->nodes, &NodeProgress::isUnreachable))
         state.forgetPasswords(); // One of them may be mistyped.
     if (nodes && !nodes->history.isEmpty())

@@ -57,7 +57,7 @@ NodeCheck::NodeCheck(PlanSession &session, PlanPage &page)
     });
     connect(&session, &PlanSession::planChanged, this, &NodeCheck::discardOutdatedResults);
     connect(&session, &PlanSession::newPasswordNamesChanged, this, &NodeCheck::invalidate);
-    connect(&DeploymentState::of(session), &DeploymentState::nodesChanged, this,
+    connect(&session.deploymentState(), &DeploymentState::nodesChanged, this,
             &NodeCheck::discardAllResults);
 }
 
@@ -170,7 +170,7 @@ void NodeCheck::finish(const DeploymentResult &result, const ReviewDiffs &diffs)
     m_hosts = checkedHostsOf(result, m_checkedPlan);
     m_checkedAt = QTime::currentTime();
     m_state = stateOfResult();
-    DeploymentState &deployment = DeploymentState::of(m_session);
+    DeploymentState &deployment = m_session.deploymentState();
     if (m_state == State::Unreachable)
         deployment.forgetPasswords(); // One of them may be mistyped.
     else if (result.review && hasDeployedNodes(*result.review))

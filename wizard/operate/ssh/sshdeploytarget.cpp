@@ -109,7 +109,7 @@ void SshDeployTarget::refresh()
     }
     if (m_nodeCheck.needsDryRun() && reasonImpossible().isEmpty() &&
         countIssues(session().issues()).errors == 0 &&
-        ClusterKeys::of(session()).reasonNotReady().isEmpty())
+        session().clusterKeys().reasonNotReady().isEmpty())
         m_nodeCheck.start(createRequest(DeploymentKind::DryRun));
 }
 
@@ -199,7 +199,7 @@ QList<CheckRow> SshDeployTarget::rowsForChangesToHosts() const
         sentences.append(tr("Missing names of the cluster are added to /etc/hosts."));
     if (plan().ssh.installsService)
         sentences.append(tr("Each server becomes a systemd service."));
-    if (sentences.isEmpty() || DeploymentState::of(session()).isKnownAsDeployed())
+    if (sentences.isEmpty() || session().deploymentState().isKnownAsDeployed())
         return {};
     return {{u"changesToHosts"_s, CheckRow::State::Hint,
              tr("With root or sudo, the deployment also changes the hosts"), sentences.join(u' ')}};
@@ -209,7 +209,7 @@ QList<CheckRow> SshDeployTarget::rowsForChangesToHosts() const
 /// also be due to a missing driver.
 bool SshDeployTarget::mayNodesLackJars() const
 {
-    const DeploymentState &state = DeploymentState::of(session());
+    const DeploymentState &state = session().deploymentState();
     return !state.isKnownAsDeployed() || m_nodeCheck.state() == NodeCheck::State::HostErrors ||
            std::ranges::any_of(state.pendingSettings(), [](const SettingChange &change) {
                return matchesAnySettingPrefix(change.key,
@@ -237,7 +237,7 @@ RunRequest SshDeployTarget::createRequest(DeploymentKind kind) const
             .createsDatabases = createsDatabases(),
             .givesUpFormerNodes = m_giveUpCheckBox->isChecked(),
             .skippedNodes = m_skippedNodeIds,
-            .readiness = ConnectionTests::of(session()).readiness(packs()),
+            .readiness = session().connectionTests().readiness(packs()),
             .acceptedFailures = m_nodeCheck.result().failedTests};
 }
 
@@ -294,7 +294,7 @@ void SshDeployTarget::finish(const DeploymentResult &deployment)
 {
     using enum DeploymentResult::Status;
     // The test would otherwise still report the databases that the deployment has created.
-    ConnectionTests &tests = ConnectionTests::of(session());
+    ConnectionTests &tests = session().connectionTests();
     if (createsDatabases() &&
         std::ranges::count(tests.readiness(packs()).rows, ReadinessRow::Action::CreateDatabases,
                            &ReadinessRow::action) > 0)
@@ -305,7 +305,7 @@ void SshDeployTarget::finish(const DeploymentResult &deployment)
     DeployResult result = resultForOutcome(deployment.outcome);
     for (const NodeProgress &node : deployment.nodes) {
         if (node.step >= DeploymentStep::Configured)
-            DeploymentState::of(session()).markAsDeployed();
+            session().deploymentState().markAsDeployed();
         if (node.hasFailed && !node.details.isEmpty() && !result.secondaryAction)
             result.secondaryAction = {tr("Show lo&g"), u"showFailureLogButton"_s,
                                       [this, node] { openLogOfFailure(node, page().window()); }};
@@ -319,7 +319,7 @@ void SshDeployTarget::finish(const DeploymentResult &deployment)
 /// Reports a deployment that has made all of its changes, even if the cluster does not work.
 void SshDeployTarget::finishCompleted(const DeploymentResult &deployment)
 {
-    DeploymentState::of(session()).setStoredPlans({plan()});
+    session().deploymentState().setStoredPlans({plan()});
     m_progressDiagram->setCluster(plan(), session().profile(),
                                   topologyStateForDiagnosis(plan(), deployment.diagnosis, {}));
     DeployResult result = resultForOutcome(deployment.outcome);

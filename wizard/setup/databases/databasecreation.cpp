@@ -39,7 +39,7 @@ DatabaseCreation::DatabaseCreation(PlanSession &session, QObject *parent)
 {
     connect(&m_creationWatcher, &QFutureWatcherBase::finished, this, [this] {
         // The results that have become wrong are discarded before the progress disappears.
-        ConnectionTests::of(m_session).renew({kDatabaseProbeName});
+        m_session.connectionTests().renew({kDatabaseProbeName});
         setProgressText({});
         emit finished(m_creationWatcher.result());
     });

@@ -78,7 +78,7 @@ DatabaseModel::DatabaseModel(PlanSession &session, QObject *parent)
 {
     connect(&session, &PlanSession::planChanged, this, &DatabaseModel::reload);
     connect(&session, &PlanSession::secretsChanged, this, &DatabaseModel::reload);
-    connect(&ConnectionTests::of(session), &ConnectionTests::changed, this, &DatabaseModel::reload);
+    connect(&session.connectionTests(), &ConnectionTests::changed, this, &DatabaseModel::reload);
     connect(&session, &PlanSession::typingInCellFinished, this,
             &DatabaseModel::finishPasswordEntry);
     reload();
@@ -210,7 +210,7 @@ DatabaseRow DatabaseModel::rowForSharedDatabase(const SharedDatabase &sharedData
     const ClusterPlan planWithUrlConnections = withConnectionsAddedFromJdbcUrls(plan);
     const Database &testedDatabase = planWithUrlConnections.databases.*sharedDatabase.member;
     row.state = databaseExistenceState(
-        planWithUrlConnections, ConnectionTests::of(m_session).tests({kDatabaseProbeName}),
+        planWithUrlConnections, m_session.connectionTests().tests({kDatabaseProbeName}),
         planWithUrlConnections.connectionForDatabase(testedDatabase),
         {effectiveDatabaseName(planWithUrlConnections, testedDatabase)}, m_isCreating);
     return row;
@@ -235,11 +235,11 @@ DatabaseRow DatabaseModel::rowForLocalRegistries() const
         name = row.connection;
     else if (!localRegistry.isEmbedded)
         name = tr("one per node");
-    row.state = localRegistry.isEmbedded || names.isEmpty()
-                    ? noSetupNeededStateText()
-                    : databaseExistenceState(
-                          plan, ConnectionTests::of(m_session).tests({kDatabaseProbeName}),
-                          connection, names, m_isCreating);
+    row.state =
+        localRegistry.isEmbedded || names.isEmpty()
+            ? noSetupNeededStateText()
+            : databaseExistenceState(plan, m_session.connectionTests().tests({kDatabaseProbeName}),
+                                     connection, names, m_isCreating);
     return row;
 }
 

@@ -96,7 +96,7 @@ DatabasesPage::DatabasesPage(PlanSession &session)
     addDatabaseTableHeader();
     addDatabaseTable();
     addSqlPopover();
-    connect(&ConnectionTests::of(session), &ConnectionTests::changed, this, [this] {
+    connect(&session.connectionTests(), &ConnectionTests::changed, this, [this] {
         if (isVisible()) {
             loadConnectionTabs(plan());
             loadDatabaseTable(plan());
@@ -277,7 +277,7 @@ QString DatabasesPage::currentConnectionName() const
 
 QList<ConnectionTest> DatabasesPage::databaseServerTests() const
 {
-    return ConnectionTests::of(session()).tests({kDatabaseProbeName});
+    return session().connectionTests().tests({kDatabaseProbeName});
 }
 
 /// Updates the tabs, which are in the same order as the plan's connections.

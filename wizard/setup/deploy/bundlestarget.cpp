@@ -177,7 +177,7 @@ void BundlesTarget::start()
     const bool includesProductFiles =
         m_includeProductCheckBox->isChecked() && m_includeProductCheckBox->isEnabled();
     m_secretWarnings = rowsForSecretWarnings();
-    m_runbookDetails = {.readiness = ConnectionTests::of(session()).readiness(packs()),
+    m_runbookDetails = {.readiness = session().connectionTests().readiness(packs()),
                         .earlier = changes().details().earlier};
     startWriting([input = deploymentInputFromSession(session()), path = folder(),
                   details = m_runbookDetails, foreignExportPolicy = m_foreignFileOverwritePolicy,

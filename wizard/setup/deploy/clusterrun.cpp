@@ -120,7 +120,7 @@ void ClusterRun::reportProgressTo(ClusterTask &task, RunCallbacks &callbacks)
 void ClusterRun::finish(const DeploymentResult &result)
 {
     m_interruptionMarker.end();
-    DeploymentState &state = DeploymentState::of(m_tasks.session());
+    DeploymentState &state = m_tasks.session().deploymentState();
     if (std::ranges::any_of(result.nodes, &NodeProgress::isUnreachable))
         state.forgetPasswords(); // One of them may be mistyped.
     emit state.nodesChanged();

@@ -145,7 +145,7 @@ void DeployPage::connectWidgets()
 
 void DeployPage::connectSession()
 {
-    connect(&ConnectionTests::of(session()), &ConnectionTests::changed, this,
+    connect(&session().connectionTests(), &ConnectionTests::changed, this,
             &DeployPage::finishEarlyClick, Qt::QueuedConnection);
     connect(&PlannedChanges::of(session()), &PlannedChanges::changed, this,
             &DeployPage::finishEarlyClick, Qt::QueuedConnection);
@@ -153,7 +153,7 @@ void DeployPage::connectSession()
     // A change of the plan on this page, such as a new driver, can outdate the test results.
     const auto renewTests = [this] {
         if (isVisible() && m_phase == DeployPhase::Ready)
-            ConnectionTests::of(session()).startMissing();
+            session().connectionTests().startMissing();
     };
     connect(&session(), &PlanSession::planChanged, this, renewTests, Qt::QueuedConnection);
     connect(&session(), &PlanSession::secretsChanged, this, &DeployPage::returnToReview);
@@ -166,10 +166,10 @@ void DeployPage::connectSession()
     // This connection is queued, because the session does not have the new plan yet.
     connect(&session(), &PlanSession::planReplaced, this, &DeployPage::beginReview,
             Qt::QueuedConnection);
-    connect(&DeploymentState::of(session()), &DeploymentState::nodesChanged, this,
+    connect(&session().deploymentState(), &DeploymentState::nodesChanged, this,
             &DeployPage::returnToReview);
     connect(&PlannedChanges::of(session()), &PlannedChanges::changed, this, &DeployPage::refresh);
-    connect(&ClusterKeys::of(session()), &ClusterKeys::changed, this, &DeployPage::refresh);
+    connect(&session().clusterKeys(), &ClusterKeys::changed, this, &DeployPage::refresh);
 }
 
 StepStatus DeployPage::status() const
@@ -221,7 +221,7 @@ QString DeployPage::reasonNotReady() const
         return {};
     if (hasPlanErrors())
         return tr("Fix this first: %1").arg(session().issues().first().message);
-    if (const QString reason = ClusterKeys::of(session()).reasonNotReady(); !reason.isEmpty())
+    if (const QString reason = session().clusterKeys().reasonNotReady(); !reason.isEmpty())
         return reason;
     if (isComparing() && isTyping())
         return {}; // validatePage() waits for the comparison.
@@ -274,7 +274,7 @@ void DeployPage::testConnections()
     if (m_phase != DeployPhase::Ready)
         return;
     m_reviewView->setDiffShown(false);
-    ConnectionTests::of(session()).start();
+    session().connectionTests().start();
     checkAgain();
 }
 
@@ -298,7 +298,7 @@ QString DeployPage::nextButtonText() const
         return m_target->nextButtonText(continuesAnyway());
     if (opensFolder())
         return tr("&Open folder");
-    return DeploymentState::of(session()).isKnownAsDeployed() ? tr("Show &cluster") : QString();
+    return session().deploymentState().isKnownAsDeployed() ? tr("Show &cluster") : QString();
 }
 
 bool DeployPage::continuesAnyway() const
@@ -320,7 +320,7 @@ std::optional<CheckAction> DeployPage::secondaryAction()
                            }};
     if (hasEnded())
         return m_result.secondaryAction;
-    if (!DeploymentState::of(session()).isKnownAsDeployed() || isDeployed())
+    if (!session().deploymentState().isKnownAsDeployed() || isDeployed())
         return std::nullopt;
     return CheckAction{tr("Cancel"), u"cancelReviewButton"_s,
                        [this] { emit stepRequested(u"cluster"_s); }};
@@ -366,7 +366,7 @@ bool DeployPage::validatePage()
 /// is dropped if those have found a change or a loss that the page did not show.
 void DeployPage::finishEarlyClick()
 {
-    const ConnectionTestCounts tests = ConnectionTests::of(session()).counts();
+    const ConnectionTestCounts tests = session().connectionTests().counts();
     if (!m_summaryAtEarlyClick || tests.runningCount > 0 || isComparing())
         return;
     const bool isAsShown = std::exchange(m_summaryAtEarlyClick, {}) == m_reviewView->summaryText();
@@ -424,14 +424,14 @@ DeployTarget *DeployPage::defaultDeployMethod() const
     }
     const bool hasSsh =
         !QStandardPaths::findExecutable(u"ssh"_s).isEmpty() && checkSshDeploymentSupport(plan());
-    if (hasSsh && DeploymentState::of(session()).isKnownAsDeployed())
+    if (hasSsh && session().deploymentState().isKnownAsDeployed())
         return m_sshMethod;
     if (std::ranges::any_of(plan().nodes, isCopyOfConfiguration, &NodePlan::localFolder))
         return m_bundlesMethod;
     const bool hasAnyLocalFolder = std::ranges::any_of(plan().nodes, [](const NodePlan &node) {
         return !node.wasImportedFromElsewhere() && QFileInfo(node.folderOnThisComputer()).isDir();
     });
-    if (SandboxRun::of(session()).state() == SandboxRun::State::Open ||
+    if (session().sandbox().state() == SandboxRun::State::Open ||
         (hasAnyLocalFolder && plan().source.isEmpty()) ||
         !std::ranges::all_of(plan().nodes, &QString::isEmpty, &NodePlan::localFolder))
         return m_localFoldersMethod;
@@ -475,7 +475,7 @@ void DeployPage::beginReview()
     returnToReview();
     if (m_target == m_localFoldersMethod && m_localFoldersMethod->hasNoFolder())
         m_reviewView->scrollToTable();
-    ConnectionTests::of(session()).repeat();
+    session().connectionTests().repeat();
 }
 
 /// Discards the question or the result of the last run, which no longer matches the plan or the
@@ -500,7 +500,7 @@ void DeployPage::checkAgain()
     emit folderScanRequested();
     m_target->checkAgain();
     returnToReview();
-    ConnectionTests::of(session()).repeat();
+    session().connectionTests().repeat();
 }
 
 void DeployPage::refresh()
@@ -568,7 +568,7 @@ QString DeployPage::reviewTitle() const
     if (m_target == m_sshMethod && m_reviewView->describesChange()) {
         const auto count =
             int(review != nullptr ? review->settings.size()
-                                  : DeploymentState::of(session()).pendingSettings().size());
+                                  : session().deploymentState().pendingSettings().size());
         return (count == 0 ? tr("Deploy the changes to %1?")
                            : tr("Deploy %n changes to %1?", nullptr, count))
             .arg(session().name());
@@ -610,8 +610,8 @@ void DeployPage::confirmFailedTestsAndDeploy()
 /// password of which the user has no copy.
 void DeployPage::savePasswordsAndDeploy()
 {
-    GeneratedPasswords::of(session()).saveAsync([page = QPointer(this), target = m_target,
-                                                 confirmedPlan = plan()](const Result<> &saved) {
+    session().generatedPasswords().saveAsync([page = QPointer(this), target = m_target,
+                                              confirmedPlan = plan()](const Result<> &saved) {
         // The keyring may have kept the user waiting, who has meanwhile chosen something else.
         if (page.isNull() || !page->isVisible() || page->blocksNavigation() ||
             page->m_target != target || page->plan() != confirmedPlan)

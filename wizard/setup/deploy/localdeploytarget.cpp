@@ -324,7 +324,7 @@ void LocalDeployTarget::start()
     m_run->start({.isLocal = true,
                   .writesInPortions = true,
                   .skippedNodes = nodesIn(FolderState::NotChosen),
-                  .readiness = ConnectionTests::of(session()).readiness(session().packs())},
+                  .readiness = session().connectionTests().readiness(session().packs())},
                  review());
 }
 

@@ -88,7 +88,7 @@ ReadinessPanel::ReadinessPanel(PlanSession &session, PlanPage &page, QPushButton
     : CheckPanel(tr("Test results"), u"readiness"_s, testButton),
       m_session(session),
       m_page(page),
-      m_tests(ConnectionTests::of(session)),
+      m_tests(session.connectionTests()),
       m_testButton(testButton),
       m_jars(new MissingJars(page, session)),
       m_risks(new DeployRisks(*list())),

@@ -71,7 +71,7 @@ void ResultView::showWhatToKeep()
     if (hasPassword)
         sentences.append(
             tr("Administrator password: %1")
-                .arg(GeneratedPasswords::of(m_session).storageLocationMessage(kAdminPasswordName)));
+                .arg(m_session.generatedPasswords().storageLocationMessage(kAdminPasswordName)));
     if (const QFileInfo keystore(m_session.resolvePath(plan.security.keystore));
         hasKeystoreFile(plan) && keystore.exists())
         sentences.append(tr("The cluster's key is in %1. Back up that folder.")

@@ -25,8 +25,7 @@ QString probeNameOfService(const ReadinessRow &service)
 
 QList<ProbeReport> reportsOfService(PlanSession &session, const ReadinessRow &service)
 {
-    QList<ProbeReport> reports =
-        ConnectionTests::of(session).reports({probeNameOfService(service)});
+    QList<ProbeReport> reports = session.connectionTests().reports({probeNameOfService(service)});
     const QStringList addresses = service.address.split(u", "_s, Qt::SkipEmptyParts);
     reports.removeIf([&addresses](const ProbeReport &report) {
         return !addresses.isEmpty() && !addresses.contains(report.target);
@@ -134,7 +133,7 @@ QList<CheckRow> rowsForService(PlanSession &session, PlanPage &page, const Readi
     const QString probeName = probeNameOfService(service);
     const QString id = kServiceRowIdPrefix + probeName + service.address;
     const QString name = serviceName(session.plan(), readiness, service);
-    if (ConnectionTests::of(session).counts({probeName}).runningCount > 0)
+    if (session.connectionTests().counts({probeName}).runningCount > 0)
         return {{id, CheckRow::State::Running, Text::tr("Testing %1...").arg(name)}};
 
     const bool lacksDatabases = service.observation == ReadinessRow::Observation::DatabasesMissing;

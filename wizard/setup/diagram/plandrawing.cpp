@@ -25,7 +25,7 @@ namespace das {
 PlanDrawing::PlanDrawing(PlanSession &session, PlanPage &page)
     : m_session(session),
       m_page(page),
-      m_connectionTests(ConnectionTests::of(session)),
+      m_connectionTests(session.connectionTests()),
       m_exportButton(newLinkButton(tr("E&xport drawing..."), u"topologyExportButton"_s)),
       m_view(new DiagramView)
 {

@@ -71,8 +71,7 @@ QList<JarDownloadInfo> MissingJars::jarsMissingFrom(const PackInspectionResults 
 int MissingJars::countForServicePage() const
 {
     const PackInspectionResults &packs = m_session.packs();
-    if (DeploymentState::of(m_session).isKnownAsDeployed() ||
-        (!packs.source && packs.homes.isEmpty()))
+    if (m_session.deploymentState().isKnownAsDeployed() || (!packs.source && packs.homes.isEmpty()))
         return 0;
     return int(manualDownloadNames(jarsMissingFrom(packs)).size());
 }

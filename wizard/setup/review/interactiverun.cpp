@@ -114,7 +114,7 @@ Result<QString> InteractiveRun::generateAdminPassword() const
     const auto saved = m_task.ask<std::optional<Result<>>>(
         [&session = m_tasks.session(), password](const auto &answer) {
             session.setSecret(kAdminPasswordName, password);
-            GeneratedPasswords::of(session).saveAsync(answer);
+            session.generatedPasswords().saveAsync(answer);
         });
     return saved.value_or(fail(Text::tr("Nothing was changed"))).map([&password] {
         return password;

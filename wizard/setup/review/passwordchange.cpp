@@ -63,7 +63,7 @@ PasswordChange::PasswordChange(PlanSession &session, QWidget *coveredWidget)
     connect(this, &Popover::closed, this, &PasswordChange::cancelTest);
     connect(cancelButton, &QPushButton::clicked, this, &Popover::closeAndReturnFocus);
     connect(m_testButton, &QPushButton::clicked, this, &PasswordChange::accept);
-    connect(&ConnectionTests::of(session), &ConnectionTests::changed, this,
+    connect(&session.connectionTests(), &ConnectionTests::changed, this,
             &PasswordChange::showTestResult);
 }
 
@@ -87,7 +87,7 @@ void PasswordChange::accept()
 {
     if (!m_testButton->isEnabled())
         return;
-    ConnectionTests &tests = ConnectionTests::of(m_session);
+    ConnectionTests &tests = m_session.connectionTests();
     if (const QStringList missing = tests.missingPasswordNames(connectionTestNames());
         !missing.isEmpty())
         return showTestStatus(tr("Enter the %1 password too. The test needs it.")
@@ -119,7 +119,7 @@ void PasswordChange::cancelTest()
 
 void PasswordChange::showTestResult()
 {
-    const ConnectionTests &tests = ConnectionTests::of(m_session);
+    const ConnectionTests &tests = m_session.connectionTests();
     if (!m_isTesting || tests.counts(connectionTestNames()).runningCount > 0)
         return;
     m_isTesting = false;

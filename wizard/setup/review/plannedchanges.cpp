@@ -79,7 +79,7 @@ void PlannedChanges::request()
 {
     // Create the cluster's key pair if it is still missing. The call is queued, because it may edit
     // the plan, which must not happen in the middle of an undo or redo.
-    QMetaObject::invokeMethod(&ClusterKeys::of(m_session), &ClusterKeys::createKeyPairIfMissing,
+    QMetaObject::invokeMethod(&m_session.clusterKeys(), &ClusterKeys::createKeyPairIfMissing,
                               Qt::QueuedConnection);
     if (m_state != State::Outdated)
         return;

@@ -110,7 +110,7 @@ void ReviewView::reset()
 /// Returns what follows from the plan alone, and from the plan that the nodes were seen to have.
 Review ReviewView::reviewWithoutFiles() const
 {
-    const DeploymentState &state = DeploymentState::of(m_session);
+    const DeploymentState &state = m_session.deploymentState();
     const bool isPurgingNew = !state.isKnownAsDeployed() ||
                               std::ranges::count(state.pendingSettings(), u"eventStore/keepDays"_s,
                                                  &SettingChange::key) > 0;

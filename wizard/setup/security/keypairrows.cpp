@@ -19,7 +19,7 @@ KeyPairRows::KeyPairRows(Form &form, const PlanPage &page)
     : QObject(&form),
       m_form(form),
       m_session(form.session()),
-      m_clusterKeys(ClusterKeys::of(form.session())),
+      m_clusterKeys(form.session().clusterKeys()),
       m_useClusterKeyPairCheckBox(new QCheckBox(tr("Give the cluster its own ke&y pair"))),
       m_useClusterKeyPairRow(form.addRow())
 {

@@ -42,7 +42,7 @@ FormRow *SecurityForm::addPasswordRow(const QString &label, const QString &name,
     if (name == kAdminPasswordName)
         connect(field, &PasswordField::passwordEdited, this, [this, field] {
             const bool mayBeDeployed =
-                !session().isNew() || DeploymentState::of(session()).isKnownAsDeployed();
+                !session().isNew() || session().deploymentState().isKnownAsDeployed();
             session().setPasswordIsNew(kAdminPasswordName,
                                        mayBeDeployed && !field->text().isEmpty());
         });
@@ -50,7 +50,7 @@ FormRow *SecurityForm::addPasswordRow(const QString &label, const QString &name,
     setHelp(*copyButton, tr("Copies the password to the clipboard."));
     connect(copyButton, &QPushButton::clicked, this,
             [field] { copyPasswordToClipboard(field->text()); });
-    GeneratedPasswords &passwords = GeneratedPasswords::of(session());
+    GeneratedPasswords &passwords = session().generatedPasswords();
     const auto updateCopyButtonAndExplanation = [this, row, copyButton, name, &passwords] {
         copyButton->setEnabled(session().secrets().contains(name));
         row->setExplanation(passwords.storageLocationMessage(name));
