@@ -4,6 +4,7 @@ add_library(das_cli STATIC
     cli/frame/cli.cpp
     cli/frame/commandcontext.cpp
     cli/frame/commonoptions.cpp
+    cli/frame/commandlineremedies.cpp
     cli/frame/help.cpp
     cli/frame/interruption.cpp
     cli/frame/terminal.cpp

@@ -26,7 +26,7 @@ add_library(das_wizard STATIC
     frame/session/sandboxrun.cpp
     frame/session/sessioninput.cpp
     frame/session/startplan.cpp
-    frame/session/windowremedy.cpp
+    frame/session/windowremedies.cpp
     frame/steps/stepmodel.cpp
     frame/steps/stepnames.cpp
     frame/steps/stepstatus.cpp

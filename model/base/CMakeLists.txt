@@ -1,11 +1,11 @@
 das_add_model_library(support
     fileio.cpp
     folderpaths.cpp
-    frontend.cpp
     languages.cpp
     oneline.cpp
     posixfile.cpp
     process.cpp
+    remedy.cpp
     result.cpp
     sha256.cpp
     shellquote.cpp

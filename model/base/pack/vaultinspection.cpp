@@ -1,7 +1,6 @@
 #include "base/pack/vaultinspection.h"
 
 #include "base/document/propertiesedit.h"
-#include "base/support/frontend.h"
 #include "base/support/text.h"
 
 #include <algorithm>
@@ -34,15 +33,6 @@ bool hasSecureVault(const ProductProfile &profile, PackFiles &files)
         }
     }
     return isVaultEncrypted(profile, files);
-}
-
-QString secureVaultSetupAdvice()
-{
-    return remedyText(
-        Text::tr("DAS Setup does not turn Secure Vault on. Deploy without cluster/secureVault, "
-                 "run WSO2's ciphertool.sh on each node, and then import the cluster"),
-        Text::tr("DAS Setup does not turn Secure Vault on. Deploy without it, run WSO2's "
-                 "ciphertool.sh on each node, and then import the cluster"));
 }
 
 } // namespace das

@@ -17,7 +17,4 @@ bool isVaultEncrypted(const ProductProfile &profile, PackFiles &files);
 /// Returns true if the vault is encrypted, or if a datasource takes its password from a vault.
 bool hasSecureVault(const ProductProfile &profile, PackFiles &files);
 
-/// Returns the translated sentences that say how a cluster gets a vault.
-QString secureVaultSetupAdvice();
-
 } // namespace das

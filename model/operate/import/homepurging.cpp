@@ -1,6 +1,7 @@
 #include "operate/import/importedhome.h"
 
 #include "base/profile/purging.h"
+#include "base/support/remedy.h"
 #include "base/support/text.h"
 
 #include <algorithm>
@@ -32,19 +33,14 @@ void checkPurgedTables(ImportState &state, const ImportedInstallation &home)
                         Text::tr("Purging is on at %1, but names no table").arg(home.id),
                         Text::tr("The server reads only the tables in purge-include-tables, so it "
                                  "deletes nothing."),
-                        Text::tr("List the tables in purge-include-tables, or set "
-                                 "eventStore.keepDays in the plan"),
-                        Severity::Warning});
+                        remedyText(Remedy::ListPurgedTables), Severity::Warning});
     else if (tables == kPurgeAllTablesPatterns &&
              plannedPurgedTables(state.profile) != kPurgeAllTablesPatterns)
-        state.addIssue(
-            home, place,
-            {u"import.purging.all-tables"_s,
-             Text::tr("%1 purges all tables, including the summaries").arg(home.id),
-             Text::tr("The dashboards lose their history together with the raw events."),
-             Text::tr("Set eventStore.keepDays in the plan, which purges only the tables "
-                      "of raw events"),
-             Severity::Warning});
+        state.addIssue(home, place,
+                       {u"import.purging.all-tables"_s,
+                        Text::tr("%1 purges all tables, including the summaries").arg(home.id),
+                        Text::tr("The dashboards lose their history together with the raw events."),
+                        remedyText(Remedy::PurgeOnlyRawEvents), Severity::Warning});
 }
 
 } // namespace

@@ -4,7 +4,7 @@
 #include "base/pack/partialhome.h"
 #include "base/plan/storedplan.h"
 #include "base/profile/profilecatalog.h"
-#include "base/support/frontend.h"
+#include "base/support/remedy.h"
 #include "base/support/text.h"
 #include "operate/import/importedhome.h"
 #include "setup/rules/validate.h"
@@ -149,10 +149,7 @@ Result<std::unique_ptr<PackSource>> openHome(const QString &path, const QString 
     if (pack)
         return pack;
     if (product.isEmpty())
-        pack.error().message +=
-            u". "_s + remedyText(Text::tr("To import only some configuration files, name "
-                                          "the product: das-setup import --product ID"),
-                                 Text::tr("Choose the whole installation folder"));
+        pack.error().message += u". "_s + remedyText(Remedy::ImportWholeFolder);
     else if (const ProductProfile *profile = profileById(product))
         if (std::unique_ptr<PackSource> part = PartialHome::open(path, *profile))
             return part;

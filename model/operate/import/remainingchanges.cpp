@@ -1,6 +1,7 @@
 #include "operate/import/importedhome.h"
 
 #include "base/document/secretvalues.h"
+#include "base/support/remedy.h"
 #include "base/support/text.h"
 #include "setup/change/changecalculator.h"
 
@@ -48,7 +49,7 @@ void reportFileChange(ImportState &state, const ImportedInstallation &home, cons
         {u"import.change"_s,
          Text::tr("%1: a deployment would change %2").arg(home.id, file.path.section(u'/', -1)),
          reasons.isEmpty() ? QString() : reasons.join(u". "_s) + u'.',
-         Text::tr("Review the change with `das-setup diff`"), Severity::Hint});
+         remedyText(Remedy::ReviewChange), Severity::Hint});
 }
 
 } // namespace

@@ -3,6 +3,7 @@
 #include "base/plan/planvalues.h"
 #include "base/plan/sshvalues.h"
 #include "base/plan/storedplan.h"
+#include "base/support/remedy.h"
 #include "base/support/text.h"
 #include "setup/change/computechanges.h"
 #include "setup/change/nodeagreement.h"
@@ -75,7 +76,7 @@ Issue jumpHostIssue(const QString &jumpHost)
             .where = u"ssh/jumpHost"_s,
             .message = Text::tr("The cluster was deployed through the jump host %1").arg(jumpHost),
             .detail = Text::tr("It is not in the plan, because only the nodes have named it."),
-            .fix = {Text::tr("If you trust that host, enter it as ssh/jumpHost"),
+            .fix = {remedyText(Remedy::UseJumpHost),
                     [jumpHost](ClusterPlan &plan) { plan.ssh.jumpHost = jumpHost; }}};
 }
 
@@ -101,7 +102,7 @@ void removeUntrustedSignIn(ImportState &state, const Homes &witnesses, SshPlan &
              .message = Text::tr("According to %1, the cluster was deployed as the SSH user %2")
                             .arg(witnesses.first()->id, ssh.user),
              .detail = Text::tr("It is not in the plan, because no other node confirms it."),
-             .fix = {Text::tr("If that is your user, enter it as ssh/user"),
+             .fix = {remedyText(Remedy::UseSshUser),
                      [user = ssh.user](ClusterPlan &plan) { plan.ssh.user = user; }}});
     if (!needsSsh || !isUserConfirmed)
         ssh.user.clear();
@@ -163,8 +164,7 @@ void reportUnconfirmedPlan(ImportState &state, const Homes &witnesses)
              .message =
                  Text::tr("These nodes could not confirm the plan: %1").arg(names.join(u", "_s)),
              .detail = detail,
-             .fix = {
-                 Text::tr("Check their addresses, and run `das-setup diff` when they respond")}});
+             .fix = {remedyText(Remedy::CheckAddresses)}});
 }
 
 /// Gives the imported connections the pool settings that all nodes have stored. The import does not
@@ -218,7 +218,7 @@ Issue contradictedPlanIssue(const QString &message)
             .where = u"nodes"_s,
             .message = message,
             .detail = Text::tr("The imported plan has the values of the files."),
-            .fix = {Text::tr("Review the differences with `das-setup diff`")}};
+            .fix = {remedyText(Remedy::ReviewDifferences)}};
 }
 
 } // namespace

@@ -55,6 +55,26 @@ Recovery readRecovery(StrictXmlReader &xml, const QDomElement &element)
     return recoveryByName.value(name);
 }
 
+std::optional<Remedy> readAction(StrictXmlReader &xml, const QDomElement &element)
+{
+    static const QHash<QString, std::optional<Remedy>> remedyByName{
+        {QString(), std::nullopt},
+        {u"compare"_s, Remedy::CompareWithPlan},
+        {u"deploy"_s, Remedy::DeployAgain},
+        {u"test-database"_s, Remedy::TestDatabase},
+        {u"test-database-and-restart"_s, Remedy::TestDatabaseAndRestart},
+        {u"test-event-store"_s, Remedy::TestEventStore},
+        {u"test-synchronizer"_s, Remedy::TestSynchronizer},
+        {u"create-database"_s, Remedy::CreateDatabase},
+        {u"recreate-database"_s, Remedy::RecreateDatabase},
+        {u"check-network"_s, Remedy::CheckNetwork},
+        {u"reindex"_s, Remedy::IndexAgain}};
+    const QString name = element.attribute(u"action"_s);
+    if (!remedyByName.contains(name))
+        xml.recordError(element, u"there is no action \"%1\""_s.arg(name));
+    return remedyByName.value(name);
+}
+
 KnownError readKnownError(StrictXmlReader &xml, const QDomElement &element)
 {
     if (element.tagName() != "error"_L1)
@@ -64,7 +84,7 @@ KnownError readKnownError(StrictXmlReader &xml, const QDomElement &element)
         {u"id"_s, element.hasAttribute(u"packages"_s) ? u"packages"_s : u"signs"_s, u"means"_s},
         {u"signs"_s, u"cure"_s, u"severity"_s, u"kind"_s, u"logger"_s, u"also"_s,
          u"subject-after"_s, u"until-started"_s, u"until"_s, u"consequence"_s, u"aborts-start"_s,
-         u"lost"_s});
+         u"lost"_s, u"action"_s});
     xml.checkElementIsEmpty(element);
     const auto readList = [&element](const QString &attribute) {
         return element.attribute(attribute).split(u'|', Qt::SkipEmptyParts);
@@ -80,6 +100,7 @@ KnownError readKnownError(StrictXmlReader &xml, const QDomElement &element)
             .textsBeforeArtifactName = readList(u"subject-after"_s),
             .explanation = element.attribute(u"means"_s).toUtf8(),
             .fix = element.attribute(u"cure"_s).toUtf8(),
+            .remedy = readAction(xml, element),
             .appliesOnlyDuringStart = xml.readBoolAttribute(element, u"until-started"_s),
             .isConsequence = xml.readBoolAttribute(element, u"consequence"_s),
             .abortsStart = xml.readBoolAttribute(element, u"aborts-start"_s),
@@ -178,7 +199,8 @@ QString KnownError::translatedExplanation() const
 
 QString KnownError::translatedFix() const
 {
-    return fix.isEmpty() ? QString() : Text::tr(fix.constData());
+    const QString cure = fix.isEmpty() ? QString() : Text::tr(fix.constData());
+    return remedy ? remedyText(*remedy, cure) : cure;
 }
 
 Result<QList<KnownError>> readKnownErrors(const QByteArray &bytes, const QString &file)

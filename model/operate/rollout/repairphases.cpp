@@ -3,7 +3,7 @@
 
 #include "setup/run/phases.h"
 
-#include "base/support/frontend.h"
+#include "base/support/remedy.h"
 #include "base/support/text.h"
 #include "operate/rollout/schedulebuilder.h"
 #include "operate/status/indexgap.h"
@@ -139,12 +139,9 @@ void repairGaps(DeploymentRun &run, QList<TimeSpan> gaps)
         run.result.indexReport = *report;
         return;
     }
-    run.result.indexReport =
-        Text::tr("Searches can miss the events %1. %2.")
-            .arg(describePeriods(gaps), report.error().cause) +
-        u' ' +
-        remedyText(Text::tr("To index them later, run: das-setup reindex"),
-                   Text::tr("To index them later, click Index again on the Cluster page."));
+    run.result.indexReport = Text::tr("Searches can miss the events %1. %2.")
+                                 .arg(describePeriods(gaps), report.error().cause) +
+                             u' ' + remedyText(Remedy::IndexLater);
 }
 
 bool mayRestartSparkLeader(const DeploymentRun &run)

@@ -1,5 +1,5 @@
 #include "base/profile/startline.h"
-#include "base/support/frontend.h"
+#include "base/support/remedy.h"
 #include "base/support/text.h"
 #include "operate/rollout/schedulebuilder.h"
 
@@ -121,15 +121,7 @@ Result<Schedule> scheduleRestart(const ClusterPlan &plan, const ClusterState &st
         }
         if (const QString partner = stoppedPartnerOf(*plan.node(node), plan, builder);
             !partner.isEmpty())
-            return fail(
-                remedyText(
-                    Text::tr("%1 was not restarted, because %2 has to take over in the "
-                             "meantime and is not known to be running. Start that node first, "
-                             "or use `das-setup stop` and `das-setup start`"),
-                    Text::tr("%1 was not restarted, because %2 has to take over in the meantime "
-                             "and is not known to be running. Start that node first, or stop and "
-                             "start all servers"))
-                    .arg(node, partner));
+            return fail(remedyText(Remedy::StartPartner, node, partner));
         builder.restart(node, Text::tr("restarts"), {.keepsFiles = true});
     }
     Schedule result = builder.takeSchedule(isResumed);

@@ -1,5 +1,6 @@
 #include "operate/status/causes.h"
 
+#include "base/support/remedy.h"
 #include "base/support/text.h"
 
 #include <algorithm>
@@ -136,15 +137,13 @@ void mergeSignsOfSplitBrain(QList<ClusterIssue> &issues, const ClusterDiagnosis 
         parts.append(members.join(u", "_s));
     }
     parts.removeDuplicates();
-    ClusterIssue split(
-        {.id = u"cluster.split"_s,
-         .message = Text::tr("Split brain: the nodes form separate clusters (%1)")
-                        .arg(parts.join(u" | "_s)),
-         .detail = firstSign->messageWithNode(),
-         .fix = {Text::tr("Open the cluster port in both directions, and compare the members with "
-                          "das-setup diff. If the parts do not merge, restart the smaller one")},
-         .place = firstSign->place},
-        {});
+    ClusterIssue split({.id = u"cluster.split"_s,
+                        .message = Text::tr("Split brain: the nodes form separate clusters (%1)")
+                                       .arg(parts.join(u" | "_s)),
+                        .detail = firstSign->messageWithNode(),
+                        .fix = {remedyText(Remedy::MergeClusterParts)},
+                        .place = firstSign->place},
+                       {});
     split.doubtfulFunctions =
         ClusterFunction::Storing | ClusterFunction::Searching | ClusterFunction::Summaries;
     issues.removeIf(isSign);

@@ -1,6 +1,7 @@
 #include "operate/status/indexgap.h"
 
 #include "base/support/oneline.h"
+#include "base/support/remedy.h"
 #include "base/support/text.h"
 
 #include <algorithm>
@@ -52,7 +53,7 @@ ClusterIssue gapIssue(const QList<TimeSpan> &gaps)
         {.id = u"index.gap"_s,
          .severity = Severity::Warning,
          .message = Text::tr("Searches can miss the events %1").arg(describePeriods(gaps)),
-         .fix = {Text::tr("When all indexers run, index them again: das-setup reindex")}},
+         .fix = {remedyText(Remedy::CloseIndexGaps)}},
         {});
     issue.doubtfulFunctions = ClusterFunction::Searching;
     return issue;

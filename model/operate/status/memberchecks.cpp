@@ -1,5 +1,6 @@
 #include "operate/status/verdictchecks.h"
 
+#include "base/support/remedy.h"
 #include "base/support/text.h"
 
 namespace das {
@@ -27,7 +28,7 @@ void checkClusteringIsOn(const LogCheckInput &input)
 {
     if (input.facts().clusteringDisabledLine.isKnown() && !isStandalone(input.plan))
         input.addIssue(input.facts().clusteringDisabledLine.place, Text::tr("Clustering is off"),
-                       configurationMismatchAdvice());
+                       remedyText(Remedy::CompareFiles));
 }
 
 void checkHazelcastConfiguration(const LogCheckInput &input)
@@ -47,7 +48,7 @@ void checkMembershipScheme(const LogCheckInput &input)
         input.addIssue(
             input.facts().scheme.place,
             Text::tr("The membership scheme is %1 instead of wka").arg(input.facts().scheme.value),
-            configurationMismatchAdvice());
+            remedyText(Remedy::CompareFiles));
 }
 
 void checkClusterDomain(const LogCheckInput &input)
@@ -56,7 +57,7 @@ void checkClusterDomain(const LogCheckInput &input)
         input.addIssue(input.facts().domain.place,
                        Text::tr("The cluster domain is %1 instead of %2")
                            .arg(input.facts().domain.value, input.plan.cluster.domain),
-                       configurationMismatchAdvice());
+                       remedyText(Remedy::CompareFiles));
 }
 
 /// Returns true if the log has the warning that the node's cluster address (localMemberHost in
@@ -73,13 +74,11 @@ void checkHazelcastPortMatchesPlan(const LogCheckInput &input)
     if (input.facts().localMemberAddress.isKnown() && !hasLoopbackClusterAddress(input) &&
         portFromAddress(input.facts().localMemberAddress.value) !=
             QString::number(input.node().port))
-        input.addIssue(
-            input.facts().localMemberAddress.place,
-            Text::tr("Hazelcast uses port %1 instead of %2")
-                .arg(portFromAddress(input.facts().localMemberAddress.value),
-                     QString::number(input.node().port)),
-            Text::tr("Free port %1, compare axis2.xml with das-setup diff, then restart the node")
-                .arg(input.node().port));
+        input.addIssue(input.facts().localMemberAddress.place,
+                       Text::tr("Hazelcast uses port %1 instead of %2")
+                           .arg(portFromAddress(input.facts().localMemberAddress.value),
+                                QString::number(input.node().port)),
+                       remedyText(Remedy::FreeClusterPort, QString::number(input.node().port)));
 }
 
 void checkHazelcastHostMatchesPlan(const LogCheckInput &input)
@@ -91,7 +90,7 @@ void checkHazelcastHostMatchesPlan(const LogCheckInput &input)
         input.addIssue(input.facts().localMemberAddress.place,
                        Text::tr("Hazelcast announces this node at %1 instead of %2")
                            .arg(host, input.node().ip),
-                       configurationMismatchAdvice());
+                       remedyText(Remedy::CompareFiles));
 }
 
 /// Reports a node that dropped out of the cluster unexpectedly: another node logged "Member left"
@@ -162,11 +161,9 @@ void checkMissingMembers(const LogCheckInput &input)
                input.membershipGraph.findMemberLeftLine(input.index, other.index) == nullptr;
     });
     if (!nodes.isEmpty() && !input.anyNodeMatches(logMayOmitMembers))
-        input.addIssue(
-            input.facts().localMemberAddress.place,
-            Text::tr("Not in one cluster with %1").arg(nodes.join(u", "_s)),
-            Text::tr("Compare domain, addresses and members (das-setup diff). Open the cluster "
-                     "port in both directions"));
+        input.addIssue(input.facts().localMemberAddress.place,
+                       Text::tr("Not in one cluster with %1").arg(nodes.join(u", "_s)),
+                       remedyText(Remedy::CompareMembers));
 }
 
 void checkUnplannedMembers(const LogCheckInput &input)
@@ -310,11 +307,6 @@ constexpr LogCheck kMemberChecks[] = {
 std::span<const LogCheck> memberChecks()
 {
     return kMemberChecks;
-}
-
-QString configurationMismatchAdvice()
-{
-    return Text::tr("Compare the node's files with the plan: das-setup diff");
 }
 
 } // namespace das

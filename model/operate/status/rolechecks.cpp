@@ -1,6 +1,7 @@
 #include "operate/status/verdictchecks.h"
 
 #include "base/plan/storedplan.h"
+#include "base/support/remedy.h"
 #include "base/support/text.h"
 #include "setup/rules/ruletools.h"
 
@@ -25,7 +26,7 @@ void checkSparkIsClustered(const LogCheckInput &input)
     if (isAnalyzer(input) && input.facts().sparkLocalModeLine.isKnown() &&
         !input.otherNodeIds(isAnalyzer).isEmpty())
         input.addIssue(input.facts().sparkLocalModeLine.place,
-                       Text::tr("Spark runs only on this node"), configurationMismatchAdvice());
+                       Text::tr("Spark runs only on this node"), remedyText(Remedy::CompareFiles));
 }
 
 void checkSparkStarted(const LogCheckInput &input)
@@ -121,17 +122,16 @@ void checkHaModeIsOn(const LogCheckInput &input)
         input.addIssue(
             input.facts().eventProcessorStandaloneLine.place,
             Text::tr("Event processing is not in HA mode: every result is published twice"),
-            configurationMismatchAdvice());
+            remedyText(Remedy::CompareFiles));
 }
 
 void checkHighAvailabilityStarted(const LogCheckInput &input)
 {
     if (input.logCoversWholeStartup() && !input.facts().haRole.isKnown() &&
         !input.facts().eventProcessorStandaloneLine.isKnown() && isHaWorker(input))
-        input.addIssue(
-            input.facts().started.place, Text::tr("Event processing did not start in HA mode"),
-            Text::tr("Compare event-processor.xml with the plan (das-setup diff), and find errors "
-                     "above this line"));
+        input.addIssue(input.facts().started.place,
+                       Text::tr("Event processing did not start in HA mode"),
+                       remedyText(Remedy::CompareEventProcessor));
 }
 
 void checkSingleActiveReceiver(const LogCheckInput &input)
@@ -263,7 +263,7 @@ void checkRegistryMounted(const LogCheckInput &input)
         !input.facts().mount.isKnown() && !isStandalone(input.plan))
         input.addIssue(input.facts().registryStartedLine.place,
                        Text::tr("The shared registry is not mounted"),
-                       configurationMismatchAdvice());
+                       remedyText(Remedy::CompareFiles));
 }
 
 bool isPlannedSvnCommitNode(const LogCheckInput &input)
@@ -280,7 +280,7 @@ void checkOnlyPlannedNodeCommitsToSvn(const LogCheckInput &input)
                            .arg(input.plan.deploymentSync.kind == DeploymentSyncKind::Svn
                                     ? input.plan.deploymentSync.autoCommitNodeId
                                     : Text::tr("the node that commits")),
-                       Text::tr("Set AutoCommit to false on this node: das-setup deploy --local"));
+                       remedyText(Remedy::TurnOffAutoCommit));
 }
 
 constexpr LogCheck kRoleChecks[] = {

@@ -1,5 +1,6 @@
 #include "operate/status/verdictchecks.h"
 
+#include "base/support/remedy.h"
 #include "base/support/text.h"
 
 namespace das {
@@ -20,18 +21,15 @@ void checkLogExists(const LogCheckInput &input)
 {
     if (!input.nodes[input.index])
         input.addIssue({}, Text::tr("Log missing: %1").arg(input.nodes[input.index].error().text()),
-                       input.process()
-                           ? Text::tr("Restart the server if its log was deleted. Otherwise check "
-                                      "where log4j.properties sends the log")
-                           : Text::tr("Choose its log with --logs %1=FILE").arg(input.node().id));
+                       input.process() ? remedyText(Remedy::RestoreLog)
+                                       : remedyText(Remedy::ChooseLog, input.node().id));
 }
 
 void checkLogHasMessages(const LogCheckInput &input)
 {
     if (input.nodes[input.index] && !input.hasLogEntries() && !input.process())
         input.addIssue({}, Text::tr("The log contains no server messages"),
-                       Text::tr("Start the node, or choose its wso2carbon.log with --logs %1=FILE")
-                           .arg(input.node().id));
+                       remedyText(Remedy::StartOrChooseLog, input.node().id));
 }
 
 void checkLogIncludesStart(const LogCheckInput &input)
@@ -75,7 +73,7 @@ void checkStartNotAborted(const LogCheckInput &input)
     ClusterIssue &issue = input.addIssue(
         failure.place,
         Text::tr("The start has failed, and the server does not try again until it is restarted"),
-        Text::tr("Restart it: das-setup start"));
+        remedyText(Remedy::RestartServer));
     issue.detail =
         Text::tr("\"%1\", logged at %2").arg(failure.value, failure.time.left(kLogTimeLength));
 }

@@ -2,7 +2,7 @@
 
 #include "base/plan/sparklinks.h"
 #include "base/plan/timezones.h"
-#include "base/support/frontend.h"
+#include "base/support/remedy.h"
 #include "base/support/text.h"
 
 #include <algorithm>
@@ -17,9 +17,7 @@ QString timeZoneRemedy(const ClusterPlan &plan)
         return Text::tr("Deploy the plan. If the nodes have it already, remove any other "
                         "-Duser.timezone from the servers' environment and start command. Then "
                         "stop all servers, and start them again");
-    return remedyText(
-        Text::tr("Set cluster/timeZone in the plan, or give all hosts one time zone"),
-        Text::tr("Enter a time zone on the Nodes page, or give all hosts one time zone"));
+    return remedyText(Remedy::SetTimeZone);
 }
 
 } // namespace

@@ -98,7 +98,4 @@ qsizetype findSparkLeader(const LogCheckInput &input);
 /// must not be empty. The issue's ID is left empty.
 Issue tooFewTaskExecutorsIssue(const LogFacts &facts);
 
-/// Returns the advice to show when a node's configuration may differ from the plan.
-QString configurationMismatchAdvice();
-
 } // namespace das

@@ -3,7 +3,7 @@
 #include "base/pack/packfiles.h"
 #include "base/pack/packproduct.h"
 #include "base/pack/partialhome.h"
-#include "base/support/frontend.h"
+#include "base/support/remedy.h"
 #include "base/support/text.h"
 #include "setup/change/previoushome.h"
 
@@ -109,22 +109,8 @@ Error missingFilesError(const NodePlan &node)
     const QString &folder = node.currentConfigurationPath();
     if (isCopyOfConfiguration(folder) ||
         (node.wasImportedFromElsewhere() && QFileInfo(folder).isDir()))
-        return {remedyText(Text::tr("This is only a copy of the configuration of %1. Create "
-                                    "bundles, deploy over SSH, or enter its installation folder "
-                                    "as its \"localFolder\""),
-                           Text::tr("This is only a copy of the configuration of %1. Create "
-                                    "bundles, or deploy over SSH"))
-                    .arg(node.id),
-                folder};
-    return {
-        remedyText(Text::tr("The files of the imported node %1 are not on this computer. Use "
-                            "SSH, or enter an unpacked copy of its configuration as its "
-                            "\"localFolder\""),
-                   Text::tr("The files of the imported node %1 are not on this computer. Deploy "
-                            "over SSH, or choose an unpacked copy of its configuration under "
-                            "\"Into DAS_HOME folders\""))
-            .arg(node.id),
-        folder};
+        return {remedyText(Remedy::ReplaceCopyOfFiles, node.id), folder};
+    return {remedyText(Remedy::ProvideImportedFiles, node.id), folder};
 }
 
 Result<NodeFiles> openBaseline(const Baseline &baseline, const ProductProfile &profile)

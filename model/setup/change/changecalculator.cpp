@@ -3,6 +3,7 @@
 #include "base/pack/drivers.h"
 #include "base/pack/vaultinspection.h"
 #include "base/plan/storedplan.h"
+#include "base/support/remedy.h"
 #include "base/support/text.h"
 #include "setup/change/driverchanges.h"
 #include "setup/change/guardedsettings.h"
@@ -39,7 +40,7 @@ Result<> checkPlannedVaultExists(const DeploymentInput &input, const NodeFiles &
         return {};
     return failAtPlanSetting(
         u"cluster/secureVault"_s,
-        {Text::tr("%1 has no Secure Vault").arg(name) + u". "_s + secureVaultSetupAdvice()});
+        {Text::tr("%1 has no Secure Vault").arg(name) + u". "_s + remedyText(Remedy::SetUpVault)});
 }
 
 /// Returns the changes that `calculator` computes for `node` with the passwords that it needs.

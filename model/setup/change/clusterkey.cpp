@@ -3,7 +3,7 @@
 #include "base/pack/packfiles.h"
 #include "base/pack/vaultinspection.h"
 #include "base/support/fileio.h"
-#include "base/support/frontend.h"
+#include "base/support/remedy.h"
 #include "base/support/text.h"
 
 #include <algorithm>
@@ -114,16 +114,7 @@ Result<ClusterKey> readClusterKey(const ClusterPlan &plan, const Secrets &secret
 {
     const QString &path = plan.security.keystore;
     if (!QFileInfo::exists(path))
-        return failAtPlanSetting(
-            kKeystoreSettingPath,
-            {remedyText(
-                 Text::tr("The cluster's keystore is needed, but is not on this computer. Ask "
-                          "whoever has created it for the file and its password, and copy it to "
-                          "%1. With access over SSH, `das-setup keys --from-nodes` fetches both"),
-                 Text::tr(
-                     "The cluster's keystore is needed, but is not on this computer. Ask whoever "
-                     "has created it for the file and its password, and copy it to %1"))
-                 .arg(path)});
+        return failAtPlanSetting(kKeystoreSettingPath, {remedyText(Remedy::AskForKeystore, path)});
     const Result<QByteArray> bytes = readRegularFile(path);
     if (!bytes)
         return failAtPlanSetting(kKeystoreSettingPath, bytes.error());
@@ -207,15 +198,9 @@ Result<> addKeystoreFiles(const ProductProfile &profile, const PackSource &pack,
         return tl::unexpected(installed.error());
     const bool isInstalled = isKeystoreInstalled(profile, pack, key.bytes);
     if (!isInstalled && !secrets.contains(kKeystorePasswordName))
-        changes.refusalReason =
-            remedyText(Text::tr("%1 is missing; use --secrets FILE").arg(kKeystorePasswordName),
-                       Text::tr("Enter the keystore password on the Security page"));
+        changes.refusalReason = remedyText(Remedy::EnterKeystorePassword, kKeystorePasswordName);
     else if (!isInstalled && !key.inspection.certificate)
-        changes.refusalReason =
-            remedyText(Text::tr("A keystore in the PKCS12 format cannot be read without "
-                                "its password; convert it with `das-setup keys`"),
-                       Text::tr("A keystore in the PKCS12 format cannot be read without its "
-                                "password; convert it on the Security page"));
+        changes.refusalReason = remedyText(Remedy::ConvertUnreadableKeystore);
     if (!key.inspection.certificate)
         return {};
     changes.certificatePem = key.inspection.certificate->toPem();

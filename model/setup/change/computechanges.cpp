@@ -7,7 +7,7 @@
 #include "base/plan/databases.h"
 #include "base/profile/startline.h"
 #include "base/support/fileio.h"
-#include "base/support/frontend.h"
+#include "base/support/remedy.h"
 #include "base/support/text.h"
 #include "setup/change/adminpassword.h"
 #include "setup/change/leftbehind.h"
@@ -170,11 +170,7 @@ Result<> checkDatabasePasswords(const TemplateVariables &templateVariables,
     const QString user = templateVariables.texts.value(key + u".user"_s);
     return failAtPlanSetting(
         planKeyForPassword(databasePasswordName(key)),
-        {remedyText(
-            Text::tr("%1 is missing (the password of %2). Enter it on the Databases page, or "
-                     "use --secrets FILE")
-                .arg(databasePasswordName(key), user),
-            Text::tr("Enter the password of %1 on the Databases page").arg(user))});
+        {remedyText(Remedy::EnterDatabasePassword, databasePasswordName(key), user)});
 }
 
 /// Fails if two databases share one datasource on the node, but have different URLs, users or

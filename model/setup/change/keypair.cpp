@@ -2,7 +2,7 @@
 
 #include "base/pack/keytool.h"
 #include "base/support/fileio.h"
-#include "base/support/frontend.h"
+#include "base/support/remedy.h"
 #include "base/support/shellquote.h"
 #include "base/support/text.h"
 #include "setup/change/clusterkey.h"
@@ -177,16 +177,11 @@ Result<KeyPair> saveKeystoreOfNodes(const ClusterPlan &plan, const QString &plan
 QString certificateRenewalAdvice(const ServerCertificate &certificate)
 {
     if (certificate.isWso2Default)
-        return remedyText(Text::tr("Run `das-setup keys` to create a key pair for this cluster"),
-                          Text::tr("Give the cluster its own key pair on the Security page"));
+        return remedyText(Remedy::CreateKeyPair);
     // Always advise renewing the certificate with the existing private key. With a new key, Secure
     // Vault could no longer decrypt its passwords (facts: vault, new key).
     return certificate.isSelfSigned()
-               ? remedyText(
-                     Text::tr("Renew it with the same key: with the keystore in the plan, run "
-                              "`das-setup keys --renew` and deploy"),
-                     Text::tr("With the keystore in the plan, click Renew certificate on the "
-                              "Security page"))
+               ? remedyText(Remedy::RenewCertificate)
                : Text::tr("Request a new certificate with the same key, using keytool -certreq");
 }
 

@@ -1,7 +1,6 @@
 #include "setup/change/nodeagreement.h"
 
 #include "base/plan/storedplan.h"
-#include "base/support/frontend.h"
 #include "base/support/oneline.h"
 #include "base/support/text.h"
 
@@ -220,16 +219,6 @@ QString MissedDeployment::text() const
                    : Text::tr("It has missed the deployment of %1, according to %2"))
         .arg(time.isValid() ? time.toLocalTime().toString(u"yyyy-MM-dd HH:mm"_s) : oneLine(id),
              joinNamesUpTo(witnesses, kMaxNamedWitnesses));
-}
-
-QString passwordRepairAdvice()
-{
-    return remedyText(
-        Text::tr("To give all nodes the same password, deploy once with the current one in "
-                 "--secrets FILE."),
-        Text::tr("To give all nodes the same password, enter the current one and deploy. Enter the "
-                 "administrator's on the Security page, and any other under \"Change password\" "
-                 "on the Review page."));
 }
 
 QString NodeAgreement::rivalsText() const

@@ -23,9 +23,6 @@ struct MissedDeployment {
     QString text() const;
 };
 
-/// Returns a translated sentence that says how to correct a node with an outdated password.
-QString passwordRepairAdvice();
-
 /// The result of comparing the nodes. All lists have node IDs.
 struct NodeAgreement {
     /// The random ID of the cluster that the plan describes, or an empty string if no node has it.

@@ -2,7 +2,7 @@
 
 #include "base/document/secretvalues.h"
 #include "base/pack/vaultinspection.h"
-#include "base/support/frontend.h"
+#include "base/support/remedy.h"
 #include "base/support/text.h"
 #include "setup/change/nodefiles.h"
 #include "setup/change/settingeffects.h"
@@ -68,11 +68,7 @@ QStringList secureVaultNotes(const ProductProfile &profile, const ClusterPlan &p
         return {};
     QStringList notes;
     if (!plan.cluster.usesSecureVault)
-        notes.append(remedyText(
-            Text::tr("It keeps its Secure Vault, which the plan does not mention. Import "
-                     "the cluster again, or set cluster/secureVault"),
-            Text::tr("It keeps its Secure Vault, which the plan does not mention. Import the "
-                     "cluster again")));
+        notes.append(remedyText(Remedy::AddVaultToPlan));
     if (std::ranges::any_of(changes.files, [](const FileChange &file) {
             return file.path.endsWith("-datasources.xml"_L1);
         }))

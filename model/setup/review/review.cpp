@@ -5,6 +5,7 @@
 #include "base/profile/poolsettings.h"
 #include "base/profile/purging.h"
 #include "base/support/oneline.h"
+#include "base/support/remedy.h"
 #include "base/support/text.h"
 #include "operate/status/indexgap.h"
 #include "setup/change/clusterkey.h"
@@ -354,7 +355,7 @@ void noteMissedPasswords(Review &review, const Comparison &comparison)
                             [](const PendingChanges &node) { return node.missed.has_value(); }))
         review.notes = QStringList{Text::tr("A node that has missed a deployment keeps its "
                                             "passwords, unless you enter others."),
-                                   passwordRepairAdvice()} +
+                                   remedyText(Remedy::UnifyPasswords)} +
                        review.notes;
 }
 

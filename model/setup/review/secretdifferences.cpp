@@ -1,7 +1,7 @@
 #include "setup/review/secretdifferences.h"
 
 #include "base/plan/databases.h"
-#include "base/support/frontend.h"
+#include "base/support/remedy.h"
 #include "base/support/text.h"
 #include "setup/change/secretchoice.h"
 
@@ -54,7 +54,7 @@ QStringList describeDifferingPasswords(const DeploymentInput &input,
             notes.append(Text::tr("The nodes will have different values for %1 (%2).")
                              .arg(name, groups.join(u" | "_s)));
     }
-    return notes.isEmpty() ? notes : notes << passwordRepairAdvice();
+    return notes.isEmpty() ? notes : notes << remedyText(Remedy::UnifyPasswords);
 }
 
 QString describeMissedKey(const DeploymentRun &run, const QString &node)
@@ -73,17 +73,11 @@ QString describeMissedKey(const DeploymentRun &run, const QString &node)
     };
     if (getsKeystore(node) || std::ranges::none_of(run.agreement.referenceNodes, keepsOtherKey))
         return {};
-    return (run.agreement.missedDeployments.value(node).isUndo
-                ? Text::tr("%1 has missed the undo of a change of the key or the certificate. Run "
-                           "the undo again first")
-                : remedyText(
-                      Text::tr(
-                          "%1 has missed a change of the key or the certificate, and needs the "
-                          "keystore. Fetch it with `das-setup keys --from-nodes`, then deploy "
-                          "again"),
-                      Text::tr("%1 has missed a change of the key or the certificate, and needs "
-                               "the keystore. Copy it to this computer, then deploy again")))
-        .arg(node);
+    return run.agreement.missedDeployments.value(node).isUndo
+               ? Text::tr("%1 has missed the undo of a change of the key or the certificate. Run "
+                          "the undo again first")
+                     .arg(node)
+               : remedyText(Remedy::FetchMissedKeystore, node);
 }
 
 } // namespace das

@@ -2,7 +2,7 @@
 #include "base/plan/timezones.h"
 #include "base/profile/hostneeds.h"
 #include "base/profile/templatevariables.h"
-#include "base/support/frontend.h"
+#include "base/support/remedy.h"
 #include "base/support/text.h"
 #include "setup/rules/rules.h"
 #include "setup/rules/ruletools.h"
@@ -57,12 +57,9 @@ void checkDeploymentPatternSupported(const RuleInput &input, Issues &issues)
     const Pattern supportedPattern = input.profile->patterns.first();
     issues.add(
         u"pattern"_s,
-        remedyText(
-            Text::tr("%1 does not support the pattern %2")
-                .arg(input.profile->title, patternName(input.plan.pattern)),
-            Text::tr("%1 does not support this deployment pattern").arg(input.profile->title)),
+        remedyText(Remedy::AvoidPattern, input.profile->title, patternName(input.plan.pattern)),
         Text::tr("Its guides describe other patterns."),
-        {Text::tr("Switch to %1").arg(patternName(supportedPattern)),
+        {remedyText(Remedy::SwitchPattern, patternName(supportedPattern)),
          [supportedPattern](ClusterPlan &plan) { plan.pattern = supportedPattern; }});
 }
 

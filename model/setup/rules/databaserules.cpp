@@ -1,6 +1,6 @@
 #include "base/plan/databases.h"
 #include "base/plan/databaseservers.h"
-#include "base/support/frontend.h"
+#include "base/support/remedy.h"
 #include "base/support/text.h"
 #include "setup/rules/rules.h"
 #include "setup/rules/ruletools.h"
@@ -21,7 +21,7 @@ Fix makeDefaultDatabaseNameFix(const SharedDatabase &database)
 
 QString purposeInMessage(const SharedDatabase &database)
 {
-    return remedyText(database.key, Text::tr(database.title));
+    return remedyText(Remedy::NameSetting, database.key, Text::tr(database.title));
 }
 
 /// Runs `check` only for a cluster, because a standalone server may keep its embedded databases.

@@ -1,7 +1,7 @@
 #include "base/pack/drivers.h"
 #include "base/plan/databases.h"
 #include "base/profile/templatevariables.h"
-#include "base/support/frontend.h"
+#include "base/support/remedy.h"
 #include "base/support/text.h"
 #include "setup/rules/rules.h"
 #include "setup/rules/ruletools.h"
@@ -152,10 +152,7 @@ Fix missingDriverFix(const RuleInput &input, const DatabaseConnection &connectio
     const JarInfo *jar = findDriverOnThisComputer(input, *connection.type);
     if (jar == nullptr) {
         const JarDownloadInfo &source = connection.type->recommendedDriver;
-        return manualFix(remedyText(
-            Text::tr("To download %1 (%2), add --fetch-jars when you deploy or create bundles")
-                .arg(source.name, source.mavenCoordinates),
-            Text::tr("Download %1").arg(source.name)));
+        return manualFix(remedyText(Remedy::DownloadDriver, source.name, source.mavenCoordinates));
     }
     return {Text::tr("Use %1").arg(jar->path),
             [name = connection.name, path = jar->path,
@@ -182,9 +179,7 @@ Fix missingSvnClientFix(const RuleInput &input)
         const auto matchingJar =
             std::ranges::find(jarsOnThisComputer, QString(missingJar.name), &JarInfo::name);
         if (matchingJar == jarsOnThisComputer.end())
-            return manualFix(remedyText(
-                Text::tr("To download them, add --fetch-jars when you deploy or create bundles"),
-                Text::tr("Download them")));
+            return manualFix(remedyText(Remedy::DownloadSvnClient));
         jars.append(matchingJar->path);
     }
     return {Text::tr("Use the SVN client libraries in %1").arg(jars.first().section(u'/', 0, -2)),

@@ -1,5 +1,5 @@
 #include "base/pack/keytool.h"
-#include "base/support/frontend.h"
+#include "base/support/remedy.h"
 #include "base/support/text.h"
 #include "setup/change/keypair.h"
 #include "setup/rules/rules.h"
@@ -21,10 +21,8 @@ using KeystoreProblemFinder =
 QString keyPairCreationAdvice()
 {
     if (const Result<QString> keytool = findKeytool(); !keytool)
-        return remedyText(Text::tr("%1. Then run `das-setup keys`").arg(keytool.error().message),
-                          keytool.error().message);
-    return remedyText(Text::tr("Run `das-setup keys` to create a key pair for this cluster"),
-                      Text::tr("Give the cluster its own key pair on the Security page"));
+        return remedyText(Remedy::InstallKeytool, keytool.error().message);
+    return remedyText(Remedy::CreateKeyPair);
 }
 
 QString defaultPrivateKeyWarning()
@@ -50,7 +48,7 @@ KeystoreProblems findMissingKeystore(const RuleInput & /*input*/,
         {Text::tr("The keystore is not on this computer"),
          Text::tr(
              "Deployed nodes keep their key. A first deployment and node bundles need the file."),
-         Text::tr("Copy the file here, or run `das-setup keys --from-nodes`")}};
+         remedyText(Remedy::CopyKeystore)}};
 }
 
 KeystoreProblems findKeystoreFormatProblems(const RuleInput & /*input*/,
@@ -58,14 +56,10 @@ KeystoreProblems findKeystoreFormatProblems(const RuleInput & /*input*/,
 {
     if (!inspectedKeystore.isPkcs12)
         return {};
-    return {
-        {Text::tr("The keystore is in the PKCS12 format, which older versions of Java reject"),
-         Text::tr("Java 8u192 reports \"Invalid keystore format\" for the files of current "
-                  "tools. DAS Setup also cannot read the certificate of a running node."),
-         remedyText(
-             Text::tr("With this keystore in the plan, run `das-setup keys` to convert it to JKS"),
-             Text::tr(
-                 "With the keystore in the plan, click Convert to JKS on the Security page"))}};
+    return {{Text::tr("The keystore is in the PKCS12 format, which older versions of Java reject"),
+             Text::tr("Java 8u192 reports \"Invalid keystore format\" for the files of current "
+                      "tools. DAS Setup also cannot read the certificate of a running node."),
+             remedyText(Remedy::ConvertKeystore)}};
 }
 
 KeystoreProblems findCertificateExpiryProblems(const RuleInput & /*input*/,
@@ -106,15 +100,12 @@ KeystoreProblems findSkippedKeystoreChecks(const RuleInput & /*input*/,
         !findKeystoreProblems(inspectedKeystore).isEmpty())
         return {};
     const Result<QString> keytool = findKeytool();
-    return {
-        {inspectedKeystore.certificate ? Text::tr("The password of the key is not tested")
-                                       : Text::tr("The contents of the keystore are not checked"),
-         Text::tr("This needs the keystore password and Java's keytool."),
-         keytool ? remedyText(
-                       Text::tr("Enter the keystore password, which is called %1 in a secrets file")
-                           .arg(kKeystorePasswordName),
-                       Text::tr("Enter the keystore password"))
-                 : keytool.error().message}};
+    return {{inspectedKeystore.certificate
+                 ? Text::tr("The password of the key is not tested")
+                 : Text::tr("The contents of the keystore are not checked"),
+             Text::tr("This needs the keystore password and Java's keytool."),
+             keytool ? remedyText(Remedy::EnterPasswordToCheckKey, kKeystorePasswordName)
+                     : keytool.error().message}};
 }
 
 template <KeystoreProblemFinder findProblems>

@@ -3,7 +3,7 @@
 #include "base/plan/databases.h"
 #include "base/plan/databaseservers.h"
 #include "base/profile/profilecatalog.h"
-#include "base/support/frontend.h"
+#include "base/support/remedy.h"
 #include "base/support/text.h"
 #include "setup/change/baseline.h"
 #include "setup/rules/rules.h"
@@ -114,13 +114,11 @@ void checkUnseenImportedNodes(const RuleInput &input, Issues &issues)
             nodes.append(node.id);
     }
     if (!nodes.isEmpty())
-        issues.add(
-            u"nodes"_s,
-            Text::tr("Only the plan's own values were checked, and not the files of %1")
-                .arg(joinFirstFewNames(nodes)),
-            Text::tr("Their files are not on this computer. An import over SSH saves none."),
-            manualFix(remedyText(Text::tr("Compare the plan with the nodes: `das-setup diff`"),
-                                 Text::tr("Compare the plan with the nodes on the Review page"))));
+        issues.add(u"nodes"_s,
+                   Text::tr("Only the plan's own values were checked, and not the files of %1")
+                       .arg(joinFirstFewNames(nodes)),
+                   Text::tr("Their files are not on this computer. An import over SSH saves none."),
+                   manualFix(remedyText(Remedy::CompareWithNodes)));
 }
 
 /// Reports installation folders in which the plan's product is missing or incomplete. This is only
@@ -280,8 +278,7 @@ void checkMissingMembershipSettings(const RuleInput &input, Issues &issues)
                 pack.planKey,
                 Text::tr("%1 lacks the cluster's membership settings in axis2.xml").arg(pack.name),
                 Text::tr("The plan keeps those of each node. A new node would not join."),
-                manualFix(
-                    Text::tr("Let each new node take the settings of a running node (\"like\")")));
+                manualFix(remedyText(Remedy::CopyRunningNode)));
     }
 }
 
@@ -303,7 +300,7 @@ void checkMissingSecureVault(const RuleInput &input, Issues &issues)
             continue;
         issues.add(u"cluster/secureVault"_s,
                    Text::tr("%1 has no Secure Vault").arg(pack.name) + u". "_s +
-                       secureVaultSetupAdvice(),
+                       remedyText(Remedy::SetUpVault),
                    {}, {Text::tr("Remove Secure Vault from the plan"), [](ClusterPlan &plan) {
                             plan.cluster.usesSecureVault = false;
                         }});

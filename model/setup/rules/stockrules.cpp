@@ -1,5 +1,5 @@
 #include "base/profile/poolsettings.h"
-#include "base/support/frontend.h"
+#include "base/support/remedy.h"
 #include "base/support/text.h"
 #include "setup/rules/rules.h"
 #include "setup/rules/ruletools.h"
@@ -36,8 +36,7 @@ void addIssueForAffectedNodes(const RuleInput &input, Issues &issues, Predicate 
 
 Fix makeCustomAdminPasswordFix()
 {
-    return {remedyText(Text::tr("Set security/ownAdminLogin, so that a password is generated"),
-                       Text::tr("Generate a password")),
+    return {remedyText(Remedy::GenerateAdminPassword),
             [](ClusterPlan &plan) { plan.security.hasCustomAdminPassword = true; }};
 }
 

@@ -1,7 +1,7 @@
 #include "base/plan/databases.h"
 #include "base/plan/planvalues.h"
 #include "base/plan/storedplan.h"
-#include "base/support/frontend.h"
+#include "base/support/remedy.h"
 #include "base/support/text.h"
 #include "setup/rules/rules.h"
 #include "setup/rules/ruletools.h"
@@ -83,11 +83,12 @@ void reportValues(ClusterPlan plan, const QStringList &prefixes, const QString &
     QStringList titles;
     for (const SettingChange &change : changedSettings(plan, planAfterReset))
         titles.append(u'"' + change.title + u'"');
-    const QString windowMessage = titles.isEmpty()
-                                      ? Text::tr("The plan has a value that it does not use")
-                                      : message.arg(titles.join(u", "_s));
-    issues.add(keys.first(), remedyText(message.arg(keys.join(u", "_s)), windowMessage), {},
-               {Text::tr("Remove the value"), reset});
+    const QString messageWithTitles = titles.isEmpty()
+                                          ? Text::tr("The plan has a value that it does not use")
+                                          : message.arg(titles.join(u", "_s));
+    issues.add(keys.first(),
+               remedyText(Remedy::NameSetting, message.arg(keys.join(u", "_s)), messageWithTitles),
+               {}, {Text::tr("Remove the value"), reset});
 }
 
 void checkKeysUnusedByProduct(const RuleInput &input, Issues &issues)

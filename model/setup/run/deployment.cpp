@@ -1,7 +1,7 @@
 #include "setup/run/deployment.h"
 
 #include "base/pack/vaultinspection.h"
-#include "base/support/frontend.h"
+#include "base/support/remedy.h"
 #include "base/support/text.h"
 #include "setup/run/phases.h"
 
@@ -197,23 +197,10 @@ Result<> checkSshDeploymentSupport(const ClusterPlan &plan)
 {
     // A standalone server has the address 127.0.0.1, so SSH would connect to this computer.
     if (isStandalone(plan))
-        return fail(
-            remedyText(Text::tr("%1 is a standalone server without an address; create a bundle, or "
-                                "run `das-setup deploy --local` on its host"),
-                       Text::tr("%1 is a standalone server without an address; create a bundle, or "
-                                "deploy into its folder on its host"))
-                .arg(plan.nodes.first().id));
+        return fail(remedyText(Remedy::DeployStandaloneWithoutSsh, plan.nodes.first().id));
     if (!plan.cluster.usesSecureVault)
         return {};
-    return fail(
-        remedyText(
-            Text::tr("cluster/secureVault: a deployment over SSH does not support Secure Vault, "
-                     "which asks for the keystore password on each host. If the nodes have a "
-                     "vault, create bundles, or run `das-setup deploy --local` on each host."),
-            Text::tr("A deployment over SSH does not support Secure Vault, which asks for the "
-                     "keystore password on each host. If the nodes have a vault, create bundles, "
-                     "or deploy into the folder on each host.")) +
-        u' ' + secureVaultSetupAdvice());
+    return fail(remedyText(Remedy::DeployVaultWithoutSsh) + u' ' + remedyText(Remedy::SetUpVault));
 }
 
 Result<DeploymentResult> deploy(const DeploymentInput &input, const RunRequest &request,

@@ -1,7 +1,7 @@
 #include "setup/run/phases.h"
 
 #include "base/pack/drivers.h"
-#include "base/support/frontend.h"
+#include "base/support/remedy.h"
 #include "base/support/text.h"
 #include "operate/rollout/formernodes.h"
 
@@ -95,12 +95,9 @@ void checkPrerequisites(DeploymentRun &run, const NodePlan &node, JarsForNewNode
     if (missingDrivers.isEmpty())
         return;
     // A download is offered only for the jars that this computer knows to be missing.
-    const QString remedy =
-        node.wasImportedFromElsewhere()
-            ? Text::tr("Add the driver's jar to the plan")
-            : remedyText(
-                  Text::tr("Add the driver's jar to the plan, or download it with --fetch-jars"),
-                  Text::tr("Download or choose its jar on the Review page"));
+    const QString remedy = node.wasImportedFromElsewhere()
+                               ? Text::tr("Add the driver's jar to the plan")
+                               : remedyText(Remedy::AddDriver);
     run.fail(node.id, {Text::tr("Its JDBC driver is missing: %1").arg(missingDrivers.join(u", "_s)),
                        remedy});
 }

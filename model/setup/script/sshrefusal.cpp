@@ -1,7 +1,7 @@
 #include "setup/script/sshrefusal.h"
 
-#include "base/support/frontend.h"
 #include "base/support/oneline.h"
+#include "base/support/remedy.h"
 #include "base/support/text.h"
 
 #include <QRegularExpression>
@@ -47,8 +47,7 @@ QList<KnownSshError> knownSudoErrors(const QString &user)
         {u"missing sudo password|sudo: a password is required|"
          "sudo(-rs)?: interactive authentication is required"_s,
          {NeedsSudoPassword, Text::tr("The host requires a password for sudo"),
-          remedyText(Text::tr("Enter the password, or supply it as the secret ssh.password"),
-                     Text::tr("Enter the password"))}},
+          remedyText(Remedy::EnterSudoPassword)}},
     };
 }
 

@@ -1,6 +1,5 @@
 #include "base/plan/planvalues.h"
 #include "base/plan/sampleplan.h"
-#include "base/support/frontend.h"
 #include "frame/session/startplan.h"
 #include "frame/widgets/chevronbutton.h"
 #include "frame/widgets/pagebody.h"
@@ -211,7 +210,6 @@ private slots:
     void no_wrong_value_is_explained_with_a_plan_key_or_a_command()
     {
         const test::TemporarySettings settings;
-        useRemediesOfWindow();
         ClusterPlan withUnusedValues = sevenNodes();
         withUnusedValues.product = u"wso2am-analytics-2.2.0"_s;
         withUnusedValues.eventStore.kind = EventStoreKind::Database;

@@ -15,7 +15,7 @@
 #include "frame/session/recentplans.h"
 #include "frame/session/rememberedpasswords.h"
 #include "frame/session/sandboxrun.h"
-#include "frame/session/windowremedy.h"
+#include "frame/session/windowremedies.h"
 #include "setup/change/keypair.h"
 #include "setup/change/planpaths.h"
 #include "setup/rules/derivedvalues.h"
@@ -157,6 +157,7 @@ PlanSession::PlanSession()
       m_deploymentState(std::make_unique<DeploymentState>(*this)),
       m_sandbox(std::make_unique<SandboxRun>(*this))
 {
+    installRemedyWording(wordRemedyForWindow);
     connect(&m_undoStack, &QUndoStack::cleanChanged, this, &PlanSession::fileStateChanged);
 }
 
@@ -274,8 +275,6 @@ void PlanSession::setImportIssues(const QList<Issue> &issues)
 {
     m_importIssues = issues;
     m_importIssues.removeIf([](const Issue &issue) { return !issue.id.startsWith("import."_L1); });
-    for (Issue &issue : m_importIssues)
-        issue.fix = fixInWindow(issue);
     m_importedPlan = m_plan;
     emit issuesChanged();
 }

@@ -1,7 +1,6 @@
 #include "frame/window/setupwizard.h"
 
 #include "base/profile/productprofile.h"
-#include "base/support/frontend.h"
 #include "frame/page/interruptionmarker.h"
 #include "frame/session/connectiontests.h"
 #include "frame/session/deploymentstate.h"
@@ -51,7 +50,6 @@ SetupWizard::SetupWizard(PlanSession &session, const QList<PageEntry> &pages)
 {
     installAccessibilityWorkarounds();
     new WheelGuard(this);
-    useRemediesOfWindow();
     setWindowFlags(Qt::Window);
     setAcceptDrops(true);
     installEventFilter(m_planFiles); // PlanFiles opens plan files that are dropped on the window.

@@ -1,7 +1,6 @@
 #include "operate/cluster/detailrows.h"
 
 #include "base/support/text.h"
-#include "frame/session/windowremedy.h"
 #include "frame/steps/stepstatus.h"
 #include "operate/status/diagnosismarks.h"
 #include "setup/drawing/primitives.h"
@@ -35,9 +34,7 @@ QList<IssueRow> rowsForCause(const ClusterIssue &cause, const ClusterDiagnosis &
     const auto titleOf = [&shownNode](const ClusterIssue &shown) {
         return shown.node == shownNode ? shown.message : shown.messageWithNode();
     };
-    Issue issue = cause;
-    issue.fix = fixInWindow(cause);
-    QList<IssueRow> rows{toIssueRow(issue)};
+    QList<IssueRow> rows{toIssueRow(cause)};
     rows.first().title = titleOf(cause);
     rows.first().detail = cause.detail;
     QStringList consequences = cluster.failuresCausedBy(cause);
@@ -45,7 +42,7 @@ QList<IssueRow> rowsForCause(const ClusterIssue &cause, const ClusterDiagnosis &
         consequences.append(withFixInstructions(titleOf(consequence), {consequence.detail}));
     for (QString &consequence : consequences)
         consequence.prepend(u"\u2022 "_s);
-    appendSection(rows, Text::tr("Remedy"), issue.fix.label);
+    appendSection(rows, Text::tr("Remedy"), cause.fix.label);
     appendSection(rows, Text::tr("Consequences"), consequences.join(QChar::LineSeparator));
     return rows;
 }
@@ -144,12 +141,9 @@ QList<IssueRow> rowsForTestEventSteps(QList<TestEventStep> eventSteps)
     });
     QList<IssueRow> rows;
     for (const TestEventStep &eventStep : std::as_const(eventSteps)) {
-        rows.append(
-            createIssueRow(statusMarkIconName(markForEventStepOutcome(eventStep.outcome)),
-                           u"%1 (%2)"_s.arg(eventStepTitle(eventStep.kind), eventStep.node),
-                           withFixInstructions(
-                               eventStep.message,
-                               fixInWindow({.id = {}, .message = {}, .fix = {eventStep.remedy}}))));
+        rows.append(createIssueRow(statusMarkIconName(markForEventStepOutcome(eventStep.outcome)),
+                                   u"%1 (%2)"_s.arg(eventStepTitle(eventStep.kind), eventStep.node),
+                                   withFixInstructions(eventStep.message, {eventStep.remedy})));
     }
     return rows;
 }

@@ -1,6 +1,6 @@
 #include "operate/import/importissues.h"
 
-#include "frame/session/windowremedy.h"
+#include "frame/session/windowremedies.h"
 #include "frame/steps/stepstatus.h"
 #include "frame/widgets/controls.h"
 #include "frame/widgets/issuesview.h"
