@@ -2,7 +2,6 @@
 
 #include "base/plan/planjson.h"
 #include "base/profile/profilecatalog.h"
-#include "operate/import/importhomes.h"
 #include "setup/change/computechanges.h"
 #include "support/standinpack.h"
 
@@ -65,12 +64,11 @@ struct InMemoryHomes {
         : plan(clusterPlan),
           pack(clusterPlan.product)
     {
-        opened.profile = profileById(plan.product);
         for (const NodePlan &node : plan.nodes) {
             auto home = std::make_unique<EditedPack>(pack, node.home);
             home->files = configuredFiles(node);
             edited.append(home.get());
-            opened.homes.push_back({node.home, std::move(home)});
+            m_ownedHomes.push_back(std::move(home));
         }
     }
 
@@ -110,8 +108,7 @@ struct InMemoryHomes {
     Result<ChangeSet> changes(qsizetype node,
                               const Secrets &secrets = kPasswordsInConfigFiles) const
     {
-        return computeChanges(*opened.profile, plan, plan.nodes[node], secrets, *edited[node],
-                              origin);
+        return computeChanges(*profile, plan, plan.nodes[node], secrets, *edited[node], origin);
     }
 
     /// Applies the changes of `plan` to the files of all nodes. Aborts if the changes cannot be
@@ -127,14 +124,6 @@ struct InMemoryHomes {
         }
     }
 
-    /// Imports the nodes, and returns the issues whose IDs start with `prefix`.
-    QList<Issue> importAndGetIssues(const QString &prefix) const
-    {
-        QList<Issue> issues = importHomes(opened).value().issues;
-        issues.removeIf([&prefix](const Issue &issue) { return !issue.id.startsWith(prefix); });
-        return issues;
-    }
-
     /// Returns the configuration files that the plan generates for `node`, keyed by path. The
     /// result is cached.
     QMap<QString, QByteArray> configuredFiles(const NodePlan &node) const
@@ -143,8 +132,7 @@ struct InMemoryHomes {
         QMap<QString, QByteArray> &files = filesByPlanAndNode[planToJson(plan) + node.id.toUtf8()];
         if (!files.isEmpty())
             return files;
-        const auto changes =
-            computeChanges(*opened.profile, plan, node, kPasswordsInConfigFiles, pack);
+        const auto changes = computeChanges(*profile, plan, node, kPasswordsInConfigFiles, pack);
         if (!changes)
             qFatal("%s", qPrintable(changes.error().text()));
         for (const FileChange &file : changes->files)
@@ -155,8 +143,11 @@ struct InMemoryHomes {
     ClusterPlan plan;
     FileOrigin origin;
     StandInPack pack;
-    OpenedInstallations opened;
+    const ProductProfile *profile = profileById(plan.product);
     QList<EditedPack *> edited;
+
+private:
+    std::vector<std::unique_ptr<EditedPack>> m_ownedHomes;
 };
 
 } // namespace das::test

@@ -4,8 +4,8 @@
 #include "base/support/languages.h"
 #include "operate/import/importhomes.h"
 #include "setup/change/computechanges.h"
-#include "support/editedhomes.h"
 #include "support/guideplan.h"
+#include "support/importablehomes.h"
 #include "support/resultmacros.h"
 #include "support/samplehomes.h"
 #include "support/testmain.h"
@@ -21,7 +21,7 @@ using namespace Qt::StringLiterals;
 namespace das::tst_importhomes {
 
 using test::EditedPack;
-using test::InMemoryHomes;
+using test::ImportableHomes;
 
 namespace {
 
@@ -91,7 +91,7 @@ class TestImportHomes : public QObject {
 private slots:
     void importing_configured_homes_reproduces_the_plan()
     {
-        const InMemoryHomes homes(sevenNodePlan());
+        const ImportableHomes homes(sevenNodePlan());
         const auto imported = importHomes(homes.opened);
         QVERIFY_OK(imported);
         QCOMPARE(planToJson(imported->plan), planToJson(test::asImported(homes.plan)));
@@ -123,21 +123,21 @@ private slots:
         plan.eventProcessor.persistsState = !profileById(product)->traits.supportsHaPersistence;
         plan.nodes[0].port = 4010;
         plan.nodes[0].portOffset += 2;
-        InMemoryHomes homes(plan);
+        ImportableHomes homes(plan);
         const auto imported = importHomes(homes.opened);
         QVERIFY_OK(imported);
         QCOMPARE(planToJson(imported->plan), planToJson(test::asImported(plan)));
 
         plan.deploymentSync = {};
         plan.spark.symbolicLink.clear();
-        const auto importOfMinimalPlan = importHomes(InMemoryHomes(plan).opened);
+        const auto importOfMinimalPlan = importHomes(ImportableHomes(plan).opened);
         QVERIFY_OK(importOfMinimalPlan);
         QCOMPARE(planToJson(importOfMinimalPlan->plan), planToJson(test::asImported(plan)));
     }
 
     void missing_file_in_a_home_is_reported()
     {
-        InMemoryHomes homes(sevenNodePlan());
+        ImportableHomes homes(sevenNodePlan());
         homes.edited[kAnalyzer2Index]->missing.append(kRegistryXml);
         const auto imported = importHomes(homes.opened);
         QVERIFY_OK(imported);
@@ -298,7 +298,7 @@ private slots:
         QFETCH(QString, after);
         QFETCH(QString, rule);
         QFETCH(QString, line);
-        InMemoryHomes homes(sevenNodePlan());
+        ImportableHomes homes(sevenNodePlan());
         static const QStringList baselineIssues = issueText(importHomes(homes.opened)->issues);
         homes.edit(node, file, pattern, after);
         const auto imported = importHomes(homes.opened);
@@ -337,7 +337,7 @@ private slots:
 
     void password_is_removed_from_an_imported_url()
     {
-        InMemoryHomes homes(sevenNodePlan());
+        ImportableHomes homes(sevenNodePlan());
         homes.replaceOnAllNodes(
             u"repository/conf/datasources/metrics-datasources.xml"_s, u"jdbc:mysql://[^<]*"_s,
             u"jdbc:sqlserver://;serverName=h;password=hunter2;databaseName=m"_s);
@@ -352,7 +352,7 @@ private slots:
 
     void imported_and_untouched_settings_are_listed()
     {
-        InMemoryHomes homes(sevenNodePlan());
+        ImportableHomes homes(sevenNodePlan());
         for (const qsizetype node : {kReceiver1Index, kAnalyzer2Index})
             homes.edit(node, kCarbonXml, u"</Server>"_s,
                        u"<Security><KeyStore><Location>orders.jks</Location></KeyStore></Security>"
@@ -387,7 +387,7 @@ private slots:
     {
         ClusterPlan plan = sevenNodePlan();
         plan.cluster.wellKnownMembers = Role::Receiver;
-        const auto imported = importHomes(InMemoryHomes(plan).opened);
+        const auto imported = importHomes(ImportableHomes(plan).opened);
         QVERIFY_OK(imported);
         QCOMPARE(planToJson(imported->plan), planToJson(test::asImported(plan)));
         QVERIFY(!issueIdsAndKeys(*imported).join(u' ').contains(u"import.member"_s));
@@ -396,7 +396,7 @@ private slots:
     void secure_vault_use_is_detected()
     {
         ClusterPlan plan = sevenNodePlan();
-        InMemoryHomes homes(plan);
+        ImportableHomes homes(plan);
         homes.replaceOnAllNodes(kMetricsDatasources, u"<password>[^<]*"_s,
                                 u"<password svns:secretAlias=\"Metrics\">password"_s);
         plan.cluster.usesSecureVault = true;
@@ -417,7 +417,7 @@ private slots:
 
     void one_deviating_node_does_not_change_the_plan()
     {
-        InMemoryHomes homes(sevenNodePlan());
+        ImportableHomes homes(sevenNodePlan());
         homes.edit(kReceiver1Index, kAxis2Xml, u"wso2\\.qa\\.das\\.domain"_s, u"wso2.other"_s);
         const auto imported = importHomes(homes.opened);
         QVERIFY_OK(imported);
@@ -426,7 +426,7 @@ private slots:
 
     void node_with_an_empty_member_list_gets_missing_member_errors()
     {
-        InMemoryHomes homes(sevenNodePlan());
+        ImportableHomes homes(sevenNodePlan());
         homes.edit(kReceiver1Index, kAxis2Xml, u"(?s)<members>.*?</members>"_s,
                    u"<members></members>"_s);
         const auto imported = importHomes(homes.opened);
@@ -441,7 +441,7 @@ private slots:
 
     void loopback_address_is_reported_with_file_and_line()
     {
-        InMemoryHomes homes(sevenNodePlan());
+        ImportableHomes homes(sevenNodePlan());
         homes.edit(kAnalyzer2Index, kAxis2Xml, u"localMemberHost\">192\\.0\\.2\\.23"_s,
                    u"localMemberHost\">127.0.0.1"_s);
         const auto imported = importHomes(homes.opened);
@@ -457,7 +457,7 @@ private slots:
 
     void whitespace_line_endings_and_comments_do_not_affect_the_import()
     {
-        InMemoryHomes homes(sevenNodePlan());
+        ImportableHomes homes(sevenNodePlan());
         homes.edit(kAnalyzer2Index, kAxis2Xml, u"<parameter name=\"domain\">"_s,
                    u"<parameter\n   name = 'domain'  >"_s);
         homes.edit(kAnalyzer2Index, kAxis2Xml, u"enable=\"true\""_s, u"enable = ' true '"_s);
@@ -482,7 +482,7 @@ private slots:
 
     void duplicate_xml_element_is_read_the_way_the_server_reads_it()
     {
-        InMemoryHomes homes(sevenNodePlan());
+        ImportableHomes homes(sevenNodePlan());
         homes.edit(kAnalyzer2Index, kAxis2Xml, u"<parameter name=\"domain\">"_s,
                    u"<parameter name=\"domain\">first</parameter><parameter name=\"domain\">"_s);
         const auto imported = importHomes(homes.opened);
@@ -492,7 +492,7 @@ private slots:
 
     void unused_hbase_datasource_is_reported()
     {
-        InMemoryHomes homes(sevenNodePlan());
+        ImportableHomes homes(sevenNodePlan());
         for (const auto &home : std::as_const(homes.edited))
             home->files.remove(kAnalyticsConfig);
         const auto imported = importHomes(homes.opened);
@@ -531,7 +531,7 @@ private slots:
 
     void unconfigured_home_does_not_affect_the_cluster_settings()
     {
-        InMemoryHomes homes(sevenNodePlan());
+        ImportableHomes homes(sevenNodePlan());
         homes.edited[kAnalyzer2Index]->files.clear();
         const auto imported = importHomes(homes.opened);
         QVERIFY_OK(imported);
@@ -550,7 +550,7 @@ private slots:
     /// the <cacheId> of registry.xml.
     void mistakes_in_the_seven_node_guide_are_reported()
     {
-        InMemoryHomes homes(sevenNodePlan());
+        ImportableHomes homes(sevenNodePlan());
         for (qsizetype node = 0; node < homes.edited.size(); ++node) {
             homes.edited[node]->files.remove(kAnalyticsConfig);
             homes.edited[node]->files.remove(kEventProcessorXml);
@@ -577,7 +577,7 @@ private slots:
     void mistakes_in_the_two_node_guide_are_reported()
     {
         const QString confFolder = u"wso2/analytics/conf/"_s;
-        InMemoryHomes homes(
+        ImportableHomes homes(
             test::samplePlanWithWso2GuideHomes(Pattern::MinimumHa, u"wso2ei-6.2.0"_s));
         for (qsizetype node = 0; node < homes.edited.size(); ++node) {
             homes.edit(node, confFolder + u"event-processor.xml"_s,
@@ -637,7 +637,7 @@ private slots:
         ClusterPlan plan =
             test::samplePlanWithWso2GuideHomes(Pattern::MinimumHa, u"wso2ei-6.2.0"_s);
         plan.spark.symbolicLink.clear();
-        const auto imported = importHomes(InMemoryHomes(plan).opened);
+        const auto imported = importHomes(ImportableHomes(plan).opened);
         QVERIFY_OK(imported);
         const auto link =
             std::ranges::find(imported->issues, u"spark.symbolic-link.missing"_s, &Issue::id);
@@ -648,7 +648,7 @@ private slots:
 
     void undetectable_roles_are_reported()
     {
-        const InMemoryHomes homes(
+        const ImportableHomes homes(
             test::samplePlanWithWso2GuideHomes(Pattern::Custom, u"wso2das-3.1.0"_s));
         const auto imported = importHomes(homes.opened);
         QVERIFY_OK(imported);
@@ -670,7 +670,7 @@ private slots:
 
     void broken_xml_is_reported_with_its_line()
     {
-        InMemoryHomes homes(sevenNodePlan());
+        ImportableHomes homes(sevenNodePlan());
         homes.edit(kAnalyzer2Index, kCarbonXml, u"</Ports>"_s, u"</Prts>"_s);
         const int line = lineNumberOfMatch(homes.bytes(kAnalyzer2Index, kCarbonXml), u"</Prts>"_s);
         QVERIFY_ERROR(
@@ -680,7 +680,7 @@ private slots:
 
     void xml_error_does_not_show_the_password()
     {
-        InMemoryHomes homes(sevenNodePlan());
+        ImportableHomes homes(sevenNodePlan());
         homes.edit(kAnalyzer2Index, kMetricsDatasources, u"<password>[^<]*<"_s,
                    u"<password>a&hunter2;b<"_s);
         const auto imported = importHomes(homes.opened);

@@ -1,5 +1,5 @@
-#include "support/editedhomes.h"
 #include "support/guideplan.h"
+#include "support/importablehomes.h"
 #include "support/resultmacros.h"
 #include "support/testmain.h"
 
@@ -9,7 +9,7 @@ using namespace Qt::StringLiterals;
 
 namespace das::tst_peercomparison {
 
-using test::InMemoryHomes;
+using test::ImportableHomes;
 
 namespace {
 
@@ -22,7 +22,7 @@ ClusterPlan makePlan(Pattern pattern, const QString &product = u"wso2das-3.1.0"_
 }
 
 /// Returns the differences as "LINE MESSAGE", one per line.
-QString reportedDifferences(const InMemoryHomes &homes)
+QString reportedDifferences(const ImportableHomes &homes)
 {
     QStringList lines;
     for (const Issue &issue : homes.importAndGetIssues(kSettingDiffersIssueId))
@@ -45,7 +45,7 @@ private slots:
                 plan.nodes[1].port += 2;
                 plan.nodes[1].heapSize = u"6g"_s;
                 plan.nodes[1].databaseUser = u"own"_s;
-                QCOMPARE(reportedDifferences(InMemoryHomes(plan)), QString());
+                QCOMPARE(reportedDifferences(ImportableHomes(plan)), QString());
             }
         }
     }
@@ -98,7 +98,7 @@ private slots:
         QFETCH(const QByteArray, first);
         QFETCH(const QByteArray, second);
         QFETCH(const QString, expected);
-        InMemoryHomes homes(makePlan(Pattern::MinimumHa));
+        ImportableHomes homes(makePlan(Pattern::MinimumHa));
         homes.edited[0]->files.insert(path, first);
         homes.edited[1]->files.insert(path, second);
         QCOMPARE(reportedDifferences(homes), expected);
@@ -106,7 +106,7 @@ private slots:
 
     void connection_pool_settings_of_the_local_registry_are_compared()
     {
-        InMemoryHomes homes(makePlan(Pattern::MinimumHa));
+        ImportableHomes homes(makePlan(Pattern::MinimumHa));
         const QString path = kConfFolder + u"datasources/master-datasources.xml"_s;
         homes.edit(1, path, u"<name>WSO2_CARBON_DB"_s, u"<name>LOCAL2"_s);
         homes.edit(1, path, u"<maxActive>50"_s, u"<maxActive>80"_s);
@@ -116,7 +116,7 @@ private slots:
 
     void only_nodes_with_the_same_role_are_compared()
     {
-        InMemoryHomes homes(makePlan(Pattern::FullyDistributed));
+        ImportableHomes homes(makePlan(Pattern::FullyDistributed));
         homes.edited[0]->files.insert(kConfFolder + u"own.xml"_s, "<a/>");
         QCOMPARE(reportedDifferences(homes),
                  u"0 receiver2: own.xml is missing, but receiver1 has it"_s);
@@ -126,7 +126,7 @@ private slots:
 
     void many_differences_in_one_file_are_summarized()
     {
-        InMemoryHomes homes(makePlan(Pattern::MinimumHa));
+        ImportableHomes homes(makePlan(Pattern::MinimumHa));
         for (int i = 0; i < 20; ++i) {
             for (const int node : {0, 1})
                 homes.edited[node]->files[kConfFolder + u"own.properties"_s] +=

@@ -1,9 +1,9 @@
 #include "base/plan/databases.h"
 #include "base/plan/planjson.h"
 #include "base/plan/serverlists.h"
-#include "support/editedhomes.h"
 #include "support/exhaustive.h"
 #include "support/guideplan.h"
+#include "support/importablehomes.h"
 #include "support/randomplans.h"
 #include "support/resultmacros.h"
 #include "support/testmain.h"
@@ -18,7 +18,7 @@ using namespace Qt::StringLiterals;
 
 namespace das::tst_plansreadback {
 
-using test::InMemoryHomes;
+using test::ImportableHomes;
 
 namespace {
 
@@ -325,16 +325,16 @@ private slots:
         ClusterPlan plan =
             test::samplePlanWithWso2GuideHomes(planVariants()[variantIndex].pattern, product);
         planVariants()[variantIndex].customize(plan);
-        const InMemoryHomes homes(plan);
+        const ImportableHomes homes(plan);
         const Result<ImportedCluster> imported = importHomes(homes.opened);
         QVERIFY_OK(imported);
         const QString difference =
             describeDifferences(comparedPlanValues(plan), comparedPlanValues(imported->plan));
         QVERIFY2(difference.isEmpty(), qPrintable(difference));
         for (std::size_t i = 0; i < homes.opened.homes.size(); ++i) {
-            const Result<ChangeSet> changes = computeChanges(
-                *homes.opened.profile, imported->plan, imported->plan.nodes[qsizetype(i)],
-                test::kPasswordsInConfigFiles, *homes.opened.homes[i].pack);
+            const Result<ChangeSet> changes =
+                computeChanges(*homes.profile, imported->plan, imported->plan.nodes[qsizetype(i)],
+                               test::kPasswordsInConfigFiles, *homes.opened.homes[i].pack);
             QVERIFY_OK(changes);
             for (const FileChange &file : changes->files)
                 QVERIFY2(file.changes.isEmpty(), qPrintable(file.changes.first().editId));

@@ -2,9 +2,9 @@
 #include "base/plan/planjson.h"
 #include "setup/rules/validate.h"
 #include "setup/run/deployment.h"
-#include "support/editedhomes.h"
 #include "support/exhaustive.h"
 #include "support/guideplan.h"
+#include "support/importablehomes.h"
 #include "support/resultmacros.h"
 #include "support/testmain.h"
 
@@ -16,7 +16,7 @@ using namespace Qt::StringLiterals;
 
 namespace das::tst_unusualhomes {
 
-using test::InMemoryHomes;
+using test::ImportableHomes;
 
 namespace {
 
@@ -24,7 +24,7 @@ namespace {
 /// edits both installation folders.
 struct HandEditedConfiguration {
     const char *name;
-    void (*customize)(InMemoryHomes &homes, const QString &conf);
+    void (*customize)(ImportableHomes &homes, const QString &conf);
     /// The ID of the error that the import must report, because a deployment would change this
     /// configuration. Empty if the import must report no error.
     QLatin1StringView expectedErrorId = {};
@@ -36,24 +36,24 @@ const QString kAnalyticsDatasources = u"datasources/analytics-datasources.xml"_s
 const QStringList kFilesWithJdbcUrls{kMasterDatasources, kMetricsDatasources, kAnalyticsDatasources,
                                      u"registry.xml"_s};
 
-void replaceInAllUrls(InMemoryHomes &homes, const QString &conf, const QString &pattern,
+void replaceInAllUrls(ImportableHomes &homes, const QString &conf, const QString &pattern,
                       const QString &replacement)
 {
     for (const QString &file : kFilesWithJdbcUrls)
         homes.replaceOnAllNodes(conf + file, pattern, replacement);
 }
 
-void replaceDriverClass(InMemoryHomes &homes, const QString &conf, const QString &driverClass)
+void replaceDriverClass(ImportableHomes &homes, const QString &conf, const QString &driverClass)
 {
     for (const QString &file : {kMasterDatasources, kMetricsDatasources, kAnalyticsDatasources})
         homes.replaceOnAllNodes(conf + file, u"com\\.mysql\\.jdbc\\.Driver"_s, driverClass);
 }
 
 /// Adds a copy of the registry's datasource with another `name` and `database` to every node.
-void addDatasource(InMemoryHomes &homes, const QString &conf, const QString &database,
+void addDatasource(ImportableHomes &homes, const QString &conf, const QString &database,
                    const QString &name)
 {
-    const QString registry = homes.opened.profile->traits.registryDatasourceName;
+    const QString registry = homes.profile->traits.registryDatasourceName;
     for (qsizetype node = 0; node < homes.edited.size(); ++node) {
         const QString path = conf + kMasterDatasources;
         QString text = QString::fromLatin1(homes.bytes(node, path));
@@ -68,7 +68,7 @@ void addDatasource(InMemoryHomes &homes, const QString &conf, const QString &dat
 
 /// Moves the database passwords, except that of the metrics, into an encrypted Secure Vault with a
 /// custom alias.
-void addVaultWithCustomAlias(InMemoryHomes &homes, const QString &conf)
+void addVaultWithCustomAlias(ImportableHomes &homes, const QString &conf)
 {
     for (const QString &file : {kMasterDatasources, kAnalyticsDatasources})
         homes.replaceOnAllNodes(conf + file, uR"((<username>root</username>\s*<password)>[^<]*)"_s,
@@ -80,9 +80,9 @@ void addVaultWithCustomAlias(InMemoryHomes &homes, const QString &conf)
 const QList<HandEditedConfiguration> &handEditedConfigurations()
 {
     static const QList<HandEditedConfiguration> configurations{
-        {"as applied", [](InMemoryHomes &, const QString &) {}},
+        {"as applied", [](ImportableHomes &, const QString &) {}},
         {"two registry databases",
-         [](InMemoryHomes &homes, const QString &conf) {
+         [](ImportableHomes &homes, const QString &conf) {
              addDatasource(homes, conf, u"configdb"_s, u"CONFIG_REG"_s);
              const QString registry = conf + u"registry.xml"_s;
              homes.replaceOnAllNodes(
@@ -95,38 +95,38 @@ const QList<HandEditedConfiguration> &handEditedConfigurations()
                  u"\\1config"_s);
          }},
         {"configuration registry on a path of its own",
-         [](InMemoryHomes &homes, const QString &conf) {
+         [](ImportableHomes &homes, const QString &conf) {
              homes.replaceOnAllNodes(conf + u"registry.xml"_s,
                                      u"<targetPath>/_system/\\w*config<"_s,
                                      u"<targetPath>/_system/config/das<"_s);
          }},
         {"mounts that replace the local content",
-         [](InMemoryHomes &homes, const QString &conf) {
+         [](ImportableHomes &homes, const QString &conf) {
              homes.replaceOnAllNodes(conf + u"registry.xml"_s, u"overwrite=\"virtual\""_s,
                                      u"overwrite=\"true\""_s);
          }},
         {"accounts of their own",
-         [](InMemoryHomes &homes, const QString &conf) {
+         [](ImportableHomes &homes, const QString &conf) {
              for (const QString &database : {u"userdb"_s, u"regdb"_s})
                  homes.replaceOnAllNodes(conf + kMasterDatasources,
                                          database + u"(</url>\\s*<username>)root"_s,
                                          database + u"\\1"_s + database + u"admin"_s);
          }},
         {"larger pools",
-         [](InMemoryHomes &homes, const QString &conf) {
+         [](ImportableHomes &homes, const QString &conf) {
              homes.replaceOnAllNodes(conf + kMasterDatasources, u"<maxActive>50<"_s,
                                      u"<maxActive>200<"_s);
          }},
         {"two database hosts",
-         [](InMemoryHomes &homes, const QString &conf) {
+         [](ImportableHomes &homes, const QString &conf) {
              replaceInAllUrls(homes, conf, u"192\\.0\\.2\\.53:3306"_s, u"db1:3306,db2:3307"_s);
          }},
         {"host of a container",
-         [](InMemoryHomes &homes, const QString &conf) {
+         [](ImportableHomes &homes, const QString &conf) {
              replaceInAllUrls(homes, conf, u"192\\.0\\.2\\.53"_s, u"mysql_db"_s);
          }},
         {"PostgreSQL",
-         [](InMemoryHomes &homes, const QString &conf) {
+         [](ImportableHomes &homes, const QString &conf) {
              replaceInAllUrls(homes, conf, u"jdbc:mysql://192\\.0\\.2\\.53:3306"_s,
                               u"jdbc:postgresql://pg.example:5432"_s);
              for (const QString &file :
@@ -135,24 +135,24 @@ const QList<HandEditedConfiguration> &handEditedConfigurations()
                                          u"org.postgresql.Driver"_s);
          }},
         {"DB2",
-         [](InMemoryHomes &homes, const QString &conf) {
+         [](ImportableHomes &homes, const QString &conf) {
              replaceInAllUrls(homes, conf, u"jdbc:mysql:"_s, u"jdbc:db2:"_s);
              replaceDriverClass(homes, conf, u"com.ibm.db2.jcc.DB2Driver"_s);
          }},
         {"H2 in server mode",
-         [](InMemoryHomes &homes, const QString &conf) {
+         [](ImportableHomes &homes, const QString &conf) {
              replaceInAllUrls(homes, conf, u"jdbc:mysql:"_s, u"jdbc:h2:tcp:"_s);
              replaceDriverClass(homes, conf, u"org.h2.Driver"_s);
          }},
         {"H2 shared by AUTO_SERVER",
-         [](InMemoryHomes &homes, const QString &conf) {
+         [](ImportableHomes &homes, const QString &conf) {
              replaceInAllUrls(homes, conf, u"jdbc:mysql://[^<]*/(\\w+)"_s,
                               u"jdbc:h2:/shared/\\1;AUTO_SERVER=TRUE"_s);
              replaceDriverClass(homes, conf, u"org.h2.Driver"_s);
          }},
         {"an encrypted vault with own aliases, and not for all", addVaultWithCustomAlias},
         {"Oracle, an account for each purpose",
-         [](InMemoryHomes &homes, const QString &conf) {
+         [](ImportableHomes &homes, const QString &conf) {
              const QString url = u"jdbc:oracle:thin:@ora.example:1521/das"_s;
              for (const QString &file :
                   {kMasterDatasources, kMetricsDatasources, kAnalyticsDatasources}) {
@@ -166,7 +166,7 @@ const QList<HandEditedConfiguration> &handEditedConfigurations()
                                      u"\\1@"_s + url);
          }},
         {"Oracle by a name of tnsnames.ora",
-         [](InMemoryHomes &homes, const QString &conf) {
+         [](ImportableHomes &homes, const QString &conf) {
              for (const QString &file :
                   {kMasterDatasources, kMetricsDatasources, kAnalyticsDatasources}) {
                  homes.replaceOnAllNodes(conf + file,
@@ -179,19 +179,19 @@ const QList<HandEditedConfiguration> &handEditedConfigurations()
                                      u"\\1@jdbc:oracle:thin:@DASPROD"_s);
          }},
         {"an account for each node's own registry",
-         [](InMemoryHomes &homes, const QString &conf) {
+         [](ImportableHomes &homes, const QString &conf) {
              homes.replaceOnAllNodes(conf + kMasterDatasources,
                                      u"(<url>[^<]*/[a-z]+node\\d</url>\\s*<username>)root"_s,
                                      u"\\1carbon%n_rw"_s);
          }},
         {"own registry on each node's machine",
-         [](InMemoryHomes &homes, const QString &conf) {
+         [](ImportableHomes &homes, const QString &conf) {
              homes.replaceOnAllNodes(conf + kMasterDatasources,
                                      u"192\\.0\\.2\\.53(:3306/[a-z]+node\\d)"_s,
                                      u"192.0.2.%n\\1"_s);
          }},
         {"SQL Server as Azure writes it",
-         [](InMemoryHomes &homes, const QString &conf) {
+         [](ImportableHomes &homes, const QString &conf) {
              replaceInAllUrls(homes, conf, u"jdbc:mysql://[^<]*/(\\w+)"_s,
                               u"jdbc:sqlserver://das.database.example.com:1433;database=\\1;"
                               "encrypt=true;trustStorePassword=changeit"_s);
@@ -201,7 +201,7 @@ const QList<HandEditedConfiguration> &handEditedConfigurations()
                                          u"com.microsoft.sqlserver.jdbc.SQLServerDriver"_s);
          }},
         {"PostgreSQL with the account in the URL",
-         [](InMemoryHomes &homes, const QString &conf) {
+         [](ImportableHomes &homes, const QString &conf) {
              replaceInAllUrls(homes, conf, u"jdbc:mysql://192\\.0\\.2\\.53:3306/(\\w+)"_s,
                               u"jdbc:postgresql://pg.example:5432/\\1?user=alice"_s);
              for (const QString &file :
@@ -210,7 +210,7 @@ const QList<HandEditedConfiguration> &handEditedConfigurations()
                                          u"org.postgresql.Driver"_s);
          }},
         {"schemas of one database",
-         [](InMemoryHomes &homes, const QString &conf) {
+         [](ImportableHomes &homes, const QString &conf) {
              replaceInAllUrls(homes, conf, u"jdbc:mysql://192\\.0\\.2\\.53:3306/(\\w+)"_s,
                               u"jdbc:postgresql://pg.example:5432/one?currentSchema=\\1"_s);
              for (const QString &file :
@@ -219,7 +219,7 @@ const QList<HandEditedConfiguration> &handEditedConfigurations()
                                          u"org.postgresql.Driver"_s);
          }},
         {"SQL Server with an instance",
-         [](InMemoryHomes &homes, const QString &conf) {
+         [](ImportableHomes &homes, const QString &conf) {
              replaceInAllUrls(homes, conf, u"jdbc:mysql://[^<]*/(\\w+)"_s,
                               u"jdbc:sqlserver://sql.example\\DAS;databaseName=\\1"_s);
              for (const QString &file :
@@ -228,32 +228,32 @@ const QList<HandEditedConfiguration> &handEditedConfigurations()
                                          u"com.microsoft.sqlserver.jdbc.SQLServerDriver"_s);
          }},
         {"hosts that the driver chooses among",
-         [](InMemoryHomes &homes, const QString &conf) {
+         [](ImportableHomes &homes, const QString &conf) {
              replaceInAllUrls(homes, conf, u"jdbc:mysql://192\\.0\\.2\\.53:3306"_s,
                               u"jdbc:mysql:loadbalance://db1,db2"_s);
          }},
         {"URLs without a port",
-         [](InMemoryHomes &homes, const QString &conf) {
+         [](ImportableHomes &homes, const QString &conf) {
              replaceInAllUrls(homes, conf, u"53:3306"_s, u"53"_s);
          }},
         {"options on one URL",
-         [](InMemoryHomes &homes, const QString &conf) {
+         [](ImportableHomes &homes, const QString &conf) {
              homes.replaceOnAllNodes(conf + kMetricsDatasources, u"/metrics</url>"_s,
                                      u"/metrics?useSSL=false&amp;autoReconnect=true</url>"_s);
          }},
         {"metrics on another server",
-         [](InMemoryHomes &homes, const QString &conf) {
+         [](ImportableHomes &homes, const QString &conf) {
              homes.replaceOnAllNodes(conf + kMetricsDatasources, u"192\\.0\\.2\\.53:3306"_s,
                                      u"metrics.example:3310"_s);
          }},
         {"nodes named by DNS",
-         [](InMemoryHomes &homes, const QString &conf) {
+         [](ImportableHomes &homes, const QString &conf) {
              for (const QString &file : {u"axis2/axis2.xml"_s, u"event-processor.xml"_s})
                  homes.replaceOnAllNodes(conf + file, u"192\\.0\\.2\\.21([78])"_s,
                                          u"das-\\1.example.com"_s);
          }},
         {"own registry and metrics in H2, as the guide leaves them",
-         [](InMemoryHomes &homes, const QString &conf) {
+         [](ImportableHomes &homes, const QString &conf) {
              homes.replaceOnAllNodes(conf + kMasterDatasources,
                                      u"jdbc:mysql://[^<]*/[a-z]+node\\d"_s,
                                      u"jdbc:h2:repository/database/WSO2CARBON_DB"_s);
@@ -261,13 +261,13 @@ const QList<HandEditedConfiguration> &handEditedConfigurations()
                                      u"jdbc:h2:repository/database/WSO2METRICS_DB"_s);
          }},
         {"own registry under another name",
-         [](InMemoryHomes &homes, const QString &conf) {
+         [](ImportableHomes &homes, const QString &conf) {
              homes.replaceOnAllNodes(conf + kMasterDatasources, u"<name>WSO2_CARBON_DB<"_s,
                                      u"<name>REGISTRY_LOCAL1<"_s);
          }},
         {"other names of data sources, instances and configurations",
-         [](InMemoryHomes &homes, const QString &conf) {
-             const ProductTraits &traits = homes.opened.profile->traits;
+         [](ImportableHomes &homes, const QString &conf) {
+             const ProductTraits &traits = homes.profile->traits;
              for (const QString &file : {kMasterDatasources, u"user-mgt.xml"_s})
                  homes.replaceOnAllNodes(conf + file, traits.userStoreDatasourceName,
                                          u"SHARED_USERS"_s);
@@ -280,19 +280,19 @@ const QList<HandEditedConfiguration> &handEditedConfigurations()
                                      u"\\1shared<"_s);
          }},
         {"membership by a scheme of a cloud",
-         [](InMemoryHomes &homes, const QString &conf) {
+         [](ImportableHomes &homes, const QString &conf) {
              homes.replaceOnAllNodes(conf + u"axis2/axis2.xml"_s, u">wka<"_s, u">kubernetes<"_s);
              homes.replaceOnAllNodes(conf + u"axis2/axis2.xml"_s,
                                      u"(?s)\\s*<members>.*?</members>"_s, {});
          }},
         {"as the makers' own containers have it",
-         [](InMemoryHomes &homes, const QString &conf) {
+         [](ImportableHomes &homes, const QString &conf) {
              const QString options = u"?autoReconnect=true"_s;
              const QString statisticsDatabaseUrlSuffix =
                  u"/statdb"_s + options + u"&amp;relaxAutoCommit=true<"_s;
              homes.replaceOnAllNodes(conf + kAnalyticsDatasources, u"(?<=3306)/\\w+<"_s,
                                      statisticsDatabaseUrlSuffix);
-             if (homes.opened.profile->id.startsWith("wso2am-"_L1))
+             if (homes.profile->id.startsWith("wso2am-"_L1))
                  homes.replaceOnAllNodes(conf + u"datasources/stats-datasources.xml"_s,
                                          u"(?<=3306)/\\w+<"_s, statisticsDatabaseUrlSuffix);
              homes.replaceOnAllNodes(conf + kMasterDatasources, u"/(userdb|regdb)<"_s,
@@ -318,19 +318,19 @@ const QList<HandEditedConfiguration> &handEditedConfigurations()
                                      u"carbon.spark.master   local"_s);
          }},
         {"external Spark master",
-         [](InMemoryHomes &homes, const QString &conf) {
+         [](ImportableHomes &homes, const QString &conf) {
              homes.replaceOnAllNodes(conf + u"analytics/spark/spark-defaults.conf"_s,
                                      u"(?m)^carbon\\.spark\\.master\\s+\\S+$"_s,
                                      u"carbon.spark.master spark://spark.example:7077"_s);
          }},
         {"Spark on YARN",
-         [](InMemoryHomes &homes, const QString &conf) {
+         [](ImportableHomes &homes, const QString &conf) {
              homes.replaceOnAllNodes(conf + u"analytics/spark/spark-defaults.conf"_s,
                                      u"(?m)^carbon\\.spark\\.master\\s+\\S+$"_s,
                                      u"carbon.spark.master yarn-client"_s);
          }},
         {"execution plans on Storm",
-         [](InMemoryHomes &homes, const QString &conf) {
+         [](ImportableHomes &homes, const QString &conf) {
              const QString eventProcessorFile = conf + u"event-processor.xml"_s;
              homes.replaceOnAllNodes(eventProcessorFile, u"(name=\"HA\" enable=\")true"_s,
                                      u"\\1false"_s);
@@ -338,24 +338,24 @@ const QList<HandEditedConfiguration> &handEditedConfigurations()
                                      u"\\1true"_s);
          }},
         {"a range of members",
-         [](InMemoryHomes &homes, const QString &conf) {
+         [](ImportableHomes &homes, const QString &conf) {
              homes.replaceOnAllNodes(conf + u"axis2/axis2.xml"_s,
                                      u"<hostName>192\\.0\\.2\\.21[78]"_s,
                                      u"<hostName>192.0.2.200-220"_s);
          }},
         {"members from the environment",
-         [](InMemoryHomes &homes, const QString &conf) {
+         [](ImportableHomes &homes, const QString &conf) {
              homes.replaceOnAllNodes(conf + u"axis2/axis2.xml"_s,
                                      u"<hostName>192\\.0\\.2\\.21([78])"_s,
                                      u"<hostName>${MEMBER_\\1}"_s);
          }},
         {"load balancer's name on both nodes",
-         [](InMemoryHomes &homes, const QString &conf) {
+         [](ImportableHomes &homes, const QString &conf) {
              homes.replaceOnAllNodes(conf + u"carbon.xml"_s, u"<HostName>[^<]*"_s,
                                      u"<HostName>das.example.com"_s);
          }},
         {"multicast, and no list of members",
-         [](InMemoryHomes &homes, const QString &conf) {
+         [](ImportableHomes &homes, const QString &conf) {
              homes.replaceOnAllNodes(conf + u"axis2/axis2.xml"_s, u">wka<"_s, u">multicast<"_s);
              homes.replaceOnAllNodes(conf + u"axis2/axis2.xml"_s,
                                      u"(?s)\\s*<members>.*?</members>"_s, {});
@@ -406,8 +406,8 @@ private slots:
         ClusterPlan sample = test::samplePlanWithWso2GuideHomes(Pattern::MinimumHa, product);
         // Start without JDBC URL parameters, because each test case adds its own.
         sample.connection().urlOptions.clear();
-        InMemoryHomes homes(sample);
-        handEditedConfiguration.customize(homes, homes.opened.profile->configuration + u'/');
+        ImportableHomes homes(sample);
+        handEditedConfiguration.customize(homes, homes.profile->configuration + u'/');
         const Result<ImportedCluster> imported = importHomes(homes.opened);
         QVERIFY_OK(imported);
         const QStringList errors = issueTexts(*imported, Severity::Error);
@@ -424,7 +424,7 @@ private slots:
         QStringList changed;
         for (qsizetype node = 0; node < plan->nodes.size(); ++node) {
             const Result<ChangeSet> changes = computeChanges(
-                *homes.opened.profile, *plan, plan->nodes[node], test::kPasswordsInConfigFiles,
+                *homes.profile, *plan, plan->nodes[node], test::kPasswordsInConfigFiles,
                 *homes.opened.homes[std::size_t(node)].pack);
             QVERIFY_OK(changes);
             for (const FileChange &file : changes->files)
@@ -437,7 +437,7 @@ private slots:
 
     void imported_url_without_jdbc_is_an_error_at_its_place()
     {
-        InMemoryHomes homes(
+        ImportableHomes homes(
             test::samplePlanWithWso2GuideHomes(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
         homes.replaceOnAllNodes(u"repository/conf/"_s + kAnalyticsDatasources, u"jdbc:mysql:"_s,
                                 u"mysql:"_s);
@@ -454,14 +454,14 @@ private slots:
         ClusterPlan plan =
             test::samplePlanWithWso2GuideHomes(Pattern::MinimumHa, u"wso2das-3.1.0"_s);
         plan.connection().url = u"jdbc:db2://db.example:50000/{database}"_s;
-        const InMemoryHomes homes(plan);
+        const ImportableHomes homes(plan);
         const QByteArray file = homes.bytes(0, u"repository/conf/"_s + kMasterDatasources);
         QCOMPARE(file.count("<validationQuery>SELECT 1 FROM SYSIBM.SYSDUMMY1<"), 3);
     }
 
     void two_nodes_without_ha_mode_both_stay_receivers()
     {
-        InMemoryHomes homes(
+        ImportableHomes homes(
             test::samplePlanWithWso2GuideHomes(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
         for (const qsizetype node : {0, 1})
             homes.edited[node]->files.remove(u"repository/conf/event-processor.xml"_s);
@@ -486,7 +486,7 @@ private slots:
         QFETCH(const int, pattern);
         QFETCH(const int, node);
         QFETCH(const bool, isCertain);
-        InMemoryHomes homes(
+        ImportableHomes homes(
             test::samplePlanWithWso2GuideHomes(Pattern(pattern), u"wso2das-3.1.0"_s));
         homes.edit(node, u"repository/conf/axis2/axis2.xml"_s, u"localMemberHost.>[^<]*"_s,
                    u"localMemberHost\">192.0.2.99"_s);
@@ -503,7 +503,7 @@ private slots:
     void import_corrects_a_loopback_or_duplicate_member_address()
     {
         for (const bool isCopied : {false, true}) {
-            InMemoryHomes homes(
+            ImportableHomes homes(
                 test::samplePlanWithWso2GuideHomes(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
             const QString wrongAddress = isCopied ? homes.plan.nodes[0].ip : u"127.0.0.1"_s;
             homes.edit(1, u"repository/conf/axis2/axis2.xml"_s, u"localMemberHost.>[^<]*"_s,
@@ -517,7 +517,7 @@ private slots:
 
     void node_on_another_database_server_gives_one_error_listing_all_locations()
     {
-        InMemoryHomes homes(
+        ImportableHomes homes(
             test::samplePlanWithWso2GuideHomes(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
         for (const QString &file : {kMasterDatasources, kMetricsDatasources, kAnalyticsDatasources})
             homes.edit(1, u"repository/conf/"_s + file, u"192\\.0\\.2\\.53"_s, u"192.0.2.60"_s);
@@ -534,7 +534,7 @@ private slots:
         ClusterPlan plan =
             test::samplePlanWithWso2GuideHomes(Pattern::MinimumHa, u"wso2das-3.1.0"_s);
         plan.registry.configPath = u"/_system/nodes"_s;
-        InMemoryHomes homes(plan);
+        ImportableHomes homes(plan);
         homes.edit(
             0, u"repository/conf/registry.xml"_s,
             u"(?s)<mount path=\"/_system/config\" overwrite=\"virtual\">\\s*<instanceId>gov.*?</mount>"_s,
@@ -547,7 +547,7 @@ private slots:
 
     void storm_mode_mixed_with_ha_mode_is_an_error()
     {
-        InMemoryHomes homes(
+        ImportableHomes homes(
             test::samplePlanWithWso2GuideHomes(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
         const QString eventProcessorFile = u"repository/conf/event-processor.xml"_s;
         homes.edit(1, eventProcessorFile, u"\"HA\" enable=\"true"_s, u"\"HA\" enable=\"false"_s);
@@ -561,7 +561,7 @@ private slots:
 
     void different_shard_count_is_an_error()
     {
-        InMemoryHomes homes(
+        ImportableHomes homes(
             test::samplePlanWithWso2GuideHomes(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
         homes.edit(1, u"repository/conf/analytics/analytics-config.xml"_s, u"<shardCount>6"_s,
                    u"<shardCount>8"_s);
@@ -571,22 +571,21 @@ private slots:
 
     void port_offset_from_a_system_property_is_an_error_instead_of_0()
     {
-        InMemoryHomes homes(
+        ImportableHomes homes(
             test::samplePlanWithWso2GuideHomes(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
         homes.edit(1, u"repository/conf/carbon.xml"_s, u"<Offset>0"_s, u"<Offset>${port.offset}"_s);
         const Result<ImportedCluster> imported = importHomes(homes.opened);
         QVERIFY_OK(imported);
         QCOMPARE(issueTexts(*imported, Severity::Error).size(), 1);
         const Issue first =
-            validate(planFromJson(planToJson(imported->plan), {}).value(), homes.opened.profile)
-                .first();
+            validate(planFromJson(planToJson(imported->plan), {}).value(), homes.profile).first();
         QCOMPARE(first.severity, Severity::Error);
         QCOMPARE(first.where, u"nodes/1/portOffset"_s);
     }
 
     void product_is_recognised_despite_a_custom_server_name()
     {
-        InMemoryHomes homes(
+        ImportableHomes homes(
             test::samplePlanWithWso2GuideHomes(Pattern::MinimumHa, u"wso2is-analytics-5.4.0"_s));
         homes.edited[0]->files.insert(u"bin/version.txt"_s,
                                       "WSO2 Identity Server Analytics v5.4.0-SNAPSHOT\n");
@@ -610,7 +609,7 @@ private slots:
 
     void standalone_server_has_no_error()
     {
-        InMemoryHomes homes(
+        ImportableHomes homes(
             test::samplePlanWithWso2GuideHomes(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
         homes.edited[0]->files.remove(u"repository/conf/axis2/axis2.xml"_s);
         homes.opened.homes.pop_back();
@@ -625,10 +624,10 @@ private slots:
                  {u"import.standalone: node1 is a standalone server"_s});
         QVERIFY_ERROR(checkSshDeploymentSupport(imported->plan), u"standalone"_s);
         // A deployment of the imported plan leaves the server standalone.
-        for (const Issue &issue : validate(imported->plan, homes.opened.profile))
+        for (const Issue &issue : validate(imported->plan, homes.profile))
             QVERIFY2(issue.severity != Severity::Error, qPrintable(issue.id));
         const Result<ChangeSet> changes =
-            computeChanges(*homes.opened.profile, imported->plan, imported->plan.nodes[0],
+            computeChanges(*homes.profile, imported->plan, imported->plan.nodes[0],
                            test::kPasswordsInConfigFiles, *homes.edited[0]);
         QVERIFY_OK(changes);
         for (const FileChange &file : changes->files)
@@ -644,7 +643,7 @@ private slots:
         thirdNode.ip = u"192.0.2.23"_s;
         thirdNode.home = u"/srv/third"_s;
         plan.nodes.append(thirdNode);
-        InMemoryHomes homes(plan);
+        ImportableHomes homes(plan);
         const QString axis2 = u"repository/conf/axis2/axis2.xml"_s;
         homes.edited[2]->files = {{axis2, homes.bytes(2, axis2)}};
         // On the third server, only axis2.xml is configured. No node enables <static-quorum> yet,
@@ -661,7 +660,7 @@ private slots:
         QCOMPARE(issueTexts(*imported, Severity::Error), QStringList());
         QCOMPARE(imported->plan.nodes.size(), 2);
         const Result<ChangeSet> changes =
-            computeChanges(*homes.opened.profile, imported->plan, imported->plan.nodes[0],
+            computeChanges(*homes.profile, imported->plan, imported->plan.nodes[0],
                            test::kPasswordsInConfigFiles, *homes.edited[0]);
         QVERIFY_OK(changes);
         for (const FileChange &file : changes->files)

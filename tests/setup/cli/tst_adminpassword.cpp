@@ -63,20 +63,6 @@ private slots:
         QVERIFY(!QFileInfo::exists(pair.path(u"pair.secrets.json"_s)));
     }
 
-    void bpmn_dashboards_follow_the_port_offset()
-    {
-        LocalPair pair(u"wso2ei-6.1.1"_s);
-        for (const int offset : {3, 5}) {
-            pair.plan.nodes[0].portOffset = offset;
-            QCOMPARE(pair.deploy().exitCode, int(ExitDone));
-            QVERIFY(pair.file(kBpmnXml).contains(
-                ">https://localhost:" + QByteArray::number(9443 + offset) + '<'));
-        }
-        pair.import();
-        const CliRun diff = pair.run(u"diff"_s);
-        QVERIFY2(diff.exitCode == ExitDone, (diff.out + diff.err).constData());
-    }
-
     void bpmn_dashboards_keep_another_server_and_its_password()
     {
         LocalPair pair(u"wso2ei-6.1.1"_s);
@@ -140,18 +126,6 @@ private slots:
         }
     }
 
-    void deployed_admin_password_is_kept_if_none_is_supplied()
-    {
-        LocalPair pair;
-        qputenv(kAdminPasswordVariable, kPassword);
-        QCOMPARE(pair.deploy().exitCode, int(ExitDone));
-        qunsetenv(kAdminPasswordVariable);
-        QCOMPARE(pair.run(u"diff"_s).out, QByteArray());
-        pair.import();
-        const CliRun diff = pair.run(u"diff"_s);
-        QVERIFY2(diff.exitCode == ExitDone, (diff.out + diff.err).constData());
-    }
-
     void changing_the_password_advises_using_the_management_console()
     {
         const LocalPair pair;
@@ -159,42 +133,6 @@ private slots:
         qputenv(kAdminPasswordVariable, kPassword);
         QVERIFY(pair.run(u"diff"_s).err.contains("management console"));
         QVERIFY(pair.deploy().err.contains("management console"));
-    }
-
-    void imported_cluster_keeps_its_password_unless_the_plan_sets_one()
-    {
-        LocalPair pair;
-        pair.simulateManualSetup();
-        pair.edit(kUserManagementXml, u"<Password>admin<"_s, u"<Password>theirs<"_s);
-        pair.import();
-        qputenv(kAdminPasswordVariable, "only for the test event ${");
-        QCOMPARE(pair.run(u"diff"_s).exitCode, int(ExitDone));
-
-        pair.plan.security.hasCustomAdminPassword = true;
-        qunsetenv(kAdminPasswordVariable);
-        QCOMPARE(pair.deploy().exitCode, int(ExitDone));
-        QVERIFY(pair.file(kUserManagementXml).contains("<Password>theirs<"));
-        qputenv(kAdminPasswordVariable, kPassword);
-        QVERIFY(pair.deploy().err.contains("management console"));
-        QVERIFY(pair.file(kUserManagementXml).contains(kPasswordElement));
-    }
-
-    void deployed_folder_that_was_edited_and_imported_keeps_its_password_and_settings()
-    {
-        LocalPair pair;
-        pair.plan.security.hasCustomAdminPassword = true;
-        qputenv(kAdminPasswordVariable, kPassword);
-        QCOMPARE(pair.deploy().exitCode, int(ExitDone));
-        qunsetenv(kAdminPasswordVariable);
-        const QString sparkFile = u"analytics/spark/spark-defaults.conf"_s;
-        const QByteArray sparkSettings = pair.file(sparkFile);
-        pair.edit(u"axis2/axis2.xml"_s, pair.plan.cluster.domain, u"edited.domain"_s);
-        // The edit also keeps the import from using the stored plan.
-        pair.import();
-        QVERIFY(!pair.plan.security.hasCustomAdminPassword);
-        QCOMPARE(pair.deploy().exitCode, int(ExitDone));
-        QVERIFY(pair.file(kUserManagementXml).contains(kPasswordElement));
-        QCOMPARE(pair.file(sparkFile), sparkSettings);
     }
 };
 

@@ -299,21 +299,6 @@ private slots:
                      node.id == u"dashboard"_s);
     }
 
-    void import_takes_the_roles_from_the_last_deployment()
-    {
-        m_deployedFolders->restore();
-        QStringList arguments{u"import"_s};
-        for (const NodePlan &node : std::as_const(m_plan.nodes)) {
-            arguments.append(home(u"n%1"_s.arg(arguments.size())));
-            QVERIFY(QDir().rename(node.home, arguments.last()));
-        }
-        const CliRun run = runCliCommand(arguments);
-        QVERIFY2(!run.err.contains("import.roles.unknown"), run.err.constData());
-        const ClusterPlan importedPlan = planFromJson(run.out, {}).value();
-        for (qsizetype i = 0; i < m_plan.nodes.size(); ++i)
-            QCOMPARE(roleNames(importedPlan.nodes[i].roles), roleNames(m_plan.nodes[i].roles));
-    }
-
     void undo_removes_a_product_whose_unpacking_was_killed()
     {
         const QString folder = home(u"dashboard"_s);
@@ -493,16 +478,6 @@ private slots:
             test::firstDifference(test::snapshotTree(installationsFolder()), m_filesAtTestStart),
             QString());
         QCOMPARE(QDir(home(u"receiver1"_s)).entryList({u"das-setup*"_s}), QStringList());
-    }
-
-    void options_for_hosts_are_refused()
-    {
-        for (const QString &command : {u"deploy"_s, u"undo"_s}) {
-            for (const QString &option : {u"--no-databases"_s, u"--new-keys"_s, u"--user=admin"_s,
-                                          u"--owner=wso2"_s, u"--close-event-ports"_s})
-                QVERIFY(runCliCommand({command, u"--local"_s, planFile(), option})
-                            .err.contains("cannot be used with --local"));
-        }
     }
 
     void written_folder_is_managed_by_its_own_script_after_it_was_moved()

@@ -1,11 +1,5 @@
-#include "base/plan/secrets.h"
-#include "cli/frame/cli.h"
-#include "support/configurationcopy.h"
-#include "support/localpair.h"
-#include "support/resultmacros.h"
-#include "support/scenario.h"
+#include "support/securevaultfixture.h"
 #include "support/testmain.h"
-#include "support/treesnapshot.h"
 
 #include <QTest>
 
@@ -13,99 +7,13 @@ using namespace Qt::StringLiterals;
 
 namespace das::tst_securevault {
 
-namespace {
-
-const QString kVaultFile = u"security/cipher-text.properties"_s;
-const QString kVaultSettingsFile = u"security/secret-conf.properties"_s;
-const QString kMasterDatasources = u"datasources/master-datasources.xml"_s;
-const QByteArray kCipherText = "Shared=Y2lwaGVy\nUserManager.AdminUser.Password=Y2lwaGVy\n";
-const QByteArray kDatabasePassword = "mysql-Passw0rd";
-const QByteArray kSetupAdvice = "run WSO2's ciphertool.sh on each node";
-const QByteArray kBackupAdvice = "can still have passwords of Secure Vault in plain text";
-
-} // namespace
-
 /// Tests that DAS Setup never turns Secure Vault on, and leaves an existing vault intact.
 /// tst_keydeployment tests the key that opens the vault.
-class TestSecureVault : public QObject {
+class TestSecureVault : public QObject, private test::SecureVaultFixture {
     Q_OBJECT
 
-    std::unique_ptr<test::LocalPair> m_pair;
-
-    test::CliRun run(const QString &commandLine) const
-    {
-        QStringList words = commandLine.split(u' ');
-        words.replaceInStrings(u"OUT"_s, m_pair->path(u"out"_s));
-        return m_pair->run(words.first(), words.sliced(1));
-    }
-
-    void succeed(const QString &commandLine) const
-    {
-        const test::CliRun result = run(commandLine);
-        QVERIFY2(result.exitCode == ExitDone, (result.out + result.err).constData());
-    }
-
-    /// Verifies that the command fails with `message`, and changes and creates nothing.
-    void verifyRefusal(const QString &commandLine, const QByteArray &message) const
-    {
-        const test::FolderSnapshot before = test::snapshotTree(m_pair->path(u"node1"_s));
-        const test::CliRun result = run(commandLine);
-        QVERIFY2(result.exitCode != ExitDone && (result.out + result.err).contains(message),
-                 (commandLine.toUtf8() + ": " + result.out + result.err).constData());
-        QCOMPARE(test::firstDifference(test::snapshotTree(m_pair->path(u"node1"_s)), before),
-                 QString());
-        QVERIFY(!QFileInfo::exists(m_pair->path(u"out"_s)));
-    }
-
-    /// Deploys the pair, and moves the administrator's password and those of master-datasources.xml
-    /// into a vault, as ciphertool.sh does.
-    void deployAndEncrypt() const
-    {
-        DAS_RUN_STEP(succeed(u"deploy --local"_s));
-        qunsetenv(kDatabasePasswordVariable);
-        m_pair->edit(kMasterDatasources, u"<password>"_s + QString::fromUtf8(kDatabasePassword),
-                     u"<password svns:secretAlias=\"Shared\">password"_s);
-        m_pair->edit(u"user-mgt.xml"_s, u"<Password>[^<]*"_s,
-                     u"<Password xmlns:svns=\"http://org.wso2.securevault/configuration\" "
-                     "svns:secretAlias=\"UserManager.AdminUser.Password\">password"_s);
-        for (const NodePlan &node : std::as_const(m_pair->plan.nodes)) {
-            const QString folder = node.home + u'/' + m_pair->configuration + u'/';
-            QVERIFY_OK(writeFile(folder + kVaultFile, kCipherText, kPublicFileMode));
-            QVERIFY_OK(writeFile(folder + kVaultSettingsFile,
-                                 "keystore.identity.location=" + node.home.toUtf8() + "/a.jks\n",
-                                 kPublicFileMode));
-        }
-    }
-
-    /// Leaves a backup of the files with the plain passwords.
-    void deployTwiceAndEncrypt() const
-    {
-        DAS_RUN_STEP(succeed(u"deploy --local"_s));
-        m_pair->plan.connection().urlOptions = u"useSSL=false"_s;
-        DAS_RUN_STEP(deployAndEncrypt());
-    }
-
-    void verifyVaultIsIntact(const QString &node = u"node1"_s) const
-    {
-        QCOMPARE(m_pair->file(kVaultFile, node), kCipherText);
-        QVERIFY(m_pair->file(u"user-mgt.xml"_s, node).contains("AdminUser.Password\">password<"));
-        QCOMPARE(m_pair->file(kMasterDatasources, node).count("\"Shared\">password<"), 3);
-    }
-
-    int runShell(const QString &script) const
-    {
-        return QProcess::execute(u"sh"_s, {u"-c"_s, u"cd \"$0\" && "_s + script, m_pair->path({})});
-    }
-
 private slots:
-    void init()
-    {
-        qputenv(kDatabasePasswordVariable, kDatabasePassword);
-        qunsetenv(kAdminPasswordVariable);
-        m_pair = std::make_unique<test::LocalPair>();
-        m_pair->addLaunchers();
-        m_pair->plan.spark.symbolicLink = m_pair->path(u"link"_s);
-    }
+    void init() { resetFixture(); }
 
     void plan_with_a_vault_that_the_nodes_lack_is_refused_data()
     {
@@ -138,26 +46,6 @@ private slots:
         QVERIFY(!m_pair->file(kMasterDatasources).contains(kDatabasePassword));
         DAS_RUN_STEP(succeed(u"diff"_s));
         DAS_RUN_STEP(succeed(u"undo --local"_s));
-        DAS_RUN_STEP(verifyVaultIsIntact());
-    }
-
-    void bundle_after_ciphertool_needs_copies_and_then_installs()
-    {
-        DAS_RUN_STEP(deployTwiceAndEncrypt());
-        DAS_RUN_STEP(verifyRefusal(u"bundle --out OUT"_s, "import a copy of its"));
-        for (const NodePlan &node : std::as_const(m_pair->plan.nodes))
-            test::copyConfiguration(node.home, m_pair->path(u"copies/"_s + node.id));
-        const test::CliRun import = m_pair->import({u"copies/node1"_s, u"copies/node2"_s});
-        QVERIFY((import.out + import.err).contains(kBackupAdvice));
-        QVERIFY(m_pair->plan.cluster.usesSecureVault);
-        DAS_RUN_STEP(succeed(u"diff"_s));
-        m_pair->plan.connection().urlOptions = u"useSSL=true"_s;
-        DAS_RUN_STEP(succeed(u"bundle --out OUT"_s));
-        QFile::remove(m_pair->path(u"link"_s)); // Both nodes are on this computer.
-        QCOMPARE(runShell(u"unzip -q out/node1.zip -d x && "
-                          "sh x/das-setup/node.sh install --home node1"_s),
-                 0);
-        QVERIFY(m_pair->file(kMasterDatasources).contains("useSSL=true"));
         DAS_RUN_STEP(verifyVaultIsIntact());
     }
 
@@ -220,38 +108,6 @@ private slots:
         QVERIFY(m_pair->file(kVaultSettingsFile, u"new"_s).contains("/new/a.jks"));
     }
 
-    void purging_can_be_turned_off_after_the_plain_copies_were_deleted_data()
-    {
-        QTest::addColumn<bool>("usesBundle");
-        QTest::newRow("folder") << false;
-        QTest::newRow("bundle from a copy") << true;
-    }
-    void purging_can_be_turned_off_after_the_plain_copies_were_deleted()
-    {
-        QFETCH(const bool, usesBundle);
-        m_pair->plan.eventStore.eventRetentionDays = 30;
-        DAS_RUN_STEP(deployAndEncrypt());
-        QCOMPARE(runShell(u"rm -r node?/das-setup-backup node?/das-setup/originals"_s), 0);
-        m_pair->plan.cluster.usesSecureVault = true;
-        if (usesBundle) {
-            for (const NodePlan &node : std::as_const(m_pair->plan.nodes))
-                test::copyConfiguration(node.home, m_pair->path(u"copies/"_s + node.id));
-            m_pair->import({u"copies/node1"_s, u"copies/node2"_s});
-        }
-        m_pair->plan.eventStore.eventRetentionDays = 0;
-        QCOMPARE(run(u"diff"_s).exitCode, int(ExitIssuesFound));
-        DAS_RUN_STEP(succeed(usesBundle ? u"bundle --out OUT"_s : u"deploy --local"_s));
-        if (usesBundle)
-            QCOMPARE(
-                runShell(
-                    u"unzip -q out/node1.zip -d x && sh x/das-setup/node.sh install --home node1"_s),
-                0);
-        QVERIFY(
-            m_pair->file(u"analytics/analytics-config.xml"_s).contains("<purging-enable>false<"));
-        QCOMPARE(runShell(u"grep -r mysql-Passw0rd node1/das-setup*"_s), 1);
-        DAS_RUN_STEP(verifyVaultIsIntact());
-    }
-
     void no_confirmation_replaces_the_vault_with_plain_files()
     {
         DAS_RUN_STEP(succeed(u"bundle --out OUT"_s));
@@ -275,20 +131,6 @@ private slots:
         m_pair->plan.connection().urlOptions = u"useSSL=true"_s;
         DAS_RUN_STEP(succeed(u"deploy --local"_s));
         DAS_RUN_STEP(verifyPlainFilesAreRefused());
-    }
-
-    void plain_backups_are_reported_until_they_are_deleted()
-    {
-        DAS_RUN_STEP(deployTwiceAndEncrypt());
-        QVERIFY(run(u"diff"_s).err.contains(kBackupAdvice));
-        const test::CliRun import = m_pair->import();
-        QVERIFY((import.out + import.err).contains(kBackupAdvice));
-        QVERIFY(m_pair->plan.cluster.usesSecureVault);
-        QCOMPARE(runShell(u"rm -r node?/das-setup-backup node?/das-setup/originals"_s), 0);
-        m_pair->plan.connection().urlOptions = u"useSSL=true"_s;
-        DAS_RUN_STEP(succeed(u"deploy --local"_s));
-        QVERIFY(!run(u"diff"_s).err.contains(kBackupAdvice));
-        DAS_RUN_STEP(verifyVaultIsIntact());
     }
 };
 

@@ -1,9 +1,6 @@
-#include "base/pack/packsource.h"
 #include "base/plan/planjson.h"
-#include "base/plan/sampleplan.h"
 #include "cli/frame/commandcontext.h"
-#include "support/bundlescriptfixture.h"
-#include "support/clirun.h"
+#include "support/singleserverfixture.h"
 #include "support/testmain.h"
 
 #include <QTest>
@@ -15,27 +12,9 @@ namespace das::tst_usedserver {
 using test::BundleScriptFixture;
 
 /// Tests what happens to a single server that has run when its plan changes.
-class TestUsedServer : public QObject {
+class TestUsedServer : public QObject, private test::SingleServerFixture {
     Q_OBJECT
 
-    std::unique_ptr<QTemporaryDir> m_folder;
-    ClusterPlan m_plan;
-
-    QString path(const QString &name) const { return m_folder->filePath(name); }
-    QByteArray configuration(const QString &name) const
-    {
-        return readFile(path(u"home/repository/conf/"_s + name)).value();
-    }
-
-    test::CliRun run(const QString &command, const QStringList &options) const
-    {
-        BundleScriptFixture::createFile(path(u"plan.dasplan"_s), planToJson(m_plan));
-        return test::runCliCommand(QStringList{command, path(u"plan.dasplan"_s)} + options);
-    }
-    test::CliRun deploy(const QStringList &options = {}) const
-    {
-        return run(u"deploy"_s, QStringList{u"--local"_s, u"--yes"_s} + options);
-    }
     void markAsUsed() const
     {
         BundleScriptFixture::createFile(path(u"home/repository/logs/wso2carbon.log"_s), "started");
@@ -44,24 +23,7 @@ class TestUsedServer : public QObject {
     }
 
 private slots:
-    void init()
-    {
-        qputenv("DAS_SETUP_MYSQL_PASSWORD", "secret");
-        qputenv("DAS_SETUP_SVN_PASSWORD", "secret");
-        m_folder = std::make_unique<QTemporaryDir>();
-        for (const QString &file : samplePackFiles()) {
-            for (const QString &folder : {u"home/"_s, u"pack/"_s})
-                BundleScriptFixture::createFile(path(folder + file),
-                                                samplePack()->read(file)->value().bytes);
-        }
-        m_plan = samplePlan(Pattern::MinimumHa, kSamplePackProductId);
-        m_plan.pattern = Pattern::Custom;
-        m_plan.source = path(u"pack"_s);
-        m_plan.spark = {};
-        m_plan.connection().host = u"a.example,b.example"_s;
-        m_plan.nodes.resize(1);
-        m_plan.nodes[0].home = path(u"home"_s);
-    }
+    void init() { resetFixture(); }
 
     void embedded_data_is_named_and_needs_its_own_confirmation()
     {
@@ -135,26 +97,6 @@ private slots:
         const QByteArray clients = readFile(path(u"out/cluster/clients.md"_s)).value();
         QVERIFY(clients.contains("tcp://" + m_plan.nodes[0].hostName.toUtf8() + ":7611"));
         QVERIFY(!clients.contains("127.0.0.1"));
-    }
-
-    void incomplete_conf_folder_is_imported_with_its_statistics_database()
-    {
-        m_plan.databases.statistics.name = u"statdb"_s;
-        QCOMPARE(deploy().exitCode, 0);
-        QVERIFY(QFile::remove(path(u"home/repository/conf/datasources/metrics-datasources.xml"_s)));
-        const QStringList import{u"import"_s, path(u"home/repository/conf"_s)};
-        QCOMPARE(test::runCliCommand(import).exitCode, ExitUsage);
-        // DAS 3.1.0 also has tasks-config.xml, which not even the sample pack can supply.
-        const test::CliRun result =
-            test::runCliCommand(import + QStringList{u"--product"_s, u"wso2das-3.1.0"_s});
-        const Databases databases = planFromJson(result.out, {}).value().databases;
-        QCOMPARE(databases.statistics.name, u"statdb"_s);
-        QVERIFY(databases.metrics.isEmbedded);
-        for (const char *id : {"import.file.missing", "pack.home", "pack.driver"})
-            QVERIFY2(!result.err.contains(id), result.err.constData());
-        QVERIFY2(result.err.contains("import.home.partial") &&
-                     result.err.contains("metrics-datasources.xml"),
-                 result.err.constData());
     }
 };
 

@@ -46,31 +46,10 @@ private slots:
         QCOMPARE(std::ranges::count(changes->files, file, &FileChange::path), 0);
     }
 
-    void port_offset_in_the_launcher_is_read_and_changed_there()
-    {
-        InMemoryHomes homes = twoNodeHomes();
-        const QString launcher = homes.opened.profile->launcher;
-        homes.replaceOnAllNodes(launcher, u"-Xms"_s, u"-DportOffset=2 -Xms"_s);
-        homes.plan = importHomes(homes.opened)->plan;
-        QCOMPARE(std::exchange(homes.plan.nodes[0].portOffset, 5), 2);
-        const QList<FileChange> files = homes.changes(0).value().files;
-        QCOMPARE(files.size(), 1);
-        QVERIFY(files.first().after.contains("-DportOffset=5 "));
-    }
-
-    void port_offset_from_a_shell_variable_is_kept()
-    {
-        InMemoryHomes homes = twoNodeHomes();
-        homes.replaceOnAllNodes(homes.opened.profile->launcher, u"-Xms"_s,
-                                u"-DportOffset=$OFFSET -Xms"_s);
-        homes.plan = importHomes(homes.opened)->plan;
-        QCOMPARE(homes.changes(0).value().files.size(), 0);
-    }
-
     void heap_size_is_refused_if_the_minimum_heap_is_not_a_number()
     {
         InMemoryHomes homes = twoNodeHomes();
-        homes.replaceOnAllNodes(homes.opened.profile->launcher, u"-Xms\\w+"_s, u"-Xms$HEAP"_s);
+        homes.replaceOnAllNodes(homes.profile->launcher, u"-Xms\\w+"_s, u"-Xms$HEAP"_s);
         homes.plan.nodes[0].heapSize = u"2g"_s;
         QVERIFY_ERROR(homes.changes(0), u"-Xms is not a number"_s);
     }
@@ -102,7 +81,7 @@ private slots:
     void leftover_old_address_is_reported()
     {
         InMemoryHomes homes = twoNodeHomes();
-        const QString launcher = homes.opened.profile->launcher;
+        const QString launcher = homes.profile->launcher;
         const QString oldAddress = std::exchange(homes.plan.nodes[0].ip, u"192.0.2.60"_s);
         QCOMPARE(homes.changes(0).value().notes, QStringList());
         homes.edit(0, launcher, u"\n"_s, u"\nexport SPARK_LOCAL_IP=%1\n"_s.arg(oldAddress));

@@ -143,8 +143,8 @@ private slots:
         QCOMPARE(master.count(u"<validationQuery>"_s + expectedType.validationQuery + u'<'), 3);
         QCOMPARE(master.contains(u"<username>userdb<"_s), expectedType.usesUserSchemasAsDatabases);
         const Result<ChangeSet> second =
-            computeChanges(*homes.opened.profile, plan, plan.nodes.first(),
-                           test::kPasswordsInConfigFiles, *homes.opened.homes.front().pack);
+            computeChanges(*homes.profile, plan, plan.nodes.first(), test::kPasswordsInConfigFiles,
+                           *homes.edited.first());
         QVERIFY_OK(second);
         QCOMPARE(second->files.size(), 0);
     }

@@ -1,7 +1,7 @@
 #include "base/profile/purging.h"
 #include "setup/output/runbook.h"
-#include "support/editedhomes.h"
 #include "support/guideplan.h"
+#include "support/handedits.h"
 #include "support/resultmacros.h"
 #include "support/testmain.h"
 
@@ -11,32 +11,16 @@ using namespace Qt::StringLiterals;
 
 namespace das::tst_purging {
 
-using test::InMemoryHomes;
+using namespace test;
 
 namespace {
 
-const QString kAnalyticsConfig = u"repository/conf/analytics/analytics-config.xml"_s;
 const QString kDasProductId = u"wso2das-3.1.0"_s;
 const QString kApiManagerProductId = u"wso2am-analytics-2.1.0"_s;
 
 ClusterPlan twoNodePlan(const QString &product)
 {
     return test::samplePlanWithWso2GuideHomes(Pattern::MinimumHa, product);
-}
-
-/// Gives all nodes purging settings as an administrator would write them.
-void writePurgingSettings(InMemoryHomes &homes, const QString &isEnabled,
-                          const QString &purgedTablesXml)
-{
-    homes.replaceOnAllNodes(
-        kAnalyticsConfig, u"<purging-enable>false</purging-enable>"_s,
-        u"<purging-enable>%1</purging-enable>\n<cron-expression>0 0 3 * * ?</cron-expression>\n"
-        "%2\n<data-retention-days>365</data-retention-days>"_s.arg(isEnabled, purgedTablesXml));
-}
-
-QString purgedTablesXml(const QString &table)
-{
-    return u"<purge-include-tables><table>%1</table></purge-include-tables>"_s.arg(table);
 }
 
 } // namespace
@@ -101,56 +85,6 @@ private slots:
         homes.plan.eventStore.eventRetentionDays = 30;
         homes.deploy();
         QVERIFY(homes.bytes(1, tasksFile).contains("<taskServerCount>1<"));
-    }
-
-    void custom_table_list_is_neither_imported_nor_replaced()
-    {
-        InMemoryHomes homes(twoNodePlan(kDasProductId));
-        writePurgingSettings(homes, u"true"_s, purgedTablesXml(u"RAW_.*"_s));
-        QCOMPARE(importHomes(homes.opened)->plan.eventStore.eventRetentionDays, 0);
-        QVERIFY(homes.importAndGetIssues(u"import.purging"_s).isEmpty());
-        homes.plan.eventStore.eventRetentionDays = 30;
-        QCOMPARE(homes.changes(0)->notes.filter(u"own list of tables"_s).size(), 1);
-        homes.deploy();
-        QVERIFY(homes.bytes(0, kAnalyticsConfig).contains(purgedTablesXml(u"RAW_.*"_s).toUtf8()));
-    }
-
-    void faulty_purging_is_reported_and_not_imported_data()
-    {
-        QTest::addColumn<QString>("product");
-        QTest::addColumn<QString>("tables");
-        QTest::addColumn<QStringList>("editOfSecondNode");
-        QTest::addColumn<QString>("issueId");
-        const QString purgeAllTablesXml = purgedTablesXml(u".*"_s);
-        QTest::newRow("enabled on one node only")
-            << kDasProductId << purgeAllTablesXml
-            << QStringList{u"enable>true"_s, u"enable>false"_s} << u"import.purging.differs"_s;
-        QTest::newRow("different retention periods")
-            << kDasProductId << purgeAllTablesXml << QStringList{u"365"_s, u"30"_s}
-            << u"import.purging.differs"_s;
-        QTest::newRow("misspelled list")
-            << kDasProductId << QString(purgeAllTablesXml).replace(u"tables"_s, u"patterns"_s)
-            << QStringList() << u"import.purging.no-table"_s;
-        QTest::newRow("summary tables are purged too")
-            << kApiManagerProductId << purgeAllTablesXml << QStringList()
-            << u"import.purging.all-tables"_s;
-    }
-    void faulty_purging_is_reported_and_not_imported()
-    {
-        QFETCH(const QString, product);
-        QFETCH(const QString, tables);
-        QFETCH(const QStringList, editOfSecondNode);
-        QFETCH(const QString, issueId);
-        InMemoryHomes homes(twoNodePlan(product));
-        writePurgingSettings(homes, u"true"_s, tables);
-        if (!editOfSecondNode.isEmpty())
-            homes.edit(1, kAnalyticsConfig, editOfSecondNode[0], editOfSecondNode[1]);
-        const QList<Issue> issues = homes.importAndGetIssues(u"import."_s);
-        QCOMPARE(issues.size(), editOfSecondNode.isEmpty() ? 2 : 1);
-        QCOMPARE(issues.last().id, issueId);
-        QCOMPARE(issues.last().place.file, homes.edited[1]->describe(kAnalyticsConfig));
-        QVERIFY(issues.last().place.line > 0);
-        QCOMPARE(importHomes(homes.opened)->plan.eventStore.eventRetentionDays, 0);
     }
 
     void runbook_says_which_events_are_deleted()

@@ -27,8 +27,7 @@ ClusterPlan pairPlan(const QString &product)
 /// Returns all values that the first node's spark-defaults.conf has for `key`.
 QStringList sparkValues(const InMemoryHomes &homes, const QString &key)
 {
-    const QString file =
-        homes.opened.profile->configuration + u"/analytics/spark/spark-defaults.conf"_s;
+    const QString file = homes.profile->configuration + u"/analytics/spark/spark-defaults.conf"_s;
     QStringList values;
     for (const QString &line : QString::fromLatin1(homes.bytes(0, file)).split(u'\n')) {
         if (line.startsWith(key))
