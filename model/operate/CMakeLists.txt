@@ -2,6 +2,7 @@ das_add_model_library(ssh
     lastingshell.cpp
     runfolder.cpp
     sshconfig.cpp
+    ssherrors.cpp
     sshtransport.cpp
 )
 target_link_libraries(das_ssh PUBLIC das_support das_script PRIVATE das_plan)
@@ -52,6 +53,7 @@ das_add_model_library(status
     errorchecks.cpp
     eventclient.cpp
     hostchecks.cpp
+    hostclient.cpp
     indexchecks.cpp
     indexgap.cpp
     measuretables.cpp
@@ -79,24 +81,32 @@ das_add_model_library(status
     verdicts.cpp
 )
 target_link_libraries(das_status
-    PUBLIC das_support das_plan das_profile das_pack das_network das_change das_drawing das_services das_script das_logs
+    PUBLIC das_support das_plan das_profile das_pack das_network das_change das_drawing das_services das_script das_ssh das_logs
     PRIVATE das_rules das_resources Qt6::Concurrent Qt6::Network Qt6::Xml)
 
 das_add_model_library(rollout
     batches.cpp
     changephases.cpp
+    checkphases.cpp
+    deployonhosts.cpp
     formernodes.cpp
+    hostcheck.cpp
     indexowners.cpp
     progressmarks.cpp
     repairphases.cpp
+    rollout.cpp
+    rolloutoutcome.cpp
+    rolloutreview.cpp
     schedule.cpp
     schedulebuilder.cpp
+    schedulephases.cpp
     serverphases.cpp
     serverschedule.cpp
+    serversteps.cpp
     servicephases.cpp
     signinphase.cpp
     undoschedule.cpp
 )
 target_link_libraries(das_rollout
-    PUBLIC das_drawing das_review das_run das_status
-    PRIVATE das_support das_plan das_profile das_pack das_services das_logs)
+    PUBLIC das_drawing das_review das_run das_ssh das_status
+    PRIVATE das_support das_plan das_profile das_pack das_change das_services das_logs)

@@ -109,13 +109,14 @@ das_add_model_library(script
     hostshell.cpp
     localtransport.cpp
     nodeclient.cpp
+    nodeinstallation.cpp
     operatescript.cpp
     processcalls.cpp
     readscript.cpp
     sshrefusal.cpp
 )
 target_link_libraries(das_script
-    PUBLIC das_support das_profile das_pack das_change das_output das_ssh das_status
+    PUBLIC das_support das_profile das_pack das_change das_output
     PRIVATE das_plan das_resources Qt6::Network)
 
 das_add_model_library(review
@@ -132,23 +133,22 @@ das_add_model_library(review
     startcommand.cpp
     timezonechange.cpp
 )
-target_link_libraries(das_review
-    PUBLIC das_plan das_profile das_change das_output das_run das_ssh das_status
-    PRIVATE das_support das_pack das_rules das_script das_logs das_rollout)
+target_link_libraries(das_review PUBLIC das_plan das_profile das_change das_output das_script PRIVATE das_support das_pack das_rules)
 
 das_add_model_library(run
     comparephase.cpp
     deployment.cpp
     deploymentrun.cpp
-    folderphases.cpp
+    folderhandover.cpp
+    folderrun.cpp
+    inspectphases.cpp
     localfolders.cpp
     outcome.cpp
     resumption.cpp
-    reviewphases.cpp
-    runbundles.cpp
     runidentity.cpp
+    runreview.cpp
+    scheduleoutline.cpp
     stepcommands.cpp
+    undophases.cpp
 )
-target_link_libraries(das_run
-    PUBLIC das_change das_output das_script das_review das_ssh das_status das_rollout
-    PRIVATE das_support das_plan das_pack das_services)
+target_link_libraries(das_run PUBLIC das_support das_change das_output das_script das_review PRIVATE das_pack das_services)

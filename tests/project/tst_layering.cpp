@@ -29,9 +29,8 @@ const QStringList kWizardLayers =
     "operate/cluster operate/history"_s.split(u' ');
 
 /// The folders that still include headers of later ones.
-const QStringList kUnseparatedFolders =
-    u"setup/script setup/review setup/run frame/session frame/page frame/window setup/review "
-    "setup/deploy setup/product setup/nodes"_s.split(u' ');
+const QStringList kUnseparatedFolders = u"frame/session frame/page frame/window setup/review "
+                                        "setup/deploy setup/product setup/nodes"_s.split(u' ');
 
 /// Returns the layer of a path below model/ or wizard/, such as "base/plan" or "sandbox".
 QString layerOf(const QString &path)

@@ -5,8 +5,8 @@
 #include "cli/operate/signin.h"
 #include "cli/setup/rundeployment.h"
 #include "cli/setup/secretsource.h"
+#include "operate/rollout/anyrun.h"
 #include "operate/status/clustermonitor.h"
-#include "setup/run/deployment.h"
 
 namespace das {
 

@@ -2,7 +2,7 @@
 
 #include "base/support/text.h"
 #include "cli/setup/secretsource.h"
-#include "setup/script/nodeclient.h"
+#include "operate/status/hostclient.h"
 
 namespace das {
 

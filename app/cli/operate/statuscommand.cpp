@@ -59,7 +59,7 @@ ClusterDiagnosis diagnoseLogFiles(const DeploymentInput &input, const FilesByNod
 {
     ClusterState state;
     for (const auto &[node, paths] : files.asKeyValueRange()) {
-        state.nodes.append({.node = node, .log = readLog(paths)});
+        state.nodes.append({{.node = node}, {.log = readLog(paths)}});
         if (!state.nodes.last().log)
             context.exitCode = ExitFailure;
     }

@@ -6,7 +6,7 @@
 #include "cli/setup/printreadiness.h"
 #include "cli/setup/rundeployment.h"
 #include "cli/setup/secretsource.h"
-#include "setup/run/deployment.h"
+#include "operate/rollout/anyrun.h"
 
 #include <QFileInfo>
 
@@ -82,7 +82,7 @@ void deployToLocalFolders(DeploymentInput input, DeploymentKind kind, CommandCon
         kind == DeploymentKind::Check ? Readiness() : prepareLocalFolders(input, *nodes, context);
     if (!readiness)
         return;
-    RunRequest request{.kind = kind,
+    AnyRequest request{.kind = kind,
                        .isLocal = true,
                        .skipsHostChecks = context.hasFlag(u"--skip-host-checks"_s),
                        .readiness = *readiness};

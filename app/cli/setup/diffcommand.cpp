@@ -4,12 +4,12 @@
 #include "cli/operate/signin.h"
 #include "cli/setup/rundeployment.h"
 #include "cli/setup/secretsource.h"
+#include "operate/rollout/anyrun.h"
+#include "operate/status/hostclient.h"
 #include "setup/change/computechanges.h"
 #include "setup/change/linediff.h"
 #include "setup/review/offlinereview.h"
 #include "setup/rules/validate.h"
-#include "setup/run/deployment.h"
-#include "setup/script/nodeclient.h"
 
 #include <QJsonObject>
 
@@ -79,7 +79,7 @@ void compareInRun(const DeploymentInput &input, bool isLocal, CommandContext &co
     const auto printReview = [&](const Review &review) {
         printDiffs(review, input.plan, isLocal ? u"deploy --local"_s : u"deploy"_s, context);
     };
-    const std::optional<DeploymentResult> result = askNodes(
+    const std::optional<RolloutResult> result = askNodes(
         input, {.kind = DeploymentKind::Compare, .isLocal = isLocal}, context, printReview);
     if (result && reportFailedNodes(*result, context))
         context.printMessage(Text::tr("The nodes were not compared. To compare the plan with the "

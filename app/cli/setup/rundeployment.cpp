@@ -64,10 +64,8 @@ QList<Row> failureRows(const QList<NodeProgress> &nodes)
     QList<Row> rows;
     for (const NodeProgress &node : nodes) {
         const qsizetype previousCount = rows.size();
-        for (const HostCheckMessage &message : node.checkMessages) {
-            if (node.hasFailed && message.isError)
-                rows.append({progressKeyword(node), node.node, message.text});
-        }
+        for (const QString &error : node.hasFailed ? node.checkErrors : QStringList())
+            rows.append({progressKeyword(node), node.node, error});
         if (node.hasFailed && rows.size() == previousCount)
             rows.append(rowOfNode(node));
     }
@@ -232,7 +230,7 @@ void printNextSteps(const DeploymentInput &input, const CommandContext &context)
     context.print(Text::tr("To check that events arrive, run: das-setup status --event"));
 }
 
-void printNodes(const DeploymentResult &result, const RunRequest &request, CommandContext &context)
+void printNodes(const RolloutResult &result, const AnyRequest &request, CommandContext &context)
 {
     const bool isCheck = request.kind == DeploymentKind::Check;
     const bool isDone = result.status == DeploymentResult::Status::Done;
@@ -279,7 +277,7 @@ void saveSignInOptions(const DeploymentInput &input, const CommandContext &conte
                     .arg(saved.error().text()));
 }
 
-void printResult(const DeploymentResult &result, const RunRequest &request,
+void printResult(const RolloutResult &result, const AnyRequest &request,
                  const DeploymentInput &input, CommandContext &context)
 {
     // An error that has already been reported, such as a missing confirmation, replaces the result.
@@ -338,9 +336,9 @@ QStringList optionsThatNeedHosts()
     return QStringList{u"--close-event-ports"_s, u"--no-databases"_s} + sshOptionNames();
 }
 
-std::optional<DeploymentResult> askNodes(DeploymentInput input, RunRequest request,
-                                         CommandContext &context,
-                                         const std::function<void(const Review &)> &showReview)
+std::optional<RolloutResult> askNodes(DeploymentInput input, AnyRequest request,
+                                      CommandContext &context,
+                                      const std::function<void(const Review &)> &showReview)
 {
     const Result<SshAccess> access =
         request.isLocal ? SshAccess() : sshAccessFromPlan(input.plan, context);
@@ -356,7 +354,8 @@ std::optional<DeploymentResult> askNodes(DeploymentInput input, RunRequest reque
     request.access = *access;
     request.closesEventPorts = context.hasFlag(u"--close-event-ports"_s);
     request.createsDatabases = !context.hasFlag(u"--no-databases"_s);
-    RunCallbacks callbacks{.reportReview = showReview};
+    AnyCallbacks callbacks;
+    callbacks.reportReview = showReview;
     callbacks.signIn = terminalSignInCallbacks(context);
     callbacks.requestPasswords = [&](const PasswordRequest &passwords) {
         return requestPasswords(passwords, input.plan, request.isLocal, context);
@@ -393,15 +392,15 @@ std::optional<DeploymentResult> askNodes(DeploymentInput input, RunRequest reque
         waitReporter.setActivity(describeActivity(nodes, phase));
     };
     callbacks.stopRequest = createStopRequestCallback(interruption, waitReporter, context);
-    const Result<DeploymentResult> result = deploy(input, request, callbacks);
+    const Result<RolloutResult> result = deploy(input, request, callbacks);
     if (!result)
         context.reportError(result.error());
     return result ? std::optional(*result) : std::nullopt;
 }
 
-void runDeployment(const DeploymentInput &input, const RunRequest &request, CommandContext &context)
+void runDeployment(const DeploymentInput &input, const AnyRequest &request, CommandContext &context)
 {
-    const std::optional<DeploymentResult> result = askNodes(input, request, context);
+    const std::optional<RolloutResult> result = askNodes(input, request, context);
     if (!result)
         return;
     const auto isConfigured = [](const NodeProgress &node) {
@@ -415,7 +414,7 @@ void runDeployment(const DeploymentInput &input, const RunRequest &request, Comm
     printResult(*result, request, input, context);
 }
 
-bool reportFailedNodes(const DeploymentResult &result, CommandContext &context)
+bool reportFailedNodes(const RolloutResult &result, CommandContext &context)
 {
     context.printMessageRows(failureRows(result.nodes));
     if (!result.outcome.isComplete())

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "cli/frame/commandcontext.h"
-#include "setup/run/deployment.h"
+#include "operate/rollout/anyrun.h"
 
 namespace das {
 
@@ -18,16 +18,16 @@ QStringList optionsThatNeedHosts();
 /// review is printed too, unless `showReview` does that. The SSH settings come from
 /// the plan and the command line. After an error on this computer, the function reports it and
 /// returns std::nullopt.
-std::optional<DeploymentResult>
-askNodes(DeploymentInput input, RunRequest request, CommandContext &context,
-         const std::function<void(const Review &)> &showReview = {});
+std::optional<RolloutResult> askNodes(DeploymentInput input, AnyRequest request,
+                                      CommandContext &context,
+                                      const std::function<void(const Review &)> &showReview = {});
 
 /// Calls askNodes(), prints the result, and sets the exit code.
-void runDeployment(const DeploymentInput &input, const RunRequest &request,
+void runDeployment(const DeploymentInput &input, const AnyRequest &request,
                    CommandContext &context);
 
 /// For a run that only reads: prints the nodes that have failed. If the run has not reached its
 /// end, sets the exit code to ExitFailure and returns true.
-bool reportFailedNodes(const DeploymentResult &result, CommandContext &context);
+bool reportFailedNodes(const RolloutResult &result, CommandContext &context);
 
 } // namespace das

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "cli/frame/commandcontext.h"
-#include "setup/run/deployment.h"
+#include "operate/rollout/anyrun.h"
 
 namespace das {
 

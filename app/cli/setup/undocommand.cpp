@@ -4,8 +4,8 @@
 #include "cli/frame/acceptrisks.h"
 #include "cli/setup/rundeployment.h"
 #include "cli/setup/secretsource.h"
+#include "operate/rollout/anyrun.h"
 #include "setup/change/linediff.h"
-#include "setup/run/deployment.h"
 #include "setup/run/localfolders.h"
 
 #include <QFileInfo>
@@ -113,7 +113,7 @@ QJsonObject deploymentToJson(const PastDeployment &deployment)
 /// Prints the deployments that are in effect, starting with the one that the next undo reverts.
 void printHistory(const DeploymentInput &input, CommandContext &context)
 {
-    const std::optional<DeploymentResult> result =
+    const std::optional<RolloutResult> result =
         askNodes(input, {.kind = DeploymentKind::History}, context);
     if (!result)
         return;

@@ -1,8 +1,10 @@
-#include "setup/run/deploymentrun.h"
+#include "operate/rollout/rolloutphases.h"
 
 #include "base/support/text.h"
+#include "operate/logs/nodelog.h"
+#include "operate/rollout/serversteps.h"
 #include "operate/status/clusterverdict.h"
-#include "setup/run/stepcommands.h"
+#include "operate/status/verdictchecks.h"
 
 #include <algorithm>
 
@@ -10,14 +12,9 @@ namespace das {
 
 namespace {
 
-void appendSentence(QString &text, const QString &sentence)
-{
-    text = text.isEmpty() ? sentence : text + u". "_s + sentence;
-}
-
 /// Inspects the node after a failed step, and adds the state of its server to the advice that the
 /// user sees with the error.
-void appendServerStateToRemedy(DeploymentRun &run, const QString &node, const NodeOutput &output)
+void appendServerStateToRemedy(Rollout &run, const QString &node, const NodeOutput &output)
 {
     if (output.exitCode < 0) {
         appendSentence(run.progressForNode(node).remedy,
@@ -25,11 +22,11 @@ void appendServerStateToRemedy(DeploymentRun &run, const QString &node, const No
                                 "again when it responds"));
         return;
     }
-    const NodeState now = run.nodeClient.inspect({node}).first();
-    const NodeState &before = *run.clusterStateWhenScheduled.find(node);
+    const NodeState now = run.hosts.inspect({node}).first();
+    const NodeState &before = *run.stateWhenScheduled.find(node);
     if (now.failure)
         return;
-    run.state.update(now);
+    run.record(now);
     QString &remedy = run.progressForNode(node).remedy;
     if (!now.isRunning())
         appendSentence(remedy, Text::tr("Its server is not running"));
@@ -40,7 +37,36 @@ void appendServerStateToRemedy(DeploymentRun &run, const QString &node, const No
         appendSentence(remedy, Text::tr("It is running again with its previous files"));
 }
 
-/// Adds what node.sh has reported about a successful step to the messages for the user.
+/// Adds the cause of a failure that the server's log in NodeProgress::details shows, and its
+/// remedy.
+void addCauseFromLog(NodeProgress &node)
+{
+    NodeLog log;
+    log.beginFile({});
+    log.feed((node.details.join(u'\n') + u'\n').toUtf8());
+    const LogFacts facts = log.facts();
+    const auto knownError = std::ranges::find_if(facts.errors, [](const LoggedError &error) {
+        return error.known->severity == Severity::Error &&
+               (error.kind() == ErrorKind::Fault || error.kind() == ErrorKind::Permanent);
+    });
+    const auto addCause = [&node](const QString &cause) {
+        node.message += u". "_s + Text::tr("According to the log: %1").arg(cause);
+    };
+    if (knownError != facts.errors.end()) {
+        addCause(knownError->known->translatedExplanation());
+        node.remedy = knownError->known->translatedFix();
+    } else if (!facts.awaitedTaskTypes.isEmpty()) {
+        // Earlier errors in the log did not stop the server, so they are not the cause.
+        const Issue waiting = tooFewTaskExecutorsIssue(facts);
+        addCause(waiting.message);
+        node.remedy = waiting.fix.label;
+    } else if (!facts.unknownErrors.isEmpty() && !facts.waitingForLeaderLogLine.isKnown()) {
+        node.message += u". "_s + Text::tr("The last error in its log, which may be unrelated: %1")
+                                      .arg(facts.unknownErrors.last().text());
+    }
+}
+
+/// Adds what the script has reported about a successful step to the messages for the user.
 void recordMessages(const QList<KeyValueLine> &lines, NodeProgress &progress)
 {
     if (const QString seconds = valuesForKey(lines, "started_in"_L1).value(0); !seconds.isEmpty())
@@ -49,123 +75,90 @@ void recordMessages(const QList<KeyValueLine> &lines, NodeProgress &progress)
         appendSentence(progress.message,
                        Text::tr("it needed a second start, because it kept waiting for the other "
                                 "task servers"));
-    if (const QString keptFolder = valuesForKey(lines, "kept_folder"_L1).value(0);
-        !keptFolder.isEmpty())
-        progress.message =
-            Text::tr("its folder is now %1: delete it once nobody needs it").arg(keptFolder);
-    for (const QString &folder : valuesForKey(lines, "deleted_folder"_L1))
-        progress.message =
-            Text::tr("%1 was deleted; it contained only the product pack").arg(folder);
-    for (const QString &folder : valuesForKey(lines, "emptied_folder"_L1))
-        progress.message = Text::tr("the product pack was deleted from %1").arg(folder);
-    if (!valuesForKey(lines, "deleted_backups"_L1).isEmpty())
-        appendSentence(progress.message,
-                       Text::tr("the passwords and the key that DAS Setup wrote are deleted, also "
-                                "in its backups; its logs, its index and what it had before stay"));
+    recordFileMessages(lines, progress);
     if (valuesForKey(lines, "released_shards"_L1).contains("no"_L1))
         appendSentence(progress.message,
                        Text::tr("its server did not start to hand its index shards back: the next "
                                 "indexer that you add takes them over"));
-    progress.warnings += valuesForKey(lines, "warning"_L1);
 }
 
-void recordStepFailure(DeploymentRun &run, const NodeStep &step, const NodeOutput &output)
+void recordStepFailure(Rollout &run, const NodeStep &step, const NodeOutput &output,
+                       bool isFirstFailure)
 {
-    run.fail(step.node, *output.failure);
+    if (NodeProgress &progress = run.progressForNode(step.node);
+        progress.hasFailed && isFirstFailure)
+        addCauseFromLog(progress);
     if (std::holds_alternative<LockNode>(step.action))
         return;
     run.result.hasInterruptedUndo = run.isUndo();
-    if (!run.isFilesOnly() &&
-        (output.exitCode < 0 || !std::holds_alternative<InstallFiles>(step.action)))
+    if (output.exitCode < 0 || !std::holds_alternative<InstallFiles>(step.action))
         appendServerStateToRemedy(run, step.node, output);
 }
 
-void recordStepResult(DeploymentRun &run, const NodeStep &step, const NodeOutput &output)
+void recordStepResult(Rollout &run, const NodeStep &step, const NodeOutput &output)
 {
-    const NodeActionDetails details = actionDetails(step);
-    const QList<KeyValueLine> lines = parseKeyValueOutput(output.output);
+    const bool hadFailed = run.progressForNode(step.node).hasFailed;
+    if (!recordStep(run, commandOfStep(run, step), output))
+        return recordStepFailure(run, step, output, !hadFailed);
     NodeProgress &progress = run.progressForNode(step.node);
-    if (output.failure) {
-        progress.details = valuesForKey(lines, "log"_L1);
-        recordStepFailure(run, step, output);
-        return;
-    }
     if (run.request.kind == DeploymentKind::Stop && std::holds_alternative<StopServer>(step.action))
         progress.step = DeploymentStep::Stopped;
-    if (details.progressAfterAction > progress.step && !progress.hasFailed) {
-        progress.step = details.progressAfterAction;
-        progress.message.clear();
-    }
-    if (details.installsFiles && !valuesForKey(lines, "changed"_L1).isEmpty())
-        progress.hasChangedFiles = true;
-    recordMessages(lines, progress);
-    NodeState state = *run.state.find(step.node);
-    state.isInstalled = state.isInstalled || details.installsFiles;
-    if (details.progressAfterAction == DeploymentStep::Starting || details.startsServer)
-        state.server = u"started"_s; // The process ID is known only after the next inspection.
-    if (std::holds_alternative<StopServer>(step.action) ||
-        std::holds_alternative<RemoveNode>(step.action))
-        state.server.clear();
-    if (state.server != run.state.find(step.node)->server)
-        state.members.clear();
-    run.state.update(state);
+    recordMessages(parseKeyValueOutput(output.output), progress);
+    if (!startsOrStopsServer(step.action))
+        return;
+    NodeInstallation node = *run.installed.find(step.node);
+    const bool stops = std::holds_alternative<StopServer>(step.action) ||
+                       std::holds_alternative<RemoveNode>(step.action);
+    // The process ID is known only after the next inspection.
+    const QString server = stops ? QString() : u"started"_s;
+    if (std::exchange(node.server, server) != server)
+        run.observations[step.node].members.clear();
+    run.installed.update(node);
 }
 
-QList<NodeOutput> runAndRecordSteps(DeploymentRun &run, const StepBatch &batch)
+QList<NodeOutput> runAndRecordSteps(Rollout &run, const StepBatch &batch)
 {
-    const bool isDivided =
-        run.request.writesInPortions && std::holds_alternative<InstallFiles>(batch.first().action);
-    const qsizetype portionSize = isDivided ? (batch.size() + 3) / 4 : batch.size();
-    QList<NodeOutput> outputs;
-    for (qsizetype i = 0; i < batch.size(); ++i) {
-        if (i % portionSize == 0)
-            outputs += runStepsInParallel(run, batch.mid(i, portionSize));
+    QList<NodeOutput> outputs = runStepsInParallel(run, batch);
+    for (qsizetype i = 0; i < batch.size(); ++i)
         recordStepResult(run, batch[i], outputs[i]);
-    }
     return outputs;
 }
 
 /// Called when installing the files has failed on one node of `batch`. Rolls back every node on
 /// which the batch has changed files.
-void revertInstallation(DeploymentRun &run, const StepBatch &batch,
-                        const QList<NodeOutput> &outputs)
+void revertInstallation(Rollout &run, const StepBatch &batch, const QList<NodeOutput> &outputs)
 {
     StepBatch rollbackSteps;
     for (qsizetype i = 0; i < batch.size(); ++i) {
         const QString &node = batch[i].node;
-        const NodeState &before = *run.clusterStateWhenScheduled.find(node);
+        const NodeState &before = *run.stateWhenScheduled.find(node);
         const QString restoreTo = before.history.lastBackupName();
-        if (!valuesForKey(parseKeyValueOutput(outputs[i].output), "changed"_L1).isEmpty())
-            rollbackSteps.append({node, before.isRunning() || run.isFilesOnly()
-                                            ? NodeAction(RestoreFiles{restoreTo})
-                                            : NodeAction(RemoveNode{restoreTo})});
+        if (hasChangedFiles(outputs[i]))
+            rollbackSteps.append({node, before.isRunning() ? NodeAction(RestoreFiles{restoreTo})
+                                                           : NodeAction(RemoveNode{restoreTo})});
     }
     if (rollbackSteps.isEmpty() || run.stopRequest() == StopRequest::Now)
         return;
-    const QList<NodeOutput> results = runStepsInParallel(run, rollbackSteps);
+    const QList<NodeOutput> results = runAndRecordSteps(run, rollbackSteps);
     for (qsizetype i = 0; i < rollbackSteps.size(); ++i) {
-        recordStepResult(run, rollbackSteps[i], results[i]);
         NodeProgress &progress = run.progressForNode(rollbackSteps[i].node);
         progress.hasChangedFiles = results[i].failure.has_value();
-        const bool keepsPack =
-            run.isFilesOnly() && !run.clusterStateWhenScheduled.find(progress.node)->isInstalled;
         if (!progress.hasFailed)
-            progress.message = keepsPack ? Text::tr("contains the unchanged product pack")
-                                         : Text::tr("has its previous files again");
+            progress.message = Text::tr("has its previous files again");
     }
 }
 
 /// If `step` restarts a node, checks that the nodes which take over its work in the meantime are
 /// running. Marks the step's node as failed if one is stopped. Returns whether the deployment can
 /// continue.
-bool areFailoverNodesRunning(DeploymentRun &run, const NodeStep &step)
+bool areFailoverNodesRunning(Rollout &run, const NodeStep &step)
 {
     const QStringList failoverNodes = failoverNodesOf(step);
     if (failoverNodes.isEmpty())
         return true;
     run.inspect(failoverNodes);
     for (const QString &takeoverNode : failoverNodes) {
-        if (const NodeState &state = *run.state.find(takeoverNode);
+        if (const NodeInstallation &state = *run.installed.find(takeoverNode);
             !state.failure && !state.isRunning())
             run.fail(step.node,
                      {Text::tr("It was not restarted, because %1 is not running and has to take "
@@ -180,10 +173,10 @@ bool areFailoverNodesRunning(DeploymentRun &run, const NodeStep &step)
 
 /// Returns the node whose log is read to confirm that the nodes in `started` have joined the
 /// cluster. A node that was already running is preferred.
-QString chooseNodeToObserveJoins(const DeploymentRun &run, const QStringList &started)
+QString chooseNodeToObserveJoins(const Rollout &run, const QStringList &started)
 {
     for (const NodeProgress &node : initialProgress(run.input.plan)) {
-        const NodeState *state = run.state.find(node.node);
+        const NodeInstallation *state = run.installed.find(node.node);
         if (state != nullptr && state->isRunning() && !started.contains(node.node))
             return node.node;
     }
@@ -192,39 +185,37 @@ QString chooseNodeToObserveJoins(const DeploymentRun &run, const QStringList &st
 
 /// Waits until the nodes in `started` have joined the cluster, according to the log of the node
 /// `observerNode`. Returns the IDs of the nodes that did not join.
-QStringList waitUntilJoined(DeploymentRun &run, const QStringList &started,
-                            const QString &observerNode)
+QStringList waitUntilJoined(Rollout &run, const QStringList &started, const QString &observerNode)
 {
     QStringList nodesToWaitFor = started;
     nodesToWaitFor.removeAll(observerNode);
     if (nodesToWaitFor.isEmpty())
         return {};
     run.showActivity(nodesToWaitFor, Text::tr("joins the cluster"));
-    const NodeState observerState = run.nodeClient.waitUntilJoined(observerNode, nodesToWaitFor);
+    const NodeState observerState = run.hosts.waitUntilJoined(observerNode, nodesToWaitFor);
     if (observerState.failure) {
         run.fail(observerNode, *observerState.failure);
         return {};
     }
-    run.state.update(observerState);
+    run.record(observerState);
     if (!observerState.isRunning()) {
         run.fail(observerNode, {Text::tr("Its server has ended while other nodes were joining")});
         return {};
     }
     nodesToWaitFor.removeIf([&](const QString &node) {
-        return observerState.members.contains(run.nodeClient.node(node).endpoint());
+        return observerState.members.contains(run.hosts.node(node).endpoint());
     });
     // A server logs only the members that join after it. So a node that joined first is missing
     // from the log of `observerNode`. Look for `observerNode` in that node's log instead.
     run.inspect(nodesToWaitFor);
     nodesToWaitFor.removeIf([&](const QString &node) {
-        const NodeState &state = *run.state.find(node);
-        return state.failure ||
-               state.members.contains(run.nodeClient.node(observerNode).endpoint());
+        return run.installed.find(node)->failure ||
+               run.observations[node].members.contains(run.hosts.node(observerNode).endpoint());
     });
     return nodesToWaitFor;
 }
 
-void checkNodesJoinedCluster(DeploymentRun &run, const StepBatch &batch)
+void checkNodesJoinedCluster(Rollout &run, const StepBatch &batch)
 {
     const QStringList started = nodesOfBatch(batch);
     const QString observerNode = chooseNodeToObserveJoins(run, started);
@@ -242,8 +233,8 @@ void checkNodesJoinedCluster(DeploymentRun &run, const StepBatch &batch)
         restart == nullptr || restart->keepsFiles)
         return;
     const QString &node = batch.first().node;
-    const RestartServer restore{
-        .restoreTo = run.clusterStateWhenScheduled.find(node)->history.lastBackupName()};
+    const RestartServer restore{.restoreTo =
+                                    run.stateWhenScheduled.find(node)->history.lastBackupName()};
     const NodeOutput output = runStepsInParallel(run, {{node, restore}}).first();
     run.progressForNode(node).hasChangedFiles = output.failure.has_value();
     appendServerStateToRemedy(run, node, output);
@@ -259,7 +250,7 @@ bool wasShutDownBySpark(const NodeState &node)
 /// Starts each failover node that Spark's worker has shut down during the restart `step` (facts:
 /// spark, failover), and waits until the restarted server has completed its own start. `output` is
 /// the result of the restart. A server that has ended for another reason stays stopped.
-void reviveFailoverNodes(DeploymentRun &run, const NodeStep &step, const NodeOutput &output)
+void reviveFailoverNodes(Rollout &run, const NodeStep &step, const NodeOutput &output)
 {
     const QStringList partners = failoverNodesOf(step);
     if (partners.isEmpty() || output.failure)
@@ -267,7 +258,7 @@ void reviveFailoverNodes(DeploymentRun &run, const NodeStep &step, const NodeOut
     const bool awaitsPartner =
         !valuesForKey(parseKeyValueOutput(output.output), "awaits_partner"_L1).isEmpty();
     QStringList endedNodes;
-    for (const NodeState &partner : run.nodeClient.observe(partners)) {
+    for (const NodeState &partner : run.hosts.observe(partners)) {
         if (!partner.wasInspected() || (partner.isRunning() && !isShuttingDown(partner)))
             continue;
         if (wasShutDownBySpark(partner))
@@ -297,14 +288,14 @@ void reviveFailoverNodes(DeploymentRun &run, const NodeStep &step, const NodeOut
 /// Marks each former node of `batch` as failed that has the lock of this run. Only the nodes of the
 /// plan were locked, so another host must have mounted one of their folders. Returns whether the
 /// deployment can continue.
-bool areFormerNodesUnlocked(DeploymentRun &run, const StepBatch &batch)
+bool areFormerNodesUnlocked(Rollout &run, const StepBatch &batch)
 {
     QStringList formerNodes = nodesOfBatch(batch);
     formerNodes.removeIf(
         [&run](const QString &node) { return run.input.plan.node(node) != nullptr; });
     if (formerNodes.isEmpty())
         return true;
-    for (const NodeState &node : run.nodeClient.observe(formerNodes)) {
+    for (const NodeState &node : run.hosts.observe(formerNodes)) {
         if (node.lock && node.lock->runId == run.identity.id())
             run.fail(
                 node.node,
@@ -320,14 +311,14 @@ bool areFormerNodesUnlocked(DeploymentRun &run, const StepBatch &batch)
 ///
 /// Reads the logs of all indexers and of `observerNodes`. Pass recently started nodes as
 /// `observerNodes`, because their logs have the newest member list.
-QString findIndexerMissingFromCluster(DeploymentRun &run, const QStringList &observerNodes)
+QString findIndexerMissingFromCluster(Rollout &run, const QStringList &observerNodes)
 {
     QStringList nodes = run.nodeIds();
     nodes.removeIf([&](const QString &node) {
         return !observerNodes.contains(node) &&
                !run.input.plan.node(node)->roles.testFlag(Role::Indexer);
     });
-    const ClusterState state{run.nodeClient.observe(nodes)};
+    const ClusterState state{{run.hosts.observe(nodes)}};
     for (const NodeDiagnosis &node : diagnose(*run.input.profile, run.input.plan, state).nodes) {
         if (node.hasIssue(kDroppedIndexerIssueId))
             return node.node;
@@ -344,7 +335,7 @@ NodeFailure notInClusterFailure(const QString &member)
                      "started with older files")};
 }
 
-void rejoinDroppedIndexers(DeploymentRun &run, const QStringList &observerNodes)
+void rejoinDroppedIndexers(Rollout &run, const QStringList &observerNodes)
 {
     constexpr int kMaxIndexerRestarts = 2;
     QHash<QString, int> restartCounts;
@@ -354,7 +345,7 @@ void rejoinDroppedIndexers(DeploymentRun &run, const QStringList &observerNodes)
             break;
         // A start has no permission to stop a server that was running. The diagnosis names it.
         if (run.request.kind == DeploymentKind::Start &&
-            run.clusterStateWhenScheduled.find(indexer)->isRunning())
+            run.stateWhenScheduled.find(indexer)->isRunning())
             break;
         if (run.stopRequest() != StopRequest::None) {
             run.result.status = DeploymentResult::Status::Stopped;
@@ -375,14 +366,14 @@ void rejoinDroppedIndexers(DeploymentRun &run, const QStringList &observerNodes)
     }
 }
 
-void runBatch(DeploymentRun &run, const StepBatch &batch)
+void runBatch(Rollout &run, const StepBatch &batch)
 {
     if (!areFailoverNodesRunning(run, batch.first()) || !areFormerNodesUnlocked(run, batch))
         return;
     const QList<NodeOutput> outputs = runAndRecordSteps(run, batch);
     reviveFailoverNodes(run, batch.first(), outputs.first());
     const bool hasFailed = run.result.status == DeploymentResult::Status::Failed;
-    if (!hasFailed && actionDetails(batch.first()).startsServer)
+    if (!hasFailed && completesServerStart(batch.first().action))
         checkNodesJoinedCluster(run, batch);
     else if (hasFailed && std::holds_alternative<InstallFiles>(batch.first().action))
         revertInstallation(run, batch, outputs);
@@ -390,15 +381,18 @@ void runBatch(DeploymentRun &run, const StepBatch &batch)
         rejoinDroppedIndexers(run, nodesOfBatch(batch));
 }
 
-void runBatches(DeploymentRun &run)
+Result<> changeNodes(Rollout &run)
 {
     for (const StepBatch &batch : std::as_const(run.schedule.batches)) {
         if (!run.canContinue())
             break;
         runBatch(run, batch);
     }
-    if (run.schedule.resumesOperation && !run.isFilesOnly())
+    if (run.schedule.resumesOperation)
         rejoinDroppedIndexers(run, run.nodeIds());
+    run.hasMadeAllChanges =
+        run.schedule.hasSteps && run.result.status == DeploymentResult::Status::Done;
+    return {};
 }
 
 } // namespace das

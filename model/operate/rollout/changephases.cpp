@@ -1,13 +1,10 @@
-#include "setup/run/phases.h"
+#include "operate/rollout/rolloutphases.h"
 
-#include "base/pack/packarchive.h"
-#include "base/support/fileio.h"
-#include "base/support/text.h"
 #include "operate/logs/knownerrors.h"
+#include "operate/rollout/formernodes.h"
 #include "operate/status/clusterverdict.h"
+#include "setup/run/stepcommands.h"
 #include "setup/services/preparedatabases.h"
-
-#include <QFileInfo>
 
 #include <algorithm>
 
@@ -16,10 +13,10 @@ namespace das {
 namespace {
 
 /// Returns true if the server of `node` should be running after an undo.
-bool shouldRunAfterUndo(const DeploymentRun &run, const QString &node)
+bool shouldRunAfterUndo(const Rollout &run, const QString &node)
 {
     using enum OperationRecord::ServerGoal;
-    const NodeState *before = run.clusterStateWhenScheduled.find(node);
+    const NodeState *before = run.stateWhenScheduled.find(node);
     const OperationRecord::ServerGoal goal = serverGoalOf(run.schedule, node);
     return goal == Unchanged ? before != nullptr && before->isRunning() : goal == Running;
 }
@@ -29,18 +26,46 @@ bool changesDatabasePassword(const PendingChanges &pending)
     return pending.changes.effects.changedPasswordNames.contains(kDatabasePasswordName);
 }
 
+/// Returns the lines that the nodes add to their history at the end of a deployment or an undo.
+QStringList historyRecords(const Rollout &run)
+{
+    // From the first lines, a later run can tell that a node has missed this undo.
+    QStringList records;
+    for (const Restore &restore : run.isUndo() ? run.schedule.restores : QList<Restore>()) {
+        for (const InstalledBundle &bundle :
+             run.stateWhenScheduled.find(restore.node)->history.bundles) {
+            if (bundle.name > restore.restoreTo)
+                records.append(u"undone="_s + bundle.deployment);
+        }
+    }
+    records.removeDuplicates();
+    records += installationRecords(run);
+    // New nodes learn of a former node too, so that its record outlasts the nodes that knew it.
+    for (const KnownNode &node : run.schedule.unreachableFormerNodes) {
+        if (evidenceForFormerNode(node, run.input.plan, run.stateWhenScheduled) ==
+            FormerNodeEvidence::Sufficient)
+            records.append(u"former="_s + node.toHistoryRecord());
+    }
+    for (const KnownNode &node : run.schedule.removedNodes) {
+        const bool wasRemoved =
+            run.isUndo() || !run.schedule.restoreTargetOf(node.displayName()).isEmpty();
+        records.append((wasRemoved ? u"removed="_s : u"forgotten="_s) + node.toHistoryRecord());
+    }
+    return records;
+}
+
 } // namespace
 
-Result<> checkRunningNodesFormOneCluster(DeploymentRun &run)
+Result<> checkRunningNodesFormOneCluster(Rollout &run)
 {
     if (!run.schedule.resumesDeployment || run.schedule.stopsServers)
         return {};
     QStringList running = run.nodeIds();
     running.removeIf([&run](const QString &node) {
-        const NodeState &state = *run.state.find(node);
-        return !state.isRunning() || !state.logContainsServerStart;
+        return !run.installed.find(node)->isRunning() ||
+               !run.observations[node].logContainsServerStart;
     });
-    const QSet<QString> members = nodesInClusterWith(running.value(0), run.input.plan, run.state);
+    const QSet<QString> members = nodesInClusterWith(running.value(0), run.input.plan, run.state());
     for (const QString &node : std::as_const(running)) {
         if (!members.contains(node))
             run.fail(node, notInClusterFailure(running.first()));
@@ -48,7 +73,7 @@ Result<> checkRunningNodesFormOneCluster(DeploymentRun &run)
     return {};
 }
 
-Result<> createDatabases(DeploymentRun &run)
+Result<> createDatabases(Rollout &run)
 {
     const bool changesPassword =
         std::ranges::any_of(run.comparison.pending, changesDatabasePassword);
@@ -70,64 +95,41 @@ Result<> createDatabases(DeploymentRun &run)
     return {};
 }
 
-Result<> preparePack(DeploymentRun &run)
-{
-    bool isNeeded = false;
-    QStringList localFolders;
-    for (const QString &node : run.nodeIds()) {
-        isNeeded = isNeeded || !run.state.find(node)->isInstalled;
-        if (run.request.isLocal)
-            localFolders.append(run.input.plan.node(node)->folderOnThisComputer());
-    }
-    if (!isNeeded || !QFileInfo::exists(run.input.source))
-        return {};
-    return checkPackFolderCanBeCopied(run.input.source, *run.input.profile, localFolders)
-        .and_then([&run] { return packAsTarArchive(run.input.source); })
-        .map([&run](const InputStream &pack) { run.pack = pack; });
-}
-
-Result<> changeNodes(DeploymentRun &run)
-{
-    runBatches(run);
-    run.hasMadeAllChanges =
-        !run.schedule.batches.isEmpty() && run.result.status == DeploymentResult::Status::Done;
-    return {};
-}
-
-Result<> diagnoseCluster(DeploymentRun &run)
+Result<> diagnoseCluster(Rollout &run)
 {
     const auto inspectAndDiagnose = [&run] {
         if (!run.schedule.batches.isEmpty())
             run.inspect(run.nodeIds());
         observeSettledSpark(run);
-        if (!run.request.skipsHostChecks)
-            run.state.services = run.nodeClient.observeServices(run.state);
-        run.result.diagnosis = diagnose(*run.input.profile, run.input.plan, run.state);
+        ClusterState state = run.state();
+        if (!run.options.skipsHostChecks)
+            state.services = run.hosts.observeServices(state);
+        run.diagnosis = diagnose(*run.input.profile, run.input.plan, state);
     };
     inspectAndDiagnose();
     const auto hasIndexerLeftCluster = [](const NodeDiagnosis &node) {
         return node.hasIssue(kDroppedIndexerIssueId);
     };
     if (run.schedule.batches.isEmpty() ||
-        std::ranges::none_of(run.result.diagnosis.nodes, hasIndexerLeftCluster))
+        std::ranges::none_of(run.diagnosis.nodes, hasIndexerLeftCluster))
         return {};
     rejoinDroppedIndexers(run, run.nodeIds());
     inspectAndDiagnose();
     return {};
 }
 
-Result<> checkClusterAfterDeployment(DeploymentRun &run)
+Result<> checkClusterAfterDeployment(Rollout &run)
 {
-    for (const NodeDiagnosis &node : std::as_const(run.result.diagnosis.nodes)) {
+    for (const NodeDiagnosis &node : std::as_const(run.diagnosis.nodes)) {
         for (const Issue &issue : node.issues) {
             if (issue.id == kDroppedIndexerIssueId || issue.id == kUnownedShardsIssueId)
                 run.fail(node.node, {issue.message, issue.fix.label});
         }
     }
     const QString first = run.nodeIds().value(0);
-    const QSet<QString> members = nodesInClusterWith(first, run.input.plan, run.state);
+    const QSet<QString> members = nodesInClusterWith(first, run.input.plan, run.state());
     for (const QString &node : run.nodeIds()) {
-        const NodeState &state = *run.state.find(node);
+        const NodeInstallation &state = *run.installed.find(node);
         NodeProgress &progress = run.progressForNode(node);
         if (state.failure)
             continue;
@@ -144,44 +146,31 @@ Result<> checkClusterAfterDeployment(DeploymentRun &run)
     return {};
 }
 
-Result<> recordDeploymentAndUnlockNodes(DeploymentRun &run)
+Result<> recordDeploymentAndUnlockNodes(Rollout &run)
 {
-    run.hasReleasedLocks = true;
-    const QMap<QString, NodeFailure> failures = unlockNodes(run, true);
-    for (const auto &[node, failure] : failures.asKeyValueRange())
-        run.fail(node, failure);
+    finishRun(run, historyRecords(run));
     return {};
 }
 
-Result<> finishUndo(DeploymentRun &run)
+Result<> finishUndo(Rollout &run)
 {
-    run.hasReleasedLocks = true;
-    QStringList nodes = unlockNodes(run, true).keys();
-    // The record of the undo on a removed node may have been deleted with the node's folder.
-    for (const KnownNode &node : std::as_const(run.schedule.removedNodes))
-        nodes.removeAll(node.id);
-    if (!nodes.isEmpty())
-        run.result.warning = QString(run.result.warning + u' ' +
-                                     Text::tr("The end of the undo could not be recorded on %1, so "
-                                              "the next undo only finishes this one.")
-                                         .arg(nodes.join(u", "_s)))
-                                 .trimmed();
+    finishRun(run, historyRecords(run), run.schedule.removedNodes);
     return judgeDiagnosis(run);
 }
 
-Result<> diagnoseRestoredServers(DeploymentRun &run)
+Result<> diagnoseRestoredServers(Rollout &run)
 {
     QStringList nodes = run.nodeIds();
     nodes.removeIf([&run](const QString &node) { return !shouldRunAfterUndo(run, node); });
-    for (const NodeState &state : run.nodeClient.inspect(nodes))
-        run.state.update(state);
+    for (const NodeState &state : run.hosts.inspect(nodes))
+        run.record(state);
     observeSettledSpark(run);
     const auto mayDependOnPlan = [](const Issue &issue) {
         return !issue.id.startsWith("start."_L1) && !issue.id.startsWith("node."_L1) &&
                issue.id != kLostApplicationIssueId &&
                std::ranges::find(knownErrors(), issue.id, &KnownError::id) == knownErrors().end();
     };
-    const ClusterDiagnosis diagnosis = diagnose(*run.input.profile, run.input.plan, run.state);
+    const ClusterDiagnosis diagnosis = diagnose(*run.input.profile, run.input.plan, run.state());
     QList<ClusterIssue> issues;
     for (const ClusterIssue &cause : diagnosis.causes())
         issues += mayDependOnPlan(cause) ? cause.consequences : QList{cause};
@@ -191,16 +180,16 @@ Result<> diagnoseRestoredServers(DeploymentRun &run)
         node.issues.removeIf(
             [&node](const ClusterIssue &issue) { return issue.node != node.node; });
         if (nodes.contains(node.node))
-            run.result.diagnosis.nodes.append(node);
+            run.diagnosis.nodes.append(node);
     }
     return {};
 }
 
-Result<> judgeDiagnosis(DeploymentRun &run)
+Result<> judgeDiagnosis(Rollout &run)
 {
-    if (std::ranges::any_of(run.result.diagnosis.issues, &ClusterIssue::isError))
+    if (std::ranges::any_of(run.diagnosis.issues, &ClusterIssue::isError))
         run.result.status = DeploymentResult::Status::NotWorking;
-    for (const NodeDiagnosis &node : std::as_const(run.result.diagnosis.nodes)) {
+    for (const NodeDiagnosis &node : std::as_const(run.diagnosis.nodes)) {
         if (!node.isWorking() && !run.request.skippedNodes.contains(node.node))
             run.result.status = DeploymentResult::Status::NotWorking;
     }

@@ -1,10 +1,9 @@
 /// \file
 /// Repairs the harm that starting and stopping servers does to the search index and to Spark.
 
-#include "setup/run/phases.h"
+#include "operate/rollout/rolloutphases.h"
 
 #include "base/support/remedy.h"
-#include "base/support/text.h"
 #include "operate/rollout/schedulebuilder.h"
 #include "operate/status/indexgap.h"
 #include "operate/status/refusedpassword.h"
@@ -26,54 +25,52 @@ bool hasStep(const Schedule &schedule, const auto &condition)
     });
 }
 
-QList<TimeSpan> findIndexGaps(const DeploymentRun &run, const ClusterState &state)
+QList<TimeSpan> findIndexGaps(const Rollout &run, const ClusterState &state)
 {
     return diagnose(*run.input.profile, run.input.plan, state).indexGaps;
 }
 
-bool wasReceiverRunning(const DeploymentRun &run)
+bool wasReceiverRunning(const Rollout &run)
 {
-    return std::ranges::any_of(
-        run.input.plan.nodesWith(Role::Receiver), [&run](const NodePlan &node) {
-            const NodeState *state = run.clusterStateWhenScheduled.find(node.id);
-            return state != nullptr && state->isRunning();
-        });
+    return std::ranges::any_of(run.input.plan.nodesWith(Role::Receiver),
+                               [&run](const NodePlan &node) {
+                                   const NodeState *state = run.stateWhenScheduled.find(node.id);
+                                   return state != nullptr && state->isRunning();
+                               });
 }
 
 /// Returns true if a node of the plan stays in the cluster. The undo of a first deployment leaves
 /// none.
-bool leavesCluster(const DeploymentRun &run)
+bool leavesCluster(const Rollout &run)
 {
     return !std::ranges::all_of(run.nodeIds(), [&run](const QString &node) {
-        return hasStep(run.schedule, [&node](const NodeStep &step) {
-            return step.node == node && backupNameToRestoreTo(step.action) == "-"_L1;
-        });
+        return run.schedule.restoreTargetOf(node) == "-"_L1;
     });
 }
 
-bool reindexesAtEnd(const DeploymentRun &run)
+bool reindexesAtEnd(const Rollout &run)
 {
     const auto changesMembers = [](const NodeStep &step) {
         return startsOrStopsServer(step.action);
     };
     return canReindex(*run.input.profile) && run.request.kind != DeploymentKind::Stop &&
            hasStep(run.schedule, changesMembers) && leavesCluster(run) &&
-           (wasReceiverRunning(run) ||
-            !findIndexGaps(run, run.clusterStateWhenScheduled).isEmpty());
+           (wasReceiverRunning(run) || !findIndexGaps(run, run.stateWhenScheduled).isEmpty());
 }
 
 /// Reads the state of the nodes again. Those that do not respond do not fail the run.
-void refreshState(DeploymentRun &run)
+void refreshState(Rollout &run)
 {
-    for (const NodeState &state : run.nodeClient.inspect(run.nodeIds()))
-        run.state.update(state);
+    for (const NodeState &state : run.hosts.inspect(run.nodeIds()))
+        run.record(state);
 }
 
-NodeResult<> requireRunningIndexers(const DeploymentRun &run)
+NodeResult<> requireRunningIndexers(const Rollout &run)
 {
     for (const NodePlan &indexer : run.input.plan.nodesWith(Role::Indexer)) {
-        const NodeState *state = run.state.find(indexer.id);
-        if (state == nullptr || serverStateOf(*state) != ServerState::Running)
+        const NodeInstallation *node = run.installed.find(indexer.id);
+        if (node == nullptr ||
+            serverStateOf({*node, run.observations[indexer.id]}) != ServerState::Running)
             return tl::unexpected(
                 NodeFailure{Text::tr("The indexer %1 is not known to be running").arg(indexer.id)});
     }
@@ -91,10 +88,10 @@ QString historyLines(const QString &key, const QList<TimeSpan> &periods)
 
 /// Has the events of `gaps`, which must have an end, indexed again, and records that on the nodes.
 /// Returns the result as a sentence. If it fails, the gaps stay open.
-NodeResult<QString> closeIndexGaps(DeploymentRun &run, QList<TimeSpan> gaps)
+NodeResult<QString> closeIndexGaps(Rollout &run, QList<TimeSpan> gaps)
 {
     const CancelCheck isCancelled = [&run] { return run.stopRequest() != StopRequest::None; };
-    const NodeResult<AdminAccess> access = findAdminAccess(run.state, run.input, isCancelled);
+    const NodeResult<AdminAccess> access = findAdminAccess(run.state(), run.input, isCancelled);
     if (!access)
         return tl::unexpected(access.error());
     if (run.callbacks.reportPhase)
@@ -125,7 +122,7 @@ NodeResult<QString> closeIndexGaps(DeploymentRun &run, QList<TimeSpan> gaps)
 
 /// Tries to close `gaps`, and adds the outcome to the result of the run. The last gap ends now if
 /// all indexers run.
-void repairGaps(DeploymentRun &run, QList<TimeSpan> gaps)
+void repairGaps(Rollout &run, QList<TimeSpan> gaps)
 {
     const NodeResult<QString> report = requireRunningIndexers(run).and_then([&] {
         if (TimeSpan &last = gaps.last(); !last.to.isValid()) {
@@ -134,21 +131,21 @@ void repairGaps(DeploymentRun &run, QList<TimeSpan> gaps)
         }
         return closeIndexGaps(run, gaps);
     });
-    run.result.hasIndexGap = !report;
+    run.hasIndexGap = !report;
     if (report) {
-        run.result.indexReport = *report;
+        run.indexReport = *report;
         return;
     }
-    run.result.indexReport = Text::tr("Searches can miss the events %1. %2.")
-                                 .arg(describePeriods(gaps), report.error().cause) +
-                             u' ' + remedyText(Remedy::IndexLater);
+    run.indexReport = Text::tr("Searches can miss the events %1. %2.")
+                          .arg(describePeriods(gaps), report.error().cause) +
+                      u' ' + remedyText(Remedy::IndexLater);
 }
 
-bool mayRestartSparkLeader(const DeploymentRun &run)
+bool mayRestartSparkLeader(const Rollout &run)
 {
     const auto stopsAnalyzer = [&run](const NodeStep &step) {
         const NodePlan *node = run.input.plan.node(step.node);
-        const NodeHistory &history = run.clusterStateWhenScheduled.find(step.node)->history;
+        const NodeHistory &history = run.stateWhenScheduled.find(step.node)->history;
         // The roles of a former node may be unknown.
         const Roles roles = node != nullptr             ? node->roles
                             : history.bundles.isEmpty() ? Roles(Role::Analyzer)
@@ -158,9 +155,8 @@ bool mayRestartSparkLeader(const DeploymentRun &run)
         return stops && roles.testFlag(Role::Analyzer) &&
                run.input.plan.nodesWith(Role::Analyzer).size() > (node != nullptr ? 1 : 0);
     };
-    return run.request.kind != DeploymentKind::Start && !run.isFilesOnly() &&
-           !run.schedule.stopsAllServers && leavesCluster(run) &&
-           hasStep(run.schedule, stopsAnalyzer);
+    return run.request.kind != DeploymentKind::Start && !run.schedule.stopsAllServers &&
+           leavesCluster(run) && hasStep(run.schedule, stopsAnalyzer);
 }
 
 /// Returns the ID of the running analyzer whose Spark application has ended, or an empty string. If
@@ -185,7 +181,7 @@ QString findLeaderWithoutApplication(const ClusterDiagnosis &diagnosis)
 
 } // namespace
 
-void addRepairsToReview(Review &review, const DeploymentRun &run)
+void addRepairsToReview(Review &review, const Rollout &run)
 {
     if (mayRestartSparkLeader(run))
         review.laterSteps.append(Text::tr(
@@ -200,30 +196,33 @@ void addRepairsToReview(Review &review, const DeploymentRun &run)
                       "indexed again. The nodes record that period."));
 }
 
-void recordBeginningOfIndexGap(DeploymentRun &run)
+void recordBeginningOfIndexGap(Rollout &run)
 {
     if (run.hasOpenIndexGap || !canReindex(*run.input.profile) || !wasReceiverRunning(run))
         return;
     run.hasOpenIndexGap = true;
     // A restart erases the errors that show an earlier gap, so those are recorded too.
-    recordInHistory(run, historyLines(u"unindexed"_s, findIndexGaps(run, run.state) << TimeSpan{
+    recordInHistory(run, historyLines(u"unindexed"_s, findIndexGaps(run, run.state()) << TimeSpan{
                                                           QDateTime::currentDateTimeUtc()}));
 }
 
-void observeSettledSpark(DeploymentRun &run)
+void observeSettledSpark(Rollout &run)
 {
     // A master ends its recovery after a minute (facts: spark, lost application).
     const QDeadlineTimer deadline(std::chrono::seconds(90));
     constexpr unsigned long kPauseSeconds = 1;
-    run.nodeClient.observeSpark(run.state);
-    while (stateOfSparkMasters(run.input.plan, run.state) == SparkMasterState::Recovering &&
+    ClusterState state = run.state();
+    run.hosts.observeSpark(state);
+    while (stateOfSparkMasters(run.input.plan, state) == SparkMasterState::Recovering &&
            !deadline.hasExpired() && run.stopRequest() == StopRequest::None) {
         QThread::sleep(kPauseSeconds);
-        run.nodeClient.observeSpark(run.state);
+        run.hosts.observeSpark(state);
     }
+    for (const NodeState &node : std::as_const(state.nodes))
+        run.record(node);
 }
 
-Result<> repairSpark(DeploymentRun &run)
+Result<> repairSpark(Rollout &run)
 {
     constexpr int kMaxLeaderRestarts = 2;
     if (!mayRestartSparkLeader(run))
@@ -232,12 +231,13 @@ Result<> repairSpark(DeploymentRun &run)
         refreshState(run);
         observeSettledSpark(run);
         const QString leader =
-            findLeaderWithoutApplication(diagnose(*run.input.profile, run.input.plan, run.state));
+            findLeaderWithoutApplication(diagnose(*run.input.profile, run.input.plan, run.state()));
         run.hasLostSparkApplication = !leader.isEmpty();
         if (leader.isEmpty() || restartCount == kMaxLeaderRestarts ||
             run.stopRequest() != StopRequest::None)
             break;
-        ScheduleBuilder builder(run.input.plan, run.state);
+        const ClusterState state = run.state();
+        ScheduleBuilder builder(run.input.plan, state);
         builder.restart(leader, {}, {.keepsFiles = true});
         runBatch(run, builder.takeSchedule().batches.last());
         if (NodeProgress &progress = run.progressForNode(leader); !progress.hasFailed)
@@ -246,7 +246,7 @@ Result<> repairSpark(DeploymentRun &run)
     return {};
 }
 
-Result<> repairIndex(DeploymentRun &run)
+Result<> repairIndex(Rollout &run)
 {
     if (!reindexesAtEnd(run))
         return {};
@@ -255,12 +255,12 @@ Result<> repairIndex(DeploymentRun &run)
         return {};
     refreshState(run);
     run.hasOpenIndexGap = false;
-    if (const QList<TimeSpan> gaps = findIndexGaps(run, run.state); !gaps.isEmpty())
+    if (const QList<TimeSpan> gaps = findIndexGaps(run, run.state()); !gaps.isEmpty())
         repairGaps(run, gaps);
     return {};
 }
 
-Result<> reindexOnRequest(DeploymentRun &run)
+Result<> reindexOnRequest(Rollout &run)
 {
     if (!canReindex(*run.input.profile))
         return fail(Text::tr("%1 cannot index stored events again").arg(run.input.profile->title));
@@ -268,8 +268,8 @@ Result<> reindexOnRequest(DeploymentRun &run)
         run.result.status = DeploymentResult::Status::Failed;
         return {};
     }
-    QList<TimeSpan> gaps = findIndexGaps(run, run.state);
-    if (QDateTime since = run.request.reindexSince; since.isValid()) {
+    QList<TimeSpan> gaps = findIndexGaps(run, run.state());
+    if (QDateTime since = run.options.reindexSince; since.isValid()) {
         while (!gaps.isEmpty() && (!gaps.last().to.isValid() || gaps.last().to >= since))
             since = std::min(since, gaps.takeLast().from);
         gaps.append({since});
@@ -282,10 +282,13 @@ Result<> reindexOnRequest(DeploymentRun &run)
             return tl::unexpected(secrets.error());
         run.input.secrets.insert(*secrets);
     }
-    run.clusterStateWhenScheduled = run.state;
+    run.stateWhenScheduled = run.state();
+    run.installedWhenScheduled = run.installed;
     if (!run.confirmTakeOver())
         return {};
-    runBatch(run, ScheduleBuilder(run.input.plan, run.state).takeSchedule(true).batches.first());
+    runBatch(
+        run,
+        ScheduleBuilder(run.input.plan, run.stateWhenScheduled).takeSchedule(true).batches.first());
     if (run.canContinue())
         repairGaps(run, gaps);
     return {};

@@ -10,27 +10,6 @@ namespace das {
 
 namespace {
 
-QString lastFinishedDeployment(const ClusterState &state)
-{
-    QString last;
-    for (const NodeState &node : state.nodes)
-        last = std::max(last, node.history.lastFinishedDeploymentId);
-    return last;
-}
-
-/// Sets the deployment ID of `schedule`. A resumed deployment reuses its ID, so that a single undo
-/// reverts both attempts. A new ID is a timestamp that sorts after all earlier IDs, even if the
-/// clock was set back.
-void assignDeploymentId(Schedule &schedule, const ClusterState &state)
-{
-    schedule.deployment = unfinishedDeployment(state);
-    schedule.resumesDeployment = !schedule.deployment.isEmpty();
-    if (!schedule.resumesDeployment)
-        schedule.deployment = std::max<QString>(
-            deploymentIdAt(QDateTime::currentDateTimeUtc()),
-            std::max(lastFinishedDeployment(state), lastAppliedDeployment(state)) + u'+');
-}
-
 bool isRestartOverdue(const NodeState &state)
 {
     return state.openRestart != RestartNeed::None;
@@ -315,31 +294,6 @@ QString backupNameToRestoreTo(const NodeAction &action)
         action);
 }
 
-QString restoreTargetOf(const Schedule &schedule, const QString &node)
-{
-    for (const StepBatch &batch : schedule.batches) {
-        for (const NodeStep &step : batch) {
-            if (QString target = backupNameToRestoreTo(step.action);
-                step.node == node && !target.isEmpty())
-                return target;
-        }
-    }
-    return {};
-}
-
-QString unfinishedDeployment(const ClusterState &state)
-{
-    // Nothing records the end of a set of zips.
-    const QString id = lastAppliedDeployment(state);
-    const auto hasItFromRun = [&id](const NodeState &node) {
-        const InstalledBundle installed = node.history.installed();
-        return installed.deployment == id && !installed.runId.isEmpty();
-    };
-    return id > lastFinishedDeployment(state) && std::ranges::any_of(state.nodes, hasItFromRun)
-               ? id
-               : QString();
-}
-
 OperationRecord::ServerGoal serverGoalOf(const Schedule &schedule, const QString &node)
 {
     using enum OperationRecord::ServerGoal;
@@ -379,37 +333,16 @@ Schedule schedule(const ClusterPlan &plan, const ClusterState &state, const Sche
         scheduleRollingChange(builder, nodes, nodesToRemove, plan);
     }
     scheduleReleaseOfShards(builder, plan, nodesToRemove);
-    Schedule scheduleWithDeploymentId;
-    assignDeploymentId(scheduleWithDeploymentId, state);
+
     Schedule result =
-        builder.takeSchedule(scheduleWithDeploymentId.resumesDeployment ||
+        builder.takeSchedule(!unfinishedDeployment(state).isEmpty() ||
                              !formerNodes.toForget.isEmpty() || needsHistoryUpdate(plan, state));
-    result.deployment = scheduleWithDeploymentId.deployment;
-    result.resumesDeployment = scheduleWithDeploymentId.resumesDeployment;
+    result.assignDeploymentId(state);
     result.stopsAllServers = restartsAllServersAtOnce;
     result.mixesDatabasePasswords = nodes.replacesPassword && !restartsAllServersAtOnce &&
                                     builder.nodesInStartOrder().size() > 1;
     result.removedNodes = formerNodes.toForget;
     result.unreachableFormerNodes = formerNodes.unreachable;
-    return result;
-}
-
-Schedule scheduleFileInstallation(const ClusterState &state, const QStringList &nodes,
-                                  RestartNeed restartNeed)
-{
-    Schedule result;
-    assignDeploymentId(result, state);
-    StepBatch locks;
-    StepBatch installations;
-    for (const NodeState &node : state.nodes) {
-        if (nodes.contains(node.node))
-            installations.append({node.node, InstallFiles{restartNeed}});
-        else if (node.lock || result.resumesDeployment ||
-                 (node.history.isDeployed() && node.installationId.isEmpty()))
-            locks.append({node.node, LockNode{}});
-    }
-    result.batches = {locks, installations};
-    result.batches.removeIf([](const StepBatch &batch) { return batch.isEmpty(); });
     return result;
 }
 

@@ -2,10 +2,12 @@
 
 /// \file
 /// Decides what a deployment or its undo does on each node, and in which order. These functions
-/// contact no host. resources/node/README.md shows the command of node.sh for each action.
+/// contact no host. resources/node/operate/README.md shows the command for each action.
 
+#include "operate/status/clusterstate.h"
 #include "setup/review/pendingchanges.h"
 #include "setup/run/resumption.h"
+#include "setup/run/scheduleoutline.h"
 
 #include <variant>
 
@@ -83,28 +85,13 @@ struct NodeStep {
 /// action. The cluster's health is checked before the next batch starts.
 using StepBatch = QList<NodeStep>;
 
-/// A message that tells the user what a deployment will do with a node.
-struct PlannedActionMessage {
-    QString node;
-    /// The node's position in the deployment order, starting at 1. The value is 0 if the deployment
-    /// neither starts nor stops the node's server.
-    int positionInDeploymentOrder = 0;
-    QString text;
-};
-
-struct Schedule {
+struct Schedule : ScheduleOutline {
     QList<StepBatch> batches =
         {}; ///< The batches in order. The list is empty if there is nothing to do.
-    /// The planned action of each node for display, in deployment order. Empty for a first
-    /// deployment, in which all nodes simply start in order.
-    QList<PlannedActionMessage> plannedActionMessages = {};
     QList<KnownNode> removedNodes = {};           ///< The nodes that leave the cluster's records.
     QList<KnownNode> unreachableFormerNodes = {}; ///< The nodes that could not be removed.
-    QString deployment = {};                      ///< The ID of the deployment. Empty for an undo.
-    bool resumesDeployment = false; ///< True if the schedule continues an unfinished deployment.
-    bool resumesOperation = false;  ///< True if it only finishes an interrupted undo or restart.
-    bool stopsServers = false;      ///< True if a running server stops, even for a restart.
-    bool stopsAllServers = false;   ///< True if the whole cluster is down for a while.
+    bool stopsServers = false;    ///< True if a running server stops, even for a restart.
+    bool stopsAllServers = false; ///< True if the whole cluster is down for a while.
     /// True if a server starts with another database password while others still run with theirs.
     /// The running servers can then block that start (facts: databases, a changed password).
     bool mixesDatabasePasswords = false;
@@ -119,7 +106,7 @@ struct ScheduleInput {
     /// True if the deployment tests the database passwords before it changes anything. Only then is
     /// it safe to stop all servers at once in order to switch to a new password.
     bool areDatabasePasswordsTested = false;
-    bool givesUpFormerNodes = false; ///< The value of RunRequest::givesUpFormerNodes.
+    bool givesUpFormerNodes = false; ///< The value of RolloutOptions::givesUpFormerNodes.
 };
 
 /// Returns the steps that make the cluster match the plan. Nodes that `state` lacks are skipped.
@@ -144,16 +131,6 @@ Schedule schedule(const ClusterPlan &plan, const ClusterState &state, const Sche
 Schedule scheduleUndo(const ClusterPlan &plan, const ClusterState &state, bool mayRestartTogether,
                       const OperationRecords &interrupted = {});
 
-/// Returns the steps that install the files of `nodes`, and start or stop no server. They also
-/// finish an interrupted deployment in the other folders.
-/// The bundles record `restartNeed` for a later run over SSH.
-Schedule scheduleFileInstallation(const ClusterState &state, const QStringList &nodes,
-                                  RestartNeed restartNeed);
-
-/// Returns the steps that restore the files from before the last deployment, or that finish the
-/// undo of `interrupted`. They start or stop no server.
-Schedule scheduleFileUndo(const ClusterState &state, const OperationRecords &interrupted);
-
 /// Returns the steps that start those of `nodes` that are stopped, in the start order. If a single
 /// server of a stopped cluster starts, the step ends as soon as others can join it.
 Schedule scheduleStart(const ClusterPlan &plan, const ClusterState &state,
@@ -171,11 +148,5 @@ Result<Schedule> scheduleRestart(const ClusterPlan &plan, const ClusterState &st
 
 /// Returns the state in which the steps of `schedule` leave the server of `node`.
 OperationRecord::ServerGoal serverGoalOf(const Schedule &schedule, const QString &node);
-
-/// Returns the result of backupNameToRestoreTo() for the first step of `node` that has one.
-QString restoreTargetOf(const Schedule &schedule, const QString &node);
-
-/// Returns the ID of the deployment that a run has begun and not finished, or an empty string.
-QString unfinishedDeployment(const ClusterState &state);
 
 } // namespace das

@@ -199,6 +199,14 @@ Schedule ScheduleBuilder::takeSchedule(bool shouldLockIfEmpty)
     }
     std::ranges::stable_sort(m_schedule.plannedActionMessages, {},
                              &PlannedActionMessage::positionInDeploymentOrder);
+    m_schedule.hasSteps = !m_schedule.batches.isEmpty();
+    for (const StepBatch &batch : std::as_const(m_schedule.batches)) {
+        for (const auto &[node, action] : batch) {
+            if (const QString restoreTo = backupNameToRestoreTo(action); !restoreTo.isEmpty())
+                m_schedule.restores.append(
+                    {node, restoreTo, std::holds_alternative<RemoveNode>(action)});
+        }
+    }
     return std::move(m_schedule);
 }
 
@@ -218,16 +226,6 @@ bool ScheduleBuilder::waitForFirstCommit(const QStringList &nodes)
         return false;
     startAheadOfOthers(committer, true);
     return true;
-}
-
-QString lastAppliedDeployment(const ClusterState &state)
-{
-    QString last;
-    for (const NodeState &node : state.nodes) {
-        if (node.history.isDeployed())
-            last = std::max(last, node.history.bundles.last().deployment);
-    }
-    return last;
 }
 
 } // namespace das

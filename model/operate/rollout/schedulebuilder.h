@@ -79,7 +79,4 @@ private:
     int m_lastDeploymentPosition = 0;
 };
 
-/// Returns the ID of the last deployment whose files are still installed on any node.
-QString lastAppliedDeployment(const ClusterState &state);
-
 } // namespace das

@@ -1,7 +1,6 @@
-#include "setup/run/phases.h"
+#include "operate/rollout/rolloutphases.h"
 
 #include "base/pack/drivers.h"
-#include "base/support/text.h"
 #include "setup/services/databases/databasehosts.h"
 #include "setup/services/jdbc/jdbcclient.h"
 
@@ -11,7 +10,7 @@ namespace {
 
 /// Returns the nodes that can sign in with the password at hand. In a deployment, these are
 /// only the nodes that get that password, because the others keep their own.
-QStringList nodesToSignInFrom(DeploymentRun &run)
+QStringList nodesToSignInFrom(Rollout &run)
 {
     QStringList nodes = run.nodeIds();
     nodes.removeIf([&run](const QString &node) {
@@ -25,13 +24,13 @@ QStringList nodesToSignInFrom(DeploymentRun &run)
 
 /// Returns the command that signs in to `server` with the driver that its node will load, for each
 /// of `nodes` for which that is possible.
-QList<NodeCommandLine> signInCommands(const DeploymentRun &run, const ProbeInput &server,
+QList<NodeCommandLine> signInCommands(const Rollout &run, const ProbeInput &server,
                                       const QStringList &nodes)
 {
     QList<NodeCommandLine> commands;
     QHash<QString, QByteArray> inputByDriver;
     for (const QString &node : nodes) {
-        const QStringList &jars = run.state.find(node)->jarPaths;
+        const QStringList &jars = run.installed.find(node)->jarPaths;
         const QString driver =
             loadedDrivers(run.input.plan, *server.plan.connection().type, jars).value(0);
         // Java cannot load the classes of a generated bundle without OSGi.
@@ -45,10 +44,10 @@ QList<NodeCommandLine> signInCommands(const DeploymentRun &run, const ProbeInput
 
 /// Runs the sign-in `commands`, and removes the nodes that succeed from `unproved`. Returns false
 /// if one of them is refused.
-bool signInFromNodes(DeploymentRun &run, const ProbeInput &server,
-                     const QList<NodeCommandLine> &commands, QSet<QString> &unproved)
+bool signInFromNodes(Rollout &run, const ProbeInput &server, const QList<NodeCommandLine> &commands,
+                     QSet<QString> &unproved)
 {
-    const QList<NodeOutput> outputs = run.nodeClient.run(commands);
+    const QList<NodeOutput> outputs = run.hosts.run(commands);
     bool isAccepted = true;
     for (qsizetype i = 0; i < commands.size(); ++i) {
         const CheckResult result = nodeSignInResult(server, outputs[i].output);
@@ -57,7 +56,7 @@ bool signInFromNodes(DeploymentRun &run, const ProbeInput &server,
             unproved.remove(commands[i].node);
         if (result.status == ProbeStatus::Warned) {
             progress.warnings.append(result.summary);
-            progress.checkMessages.append({.text = result.summary});
+            run.hostChecks[commands[i].node].messages.append({.text = result.summary});
         } else if (result.status == ProbeStatus::Failed) {
             run.fail(commands[i].node, {result.summary, result.hint});
             isAccepted = false;
@@ -67,7 +66,7 @@ bool signInFromNodes(DeploymentRun &run, const ProbeInput &server,
 }
 
 /// Signs in to `server` from `nodes`, and returns those that have not proved that they can.
-QSet<QString> signInToServer(DeploymentRun &run, const ProbeInput &server, const QStringList &nodes)
+QSet<QString> signInToServer(Rollout &run, const ProbeInput &server, const QStringList &nodes)
 {
     QSet<QString> unproved(nodes.begin(), nodes.end());
     const QList<NodeCommandLine> commands = signInCommands(run, server, nodes);
@@ -79,12 +78,12 @@ QSet<QString> signInToServer(DeploymentRun &run, const ProbeInput &server, const
 
 } // namespace
 
-Result<> signInToDatabases(DeploymentRun &run)
+Result<> signInToDatabases(Rollout &run)
 {
     const QStringList nodes = nodesToSignInFrom(run);
     const QList<ProbeInput> servers =
         splitInputByServer({run.input.plan, run.input.profile, run.input.secrets});
-    if (nodes.isEmpty() || servers.isEmpty() || run.request.skipsHostChecks)
+    if (nodes.isEmpty() || servers.isEmpty() || run.options.skipsHostChecks)
         return {};
     QSet<QString> unproved;
     for (const ProbeInput &server : servers)

@@ -8,47 +8,6 @@ namespace das {
 
 namespace {
 
-/// Returns, for each node, the bundles that a new undo takes back, oldest first. They all have the
-/// ID of the last deployment, so a node that has missed it has none.
-QHash<QString, QList<InstalledBundle>> newestBundles(const ClusterState &state)
-{
-    const QString deployment = lastAppliedDeployment(state);
-    QHash<QString, QList<InstalledBundle>> bundlesByNode;
-    for (const NodeState &node : state.nodes) {
-        for (QList<InstalledBundle> bundles = node.history.bundles;
-             !bundles.isEmpty() && bundles.last().deployment == deployment &&
-             !bundles.last().belongsToOtherCluster;)
-            bundlesByNode[node.node].prepend(bundles.takeLast());
-    }
-    return bundlesByNode;
-}
-
-/// Returns, for each node, the bundles that the undo of `interrupted` has yet to take back, or else
-/// those of a new undo.
-QHash<QString, QList<InstalledBundle>> bundlesToTakeBack(const ClusterState &state,
-                                                         const OperationRecords &interrupted)
-{
-    if (interrupted.isEmpty())
-        return newestBundles(state);
-    QHash<QString, QList<InstalledBundle>> bundlesByNode;
-    for (const auto &[node, record] : interrupted.asKeyValueRange()) {
-        for (const InstalledBundle &bundle : state.find(node)->history.bundles) {
-            if (!record.restoreTo.isEmpty() && bundle.name > record.restoreTo)
-                bundlesByNode[node].append(bundle);
-        }
-    }
-    return bundlesByNode;
-}
-
-/// Returns the name of the bundle before `bundles`, which are the newest of the node, or "-".
-QString bundleBefore(const QList<InstalledBundle> &bundles, const NodeState &node)
-{
-    const QList<InstalledBundle> &allBundles = node.history.bundles;
-    return allBundles.size() > bundles.size()
-               ? allBundles[allBundles.size() - bundles.size() - 1].name
-               : u"-"_s;
-}
-
 void describeRemovedNodes(ScheduleBuilder &builder, const ClusterState &state)
 {
     const QString deployment = lastAppliedDeployment(state);
@@ -233,36 +192,6 @@ Schedule scheduleUndo(const ClusterPlan &plan, const ClusterState &state, bool m
                                     nodes.nodesToRestart.size() > 1 &&
                                     std::ranges::any_of(state.nodes, &NodeState::isRunning);
     result.removedNodes = removedNodes;
-    return result;
-}
-
-Schedule scheduleFileUndo(const ClusterState &state, const OperationRecords &interrupted)
-{
-    const QHash<QString, QList<InstalledBundle>> bundlesByNode =
-        bundlesToTakeBack(state, interrupted);
-    Schedule result{.resumesOperation = !interrupted.isEmpty()};
-    StepBatch locks;
-    StepBatch steps;
-    for (const NodeState &node : state.nodes) {
-        if (node.history.isDeployed() || interrupted.contains(node.node))
-            locks.append({node.node, LockNode{}});
-        const QList<InstalledBundle> bundles = bundlesByNode.value(node.node);
-        QString description = Text::tr("does not change");
-        if (!bundles.isEmpty()) {
-            steps.append({node.node, RestoreFiles{bundleBefore(bundles, node)}});
-            description = Text::tr("its previous files are restored");
-        } else if (node.isHalfUnpacked || node.isHalfDeleted) {
-            steps.append({node.node, RestoreFiles{u"-"_s}});
-            description = Text::tr("its incomplete product is removed");
-        } else if (interrupted.value(node.node).restoreTo == "-"_L1) {
-            // The files are restored, but the folder may still have to be removed.
-            steps.append({node.node, RestoreFiles{u"-"_s}});
-        }
-        result.plannedActionMessages.append({node.node, 0, description});
-    }
-    if (!steps.isEmpty() || result.resumesOperation)
-        result.batches = {locks, steps};
-    result.batches.removeIf([](const StepBatch &batch) { return batch.isEmpty(); });
     return result;
 }
 

@@ -4,6 +4,7 @@
 #include "base/support/fileio.h"
 #include "base/support/text.h"
 #include "operate/ssh/sshconfig.h"
+#include "operate/ssh/ssherrors.h"
 #include "setup/script/hostshell.h"
 
 #include <QFile>

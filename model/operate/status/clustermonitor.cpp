@@ -177,7 +177,7 @@ NodeResult<TableMeasurement> ClusterMonitor::askForTables()
         });
 }
 
-Result<QString> readServerLog(NodeClient &nodeClient, const QString &node, int maxLines)
+Result<QString> readServerLog(HostClient &nodeClient, const QString &node, int maxLines)
 {
     constexpr qsizetype kMaxLineLength = 2000;
     const NodeOutput result = nodeClient.run({{node, {u"log"_s}}}).first();

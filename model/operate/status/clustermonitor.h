@@ -1,8 +1,8 @@
 #pragma once
 
 #include "operate/status/diagnosis.h"
+#include "operate/status/hostclient.h"
 #include "operate/status/serverconnection.h"
-#include "setup/script/nodeclient.h"
 
 #include <QDeadlineTimer>
 
@@ -41,7 +41,7 @@ public:
     const ClusterState &state() const { return m_state; }
     /// Returns the object that runs the helper script node.sh on the nodes. Use it to run further
     /// commands over the monitor's open SSH connections.
-    NodeClient &nodeClient() { return m_nodeClient; }
+    HostClient &nodeClient() { return m_nodeClient; }
 
 private:
     ClusterDiagnosis diagnoseState() const;
@@ -52,7 +52,7 @@ private:
 
     DeploymentInput m_input;
     CancelCheck m_isCancelled;
-    NodeClient m_nodeClient;
+    HostClient m_nodeClient;
     ClusterState m_state;
     QMap<QString, NodeHistory> m_historiesWithPlans; ///< The key is the ID of the node.
     QDeadlineTimer m_nextNodeObservation;
@@ -62,6 +62,6 @@ private:
 
 /// Returns the last `maxLines` lines that the server of `node` has logged in its last run. Very
 /// long lines are shortened. Fails if the node cannot be reached or has no installation folder.
-Result<QString> readServerLog(NodeClient &nodeClient, const QString &node, int maxLines);
+Result<QString> readServerLog(HostClient &nodeClient, const QString &node, int maxLines);
 
 } // namespace das

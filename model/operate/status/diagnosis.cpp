@@ -388,7 +388,7 @@ ClusterDiagnosis diagnose(const ProductProfile &profile, const ClusterPlan &plan
         const NodeState &nodeState = states.emplaceBack(
             found != nullptr
                 ? *found
-                : NodeState{.node = node.id, .log = fail(Text::tr("it was not read"))});
+                : NodeState{{.node = node.id}, {.log = fail(Text::tr("it was not read"))}});
         logs.append(parsedLogOfRunningServer(nodeState));
         processes.append(processObservationOf(nodeState, state));
     }

@@ -58,8 +58,8 @@ Result<NodeKeystore> readKeystoreFromNodes(const DeploymentInput &input, const N
     QStringList ids;
     for (const NodePlan &node : input.plan.nodes)
         ids.append(node.id);
-    NodeClient nodeClient(input, access);
-    ClusterState state{nodeClient.observe(ids)};
+    HostClient nodeClient(input, access);
+    ClusterState state{{nodeClient.observe(ids)}};
     const NodeAgreement agreement = findAgreement(input.plan, state);
     if (!agreement.rivalClusters.isEmpty())
         return fail(agreement.rivalsText() + u". "_s + NodeAgreement::rivalsRemedy());

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "setup/script/nodeclient.h"
+#include "operate/status/hostclient.h"
 
 namespace das {
 

@@ -1,7 +1,7 @@
 #pragma once
 
 /// \file
-/// Asks the servers around a running cluster whether they work. NodeClient calls it for the
+/// Asks the servers around a running cluster whether they work. HostClient calls it for the
 /// status and at the end of a deployment.
 
 #include "base/plan/clusterplan.h"

@@ -2,7 +2,7 @@
 
 /// \file
 /// Asks a Spark master whether it has the application that runs the scripts. The servers' logs
-/// cannot tell that (facts: spark, lost application). NodeClient asks, and diagnose() judges.
+/// cannot tell that (facts: spark, lost application). HostClient asks, and diagnose() judges.
 
 #include "base/support/progresscallbacks.h"
 #include "operate/logs/logfacts.h"

@@ -21,7 +21,7 @@ namespace {
 
 /// The readable bundles of a cluster in an output folder.
 struct EarlierBundles {
-    ClusterState state; ///< The nodes as they are after installing these bundles.
+    Installations state; ///< The nodes as they are after installing these bundles.
     QHash<QString, std::shared_ptr<const PackSource>> zipByNode;
     std::optional<PastDeployment> newest;
 };
@@ -112,11 +112,12 @@ std::optional<QList<FileChange>> filesThatDiffer(const ChangeSet &changes, const
 
 /// Turns `pending` into the difference from the earlier bundle of `node`, and returns the state of
 /// the node with that bundle. Without a readable one, `pending` keeps its files.
-NodeState compareWithEarlierBundle(PendingChanges &pending, const NodePlan &node,
-                                   const DeploymentInput &input, const EarlierBundles &earlier)
+NodeInstallation compareWithEarlierBundle(PendingChanges &pending, const NodePlan &node,
+                                          const DeploymentInput &input,
+                                          const EarlierBundles &earlier)
 {
     const std::shared_ptr<const PackSource> zip = earlier.zipByNode.value(node.id);
-    NodeState state = zip ? *earlier.state.find(node.id) : NodeState{.node = node.id};
+    NodeInstallation state = zip ? *earlier.state.find(node.id) : NodeInstallation{.node = node.id};
     const InstalledBundle record = state.history.installed();
     ChangeSet changes = pending.changes;
     const auto files = zip ? filesThatDiffer(changes, *zip, record, *input.profile) : std::nullopt;
@@ -141,7 +142,7 @@ NodeState compareWithEarlierBundle(PendingChanges &pending, const NodePlan &node
 Review reviewAsChange(OfflineReview whole, const DeploymentInput &input,
                       const EarlierBundles &earlier)
 {
-    ClusterState state;
+    Installations state;
     for (const NodePlan &node : input.plan.nodes)
         state.nodes.append(
             compareWithEarlierBundle(whole.comparison.pending[node.id], node, input, earlier));
@@ -194,7 +195,7 @@ QStringList describeReplacedSecrets(const DeploymentInput &input, const Comparis
         QMap<QString, QString> known;
         if (files)
             known = readGuardedValues(*input.profile, input.plan, files->current());
-        else if (const NodeState *state = earlier.state.find(node))
+        else if (const NodeInstallation *state = earlier.state.find(node))
             known = state->history.installed().settings;
         const ChangeSet changes = comparison.pending[node].changes;
         for (const auto &[name, before, after] : changes.guardedSettings) {

@@ -12,7 +12,7 @@ bool wasMadeFor(const InstalledBundle &bundle, const NodePlan &node)
 }
 
 /// Returns true if the installation `state` was once deployed with the ID or the place of `other`.
-bool wasOnce(const NodeState &state, const NodePlan &other)
+bool wasOnce(const NodeInstallation &state, const NodePlan &other)
 {
     return std::ranges::any_of(state.history.bundles, [&other](const InstalledBundle &bundle) {
         return bundle.nodeId == other.id || wasMadeFor(bundle, other);
@@ -20,10 +20,10 @@ bool wasOnce(const NodeState &state, const NodePlan &other)
 }
 
 /// Returns true if `first` is the copy among two installations that share an ID.
-bool isCopyOf(const NodePlan &first, const NodePlan &second, const ClusterState &state)
+bool isCopyOf(const NodePlan &first, const NodePlan &second, const Installations &state)
 {
-    const NodeState &one = *state.find(first.id);
-    const NodeState &other = *state.find(second.id);
+    const NodeInstallation &one = *state.find(first.id);
+    const NodeInstallation &other = *state.find(second.id);
     if (wasOnce(one, second) != wasOnce(other, first))
         return wasOnce(one, second);
     if (one.history.isDeployed() || first.wasImported())
@@ -37,12 +37,12 @@ bool isCopyOf(const NodePlan &first, const NodePlan &second, const ClusterState 
 } // namespace
 
 std::optional<CloneOrigin> findCloneOrigin(const NodePlan &node, const ClusterPlan &plan,
-                                           const ClusterState &state)
+                                           const Installations &state)
 {
-    const NodeState &own = *state.find(node.id);
+    const NodeInstallation &own = *state.find(node.id);
     std::optional<CloneOrigin> origin;
     for (const NodePlan &candidate : plan.nodes) {
-        const NodeState *other = state.find(candidate.id);
+        const NodeInstallation *other = state.find(candidate.id);
         if (other == nullptr) { // The node is skipped, so only the last deployment shows a copy.
             if (!own.otherNode.isEmpty() && own.history.isDeployed() &&
                 wasMadeFor(own.history.bundles.last(), candidate))

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "operate/status/clusterstate.h"
+#include "setup/script/nodeinstallation.h"
 
 namespace das {
 
@@ -16,6 +16,6 @@ struct CloneOrigin {
 /// records of `node` itself must show that it is the copy, so that no other node can take its IDs
 /// away by claiming them.
 std::optional<CloneOrigin> findCloneOrigin(const NodePlan &node, const ClusterPlan &plan,
-                                           const ClusterState &state);
+                                           const Installations &state);
 
 } // namespace das

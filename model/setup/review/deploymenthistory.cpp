@@ -46,10 +46,10 @@ QStringList PastDeployment::describeChanges() const
     return lines;
 }
 
-QList<PastDeployment> deploymentHistory(const ClusterState &state)
+QList<PastDeployment> deploymentHistory(const Installations &state)
 {
     QMap<QString, PastDeployment> deployments;
-    for (const NodeState &node : state.nodes) {
+    for (const NodeInstallation &node : state.nodes) {
         for (const InstalledBundle &bundle : node.history.bundles) {
             if (!bundle.belongsToOtherCluster)
                 addBundleTo(deployments[bundle.deployment], node.node, bundle);

@@ -5,7 +5,7 @@
 /// show it.
 
 #include "base/plan/storedplan.h"
-#include "operate/status/clusterstate.h"
+#include "setup/script/nodeinstallation.h"
 
 namespace das {
 
@@ -31,6 +31,6 @@ struct PastDeployment {
 };
 
 /// Returns the deployments of this cluster that are in effect on the nodes, oldest first.
-QList<PastDeployment> deploymentHistory(const ClusterState &state);
+QList<PastDeployment> deploymentHistory(const Installations &state);
 
 } // namespace das

@@ -4,7 +4,7 @@
 
 namespace das {
 
-/// The kinds of run that deploy() carries out.
+/// The kinds of run.
 enum class DeploymentKind : quint8 {
     Check,   ///< Checks that all nodes can be reached and are ready. It changes nothing.
     Compare, ///< Finds the changes like DryRun, but checks no host.

@@ -1,11 +1,17 @@
 #pragma once
 
-#include "operate/ssh/sshtransport.h"
-#include "operate/status/clusterstate.h"
+#include "setup/script/nodeinstallation.h"
 
 namespace das {
 
-struct PlannedActionMessage;
+/// A message that tells the user what a deployment will do with a node.
+struct PlannedActionMessage {
+    QString node;
+    /// The node's position in the deployment order, starting at 1. The value is 0 if the deployment
+    /// neither starts nor stops the node's server.
+    int positionInDeploymentOrder = 0;
+    QString text;
+};
 
 /// The last step that a node has completed. A deployment goes from Waiting to Joined. An undo ends
 /// with Restored, and a node that the plan no longer has ends with Removed.
@@ -23,23 +29,6 @@ enum class DeploymentStep : quint8 {
     Stopped, ///< The server has stopped because the user asked for that.
 };
 
-/// A failure or a warning of the host check. A front end can show `text`, or word the message
-/// itself from `id` and `values`.
-struct HostCheckMessage {
-    bool isError = false;
-    QString text = {}; ///< The whole message, translated.
-    QString id = {};   ///< The ID that the script has given the result, such as "disk-space".
-    /// The values of the placeholders in the script's text. If the script has joined a problem and
-    /// its advice, the list contains only the values for the advice.
-    QStringList values = {};
-    QString problem = {}; ///< The translated problem to which the script has joined the advice.
-
-    bool operator==(const HostCheckMessage &) const = default;
-};
-
-/// Returns the failures and warnings in the `output` of `check --message-keys`.
-QList<HostCheckMessage> parseHostCheckMessages(const QByteArray &output);
-
 /// The progress of one node during a deployment. All texts are translated.
 struct NodeProgress {
     QString node = {};
@@ -55,19 +44,12 @@ struct NodeProgress {
     QString remedy = {};        ///< The advice for correcting the failure. It may be empty.
     QStringList details = {};   ///< The end of the server's log, or the results of the host check.
     QStringList warnings = {};  ///< The warnings of the host check. They are not translated.
-    QString suitableJava =
-        {}; ///< A JDK that the host check proposes in place of an unsuitable one.
-    bool isHostChecked = false;
-    QList<HostCheckMessage> checkMessages = {};
-    HostKey newHostKey = {}; ///< The key of its host or jump host, if the user has not trusted it.
+    QStringList checkErrors = {};  ///< The errors of a check that can find several of them.
     bool dependsOnSshUser = false; ///< True if the failure is that ssh or sudo refused the user.
 
     bool isBusy() const { return !activity.isEmpty(); }
     bool isUnreachable() const { return hasFailed && step == DeploymentStep::Waiting; }
-    bool hasNewHostKey() const { return !newHostKey.fingerprint.isEmpty(); }
-    /// Marks the node as failed, and sets the members `message` and `remedy` from `failure`. If the
-    /// server's log (NodeProgress::details) shows a more specific cause, that cause is added,
-    /// and its remedy is used.
+    /// Marks the node as failed, and sets the members `message` and `remedy` from `failure`.
     void fail(const NodeFailure &failure);
     bool operator==(const NodeProgress &) const = default;
 };

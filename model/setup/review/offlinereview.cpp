@@ -7,6 +7,7 @@
 #include "setup/change/previoushome.h"
 #include "setup/review/secretdifferences.h"
 #include "setup/rules/validate.h"
+#include "setup/script/localtransport.h"
 #include "setup/script/nodeclient.h"
 
 #include <QFileInfo>
@@ -21,10 +22,10 @@ namespace {
 
 /// Returns what the files of `baseline` tell about its node. If they cannot be read, the
 /// comparison reports that.
-NodeState stateFromFiles(const Baseline &baseline, const DeploymentInput &input)
+NodeInstallation stateFromFiles(const Baseline &baseline, const DeploymentInput &input)
 {
     const NodePlan &node = baseline.node;
-    NodeState state{.node = node.id, .isInstalled = baseline.kind != BaselineKind::Pack};
+    NodeInstallation state{.node = node.id, .isInstalled = baseline.kind != BaselineKind::Pack};
     const Result<NodeFiles> files =
         state.isInstalled ? openBaseline(baseline, *input.profile) : fail({});
     if (files) {
@@ -35,14 +36,16 @@ NodeState stateFromFiles(const Baseline &baseline, const DeploymentInput &input)
     return state;
 }
 
-/// Sets NodeState::otherNode and NodeState::replacedDatabases. The script of a run finds them in a
-/// folder, but is started only if there can be any. For a copy, the rules of a bundle apply.
-void findReplacements(ClusterState &state, const DeploymentInput &input,
+/// Sets NodeInstallation::otherNode and NodeInstallation::replacedDatabases. The script of a run
+/// finds them in a folder, but is started only if there can be any. For a copy, the rules of a
+/// bundle apply.
+void findReplacements(Installations &state, const DeploymentInput &input,
                       const QList<Baseline> &baselines, const Comparison &comparison)
 {
     QStringList nodesToInspect;
     for (const Baseline &baseline : baselines) {
-        NodeState &node = *std::ranges::find(state.nodes, baseline.node.id, &NodeState::node);
+        NodeInstallation &node =
+            *std::ranges::find(state.nodes, baseline.node.id, &NodeInstallation::node);
         const ChangeSet changes = comparison.pending[node.node].changes;
         const InstalledBundle installed = node.history.installed();
         if (node.history.isDeployed() && installed.nodeId != node.node)
@@ -57,11 +60,12 @@ void findReplacements(ClusterState &state, const DeploymentInput &input,
     if (nodesToInspect.isEmpty() || std::ranges::count(validate(input.plan, input.profile),
                                                        Severity::Error, &Issue::severity) > 0)
         return;
-    NodeClient client(input, {.isLocal = true, .scope = HostScope::Files});
-    for (const NodeState &inspected : client.inspect(nodesToInspect)) {
+    NodeClient client(input, std::make_unique<LocalTransport>());
+    for (const NodeInstallation &inspected : client.readInstallations(nodesToInspect)) {
         if (inspected.failure)
             continue;
-        NodeState &node = *std::ranges::find(state.nodes, inspected.node, &NodeState::node);
+        NodeInstallation &node =
+            *std::ranges::find(state.nodes, inspected.node, &NodeInstallation::node);
         node.otherNode = inspected.otherNode;
         node.replacedDatabases = inspected.replacedDatabases;
     }
@@ -100,7 +104,7 @@ Result<OfflineReview> reviewOffline(const DeploymentInput &input, QList<Baseline
     Review review{.isFilesOnly = true};
     const QHash<QString, QString> otherHomes = findOtherHomes(*input.profile, input.plan);
     QList<Baseline> known = knownBaselines(input);
-    ClusterState state;
+    Installations state;
     for (const Baseline &baseline : std::as_const(baselines)) {
         state.nodes.append(stateFromFiles(baseline, input));
         state.nodes.last().otherHome = otherHomes.value(baseline.node.id);

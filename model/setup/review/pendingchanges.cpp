@@ -27,19 +27,19 @@ PendingFileChange describeFileChange(const FileChange &file, const SettingEffect
 
 /// Returns the value of Baseline::unconfirmedPaths. The server's user can forge a node's records,
 /// so the other nodes are asked too.
-QStringList findUnconfirmedPaths(const NodeState &node, const ClusterState &state)
+QStringList findUnconfirmedPaths(const NodeInstallation &node, const Installations &state)
 {
     QMap<QString, QString> deployedHashes;
     const InstalledBundle installed = node.history.installed();
     for (const RecordedFile &file : installed.files)
         deployedHashes[file.path] = file.installed;
-    const auto canConfirm = [&node](const NodeState &other) {
+    const auto canConfirm = [&node](const NodeInstallation &other) {
         return other.node != node.node && other.history.isDeployed();
     };
     const bool hasWitness = std::ranges::any_of(state.nodes, canConfirm);
     QStringList paths = deployedHashes.keys();
     paths.removeIf([&](const QString &path) {
-        const auto confirms = [&](const NodeState &other) {
+        const auto confirms = [&](const NodeInstallation &other) {
             return canConfirm(other) && other.fileHashes.value(path) == deployedHashes[path];
         };
         const bool isShared = hasWitness && (path.endsWith(".jar"_L1) || path.endsWith(".jks"_L1));
@@ -58,7 +58,7 @@ bool PendingChanges::hasEffect(EditEffect effect) const
 }
 
 PendingChanges pendingChangesOf(const DeploymentInput &input, const Baseline &baseline,
-                                const ChangeSet &changes, const NodeState &state)
+                                const ChangeSet &changes, const NodeInstallation &state)
 {
     const ProductProfile &profile = *input.profile;
     PendingChanges pending{.changes = changes, .baseline = baseline.kind};
@@ -95,10 +95,10 @@ void addRequestedPasswords(DeploymentInput &input, const PasswordRequest &reques
     input.newPasswordNames += request.optionalNames;
 }
 
-void markBaselines(QList<Baseline> &baselines, const ClusterState &state)
+void markBaselines(QList<Baseline> &baselines, const Installations &state)
 {
     for (Baseline &baseline : baselines) {
-        const NodeState *node = state.find(baseline.node.id);
+        const NodeInstallation *node = state.find(baseline.node.id);
         baseline.belongsToOtherCluster =
             node != nullptr && !node->history.bundles.isEmpty() && !node->history.isDeployed();
         if (node != nullptr)
@@ -117,7 +117,7 @@ void markMissedDeployments(Comparison &comparison, const NodeAgreement &agreemen
 }
 
 Result<Comparison> compareWithPlan(DeploymentInput input, const QList<Baseline> &baselines,
-                                   const QList<Baseline> &known, const ClusterState &state,
+                                   const QList<Baseline> &known, const Installations &state,
                                    const ProgressCallback &progress)
 {
     input.isPreview = true;
@@ -133,7 +133,7 @@ Result<Comparison> compareWithPlan(DeploymentInput input, const QList<Baseline> 
     return forEachNode(calculator, baselines, addNode, progress).map([&] {
         // The plan does not show the passwords of a node's other folder.
         comparison.isFirstAdminPassword =
-            std::ranges::all_of(state.nodes, &QString::isEmpty, &NodeState::otherHome) &&
+            std::ranges::all_of(state.nodes, &QString::isEmpty, &NodeInstallation::otherHome) &&
             comparison.passwords.writtenNames.contains(kAdminPasswordName) &&
             !calculator.hasClusterOwnAdminPassword();
         return comparison;

@@ -4,11 +4,11 @@
 /// Compares the nodes with the plan. A run over SSH, a run in folders and the offline review all
 /// use this comparison, and differ only in their baselines.
 
-#include "operate/status/clusterstate.h"
 #include "setup/change/changecalculator.h"
 #include "setup/review/clones.h"
 #include "setup/review/startcommand.h"
 #include "setup/review/timezonechange.h"
+#include "setup/script/nodeinstallation.h"
 
 namespace das {
 
@@ -43,7 +43,7 @@ struct PendingChanges {
 
 /// Returns what `changes` mean for the node of `baseline`, which is in `state`.
 PendingChanges pendingChangesOf(const DeploymentInput &input, const Baseline &baseline,
-                                const ChangeSet &changes, const NodeState &state);
+                                const ChangeSet &changes, const NodeInstallation &state);
 
 /// The result of comparing nodes with the plan.
 struct Comparison {
@@ -70,7 +70,7 @@ void addRequestedPasswords(DeploymentInput &input, const PasswordRequest &reques
                            const Secrets &answer);
 
 /// Sets Baseline::belongsToOtherCluster and Baseline::unconfirmedPaths from the records in `state`.
-void markBaselines(QList<Baseline> &baselines, const ClusterState &state);
+void markBaselines(QList<Baseline> &baselines, const Installations &state);
 
 /// Sets PendingChanges::missed for the configured nodes that `agreement` names.
 void markMissedDeployments(Comparison &comparison, const NodeAgreement &agreement);
@@ -80,7 +80,7 @@ void markMissedDeployments(Comparison &comparison, const NodeAgreement &agreemen
 /// missing passwords or a refusal reason. Fails if the changes cannot be computed, or if `progress`
 /// cancels.
 Result<Comparison> compareWithPlan(DeploymentInput input, const QList<Baseline> &baselines,
-                                   const QList<Baseline> &known, const ClusterState &state,
+                                   const QList<Baseline> &known, const Installations &state,
                                    const ProgressCallback &progress = {});
 
 } // namespace das

@@ -7,10 +7,9 @@
 #include "base/support/oneline.h"
 #include "base/support/remedy.h"
 #include "base/support/text.h"
-#include "operate/status/indexgap.h"
 #include "setup/change/clusterkey.h"
 #include "setup/change/previoushome.h"
-#include "setup/run/deploymentrun.h"
+#include "setup/review/pendingchanges.h"
 
 #include <QDir>
 #include <QLocale>
@@ -21,77 +20,11 @@ namespace das {
 
 namespace {
 
-/// Returns the receivers that the run starts or restarts. A first deployment has none, because no
-/// publisher waits for its servers yet.
-QStringList startingReceivers(const DeploymentRun &run)
-{
-    const bool isNewCluster = std::ranges::none_of(run.state.nodes, [](const NodeState &node) {
-        return node.isRunning() || node.history.isDeployed() || !node.indexId.isEmpty();
-    });
-    QStringList receivers;
-    for (const StepBatch &batch : isNewCluster ? QList<StepBatch>() : run.schedule.batches) {
-        for (const auto &[node, action] : batch) {
-            const bool starts = std::holds_alternative<StartServer>(action) &&
-                                (run.schedule.stopsServers || !run.state.find(node)->isRunning());
-            if ((starts || std::holds_alternative<RestartServer>(action)) &&
-                run.nodeClient.node(node).roles.testFlag(Role::Receiver))
-                receivers.append(node);
-        }
-    }
-    receivers.removeDuplicates();
-    return receivers;
-}
-
-/// Returns a warning about the events that may be lost while the deployment stops and starts
-/// servers (facts: event processing, lost events).
-QString eventLossWarning(const DeploymentRun &run)
-{
-    QStringList sentences;
-    QStringList openReceivers = startingReceivers(run);
-    const qsizetype guardedCount = openReceivers.removeIf(
-        [&run](const QString &node) { return run.guardedReceivers.contains(node); });
-    if (!openReceivers.isEmpty())
-        sentences +=
-            {Text::tr("While a receiver starts, the events that reach it can be lost without an "
-                      "error, including all that the publishers have queued."),
-             run.mayCloseEventPorts() ? Text::tr("The event ports cannot be closed on %1.")
-                                            .arg(openReceivers.join(u", "_s))
-                                      : Text::tr("Closing the event ports prevents most of that.")};
-    else if (guardedCount > 0)
-        sentences.append(Text::tr("A temporary firewall rule keeps Thrift and binary clients away "
-                                  "from each starting receiver. Events can still be lost if a "
-                                  "client's queue fills up, or if they arrive in another way."));
-    if (run.schedule.stopsServers && run.isReceiverScheduledFor<StopServer>())
-        sentences.append(Text::tr("Events can be lost until the receivers run again. Stop the "
-                                  "clients first if every event counts."));
-    if (run.schedule.stopsServers && !canReindex(*run.input.profile))
-        sentences.append(
-            Text::tr("Searches can miss events that arrive meanwhile, and this version "
-                     "cannot index them again."));
-    if (run.schedule.stopsServers)
-        sentences.append(Text::tr("A running Spark script can fail."));
-    return sentences.join(u' ');
-}
-
-/// Returns true if an undo gives a node that stays in use its previous keystore. The key in a
-/// backup is unknown, so this includes the undo of a renewed certificate.
-bool restoresKeystore(const DeploymentRun &run, const NodeStep &step)
-{
-    const QString restoreTo = backupNameToRestoreTo(step.action);
-    if (restoreTo.isEmpty() || restoreTo == "-"_L1)
-        return false;
-    return std::ranges::any_of(
-        run.state.find(step.node)->history.bundles, [&restoreTo](const InstalledBundle &bundle) {
-            return bundle.name > restoreTo &&
-                   !bundle.changedPaths.filter(u"/wso2carbon.jks"_s).isEmpty();
-        });
-}
-
 /// Returns a sentence for each database that servers have used and that the plan replaces.
-QStringList describeReplacedDatabases(const ClusterState &state, const Comparison &comparison)
+QStringList describeReplacedDatabases(const Installations &state, const Comparison &comparison)
 {
     QStringList sentences;
-    for (const NodeState &node : state.nodes) {
+    for (const NodeInstallation &node : state.nodes) {
         if (comparison.pending.value(node.node).files.isEmpty())
             continue;
         for (const ReplacedDatabase &database : node.replacedDatabases) {
@@ -112,7 +45,7 @@ QStringList describeReplacedDatabases(const ClusterState &state, const Compariso
 }
 
 /// Adds Review::replacementWarnings, with their risks.
-void addReplacements(Review &review, const ClusterState &state, const NodeAgreement &agreement,
+void addReplacements(Review &review, const Installations &state, const NodeAgreement &agreement,
                      const Comparison &comparison)
 {
     const auto warn = [&review](Risk risk, const QString &sentence) {
@@ -123,7 +56,7 @@ void addReplacements(Review &review, const ClusterState &state, const NodeAgreem
     for (const QString &node : agreement.foreignNodes)
         warn(Risk::OtherCluster,
              Text::tr("The folder of %1 belongs to another cluster.").arg(node));
-    for (const NodeState &node : state.nodes) {
+    for (const NodeInstallation &node : state.nodes) {
         if (comparison.pending.contains(node.node) && node.history.isDeployed() &&
             !node.otherNode.isEmpty())
             warn(Risk::OtherNode,
@@ -131,34 +64,6 @@ void addReplacements(Review &review, const ClusterState &state, const NodeAgreem
     }
     for (const QString &sentence : describeReplacedDatabases(state, comparison))
         warn(Risk::DataLeftBehind, sentence);
-}
-
-/// Returns true if the run takes back the first installation of a node.
-bool removesNode(const DeploymentRun &run)
-{
-    return std::ranges::any_of(run.state.nodes, [&run](const NodeState &node) {
-        return node.history.isDeployed() && restoreTargetOf(run.schedule, node.node) == "-"_L1;
-    });
-}
-
-/// Returns the risks of the scheduled actions. `risksOfChanges` follow from the comparison.
-QList<Risk> risksOfRun(const DeploymentRun &run, const QList<Risk> &risksOfChanges)
-{
-    if (run.schedule.batches.isEmpty() || run.isControllingServers())
-        return {};
-    QList<Risk> risks = risksOfChanges;
-    if (!run.isUndo())
-        risks += run.result.hostRisks;
-    const auto restoresKey = [&run](const StepBatch &batch) {
-        return std::ranges::any_of(
-            batch, [&run](const NodeStep &step) { return restoresKeystore(run, step); });
-    };
-    if (std::ranges::any_of(run.schedule.batches, restoresKey))
-        risks.append(Risk::KeyChange);
-    if (run.isUndo() && removesNode(run))
-        risks.append(Risk::RemoveCluster);
-    std::ranges::sort(risks);
-    return risks;
 }
 
 /// Adds what changes on a node whose plan is replaced. Nodes can have different plans, for example
@@ -200,7 +105,7 @@ void addEffects(Review &review, const SettingEffects &effects)
     review.newRetentionDays = std::max(review.newRetentionDays, effects.newRetentionDays);
 }
 
-NodeReview reviewOfNode(const PendingChanges &pending, const NodeState &state)
+NodeReview reviewOfNode(const PendingChanges &pending, const NodeInstallation &state)
 {
     const ChangeSet &changes = pending.changes;
     NodeReview node{.files = changes.files,
@@ -225,7 +130,7 @@ NodeReview reviewOfNode(const PendingChanges &pending, const NodeState &state)
 }
 
 /// Adds the notes and the risks of one node's `changes`.
-void addNotesAndRisks(Review &review, const ChangeSet &changes, const NodeState &state,
+void addNotesAndRisks(Review &review, const ChangeSet &changes, const NodeInstallation &state,
                       const ProductProfile &profile)
 {
     if (!changes.keyNote.isEmpty())
@@ -248,7 +153,7 @@ void addNotesAndRisks(Review &review, const ChangeSet &changes, const NodeState 
 
 /// Returns a sentence if `node` has had another installation folder on its host. `deployed` is the
 /// plan that is in effect, if it is known.
-QString describeChangedHome(const NodePlan &node, const NodeState &state,
+QString describeChangedHome(const NodePlan &node, const NodeInstallation &state,
                             const std::optional<ClusterPlan> &deployed)
 {
     const QString text = Text::tr("%1 was installed in %2, but the plan has %3.");
@@ -283,14 +188,6 @@ void noteWhatIsPurged(Review &review, const ProductProfile &profile)
     review.purgesSparkResults = plannedPurgedTables(profile) == kPurgeAllTablesPatterns;
 }
 
-/// Returns the deployments that are in effect on the nodes of `plan`.
-QList<PastDeployment> historyOfPlanNodes(ClusterState state, const ClusterPlan &plan)
-{
-    state.nodes.removeIf(
-        [&plan](const NodeState &node) { return plan.node(node.node) == nullptr; });
-    return deploymentHistory(state);
-}
-
 /// Returns what the restored `files` of a node mean.
 SettingEffects effectsOfRestoring(const QList<FileChange> &files, const ProductProfile &profile)
 {
@@ -318,37 +215,6 @@ QStringList keysThatRevertHistory(const QList<SettingChange> &settings,
     return keys;
 }
 
-void addRestoredNode(Review &review, const DeploymentRun &run, const NodeStep &step,
-                     const QList<PastDeployment> &history)
-{
-    const NodeState &state = *run.state.find(step.node);
-    if (review.resumesOperation &&
-        state.history.lastBackupName() == backupNameToRestoreTo(step.action))
-        return;
-    NodeReview &node = review.filesByNode[step.node];
-    node.files = run.restoredFiles.value(step.node);
-    node.editedPaths = state.editedPaths();
-    addEffects(review, effectsOfRestoring(node.files, *run.input.profile));
-    node.restoredBackup = state.history.lastBackupName();
-    for (const PastDeployment &deployment : history) {
-        if (deployment.backups.value(step.node) == node.restoredBackup)
-            review.lastDeployment = deployment;
-    }
-    const auto kept = std::ranges::find(state.history.bundles, backupNameToRestoreTo(step.action),
-                                        &InstalledBundle::name);
-    if (kept != state.history.bundles.end() && !kept->startCommand.isEmpty() &&
-        kept->startCommand != state.history.startCommand())
-        node.startCommand = {oneLine(state.history.startCommand()), oneLine(kept->startCommand)};
-    const std::optional<ClusterPlan> current = state.history.storedPlan();
-    const std::optional<ClusterPlan> previous =
-        state.history.storedPlan(backupNameToRestoreTo(step.action));
-    if (current && previous)
-        addSettings(review, *current, *previous);
-    if (const auto change = findTimeZoneChange(*run.input.profile, node.files, state, previous);
-        change && (previous || state.hasRun))
-        review.timeZoneWarning = describeTimeZoneChange(*change, review.isFilesOnly);
-}
-
 void noteMissedPasswords(Review &review, const Comparison &comparison)
 {
     if (std::ranges::any_of(comparison.pending,
@@ -359,23 +225,9 @@ void noteMissedPasswords(Review &review, const Comparison &comparison)
                        review.notes;
 }
 
-void addComparisonOfRun(Review &review, const DeploymentRun &run)
-{
-    addComparison(review, run.input, run.state, run.agreement, run.comparison);
-    review.restsOnOneNode |= run.restsOnOneNode;
-    const auto copiesPeer = [](const NodeReview &node) { return !node.peerId.isEmpty(); };
-    if (run.input.isPreview && !run.isFilesOnly() &&
-        std::ranges::any_of(review.filesByNode, copiesPeer))
-        review.notes.append(Text::tr("Only the deployment reads all files that a new node copies, "
-                                     "so its review can name further ones."));
-    if (review.lastDeployment && !review.isFilesOnly && !run.schedule.batches.isEmpty() &&
-        std::ranges::none_of(run.state.nodes, &NodeState::isRunning))
-        review.notes.append(Text::tr("No server is running. The deployment starts them."));
-}
-
 } // namespace
 
-void addComparison(Review &review, const DeploymentInput &input, const ClusterState &state,
+void addComparison(Review &review, const DeploymentInput &input, const Installations &state,
                    const NodeAgreement &agreement, const Comparison &comparison)
 {
     const QList<PastDeployment> history = historyOfPlanNodes(state, input.plan);
@@ -389,7 +241,7 @@ void addComparison(Review &review, const DeploymentInput &input, const ClusterSt
         const auto pending = comparison.pending.constFind(planned.id);
         if (pending == comparison.pending.constEnd())
             continue;
-        const NodeState &nodeState = *state.find(planned.id);
+        const NodeInstallation &nodeState = *state.find(planned.id);
         NodeReview &node = review.filesByNode[planned.id] = reviewOfNode(*pending, nodeState);
         addNotesAndRisks(review, pending->changes, nodeState, *input.profile);
         if (const ChangeSet &changes = pending->changes; !changes.unrecordedPaths.isEmpty()) {
@@ -428,44 +280,40 @@ void addComparison(Review &review, const DeploymentInput &input, const ClusterSt
     noteWhatIsPurged(review, *input.profile);
 }
 
-Review reviewOfRun(const DeploymentRun &run)
+QList<PastDeployment> historyOfPlanNodes(Installations state, const ClusterPlan &plan)
 {
-    Review review{.kind = run.request.kind,
-                  .isFilesOnly = run.isFilesOnly(),
-                  .resumesOperation = run.schedule.resumesOperation,
-                  .observedAt = run.state.nodes.value(0, {}).observedAt,
-                  .nodes = run.result.nodes,
-                  .notes = run.notes,
-                  .hasUnreachableFormerNodes = !run.schedule.unreachableFormerNodes.isEmpty(),
-                  .stopsServers = run.schedule.stopsServers,
-                  .stopsAllServers = run.schedule.stopsAllServers,
-                  .startsReceiver = !startingReceivers(run).isEmpty(),
-                  .eventLossWarning = eventLossWarning(run)};
-    if (!run.isUndo() && !run.isControllingServers())
-        addComparisonOfRun(review, run);
-    if (run.schedule.mixesDatabasePasswords)
-        review.notes.prepend(
-            Text::tr("Stop all servers before you continue. Otherwise they restart one at a time, "
-                     "and the change of the database password can block their start."));
-    const QList<PastDeployment> history =
-        run.isUndo() ? historyOfPlanNodes(run.state, run.input.plan) : QList<PastDeployment>();
-    for (const StepBatch &batch : run.schedule.batches) {
-        for (const NodeStep &step : batch) {
-            if (run.input.plan.node(step.node) == nullptr)
-                ++review.removedNodeCount;
-            else if (!backupNameToRestoreTo(step.action).isEmpty())
-                addRestoredNode(review, run, step, history);
-            if (run.isFilesOnly() && run.state.find(step.node)->isRunning() &&
-                !std::holds_alternative<LockNode>(step.action))
-                review.unmanagedServers.append(step.node);
-        }
+    state.nodes.removeIf(
+        [&plan](const NodeInstallation &node) { return plan.node(node.node) == nullptr; });
+    return deploymentHistory(state);
+}
+
+void addRestoredNode(Review &review, const ProductProfile &profile, const NodeInstallation &state,
+                     const QString &restoreTo, const QList<FileChange> &files,
+                     const QList<PastDeployment> &history)
+{
+    if (review.resumesOperation && state.history.lastBackupName() == restoreTo)
+        return;
+    noteWhatIsPurged(review, profile);
+    NodeReview &node = review.filesByNode[state.node];
+    node.files = files;
+    node.editedPaths = state.editedPaths();
+    addEffects(review, effectsOfRestoring(node.files, profile));
+    node.restoredBackup = state.history.lastBackupName();
+    for (const PastDeployment &deployment : history) {
+        if (deployment.backups.value(state.node) == node.restoredBackup)
+            review.lastDeployment = deployment;
     }
-    if (run.isUndo())
-        noteWhatIsPurged(review, *run.input.profile);
-    if (!run.isFilesOnly())
-        addRepairsToReview(review, run);
-    review.risks = risksOfRun(run, review.risks);
-    return review;
+    const auto kept = std::ranges::find(state.history.bundles, restoreTo, &InstalledBundle::name);
+    if (kept != state.history.bundles.end() && !kept->startCommand.isEmpty() &&
+        kept->startCommand != state.history.startCommand())
+        node.startCommand = {oneLine(state.history.startCommand()), oneLine(kept->startCommand)};
+    const std::optional<ClusterPlan> current = state.history.storedPlan();
+    const std::optional<ClusterPlan> previous = state.history.storedPlan(restoreTo);
+    if (current && previous)
+        addSettings(review, *current, *previous);
+    if (const auto change = findTimeZoneChange(profile, node.files, state, previous);
+        change && (previous || state.hasRun))
+        review.timeZoneWarning = describeTimeZoneChange(*change, review.isFilesOnly);
 }
 
 } // namespace das

@@ -16,7 +16,6 @@
 namespace das {
 
 struct Comparison;
-struct DeploymentRun;
 
 /// Describes the changes that a deployment or an undo makes to the files of one node.
 struct NodeReview {
@@ -125,10 +124,16 @@ struct Review {
 
 /// Adds to `review` everything that follows from the files of the nodes of `comparison`. Every way
 /// to deploy gets its changes, warnings and risks from this function.
-void addComparison(Review &review, const DeploymentInput &input, const ClusterState &state,
+void addComparison(Review &review, const DeploymentInput &input, const Installations &state,
                    const NodeAgreement &agreement, const Comparison &comparison);
 
-/// Returns the review of a run whose actions are scheduled.
-Review reviewOfRun(const DeploymentRun &run);
+/// Returns the deployments that are in effect on the nodes of `plan`.
+QList<PastDeployment> historyOfPlanNodes(Installations state, const ClusterPlan &plan);
+
+/// Adds to `review` what an undo to the backup `restoreTo` changes on the node that has `state`.
+/// `files` are the restored files, and `history` is the result of historyOfPlanNodes().
+void addRestoredNode(Review &review, const ProductProfile &profile, const NodeInstallation &state,
+                     const QString &restoreTo, const QList<FileChange> &files,
+                     const QList<PastDeployment> &history);
 
 } // namespace das

@@ -5,8 +5,6 @@
 #include "base/support/text.h"
 #include "setup/change/secretchoice.h"
 
-#include <algorithm>
-
 namespace das {
 
 namespace {
@@ -55,29 +53,6 @@ QStringList describeDifferingPasswords(const DeploymentInput &input,
                              .arg(name, groups.join(u" | "_s)));
     }
     return notes.isEmpty() ? notes : notes << remedyText(Remedy::UnifyPasswords);
-}
-
-QString describeMissedKey(const DeploymentRun &run, const QString &node)
-{
-    const QString keystore = deployedKeystorePaths(*run.input.profile).first();
-    const auto getsKeystore = [&](const QString &id) {
-        return run.comparison.pending.value(id).changes.findFile(keystore) != nullptr;
-    };
-    const auto deployedKeystore = [&](const QString &id) {
-        const NodeState &state = *run.state.find(id);
-        return state.history.installed().hasKeystore() ? state.fileHashes.value(keystore)
-                                                       : QString();
-    };
-    const auto keepsOtherKey = [&](const QString &id) {
-        return !getsKeystore(id) && deployedKeystore(id) != deployedKeystore(node);
-    };
-    if (getsKeystore(node) || std::ranges::none_of(run.agreement.referenceNodes, keepsOtherKey))
-        return {};
-    return run.agreement.missedDeployments.value(node).isUndo
-               ? Text::tr("%1 has missed the undo of a change of the key or the certificate. Run "
-                          "the undo again first")
-                     .arg(node)
-               : remedyText(Remedy::FetchMissedKeystore, node);
 }
 
 } // namespace das

@@ -1,11 +1,11 @@
 #pragma once
 
 /// \file
-/// Finds the passwords and the keys in which the nodes differ, for example because one of them has
-/// missed a deployment. The plan contains neither, and DAS Setup never chooses between the values
+/// Finds the passwords in which the nodes differ, for example because one of them has
+/// missed a deployment. The plan contains none, and DAS Setup never chooses between the values
 /// of the nodes, so the user must supply the right one.
 
-#include "setup/run/deploymentrun.h"
+#include "setup/review/pendingchanges.h"
 
 namespace das {
 
@@ -14,9 +14,5 @@ namespace das {
 QStringList describeDifferingPasswords(const DeploymentInput &input,
                                        const QList<Baseline> &baselines,
                                        const Comparison &comparison);
-
-/// Returns the translated reason why `node` would keep another keystore than a reference node, or
-/// an empty string if it would not.
-QString describeMissedKey(const DeploymentRun &run, const QString &node);
 
 } // namespace das

@@ -4,8 +4,8 @@
 /// Decides whether a deployment or an undo changes the time zone of a server that has run. Such a
 /// change needs a warning, and all servers must stop together (facts: time zones, daily sums).
 
-#include "operate/status/clusterstate.h"
 #include "setup/change/timezonesettings.h"
+#include "setup/script/nodeinstallation.h"
 
 namespace das {
 
@@ -14,7 +14,7 @@ namespace das {
 /// includes a new setting for the zone that the node is known to have already.
 std::optional<TimeZoneChange> findTimeZoneChange(const ProductProfile &profile,
                                                  const QList<FileChange> &files,
-                                                 const NodeState &state,
+                                                 const NodeInstallation &state,
                                                  const std::optional<ClusterPlan> &nextPlan);
 
 /// Returns translated sentences about what may be lost through `change`. If `isFilesOnly` is true,

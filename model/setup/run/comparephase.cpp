@@ -1,13 +1,10 @@
 #include "setup/run/phases.h"
 
+#include "base/pack/packarchive.h"
 #include "base/pack/packinspection.h"
-#include "base/plan/databases.h"
-#include "base/plan/storedplan.h"
+#include "base/support/remedy.h"
 #include "base/support/sha256.h"
-#include "base/support/text.h"
-#include "setup/change/knownfiles.h"
 #include "setup/review/secretdifferences.h"
-#include "setup/services/preparedatabases.h"
 
 #include <QFileInfo>
 
@@ -23,81 +20,29 @@ Baseline &baselineOf(DeploymentRun &run, const QString &node)
                               [](const Baseline &baseline) { return baseline.node.id; });
 }
 
-/// Asks each of `nodes` for its files, and makes them its baseline.
-void readFilesOfNodes(DeploymentRun &run, const QStringList &nodes,
-                      const FileSelection &selection = {})
+/// Returns the translated reason why `node` would keep another keystore than a reference node, or
+/// an empty string if it would not.
+QString describeMissedKey(const DeploymentRun &run, const QString &node)
 {
-    const QList<SentFiles> files = run.nodeClient.readFiles(nodes, selection);
-    for (qsizetype i = 0; i < nodes.size(); ++i) {
-        if (!files[i]) {
-            run.fail(nodes[i], files[i].error());
-            continue;
-        }
-        Baseline &baseline = baselineOf(run, nodes[i]);
-        baseline.kind = BaselineKind::Node;
-        baseline.sentFiles = std::make_shared<HomeInMemory>(*files[i]);
-    }
-}
-
-/// Returns true if each file that a plan can change on the node is that of `pack`.
-bool hasFilesOfPack(const NodeState &node, const PackSource &pack)
-{
-    for (const auto &[path, hash] : node.fileHashes.asKeyValueRange()) {
-        const std::optional<PackFile> file = pack.read(path).value_or(std::nullopt);
-        if (hash != (file ? sha256HexDigest(file->bytes) : QString()))
-            return false;
-    }
-    return node.history.bundles.isEmpty();
-}
-
-/// Sets the baselines of a run over SSH. A node that is known to have the files of the product pack
-/// need not send them.
-Result<> readBaselinesFromNodes(DeploymentRun &run)
-{
-    const ClusterPlan &plan = run.input.plan;
-    const Result<std::unique_ptr<PackSource>> pack = openPack(run.input.source);
-    QStringList nodesToRead;
-    for (const QString &id : run.nodeIds()) {
-        const NodePlan &node = *plan.node(id);
-        const NodeState &state = *run.state.find(id);
-        if (run.skippedNodes.contains(node.templateNodeId) && !state.history.isDeployed())
-            return fail(Text::tr("%1 cannot be skipped: a new node takes its settings")
-                            .arg(node.templateNodeId));
-        if (!state.isInstalled && !QFileInfo::exists(run.input.source))
-            return fail(describeMissingPack(run.input, id));
-        const bool isPeer = std::ranges::count(plan.nodes, id, &NodePlan::templateNodeId) > 0;
-        const bool differsFromPack = state.isInstalled && pack && !hasFilesOfPack(state, **pack);
-        if (differsFromPack || (state.isInstalled && (!pack || isPeer || node.wasImported())))
-            nodesToRead.append(id);
-        run.baselines.append(
-            {.node = node, .path = run.input.source, .differsFromPack = differsFromPack});
-        if (state.isInstalled)
-            run.baselines.last().listedJars = state.jarPaths;
-    }
-    readFilesOfNodes(run, nodesToRead);
-    return {};
-}
-
-/// Compares `nodes` with the plan, and stores the result in `comparison`.
-Result<> compareNodes(DeploymentRun &run, const QStringList &nodes, Comparison &comparison)
-{
-    QList<Baseline> baselines = run.baselines;
-    baselines.removeIf(
-        [&nodes](const Baseline &baseline) { return !nodes.contains(baseline.node.id); });
-    return compareWithPlan(run.input, baselines, run.baselines, run.state)
-        .map([&comparison](const Comparison &result) { comparison = result; });
-}
-
-/// Returns true if `node` has the cluster's ID, and a stored plan with the settings of this one.
-/// The plan of an imported folder was read from its files, so any stored plan will do there.
-bool hasStoredPlan(const DeploymentRun &run, const QString &node)
-{
-    const NodeHistory &history = run.state.find(node)->history;
-    const std::optional<ClusterPlan> plan = history.storedPlan();
-    if (plan && run.isFilesOnly() && !run.input.plan.node(node)->importedFrom.isEmpty())
-        return true;
-    return plan && (run.isFilesOnly() || history.clusterId() == run.agreement.clusterId) &&
-           changedSettings(*plan, run.input.plan).isEmpty();
+    const QString keystore = deployedKeystorePaths(*run.input.profile).first();
+    const auto getsKeystore = [&](const QString &id) {
+        return run.comparison.pending.value(id).changes.findFile(keystore) != nullptr;
+    };
+    const auto deployedKeystore = [&](const QString &id) {
+        const NodeInstallation &state = *run.installed.find(id);
+        return state.history.installed().hasKeystore() ? state.fileHashes.value(keystore)
+                                                       : QString();
+    };
+    const auto keepsOtherKey = [&](const QString &id) {
+        return !getsKeystore(id) && deployedKeystore(id) != deployedKeystore(node);
+    };
+    if (getsKeystore(node) || std::ranges::none_of(run.agreement.referenceNodes, keepsOtherKey))
+        return {};
+    return run.agreement.missedDeployments.value(node).isUndo
+               ? Text::tr("%1 has missed the undo of a change of the key or the certificate. Run "
+                          "the undo again first")
+                     .arg(node)
+               : remedyText(Remedy::FetchMissedKeystore, node);
 }
 
 /// Adds to the comparison what follows from the records of the nodes. Except in a preview, it fails
@@ -114,7 +59,7 @@ Result<> finishComparison(DeploymentRun &run)
         PendingChanges &pending = run.comparison.pending[node];
         run.restsOnOneNode |= doPasswordsDiffer && !pending.changes.peerId.isEmpty();
         pending.cloneOrigin =
-            findCloneOrigin(*run.input.plan.node(node), run.input.plan, run.state);
+            findCloneOrigin(*run.input.plan.node(node), run.input.plan, run.installed);
         QString &reason = pending.changes.refusalReason;
         if (reason.isEmpty() && pending.missed)
             reason = describeMissedKey(run, node);
@@ -123,7 +68,7 @@ Result<> finishComparison(DeploymentRun &run)
         // Separate runs for single nodes have different IDs, which alone is no difference.
         if (run.request.kind == DeploymentKind::Compare && pending.missed &&
             !pending.missed->isUndo && reason.isEmpty() && !doPasswordsDiffer &&
-            !pending.changesNode() && hasStoredPlan(run, node))
+            !pending.changesNode() && run.hasStoredPlan(node))
             pending.missed.reset();
     }
     return {};
@@ -153,19 +98,6 @@ Result<> checkNoConfigurationIsLost(DeploymentRun &run)
     return {};
 }
 
-/// Asks for the passwords of `request`, and adds them to those of the run.
-Result<> requestPasswords(DeploymentRun &run, const PasswordRequest &request)
-{
-    if (request.requiredNames.isEmpty() && request.optionalNames.isEmpty())
-        return {};
-    if (run.callbacks.requestPasswords)
-        return run.callbacks.requestPasswords(request).map(
-            [&](const Secrets &secrets) { addRequestedPasswords(run.input, request, secrets); });
-    if (request.requiredNames.isEmpty())
-        return {};
-    return fail(Text::tr("%1 is missing; use --secrets FILE").arg(request.requiredNames.first()));
-}
-
 /// Asks for the passwords of `request`. That of the administrator comes last, because the others
 /// are needed to see whether a generated one would have an effect. Fails if one without an effect
 /// was generated earlier, as the window does for a new plan.
@@ -176,8 +108,7 @@ Result<> requestAdminPasswordLast(DeploymentRun &run, PasswordRequest request)
                             run.input.plan.security.hasCustomAdminPassword &&
                             !run.input.newPasswordNames.contains(kAdminPasswordName);
     return requestPasswords(run, request).and_then([&]() -> Result<> {
-        const bool hasNoEffect =
-            isFirstUse && !run.isFilesOnly() && hasOtherAdminPasswordInDatabase(run.input);
+        const bool hasNoEffect = isFirstUse && run.hasOtherAdminPassword();
         if (isMissing)
             return requestPasswords(run, {.requiredNames = {kAdminPasswordName},
                                           .mayGenerateAdminPassword =
@@ -188,20 +119,6 @@ Result<> requestAdminPasswordLast(DeploymentRun &run, PasswordRequest request)
                                  "an administrator, so the saved password would have no effect"));
         return {};
     });
-}
-
-/// Reads all files of the peers that new nodes copy over SSH, and compares the nodes again.
-Result<> addFilesOfPeers(DeploymentRun &run)
-{
-    QStringList peers;
-    for (const PendingChanges &pending : std::as_const(run.comparison.pending)) {
-        if (!pending.changes.peerId.isEmpty())
-            peers.append(pending.changes.peerId);
-    }
-    peers.removeDuplicates();
-    readFilesOfNodes(run, peers, {.isForNewNode = true});
-    return peers.isEmpty() || !run.canContinue() ? Result<>()
-                                                 : compareNodes(run, run.nodeIds(), run.comparison);
 }
 
 /// Asks for the passwords that the preview in `run.comparison` lacks, which turns it into changes
@@ -217,34 +134,9 @@ Result<> addMissingPasswords(DeploymentRun &run)
         });
 }
 
-/// Decides whether the run creates databases. If the nodes keep their database password, it is
-/// asked for only for a new database.
-Result<> decideOnDatabases(DeploymentRun &run)
-{
-    const SecretChoice &passwords = run.comparison.passwords;
-    const auto usesNewDatabase = [](const PendingChanges &pending) {
-        return pending.changes.effects.usesNewDatabase;
-    };
-    const auto isStopped = [&run](const QString &node) {
-        return !run.state.find(node)->isRunning();
-    };
-    const bool canPrepareStart =
-        std::ranges::any_of(run.nodeIds(), isStopped) && !mayBeImported(run.input.plan) &&
-        QFileInfo::exists(run.input.source) && run.input.secrets.contains(kDatabasePasswordName) &&
-        !passwords.differingNames.contains(kDatabasePasswordName);
-    run.createsDatabases =
-        run.request.createsDatabases &&
-        (canPrepareStart || passwords.writtenNames.contains(kDatabasePasswordName) ||
-         std::ranges::any_of(run.comparison.pending, usesNewDatabase));
-    PasswordRequest request{.requiredNames = databasePasswordNames(run.input.plan)};
-    request.requiredNames.removeIf(
-        [&run](const QString &name) { return run.input.secrets.contains(name); });
-    return run.createsDatabases ? requestPasswords(run, request) : Result<>();
-}
-
 /// Returns true if the inspection of `node` proves that it has the files of `pending`. That is
 /// possible only for changes to the product pack, whose contents are known completely.
-bool hasPlannedFiles(const NodeState &node, const PendingChanges &pending)
+bool hasPlannedFiles(const NodeInstallation &node, const PendingChanges &pending)
 {
     return pending.baseline == BaselineKind::Pack &&
            std::ranges::all_of(pending.changes.files, [&node](const FileChange &file) {
@@ -252,73 +144,103 @@ bool hasPlannedFiles(const NodeState &node, const PendingChanges &pending)
            });
 }
 
-} // namespace
-
-Result<> compareFiles(DeploymentRun &run)
-{
-    if (run.isFilesOnly())
-        run.baselines = folderBaselines(run.input);
-    else if (Result<> read = readBaselinesFromNodes(run); !read || !run.canContinue())
-        return read;
-    markBaselines(run.baselines, run.state);
-    return compareNodes(run, run.nodeIds(), run.comparison)
-        .and_then([&run] { return checkNoConfigurationIsLost(run); })
-        .and_then([&run] { return run.isFilesOnly() ? Result<>() : addFilesOfPeers(run); })
-        .and_then([&run] {
-            return run.input.isPreview || !run.canContinue() ? Result<>()
-                                                             : addMissingPasswords(run);
-        })
-        .and_then([&run] { return finishComparison(run); });
-}
-
-QHash<QString, CopiedPeer> findPeersOfRun(DeploymentRun &run)
-{
-    if (run.request.isLocal)
-        return findCopiedPeers(run.input, folderBaselines(run.input));
-    if (!readBaselinesFromNodes(run))
-        return {};
-    return ChangeCalculator(run.input, run.baselines).copiedPeers(run.baselines);
-}
-
+/// Sets PendingChanges::installsBundle.
 void decideOnBundles(DeploymentRun &run)
 {
     bool isAnyNeeded = false;
     for (const auto &[node, pending] : run.comparison.pending.asKeyValueRange()) {
         pending.installsBundle = pending.changesNode() || pending.missed ||
-                                 !run.state.find(node)->isInstalled || !hasStoredPlan(run, node);
+                                 !run.installed.find(node)->isInstalled || !run.hasStoredPlan(node);
         isAnyNeeded = isAnyNeeded || pending.installsBundle;
     }
-    const QString resumed = unfinishedDeployment(run.state);
+    const QString resumed = unfinishedDeployment(run.installed);
     for (const auto &[node, pending] : run.comparison.pending.asKeyValueRange())
         pending.installsBundle |=
             resumed.isEmpty() ? isAnyNeeded
-                              : run.state.find(node)->history.installed().deployment != resumed;
+                              : run.installed.find(node)->history.installed().deployment != resumed;
 }
 
-Result<> scheduleChanges(DeploymentRun &run)
+} // namespace
+
+void readFilesOfNodes(DeploymentRun &run, const QStringList &nodes, const FileSelection &selection)
 {
-    decideOnBundles(run);
-    return (run.input.isPreview ? Result<>() : decideOnDatabases(run)).map([&run] {
-        run.schedule = schedule(run.input.plan, run.state,
-                                {run.comparison.pending.values(), run.formerNodes,
-                                 run.request.createsDatabases, run.request.givesUpFormerNodes});
+    const QList<SentFiles> files = run.client().readFiles(nodes, selection);
+    for (qsizetype i = 0; i < nodes.size(); ++i) {
+        if (!files[i]) {
+            run.fail(nodes[i], files[i].error());
+            continue;
+        }
+        Baseline &baseline = baselineOf(run, nodes[i]);
+        baseline.kind = BaselineKind::Node;
+        baseline.sentFiles = std::make_shared<HomeInMemory>(*files[i]);
+    }
+}
+
+Result<> compareNodes(DeploymentRun &run, const QStringList &nodes, Comparison &comparison)
+{
+    QList<Baseline> baselines = run.baselines;
+    baselines.removeIf(
+        [&nodes](const Baseline &baseline) { return !nodes.contains(baseline.node.id); });
+    return compareWithPlan(run.input, baselines, run.baselines, run.installed)
+        .map([&comparison](const Comparison &result) { comparison = result; });
+}
+
+Result<> requestPasswords(DeploymentRun &run, const PasswordRequest &request)
+{
+    if (request.requiredNames.isEmpty() && request.optionalNames.isEmpty())
+        return {};
+    if (run.callbacks.requestPasswords)
+        return run.callbacks.requestPasswords(request).map(
+            [&](const Secrets &secrets) { addRequestedPasswords(run.input, request, secrets); });
+    if (request.requiredNames.isEmpty())
+        return {};
+    return fail(Text::tr("%1 is missing; use --secrets FILE").arg(request.requiredNames.first()));
+}
+
+Result<> compareFiles(DeploymentRun &run)
+{
+    markBaselines(run.baselines, run.installed);
+    return compareNodes(run, run.nodeIds(), run.comparison).and_then([&run] {
+        return checkNoConfigurationIsLost(run);
     });
 }
 
-Result<> compareFilesAgain(DeploymentRun &run)
+Result<> completeComparison(DeploymentRun &run)
+{
+    return (run.input.isPreview ? Result<>() : addMissingPasswords(run))
+        .and_then([&run] { return finishComparison(run); })
+        .map([&run] { decideOnBundles(run); });
+}
+
+Result<> preparePack(DeploymentRun &run, const QStringList &localFolders)
+{
+    const auto isInstalled = [&run](const QString &node) {
+        return run.installed.find(node)->isInstalled;
+    };
+    if (std::ranges::all_of(run.nodeIds(), isInstalled) || !QFileInfo::exists(run.input.source))
+        return {};
+    return checkPackFolderCanBeCopied(run.input.source, *run.input.profile, localFolders)
+        .and_then([&run] { return packAsTarArchive(run.input.source); })
+        .map([&run](const InputStream &pack) { run.pack = pack; });
+}
+
+QStringList chooseNodesToCompareAgain(DeploymentRun &run)
 {
     QStringList nodes = run.nodeIds();
     nodes.removeIf([&run](const QString &node) {
         const PendingChanges &pending = run.comparison.pending[node];
-        return pending.files.isEmpty() || hasPlannedFiles(*run.state.find(node), pending);
+        return pending.files.isEmpty() || hasPlannedFiles(*run.installed.find(node), pending);
     });
     for (const QString &id : std::as_const(nodes)) {
         const NodePlan &node = *run.input.plan.node(id);
         baselineOf(run, id) = {node, node.folderOnThisComputer(), BaselineKind::Folder};
     }
+    return nodes;
+}
+
+void compareFilesAgain(DeploymentRun &run, const QStringList &nodes)
+{
     Comparison remaining;
-    if (!run.isFilesOnly())
-        readFilesOfNodes(run, nodes);
     const Result<> compared = run.result.status == DeploymentResult::Status::Done
                                   ? compareNodes(run, nodes, remaining)
                                   : Result<>();
@@ -334,7 +256,6 @@ Result<> compareFilesAgain(DeploymentRun &run)
                 {Text::tr("These files still differ from the plan: %1").arg(paths.join(u", "_s)),
                  Text::tr("Find out what has changed them, and deploy again")});
     }
-    return {};
 }
 
 } // namespace das

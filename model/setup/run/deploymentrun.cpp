@@ -1,9 +1,5 @@
 #include "setup/run/deploymentrun.h"
 
-#include "base/support/text.h"
-
-#include <QUuid>
-
 #include <algorithm>
 
 namespace das {
@@ -13,9 +9,10 @@ DeploymentRun::DeploymentRun(DeploymentInput deploymentInput, const RunRequest &
     : input(std::move(deploymentInput)),
       request(runRequest),
       callbacks(runCallbacks),
-      nodeClient(input, nodeAccess()),
+
       result{.nodes = initialProgress(input.plan)}
 {
+    input.isPreview = request.kind != DeploymentKind::Deploy;
 }
 
 QStringList DeploymentRun::nodeIds() const
@@ -41,13 +38,18 @@ StopRequest DeploymentRun::stopRequest() const
     return callbacks.stopRequest ? callbacks.stopRequest() : StopRequest::None;
 }
 
+bool DeploymentRun::shouldCancelCommands() const
+{
+    return stopRequest() >= (lockedNodes.isEmpty() ? StopRequest::AfterStep : StopRequest::Now);
+}
+
 QStringList DeploymentRun::undoOptions(const QString &node) const
 {
     QStringList options;
     if (request.restoresEditedFiles ||
-        (request.restoresReviewedEdits && !state.find(node)->editedPaths().isEmpty()))
+        (request.restoresReviewedEdits && !installed.find(node)->editedPaths().isEmpty()))
         options.append(u"--force"_s);
-    if (isUndo() && isFilesOnly())
+    if (removesCreatedFolders)
         options.append(u"--remove-folder"_s);
     return options;
 }
@@ -71,12 +73,12 @@ std::optional<QString> DeploymentRun::otherLockHolder() const
 {
     const QStringList nodes = nodeIds();
     const auto lockedNode = std::ranges::find_if(nodes, [this](const QString &node) {
-        const std::optional<DeploymentLock> &lock = state.find(node)->lock;
+        const std::optional<DeploymentLock> &lock = installed.find(node)->lock;
         return lock && !RunIdentity::isFinishedLocalRun(lock->runId);
     });
     if (lockedNode == nodes.end())
         return std::nullopt;
-    const DeploymentLock lock = state.find(*lockedNode)->lock.value_or(DeploymentLock());
+    const DeploymentLock lock = installed.find(*lockedNode)->lock.value_or(DeploymentLock());
     return lock.holder.isEmpty() ? lock.runId : lock.holder;
 }
 
@@ -104,32 +106,25 @@ void DeploymentRun::fail(const QString &node, const NodeFailure &failure)
         result.status = DeploymentResult::Status::Failed;
 }
 
-void DeploymentRun::inspect(const QStringList &nodes)
+void DeploymentRun::recordInspection(const NodeInstallation &node)
 {
-    for (const NodeState &observed : nodeClient.inspect(nodes)) {
-        state.update(observed);
-        if (!observed.failure || !observed.failure->isUnreachable) {
-            NodeProgress &progress = progressForNode(observed.node);
-            progress.step = std::max(progress.step, DeploymentStep::Reached);
-        }
-        if (observed.failure)
-            fail(observed.node, *observed.failure);
+    installed.update(node);
+    if (!node.failure || !node.failure->isUnreachable) {
+        NodeProgress &progress = progressForNode(node.node);
+        progress.step = std::max(progress.step, DeploymentStep::Reached);
     }
+    if (node.failure)
+        fail(node.node, *node.failure);
 }
 
-void DeploymentRun::identifyCluster()
+void DeploymentRun::identifyCluster(NodePlace place)
 {
-    if (isFilesOnly() && input.plan.cluster.domain.isEmpty())
-        return; // The user has named folders instead of a plan.
-    agreement =
-        findAgreement(input.plan, state, isFilesOnly() ? NodePlace::Folders : NodePlace::Hosts);
+    agreement = findAgreement(input.plan, installed, place);
     for (const QStringList &nodes : std::as_const(agreement.rivalClusters)) {
         for (const QString &node : nodes)
             fail(node, {agreement.rivalsText(), NodeAgreement::rivalsRemedy()});
     }
-    if (agreement.clusterId.isEmpty() && !isFilesOnly())
-        agreement.clusterId = QUuid::createUuid().toString(QUuid::WithoutBraces);
-    separateOtherClusters(state, agreement);
+    separateOtherClusters(installed, agreement);
 }
 
 void DeploymentRun::reportForeignNodes()
@@ -143,41 +138,18 @@ void DeploymentRun::reportForeignNodes()
 void DeploymentRun::skipForeignNodes()
 {
     skippedNodes += agreement.foreignNodes;
-    state.nodes.removeIf(
-        [this](const NodeState &node) { return agreement.foreignNodes.contains(node.node); });
+    installed.nodes.removeIf([this](const NodeInstallation &node) {
+        return agreement.foreignNodes.contains(node.node);
+    });
 }
 
-NodeAccess DeploymentRun::nodeAccess()
+QString DeploymentResult::firstFailureText() const
 {
-    // Before the first node is locked, nothing has been changed, so any stop request cancels a
-    // command at once. Later, only StopRequest::Now does.
-    const auto isCancelled = [this] {
-        return stopRequest() >= (lockedNodes.isEmpty() ? StopRequest::AfterStep : StopRequest::Now);
-    };
-    HostScope scope = isControllingServers() ? HostScope::Servers : HostScope::Host;
-    if (isFilesOnly())
-        scope = HostScope::Files;
-    return {request.access,    request.isLocal, scope,
-            signInCallbacks(), isCancelled,     request.closesEventPorts};
-}
-
-SignInCallbacks DeploymentRun::signInCallbacks()
-{
-    const auto trustHostKeys = [this](const QList<HostKey> &keys) {
-        if (callbacks.signIn.trustHostKeys && callbacks.signIn.trustHostKeys(keys))
-            return true;
-        for (const NodePlan &node : std::as_const(input.plan.nodes)) {
-            const auto key = std::ranges::find_if(keys, [&node](const HostKey &candidate) {
-                return candidate.isJumpHost || candidate.host == node.ip;
-            });
-            if (key != keys.end()) {
-                progressForNode(node.id).newHostKey = *key;
-                result.status = DeploymentResult::Status::Declined;
-            }
-        }
-        return false;
-    };
-    return {trustHostKeys, callbacks.signIn.askForPassword};
+    const auto node = std::ranges::find_if(nodes, &NodeProgress::hasFailed);
+    if (node == nodes.end())
+        return {};
+    const QString text = Text::tr("%1: %2").arg(node->node, node->message);
+    return node->remedy.isEmpty() ? text : text + u". "_s + node->remedy;
 }
 
 } // namespace das

@@ -3,6 +3,7 @@
 #include "base/pack/packproduct.h"
 #include "base/support/literals.h"
 #include "base/support/text.h"
+#include "setup/script/localtransport.h"
 #include "setup/script/nodeclient.h"
 
 #include <QDir>
@@ -42,7 +43,7 @@ Result<QStringList> removeRestoredBackups(const DeploymentInput &input)
         commands.append({node.id, {u"prune"_s}});
     QStringList paths;
     for (const NodeOutput &output :
-         NodeClient(input, {.isLocal = true, .scope = HostScope::Files}).run(commands)) {
+         NodeClient(input, std::make_unique<LocalTransport>()).run(commands)) {
         if (output.failure)
             return fail(output.failure->cause);
         paths += valuesForKey(parseKeyValueOutput(output.output), "removed"_L1);

@@ -1,7 +1,7 @@
 #pragma once
 
 /// \file
-/// Prepares the input for a run of deploy() in installation folders on this computer.
+/// Prepares the input for a run of deployInFolders().
 
 #include "setup/change/deploymentinput.h"
 

@@ -20,11 +20,6 @@ QStringList nodesWhere(const DeploymentResult &result, const auto &condition)
     return names;
 }
 
-int countNodesAt(const DeploymentResult &result, DeploymentStep step)
-{
-    return int(std::ranges::count(result.nodes, step, &NodeProgress::step));
-}
-
 Outcome outcomeOfFailure(const DeploymentResult &result, DeploymentKind kind)
 {
     constexpr qsizetype kMaxNamedNodes = 3;
@@ -44,17 +39,14 @@ Outcome outcomeOfFailure(const DeploymentResult &result, DeploymentKind kind)
     return outcome;
 }
 
-Outcome outcomeOfBrokenCluster(const ClusterDiagnosis &diagnosis, DeploymentKind kind)
+} // namespace
+
+int countNodesAt(const DeploymentResult &result, DeploymentStep step)
 {
-    Outcome outcome{Outcome::Severity::Error, diagnosis.summary()};
-    if (kind == DeploymentKind::Deploy || kind == DeploymentKind::Undo)
-        outcome.details.append(Text::tr("All changes were made, but the cluster is not working."));
-    if (diagnosis.count(Severity::Error) > 0)
-        outcome.cause = diagnosis.causes().first().messageWithNode();
-    return outcome;
+    return int(std::ranges::count(result.nodes, step, &NodeProgress::step));
 }
 
-Outcome outcomeOfUndo(const DeploymentResult &result)
+Outcome outcomeOfUndo(const DeploymentResult &result, const QString &stateOfServers)
 {
     const int restoredCount = countNodesAt(result, DeploymentStep::Restored);
     const bool wasResumed = result.review && result.review->resumesOperation;
@@ -62,13 +54,7 @@ Outcome outcomeOfUndo(const DeploymentResult &result)
         return {.headline = Text::tr("Nothing to restore")};
     Outcome outcome{.headline = wasResumed ? Text::tr("The interrupted undo is finished")
                                            : Text::tr("%n nodes restored", nullptr, restoredCount)};
-    if (!result.diagnosis.nodes.isEmpty())
-        outcome.details.append(
-            Text::tr("The servers that ran before the undone deployment are running."));
-    if (result.review && result.review->isFilesOnly &&
-        !result.review->risks.contains(Risk::RemoveCluster))
-        outcome.details.append(
-            Text::tr("To restart a running node, follow the first steps of its START-HERE.txt."));
+    outcome.details.append(stateOfServers);
     if (result.review && !result.review->settings.isEmpty())
         outcome.details.append(Text::tr("The plan was not changed. If it has the undone settings, "
                                         "deploying it brings them back."));
@@ -106,86 +92,26 @@ Outcome outcomeInFolders(const DeploymentResult &result)
     return outcome;
 }
 
-/// Returns the outcome of a run that leaves servers running. A server that is not known to have
-/// joined the cluster does not count as a success.
-Outcome outcomeOfRunningServers(const DeploymentResult &result, DeploymentKind kind)
+Outcome outcomeOfRun(const DeploymentResult &result, DeploymentKind kind, Outcome outcome,
+                     const QString &report)
 {
-    Outcome outcome{.headline = result.diagnosis.nodes.isEmpty() ? Text::tr("The server is running")
-                                                                 : result.diagnosis.summary()};
-    if (result.diagnosis.count(Severity::Warning) > 0)
-        outcome.severity = Outcome::Severity::Warning;
-    if (const int count = countNodesAt(result, DeploymentStep::Started);
-        count > 0 && kind == DeploymentKind::Deploy) {
-        outcome.severity = Outcome::Severity::Warning;
-        outcome.details.append(
-            Text::tr("The logs do not show whether %n nodes have joined.", nullptr, count));
-    }
-    return outcome;
-}
-
-Outcome outcomeOfFinishedRun(const DeploymentResult &result, const RunRequest &request)
-{
-    switch (request.kind) {
-    case DeploymentKind::Check:
-        if (request.skipsHostChecks)
-            return {.headline = Text::tr("Only Java and the installation folders were checked")};
-        return {.headline = Text::tr("%n nodes are ready", nullptr,
-                                     countNodesAt(result, DeploymentStep::Reached))};
-    case DeploymentKind::Compare:
-    case DeploymentKind::History:
-    case DeploymentKind::DryRun:
-        return {.headline = Text::tr("Nothing was changed")};
-    case DeploymentKind::Undo:
-        return outcomeOfUndo(result);
-    case DeploymentKind::Stop:
-        return {.headline = Text::tr("%n servers were stopped", nullptr,
-                                     countNodesAt(result, DeploymentStep::Stopped))};
-    case DeploymentKind::Reindex:
-        if (result.hasIndexGap)
-            return {Outcome::Severity::Error,
-                    Text::tr("The gap in the search index is still open")};
-        return {.headline = Text::tr("No gap in the search index is known")};
-    case DeploymentKind::Deploy:
-    case DeploymentKind::Start:
-    case DeploymentKind::Restart:
-        break;
-    }
-    return changesOnlyFiles(request) ? outcomeInFolders(result)
-                                     : outcomeOfRunningServers(result, request.kind);
-}
-
-Outcome outcomeWithoutWarning(const DeploymentResult &result, const RunRequest &request)
-{
-    switch (result.status) {
-    case DeploymentResult::Status::Declined:
-        return {Outcome::Severity::Incomplete,
-                result.hasFinishedInterruptedChange
-                    ? Text::tr("Only the interrupted change was finished")
-                    : Text::tr("Nothing was changed"),
-                result.failedTests.join(u'\n')};
-    case DeploymentResult::Status::Stopped:
-        return {.severity = Outcome::Severity::Incomplete,
-                .headline = Text::tr("Stopped before the end"),
-                .details = {Text::tr("Running servers keep running. To resume, start the same "
-                                     "operation again.")}};
-    case DeploymentResult::Status::Failed:
-        return outcomeOfFailure(result, request.kind);
-    case DeploymentResult::Status::NotWorking:
-        return outcomeOfBrokenCluster(result.diagnosis, request.kind);
-    case DeploymentResult::Status::Done:
-        break;
-    }
-    return outcomeOfFinishedRun(result, request);
-}
-
-} // namespace
-
-Outcome outcomeOf(const DeploymentResult &result, const RunRequest &request)
-{
-    Outcome outcome = outcomeWithoutWarning(result, request);
-    if (!result.warning.isEmpty() || result.hasIndexGap)
+    using enum DeploymentResult::Status;
+    if (result.status == Declined)
+        outcome = {Outcome::Severity::Incomplete,
+                   result.hasFinishedInterruptedChange
+                       ? Text::tr("Only the interrupted change was finished")
+                       : Text::tr("Nothing was changed"),
+                   result.failedTests.join(u'\n')};
+    else if (result.status == Stopped)
+        outcome = {.severity = Outcome::Severity::Incomplete,
+                   .headline = Text::tr("Stopped before the end"),
+                   .details = {Text::tr("Running servers keep running. To resume, start the same "
+                                        "operation again.")}};
+    else if (result.status == Failed)
+        outcome = outcomeOfFailure(result, kind);
+    if (!result.warning.isEmpty())
         outcome.severity = std::max(outcome.severity, Outcome::Severity::Warning);
-    outcome.details << result.indexReport << result.warning;
+    outcome.details << report << result.warning;
     outcome.details.removeAll(QString());
     return outcome;
 }

@@ -1,10 +1,10 @@
 #pragma once
 
-#include <QStringList>
+#include "setup/review/deploymentkind.h"
+#include "setup/review/nodeprogress.h"
 
 namespace das {
 
-struct RunRequest;
 struct DeploymentResult;
 
 /// The result of a run in words. The exit code of the command line and the colour in the window
@@ -26,7 +26,18 @@ struct Outcome {
     bool isComplete() const { return severity <= Severity::Warning; }
 };
 
-/// Returns the outcome of a run that has ended.
-Outcome outcomeOf(const DeploymentResult &result, const RunRequest &request);
+int countNodesAt(const DeploymentResult &result, DeploymentStep step);
+
+/// Returns the outcome of an undo that has reached its end. The sentence `stateOfServers` may be
+/// empty.
+Outcome outcomeOfUndo(const DeploymentResult &result, const QString &stateOfServers);
+
+/// Returns the outcome of a deployment in folders that has reached its end.
+Outcome outcomeInFolders(const DeploymentResult &result);
+
+/// Returns the outcome of a run that has ended. That is `outcome` unless the run was declined, was
+/// stopped or has failed. The sentence `report` and the run's warning are added in each case.
+Outcome outcomeOfRun(const DeploymentResult &result, DeploymentKind kind, Outcome outcome,
+                     const QString &report = {});
 
 } // namespace das

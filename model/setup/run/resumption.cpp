@@ -8,11 +8,11 @@ namespace {
 
 /// Returns the records of the operation with `name` and `id`, or none if a deployed node lacks its
 /// record or has received newer files since.
-OperationRecords recordsOfOperation(const ClusterState &state, const QString &name,
+OperationRecords recordsOfOperation(const Installations &state, const QString &name,
                                     const QString &id)
 {
     OperationRecords records;
-    for (const NodeState &node : state.nodes) {
+    for (const NodeInstallation &node : state.nodes) {
         const NodeHistory &history = node.history;
         const OperationRecord record = history.operations.value(name);
         const bool isOfOtherCluster = !history.bundles.isEmpty() && !history.isDeployed();
@@ -33,10 +33,10 @@ QString operationName(DeploymentKind kind)
     return kind == DeploymentKind::Restart ? u"restart"_s : QString();
 }
 
-OperationRecords findInterruptedOperation(const ClusterState &state, DeploymentKind kind)
+OperationRecords findInterruptedOperation(const Installations &state, DeploymentKind kind)
 {
     const QString name = operationName(kind);
-    for (const NodeState &node : state.nodes) {
+    for (const NodeInstallation &node : state.nodes) {
         const auto record = node.history.operations.constFind(name);
         if (record == node.history.operations.cend() ||
             (!record->endingRun.isEmpty() && !RunIdentity::isFinishedLocalRun(record->endingRun)))

@@ -5,8 +5,8 @@
 /// more. Each node records the operation when it is locked, and its end when it is unlocked. A
 /// deployment needs no such record, because it compares the nodes with the plan.
 
-#include "operate/status/clusterstate.h"
 #include "setup/review/deploymentkind.h"
+#include "setup/script/nodeinstallation.h"
 
 namespace das {
 
@@ -22,6 +22,6 @@ QString operationName(DeploymentKind kind);
 /// An operation is interrupted if a node has not recorded its end, or if DAS Setup was killed on
 /// this computer before reporting the result. The operation is ignored if a deployed node has not
 /// recorded its beginning, because nothing was changed then, or if a node has newer files.
-OperationRecords findInterruptedOperation(const ClusterState &state, DeploymentKind kind);
+OperationRecords findInterruptedOperation(const Installations &state, DeploymentKind kind);
 
 } // namespace das

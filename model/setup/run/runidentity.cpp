@@ -37,9 +37,9 @@ RunIdentity::RunIdentity()
     QDir().mkpath(markerFilePathForRun({}));
     if (m_markerFile.open(QIODevice::WriteOnly, kPrivateFileMode) && !tryToLock(m_markerFile))
         m_markerFile.remove();
+    m_author = QFileInfo(m_markerFile).owner() + u'@' + QSysInfo::machineHostName();
     m_lockHolderDescription =
-        u"%1@%2, %3"_s.arg(QFileInfo(m_markerFile).owner(), QSysInfo::machineHostName(),
-                           QDateTime::currentDateTimeUtc().toString(u"yyyy-MM-dd HH:mm 'UTC'"_s));
+        m_author + u", "_s + QDateTime::currentDateTimeUtc().toString(u"yyyy-MM-dd HH:mm 'UTC'"_s);
 }
 
 RunIdentity::~RunIdentity()

@@ -15,6 +15,8 @@ public:
     Q_DISABLE_COPY_MOVE(RunIdentity)
 
     const QString &id() const { return m_id; }
+    /// Returns the user of this run as "user@computer".
+    const QString &author() const { return m_author; }
     /// Returns the user, computer and start time of this deployment. The text is shown to other
     /// administrators who find a node locked.
     const QString &holder() const { return m_lockHolderDescription; }
@@ -28,6 +30,7 @@ public:
 
 private:
     QString m_id;
+    QString m_author;
     QString m_lockHolderDescription;
     QFile m_markerFile;
     bool m_holdsLocks = false;

@@ -1,110 +1,23 @@
 #include "setup/run/stepcommands.h"
 
-#include "base/support/text.h"
-#include "operate/rollout/formernodes.h"
+#include "base/pack/packarchive.h"
 
 namespace das {
 
 namespace {
 
-struct NodeActionDetailsVisitor {
-    NodeActionDetails operator()(const LockNode & /*action*/) const
-    {
-        return {{u"lock"_s}, Text::tr("Checking...")};
-    }
-    NodeActionDetails operator()(const InstallFiles &action) const
-    {
-        return {{u"install"_s},
-                Text::tr("its files change"),
-                DeploymentStep::Configured,
-                true,
-                false,
-                action.restartNeed};
-    }
-    NodeActionDetails operator()(const StartServer &action) const
-    {
-        QStringList arguments{u"start"_s};
-        if (action.isFirstClusterMember)
-            arguments += {u"--until"_s, u"cluster"_s};
-        if (!action.indexId.isEmpty())
-            arguments += {u"--index-id"_s, action.indexId};
-        return {arguments,
-                action.makesFirstCommit
-                    ? Text::tr("starts, and fills the Subversion repository; this can take several "
-                               "minutes")
-                    : Text::tr("starts"),
-                action.isFirstClusterMember ? DeploymentStep::Starting : DeploymentStep::Started,
-                false, !action.isFirstClusterMember};
-    }
-    NodeActionDetails operator()(const StopServer & /*action*/) const
-    {
-        return {{u"stop"_s}, Text::tr("stops")};
-    }
-    NodeActionDetails operator()(const RestartServer &action) const
-    {
-        if (!action.releasedIndexIds.isEmpty())
-            return {{u"restart"_s, u"--release-ids"_s, action.releasedIndexIds.join(u' ')},
-                    Text::tr("restarts, and takes over the index shards of former indexers"),
-                    DeploymentStep::Started,
-                    false,
-                    true};
-        if (action.keepsFiles)
-            return {{u"restart"_s}, Text::tr("restarts"), DeploymentStep::Started, false, true};
-        if (action.restoreTo.isEmpty())
-            return {{u"restart"_s, u"--install"_s},
-                    Text::tr("restarts with changed files"),
-                    DeploymentStep::Started,
-                    true,
-                    true};
-        return {{u"restart"_s, u"--undo"_s, u"--to"_s, action.restoreTo},
-                Text::tr("restarts with its previous files"),
-                DeploymentStep::Restored,
-                false,
-                true};
-    }
-    NodeActionDetails operator()(const RejoinIndexer & /*action*/) const
-    {
-        return {{u"restart"_s},
-                Text::tr("restarts to join the other indexers"),
-                DeploymentStep::Reached,
-                false,
-                true};
-    }
-    NodeActionDetails operator()(const RestoreFiles &action) const
-    {
-        return {{u"undo"_s, u"--to"_s, action.restoreTo},
-                Text::tr("its previous files are restored"),
-                DeploymentStep::Restored};
-    }
-    NodeActionDetails operator()(const RemoveNode &action) const
-    {
-        QStringList arguments{u"stop"_s, u"--undo"_s, u"--to"_s, action.restoreTo};
-        if (action.keepsInstallationFolder)
-            arguments.append(u"--keep-folder"_s);
-        if (action.handsOverIndexShards)
-            arguments.append(u"--release-shards"_s);
-        return {arguments, Text::tr("stops, and its previous files are restored"),
-                action.keepsInstallationFolder ? DeploymentStep::Removed
-                                               : DeploymentStep::Restored};
-    }
-    NodeActionDetails operator()(const HoldClientsUntilReceiverIsActive & /*action*/) const
-    {
-        return {{u"standby"_s}, {}};
-    }
-};
-
-/// Returns the locking options for the helper script node.sh. With them, the script fails if
+/// Returns the locking options for the script. With them, it fails if
 /// another deployment has locked or changed `node` since the user reviewed the changes.
 QStringList lockArguments(DeploymentRun &run, const QString &node)
 {
     if (run.input.plan.node(node) == nullptr)
         return {};
-    const NodeState &stateWhenScheduled = *run.clusterStateWhenScheduled.find(node);
+    const NodeInstallation &stateWhenScheduled = *run.installedWhenScheduled.find(node);
     QStringList arguments{u"--run"_s, run.identity.id(), u"--seen-record"_s,
                           stateWhenScheduled.recordStamp};
     // The first step on a node acquires the node's deployment lock. A node cannot be locked until
     // its installation folder exists, so later steps try again while that folder is missing.
-    if (!run.lockedNodes.contains(node) || !run.state.find(node)->isInstalled) {
+    if (!run.lockedNodes.contains(node) || !run.installed.find(node)->isInstalled) {
         arguments += u"--acquire"_s;
         if (stateWhenScheduled.lock)
             arguments += {u"--take-over"_s, stateWhenScheduled.lock->runId};
@@ -116,54 +29,79 @@ QStringList lockArguments(DeploymentRun &run, const QString &node)
     return arguments;
 }
 
-/// Returns the option with which `node` records the beginning of an undo or a restart. A run that
-/// finishes an interrupted one keeps its records.
-QStringList beginOperationArguments(const DeploymentRun &run, const QString &node)
+NodeCommandLine commandLineOf(DeploymentRun &run, const StepCommand &step)
 {
-    const QString operation = operationName(run.request.kind);
-    if (operation.isEmpty() || run.schedule.resumesOperation)
-        return {};
-    const NodeState &state = *run.clusterStateWhenScheduled.find(node);
-    OperationRecord record{run.identity.id(), state.history.lastBackupName(), state.server};
-    record.serverGoal = serverGoalOf(run.schedule, node);
-    record.restoreTo = restoreTargetOf(run.schedule, node);
-    return {u"--operation"_s, u"begun=%1\t%2"_s.arg(operation, record.toHistoryRecord())};
-}
-
-NodeCommandLine commandForStep(DeploymentRun &run, const QString &node,
-                               const NodeActionDetails &details)
-{
+    const QString &node = step.node;
     NodeCommandLine command{node,
-                            details.arguments + lockArguments(run, node) + run.undoOptions(node)};
+                            step.arguments + lockArguments(run, node) + run.undoOptions(node)};
     command.arguments += {u"--job"_s,        u"%1.%2"_s.arg(run.identity.id()).arg(run.batchCount),
-                          u"--deployment"_s, run.schedule.deployment,
+                          u"--deployment"_s, run.outline.deployment,
                           u"--by"_s,         run.identity.holder()};
-    if (details.installsFiles) {
+    if (step.installs) {
         const PendingChanges &pending = *run.comparison.pending.constFind(node);
         if (pending.installsBundle)
-            command.bundle = bundleArchive(run, node, details.restartNeed);
+            command.bundle = bundleArchive(run, node, *step.installs);
         if (pending.cloneOrigin)
             command.arguments +=
                 {u"--clone"_s,
                  pending.changesIndexId() ? pending.cloneOrigin->sharedIndexId : u"-"_s};
-        if (!run.clusterStateWhenScheduled.find(node)->isInstalled)
+        if (!run.installedWhenScheduled.find(node)->isInstalled)
             command.pack = run.pack;
     }
     return command;
 }
 
-/// Runs the commands of one batch. Those whose connection was lost are sent once more, because
-/// every command of node.sh can be repeated, and a repeated job only waits for the first.
-QList<NodeOutput> runCommands(DeploymentRun &run, const QList<NodeCommandLine> &commands)
+} // namespace
+
+StepCommand lockStep(const DeploymentRun &run, const QString &node,
+                     OperationRecord::ServerGoal serverGoal)
 {
+    StepCommand step{node, {u"lock"_s}, Text::tr("Checking...")};
+    // A run that finishes an interrupted operation keeps the records of that one.
+    const QString operation = operationName(run.request.kind);
+    if (operation.isEmpty() || run.outline.resumesOperation)
+        return step;
+    const NodeInstallation &state = *run.installedWhenScheduled.find(node);
+    OperationRecord record{run.identity.id(), state.history.lastBackupName(), state.server};
+    record.serverGoal = serverGoal;
+    record.restoreTo = run.outline.restoreTargetOf(node);
+    step.arguments +=
+        {u"--operation"_s, u"begun=%1\t%2"_s.arg(operation, record.toHistoryRecord())};
+    return step;
+}
+
+StepCommand installStep(const QString &node, RestartNeed restartNeed)
+{
+    return {node,
+            {u"install"_s},
+            Text::tr("its files change"),
+            DeploymentStep::Configured,
+            restartNeed};
+}
+
+StepCommand restoreStep(const QString &node, const QString &restoreTo)
+{
+    return {node,
+            {u"undo"_s, u"--to"_s, restoreTo},
+            Text::tr("its previous files are restored"),
+            DeploymentStep::Restored};
+}
+
+QList<NodeOutput> sendSteps(DeploymentRun &run, const QList<StepCommand> &steps)
+{
+    QList<NodeCommandLine> commands;
+    for (const StepCommand &step : steps)
+        commands.append(commandLineOf(run, step));
     ++run.batchCount;
-    QList<NodeOutput> outputs = run.nodeClient.run(commands);
+    QList<NodeOutput> outputs = run.client().run(commands);
+    // A command whose connection was lost is sent once more, because every command of the script
+    // can be repeated, and a repeated job only waits for the first.
     QList<NodeCommandLine> lostCommands;
     for (qsizetype i = 0; i < commands.size(); ++i) {
         if (outputs[i].wasConnectionLost)
             lostCommands.append(commands[i]);
     }
-    QList<NodeOutput> repeatedOutputs = run.nodeClient.run(lostCommands);
+    QList<NodeOutput> repeatedOutputs = run.client().run(lostCommands);
     for (NodeOutput &output : outputs) {
         if (output.wasConnectionLost)
             output = repeatedOutputs.takeFirst();
@@ -171,43 +109,76 @@ QList<NodeOutput> runCommands(DeploymentRun &run, const QList<NodeCommandLine> &
     return outputs;
 }
 
-/// Returns the ID of the other event receiver in the high-availability pair of `node`. Returns an
-/// empty string if `node` is not part of such a pair, or if its partner is not running.
-QString findPartnerReceiver(const DeploymentRun &run, const QString &node)
+bool recordStep(DeploymentRun &run, const StepCommand &step, const NodeOutput &output)
 {
-    const ClusterPlan &plan = run.input.plan;
-    if (!isHaWorker(plan, *plan.node(node)))
-        return {};
-    for (const NodePlan &other : plan.nodesWith(Role::Receiver)) {
-        const NodeState *state = run.state.find(other.id);
-        if (other.id != node && isHaWorker(plan, other) && state != nullptr && state->isRunning())
-            return other.id;
+    NodeProgress &progress = run.progressForNode(step.node);
+    if (output.failure) {
+        progress.details = valuesForKey(parseKeyValueOutput(output.output), "log"_L1);
+        run.fail(step.node, *output.failure);
+        return false;
     }
-    return {};
+    if (step.progressAfterwards > progress.step && !progress.hasFailed) {
+        progress.step = step.progressAfterwards;
+        progress.message.clear();
+    }
+    if (step.installs) {
+        progress.hasChangedFiles |= hasChangedFiles(output);
+        NodeInstallation node = *run.installed.find(step.node);
+        node.isInstalled = true;
+        run.installed.update(node);
+    }
+    return true;
 }
 
-/// Returns the lines from which a later run can tell that a node has missed this one.
-QStringList coverageRecords(const DeploymentRun &run)
+void recordFileMessages(const QList<KeyValueLine> &lines, NodeProgress &progress)
+{
+    if (const QString keptFolder = valuesForKey(lines, "kept_folder"_L1).value(0);
+        !keptFolder.isEmpty())
+        progress.message =
+            Text::tr("its folder is now %1: delete it once nobody needs it").arg(keptFolder);
+    for (const QString &folder : valuesForKey(lines, "deleted_folder"_L1))
+        progress.message =
+            Text::tr("%1 was deleted; it contained only the product pack").arg(folder);
+    for (const QString &folder : valuesForKey(lines, "emptied_folder"_L1))
+        progress.message = Text::tr("the product pack was deleted from %1").arg(folder);
+    if (!valuesForKey(lines, "deleted_backups"_L1).isEmpty())
+        appendSentence(progress.message,
+                       Text::tr("the passwords and the key that DAS Setup wrote are deleted, also "
+                                "in its backups; its logs, its index and what it had before stay"));
+    progress.warnings += valuesForKey(lines, "warning"_L1);
+}
+
+QList<NodeOutput> runSteps(DeploymentRun &run, const QList<StepCommand> &steps)
+{
+    if (steps.isEmpty())
+        return {};
+    QStringList nodes;
+    for (const StepCommand &step : steps)
+        nodes.append(step.node);
+    run.showActivity(nodes, steps.first().activity);
+    QList<NodeOutput> outputs = sendSteps(run, steps);
+    for (qsizetype i = 0; i < steps.size(); ++i) {
+        if (recordStep(run, steps[i], outputs[i]))
+            recordFileMessages(parseKeyValueOutput(outputs[i].output),
+                               run.progressForNode(nodes[i]));
+    }
+    return outputs;
+}
+
+bool hasChangedFiles(const NodeOutput &output)
+{
+    return !valuesForKey(parseKeyValueOutput(output.output), "changed"_L1).isEmpty();
+}
+
+void appendSentence(QString &text, const QString &sentence)
+{
+    text = text.isEmpty() ? sentence : text + u". "_s + sentence;
+}
+
+QStringList installationRecords(const DeploymentRun &run)
 {
     QStringList records;
-    for (const StepBatch &batch : run.isUndo() ? run.schedule.batches : QList<StepBatch>()) {
-        for (const auto &[node, action] : batch) {
-            const QString restoreTo = backupNameToRestoreTo(action);
-            for (const InstalledBundle &bundle :
-                 run.clusterStateWhenScheduled.find(node)->history.bundles) {
-                if (!restoreTo.isEmpty() && bundle.name > restoreTo)
-                    records.append(u"undone="_s + bundle.deployment);
-            }
-        }
-    }
-    records.removeDuplicates();
-    return records;
-}
-
-QStringList deploymentHistoryArguments(const DeploymentRun &run)
-{
-    QStringList records = coverageRecords(run);
-    for (const NodeState &state : run.state.nodes) {
+    for (const NodeInstallation &state : run.installed.nodes) {
         if (run.input.plan.node(state.node) == nullptr)
             continue;
         if (!state.installationId.isEmpty() && !run.isUndo())
@@ -215,110 +186,67 @@ QStringList deploymentHistoryArguments(const DeploymentRun &run)
         if (!state.indexId.isEmpty())
             records.append(u"index=%1\t%2"_s.arg(state.node, state.indexId));
     }
-    // New nodes learn of a former node too, so that its record outlasts the nodes that knew it.
-    for (const KnownNode &node : run.schedule.unreachableFormerNodes) {
-        if (evidenceForFormerNode(node, run.input.plan, run.clusterStateWhenScheduled) ==
-            FormerNodeEvidence::Sufficient)
-            records.append(u"former="_s + node.toHistoryRecord());
-    }
-    for (const KnownNode &node : run.schedule.removedNodes) {
-        const bool wasRemoved =
-            run.isUndo() || !restoreTargetOf(run.schedule, node.displayName()).isEmpty();
-        records.append((wasRemoved ? u"removed="_s : u"forgotten="_s) + node.toHistoryRecord());
-    }
-    QStringList arguments{u"--finished"_s};
-    for (const QString &record : std::as_const(records))
-        arguments += {u"--record"_s, record};
-    return arguments;
+    return records;
 }
 
-/// Returns the options with which a node records that the run has ended. An undo in folders may
-/// have no plan, so it cannot add an entry that names the cluster.
-QStringList finishingArguments(const DeploymentRun &run)
+QMap<QString, NodeFailure> unlockNodes(DeploymentRun &run, const QStringList &arguments)
 {
-    QStringList arguments;
-    if (run.request.kind == DeploymentKind::Deploy || (run.isUndo() && !run.isFilesOnly()))
-        arguments = deploymentHistoryArguments(run);
-    if (const QString operation = operationName(run.request.kind); !operation.isEmpty())
-        arguments += {u"--operation"_s, u"ended=%1\t%2"_s.arg(operation, run.identity.id())};
-    return arguments;
-}
-
-} // namespace
-
-NodeActionDetails actionDetails(const NodeStep &step)
-{
-    return std::visit(NodeActionDetailsVisitor(), step.action);
-}
-
-QStringList nodesOfBatch(const StepBatch &batch)
-{
-    QStringList nodes;
-    for (const NodeStep &step : batch)
-        nodes.append(step.node);
-    return nodes;
-}
-
-QStringList failoverNodesOf(const NodeStep &step)
-{
-    const auto *restart = std::get_if<RestartServer>(&step.action);
-    return restart == nullptr ? QStringList() : restart->failoverNodeIds;
-}
-
-QList<NodeOutput> runStepsInParallel(DeploymentRun &run, const StepBatch &batch)
-{
-    if (startsOrStopsServer(batch.first().action) && !run.isFilesOnly())
-        recordBeginningOfIndexGap(run);
-    run.showActivity(nodesOfBatch(batch), actionDetails(batch.first()).activity);
-    QList<NodeCommandLine> steps;
-    for (const NodeStep &step : batch) {
-        steps.append(commandForStep(run, step.node, actionDetails(step)));
-        if (std::holds_alternative<LockNode>(step.action))
-            steps.last().arguments += beginOperationArguments(run, step.node);
-    }
-    QStringList partners;
-    for (const QString &node : failoverNodesOf(batch.first()))
-        partners.append(run.nodeClient.node(node).endpoint());
-    if (!partners.isEmpty())
-        steps.first().arguments += {u"--partners"_s, partners.join(u' ')};
-    if (steps.first().arguments.first() == "restart"_L1) {
-        if (const QString partner = findPartnerReceiver(run, batch.first().node);
-            run.guardedReceivers.contains(partner))
-            steps.append(commandForStep(
-                run, partner, actionDetails({partner, HoldClientsUntilReceiverIsActive{}})));
-    }
-    return runCommands(run, steps);
-}
-
-void recordInHistory(DeploymentRun &run, const QString &lines)
-{
-    QList<NodeCommandLine> commands;
-    for (const QString &node : QStringList(run.lockedNodes)) {
-        if (run.state.find(node)->isInstalled && !run.unreachableNodes.contains(node))
-            commands.append(commandForStep(run, node, {{u"lock"_s, u"--operation"_s, lines}, {}}));
-    }
-    runCommands(run, commands);
-}
-
-QMap<QString, NodeFailure> unlockNodes(DeploymentRun &run, bool isFinished)
-{
-    const NodeActionDetails unlockAction{
-        QStringList{u"unlock"_s} + (isFinished ? finishingArguments(run) : QStringList()), {}};
     QMap<QString, NodeFailure> failures;
-    QList<NodeCommandLine> steps;
-    for (const QString &node : QStringList(run.lockedNodes)) {
+    QList<StepCommand> steps;
+    for (const QString &node : std::as_const(run.lockedNodes)) {
         if (run.unreachableNodes.contains(node) || run.stopRequest() == StopRequest::Now)
             failures.insert(node, {Text::tr("It is still locked")});
         else
-            steps.append(commandForStep(run, node, unlockAction));
+            steps.append({node, QStringList{u"unlock"_s} + arguments});
     }
-    const QList<NodeOutput> outputs = runCommands(run, steps);
+    const QList<NodeOutput> outputs = sendSteps(run, steps);
     for (qsizetype i = 0; i < steps.size(); ++i) {
         if (const std::optional<NodeFailure> &failure = outputs[i].failure)
             failures.insert(steps[i].node, *failure);
     }
     run.identity.setHoldsLocks(!failures.isEmpty());
     return failures;
+}
+
+void finishRun(DeploymentRun &run, const std::optional<QStringList> &records,
+               const QList<KnownNode> &removedNodes)
+{
+    QStringList arguments = records ? QStringList{u"--finished"_s} : QStringList();
+    for (const QString &record : records.value_or(QStringList()))
+        arguments += {u"--record"_s, record};
+    if (const QString operation = operationName(run.request.kind); !operation.isEmpty())
+        arguments += {u"--operation"_s, u"ended=%1\t%2"_s.arg(operation, run.identity.id())};
+    run.hasReleasedLocks = true;
+    QMap<QString, NodeFailure> failures = unlockNodes(run, arguments);
+    if (run.request.kind == DeploymentKind::Deploy) {
+        for (const auto &[node, failure] : failures.asKeyValueRange())
+            run.fail(node, failure);
+    }
+    for (const KnownNode &node : removedNodes)
+        failures.remove(node.id);
+    if (run.isUndo() && !failures.isEmpty())
+        run.result.warning = QString(run.result.warning + u' ' +
+                                     Text::tr("The end of the undo could not be recorded on %1, so "
+                                              "the next undo only finishes this one.")
+                                         .arg(failures.keys().join(u", "_s)))
+                                 .trimmed();
+}
+
+QByteArray bundleArchive(const DeploymentRun &run, const QString &node, RestartNeed restartNeed,
+                         BundleContents contents)
+{
+    const BundleStamp stamp{run.outline.deployment, run.identity.id(), run.identity.author(),
+                            run.agreement.clusterId, restartNeed};
+    const NodeBundles bundles(*run.input.profile, run.input.plan);
+    QMap<QString, PackFile> files;
+    for (const BundleFile &file : bundles.filesForNode(
+             *run.input.plan.node(node), run.comparison.pending.constFind(node)->changes, stamp,
+             Delivery::Folder, run.clusterDocuments)) {
+        if (contents == BundleContents::All || file.path == kNodeScriptPath ||
+            file.path == kRecordPath || file.path == kChecksumsPath)
+            files.insert(file.path, {file.bytes, file.mode});
+    }
+    return tarArchiveOf(files);
 }
 
 } // namespace das

@@ -1,40 +1,67 @@
 #pragma once
 
 /// \file
-/// Turns the steps of a schedule into commands of node.sh, and runs them on the nodes. batches.cpp
-/// calls these functions, and decides what follows from the results.
+/// Runs the commands that change a node, under the lock of the run, and records their results.
 
 #include "setup/run/deploymentrun.h"
 
 namespace das {
 
-/// Describes how a deployment action, such as a restart, is run: the arguments for node.sh, and the
-/// progress that is shown for the node during and after the action.
-struct NodeActionDetails {
+/// One command of the script on one node, with the progress that is shown during and after it.
+struct StepCommand {
+    QString node;
     QStringList arguments;
-    QString activity;
-    DeploymentStep progressAfterAction = DeploymentStep::Reached;
-    bool installsFiles = false;
-    bool startsServer = false;
-    /// The kind of restart that the bundle of this step records as necessary on the node.
-    RestartNeed restartNeed = RestartNeed::ThisServer;
+    QString activity = {};
+    DeploymentStep progressAfterwards = DeploymentStep::Reached;
+    /// Set if the command installs the node's bundle, to the restart that the bundle records as
+    /// necessary.
+    std::optional<RestartNeed> installs = {};
 };
 
-/// Returns the arguments for node.sh and the progress texts for the action of `step`.
-NodeActionDetails actionDetails(const NodeStep &step);
+/// Returns the step that only locks `node`, so that no other run can change it at the same time.
+/// The node also records the beginning of an undo or a restart, with `serverGoal`.
+StepCommand
+lockStep(const DeploymentRun &run, const QString &node,
+         OperationRecord::ServerGoal serverGoal = OperationRecord::ServerGoal::Unchanged);
+/// Returns the step that installs the pending files, and unpacks the product pack first if
+/// necessary.
+StepCommand installStep(const QString &node, RestartNeed restartNeed);
+/// Returns the step that undoes all changes of files after the backup `restoreTo`.
+StepCommand restoreStep(const QString &node, const QString &restoreTo);
 
-/// Returns the node ID of each step of `batch`, in the order of the steps.
-QStringList nodesOfBatch(const StepBatch &batch);
+/// Runs `steps` in parallel, and returns their outputs in the same order. The first step on a node
+/// takes its lock.
+QList<NodeOutput> sendSteps(DeploymentRun &run, const QList<StepCommand> &steps);
+/// Records the progress of the node after `step`, or its failure. Returns true if the step has
+/// succeeded.
+bool recordStep(DeploymentRun &run, const StepCommand &step, const NodeOutput &output);
+/// Adds to `progress` what the script has reported about a successful step in `lines`.
+void recordFileMessages(const QList<KeyValueLine> &lines, NodeProgress &progress);
+/// Shows the activity of `steps`, which must be of one kind, sends them, and records their results.
+QList<NodeOutput> runSteps(DeploymentRun &run, const QList<StepCommand> &steps);
+/// Returns true if the step with `output` has changed a file, even if it has failed afterwards.
+bool hasChangedFiles(const NodeOutput &output);
+void appendSentence(QString &text, const QString &sentence);
 
-/// Returns the running nodes that take over the roles of the node that `step` restarts.
-QStringList failoverNodesOf(const NodeStep &step);
+/// Returns the lines of the history that name the installation and the index ID of each node.
+QStringList installationRecords(const DeploymentRun &run);
+/// Releases the lock on all nodes that can be reached. Returns the failure of each node that may
+/// still be locked, by node ID.
+QMap<QString, NodeFailure> unlockNodes(DeploymentRun &run, const QStringList &arguments = {});
+/// Releases the locks, and records that the run has ended. If there are `records`, they become an
+/// entry of each node's history. A node that stays locked fails a deployment, and causes a warning
+/// after an undo, except for the `removedNodes`, whose records may have been deleted.
+void finishRun(DeploymentRun &run, const std::optional<QStringList> &records,
+               const QList<KnownNode> &removedNodes = {});
 
-/// Runs the steps of `batch` (a group of steps that run in parallel), and returns their outputs in
-/// the same order.
-///
-/// If a receiver restarts with its event ports blocked, an extra step waits until the other
-/// receiver of the high-availability pair is active. A failure of that extra step only loses some
-/// events, so it does not stop the deployment.
-QList<NodeOutput> runStepsInParallel(DeploymentRun &run, const StepBatch &batch);
+enum class BundleContents : quint8 {
+    All,
+    ForCheck, ///< Only what "node.sh install --check" needs, which is no file with a password.
+};
+
+/// Returns the bundle with the pending changes of `node`, as a tar archive. It exists only in
+/// memory.
+QByteArray bundleArchive(const DeploymentRun &run, const QString &node, RestartNeed restartNeed,
+                         BundleContents contents = BundleContents::All);
 
 } // namespace das

@@ -1,25 +1,22 @@
 #pragma once
 
-#include "base/pack/homeinmemory.h"
-#include "operate/ssh/lastingshell.h"
-#include "operate/ssh/sshtransport.h"
-#include "operate/status/clusterstate.h"
-#include "operate/status/remotelog.h"
-#include "operate/status/serviceobserver.h"
-#include "setup/change/deploymentinput.h"
-#include "setup/script/operatescript.h"
+/// \file
+/// Runs the commands of a run on the nodes, and reads what is installed there.
+/// resources/node/run/README.md describes the script and its commands.
 
-#include <map>
+#include "base/pack/homeinmemory.h"
+#include "setup/change/deploymentinput.h"
+#include "setup/output/nodeneeds.h"
+#include "setup/script/nodeinstallation.h"
+#include "setup/script/readscript.h"
+#include "setup/script/transport.h"
 
 namespace das {
 
-/// Returns true if the address of each node belongs to this computer.
-bool areAllNodeAddressesLocal(const ClusterPlan &plan);
+/// The exit code with which a command with the option --check reports that it would change files.
+inline constexpr int kExitCodeHasChanges = 1;
 
-/// Returns the SSH settings from the `ssh` section of the plan.
-SshAccess sshAccessFromPlan(const ClusterPlan &plan);
-
-/// The exit code and output of one invocation of the script of resources/node/operate/ on a node.
+/// The exit code and output of one invocation of the script on a node.
 struct NodeOutput {
     /// Set if the script could not be run or has exited with an error.
     std::optional<NodeFailure> failure = {};
@@ -28,27 +25,7 @@ struct NodeOutput {
     bool wasConnectionLost = false; ///< True if the connection ended after the command had begun.
 };
 
-/// Selects what the script may change.
-enum class HostScope : quint8 {
-    Files,   ///< The script changes nothing outside the installation folder.
-    Servers, ///< The script may also start and stop the server, but does not set up the host.
-    Host,    ///< The script also maintains the hosts file and the service, if the plan allows that.
-};
-
-/// Describes how the nodes are reached.
-struct NodeAccess {
-    SshAccess access = {};
-    /// True if the nodes are in folders on this computer, so that SSH is not used.
-    bool isLocal = false;
-    HostScope scope = HostScope::Servers;
-    SignInCallbacks signIn = {};
-    /// Returns true to stop. Any thread may call it.
-    CancelCheck isCancelled = [] { return false; };
-    /// True if the user consents to closed event ports, even if the plan does not say so.
-    bool closesEventPorts = false;
-};
-
-/// One invocation of the script of resources/node/operate/: the node to run it on, and its
+/// One invocation of the script: the node to run it on, and its
 /// arguments.
 struct NodeCommandLine {
     QString node;
@@ -61,65 +38,48 @@ struct NodeCommandLine {
 /// The files that a node has sent, or the reason why it has not.
 using SentFiles = tl::expected<HomeInMemory, NodeFailure>;
 
-/// Runs that script on the nodes, either over SSH or on this computer, and reads their state from
-/// its output. `input` must outlive the object.
+/// Runs the script in the nodes' folders on this computer. A derived class can address the nodes
+/// differently. `input` must outlive the object.
 class NodeClient {
 public:
-    NodeClient(const DeploymentInput &input, NodeAccess access);
+    /// Any thread may call `isCancelled`, which ends the commands if it returns true.
+    NodeClient(const DeploymentInput &input, std::unique_ptr<Transport> transport,
+               CancelCheck isCancelled = {});
+    virtual ~NodeClient() = default;
+    Q_DISABLE_COPY_MOVE(NodeClient)
 
-    /// Registers a node that is no longer in the plan, under the name KnownNode::displayName().
-    void addFormerNode(const KnownNode &node);
     /// Returns the node with that ID or display name, which must exist.
     NodePlan node(const QString &name) const { return m_nodes.value(name); }
 
-    /// Returns the current state of each of `nodes` for monitoring. Unlike inspect(), it does not
-    /// wait for a restart in progress to finish, and it leaves NodeState::members empty.
-    QList<NodeState> observe(const QStringList &nodes);
-    /// Returns true if the servers in `state`, which observe() has returned, are known to be still
-    /// running, and their logs show nothing of importance since. This costs the hosts much less
-    /// than observe(). It does not use sudo, so it skips a log that the SSH user cannot read.
-    bool areServersUnchanged(const ClusterState &state);
-    /// Returns the nodes that were reached in `state`, in the order in which they ask a service.
-    QList<ObservingNode> observingNodes(const ClusterState &state);
-    /// Asks the services of the plan, from the hosts of observingNodes().
-    QList<ServiceState> observeServices(const ClusterState &state);
-    /// Asks the Spark master of each running server in `state`, and sets NodeState::sparkMaster.
-    void observeSpark(ClusterState &state);
-    /// Returns the state of each of `nodes` for planning a deployment. If a server is being
-    /// restarted, the function first waits for the restart to finish. Unless only files are in
-    /// scope, a node has a failure if it is found in another folder than the plan names.
-    QList<NodeState> inspect(const QStringList &nodes);
-    /// Waits until all of `nodes` have joined the cluster, or until the timeout expires. The joins
-    /// are read from the server log of the running node `observerNode`, whose state is returned.
-    NodeState waitUntilJoined(const QString &observerNode, const QStringList &nodes);
+    /// Returns what is installed on each of `nodes`.
+    QList<NodeInstallation> readInstallations(const QStringList &nodes);
     /// Reads the real files of each of `nodes` into memory, in parallel, and returns them in the
     /// same order.
     QList<SentFiles> readFiles(const QStringList &nodes, const FileSelection &selection = {});
-    /// Runs each command of the script of resources/node/operate/ on its node, in parallel, and
-    /// returns the results in the same order.
+    /// Runs each command on its node, in parallel, and returns the results in the same order.
     QList<NodeOutput> run(const QList<NodeCommandLine> &commands);
     /// Runs the commands like run(), but ignores a request to cancel.
     QList<NodeOutput> runUncancellable(const QList<NodeCommandLine> &commands);
 
-private:
-    QString installationFolder(const QString &name) const;
-    QStringList commonArguments(const QString &name) const;
-    HostCommand nodeScriptCommand(const NodeCommandLine &command);
-    HostCommand hostCommand(const QString &name, const QByteArray &text,
-                            const QStringList &arguments) const;
-    QList<NodeOutput> runScripts(const QList<HostCommand> &commands);
-    QList<NodeState> queryNodeStates(const QStringList &nodes, const QStringList &options);
-    NodeState parseStatusOutput(const QString &name, const NodeOutput &result);
+protected:
+    /// Returns the script for the node `name`, and the arguments that each of its commands needs.
+    /// The last argument is the installation folder.
+    virtual HostCommand scriptOf(const QString &name) const;
+    virtual QList<NodeOutput> runScripts(QList<HostCommand> commands);
+    /// Returns the installation that the command "inspect" has described in `lines`, unless it has
+    /// ended with `failure`.
+    NodeInstallation installationOf(const QString &name, const std::optional<NodeFailure> &failure,
+                                    const QList<KeyValueLine> &lines) const;
+    QString startCommandOf(const QString &name) const;
 
     const DeploymentInput &m_input;
-    NodeAccess m_access;
-    std::unique_ptr<Transport> m_transport;
-    std::map<QString, LastingShell> m_shellByHost;
-    NodeNeeds m_needs;
+    const NodeNeeds m_needs;
+    const std::unique_ptr<Transport> m_transport;
     QHash<QString, NodePlan> m_nodes;
+
+private:
+    CancelCheck m_isCancelled;
     QHash<QString, bool> m_areRolesSetInStartScriptByNode;
-    QHash<QString, RemoteLog> m_serverLogByNode;
-    ServiceObserver m_serviceObserver;
 };
 
 } // namespace das

@@ -27,11 +27,6 @@ struct SshRefusal {
     QString text() const;
 };
 
-/// Translates the error output of ssh or sudo into a cause and a remedy.
-/// `user` is the SSH user and may be empty. If the error is not recognized, the kind is Kind::Other
-/// and the cause is the last line of `errorOutput`.
-SshRefusal explainSshError(const QString &errorOutput, const QString &user);
-
 /// Returns the last line of `errorOutput`, shortened and without control characters.
 QString lastErrorLine(const QString &errorOutput);
 

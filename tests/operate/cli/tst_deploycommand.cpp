@@ -4,7 +4,7 @@
 #include "base/support/fileio.h"
 #include "base/support/languages.h"
 #include "cli/frame/cli.h"
-#include "setup/run/deployment.h"
+#include "operate/rollout/deployonhosts.h"
 #include "support/clirun.h"
 #include "support/fakenodes.h"
 #include "support/networksandbox.h"
@@ -187,8 +187,8 @@ private slots:
             });
             return hasClockAdvanced ? StopRequest::None : StopRequest::Now;
         };
-        QVERIFY_OK(deploy(deploymentInput, {.kind = DeploymentKind::Check},
-                          {.stopRequest = waitForNextClockSecond}));
+        QVERIFY_OK(deployOnHosts(deploymentInput, {.kind = DeploymentKind::Check}, {},
+                                 {.stopRequest = waitForNextClockSecond}));
         QVERIFY(timeArgumentSentToNode(deploymentInput.plan.nodes.first()) > 0);
         QVERIFY(timeArgumentSentToNode(deploymentInput.plan.nodes.last()) >
                 timeArgumentSentToNode(deploymentInput.plan.nodes.first()));

@@ -312,9 +312,10 @@ private slots:
     void server_outside_its_unit_gets_a_warning()
     {
         const auto issuesFor = [this](const QByteArray &lines) {
-            const NodeState state =
-                readNodeState(m_plan.nodes[0].id,
-                              parseKeyValueOutput("unit=das.service\ninstalled=yes\n" + lines), {});
+            const QList<KeyValueLine> output =
+                parseKeyValueOutput("unit=das.service\ninstalled=yes\n" + lines);
+            const NodeState state{readInstallation(m_plan.nodes[0].id, output, {}),
+                                  readObservation(output)};
             return findHostIssues(*profileById(m_plan.product), m_plan, state, ServerState::Running,
                                   {});
         };

@@ -1,4 +1,4 @@
-#include "setup/review/nodeprogress.h"
+#include "operate/rollout/hostcheck.h"
 #include "support/bundlescriptfixture.h"
 #include "support/exhaustive.h"
 #include "support/serverprocess.h"

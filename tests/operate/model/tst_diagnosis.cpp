@@ -33,16 +33,14 @@ ClusterState healthyState(const ClusterPlan &plan)
         QList<int> ports;
         for (const EffectivePort &port : effectivePorts(profile(), plan, node))
             ports.append(port.number);
-        state.nodes.append({.node = node.id,
-                            .observedAt = kNow,
-                            .isInstalled = true,
-                            .server = u"12:34"_s,
-                            .log = logs[state.nodes.size()],
-                            .logAgeSeconds = kDaySeconds - 300,
-                            .serverUptimeSeconds = kDaySeconds,
-                            .openPorts = ports,
-                            .freeMegabytes = 50000,
-                            .certificate = ServerCertificate{kNow.addYears(2)}});
+        state.nodes.append(
+            {{.node = node.id, .observedAt = kNow, .isInstalled = true, .server = u"12:34"_s},
+             {.log = logs[state.nodes.size()],
+              .logAgeSeconds = kDaySeconds - 300,
+              .serverUptimeSeconds = kDaySeconds,
+              .openPorts = ports,
+              .freeMegabytes = 50000,
+              .certificate = ServerCertificate{kNow.addYears(2)}}});
     }
     return state;
 }
@@ -113,7 +111,7 @@ private slots:
     {
         ClusterState state;
         for (const NodeState &node : healthyState(m_plan).nodes)
-            state.nodes.append({.node = node.node, .log = node.log});
+            state.nodes.append({{.node = node.node}, {.log = node.log}});
         const ClusterDiagnosis diagnosis = diagnose(profile(), m_plan, state);
         QCOMPARE(issueSummaries(diagnosis), QStringList());
         QVERIFY(!diagnosis.isWorking());
@@ -129,12 +127,14 @@ private slots:
         addRow("killed", "stopped", "error start.stopped",
                [](NodeState &node) { node.server.clear(); });
         addRow("unreachable", "unreachable", "error node.unreachable", [](NodeState &node) {
-            node = {.node = node.node,
-                    .observedAt = kNow,
-                    .failure = NodeFailure{u"timed out"_s, {}, true}};
+            node = {{.node = node.node,
+                     .observedAt = kNow,
+                     .failure = NodeFailure{u"timed out"_s, {}, true}},
+                    {}};
         });
-        addRow("not installed", "stopped", "error node.not-installed",
-               [](NodeState &node) { node = {.node = node.node, .observedAt = kNow}; });
+        addRow("not installed", "stopped", "error node.not-installed", [](NodeState &node) {
+            node = {{.node = node.node, .observedAt = kNow}, {}};
+        });
         addRow("new process, old log", "starting", "warning start.unfinished", [](NodeState &node) {
             node.serverUptimeSeconds = 20;
             node.openPorts->clear();

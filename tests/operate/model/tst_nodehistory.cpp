@@ -30,7 +30,7 @@ const QByteArray kOutputWithTwoBundles =
 
 NodeHistory parseHistory(const QByteArray &output, const NodeIdentity &identity = kNodeIdentity)
 {
-    return readNodeState(u"n1"_s, parseKeyValueOutput(output + "installed=yes\n"), identity)
+    return readInstallation(u"n1"_s, parseKeyValueOutput(output + "installed=yes\n"), identity)
         .history;
 }
 
@@ -94,16 +94,17 @@ private slots:
 
     void truncated_status_is_a_failure()
     {
-        QVERIFY(
-            readNodeState(u"n1"_s, parseKeyValueOutput("server=12:34\n"), kNodeIdentity).failure);
-        QVERIFY(readNodeState(u"n1"_s, parseKeyValueOutput("server=12:34\ninstalled=yes\n"),
-                              kNodeIdentity)
+        QVERIFY(readInstallation(u"n1"_s, parseKeyValueOutput("server=12:34\n"), kNodeIdentity)
+                    .failure);
+        QVERIFY(readInstallation(u"n1"_s, parseKeyValueOutput("server=12:34\ninstalled=yes\n"),
+                                 kNodeIdentity)
                     .isRunning());
     }
 
     void invalid_node_in_a_history_is_never_contacted()
     {
-        ClusterState state{{{.node = u"n1"_s}}};
+        ClusterState state;
+        state.update({{.node = u"n1"_s}, {}});
         const KnownNode validNode{u"n2"_s, u"192.0.2.12"_s, u"/opt/das"_s};
         state.nodes[0].history.nodes = {{u"n3"_s, u"-not an address"_s, u"/opt/das"_s}, validNode};
         QCOMPARE(nodesMissingFromPlan({}, state), QList<KnownNode>{validNode});

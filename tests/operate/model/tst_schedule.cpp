@@ -44,7 +44,7 @@ class TestSchedule : public QObject {
         node.roles = role;
         node.ip = address;
         node.home = u"/opt/das"_s;
-        m_state.nodes.append({.node = id});
+        m_state.nodes.append({{.node = id}, {}});
         m_input.pending.emplaceBack().changes.nodeId = id;
     }
 
@@ -79,8 +79,9 @@ class TestSchedule : public QObject {
         m_input.formerNodes = {formerNode};
         const NodePlan &member = m_plan.nodes.first();
         m_state.nodes.append(
-            {.node = formerNode.displayName(),
-             .history = {.previousNodeIdentities = {{{}, formerNode.address, formerNode.home}}}});
+            {{.node = formerNode.displayName(),
+              .history = {.previousNodeIdentities = {{{}, formerNode.address, formerNode.home}}}},
+             {}});
         m_state.nodes.last().history.nodes = {formerNode, {member.id, member.ip, member.home}};
         return formerNode;
     }
@@ -124,7 +125,7 @@ private slots:
     void first_deployment_installs_everywhere_and_starts_in_order()
     {
         for (NodeState &state : m_state.nodes)
-            state = {.node = state.node};
+            state = {{.node = state.node}, {}};
         QCOMPARE(describeBatches(currentSchedule()),
                  u"install r1 r2 i1, start r1, start r1 r2, start i1"_s);
         QVERIFY(std::get<StartServer>(currentSchedule().batches[1][0].action).isFirstClusterMember);
@@ -197,7 +198,7 @@ private slots:
 
     void replacement_starts_after_its_predecessor_has_stopped_and_inherits_its_index_id()
     {
-        m_state.nodes[2] = {.node = u"i1"_s};
+        m_state.nodes[2] = {{.node = u"i1"_s}, {}};
         m_state.nodes[0].history.indexIdByNodeName = {{u"i1"_s, u"abc"_s}};
         addFormerNode(u"i1"_s);
         QCOMPARE(describeBatches(currentSchedule()),

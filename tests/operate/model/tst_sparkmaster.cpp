@@ -36,13 +36,13 @@ ClusterState stateOfPair(const ClusterPlan &plan, SparkMasterState first, SparkM
     logs.replaceInLog(plan.nodes[1].id, "Started Spark CLIENT", "-");
     ClusterState state{{}, QList<ServiceState>()};
     for (const Result<LogFacts> &log : logs.parsedLogs())
-        state.nodes.append({.node = plan.nodes[state.nodes.size()].id,
-                            .observedAt = QDateTime::currentDateTimeUtc(),
-                            .isInstalled = true,
-                            .server = u"1:2"_s,
-                            .log = log,
-                            .serverUptimeSeconds = 86400,
-                            .sparkMaster = state.nodes.isEmpty() ? first : second});
+        state.nodes.append({{.node = plan.nodes[state.nodes.size()].id,
+                             .observedAt = QDateTime::currentDateTimeUtc(),
+                             .isInstalled = true,
+                             .server = u"1:2"_s},
+                            {.log = log,
+                             .serverUptimeSeconds = 86400,
+                             .sparkMaster = state.nodes.isEmpty() ? first : second}});
     return state;
 }
 
@@ -106,7 +106,7 @@ private slots:
     void unreachable_analyzer_may_have_the_active_master()
     {
         ClusterState state = stateOfPair(m_plan, Standby, Standby);
-        state.nodes[1] = {.node = state.nodes[1].node, .failure = NodeFailure{u"No route"_s}};
+        state.nodes[1] = {{.node = state.nodes[1].node, .failure = NodeFailure{u"No route"_s}}, {}};
         QCOMPARE(stateOfSparkMasters(m_plan, state), Unknown);
     }
 

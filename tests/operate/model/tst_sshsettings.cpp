@@ -1,5 +1,6 @@
 #include "base/support/fileio.h"
 #include "operate/ssh/sshconfig.h"
+#include "operate/ssh/ssherrors.h"
 #include "setup/script/sshrefusal.h"
 #include "support/testmain.h"
 

@@ -36,7 +36,7 @@ QStringList changeTexts(const ClusterPlan &before, const ClusterPlan &after)
 /// Returns the state of the node `id` after `plan` was deployed to the cluster `clusterId`.
 NodeState deployedNode(const QString &id, const ClusterPlan &plan, const QString &clusterId)
 {
-    NodeState state{.node = id, .isInstalled = true};
+    NodeState state{{.node = id, .isInstalled = true}, {}};
     InstalledBundle bundle{{.clusterId = clusterId}, u"1"_s, true};
     bundle.plan = planToJson(plan);
     state.history.bundles = {bundle};
@@ -53,7 +53,7 @@ FormerNodeIdentity::Kind examineSecondNode(const NodeState &first, NodeState for
 {
     const KnownNode known{u"n2"_s, u"192.0.2.2"_s, home};
     former.node = known.displayName();
-    return examineFormerNode(known, planWithNodes({u"n1"_s}), {{first, former}}).kind;
+    return examineFormerNode(known, planWithNodes({u"n1"_s}), {{{first, former}}}).kind;
 }
 
 } // namespace
@@ -140,7 +140,7 @@ private slots:
         const ClusterPlan plan = planWithNodes({u"n1"_s, u"n2"_s});
         const KnownNode former{u"n3"_s, u"192.0.2.3"_s, u"/opt/das"_s};
         ClusterState state{
-            {deployedNode(u"n1"_s, deployed, u"A"_s), deployedNode(u"n2"_s, deployed, u"A"_s)}};
+            {{deployedNode(u"n1"_s, deployed, u"A"_s), deployedNode(u"n2"_s, deployed, u"A"_s)}}};
         QCOMPARE(evidenceForFormerNode(former, plan, state), FormerNodeEvidence::Sufficient);
         state.update(deployedNode(u"n2"_s, plan, u"A"_s));
         QCOMPARE(evidenceForFormerNode(former, plan, state), FormerNodeEvidence::OneHost);
@@ -177,7 +177,7 @@ private slots:
         const ClusterPlan deployed = planWithNodes({u"n1"_s, u"n2"_s});
         NodeState planned = deployedNode(u"n1"_s, deployed, u"A"_s);
         NodeState former = deployedNode(u"n2"_s, deployed, u"A"_s);
-        const NodeState dead{.node = {}, .failure = NodeFailure{u"No route to host"_s}};
+        const NodeState dead{{.node = {}, .failure = NodeFailure{u"No route to host"_s}}, {}};
         planned.installationId = u"one"_s;
         planned.history.nodes.last().installationId = former.installationId = u"two"_s;
         QCOMPARE(examineSecondNode(planned, former), Member);

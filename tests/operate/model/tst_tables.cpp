@@ -1,7 +1,7 @@
 #include "base/profile/profilecatalog.h"
+#include "operate/rollout/deployonhosts.h"
 #include "operate/status/clustermonitor.h"
 #include "operate/status/reindex.h"
-#include "setup/run/deployment.h"
 #include "support/resultmacros.h"
 #include "support/samplehomes.h"
 #include "support/standinreceiver.h"
@@ -167,15 +167,16 @@ private slots:
         cluster.api.tables = {{"ORDERS", {{timestampAgo(5min)}, {timestampAgo(5min)}}}};
         cluster.recordGap(2min);
         QCOMPARE(cluster.status().indexGaps.size(), 1);
-        const RunRequest request{.kind = DeploymentKind::Reindex, .isLocal = true};
+        const RunRequest request{.kind = DeploymentKind::Reindex};
 
-        Result<DeploymentResult> result = deploy(cluster.input(u"wrong"_s), request);
+        Result<RolloutResult> result =
+            deployOnHosts(cluster.input(u"wrong"_s), request, {.isLocal = true});
         QVERIFY_OK(result);
         QVERIFY(!result->outcome.isComplete());
         QVERIFY2(result->indexReport.contains("Access denied"_L1), qPrintable(result->indexReport));
         QCOMPARE(cluster.status().indexGaps.size(), 1);
 
-        result = deploy(cluster.input(), request);
+        result = deployOnHosts(cluster.input(), request, {.isLocal = true});
         QVERIFY_OK(result);
         QVERIFY2(result->indexReport.endsWith("searches find all of them."_L1),
                  qPrintable(result->indexReport));
@@ -183,7 +184,7 @@ private slots:
         QVERIFY(cluster.status().indexGaps.isEmpty());
 
         cluster.api.httpRequestLines.clear();
-        QCOMPARE(deploy(cluster.input(), request)->outcome.headline,
+        QCOMPARE(deployOnHosts(cluster.input(), request, {.isLocal = true})->outcome.headline,
                  u"No gap in the search index is known"_s);
         QCOMPARE(cluster.api.httpRequestLines, QByteArrayList());
     }

@@ -1,7 +1,7 @@
 #include "base/pack/packproduct.h"
 #include "base/plan/planjson.h"
+#include "operate/rollout/deployonhosts.h"
 #include "setup/rules/validate.h"
-#include "setup/run/deployment.h"
 #include "support/exhaustive.h"
 #include "support/guideplan.h"
 #include "support/importablehomes.h"

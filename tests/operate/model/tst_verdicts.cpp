@@ -114,14 +114,14 @@ struct ObservedCluster {
             QList<int> ports;
             for (const EffectivePort &port : effectivePorts(*profileById(plan.product), plan, node))
                 ports.append(port.number);
-            cluster.nodes.append({.node = node.id,
-                                  .observedAt = QDateTime::currentDateTimeUtc(),
-                                  .isInstalled = true,
-                                  .hasPortal = true,
-                                  .server = stoppedNodes.contains(node.id) ? QString() : u"1:2"_s,
-                                  .log = parsed[cluster.nodes.size()],
-                                  .serverUptimeSeconds = 86400,
-                                  .openPorts = ports});
+            cluster.nodes.append({{.node = node.id,
+                                   .observedAt = QDateTime::currentDateTimeUtc(),
+                                   .isInstalled = true,
+                                   .server = stoppedNodes.contains(node.id) ? QString() : u"1:2"_s},
+                                  {.hasPortal = true,
+                                   .log = parsed[cluster.nodes.size()],
+                                   .serverUptimeSeconds = 86400,
+                                   .openPorts = ports}});
             if (node.roles.testFlag(Role::Analyzer) && !stoppedNodes.contains(node.id))
                 cluster.nodes.last().sparkMaster = SparkMasterState::WithApplication;
         }
@@ -393,7 +393,7 @@ private slots:
     void nothing_is_ok_unless_the_services_were_asked()
     {
         ObservedCluster cluster;
-        QCOMPARE(verdictNames(cluster.diagnose({cluster.state().nodes})),
+        QCOMPARE(verdictNames(cluster.diagnose({{cluster.state().nodes}})),
                  u"unknown unknown unknown unknown unknown"_s);
     }
 

@@ -7,10 +7,10 @@
 #include "frame/page/planpage.h"
 #include "frame/session/deploymentstate.h"
 #include "frame/widgets/issuesview.h"
+#include "operate/rollout/deployonhosts.h"
 #include "operate/status/clustermonitor.h"
 #include "setup/diagram/diagramview.h"
 #include "setup/drawing/topologystate.h"
-#include "setup/run/deployment.h"
 #include "support/clirun.h"
 #include "support/exhaustive.h"
 #include "support/fakenodes.h"
@@ -137,8 +137,9 @@ class TestClusterPage : public QObject {
 
     Result<> startServer(const QString &node) const
     {
-        return deploy({m_plan, {}, {}, profileById(m_plan.product)},
-                      {.kind = DeploymentKind::Start, .isLocal = true, .selectedNode = node})
+        return deployOnHosts({m_plan, {}, {}, profileById(m_plan.product)},
+                             {.kind = DeploymentKind::Start},
+                             {.isLocal = true, .selectedNode = node})
             .and_then([](const DeploymentResult &result) {
                 return result.firstFailureText().isEmpty() ? Result<>()
                                                            : fail(result.firstFailureText());
@@ -381,9 +382,9 @@ private slots:
         QVERIFY(QDir().mkpath(lock));
         QVERIFY(writeFile(lock + u"/0123456789abcdef"_s, "alice@laptop\n", kPrivateFileMode));
         QString holder;
-        const Result<DeploymentResult> result = deploy(
-            {m_plan, {}, {}, profileById(m_plan.product)},
-            {.kind = DeploymentKind::Restart, .isLocal = true, .selectedNode = m_plan.nodes[0].id},
+        const Result<RolloutResult> result = deployOnHosts(
+            {m_plan, {}, {}, profileById(m_plan.product)}, {.kind = DeploymentKind::Restart},
+            {.isLocal = true, .selectedNode = m_plan.nodes[0].id},
             {.confirmTakeOver = [&holder](const QString &name) {
                 holder = name;
                 return false;
@@ -399,8 +400,8 @@ private slots:
         m_services.emplace().configurePlan(m_plan);
         QVERIFY(m_hbase.emplace().start(m_plan));
         // A restart tests the services that the nodes were deployed with.
-        const Result<DeploymentResult> result = deploy(
-            {m_plan, secretsFromEnvironment(), {}, profileById(m_plan.product)}, {.isLocal = true});
+        const Result<DeploymentResult> result = deployInFolders(
+            {m_plan, secretsFromEnvironment(), {}, profileById(m_plan.product)}, {});
         QVERIFY_OK(result);
         QVERIFY2(result->outcome.isComplete(), qPrintable(result->outcome.cause));
         DAS_RUN_STEP(running_cluster_is_green_only_while_it_is_watched());
@@ -515,7 +516,7 @@ private:
     void log_is_limited_to_its_last_lines()
     {
         const DeploymentInput input{m_plan, {}, {}, profileById(m_plan.product)};
-        NodeClient nodeClient(input, {.isLocal = true});
+        HostClient nodeClient(input, {.isLocal = true});
         const Result<QString> log = readServerLog(nodeClient, u"dashboard"_s, 1);
         QVERIFY(log);
         QVERIFY2(log->contains("Mgt Console URL"_L1) && !log->contains(u'\n'), qPrintable(*log));

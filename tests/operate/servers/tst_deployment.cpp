@@ -5,9 +5,9 @@
 #include "base/profile/profilecatalog.h"
 #include "base/support/fileio.h"
 #include "cli/frame/cli.h"
+#include "operate/rollout/deployonhosts.h"
+#include "operate/status/hostclient.h"
 #include "setup/change/computechanges.h"
-#include "setup/run/deployment.h"
-#include "setup/script/nodeclient.h"
 #include "support/clirun.h"
 #include "support/mariadbserver.h"
 #include "support/networksandbox.h"
@@ -166,16 +166,16 @@ private:
                                     m_cluster.path(u"sample/wso2das-3.0.0-sample.zip"_s),
                                     profileById(m_cluster.plan.product)};
         bool hasServerStartBegun = false;
-        const Result<DeploymentResult> result =
-            deploy(input, {.access = sshAccessFromPlan(m_cluster.plan), .createsDatabases = false},
-                   {.reportProgress =
-                        [&hasServerStartBegun](const QList<NodeProgress> &nodes) {
-                            hasServerStartBegun |= nodes.first().activity.startsWith("starts"_L1);
-                        },
-                    .stopRequest =
-                        [&hasServerStartBegun] {
-                            return hasServerStartBegun ? StopRequest::AfterStep : StopRequest::None;
-                        }});
+        const Result<RolloutResult> result = deployOnHosts(
+            input, {}, {.access = sshAccessFromPlan(m_cluster.plan), .createsDatabases = false},
+            {.reportProgress =
+                 [&hasServerStartBegun](const QList<NodeProgress> &nodes) {
+                     hasServerStartBegun |= nodes.first().activity.startsWith("starts"_L1);
+                 },
+             .stopRequest =
+                 [&hasServerStartBegun] {
+                     return hasServerStartBegun ? StopRequest::AfterStep : StopRequest::None;
+                 }});
         QVERIFY_OK(result);
         QCOMPARE(result->status, DeploymentResult::Status::Stopped);
         QVERIFY(std::ranges::none_of(result->nodes, &NodeProgress::isBusy));

@@ -1,7 +1,7 @@
 #include "base/plan/timezones.h"
 #include "cli/frame/cli.h"
-#include "setup/run/deployment.h"
-#include "setup/script/nodeclient.h"
+#include "operate/rollout/deployonhosts.h"
+#include "operate/status/hostclient.h"
 #include "support/planlawfixture.h"
 #include "support/scenario.h"
 #include "support/testmain.h"
@@ -232,9 +232,9 @@ private slots:
         m_plan.cluster.timeZone = u"Europe/Berlin"_s;
         DeploymentInput input{m_plan, m_passwords, m_pair->path(m_plan.source), &profile()};
         resolvePlanPaths(input.plan, m_pair->path(u"pair.dasplan"_s));
-        const Result<DeploymentResult> partial = deploy(input, {.access = sshAccessFromPlan(m_plan),
-                                                                .createsDatabases = false,
-                                                                .skippedNodes = {u"node2"_s}});
+        const Result<RolloutResult> partial =
+            deployOnHosts(input, {.skippedNodes = {u"node2"_s}},
+                          {.access = sshAccessFromPlan(m_plan), .createsDatabases = false});
         QVERIFY_OK(partial);
         QVERIFY(partial->firstFailureText().contains("while other nodes are skipped"_L1));
         DAS_RUN_STEP(runCommand(u"deploy --yes"_s));

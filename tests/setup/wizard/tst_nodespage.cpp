@@ -507,7 +507,7 @@ void TestNodesPage::no_message_of_the_host_check_names_an_option_or_a_plan_key()
         uR"re(\b(?|(?:failed|warned) ([a-z-]+)|format_message()) "((?:[^"$\\]|\\")+)")re"_s);
     const QRegularExpression idPattern(u"report_check \\w+ ([a-z-]+)"_s);
     const QRegularExpression forbiddenPattern(u" --[a-z]|javaHome|\\b(ssh|cluster)\\.[a-z]"_s);
-    NodeProgress node{.node = u"receiver1"_s, .step = DeploymentStep::Reached};
+    RolloutResult result{{.nodes = {{.node = u"receiver1"_s, .step = DeploymentStep::Reached}}}};
     for (const QString &path : shellFilePaths(u"run"_s) + shellFilePaths(u"operate"_s)) {
         const QString text = QString::fromUtf8(shellFiles({path}));
         for (const QRegularExpressionMatch &match : messagePattern.globalMatch(text)) {
@@ -515,11 +515,11 @@ void TestNodesPage::no_message_of_the_host_check_names_an_option_or_a_plan_key()
             const QString id = match.capturedLength(1) > 0
                                    ? match.captured(1)
                                    : idPattern.match(text, match.capturedEnd()).captured(1);
-            node.checkMessages += parseHostCheckMessages(
+            result.hostChecks[u"receiver1"_s].messages += parseHostCheckMessages(
                 u"failed=\002%1\003 [%2]"_s.arg(match.captured(2), id).toUtf8());
         }
     }
-    const QList<HostIssue> issues = checkedHostsOf({.nodes = {node}}, plan()).first().issues;
+    const QList<HostIssue> issues = checkedHostsOf(result, plan()).first().issues;
     QVERIFY(issues.size() > 40);
     for (const HostIssue &issue : issues)
         QVERIFY2(!issue.detail.contains(forbiddenPattern), qPrintable(issue.detail));

@@ -1,7 +1,7 @@
 #include "frame/session/deploymentstate.h"
 
+#include "operate/status/hostclient.h"
 #include "setup/review/deploymenthistory.h"
-#include "setup/script/nodeclient.h"
 
 #include <QFileInfo>
 #include <QSettings>

@@ -326,7 +326,7 @@ void SetupWizard::connectPage(PlanPage &page)
         connect(review, &DeployPage::folderScanRequested, m_installationFolderWatcher.get(),
                 &FolderScanner::startFolderAndJarScan);
     if (auto *history = qobject_cast<HistoryPage *>(&page))
-        connect(history, &HistoryPage::undoRequested, this, [this](const RunRequest &request) {
+        connect(history, &HistoryPage::undoRequested, this, [this](const AnyRequest &request) {
             qobject_cast<DeployPage *>(this->page(u"review"_s))->startUndo(request);
             goToStep(u"review"_s);
         });

@@ -94,11 +94,12 @@ void LiveCluster::controlServers(const ServerCommand &command)
     };
     m_tasks.start([this, command, finish](ClusterTask &task, const DeploymentInput &input,
                                           const NodeAccess &access) {
-        const RunRequest request{.kind = command.kind,
+        const AnyRequest request{.kind = command.kind,
                                  .access = access.access,
                                  .isLocal = access.isLocal,
                                  .selectedNode = command.node};
-        RunCallbacks callbacks{.signIn = access.signIn};
+        AnyCallbacks callbacks;
+        callbacks.signIn = access.signIn;
         callbacks.confirmChanges = [this, &task](const Review &review) {
             return task.ask<bool>(
                 [this, review](const auto &answer) { confirmCommand(review, answer); });
@@ -144,7 +145,7 @@ void LiveCluster::followLog(const QString &node, LogDialog &dialog)
 {
     const std::shared_ptr<ClusterTask> reader = m_tasks.start(
         [node, &dialog](ClusterTask &task, const DeploymentInput &input, const NodeAccess &access) {
-            NodeClient nodeClient(input, access);
+            HostClient nodeClient(input, access);
             while (!task.isCancelled()) {
                 const Result<QString> log = readServerLog(nodeClient, node, kShownLogLines);
                 task.postToGuiThread([&dialog, log] { dialog.showLog(log); });

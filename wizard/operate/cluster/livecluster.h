@@ -1,8 +1,8 @@
 #pragma once
 
 #include "frame/page/clustertasks.h"
+#include "operate/rollout/anyrun.h"
 #include "operate/status/testevent.h"
-#include "setup/run/deployment.h"
 
 #include <QTimer>
 

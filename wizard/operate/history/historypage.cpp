@@ -70,7 +70,7 @@ HistoryPage::HistoryPage(PlanSession &session)
     body()->addStretch(1);
     connect(m_undoButton, &QPushButton::clicked, this, [this] {
         emit undoRequested(m_isNewestInFolders ? requestForFolders(DeploymentKind::Undo)
-                                               : RunRequest{.kind = DeploymentKind::Undo});
+                                               : AnyRequest{.kind = DeploymentKind::Undo});
     });
     connect(m_panel, &DeployPanel::fixButtonClicked, this, [this, &session] {
         readHistories(!m_isNewestInFolders || session.deploymentState().isKnownAsDeployed());
@@ -99,9 +99,9 @@ void HistoryPage::hideEvent(QHideEvent *event)
     m_listedPlan.reset();
 }
 
-RunRequest HistoryPage::requestForFolders(DeploymentKind kind) const
+AnyRequest HistoryPage::requestForFolders(DeploymentKind kind) const
 {
-    RunRequest request{.kind = kind, .isLocal = true, .restoresReviewedEdits = true};
+    AnyRequest request{.kind = kind, .isLocal = true, .restoresReviewedEdits = true};
     for (const NodePlan &node : plan().nodes) {
         if (!QFileInfo(node.folderOnThisComputer()).isDir())
             request.skippedNodes.append(node.id);
@@ -131,7 +131,7 @@ void HistoryPage::readHistories(bool asksNodes)
         if (asksNodes)
             histories.ofNodes =
                 run.deploy(input, {.kind = DeploymentKind::History, .access = access.access},
-                           {.signIn = access.signIn});
+                           {{}, access.signIn});
         if (folders.skippedNodes.size() < input.plan.nodes.size())
             histories.ofFolders = run.deploy(input, folders, {});
         task.postToGuiThread([this, histories] { showHistories(histories); });

@@ -2,8 +2,8 @@
 
 #include "frame/page/clustertasks.h"
 #include "frame/page/planpage.h"
+#include "operate/rollout/anyrun.h"
 #include "setup/deploy/deploypanel.h"
-#include "setup/run/deployment.h"
 
 class QPushButton;
 
@@ -23,7 +23,7 @@ public:
 
 signals:
     /// Asks the window to show the undo `request` on the Review page.
-    void undoRequested(const das::RunRequest &request);
+    void undoRequested(const das::AnyRequest &request);
 
 protected:
     void load(const ClusterPlan &plan) override;
@@ -37,7 +37,7 @@ private:
         std::optional<PastDeployment> lastBundles;
     };
 
-    RunRequest requestForFolders(DeploymentKind kind) const;
+    AnyRequest requestForFolders(DeploymentKind kind) const;
     QString reasonNotToAskNodes() const;
     void readHistories(bool asksNodes);
     void showHistories(const Histories &histories);

@@ -1,7 +1,7 @@
 #pragma once
 
+#include "operate/rollout/anyrun.h"
 #include "setup/deploy/deploytarget.h"
-#include "setup/run/deployment.h"
 
 namespace das {
 
@@ -16,7 +16,7 @@ public:
     UndoTarget(PlanPage &page, PlanSession &session);
 
     /// Sets the run that start() carries out, which is an undo over SSH or in folders.
-    void setRequest(const RunRequest &request) { m_request = request; }
+    void setRequest(const AnyRequest &request) { m_request = request; }
 
     QString question() const override;
     QString nextButtonText(bool hasFailedTests) const override;
@@ -27,7 +27,7 @@ public:
 
 private:
     ClusterRun *m_run;
-    RunRequest m_request;
+    AnyRequest m_request;
 };
 
 } // namespace das

@@ -2,7 +2,7 @@
 
 #include "base/support/text.h"
 #include "frame/steps/stepstatus.h"
-#include "setup/run/deployment.h"
+#include "operate/rollout/anyrun.h"
 
 #include <algorithm>
 #include <array>
@@ -83,7 +83,7 @@ QString hostMessageSentence(const HostCheckMessage &message)
     return withFullStop(text);
 }
 
-HostIssue issueForHostMessage(const HostCheckMessage &message, const NodeProgress &node,
+HostIssue issueForHostMessage(const HostCheckMessage &message, const HostCheck &check,
                               qsizetype nodeIndex)
 {
     HostIssue issue{.severity = message.isError ? Severity::Error : Severity::Warning,
@@ -103,9 +103,9 @@ HostIssue issueForHostMessage(const HostCheckMessage &message, const NodeProgres
         const QString advice = Text::tr(wording->advice).replace("%1"_L1, message.values.value(0));
         issue.detail = (withFullStop(message.problem) + u' ' + advice).trimmed();
     }
-    if (wording->summary == kUnsuitableJava && !node.suitableJava.isEmpty()) {
+    if (wording->summary == kUnsuitableJava && !check.suitableJava.isEmpty()) {
         issue.remedy = HostIssue::Remedy::UseJdk;
-        issue.remedyValue = node.suitableJava;
+        issue.remedyValue = check.suitableJava;
     } else if (wording->planKey != nullptr) {
         issue.remedy = HostIssue::Remedy::EditSetting;
         issue.remedyValue =
@@ -123,10 +123,10 @@ HostIssue issueForHostKey(const HostKey &key)
             .remedyValue = key.fingerprint};
 }
 
-QList<HostIssue> issuesOfHost(const NodeProgress &node, qsizetype nodeIndex)
+QList<HostIssue> issuesOfHost(const NodeProgress &node, const HostCheck &check, qsizetype nodeIndex)
 {
-    if (node.hasNewHostKey())
-        return {issueForHostKey(node.newHostKey)};
+    if (check.hasNewHostKey())
+        return {issueForHostKey(check.newHostKey)};
     const QString failure = withFullStop(withFixInstructions(node.message, {node.remedy}));
     if (node.isUnreachable() && !node.dependsOnSshUser)
         return {{.summary = Text::tr("Cannot sign in"), .detail = failure}};
@@ -136,16 +136,16 @@ QList<HostIssue> issuesOfHost(const NodeProgress &node, qsizetype nodeIndex)
                  .remedy = HostIssue::Remedy::EditSetting,
                  .remedyValue = u"ssh/user"_s}};
     QList<HostIssue> issues;
-    if (node.hasFailed && std::ranges::none_of(node.checkMessages, &HostCheckMessage::isError))
+    if (node.hasFailed && std::ranges::none_of(check.messages, &HostCheckMessage::isError))
         issues.append(
             {.summary = Text::tr("Not ready"), .detail = failure, .dependsOnServices = true});
-    QList<HostCheckMessage> messages = node.checkMessages;
+    QList<HostCheckMessage> messages = check.messages;
     for (const QString &warning : node.warnings) {
         if (std::ranges::count(messages, warning, &HostCheckMessage::text) == 0)
             messages.append({.text = warning});
     }
     for (const HostCheckMessage &message : std::as_const(messages))
-        issues.append(issueForHostMessage(message, node, nodeIndex));
+        issues.append(issueForHostMessage(message, check, nodeIndex));
     std::ranges::stable_sort(issues, std::greater{}, &HostIssue::severity);
     return issues;
 }
@@ -157,14 +157,16 @@ bool CheckedHost::isReady() const
     return isChecked && std::ranges::count(issues, Severity::Error, &HostIssue::severity) == 0;
 }
 
-QList<CheckedHost> checkedHostsOf(const DeploymentResult &result, const ClusterPlan &plan)
+QList<CheckedHost> checkedHostsOf(const RolloutResult &result, const ClusterPlan &plan)
 {
     const auto indexOf = [&plan](const QString &node) {
         return std::ranges::find(plan.nodes, node, &NodePlan::id) - plan.nodes.begin();
     };
     QList<CheckedHost> hosts;
-    for (const NodeProgress &node : result.nodes)
-        hosts.append({node.node, node.isHostChecked, issuesOfHost(node, indexOf(node.node))});
+    for (const NodeProgress &node : result.nodes) {
+        const HostCheck check = result.hostChecks[node.node];
+        hosts.append({node.node, check.isComplete, issuesOfHost(node, check, indexOf(node.node))});
+    }
     std::ranges::stable_sort(hosts, {},
                              [&indexOf](const CheckedHost &host) { return indexOf(host.node); });
     return hosts;

@@ -8,7 +8,7 @@
 
 namespace das {
 
-struct DeploymentResult;
+struct RolloutResult;
 
 /// An error or a warning that the host check has found on one host.
 struct HostIssue {
@@ -34,6 +34,6 @@ struct CheckedHost {
 };
 
 /// Returns the result for each node in `result`, in the order of `plan`.
-QList<CheckedHost> checkedHostsOf(const DeploymentResult &result, const ClusterPlan &plan);
+QList<CheckedHost> checkedHostsOf(const RolloutResult &result, const ClusterPlan &plan);
 
 } // namespace das

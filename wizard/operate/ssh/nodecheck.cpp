@@ -66,7 +66,7 @@ bool NodeCheck::canConnect() const
     return m_tasks.canConnect() && !hasOnlySampleNodes(m_session.plan());
 }
 
-void NodeCheck::start(const RunRequest &request)
+void NodeCheck::start(const AnyRequest &request)
 {
     m_tasks.cancelAll();
     m_state = State::Running;
@@ -79,16 +79,16 @@ void NodeCheck::start(const RunRequest &request)
                    input = deploymentInputFromSession(m_session)](
                       ClusterTask &task, const DeploymentInput & /*inputWithoutPasswords*/,
                       const NodeAccess &access) {
-        RunRequest signedInRequest = request;
+        AnyRequest signedInRequest = request;
         signedInRequest.access = access.access;
-        RunCallbacks callbacks;
+        AnyCallbacks callbacks;
         callbacks.signIn.askForPassword = access.signIn.askForPassword;
         callbacks.signIn.trustHostKeys = [&trustedKeys](const QList<HostKey> &keys) {
             return std::ranges::all_of(keys, [&trustedKeys](const HostKey &key) {
                 return trustedKeys.contains(key.fingerprint);
             });
         };
-        const DeploymentResult result =
+        const RolloutResult result =
             InteractiveRun(m_tasks, task).deploy(input, signedInRequest, callbacks);
         task.postToGuiThread(
             [this, result, diffs = diffsOfReview(result.review.value_or(Review()))] {
@@ -163,7 +163,7 @@ void NodeCheck::discardAllResults()
         emit changed();
 }
 
-void NodeCheck::finish(const DeploymentResult &result, const ReviewDiffs &diffs)
+void NodeCheck::finish(const RolloutResult &result, const ReviewDiffs &diffs)
 {
     m_result = result;
     m_diffs = diffs;
@@ -182,11 +182,11 @@ NodeCheck::State NodeCheck::stateOfResult() const
 {
     if (m_result.outcome.isComplete())
         return State::Passed;
-    if (std::ranges::any_of(m_result.nodes, &NodeProgress::hasNewHostKey))
+    if (std::ranges::any_of(m_result.hostChecks, &HostCheck::hasNewHostKey))
         return State::UnknownHostKeys;
     if (std::ranges::any_of(m_result.nodes, &NodeProgress::isUnreachable))
         return State::Unreachable;
-    if (!std::ranges::all_of(m_result.nodes, &QString::isEmpty, &NodeProgress::suitableJava))
+    if (!std::ranges::all_of(m_result.hostChecks, &QString::isEmpty, &HostCheck::suitableJava))
         return State::UnsuitableJava;
     return std::ranges::any_of(m_result.nodes, &NodeProgress::hasFailed) ? State::HostErrors
                                                                          : State::FailedLocally;

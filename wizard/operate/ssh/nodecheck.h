@@ -1,9 +1,9 @@
 #pragma once
 
 #include "frame/page/clustertasks.h"
+#include "operate/rollout/anyrun.h"
 #include "operate/ssh/hostissues.h"
 #include "setup/review/reviewdiffs.h"
-#include "setup/run/deployment.h"
 
 namespace das {
 
@@ -37,7 +37,7 @@ public:
     bool canConnect() const;
     /// Starts a run of the kind Check or DryRun, and adds the sign-in to `request`. A host whose
     /// key is unknown gets no credentials before the user has trusted that key.
-    void start(const RunRequest &request);
+    void start(const AnyRequest &request);
     /// Starts a run that only checks the hosts, if the plan says how to reach them.
     void checkHosts();
     /// Discards the state and the result. hosts() stays as it is.
@@ -48,7 +48,7 @@ public:
     State state() const { return m_state; }
     /// Returns true unless the state is that of a dry run.
     bool needsDryRun() const { return m_state == State::NotAsked || !m_isDryRun; }
-    const DeploymentResult &result() const { return m_result; }
+    const RolloutResult &result() const { return m_result; }
     /// Returns the diffs of the result's review.
     const ReviewDiffs &diffs() const { return m_diffs; }
     /// Returns what the last run has found on each host. A change of the plan discards result(),
@@ -66,7 +66,7 @@ private:
     NodeCheck(PlanSession &session, PlanPage &page);
     void discardOutdatedResults();
     void discardAllResults();
-    void finish(const DeploymentResult &result, const ReviewDiffs &diffs);
+    void finish(const RolloutResult &result, const ReviewDiffs &diffs);
     State stateOfResult() const;
 
     PlanSession &m_session;
@@ -77,7 +77,7 @@ private:
     ClusterPlan m_checkedPlan; ///< The plan for which m_hosts was found.
     QTime m_checkedAt;
     QMetaObject::Connection m_pageConnection;
-    DeploymentResult m_result;
+    RolloutResult m_result;
     ReviewDiffs m_diffs;
     QStringList m_trustedHostKeys;
     /// This member is declared last so that its worker threads end before the others are destroyed.

@@ -8,6 +8,7 @@
 #include "frame/widgets/fieldhelp.h"
 #include "frame/widgets/logdialog.h"
 #include "frame/widgets/wrappingcheckbox.h"
+#include "operate/rollout/anyrun.h"
 #include "operate/rollout/progressmarks.h"
 #include "operate/ssh/hostcheckrows.h"
 #include "operate/ssh/nodecheck.h"
@@ -15,7 +16,6 @@
 #include "setup/deploy/clusterrun.h"
 #include "setup/diagram/diagramview.h"
 #include "setup/review/interactiverun.h"
-#include "setup/run/deployment.h"
 #include "setup/services/probecatalog.h"
 
 #include <QCheckBox>
@@ -230,7 +230,7 @@ QString SshDeployTarget::nextButtonText(bool hasFailedTests) const
                                       : tr("&Resume from %1").arg(m_resumeAtNodeId);
 }
 
-RunRequest SshDeployTarget::createRequest(DeploymentKind kind) const
+AnyRequest SshDeployTarget::createRequest(DeploymentKind kind) const
 {
     return {.kind = kind,
             .skipsHostChecks = m_skipsHostChecks,
@@ -290,7 +290,7 @@ void SshDeployTarget::showNodeProgress()
         int(std::ranges::count(m_run->nodes(), DeploymentStep::Joined, &NodeProgress::step)));
 }
 
-void SshDeployTarget::finish(const DeploymentResult &deployment)
+void SshDeployTarget::finish(const RolloutResult &deployment)
 {
     using enum DeploymentResult::Status;
     // The test would otherwise still report the databases that the deployment has created.
@@ -317,7 +317,7 @@ void SshDeployTarget::finish(const DeploymentResult &deployment)
 }
 
 /// Reports a deployment that has made all of its changes, even if the cluster does not work.
-void SshDeployTarget::finishCompleted(const DeploymentResult &deployment)
+void SshDeployTarget::finishCompleted(const RolloutResult &deployment)
 {
     session().deploymentState().setStoredPlans({plan()});
     m_progressDiagram->setCluster(plan(), session().profile(),

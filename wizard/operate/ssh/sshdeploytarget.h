@@ -1,7 +1,7 @@
 #pragma once
 
+#include "operate/rollout/anyrun.h"
 #include "setup/deploy/deploytarget.h"
-#include "setup/run/deployment.h"
 
 namespace das {
 
@@ -44,13 +44,13 @@ public:
 
 private:
     void addFields();
-    RunRequest createRequest(DeploymentKind kind) const;
+    AnyRequest createRequest(DeploymentKind kind) const;
     void showNodeProgress();
     QString reasonImpossible() const;
     std::optional<CheckAction> skipAction();
     QList<CheckRow> rowsForChangesToHosts() const;
-    void finish(const DeploymentResult &deployment);
-    void finishCompleted(const DeploymentResult &deployment);
+    void finish(const RolloutResult &deployment);
+    void finishCompleted(const RolloutResult &deployment);
 
     NodeCheck &m_nodeCheck;
     ClusterRun *m_run;

@@ -29,7 +29,7 @@ ClusterRun::ClusterRun(PlanSession &session, PlanPage &page)
 {
 }
 
-void ClusterRun::start(const RunRequest &request, const Review &confirmedReview)
+void ClusterRun::start(const AnyRequest &request, const Review &confirmedReview)
 {
     m_nodes.clear();
     m_phaseTitle = Text::tr("Inspecting the nodes");
@@ -38,9 +38,10 @@ void ClusterRun::start(const RunRequest &request, const Review &confirmedReview)
     m_tasks.start([=, this, input = deploymentInputFromSession(m_tasks.session())](
                       ClusterTask &task, const DeploymentInput & /*inputWithoutPasswords*/,
                       const NodeAccess &access) {
-        RunRequest signedInRequest = request;
+        AnyRequest signedInRequest = request;
         signedInRequest.access = request.isLocal ? SshAccess() : access.access;
-        RunCallbacks callbacks{.signIn = access.signIn};
+        AnyCallbacks callbacks;
+        callbacks.signIn = access.signIn;
         callbacks.stopRequest = [this, &task] {
             return m_isStopping || task.isCancelled() ? StopRequest::AfterStep : StopRequest::None;
         };
@@ -50,7 +51,7 @@ void ClusterRun::start(const RunRequest &request, const Review &confirmedReview)
             return !needsConfirmation(review, confirmedReview) || askToConfirm(task, review);
         };
         reportProgressTo(task, callbacks);
-        const DeploymentResult result =
+        const RolloutResult result =
             InteractiveRun(m_tasks, task).deploy(input, signedInRequest, callbacks);
         task.postToGuiThread([this, result] { finish(result); });
     });
@@ -117,7 +118,7 @@ void ClusterRun::reportProgressTo(ClusterTask &task, RunCallbacks &callbacks)
     };
 }
 
-void ClusterRun::finish(const DeploymentResult &result)
+void ClusterRun::finish(const RolloutResult &result)
 {
     m_interruptionMarker.end();
     DeploymentState &state = m_tasks.session().deploymentState();

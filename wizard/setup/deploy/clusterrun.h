@@ -2,8 +2,8 @@
 
 #include "frame/page/clustertasks.h"
 #include "frame/page/interruptionmarker.h"
+#include "operate/rollout/anyrun.h"
 #include "setup/review/runquestion.h"
-#include "setup/run/deployment.h"
 
 namespace das {
 
@@ -20,7 +20,7 @@ public:
 
     /// Starts a run with the open plan, and adds the sign-in to `request`. The run emits
     /// questionAsked() unless `confirmedReview` covers what it finds.
-    void start(const RunRequest &request, const Review &confirmedReview = {});
+    void start(const AnyRequest &request, const Review &confirmedReview = {});
     /// Ends the run after its current step.
     void stop();
     bool isStopping() const { return m_isStopping; }
@@ -33,12 +33,12 @@ public:
 signals:
     void progressChanged();
     void questionAsked(const das::RunQuestion &question);
-    void finished(const das::DeploymentResult &result);
+    void finished(const das::RolloutResult &result);
 
 private:
     bool askToConfirm(ClusterTask &task, const Review &review);
     void reportProgressTo(ClusterTask &task, RunCallbacks &callbacks);
-    void finish(const DeploymentResult &result);
+    void finish(const RolloutResult &result);
 
     QList<NodeProgress> m_nodes;
     QString m_phaseTitle;

@@ -10,6 +10,7 @@
 #include "frame/widgets/controls.h"
 #include "frame/widgets/passwordfield.h"
 #include "operate/history/undotarget.h"
+#include "operate/rollout/anyrun.h"
 #include "operate/ssh/nodecheck.h"
 #include "operate/ssh/sshdeploytarget.h"
 #include "setup/deploy/bundlestarget.h"
@@ -23,7 +24,6 @@
 #include "setup/review/interactiverun.h"
 #include "setup/review/plannedchanges.h"
 #include "setup/review/reviewview.h"
-#include "setup/run/deployment.h"
 
 #include <QDesktopServices>
 #include <QFileInfo>
@@ -629,7 +629,7 @@ void DeployPage::savePasswordsAndDeploy()
     });
 }
 
-void DeployPage::startUndo(const RunRequest &request)
+void DeployPage::startUndo(const AnyRequest &request)
 {
     m_undo->setRequest(request);
     m_target = m_undo;

@@ -24,7 +24,7 @@ class ResultView;
 class DeployRisks;
 class DeployTargets;
 class UndoTarget;
-struct RunRequest;
+struct AnyRequest;
 
 /// The page "Review and deploy". On entering, it runs the connection tests and compares the
 /// plan with what the chosen deployment method (a DeployTarget) would change. Its main button then
@@ -56,7 +56,7 @@ public:
     bool validatePage() override;
 
     /// Begins the undo `request`, which changes nothing before the user has confirmed it here.
-    void startUndo(const RunRequest &request);
+    void startUndo(const AnyRequest &request);
 
     /// Sets the function that opens a folder, so that tests do not start a real file manager.
     void setFolderOpener(const FolderOpener &opener) { m_openFolder = opener; }

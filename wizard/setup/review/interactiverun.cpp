@@ -26,8 +26,8 @@ QString passwordPrompt(const QString &name, const ClusterPlan &plan)
 
 } // namespace
 
-DeploymentResult InteractiveRun::deploy(const DeploymentInput &input, const RunRequest &request,
-                                        RunCallbacks callbacks)
+RolloutResult InteractiveRun::deploy(const DeploymentInput &input, const AnyRequest &request,
+                                     AnyCallbacks callbacks)
 {
     if (request.kind == DeploymentKind::Deploy)
         callbacks.confirmSignIn = [this](const QStringList &nodes) { return confirmSignIn(nodes); };
@@ -43,12 +43,12 @@ DeploymentResult InteractiveRun::deploy(const DeploymentInput &input, const RunR
         callbacks.stopRequest = [this] {
             return m_task.isCancelled() ? StopRequest::Now : StopRequest::None;
         };
-    const Result<DeploymentResult> result = das::deploy(input, request, callbacks);
+    const Result<RolloutResult> result = das::deploy(input, request, callbacks);
     if (result)
         return *result;
-    return {.status = DeploymentResult::Status::Failed,
-            .outcome = {Outcome::Severity::Error, Text::tr("Failed on this computer"),
-                        result.error().text()}};
+    return {{.status = DeploymentResult::Status::Failed,
+             .outcome = {Outcome::Severity::Error, Text::tr("Failed on this computer"),
+                         result.error().text()}}};
 }
 
 bool InteractiveRun::confirmSignIn(const QStringList &nodes) const

@@ -4,7 +4,7 @@
 /// Connects deploy() to the window. Each question of a run is a dialog, and the run waits for the
 /// answer in its worker thread. It then carries out exactly what the user has seen.
 
-#include "setup/run/deployment.h"
+#include "operate/rollout/anyrun.h"
 
 namespace das {
 
@@ -22,8 +22,8 @@ public:
     /// cancelled.
     ///
     /// A problem on this computer is returned as a failed result, so there is always an outcome.
-    DeploymentResult deploy(const DeploymentInput &input, const RunRequest &request,
-                            RunCallbacks callbacks);
+    RolloutResult deploy(const DeploymentInput &input, const AnyRequest &request,
+                         AnyCallbacks callbacks);
 
 private:
     bool confirmSignIn(const QStringList &nodes) const;

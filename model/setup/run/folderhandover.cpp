@@ -1,7 +1,4 @@
-#include "setup/run/phases.h"
-
-#include "base/pack/packarchive.h"
-#include "setup/output/bundle.h"
+#include "setup/run/folderrun.h"
 
 #include <QFileInfo>
 
@@ -24,7 +21,7 @@ bool mayConcernPublishers(const PendingChanges &pending)
 
 } // namespace
 
-Result<> prepareFolderDocuments(DeploymentRun &run)
+void prepareFolderDocuments(FolderRun &run)
 {
     const ClusterPlan &plan = run.input.plan;
     Readiness &readiness = run.result.handover.work.readiness = run.request.readiness;
@@ -33,45 +30,29 @@ Result<> prepareFolderDocuments(DeploymentRun &run)
         readiness.distrustPasswords(pending.changes.passwords.differingNames);
         changes.append(pending.changes);
     }
-    if (run.schedule.batches.isEmpty())
-        return {};
+    if (!run.outline.hasSteps)
+        return;
 
     run.clusterDocuments =
         clusterWideFiles(*run.input.profile, plan, changes, {Delivery::Folder, readiness});
     for (BundleFile &file : run.clusterDocuments)
         file.path.prepend(kClusterFolderInInstallation);
-    return {};
 }
 
-QByteArray bundleArchive(const DeploymentRun &run, const QString &node, RestartNeed restartNeed,
-                         BundleContents contents)
+void describeFolderHandover(FolderRun &run)
 {
-    const BundleStamp stamp{run.schedule.deployment, run.identity.id(),
-                            run.identity.holder().section(u", "_s, 0, 0), run.agreement.clusterId,
-                            restartNeed};
-    const NodeBundles bundles(*run.input.profile, run.input.plan);
-    QMap<QString, PackFile> files;
-    for (const BundleFile &file : bundles.filesForNode(
-             *run.input.plan.node(node), run.comparison.pending.constFind(node)->changes, stamp,
-             Delivery::Folder, run.clusterDocuments)) {
-        if (contents == BundleContents::All || file.path == kNodeScriptPath ||
-            file.path == kRecordPath || file.path == kChecksumsPath)
-            files.insert(file.path, {file.bytes, file.mode});
-    }
-    return tarArchiveOf(files);
-}
-
-void describeFolderHandover(DeploymentRun &run, const QStringList &newNodes)
-{
+    const auto isNew = [&run](const QString &node) {
+        return run.comparison.pending.value(node).changes.isNew;
+    };
     FolderHandover &handover = run.result.handover;
     QStringList existingNodes = run.nodeIds();
-    existingNodes.removeIf([&newNodes](const QString &node) { return newNodes.contains(node); });
+    existingNodes.removeIf(isNew);
     RemainingWork &work = handover.work;
     work = remainingWork(*run.input.profile, run.input.plan, work.readiness, existingNodes);
     work.delivery = Delivery::Folder;
     // The folders that were skipped or are unchanged need not be handed over.
     for (QStringList &group : work.startGroups)
-        group.removeIf([&newNodes](const QString &node) { return !newNodes.contains(node); });
+        group.removeIf(std::not_fn(isNew));
     work.startGroups.removeAll(QStringList());
     work.needsFirewall = !work.startGroups.isEmpty();
     work.needsPublishers &= std::ranges::any_of(run.comparison.pending, mayConcernPublishers);
@@ -80,8 +61,8 @@ void describeFolderHandover(DeploymentRun &run, const QStringList &newNodes)
     });
     // Only a folder that this run has changed has the newest runbook.
     for (const NodeProgress &node : std::as_const(run.result.nodes)) {
-        const QString path = run.input.plan.node(node.node)->folderOnThisComputer() + u'/' +
-                             kClusterFolderInInstallation + kRunbookFileName;
+        const QString path =
+            run.folderOf(node.node) + u'/' + kClusterFolderInInstallation + kRunbookFileName;
         if (node.step == DeploymentStep::Configured && QFileInfo::exists(path)) {
             handover.runbookPath = path;
             return;

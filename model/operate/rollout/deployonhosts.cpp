@@ -1,0 +1,172 @@
+#include "operate/rollout/deployonhosts.h"
+
+#include "base/support/remedy.h"
+#include "operate/rollout/rolloutphases.h"
+#include "setup/run/stepcommands.h"
+
+namespace das {
+
+namespace {
+
+using RolloutPhases = QList<Phase<Rollout>>;
+
+constexpr const char *kCheckingHosts = QT_TRANSLATE_NOOP("das", "Checking the hosts");
+constexpr const char *kTestingServices = QT_TRANSLATE_NOOP("das", "Testing the services");
+constexpr const char *kCheckingCluster = QT_TRANSLATE_NOOP("das", "Checking the cluster");
+constexpr const char *kRecording = QT_TRANSLATE_NOOP("das", "Recording the deployment");
+
+RolloutPhases comparisonPhases()
+{
+    return {{kInspecting, inspectFormerNodes}, {kComparing, readBaselinesFromNodes},
+            {kComparing, compareFiles},        {kComparing, addFilesOfPeers},
+            {kComparing, completeComparison},  {kComparing, scheduleChanges}};
+}
+
+RolloutPhases dryRunPhases()
+{
+    return RolloutPhases{{kInspecting, inspectNodes}, {kInspecting, finishInterruptedChanges}} +
+           comparisonPhases() +
+           RolloutPhases{{kCheckingHosts, preparePackForHosts}, {kCheckingHosts, checkHosts},
+                         {kCheckingHosts, checkTimeZones},      {kCheckingHosts, signInToDatabases},
+                         {kCheckingHosts, checkFirewalls},      {kReviewing, reviewRollout},
+                         {kTestingServices, testServices}};
+}
+
+RolloutPhases deploymentPhases()
+{
+    return dryRunPhases() +
+           RolloutPhases{{QT_TRANSLATE_NOOP("das", "Checking the running servers"),
+                          checkRunningNodesFormOneCluster},
+                         {QT_TRANSLATE_NOOP("das", "Preparing the databases"), createDatabases},
+                         {kConfiguring, changeNodes},
+                         {kCheckingCluster, repairSpark},
+                         {kCheckingCluster, repairIndex},
+                         {kCheckingCluster, diagnoseCluster},
+                         {kCheckingCluster, checkClusterAfterDeployment},
+                         {kComparing, compareHostsAgain},
+                         {kRecording, recordDeploymentAndUnlockNodes},
+                         {kCheckingCluster, judgeDiagnosis}};
+}
+
+RolloutPhases undoPhases()
+{
+    return {{kInspecting, inspectNodes},
+            {kInspecting, finishInterruptedChanges},
+            {kInspecting, requireIntactHistory},
+            {kComparing, scheduleUndoOfLastDeployment},
+            {kComparing, requireBackups},
+            {kCheckingHosts, checkRestores},
+            {kComparing, readFilesToRestore},
+            {kCheckingHosts, checkFirewalls},
+            {kReviewing, reviewRollout},
+            {kTestingServices, testServices},
+            {kConfiguring, changeNodes},
+            {kCheckingCluster, repairSpark},
+            {kCheckingCluster, repairIndex},
+            {kCheckingCluster, diagnoseRestoredServers},
+            {kRecording, finishUndo}};
+}
+
+RolloutPhases serverPhases()
+{
+    return {{kInspecting, inspectServers},    {kReviewing, scheduleServers},
+            {kCheckingHosts, checkFirewalls}, {kReviewing, reviewRollout},
+            {kTestingServices, testServices}, {kConfiguring, changeNodes},
+            {kCheckingCluster, repairSpark},  {kCheckingCluster, repairIndex},
+            {kCheckingCluster, judgeServers}};
+}
+
+/// Checks every host that can be inspected. This is one phase, so that a host that cannot be
+/// reached does not hide the issues of the others.
+Result<> checkReachableHosts(Rollout &run)
+{
+    return inspectNodes(run).and_then([&run]() -> Result<> {
+        for (const NodeProgress &node : std::as_const(run.result.nodes)) {
+            if (node.hasFailed || node.step == DeploymentStep::Waiting)
+                run.skippedNodes.append(node.node);
+        }
+        if (run.stopRequest() != StopRequest::None)
+            return {};
+        return preparePackForHosts(run)
+            .and_then([&run] { return checkHosts(run); })
+            .and_then([&run] { return checkTimeZones(run); })
+            .and_then([&run] { return signInToDatabases(run); });
+    });
+}
+
+RolloutPhases rolloutPhasesOf(DeploymentKind kind)
+{
+    switch (kind) {
+    case DeploymentKind::Check:
+        return {{kCheckingHosts, checkReachableHosts}};
+    case DeploymentKind::Compare:
+        return RolloutPhases{{kInspecting, inspectNodes}} + comparisonPhases() +
+               RolloutPhases{{kCheckingHosts, checkFirewalls}, {kReviewing, reviewRollout}};
+    case DeploymentKind::History:
+        return {{kInspecting, readHistory}};
+    case DeploymentKind::DryRun:
+        return dryRunPhases();
+    case DeploymentKind::Undo:
+        return undoPhases();
+    case DeploymentKind::Start:
+    case DeploymentKind::Stop:
+    case DeploymentKind::Restart:
+        return serverPhases();
+    case DeploymentKind::Reindex:
+        return {{kInspecting, inspectServers}, {kInspecting, reindexOnRequest}};
+    case DeploymentKind::Deploy:
+        break;
+    }
+    return deploymentPhases();
+}
+
+/// Returns true for a restart that was not interrupted. After a failure, the user corrects
+/// something, and the next restart must include all servers again.
+bool hasRestartEnded(const Rollout &run)
+{
+    return run.request.kind == DeploymentKind::Restart && run.unreachableNodes.isEmpty() &&
+           run.result.status != DeploymentResult::Status::Stopped;
+}
+
+} // namespace
+
+Result<> checkSshDeploymentSupport(const ClusterPlan &plan)
+{
+    // A standalone server has the address 127.0.0.1, so SSH would connect to this computer.
+    if (isStandalone(plan))
+        return fail(remedyText(Remedy::DeployStandaloneWithoutSsh, plan.nodes.first().id));
+    if (!plan.cluster.usesSecureVault)
+        return {};
+    return fail(remedyText(Remedy::DeployVaultWithoutSsh) + u' ' + remedyText(Remedy::SetUpVault));
+}
+
+Result<RolloutResult> deployOnHosts(const DeploymentInput &input, const RunRequest &request,
+                                    const RolloutOptions &options, const RunCallbacks &callbacks)
+{
+    Rollout run(input, request, options, callbacks);
+    const Result<> finished = runPhases(run, rolloutPhasesOf(request.kind));
+    // A failure to release the locks can be ignored, because the next run from this computer takes
+    // over any lock that remains.
+    if (hasRestartEnded(run))
+        finishRun(run, std::nullopt);
+    else if (!run.hasReleasedLocks)
+        unlockNodes(run);
+    if (!options.selectedNode.isEmpty()) // The other nodes were only locked and observed.
+        run.result.nodes.removeIf([&options](const NodeProgress &node) {
+            return node.node != options.selectedNode && !node.hasFailed && node.message.isEmpty();
+        });
+    for (NodeProgress &node : run.result.nodes) {
+        for (const HostCheckMessage &message : run.hostChecks.value(node.node).messages) {
+            if (message.isError)
+                node.checkErrors.append(message.text);
+        }
+    }
+    run.showActivity({}, {});
+    run.result.outcome = outcomeOfRollout(run);
+    return finished.map([&run] {
+        return RolloutResult{run.result, run.indexReport, run.hasIndexGap, run.diagnosis,
+                             run.hostChecks};
+    });
+}
+
+} // namespace das

@@ -1,0 +1,65 @@
+#pragma once
+
+/// \file
+/// Deploys a plan over SSH, undoes the last deployment, and starts and stops servers.
+/// deployonhosts.cpp lists the phases of each kind of run.
+
+#include "operate/rollout/hostcheck.h"
+#include "operate/status/diagnosis.h"
+#include "setup/run/deployment.h"
+
+namespace das {
+
+/// Describes how a run reaches the hosts, and what it may do there.
+struct RolloutOptions {
+    SshAccess access = {};
+    /// True to check, start or stop the servers on this computer, without SSH.
+    bool isLocal = false;
+    /// True to deploy even to hosts that fail their check. The hosts then ask no service either.
+    bool skipsHostChecks = false;
+    /// True for a check that comes before the JDBC driver is chosen or downloaded.
+    bool allowsMissingDriver = false;
+    /// Has the effect of ClusterSettings::closesEventPorts for this run.
+    bool closesEventPorts = false;
+    /// True to create missing databases and tables, which also tests the database passwords.
+    bool createsDatabases = true;
+    /// True to drop the records of the nodes that have left the plan and cannot be reached.
+    /// Otherwise, each deployment tries to remove them.
+    bool givesUpFormerNodes = false;
+    /// The only node to start, stop or restart. If it is empty, all nodes are meant.
+    QString selectedNode = {};
+    /// For DeploymentKind::Reindex, the time from which all events are indexed again, in addition
+    /// to those of the known gaps. It may be invalid.
+    QDateTime reindexSince = {};
+    SignInCallbacks signIn = {};
+    /// Asks the user whether to sign in to the hosts of `nodes`. These nodes are not in the plan,
+    /// and only one host lists them as members. Without a callback, they are not contacted.
+    std::function<bool(const QStringList &nodes)> confirmSignIn = {};
+};
+
+struct RolloutResult : DeploymentResult {
+    /// Translated sentences that say whether the events of a restart were indexed again.
+    QString indexReport = {};
+    bool hasIndexGap = false; ///< True if the run could not have those events indexed again.
+    /// The diagnosis at the end of a deployment. It has no nodes if the run has ended earlier.
+    /// After an undo, it has only the nodes that should be running.
+    ClusterDiagnosis diagnosis = {};
+    QHash<QString, HostCheck> hostChecks = {}; ///< The results by node ID.
+};
+
+/// Fails if the plan cannot be deployed over SSH. This is the case for a standalone server, which
+/// has no address to connect to. It is also the case with WSO2's Secure Vault, which needs a
+/// password typed in on each host.
+Result<> checkSshDeploymentSupport(const ClusterPlan &plan);
+
+/// Deploys the plan to the hosts. Depending on `request.kind`, it can instead check the hosts,
+/// perform a dry run, undo the last deployment, or start and stop servers. To resume a failed or
+/// stopped run, call it again. The repetition of an undo or a restart only finishes it.
+///
+/// Problems with a node are reported in the result. The function itself fails for problems on this
+/// computer, such as an unreadable product pack.
+Result<RolloutResult> deployOnHosts(const DeploymentInput &input, const RunRequest &request,
+                                    const RolloutOptions &options,
+                                    const RunCallbacks &callbacks = {});
+
+} // namespace das

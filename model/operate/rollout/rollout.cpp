@@ -1,0 +1,98 @@
+#include "operate/rollout/rollout.h"
+
+#include "base/plan/storedplan.h"
+#include "setup/services/preparedatabases.h"
+
+#include <QUuid>
+
+namespace das {
+
+Rollout::Rollout(const DeploymentInput &deploymentInput, const RunRequest &runRequest,
+                 const RolloutOptions &rolloutOptions, const RunCallbacks &runCallbacks)
+    : DeploymentRun(deploymentInput, runRequest, runCallbacks),
+      options(rolloutOptions),
+      hosts(input, nodeAccess())
+{
+}
+
+void Rollout::inspectAll()
+{
+    inspect(nodeIds());
+    identifyOrCreateCluster();
+}
+
+bool Rollout::hasStoredPlan(const QString &node) const
+{
+    const NodeHistory &history = installed.find(node)->history;
+    const std::optional<ClusterPlan> plan = history.storedPlan();
+    return plan && history.clusterId() == agreement.clusterId &&
+           changedSettings(*plan, input.plan).isEmpty();
+}
+
+bool Rollout::hasOtherAdminPassword() const
+{
+    return hasOtherAdminPasswordInDatabase(input);
+}
+
+ClusterState Rollout::state() const
+{
+    ClusterState cluster;
+    for (const NodeInstallation &node : installed.nodes)
+        cluster.nodes.append({node, observations[node.node]});
+    return cluster;
+}
+
+void Rollout::record(const NodeState &node)
+{
+    installed.update(node);
+    observations.insert(node.node, node);
+}
+
+void Rollout::inspect(const QStringList &nodes)
+{
+    for (const NodeState &node : hosts.inspect(nodes)) {
+        observations.insert(node.node, node);
+        recordInspection(node);
+    }
+}
+
+void Rollout::identifyOrCreateCluster()
+{
+    identifyCluster(NodePlace::Hosts);
+    if (agreement.clusterId.isEmpty())
+        agreement.clusterId = QUuid::createUuid().toString(QUuid::WithoutBraces);
+}
+
+void Rollout::setSchedule(const Schedule &scheduled)
+{
+    outline = schedule = scheduled;
+}
+
+NodeAccess Rollout::nodeAccess()
+{
+    return {.access = options.access,
+            .isLocal = options.isLocal,
+            .managesHost = !isControllingServers(),
+            .signIn = {[this](const QList<HostKey> &keys) { return trustHostKeys(keys); },
+                       options.signIn.askForPassword},
+            .isCancelled = [this] { return shouldCancelCommands(); },
+            .closesEventPorts = options.closesEventPorts};
+}
+
+bool Rollout::trustHostKeys(const QList<HostKey> &keys)
+{
+    if (options.signIn.trustHostKeys && options.signIn.trustHostKeys(keys))
+        return true;
+    for (const NodePlan &node : std::as_const(input.plan.nodes)) {
+        const auto key = std::ranges::find_if(keys, [&node](const HostKey &candidate) {
+            return candidate.isJumpHost || candidate.host == node.ip;
+        });
+        if (key != keys.end()) {
+            hostChecks[node.id].newHostKey = *key;
+            result.status = DeploymentResult::Status::Declined;
+        }
+    }
+    return false;
+}
+
+} // namespace das

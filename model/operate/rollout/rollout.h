@@ -1,0 +1,106 @@
+#pragma once
+
+#include "operate/rollout/deployonhosts.h"
+#include "operate/rollout/schedule.h"
+#include "operate/status/hostclient.h"
+#include "setup/run/deploymentrun.h"
+
+namespace das {
+
+/// A run on the hosts of the nodes, which also observes, starts and stops their servers. The
+/// options must outlive the object.
+struct Rollout final : DeploymentRun {
+    Rollout(const DeploymentInput &deploymentInput, const RunRequest &runRequest,
+            const RolloutOptions &rolloutOptions, const RunCallbacks &runCallbacks);
+
+    const RolloutOptions &options;
+    HostClient hosts;
+    QHash<QString, NodeObservation> observations; ///< The latest one of each node in `installed`.
+    ClusterState stateWhenScheduled;              ///< The state from which the steps were planned.
+    Schedule schedule;
+    QList<KnownNode> formerNodes;
+    bool createsDatabases = false;
+    /// True if the nodes have recorded that the search index may lack the events from now on.
+    bool hasOpenIndexGap = false;
+    bool hasLostSparkApplication = false; ///< True if repairSpark() has not cured that loss.
+    /// The receivers whose hosts can close the event ports. Empty without the consent of the user.
+    QStringList guardedReceivers;
+    QList<Risk> hostRisks; ///< The risks that the host check has found.
+    // The following members become those of the RolloutResult.
+    QString indexReport;
+    bool hasIndexGap = false;
+    ClusterDiagnosis diagnosis;
+    QHash<QString, HostCheck> hostChecks;
+
+    NodeClient &client() override { return hosts; }
+    void inspectAll() override;
+    bool hasStoredPlan(const QString &node) const override;
+    bool hasOtherAdminPassword() const override;
+
+    bool isCheckOnly() const { return request.kind == DeploymentKind::Check; }
+    bool isControllingServers() const
+    {
+        return request.kind == DeploymentKind::Start || request.kind == DeploymentKind::Stop ||
+               request.kind == DeploymentKind::Restart || request.kind == DeploymentKind::Reindex;
+    }
+    bool mayCloseEventPorts() const
+    {
+        return options.closesEventPorts || input.plan.cluster.closesEventPorts;
+    }
+    /// Returns true if the schedule has an `Action`, such as RestartServer, for a receiver.
+    template <typename Action>
+    bool isReceiverScheduledFor() const
+    {
+        return std::ranges::any_of(schedule.batches, [this](const StepBatch &batch) {
+            return std::ranges::any_of(batch, [this](const NodeStep &step) {
+                return std::holds_alternative<Action>(step.action) &&
+                       hosts.node(step.node).roles.testFlag(Role::Receiver);
+            });
+        });
+    }
+
+    /// Returns the latest installation and observation of each node.
+    ClusterState state() const;
+    void record(const NodeState &node);
+    /// Inspects and records `nodes`. A node that cannot be inspected is marked as failed.
+    void inspect(const QStringList &nodes);
+    /// Identifies the cluster of the inspected nodes, and gives it an ID if it has none.
+    void identifyOrCreateCluster();
+    void setSchedule(const Schedule &scheduled);
+
+private:
+    NodeAccess nodeAccess();
+    bool trustHostKeys(const QList<HostKey> &keys);
+};
+
+/// Returns the error for a running node that is not in the same cluster as the node `member`.
+NodeFailure notInClusterFailure(const QString &member);
+
+/// Restarts each running indexer that has dropped out of the cluster's group of indexers, one at a
+/// time (facts: clustering, analytics groups). Such indexers are found in the logs of the indexers
+/// and of the nodes `observerNodes`.
+///
+/// If two restarts do not help, the node is marked as failed, but its files are not rolled back.
+void rejoinDroppedIndexers(Rollout &run, const QStringList &observerNodes);
+
+/// Appends `lines` to the history of each locked node. A node that fails is left out, because the
+/// record of any one node suffices.
+void recordInHistory(Rollout &run, const QString &lines);
+
+/// Records on the nodes that the search index may lack the events from now on, if a receiver was
+/// running. This function must be called before a server starts or stops.
+void recordBeginningOfIndexGap(Rollout &run);
+
+/// Asks Spark's masters for their state. If one is taking over, the function waits for the result.
+void observeSettledSpark(Rollout &run);
+
+/// Adds to `review` the steps with which the run repairs Spark and the search index at its end.
+void addRepairsToReview(Review &review, const Rollout &run);
+
+/// Runs one batch of parallel steps, and checks the cluster after it.
+void runBatch(Rollout &run, const StepBatch &batch);
+
+/// Returns the outcome of a run that has ended.
+Outcome outcomeOfRollout(const Rollout &run);
+
+} // namespace das

@@ -1,0 +1,164 @@
+#include "operate/rollout/serversteps.h"
+
+#include "base/support/text.h"
+
+namespace das {
+
+namespace {
+
+struct StepCommandVisitor {
+    const Rollout &run;
+    const QString &node;
+
+    StepCommand operator()(const LockNode & /*action*/) const
+    {
+        return lockStep(run, node, serverGoalOf(run.schedule, node));
+    }
+
+    StepCommand operator()(const InstallFiles &action) const
+    {
+        return installStep(node, action.restartNeed);
+    }
+
+    StepCommand operator()(const StartServer &action) const
+    {
+        QStringList arguments{u"start"_s};
+        if (action.isFirstClusterMember)
+            arguments += {u"--until"_s, u"cluster"_s};
+        if (!action.indexId.isEmpty())
+            arguments += {u"--index-id"_s, action.indexId};
+        return {node, arguments,
+                action.makesFirstCommit
+                    ? Text::tr("starts, and fills the Subversion repository; this can take several "
+                               "minutes")
+                    : Text::tr("starts"),
+                action.isFirstClusterMember ? DeploymentStep::Starting : DeploymentStep::Started};
+    }
+    StepCommand operator()(const StopServer & /*action*/) const
+    {
+        return {node, {u"stop"_s}, Text::tr("stops")};
+    }
+    StepCommand operator()(const RestartServer &action) const
+    {
+        if (!action.releasedIndexIds.isEmpty())
+            return {node,
+                    {u"restart"_s, u"--release-ids"_s, action.releasedIndexIds.join(u' ')},
+                    Text::tr("restarts, and takes over the index shards of former indexers"),
+                    DeploymentStep::Started};
+        if (action.keepsFiles)
+            return {node, {u"restart"_s}, Text::tr("restarts"), DeploymentStep::Started};
+        if (action.restoreTo.isEmpty())
+            return {node,
+                    {u"restart"_s, u"--install"_s},
+                    Text::tr("restarts with changed files"),
+                    DeploymentStep::Started,
+                    RestartNeed::ThisServer};
+        return {node,
+                {u"restart"_s, u"--undo"_s, u"--to"_s, action.restoreTo},
+                Text::tr("restarts with its previous files"),
+                DeploymentStep::Restored};
+    }
+    StepCommand operator()(const RejoinIndexer & /*action*/) const
+    {
+        return {node,
+                {u"restart"_s},
+                Text::tr("restarts to join the other indexers"),
+                DeploymentStep::Reached};
+    }
+    StepCommand operator()(const RestoreFiles &action) const
+    {
+        return restoreStep(node, action.restoreTo);
+    }
+    StepCommand operator()(const RemoveNode &action) const
+    {
+        QStringList arguments{u"stop"_s, u"--undo"_s, u"--to"_s, action.restoreTo};
+        if (action.keepsInstallationFolder)
+            arguments.append(u"--keep-folder"_s);
+        if (action.handsOverIndexShards)
+            arguments.append(u"--release-shards"_s);
+        return {node, arguments, Text::tr("stops, and its previous files are restored"),
+                action.keepsInstallationFolder ? DeploymentStep::Removed
+                                               : DeploymentStep::Restored};
+    }
+    StepCommand operator()(const HoldClientsUntilReceiverIsActive & /*action*/) const
+    {
+        return {node, {u"standby"_s}, {}};
+    }
+};
+
+/// Returns the ID of the other event receiver in the high-availability pair of `node`. Returns an
+/// empty string if `node` is not part of such a pair, or if its partner is not running.
+QString findPartnerReceiver(const Rollout &run, const QString &node)
+{
+    const ClusterPlan &plan = run.input.plan;
+    if (!isHaWorker(plan, *plan.node(node)))
+        return {};
+    for (const NodePlan &other : plan.nodesWith(Role::Receiver)) {
+        const NodeInstallation *state = run.installed.find(other.id);
+        if (other.id != node && isHaWorker(plan, other) && state != nullptr && state->isRunning())
+            return other.id;
+    }
+    return {};
+}
+
+} // namespace
+
+StepCommand commandOfStep(const Rollout &run, const NodeStep &step)
+{
+    return std::visit(StepCommandVisitor{run, step.node}, step.action);
+}
+
+bool completesServerStart(const NodeAction &action)
+{
+    if (const auto *start = std::get_if<StartServer>(&action))
+        return !start->isFirstClusterMember;
+    return std::holds_alternative<RestartServer>(action) ||
+           std::holds_alternative<RejoinIndexer>(action);
+}
+
+QStringList nodesOfBatch(const StepBatch &batch)
+{
+    QStringList nodes;
+    for (const NodeStep &step : batch)
+        nodes.append(step.node);
+    return nodes;
+}
+
+QStringList failoverNodesOf(const NodeStep &step)
+{
+    const auto *restart = std::get_if<RestartServer>(&step.action);
+    return restart == nullptr ? QStringList() : restart->failoverNodeIds;
+}
+
+QList<NodeOutput> runStepsInParallel(Rollout &run, const StepBatch &batch)
+{
+    if (startsOrStopsServer(batch.first().action))
+        recordBeginningOfIndexGap(run);
+    QList<StepCommand> steps;
+    for (const NodeStep &step : batch)
+        steps.append(commandOfStep(run, step));
+    run.showActivity(nodesOfBatch(batch), steps.first().activity);
+    QStringList partners;
+    for (const QString &node : failoverNodesOf(batch.first()))
+        partners.append(run.hosts.node(node).endpoint());
+    if (!partners.isEmpty())
+        steps.first().arguments += {u"--partners"_s, partners.join(u' ')};
+    if (steps.first().arguments.first() == "restart"_L1) {
+        if (const QString partner = findPartnerReceiver(run, batch.first().node);
+            run.guardedReceivers.contains(partner))
+            steps.append(commandOfStep(run, {partner, HoldClientsUntilReceiverIsActive{}}));
+    }
+    return sendSteps(run, steps);
+}
+
+void recordInHistory(Rollout &run, const QString &lines)
+{
+    QList<StepCommand> steps;
+    for (const QString &node : std::as_const(run.lockedNodes)) {
+        if (run.installed.find(node)->isInstalled && !run.unreachableNodes.contains(node))
+            steps.append({node, {u"lock"_s, u"--operation"_s, lines}});
+    }
+    sendSteps(run, steps);
+}
+
+} // namespace das

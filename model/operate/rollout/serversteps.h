@@ -1,0 +1,32 @@
+#pragma once
+
+/// \file
+/// Turns the steps of a schedule into commands of the script, and runs them on the hosts.
+/// batches.cpp calls these functions, and decides what follows from the results.
+
+#include "operate/rollout/rollout.h"
+#include "setup/run/stepcommands.h"
+
+namespace das {
+
+/// Returns the arguments for the script and the progress texts for `step`.
+StepCommand commandOfStep(const Rollout &run, const NodeStep &step);
+
+/// Returns true if `action` ends only when its server has completed a start.
+bool completesServerStart(const NodeAction &action);
+
+/// Returns the node ID of each step of `batch`, in the order of the steps.
+QStringList nodesOfBatch(const StepBatch &batch);
+
+/// Returns the running nodes that take over the roles of the node that `step` restarts.
+QStringList failoverNodesOf(const NodeStep &step);
+
+/// Runs the steps of `batch` (a group of steps that run in parallel), and returns their outputs in
+/// the same order.
+///
+/// If a receiver restarts with its event ports blocked, an extra step waits until the other
+/// receiver of the high-availability pair is active. A failure of that extra step only loses some
+/// events, so it does not stop the deployment.
+QList<NodeOutput> runStepsInParallel(Rollout &run, const StepBatch &batch);
+
+} // namespace das
