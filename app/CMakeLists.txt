@@ -1,23 +1,14 @@
-# The commands are built as a library, so that tests can call runCli() without starting a process.
-add_library(das_cli STATIC
+# The commands are built as libraries, so that tests can call runCli() without starting a process.
+add_library(das_cli_setup STATIC
     cli/frame/acceptrisks.cpp
     cli/frame/cli.cpp
     cli/frame/commandcontext.cpp
-    cli/frame/commonoptions.cpp
     cli/frame/commandlineremedies.cpp
+    cli/frame/commonoptions.cpp
     cli/frame/help.cpp
     cli/frame/interruption.cpp
     cli/frame/terminal.cpp
     cli/frame/waitreporter.cpp
-    cli/operate/commands.cpp
-    cli/operate/explanations.cpp
-    cli/operate/importcommand.cpp
-    cli/operate/keysfromnodes.cpp
-    cli/operate/servercommands.cpp
-    cli/operate/signin.cpp
-    cli/operate/statuscommand.cpp
-    cli/operate/statusevent.cpp
-    cli/operate/statusreport.cpp
     cli/setup/bundlecommand.cpp
     cli/setup/checkcommand.cpp
     cli/setup/commands.cpp
@@ -37,15 +28,31 @@ add_library(das_cli STATIC
     cli/setup/testcommand.cpp
     cli/setup/undocommand.cpp
 )
-target_include_directories(das_cli PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
-target_link_libraries(das_cli PUBLIC das_model_operate das_sandbox das_keyring PRIVATE das_options das_resources CLI11::CLI11)
-target_compile_definitions(das_cli PRIVATE DAS_SETUP_VERSION="${PROJECT_VERSION}")
-target_precompile_headers(das_cli REUSE_FROM das_support)
+target_include_directories(das_cli_setup PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
+target_link_libraries(das_cli_setup PUBLIC das_model_setup das_sandbox das_keyring PRIVATE das_options CLI11::CLI11)
+target_compile_definitions(das_cli_setup PRIVATE DAS_SETUP_VERSION="${PROJECT_VERSION}")
+target_precompile_headers(das_cli_setup REUSE_FROM das_support)
+
+add_library(das_cli_operate STATIC
+    cli/operate/commands.cpp
+    cli/operate/explanations.cpp
+    cli/operate/importcommand.cpp
+    cli/operate/keysfromnodes.cpp
+    cli/operate/runonhosts.cpp
+    cli/operate/servercommands.cpp
+    cli/operate/signin.cpp
+    cli/operate/sshways.cpp
+    cli/operate/statuscommand.cpp
+    cli/operate/statusevent.cpp
+    cli/operate/statusreport.cpp
+)
+target_link_libraries(das_cli_operate PUBLIC das_cli_setup das_model_operate PRIVATE das_options das_resources)
+target_precompile_headers(das_cli_operate REUSE_FROM das_support)
 
 add_subdirectory(docs)
 
 add_executable(das-setup climain.cpp)
-target_link_libraries(das-setup PRIVATE das_cli das_options)
+target_link_libraries(das-setup PRIVATE das_cli_operate das_options)
 target_precompile_headers(das-setup REUSE_FROM das_support)
 
 add_executable(das-setup-wizard main.cpp wizardcommand.cpp)

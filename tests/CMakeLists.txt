@@ -65,7 +65,7 @@ add_library(das_testcli STATIC
     support/programdocs.cpp
     support/screenreader.cpp
 )
-target_link_libraries(das_testcli PUBLIC das_cli das_testpacks PRIVATE das_options)
+target_link_libraries(das_testcli PUBLIC das_cli_operate das_testpacks PRIVATE das_options)
 set_source_files_properties(support/programdocs.cpp PROPERTIES COMPILE_DEFINITIONS DAS_DOCS_DIR="${DAS_DOCS_DIR}")
 
 # Test helpers that start real or simulated servers.

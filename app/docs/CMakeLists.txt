@@ -9,7 +9,7 @@ add_executable(generate-docs
     ${PROJECT_SOURCE_DIR}/wizard/frame/steps/stepnames.cpp
 )
 target_include_directories(generate-docs PRIVATE ${PROJECT_SOURCE_DIR}/wizard)
-target_link_libraries(generate-docs PRIVATE das_cli das_options)
+target_link_libraries(generate-docs PRIVATE das_cli_operate das_options)
 target_precompile_headers(generate-docs REUSE_FROM das_support)
 
 set(templates completion.bash.in completion.fish.in completion.zsh.in)

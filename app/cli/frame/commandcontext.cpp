@@ -312,6 +312,16 @@ std::optional<DeploymentInput> loadValidPlan(CommandContext &context)
     return input && requireValidPlan(*input, context) ? input : std::nullopt;
 }
 
+bool requireKnownNode(const DeploymentInput &input, CommandContext &context)
+{
+    const QString node = context.text(u"--node"_s);
+    if (node.isEmpty() || input.plan.node(node) != nullptr)
+        return true;
+    context.reportError(ExitUsage,
+                        {Text::tr("node \"%1\" is not in the plan").arg(node), input.planFile});
+    return false;
+}
+
 std::unique_ptr<PackSource> openProductPack(const DeploymentInput &input, const QString &path,
                                             CommandContext &context)
 {

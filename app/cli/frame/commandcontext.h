@@ -34,6 +34,11 @@ struct CommandContext {
     /// Returns those of the options `names` that have a value.
     QStringList givenOptions(QStringList names) const;
     QString planFile() const { return text(u"PLAN"_s); }
+    /// Returns true if --node names the node `id`, or is not given.
+    bool selectsNode(const QString &id) const
+    {
+        return text(u"--node"_s).isEmpty() || text(u"--node"_s) == id;
+    }
     bool wantsJson() const { return hasFlag(u"--json"_s); }
 
     /// Lets the proposed commands name a plan that the running command has created.
@@ -116,6 +121,9 @@ bool requireValidPlan(const DeploymentInput &input, CommandContext &context);
 /// Loads and validates the plan file that is named on the command line. If the plan is unreadable
 /// or has errors, prints the errors, sets the exit code to ExitUsage and returns std::nullopt.
 std::optional<DeploymentInput> loadValidPlan(CommandContext &context);
+
+/// Returns true unless --node names a node that is not in the plan, which is a usage error.
+bool requireKnownNode(const DeploymentInput &input, CommandContext &context);
 
 /// Opens the product pack (the zip from WSO2) or installation folder at `path`. On failure, prints
 /// the error, sets the exit code and returns nullptr.

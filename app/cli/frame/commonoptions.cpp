@@ -22,6 +22,11 @@ CommandOption secretsOption()
             Completion::file(u"json"_s)};
 }
 
+CommandOption skipConfirmationOption()
+{
+    return {u"--yes"_s, OptionKind::Flag, Text::tr("Does not ask for confirmation")};
+}
+
 CommandOption jsonOption(const QString &commaSeparatedKeys)
 {
     return {u"--json"_s, OptionKind::Flag,

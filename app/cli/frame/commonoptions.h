@@ -10,6 +10,7 @@ namespace das {
 
 CommandOption planOption();
 CommandOption secretsOption();
+CommandOption skipConfirmationOption();
 /// Returns the --json option. `commaSeparatedKeys` lists the keys of the printed objects, such as
 /// "id, title".
 CommandOption jsonOption(const QString &commaSeparatedKeys);

@@ -11,6 +11,9 @@ QList<Command> allCommands()
         return *std::ranges::find(commands, name, &Command::name);
     };
     extendKeysCommand(commandNamed(u"keys"_s));
+    extendDiffCommand(commandNamed(u"diff"_s));
+    extendDeployCommand(commandNamed(u"deploy"_s));
+    extendUndoCommand(commandNamed(u"undo"_s));
     for (Command command : {statusCommand(), startCommand(), stopCommand(), restartCommand(),
                             reindexCommand(), importCommand()}) {
         command.heading = Text::tr("Commands that operate a running cluster:");

@@ -17,6 +17,9 @@ Command importCommand();
 
 // Each of the following functions adds options or a way to run to one of setupCommands().
 void extendKeysCommand(Command &command);
+void extendDiffCommand(Command &command);
+void extendDeployCommand(Command &command);
+void extendUndoCommand(Command &command);
 
 /// Returns the explanations of the rules, of the known errors of the logs, and of the issues in
 /// resources/explanations/issues.md.

@@ -142,8 +142,7 @@ void runImport(CommandContext &context)
             paths += installationFoldersIn(location);
     }
     if (addresses.isEmpty())
-        warnOfIgnoredOptions({u"--yes"_s, u"--new-keys"_s},
-                             Text::tr("This has no effect, because SSH is not used"), context);
+        warnOfUnusedSsh({u"--yes"_s, u"--new-keys"_s}, context);
     const QString planPath = context.text(u"--out"_s);
     const std::optional<ImportedCluster> imported = addresses.isEmpty()
                                                         ? importFromPaths(paths, context)

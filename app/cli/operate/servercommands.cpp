@@ -2,10 +2,9 @@
 
 #include "base/support/text.h"
 #include "cli/frame/acceptrisks.h"
+#include "cli/operate/runonhosts.h"
 #include "cli/operate/signin.h"
-#include "cli/setup/rundeployment.h"
 #include "cli/setup/secretsource.h"
-#include "operate/rollout/anyrun.h"
 #include "operate/status/clustermonitor.h"
 
 namespace das {
@@ -16,12 +15,9 @@ void controlServers(DeploymentKind kind, CommandContext &context,
                     const QDateTime &reindexSince = {})
 {
     std::optional<DeploymentInput> input = loadValidPlan(context);
-    if (!input || (kind != DeploymentKind::Stop && !loadAdminPassword(*input, context)))
+    if (!input || (kind != DeploymentKind::Stop && !loadAdminPassword(*input, context)) ||
+        !requireKnownNode(*input, context))
         return;
-    const QString node = context.text(u"--node"_s);
-    if (!node.isEmpty() && input->plan.node(node) == nullptr)
-        return context.reportError(
-            ExitUsage, {Text::tr("node \"%1\" is not in the plan").arg(node), input->planFile});
     const Result<SshAccess> access = sshAccessFromPlan(input->plan, context);
     if (!access)
         return context.reportError(ExitUsage, access.error());
@@ -31,10 +27,11 @@ void controlServers(DeploymentKind kind, CommandContext &context,
                          areNodesOnThisComputer(input->plan, *access);
     if (!isLocal && isStandalone(input->plan))
         return context.reportError(ExitUsage, checkSshDeploymentSupport(input->plan).error());
-    runDeployment(
-        *input,
-        {.kind = kind, .isLocal = isLocal, .selectedNode = node, .reindexSince = reindexSince},
-        context);
+    runOnHosts(*input, kind,
+               {.isLocal = isLocal,
+                .selectedNode = context.text(u"--node"_s),
+                .reindexSince = reindexSince},
+               context);
 }
 
 void runReindex(CommandContext &context)
@@ -56,11 +53,6 @@ QList<CommandOption> serverCommandOptions(const QList<CommandOption> &ownOptions
         {u"--node"_s, OptionKind::Text, Text::tr("Only this node"), u"ID"_s, Completion::node()},
         takeOverOption()};
     return options + ownOptions + sshOptions() << secretsOption();
-}
-
-CommandOption skipConfirmationOption()
-{
-    return {u"--yes"_s, OptionKind::Flag, Text::tr("Does not ask for confirmation")};
 }
 
 } // namespace

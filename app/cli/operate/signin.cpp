@@ -30,6 +30,11 @@ QStringList sshOptionNames()
     return {u"--user"_s, u"--owner"_s, u"--new-keys"_s};
 }
 
+void warnOfUnusedSsh(const QStringList &options, const CommandContext &context)
+{
+    warnOfIgnoredOptions(options, Text::tr("This has no effect, because SSH is not used"), context);
+}
+
 Result<SshAccess> sshAccessFromPlan(const ClusterPlan &plan, const CommandContext &context)
 {
     ClusterPlan planWithSshOverrides = plan;

@@ -13,6 +13,8 @@ CommandOption trustNewHostKeysOption();
 /// Returns the options that say how to sign in to the hosts.
 QList<CommandOption> sshOptions();
 QStringList sshOptionNames();
+/// Warns that the given ones of `options` have no effect, because the command does not use SSH.
+void warnOfUnusedSsh(const QStringList &options, const CommandContext &context);
 
 /// Returns the plan's SSH settings, overridden by the command line options. Fails if the secrets
 /// file cannot be used.

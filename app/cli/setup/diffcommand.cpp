@@ -1,15 +1,12 @@
 #include "cli/setup/commands.h"
 
 #include "base/support/text.h"
-#include "cli/operate/signin.h"
 #include "cli/setup/rundeployment.h"
 #include "cli/setup/secretsource.h"
-#include "operate/rollout/anyrun.h"
-#include "operate/status/hostclient.h"
+#include "cli/setup/sharedsteps.h"
 #include "setup/change/computechanges.h"
 #include "setup/change/linediff.h"
 #include "setup/review/offlinereview.h"
-#include "setup/rules/validate.h"
 
 #include <QJsonObject>
 
@@ -35,15 +32,62 @@ bool canInspectFolders(const DeploymentInput &input)
            findPlanErrors(input).isEmpty();
 }
 
-bool shouldAskNodes(const ClusterPlan &plan, const CommandContext &context)
+QString commandThatDeploys(const QList<Baseline> &baselines)
 {
-    const bool canSignIn = sshAccessFromPlan(plan) != SshAccess() ||
-                           !(context.text(u"--user"_s) + context.text(u"--owner"_s)).isEmpty();
-    return canSignIn && !context.hasFlag(u"--offline"_s) && checkSshDeploymentSupport(plan);
+    if (std::ranges::count(baselines, BaselineKind::Copy, &Baseline::kind) > 0)
+        return u"bundle --out bundles"_s;
+    return std::ranges::count(baselines, BaselineKind::Folder, &Baseline::kind) == baselines.size()
+               ? u"deploy --local"_s
+               : u"deploy"_s;
 }
 
-/// Prints the review that a deployment would show, with the diffs of the selected node or of all
-/// nodes. Suggests `deployCommand` if there is something to deploy.
+void compareWithFolders(const DeploymentInput &input, CommandContext &context)
+{
+    TerminalRun run(context);
+    RunCallbacks callbacks = run.callbacks(input.plan);
+    callbacks.reportReview = [&](const Review &review) {
+        printDiffs(review, input.plan, u"deploy --local"_s, context);
+    };
+    if (const auto result = deployInFolders(input, {.kind = DeploymentKind::Compare}, callbacks))
+        reportFailedComparison(*result, context);
+    else
+        context.reportError(result.error());
+}
+
+void runDiff(CommandContext &context)
+{
+    if (const std::optional<DeploymentInput> input = loadPlanToCompare(context))
+        compareOnThisComputer(*input, context);
+}
+
+} // namespace
+
+std::optional<DeploymentInput> loadPlanToCompare(CommandContext &context)
+{
+    std::optional<DeploymentInput> input = loadSupportedPlan(context.planFile(), context);
+    return input && requireKnownNode(*input, context) && loadStoredSecrets(*input, context)
+               ? input
+               : std::nullopt;
+}
+
+void compareOnThisComputer(const DeploymentInput &input, CommandContext &context)
+{
+    QList<Baseline> baselines = knownBaselines(input);
+    const QString nextCommand = commandThatDeploys(baselines);
+    baselines.removeIf(
+        [&](const Baseline &baseline) { return !context.selectsNode(baseline.node.id); });
+    const std::optional<PackInspectionResults> packs = inspectBaselines(baselines, input, context);
+    if (!packs)
+        return;
+    printPackWarnings(input, *packs, context);
+    if (context.givenOptions({u"--node"_s, u"--offline"_s}).isEmpty() && canInspectFolders(input))
+        return compareWithFolders(input, context);
+    const Result<OfflineReview> offline = reviewOffline(input, baselines);
+    if (!offline)
+        return context.reportError(offline.error());
+    printDiffs(offline->review, input.plan, nextCommand, context);
+}
+
 void printDiffs(Review review, const ClusterPlan &plan, const QString &deployCommand,
                 CommandContext &context)
 {
@@ -73,69 +117,12 @@ void printDiffs(Review review, const ClusterPlan &plan, const QString &deployCom
         context.suggestNextCommand(deployCommand);
 }
 
-/// Compares the plan with the nodes over SSH, or with their folders on this computer.
-void compareInRun(const DeploymentInput &input, bool isLocal, CommandContext &context)
+void reportFailedComparison(const DeploymentResult &result, CommandContext &context)
 {
-    const auto printReview = [&](const Review &review) {
-        printDiffs(review, input.plan, isLocal ? u"deploy --local"_s : u"deploy"_s, context);
-    };
-    const std::optional<RolloutResult> result = askNodes(
-        input, {.kind = DeploymentKind::Compare, .isLocal = isLocal}, context, printReview);
-    if (result && reportFailedNodes(*result, context))
+    if (reportFailedNodes(result, context))
         context.printMessage(Text::tr("The nodes were not compared. To compare the plan with the "
                                       "files on this computer, use --offline."));
 }
-
-QString commandThatDeploys(const QList<Baseline> &baselines)
-{
-    if (std::ranges::count(baselines, BaselineKind::Copy, &Baseline::kind) > 0)
-        return u"bundle --out bundles"_s;
-    return std::ranges::count(baselines, BaselineKind::Folder, &Baseline::kind) == baselines.size()
-               ? u"deploy --local"_s
-               : u"deploy"_s;
-}
-
-void compareOnThisComputer(const DeploymentInput &input, CommandContext &context)
-{
-    QList<Baseline> baselines = knownBaselines(input);
-    const QString nextCommand = commandThatDeploys(baselines);
-    const QString node = context.text(u"--node"_s);
-    baselines.removeIf(
-        [&node](const Baseline &baseline) { return !node.isEmpty() && baseline.node.id != node; });
-    const std::optional<PackInspectionResults> packs = inspectBaselines(baselines, input, context);
-    if (!packs)
-        return;
-    printPackWarnings(input, *packs, context);
-    if (node.isEmpty() && !context.hasFlag(u"--offline"_s) && canInspectFolders(input))
-        return compareInRun(input, true, context);
-    const Result<OfflineReview> offline = reviewOffline(input, baselines);
-    if (!offline)
-        return context.reportError(offline.error());
-    printDiffs(offline->review, input.plan, nextCommand, context);
-}
-
-void runDiff(CommandContext &context)
-{
-    std::optional<DeploymentInput> input = loadSupportedPlan(context.planFile(), context);
-    if (!input)
-        return;
-    if (const QString node = context.text(u"--node"_s);
-        !node.isEmpty() && input->plan.node(node) == nullptr) {
-        const QString text = Text::tr("node \"%1\" is not in the plan");
-        return context.reportError(ExitUsage, {text.arg(node), input->planFile});
-    }
-    if (!loadStoredSecrets(*input, context))
-        return;
-    if (!shouldAskNodes(input->plan, context)) {
-        warnOfIgnoredOptions(sshOptionNames(),
-                             Text::tr("This has no effect, because SSH is not used"), context);
-        compareOnThisComputer(*input, context);
-    } else if (requireValidPlan(*input, context)) {
-        compareInRun(*input, false, context);
-    }
-}
-
-} // namespace
 
 Command diffCommand()
 {
@@ -148,14 +135,12 @@ Command diffCommand()
                 "the source. Exit code 1: there are "
                 "differences."),
             {u"das-setup diff orders.dasplan --node receiver1"_s},
-            QList<CommandOption>{
-                planOption(),
-                {u"--node"_s, OptionKind::Text, Text::tr("Shows only the diffs of this node"),
-                 u"ID"_s, Completion::node()},
-                {u"--offline"_s, OptionKind::Flag, Text::tr("Does not ask the nodes")},
-                jsonOption(u"node, path, added, removed, diff"_s)} +
-                    sshOptions()
-                << secretsOption(),
+            {planOption(),
+             {u"--node"_s, OptionKind::Text, Text::tr("Shows only the diffs of this node"), u"ID"_s,
+              Completion::node()},
+             {u"--offline"_s, OptionKind::Flag, Text::tr("Does not ask the nodes")},
+             jsonOption(u"node, path, added, removed, diff"_s),
+             secretsOption()},
             runDiff};
 }
 

@@ -1,33 +1,76 @@
 #pragma once
 
-#include "cli/frame/commandcontext.h"
-#include "operate/rollout/anyrun.h"
+/// \file
+/// Shows a run on the terminal: its questions, its progress and its result.
+#include "cli/frame/interruption.h"
+#include "cli/frame/waitreporter.h"
+#include "setup/run/deployment.h"
+
+#include <atomic>
 
 namespace das {
 
-/// Returns the options with which the user answers the questions of a run in advance.
 CommandOption takeOverOption();
-CommandOption closeEventPortsOption();
 
-/// Returns the options that `deploy` and `undo` have in common.
-QList<CommandOption> deploymentOptions();
-/// Returns the names of those of deploymentOptions() that do not apply to local folders.
-QStringList optionsThatNeedHosts();
+/// Returns true if the user agrees to `question`, with --yes or on the terminal, or if it is empty.
+/// Otherwise, reports a usage error.
+bool confirm(const QString &question, CommandContext &context);
 
-/// Calls deploy() with `request`, asks its questions on the terminal, and prints its progress. The
-/// review is printed too, unless `showReview` does that. The SSH settings come from
-/// the plan and the command line. After an error on this computer, the function reports it and
-/// returns std::nullopt.
-std::optional<RolloutResult> askNodes(DeploymentInput input, AnyRequest request,
-                                      CommandContext &context,
-                                      const std::function<void(const Review &)> &showReview = {});
+/// Says what a TerminalRun prints. The defaults are those for folders.
+struct TerminalRunStyle {
+    bool isOffline = true; ///< See requestPasswords().
+    bool printsWarnings = true;
+    bool printsStates = false;
+};
 
-/// Calls askNodes(), prints the result, and sets the exit code.
-void runDeployment(const DeploymentInput &input, const AnyRequest &request,
-                   CommandContext &context);
+/// Asks the questions of one run, prints its progress to standard error, and stops it on Ctrl-C.
+class TerminalRun {
+public:
+    explicit TerminalRun(CommandContext &context, const TerminalRunStyle &style = {})
+        : m_context(context),
+          m_style(style)
+    {
+    }
 
+    /// Returns the callbacks for the run. This object and `plan` must outlive them.
+    RunCallbacks callbacks(const ClusterPlan &plan);
+
+private:
+    struct PendingRow {
+        Row row;
+        bool isPrinted = true;
+    };
+
+    void printProgress(const QList<NodeProgress> &nodes);
+    void printState(const NodeProgress &node);
+    StopRequest pollStopRequest();
+
+    CommandContext &m_context;
+    TerminalRunStyle m_style;
+    Interruption m_interruption;
+    std::atomic_bool m_isStopAnnounced = false;
+    WaitReporter m_waitReporter{m_context};
+    QString m_phase;
+    QHash<QString, PendingRow> m_rowByNode;
+    QList<Row> m_printedWarnings;
+};
+
+struct ResultDetails {
+    bool listsFiles = false; ///< True if NodeProgress::details has the paths of the changed files.
+    QList<Row> causes = {};  ///< The rows between the nodes and the outcome.
+};
+
+/// Prints the nodes and the outcome, and sets the exit code. Returns false if an earlier error,
+/// such as a missing confirmation, has replaced the result.
+bool printResult(const DeploymentResult &result, DeploymentKind kind, const ResultDetails &details,
+                 CommandContext &context);
 /// For a run that only reads: prints the nodes that have failed. If the run has not reached its
 /// end, sets the exit code to ExitFailure and returns true.
-bool reportFailedNodes(const RolloutResult &result, CommandContext &context);
+bool reportFailedNodes(const DeploymentResult &result, CommandContext &context);
+/// Returns true if the run was a deployment, and has configured a node.
+bool hasDeployedNodes(const DeploymentResult &result, DeploymentKind kind);
+
+/// Calls deployInFolders() with a TerminalRun, prints the result, and sets the exit code.
+void runInFolders(const DeploymentInput &input, const RunRequest &request, CommandContext &context);
 
 } // namespace das

@@ -3,15 +3,12 @@
 #include "base/support/text.h"
 #include "cli/frame/acceptrisks.h"
 #include "cli/setup/rundeployment.h"
-#include "cli/setup/secretsource.h"
-#include "operate/rollout/anyrun.h"
+#include "cli/setup/sharedsteps.h"
 #include "setup/change/linediff.h"
 #include "setup/run/localfolders.h"
 
 #include <QFileInfo>
 #include <QJsonObject>
-
-#include <algorithm>
 
 namespace das {
 
@@ -88,66 +85,11 @@ void undoInLocalFolders(DeploymentInput input, CommandContext &context)
             context.print(unbreakable(path));
         return;
     }
-    runDeployment(input,
-                  {.kind = DeploymentKind::Undo,
-                   .isLocal = true,
-                   .restoresEditedFiles = context.hasFlag(u"--force"_s)},
-                  context);
+    runInFolders(
+        input, {.kind = DeploymentKind::Undo, .restoresEditedFiles = context.hasFlag(u"--force"_s)},
+        context);
     if (context.exitCode == ExitIssuesFound)
         printEditedFiles(homes, context);
-}
-
-QJsonObject deploymentToJson(const PastDeployment &deployment)
-{
-    QJsonArray settings;
-    for (const SettingChange &change : deployment.settings)
-        settings.append(QJsonObject{
-            {u"key"_s, change.key}, {u"before"_s, change.before}, {u"after"_s, change.after}});
-    return {{u"time"_s, deployment.time.toString(Qt::ISODate)},
-            {u"user"_s, deployment.author},
-            {u"nodes"_s, QJsonArray::fromStringList(deployment.backups.keys())},
-            {u"hasBackups"_s, deployment.hasBackups},
-            {u"settings"_s, settings}};
-}
-
-/// Prints the deployments that are in effect, starting with the one that the next undo reverts.
-void printHistory(const DeploymentInput &input, CommandContext &context)
-{
-    const std::optional<RolloutResult> result =
-        askNodes(input, {.kind = DeploymentKind::History}, context);
-    if (!result)
-        return;
-    QList<PastDeployment> newestFirst = result->history;
-    std::ranges::reverse(newestFirst);
-    for (const PastDeployment &deployment : std::as_const(newestFirst)) {
-        context.printListItem(deployment.timeAndAuthor() + u"  "_s +
-                                  deployment.backups.keys().join(u", "_s),
-                              deploymentToJson(deployment));
-        for (const QString &line :
-             context.wantsJson() ? QStringList() : deployment.describeChanges())
-            context.print(unbreakable(u"    "_s + line));
-    }
-    context.printJsonItems();
-    if (result->hasInterruptedUndo)
-        context.printMessage(result->warning);
-    if (!reportFailedNodes(*result, context) && result->history.isEmpty() &&
-        !result->hasInterruptedUndo)
-        context.printMessage(Text::tr("No deployment to undo"));
-}
-
-void undoOverSsh(CommandContext &context)
-{
-    if (rejectOptions({u"--force"_s, u"--remove-restored"_s}, u"SSH"_s, context))
-        return;
-    std::optional<DeploymentInput> input = loadValidPlan(context);
-    if (!input)
-        return;
-    if (const Result<> supported = checkSshDeploymentSupport(input->plan); !supported)
-        return context.reportError(ExitUsage, supported.error());
-    if (context.hasFlag(u"--list"_s))
-        return printHistory(*input, context);
-    if (loadAdminPassword(*input, context))
-        runDeployment(*input, {.kind = DeploymentKind::Undo}, context);
 }
 
 /// Reports an option that the chosen task would ignore. Returns true if it did.
@@ -165,34 +107,41 @@ bool rejectOptionsThatDoNotApply(CommandContext &context)
 
 void runUndo(CommandContext &context)
 {
-    const QStringList arguments = context.optionValues(u"PLAN"_s);
-    const bool isPlanFile = arguments.size() == 1 && QFileInfo(arguments.first()).isFile();
+    if (checkUndoOptions({}, context))
+        undoInFolders(context);
+}
+
+} // namespace
+
+bool namesPlanFile(const CommandContext &context)
+{
+    return context.optionValues(u"PLAN"_s).size() == 1 && QFileInfo(context.planFile()).isFile();
+}
+
+bool checkUndoOptions(const QStringList &furtherRunOptions, CommandContext &context)
+{
     if (rejectOptionsThatDoNotApply(context))
-        return;
-    for (const QString &task : {u"--list"_s, u"--remove-restored"_s}) {
-        if (context.hasFlag(task))
-            warnOfIgnoredOptions({u"--yes"_s, u"--accept"_s, u"--take-over"_s,
-                                  u"--close-event-ports"_s, u"--no-databases"_s},
-                                 noEffectWith(task), context);
-    }
-    if (isPlanFile && !context.hasFlag(u"--local"_s))
-        return undoOverSsh(context);
-    warnOfIgnoredOptions({u"--secrets"_s}, Text::tr("This has no effect, because SSH is not used"),
-                         context);
-    if (rejectOptions(optionsThatNeedHosts(), isPlanFile ? u"--local"_s : u"FOLDER"_s, context))
-        return;
-    if (isPlanFile) {
+        return false;
+    for (const QString &task : context.givenOptions({u"--list"_s, u"--remove-restored"_s}))
+        warnOfIgnoredOptions(QStringList{u"--yes"_s, u"--accept"_s, u"--take-over"_s} +
+                                 furtherRunOptions,
+                             noEffectWith(task), context);
+    return true;
+}
+
+void undoInFolders(CommandContext &context)
+{
+    if (namesPlanFile(context)) {
         if (const std::optional<DeploymentInput> input =
                 loadSupportedPlan(context.planFile(), context))
             undoInLocalFolders(*input, context);
-    } else if (const Result<DeploymentInput> input = inputForFolders(arguments)) {
+    } else if (const Result<DeploymentInput> input =
+                   inputForFolders(context.optionValues(u"PLAN"_s))) {
         undoInLocalFolders(*input, context);
     } else {
         context.reportError(ExitUsage, input.error());
     }
 }
-
-} // namespace
 
 Command undoCommand()
 {
@@ -205,7 +154,7 @@ Command undoCommand()
         {u"--local"_s, OptionKind::Flag,
          Text::tr(
              "Only restores the files in folders on this computer, and stops or starts no server")},
-        {u"--yes"_s, OptionKind::Flag, Text::tr("Does not ask for confirmation")},
+        skipConfirmationOption(),
         {u"--list"_s, OptionKind::Flag,
          Text::tr("Only lists the deployments that can be undone, or the backups in folders")},
         acceptOption(kUndoRisks),
@@ -216,7 +165,8 @@ Command undoCommand()
         {u"--json"_s, OptionKind::Flag,
          Text::tr("With --list: prints a JSON array of objects with these keys: %1. For folders, "
                   "the keys are: %2")
-             .arg(u"time, user, nodes, settings"_s, u"home, backup, id, files"_s)}};
+             .arg(u"time, user, nodes, settings"_s, u"home, backup, id, files"_s)},
+        takeOverOption()};
     return {u"undo"_s,
             Text::tr("Undoes the last deployment"),
             Text::tr("It shows what will change. Over SSH, it asks first. Run it again to undo the "
@@ -226,7 +176,7 @@ Command undoCommand()
                      "failed or is not working afterwards, or files were edited."),
             {u"das-setup undo orders.dasplan"_s, u"das-setup undo orders.dasplan --local"_s,
              u"das-setup undo /srv/receiver1/das --list"_s},
-            options + deploymentOptions(),
+            options,
             runUndo};
 }
 

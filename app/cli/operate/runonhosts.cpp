@@ -1,0 +1,141 @@
+#include "cli/operate/runonhosts.h"
+
+#include "base/support/text.h"
+#include "cli/operate/signin.h"
+#include "cli/operate/statusreport.h"
+#include "cli/setup/secretsource.h"
+#include "operate/rollout/formernodes.h"
+#include "setup/output/clientsteps.h"
+
+namespace das {
+
+namespace {
+
+bool confirmSignIn(const QStringList &nodes, DeploymentKind kind, CommandContext &context)
+{
+    if (context.hasFlag(u"--yes"_s))
+        return true;
+    if (kind != DeploymentKind::Deploy)
+        return false;
+    context.printMessage(formerNodesText(nodes));
+    return confirm(Text::tr("Sign in there, to see whether a node must be removed?"), context);
+}
+
+/// Tells the user how to consent to closed event ports, or how to make that consent last.
+void printEventPortsHint(const Review &review, const ClusterPlan &plan,
+                         const CommandContext &context)
+{
+    if (!review.startsReceiver || plan.cluster.closesEventPorts)
+        return;
+    context.printMessage(context.hasFlag(u"--close-event-ports"_s)
+                             ? Text::tr("To close the event ports in later runs too, set "
+                                        "cluster/closeEventPorts in the plan.")
+                             : Text::tr("To close the event ports, use --close-event-ports, or set "
+                                        "cluster/closeEventPorts in the plan."));
+}
+
+/// Prints the URLs of the management console and the dashboards, and suggests the test event.
+void printNextSteps(const DeploymentInput &input, const CommandContext &context)
+{
+    context.print(Text::tr("Management console: %1").arg(consoleUrl(*input.profile, input.plan)));
+    if (const QString url = dashboardUrl(*input.profile, input.plan); !url.isEmpty())
+        context.print(Text::tr("Dashboards: %1").arg(url));
+    context.print(Text::tr("To check that events arrive, run: das-setup status --event"));
+}
+
+/// Enters the values of --user and --owner in the plan file if it has none, so that later commands
+/// and other administrators need no options.
+void saveSignInOptions(const DeploymentInput &input, const CommandContext &context)
+{
+    SshPlan ssh = input.plan.ssh;
+    if (ssh.user.isEmpty())
+        ssh.user = context.text(u"--user"_s);
+    if (ssh.owner.isEmpty())
+        ssh.owner = context.text(u"--owner"_s);
+    if (ssh == input.plan.ssh)
+        return;
+    const Result<> saved = updatePlanFile(input.planFile, [&ssh](ClusterPlan &plan) {
+        plan.ssh.user = ssh.user;
+        plan.ssh.owner = ssh.owner;
+    });
+    context.printMessage(
+        saved ? Text::tr("The options --user and --owner were saved in %1, so later commands do "
+                         "not need them.")
+                    .arg(input.planFile)
+              : Text::tr("The options --user and --owner were not saved in the plan: %1")
+                    .arg(saved.error().text()));
+}
+
+} // namespace
+
+CommandOption closeEventPortsOption()
+{
+    return {u"--close-event-ports"_s, OptionKind::Flag,
+            Text::tr("Keeps clients away from each starting receiver with a temporary firewall "
+                     "rule. This needs root on the hosts")};
+}
+
+std::optional<RolloutResult> askHosts(DeploymentInput input, DeploymentKind kind,
+                                      RolloutOptions options, CommandContext &context,
+                                      const std::function<void(const Review &)> &showReview)
+{
+    if (!options.isLocal) {
+        const Result<SshAccess> access = sshAccessFromPlan(input.plan, context);
+        if (!access) {
+            context.reportError(ExitUsage, access.error());
+            return std::nullopt;
+        }
+        options.access = *access;
+        input.plan.ssh.user = access->user; // The nodes store these two with the plan.
+        input.plan.ssh.owner = access->owner;
+    }
+    options.skipsHostChecks = context.hasFlag(u"--skip-host-checks"_s);
+    options.givesUpFormerNodes = context.hasFlag(u"--give-up"_s);
+    options.closesEventPorts = context.hasFlag(u"--close-event-ports"_s);
+    options.createsDatabases = !context.hasFlag(u"--no-databases"_s);
+    options.signIn = terminalSignInCallbacks(context);
+    options.confirmSignIn = [&](const QStringList &nodes) {
+        return confirmSignIn(nodes, kind, context);
+    };
+
+    using enum DeploymentKind;
+    // The warnings are the result of a check, so they are printed at its end.
+    TerminalRun run(context,
+                    {.isOffline = options.isLocal,
+                     .printsWarnings = kind != Check,
+                     .printsStates = kind != Compare && kind != History && kind != Reindex});
+    RunCallbacks callbacks = run.callbacks(input.plan);
+    callbacks.reportReview = [&, printReview = callbacks.reportReview](const Review &review) {
+        if (showReview)
+            return showReview(review);
+        printReview(review);
+        printEventPortsHint(review, input.plan, context);
+        if (review.hasUnreachableFormerNodes && !options.givesUpFormerNodes)
+            context.printMessage(Text::tr("If a host is gone for good, use --give-up."));
+    };
+    const Result<RolloutResult> result = deployOnHosts(input, {.kind = kind}, options, callbacks);
+    if (!result)
+        context.reportError(result.error());
+    return result ? std::optional(*result) : std::nullopt;
+}
+
+void runOnHosts(const DeploymentInput &input, DeploymentKind kind, const RolloutOptions &options,
+                CommandContext &context)
+{
+    const std::optional<RolloutResult> result = askHosts(input, kind, options, context);
+    if (!result)
+        return;
+    if (hasDeployedNodes(*result, kind)) {
+        saveSignInOptions(input, context);
+        recordAdminPasswordInPlan(context);
+    }
+    ResultDetails details;
+    // The lines of the nodes and of their issues already contain the cause of an error.
+    if (result->status != DeploymentResult::Status::Failed)
+        details.causes = formatCauses(result->diagnosis, ReportLength::Short);
+    if (printResult(*result, kind, details, context) && result->outcome.isComplete() &&
+        kind == DeploymentKind::Deploy)
+        printNextSteps(input, context);
+}
+
+} // namespace das

@@ -1,0 +1,21 @@
+#pragma once
+
+#include "cli/setup/rundeployment.h"
+#include "operate/rollout/deployonhosts.h"
+
+namespace das {
+
+CommandOption closeEventPortsOption();
+
+/// Calls deployOnHosts() with a TerminalRun. The review is printed, unless `showReview` does that.
+/// The SSH settings and the flags of `options` come from the plan and the command line. After an
+/// error on this computer, the function reports it and returns std::nullopt.
+std::optional<RolloutResult> askHosts(DeploymentInput input, DeploymentKind kind,
+                                      RolloutOptions options, CommandContext &context,
+                                      const std::function<void(const Review &)> &showReview = {});
+
+/// Calls askHosts(), prints the result, and sets the exit code.
+void runOnHosts(const DeploymentInput &input, DeploymentKind kind, const RolloutOptions &options,
+                CommandContext &context);
+
+} // namespace das

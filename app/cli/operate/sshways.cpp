@@ -1,0 +1,211 @@
+// Gives the commands `deploy`, `diff` and `undo` their options and their ways over SSH.
+#include "cli/operate/commands.h"
+
+#include "base/support/text.h"
+#include "cli/operate/runonhosts.h"
+#include "cli/operate/signin.h"
+#include "cli/setup/fetchjars.h"
+#include "cli/setup/secretsource.h"
+#include "cli/setup/sharedsteps.h"
+#include "operate/status/hostclient.h"
+
+#include <QFileInfo>
+
+namespace das {
+
+namespace {
+
+/// Returns the options for hosts that `deploy` and `undo` have in common.
+QList<CommandOption> rolloutOptions()
+{
+    const CommandOption noDatabases{u"--no-databases"_s, OptionKind::Flag,
+                                    Text::tr("Does not create databases and tables")};
+    return QList{closeEventPortsOption(), noDatabases} + sshOptions();
+}
+
+/// The names of those of rolloutOptions() that do not concern SSH.
+const QStringList kRolloutFlags{u"--close-event-ports"_s, u"--no-databases"_s};
+
+bool requireSshSupport(const ClusterPlan &plan, CommandContext &context)
+{
+    const Result<> supported = checkSshDeploymentSupport(plan);
+    if (!supported)
+        context.reportError(ExitUsage, supported.error());
+    return supported.has_value();
+}
+
+/// Reports an option of `deploy` that contradicts another one. Returns true if it did.
+bool rejectDeployOptions(CommandContext &context)
+{
+    const bool isLocal = context.hasFlag(u"--local"_s);
+    const bool isCheck = context.hasFlag(u"--check"_s);
+    QStringList optionsForHosts = kRolloutFlags + sshOptionNames()
+                                  << u"--fetch-jars"_s << u"--give-up"_s;
+    if (!isCheck)
+        optionsForHosts.append(u"--skip-host-checks"_s);
+    if ((isLocal && rejectOptions(optionsForHosts, u"--local"_s, context)) ||
+        (isCheck && rejectOptions({u"--node"_s, u"--dry-run"_s}, u"--check"_s, context)))
+        return true;
+    if (!isLocal && !context.text(u"--node"_s).isEmpty())
+        context.reportError(ExitUsage, {Text::tr("--node can only be used with --local")});
+    return context.exitCode != ExitDone;
+}
+
+bool prepareSshDeployment(DeploymentInput &input, CommandContext &context)
+{
+    // Only a new node needs the pack.
+    return requireSshSupport(input.plan, context) &&
+           (!QFileInfo::exists(input.source) || openProductPack(input, input.source, context)) &&
+           fetchMissingJars(input, context);
+}
+
+void deployOrCheckHosts(CommandContext &context)
+{
+    const bool isLocal = context.hasFlag(u"--local"_s);
+    const DeploymentKind kind =
+        context.hasFlag(u"--check"_s) ? DeploymentKind::Check : deploymentOrDryRun(context);
+    if (kind == DeploymentKind::Check)
+        warnOfIgnoredOptions(
+            QStringList{u"--yes"_s, u"--accept"_s, u"--take-over"_s, u"--give-up"_s} +
+                kRolloutFlags,
+            noEffectWith(u"--check"_s), context);
+    std::optional<DeploymentInput> input = loadValidPlan(context);
+    // The run asks for the passwords that it needs and that are not stored.
+    if (input &&
+        (isLocal ? requireFolders(*input, context) : prepareSshDeployment(*input, context)) &&
+        loadStoredSecrets(*input, context))
+        runOnHosts(*input, kind, {.isLocal = isLocal}, context);
+}
+
+bool shouldAskNodes(const ClusterPlan &plan, const CommandContext &context)
+{
+    const bool canSignIn = sshAccessFromPlan(plan) != SshAccess() ||
+                           !(context.text(u"--user"_s) + context.text(u"--owner"_s)).isEmpty();
+    return canSignIn && !context.hasFlag(u"--offline"_s) && checkSshDeploymentSupport(plan);
+}
+
+void diffInEitherWay(CommandContext &context)
+{
+    const std::optional<DeploymentInput> input = loadPlanToCompare(context);
+    if (!input)
+        return;
+    if (!shouldAskNodes(input->plan, context)) {
+        warnOfUnusedSsh(sshOptionNames(), context);
+        return compareOnThisComputer(*input, context);
+    }
+    if (!requireValidPlan(*input, context))
+        return;
+    const auto printReview = [&](const Review &review) {
+        printDiffs(review, input->plan, u"deploy"_s, context);
+    };
+    if (const auto result = askHosts(*input, DeploymentKind::Compare, {}, context, printReview))
+        reportFailedComparison(*result, context);
+}
+
+QJsonObject deploymentToJson(const PastDeployment &deployment)
+{
+    QJsonArray settings;
+    for (const SettingChange &change : deployment.settings)
+        settings.append(QJsonObject{
+            {u"key"_s, change.key}, {u"before"_s, change.before}, {u"after"_s, change.after}});
+    return {{u"time"_s, deployment.time.toString(Qt::ISODate)},
+            {u"user"_s, deployment.author},
+            {u"nodes"_s, QJsonArray::fromStringList(deployment.backups.keys())},
+            {u"hasBackups"_s, deployment.hasBackups},
+            {u"settings"_s, settings}};
+}
+
+/// Prints the deployments that are in effect, starting with the one that the next undo reverts.
+void printHistory(const DeploymentInput &input, CommandContext &context)
+{
+    const std::optional<RolloutResult> result =
+        askHosts(input, DeploymentKind::History, {}, context);
+    if (!result)
+        return;
+    QList<PastDeployment> newestFirst = result->history;
+    std::ranges::reverse(newestFirst);
+    for (const PastDeployment &deployment : std::as_const(newestFirst)) {
+        context.printListItem(deployment.timeAndAuthor() + u"  "_s +
+                                  deployment.backups.keys().join(u", "_s),
+                              deploymentToJson(deployment));
+        for (const QString &line :
+             context.wantsJson() ? QStringList() : deployment.describeChanges())
+            context.print(unbreakable(u"    "_s + line));
+    }
+    context.printJsonItems();
+    if (result->hasInterruptedUndo)
+        context.printMessage(result->warning);
+    if (!reportFailedNodes(*result, context) && result->history.isEmpty() &&
+        !result->hasInterruptedUndo)
+        context.printMessage(Text::tr("No deployment to undo"));
+}
+
+void undoOverSsh(CommandContext &context)
+{
+    if (rejectOptions({u"--force"_s, u"--remove-restored"_s}, u"SSH"_s, context))
+        return;
+    std::optional<DeploymentInput> input = loadValidPlan(context);
+    if (!input || !requireSshSupport(input->plan, context))
+        return;
+    if (context.hasFlag(u"--list"_s))
+        return printHistory(*input, context);
+    if (loadAdminPassword(*input, context))
+        runOnHosts(*input, DeploymentKind::Undo, {}, context);
+}
+
+void undoInEitherWay(CommandContext &context)
+{
+    if (!checkUndoOptions(kRolloutFlags, context))
+        return;
+    const bool hasPlan = namesPlanFile(context);
+    if (hasPlan && !context.hasFlag(u"--local"_s))
+        return undoOverSsh(context);
+    warnOfUnusedSsh({u"--secrets"_s}, context);
+    if (!rejectOptions(kRolloutFlags + sshOptionNames(), hasPlan ? u"--local"_s : u"FOLDER"_s,
+                       context))
+        undoInFolders(context);
+}
+
+} // namespace
+
+void extendDeployCommand(Command &command)
+{
+    command.insertOptionsBefore(
+        u"--dry-run"_s,
+        {{u"--check"_s, OptionKind::Flag,
+          Text::tr("Checks the nodes only: Java, disk space, clock, host names, ports, limits and "
+                   "connections. With --local, it checks this computer")}});
+    command.insertOptionsBefore(
+        u"--accept"_s,
+        {{u"--skip-host-checks"_s, OptionKind::Flag,
+          Text::tr(
+              "Checks only Java and the installation folder of each host, and tests no service "
+              "before a restart")},
+         {u"--give-up"_s, OptionKind::Flag,
+          Text::tr("Gives up the nodes that are no longer in the plan and cannot be reached. "
+                   "Otherwise, each deployment tries to remove them")}});
+    command.insertOptionsBefore(u"--take-over"_s, {fetchJarsOption()});
+    command.insertOptionsBefore(u"--secrets"_s, rolloutOptions());
+    command.run = [deployLocally = command.run](CommandContext &context) {
+        if (rejectDeployOptions(context))
+            return;
+        if (context.hasFlag(u"--local"_s) && !context.hasFlag(u"--check"_s))
+            deployLocally(context);
+        else
+            deployOrCheckHosts(context);
+    };
+}
+
+void extendDiffCommand(Command &command)
+{
+    command.insertOptionsBefore(u"--secrets"_s, sshOptions());
+    command.run = diffInEitherWay;
+}
+
+void extendUndoCommand(Command &command)
+{
+    command.options << rolloutOptions() << secretsOption();
+    command.run = undoInEitherWay;
+}
+
+} // namespace das
