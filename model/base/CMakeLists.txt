@@ -30,6 +30,7 @@ das_add_model_library(plan
     planjsonwriter.cpp
     planvalues.cpp
     pooloptions.cpp
+    productfamily.cpp
     sampleplan.cpp
     secrets.cpp
     secretsfile.cpp

@@ -131,7 +131,7 @@ void readDatasourceReferences(PackFiles &files, const ProductProfile &profile, H
     for (const SharedDatabase &sharedDatabase : sharedDatabases()) {
         const InstalledDatasource *source =
             home.findDatasource(&DatasourceInfo::jndiName, sharedDatabase.jndiName);
-        if (source != nullptr && !sharedDatabase.applicableProductIdPrefixes.front().isEmpty() &&
+        if (source != nullptr && sharedDatabase.onlyIn &&
             sharedDatabase.existsInProduct(profile.id))
             home.datasourceNamesByDatabase[sharedDatabase.key] = {source->jndiName, source->place,
                                                                   true};

@@ -81,7 +81,7 @@ constexpr std::array kSharedDatabases{
                    .datasourceName = "WSO2AM_STATS_DB"_L1,
                    .jndiName = "jdbc/WSO2AM_STATS_DB"_L1,
                    .presence = KeyPresence::OmittedIfDefault,
-                   .applicableProductIdPrefixes = {"wso2am-analytics-"_L1, "wso2das-"_L1}},
+                   .onlyIn = std::array{ProductFamily::ApiManager, ProductFamily::Das}},
     SharedDatabase{.key = "geolocation"_L1,
                    .member = &Databases::geolocation,
                    .defaultDatabaseName = "geolocationdb"_L1,
@@ -95,7 +95,7 @@ constexpr std::array kSharedDatabases{
                    .presence = KeyPresence::OmittedIfDefault,
                    .isNeededByDefault = false,
                    .mayUseEmbeddedH2Database = true,
-                   .applicableProductIdPrefixes = {"wso2am-analytics-"_L1, "wso2is-analytics-"_L1}},
+                   .onlyIn = std::array{ProductFamily::ApiManager, ProductFamily::IdentityServer}},
 };
 
 /// Returns true if `connection` has the same host, port and user as the plan's first connection.
@@ -117,16 +117,13 @@ std::span<const SharedDatabase> sharedDatabases()
 
 bool SharedDatabase::existsInProduct(const QString &product) const
 {
-    return applicableProductIdPrefixes.front().isEmpty() ||
-           std::ranges::any_of(applicableProductIdPrefixes, [&product](QLatin1StringView prefix) {
-               return !prefix.isEmpty() && product.startsWith(prefix);
-           });
+    return !onlyIn || std::ranges::count(*onlyIn, productFamily(product)) > 0;
 }
 
 bool SharedDatabase::isAdditionTo(const QString &product) const
 {
     return tables == TableCreationMethod::ScheduledSparkScripts &&
-           product.startsWith("wso2das-"_L1);
+           productFamily(product) == ProductFamily::Das;
 }
 
 QLatin1StringView SharedDatabase::datasourceFileIn(const QString &product) const
@@ -305,7 +302,11 @@ QString effectiveDatabaseUser(const ClusterPlan &plan, const NodePlan &node)
 
 QString defaultConfigRegistryPath(const QString &product)
 {
-    return product.contains("-analytics-"_L1) ? u"/_system/analytics_config"_s : QString();
+    using enum ProductFamily;
+    const ProductFamily family = productFamily(product);
+    return family == ApiManager || family == IdentityServer || family == Esb
+               ? u"/_system/analytics_config"_s
+               : QString();
 }
 
 QStringList sharedDatabaseNames(const ClusterPlan &plan)

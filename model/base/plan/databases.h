@@ -5,8 +5,11 @@
 /// password names from a plan. Profiles, validation rules, SQL scripts, connection tests and the
 /// wizard all use these functions, so that they agree on where each database is.
 #include "base/plan/clusterplan.h"
+#include "base/plan/productfamily.h"
 #include "base/plan/secrets.h"
 
+#include <array>
+#include <optional>
 #include <span>
 
 namespace das {
@@ -77,9 +80,8 @@ struct SharedDatabase {
     bool isEventStoreDatabase = false;
     /// True if each node of a cluster may keep this database in its own embedded H2 file.
     bool mayUseEmbeddedH2Database = false;
-    /// Restricts the database to products whose ID starts with one of these prefixes. If no prefix
-    /// is set, every product has the database.
-    std::array<QLatin1StringView, 2> applicableProductIdPrefixes = {};
+    /// Restricts the database to two products. Otherwise, every product has it.
+    std::optional<std::array<ProductFamily, 2>> onlyIn = {};
 
     /// Returns true if the product with the ID `product` has this database.
     bool existsInProduct(const QString &product) const;

@@ -1,6 +1,7 @@
 #include "base/plan/sampleplan.h"
 
 #include "base/plan/databases.h"
+#include "base/plan/productfamily.h"
 
 #include <algorithm>
 
@@ -67,7 +68,7 @@ QString shortProductName(const QString &productId)
 
 bool isDasProduct(const QString &productId)
 {
-    return shortProductName(productId) == "das"_L1;
+    return productFamily(productId) == ProductFamily::Das;
 }
 
 /// Returns a copy of `node` with example host names, an example database name and an example

@@ -2,6 +2,7 @@
 
 #include "base/pack/keystoreinspection.h"
 #include "base/plan/databases.h"
+#include "base/plan/productfamily.h"
 #include "base/plan/serverlists.h"
 #include "base/profile/ports.h"
 #include "base/support/text.h"
@@ -341,9 +342,9 @@ QString consoleAndPortalUrls(const ProductProfile &profile, const ClusterPlan &p
 /// Describes one step of connecting a client product to the cluster. The steps of a product are in
 /// order, and the last one says where to see the result.
 struct PublisherSetting {
-    QLatin1StringView productIdPrefix; ///< Selects the products by the start of their ID.
-    const char *title;                 ///< The untranslated title of the step.
-    const char *note;                  ///< The untranslated instructions.
+    ProductFamily family;
+    const char *title; ///< The untranslated title of the step.
+    const char *note;  ///< The untranslated instructions.
     QString (*text)(const ProductProfile &profile, const ClusterPlan &plan);
 };
 // This title is also used for WSO2 Enterprise Integrator, whose integration server is called the
@@ -379,14 +380,14 @@ constexpr const char *kStatisticsNote =
 
 constexpr std::array kPublisherSettings{
     PublisherSetting{
-        "wso2das-"_L1, QT_TRANSLATE_NOOP("das", "Send events"),
+        ProductFamily::Das, QT_TRANSLATE_NOOP("das", "Send events"),
         QT_TRANSLATE_NOOP("das",
                           "Enter one of these URLs as the receiver URL in your event "
                           "publisher. Also enter the name and password of a user who exists on "
                           "the nodes."),
         publisherUrls},
     PublisherSetting{
-        "wso2das-"_L1, QT_TRANSLATE_NOOP("das", "Send events from API Manager"),
+        ProductFamily::Das, QT_TRANSLATE_NOOP("das", "Send events from API Manager"),
         QT_TRANSLATE_NOOP(
             "das",
             "On every node of API Manager 1.10, replace or add these elements of "
@@ -395,31 +396,36 @@ constexpr std::array kPublisherSettings{
             "names begin with BAM instead of DAS. Create the statistics tables with API Manager's "
             "SQL script, and deploy the application from its folder statistics on the cluster."),
         apiUsageTrackingXml},
-    PublisherSetting{"wso2das-"_L1, kStatisticsTitle, kStatisticsNote, statisticsDatasourceXml},
+    PublisherSetting{ProductFamily::Das, kStatisticsTitle, kStatisticsNote,
+                     statisticsDatasourceXml},
     PublisherSetting{
-        "wso2das-"_L1, kResultTitle,
+        ProductFamily::Das, kResultTitle,
         QT_TRANSLATE_NOOP(
             "das",
             "Send some events. Then sign in to the management console as admin, open Data "
             "Explorer, and search the table of your stream. It lists the events if the stream is "
             "persisted. The portal shows the dashboards that you create or deploy."),
         consoleAndPortalUrls},
-    PublisherSetting{"wso2ei-"_L1, kEsbEventsTitle, kEsbEventsNote, publisherPropertiesXml},
-    PublisherSetting{"wso2ei-"_L1, kEsbStatisticsTitle,
+    PublisherSetting{ProductFamily::Integrator, kEsbEventsTitle, kEsbEventsNote,
+                     publisherPropertiesXml},
+    PublisherSetting{ProductFamily::Integrator, kEsbStatisticsTitle,
                      QT_TRANSLATE_NOOP("das", "On every ESB node, replace these lines in "
                                               "conf/synapse.properties. Then restart the ESB."),
                      esbStatisticsProperty},
-    PublisherSetting{"wso2ei-"_L1, kEsbTracingTitle, kEsbTracingNote, esbTracingProperties},
-    PublisherSetting{"wso2ei-"_L1, kResultTitle, kEsbResultNote, integratorDashboardUrl},
+    PublisherSetting{ProductFamily::Integrator, kEsbTracingTitle, kEsbTracingNote,
+                     esbTracingProperties},
+    PublisherSetting{ProductFamily::Integrator, kResultTitle, kEsbResultNote,
+                     integratorDashboardUrl},
     PublisherSetting{
-        "wso2am-analytics-"_L1, QT_TRANSLATE_NOOP("das", "Send events from API Manager"),
+        ProductFamily::ApiManager, QT_TRANSLATE_NOOP("das", "Send events from API Manager"),
         QT_TRANSLATE_NOOP("das", "On every API Manager node, replace or add these elements of "
                                  "<Analytics> in repository/conf/api-manager.xml."),
         apiManagerAnalyticsXml},
-    PublisherSetting{"wso2am-analytics-"_L1, kStatisticsTitle, kStatisticsNote,
+    PublisherSetting{ProductFamily::ApiManager, kStatisticsTitle, kStatisticsNote,
                      statisticsDatasourceXml},
     PublisherSetting{
-        "wso2am-analytics-"_L1, QT_TRANSLATE_NOOP("das", "Optional: send the log of API Manager"),
+        ProductFamily::ApiManager,
+        QT_TRANSLATE_NOOP("das", "Optional: send the log of API Manager"),
         QT_TRANSLATE_NOOP(
             "das",
             "Without this step, API Manager's Log Analyzer stays empty. On "
@@ -428,7 +434,7 @@ constexpr std::array kPublisherSettings{
             "stores each message of the log, with any personal data in it."),
         logAppenderProperties},
     PublisherSetting{
-        "wso2am-analytics-"_L1, kResultTitle,
+        ProductFamily::ApiManager, kResultTitle,
         QT_TRANSLATE_NOOP(
             "das", "Call an API through the gateway, and wait ten minutes for the cluster to "
                    "summarize the calls. Then sign in to API Manager's Publisher, and open API "
@@ -438,20 +444,20 @@ constexpr std::array kPublisherSettings{
                    "GEO_LOCATION_DATA, which DAS Setup does not load."),
         apiPublisherUrl},
     PublisherSetting{
-        "wso2is-analytics-"_L1, QT_TRANSLATE_NOOP("das", "Send events from Identity Server"),
+        ProductFamily::IdentityServer, QT_TRANSLATE_NOOP("das", "Send events from Identity Server"),
         QT_TRANSLATE_NOOP("das", "On every Identity Server node, replace these properties in each "
                                  "file IsAnalytics-Publisher-wso2event-NAME.xml in "
                                  "repository/deployment/server/eventpublishers."),
         publisherPropertiesXml},
     PublisherSetting{
-        "wso2is-analytics-"_L1,
+        ProductFamily::IdentityServer,
         QT_TRANSLATE_NOOP("das", "Publish sign-ins and sessions from Identity Server"),
         QT_TRANSLATE_NOOP("das",
                           "On every Identity Server node, replace these listeners in "
                           "repository/conf/identity/identity.xml. Then restart Identity Server."),
         loginListenersXml},
     PublisherSetting{
-        "wso2is-analytics-"_L1, kResultTitle,
+        ProductFamily::IdentityServer, kResultTitle,
         QT_TRANSLATE_NOOP("das",
                           "Sign in to an application through Identity Server, and wait ten minutes "
                           "for the cluster to summarize the events. Then open this dashboard, and "
@@ -459,16 +465,14 @@ constexpr std::array kPublisherSettings{
                           "count that sign-in. The map of countries also needs IP address ranges "
                           "in the datasource GEO_LOCATION_DATA, which DAS Setup does not load."),
         identityDashboardUrl},
-    PublisherSetting{"wso2esb-analytics-"_L1, kEsbEventsTitle, kEsbEventsNote,
-                     publisherPropertiesXml},
-    PublisherSetting{"wso2esb-analytics-"_L1, kEsbStatisticsTitle,
+    PublisherSetting{ProductFamily::Esb, kEsbEventsTitle, kEsbEventsNote, publisherPropertiesXml},
+    PublisherSetting{ProductFamily::Esb, kEsbStatisticsTitle,
                      QT_TRANSLATE_NOOP("das",
                                        "On every ESB node, replace these lines in "
                                        "repository/conf/synapse.properties. Then restart the ESB."),
                      esbStatisticsProperty},
-    PublisherSetting{"wso2esb-analytics-"_L1, kEsbTracingTitle, kEsbTracingNote,
-                     esbTracingProperties},
-    PublisherSetting{"wso2esb-analytics-"_L1, kResultTitle, kEsbResultNote, esbDashboardUrl},
+    PublisherSetting{ProductFamily::Esb, kEsbTracingTitle, kEsbTracingNote, esbTracingProperties},
+    PublisherSetting{ProductFamily::Esb, kResultTitle, kEsbResultNote, esbDashboardUrl},
 };
 
 QString pageUrlOnFirstNode(const QList<NodePlan> &nodes, const ProductProfile &profile,
@@ -501,7 +505,7 @@ QList<ClientStep> publisherSetupSteps(const ProductProfile &profile, const Clust
     if (hasKeystoreFile(plan))
         steps.append(trustCertificateStep(plan));
     for (const PublisherSetting &row : kPublisherSettings) {
-        if (!profile.id.startsWith(row.productIdPrefix))
+        if (productFamily(profile.id) != row.family)
             continue;
         const QString text = row.text(profile, plan);
         QString note = Text::tr(row.note);

@@ -5,6 +5,7 @@
 #include "base/plan/databaseservers.h"
 #include "base/plan/hdfs.h"
 #include "base/plan/pooloptions.h"
+#include "base/plan/productfamily.h"
 #include "base/profile/purging.h"
 #include "base/profile/startline.h"
 #include "base/support/languages.h"
@@ -217,7 +218,7 @@ QVariantMap settingValues(const ProductProfile &profile, const ClusterPlan &plan
         {u"purgesAllTables"_s, purgedTables == kPurgeAllTablesPatterns},
         // The product pack names a mail server that does not exist (facts: event processing,
         // alerts).
-        {u"mailSettingsFile"_s, profile.id.startsWith("wso2am-"_L1)
+        {u"mailSettingsFile"_s, productFamily(profile.id) == ProductFamily::ApiManager
                                     ? profile.configuration + u"/output-event-adapters.xml"_s
                                     : QString()},
         {u"validityDays"_s, kCertificateValidityDays},

@@ -1,5 +1,6 @@
 #include "setup/rules/ruletools.h"
 
+#include "base/plan/productfamily.h"
 #include "base/plan/sparklinks.h"
 #include "base/support/oneline.h"
 #include "base/support/text.h"
@@ -134,7 +135,7 @@ bool needsSparkLink(const ClusterPlan &plan)
 
 bool hasWideEventTables(const ProductProfile &profile)
 {
-    return !profile.id.startsWith("wso2das-"_L1);
+    return productFamily(profile.id) != ProductFamily::Das;
 }
 
 QString urlOption(const QString &urlOptions, const QString &name)

@@ -3,6 +3,7 @@
 #include "base/pack/keystoreinspection.h"
 #include "base/pack/keytool.h"
 #include "base/plan/databases.h"
+#include "base/plan/productfamily.h"
 #include "base/profile/profilecatalog.h"
 
 #include <QSettings>
@@ -83,7 +84,7 @@ ClusterPlan createDefaultPlan()
     const QString productId = QSettings().value(kLastUsedProductKey, kDefaultProductId).toString();
     // The default deployment pattern is hard-coded here instead of being read from the product
     // profile, because loading the profiles would delay the appearance of the window.
-    const bool isDas = productId.startsWith("wso2das-"_L1);
+    const bool isDas = productFamily(productId) == ProductFamily::Das;
     return createStartPlan(isDas ? Pattern::FullyDistributed : Pattern::MinimumHa, productId);
 }
 

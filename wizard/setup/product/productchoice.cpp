@@ -1,5 +1,6 @@
 #include "setup/product/productchoice.h"
 
+#include "base/plan/productfamily.h"
 #include "base/profile/profilecatalog.h"
 #include "frame/look/colours.h"
 #include "frame/session/plansession.h"
@@ -20,32 +21,32 @@ namespace das {
 namespace {
 
 /// A product with all its versions, and the heading under which the combo box lists it.
-struct ProductFamily {
-    QLatin1StringView idPrefix;
+struct ProductRow {
+    ProductFamily family;
     const char *name;
     const char *heading;
 };
-constexpr std::array kProductFamilies{
-    ProductFamily{"wso2das-"_L1, QT_TRANSLATE_NOOP("das::ProductChoice", "Data Analytics Server"),
-                  QT_TRANSLATE_NOOP("das::ProductChoice", "Standalone analytics")},
-    ProductFamily{"wso2am-analytics-"_L1,
-                  QT_TRANSLATE_NOOP("das::ProductChoice", "API Manager Analytics"),
-                  QT_TRANSLATE_NOOP("das::ProductChoice", "Analytics of another product")},
-    ProductFamily{"wso2is-analytics-"_L1,
-                  QT_TRANSLATE_NOOP("das::ProductChoice", "Identity Server Analytics"),
-                  QT_TRANSLATE_NOOP("das::ProductChoice", "Analytics of another product")},
-    ProductFamily{"wso2esb-analytics-"_L1, QT_TRANSLATE_NOOP("das::ProductChoice", "ESB Analytics"),
-                  QT_TRANSLATE_NOOP("das::ProductChoice", "Analytics of another product")},
-    ProductFamily{"wso2ei-"_L1,
-                  QT_TRANSLATE_NOOP("das::ProductChoice", "Enterprise Integrator Analytics"),
-                  QT_TRANSLATE_NOOP("das::ProductChoice", "Part of Enterprise Integrator")}};
+constexpr std::array kProductRows{
+    ProductRow{ProductFamily::Das, QT_TRANSLATE_NOOP("das::ProductChoice", "Data Analytics Server"),
+               QT_TRANSLATE_NOOP("das::ProductChoice", "Standalone analytics")},
+    ProductRow{ProductFamily::ApiManager,
+               QT_TRANSLATE_NOOP("das::ProductChoice", "API Manager Analytics"),
+               QT_TRANSLATE_NOOP("das::ProductChoice", "Analytics of another product")},
+    ProductRow{ProductFamily::IdentityServer,
+               QT_TRANSLATE_NOOP("das::ProductChoice", "Identity Server Analytics"),
+               QT_TRANSLATE_NOOP("das::ProductChoice", "Analytics of another product")},
+    ProductRow{ProductFamily::Esb, QT_TRANSLATE_NOOP("das::ProductChoice", "ESB Analytics"),
+               QT_TRANSLATE_NOOP("das::ProductChoice", "Analytics of another product")},
+    ProductRow{ProductFamily::Integrator,
+               QT_TRANSLATE_NOOP("das::ProductChoice", "Enterprise Integrator Analytics"),
+               QT_TRANSLATE_NOOP("das::ProductChoice", "Part of Enterprise Integrator")}};
 
-/// Returns the profile IDs that start with `idPrefix`, newest version first.
-QStringList profileIdsWithPrefix(const QString &idPrefix)
+/// Returns the profile IDs of `family`, newest version first.
+QStringList profileIdsOf(ProductFamily family)
 {
     QStringList ids;
     for (const ProductProfile &profile : builtInProfiles()) {
-        if (profile.id.startsWith(idPrefix))
+        if (productFamily(profile.id) == family)
             ids.prepend(profile.id);
     }
     return ids;
@@ -73,17 +74,17 @@ QStandardItemModel *createProductListModel(QObject *parent)
 {
     auto *model = new QStandardItemModel(parent);
     const char *heading = nullptr;
-    for (const ProductFamily &family : kProductFamilies) {
-        const QString headingText = ProductChoice::tr(family.heading);
+    for (const ProductRow &row : kProductRows) {
+        const QString headingText = ProductChoice::tr(row.heading);
         if (heading == nullptr || ProductChoice::tr(heading) != headingText) {
             auto *item = new QStandardItem(headingText);
             item->setFlags(Qt::NoItemFlags);
             model->appendRow(item);
         }
-        heading = family.heading;
-        const QString name = ProductChoice::tr(family.name);
+        heading = row.heading;
+        const QString name = ProductChoice::tr(row.name);
         auto *item = new QStandardItem(name);
-        item->setData(QString(family.idPrefix), Qt::UserRole);
+        item->setData(int(row.family), Qt::UserRole);
         item->setData(u"%1, %2"_s.arg(name, headingText), Qt::AccessibleTextRole);
         model->appendRow(item);
     }
@@ -122,24 +123,19 @@ ProductChoice::ProductChoice(PlanSession &session)
 
 void ProductChoice::load(const ClusterPlan &plan)
 {
-    const auto *family =
-        std::ranges::find_if(kProductFamilies, [&plan](const ProductFamily &candidate) {
-            return plan.product.startsWith(candidate.idPrefix);
-        });
-    const bool isKnown = family != kProductFamilies.end();
-    m_productCombo->setCurrentIndex(isKnown ? m_productCombo->findData(QString(family->idPrefix))
-                                            : -1);
+    const ProductFamily family = productFamily(plan.product);
+    m_productCombo->setCurrentIndex(m_productCombo->findData(int(family)));
     m_versionCombo->clear();
-    for (const QString &id : isKnown ? profileIdsWithPrefix(family->idPrefix) : QStringList())
+    for (const QString &id : profileIdsOf(family))
         m_versionCombo->addItem(productVersion(*profileById(id)), id);
     m_versionCombo->setCurrentIndex(m_versionCombo->findData(plan.product));
 }
 
 void ProductChoice::onProductSelected(int index)
 {
-    const QString idPrefix = m_productCombo->itemData(index).toString();
-    if (!m_session.plan().product.startsWith(idPrefix))
-        choose(profileIdsWithPrefix(idPrefix).first());
+    const auto family = ProductFamily(m_productCombo->itemData(index).toInt());
+    if (productFamily(m_session.plan().product) != family)
+        choose(profileIdsOf(family).first());
 }
 
 void ProductChoice::choose(const QString &productId)
