@@ -339,6 +339,8 @@ QString consoleAndPortalUrls(const ProductProfile &profile, const ClusterPlan &p
            u'\n';
 }
 
+enum class StepContent : quint8 { Other, ReceiverUrls, UrlsAndPassword };
+
 /// Describes one step of connecting a client product to the cluster. The steps of a product are in
 /// order, and the last one says where to see the result.
 struct PublisherSetting {
@@ -346,6 +348,7 @@ struct PublisherSetting {
     const char *title; ///< The untranslated title of the step.
     const char *note;  ///< The untranslated instructions.
     QString (*text)(const ProductProfile &profile, const ClusterPlan &plan);
+    StepContent content = StepContent::Other; ///< Decides which explanations follow the note.
 };
 // This title is also used for WSO2 Enterprise Integrator, whose integration server is called the
 // "ESB profile".
@@ -385,7 +388,7 @@ constexpr std::array kPublisherSettings{
                           "Enter one of these URLs as the receiver URL in your event "
                           "publisher. Also enter the name and password of a user who exists on "
                           "the nodes."),
-        publisherUrls},
+        publisherUrls, StepContent::ReceiverUrls},
     PublisherSetting{
         ProductFamily::Das, QT_TRANSLATE_NOOP("das", "Send events from API Manager"),
         QT_TRANSLATE_NOOP(
@@ -395,7 +398,7 @@ constexpr std::array kPublisherSettings{
             "APIUsageStatisticsRdbmsClientImpl as <StatisticClientProvider>. In version 1.9, the "
             "names begin with BAM instead of DAS. Create the statistics tables with API Manager's "
             "SQL script, and deploy the application from its folder statistics on the cluster."),
-        apiUsageTrackingXml},
+        apiUsageTrackingXml, StepContent::UrlsAndPassword},
     PublisherSetting{ProductFamily::Das, kStatisticsTitle, kStatisticsNote,
                      statisticsDatasourceXml},
     PublisherSetting{
@@ -407,7 +410,7 @@ constexpr std::array kPublisherSettings{
             "persisted. The portal shows the dashboards that you create or deploy."),
         consoleAndPortalUrls},
     PublisherSetting{ProductFamily::Integrator, kEsbEventsTitle, kEsbEventsNote,
-                     publisherPropertiesXml},
+                     publisherPropertiesXml, StepContent::UrlsAndPassword},
     PublisherSetting{ProductFamily::Integrator, kEsbStatisticsTitle,
                      QT_TRANSLATE_NOOP("das", "On every ESB node, replace these lines in "
                                               "conf/synapse.properties. Then restart the ESB."),
@@ -420,7 +423,7 @@ constexpr std::array kPublisherSettings{
         ProductFamily::ApiManager, QT_TRANSLATE_NOOP("das", "Send events from API Manager"),
         QT_TRANSLATE_NOOP("das", "On every API Manager node, replace or add these elements of "
                                  "<Analytics> in repository/conf/api-manager.xml."),
-        apiManagerAnalyticsXml},
+        apiManagerAnalyticsXml, StepContent::UrlsAndPassword},
     PublisherSetting{ProductFamily::ApiManager, kStatisticsTitle, kStatisticsNote,
                      statisticsDatasourceXml},
     PublisherSetting{
@@ -432,7 +435,7 @@ constexpr std::array kPublisherSettings{
             "every API Manager node, replace these lines in repository/conf/log4j.properties, and "
             "add DAS_AGENT to the list in log4j.rootLogger. Then restart API Manager. The cluster "
             "stores each message of the log, with any personal data in it."),
-        logAppenderProperties},
+        logAppenderProperties, StepContent::UrlsAndPassword},
     PublisherSetting{
         ProductFamily::ApiManager, kResultTitle,
         QT_TRANSLATE_NOOP(
@@ -448,7 +451,7 @@ constexpr std::array kPublisherSettings{
         QT_TRANSLATE_NOOP("das", "On every Identity Server node, replace these properties in each "
                                  "file IsAnalytics-Publisher-wso2event-NAME.xml in "
                                  "repository/deployment/server/eventpublishers."),
-        publisherPropertiesXml},
+        publisherPropertiesXml, StepContent::UrlsAndPassword},
     PublisherSetting{
         ProductFamily::IdentityServer,
         QT_TRANSLATE_NOOP("das", "Publish sign-ins and sessions from Identity Server"),
@@ -465,7 +468,8 @@ constexpr std::array kPublisherSettings{
                           "count that sign-in. The map of countries also needs IP address ranges "
                           "in the datasource GEO_LOCATION_DATA, which DAS Setup does not load."),
         identityDashboardUrl},
-    PublisherSetting{ProductFamily::Esb, kEsbEventsTitle, kEsbEventsNote, publisherPropertiesXml},
+    PublisherSetting{ProductFamily::Esb, kEsbEventsTitle, kEsbEventsNote, publisherPropertiesXml,
+                     StepContent::UrlsAndPassword},
     PublisherSetting{ProductFamily::Esb, kEsbStatisticsTitle,
                      QT_TRANSLATE_NOOP("das",
                                        "On every ESB node, replace these lines in "
@@ -507,17 +511,16 @@ QList<ClientStep> publisherSetupSteps(const ProductProfile &profile, const Clust
     for (const PublisherSetting &row : kPublisherSettings) {
         if (productFamily(profile.id) != row.family)
             continue;
-        const QString text = row.text(profile, plan);
         QString note = Text::tr(row.note);
-        if (text.contains(">admin<"_L1) || text.contains("=admin\n"_L1))
+        if (row.content == StepContent::UrlsAndPassword)
             note += u' ' + Text::tr("Replace ENTER-THE-PASSWORD with the password of the cluster's "
                                     "user admin, or enter another user who exists there.");
-        if (text.contains("{tcp:"_L1))
+        if (row.content != StepContent::Other)
             note +=
                 u' ' + Text::tr("Keep all addresses in one pair of braces, because with two pairs "
                                 "every event is counted twice. Send events only to receivers. "
                                 "Other nodes acknowledge events too, but then discard them.");
-        steps.append({Text::tr(row.title), note, text});
+        steps.append({Text::tr(row.title), note, row.text(profile, plan)});
     }
     steps.removeIf([](const ClientStep &step) { return step.text.isEmpty(); });
     return steps;
