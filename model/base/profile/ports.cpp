@@ -28,8 +28,8 @@ QList<EffectivePort> originalPorts(const ProductProfile &profile, const ClusterP
             continue;
         const bool isShiftedByPortOffset = variables.satisfies(port.portOffsetCondition);
         ports.append({port.id, port.number + (isShiftedByPortOffset ? node.portOffset : 0),
-                      port.peerKind, translateProfileText(port.description),
-                      isShiftedByPortOffset});
+                      port.peerKind, translateProfileText(port.description), isShiftedByPortOffset,
+                      port.isMovable, port.group});
     }
     return ports;
 }
@@ -70,14 +70,14 @@ QList<EffectivePort> PortAllocator::portsOpenedBy(const NodePlan &node) const
         for (const EffectivePort &port : preferredPorts(other)) {
             avoidedPorts.insert(port.number);
             // The user chooses the Hazelcast port, so that port gives way instead.
-            if (!port.isMovable() && port.id != "hazelcast"_L1)
+            if (!port.isMovable && port.id != "hazelcast"_L1)
                 takenPorts.insert(port.number);
         }
     }
     for (const NodePlan &other : std::as_const(nodesOnHost)) {
         QList<EffectivePort> ports = preferredPorts(other);
         for (EffectivePort &port : ports) {
-            if (!port.isMovable())
+            if (!port.isMovable)
                 continue;
             const bool mustMove = takenPorts.contains(port.number);
             while (mustMove && avoidedPorts.contains(port.number))
@@ -105,8 +105,7 @@ QList<EffectivePort> PortAllocator::preferredPorts(const NodePlan &node) const
     }
     QList<EffectivePort> ports = *cacheEntry;
     for (EffectivePort &port : ports) {
-        if (const int imported =
-                port.isMovable() ? importedValue(node, port.settingId()).toInt() : 0;
+        if (const int imported = port.isMovable ? importedValue(node, port.settingId()).toInt() : 0;
             isValidPortNumber(imported))
             port.number = imported;
         port.number += port.isShiftedByPortOffset ? node.portOffset : 0;
@@ -147,7 +146,7 @@ std::optional<int> PortAllocator::findFreePortOffset(qsizetype nodeIndex) const
          ++node.portOffset) {
         QSet<int> nodePorts;
         const auto isPortFree = [&](const EffectivePort &port) {
-            if (port.isMovable())
+            if (port.isMovable)
                 return true;
             const bool isDuplicate = nodePorts.contains(port.number);
             nodePorts.insert(port.number);

@@ -31,10 +31,11 @@ struct EffectivePort {
     /// The translated purpose of the port, such as "Cluster membership (Hazelcast)".
     QString description;
     bool isShiftedByPortOffset = true;
-
-    /// Returns true for the two ports of the HA mode. A deployment moves such a port if its number
+    /// True for the two ports of the HA mode. A deployment moves such a port if its number
     /// is taken on the host (facts: ports, ports of the ha mode).
-    bool isMovable() const { return id.startsWith("ha."_L1); }
+    bool isMovable = false;
+    QString group = {}; ///< The name that related ports share in a summary, such as "spark".
+
     /// Returns the name of a movable port as a template variable, as the ID of its edit and in
     /// NodePlan::importedSettings, such as "ha.eventSyncPort".
     QString settingId() const { return id + u"Port"_s; }

@@ -86,6 +86,8 @@ struct PortTemplate {
     QString peerKind;
     /// The untranslated purpose of the port, such as "Web console and services (HTTPS)".
     QString description;
+    bool isMovable = false; ///< See EffectivePort::isMovable.
+    QString group = {};     ///< See EffectivePort::group.
 };
 
 /// Translates a text from a product profile's XML file, such as the description of a port, into the

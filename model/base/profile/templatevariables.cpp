@@ -240,7 +240,7 @@ void addHaPortVariables(TemplateVariables &variables, const ProductProfile &prof
     const QList<EffectivePort> ports = allocator.portsOpenedBy(node);
     bool hasImportedPort = false;
     for (const EffectivePort &port : ports) {
-        if (!port.isMovable())
+        if (!port.isMovable)
             continue;
         variables.texts[port.settingId()] =
             QString::number(port.number - (port.isShiftedByPortOffset ? node.portOffset : 0));

@@ -43,7 +43,7 @@ struct LabelledPort {
 LabelledPort toLabelledPort(const EffectivePort &port)
 {
     const auto *matchingLabel = std::ranges::find_if(kPortLabels, [&port](const PortLabel &word) {
-        return port.id == word.id || port.id.startsWith(word.id + '.'_L1);
+        return port.id == word.id || port.group == word.id;
     });
     if (matchingLabel == kPortLabels.end())
         return {kOtherPortsCategoryIndex, port.description, port.number};

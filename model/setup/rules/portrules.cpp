@@ -196,7 +196,7 @@ private:
             QSet<int> numbers;
             for (const EffectivePort &port :
                  m_originalPorts.preferredPorts(m_plan.nodes.at(index)).sliced(1)) {
-                if (!port.isMovable())
+                if (!port.isMovable)
                     numbers.insert(port.number);
             }
             return numbers;

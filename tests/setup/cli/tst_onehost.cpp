@@ -68,7 +68,7 @@ private slots:
             for (const EffectivePort &port : effectivePorts(profile, plan, node)) {
                 QVERIFY(!numbers.contains(port.number));
                 numbers.insert(port.number);
-                if (!port.isMovable())
+                if (!port.isMovable)
                     continue;
                 const FileChange *file =
                     changes->findFile(profile.configuration + u'/' + kEventProcessorXml);
