@@ -18,13 +18,6 @@ QString roleName(Role role)
     return keywordEntry == kRoleKeywords.end() ? QString() : QString(keywordEntry->word);
 }
 
-std::optional<Role> roleFromKeyword(QStringView name)
-{
-    const auto *keywordEntry = std::ranges::find_if(
-        kRoleKeywords, [name](const auto &entry) { return entry.word == name; });
-    return keywordEntry == kRoleKeywords.end() ? std::nullopt : std::optional(keywordEntry->value);
-}
-
 QList<Role> rolesAsList(Roles roles)
 {
     QList<Role> found = allRoles();

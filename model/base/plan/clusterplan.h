@@ -28,8 +28,6 @@ Q_DECLARE_OPERATORS_FOR_FLAGS(Roles)
 const QList<Role> &allRoles();
 /// Returns the role's keyword in the plan file: "receiver", "indexer", "analyzer" or "dashboard".
 QString roleName(Role role);
-/// Returns the role with the keyword `name`, or std::nullopt if there is no such role.
-std::optional<Role> roleFromKeyword(QStringView name);
 /// Returns the roles that are set in `roles`, in the order of allRoles().
 QList<Role> rolesAsList(Roles roles);
 /// Returns the keywords of the roles that are set in `roles`, in the order of allRoles().

@@ -120,16 +120,19 @@ std::optional<Roles> rolesFromJavaOptions(const ImportedInstallation &home,
                                           const ProductProfile &profile)
 {
     const bool isRunning = home.sentFiles != nullptr && home.sentFiles->isRunning;
+    static const QHash<QString, Role> disabledRoleById{{u"without.receiver"_s, Role::Receiver},
+                                                       {u"without.indexer"_s, Role::Indexer},
+                                                       {u"without.analyzer"_s, Role::Analyzer}};
     Roles roles = kAllRoles;
     for (const EditRule &editRule : profile.settingRules) {
-        if (!editRule.op.id.startsWith("without."_L1))
+        if (!disabledRoleById.contains(editRule.op.id))
             continue;
         QStringList values{home.settingValue(editRule.op.id).text};
         if (isRunning)
             values = QStringList{QString()} +
                      home.sentFiles->javaOptions.filter(editRule.op.location + u'=');
         if (values.last().endsWith("true"_L1))
-            roles &= ~(*roleFromKeyword(editRule.op.id.section(u'.', 1)) | Role::Dashboard);
+            roles &= ~(disabledRoleById.value(editRule.op.id) | Role::Dashboard);
     }
     if (roles == kAllRoles && !isRunning)
         return std::nullopt;

@@ -132,7 +132,8 @@ bool allNodesStoreEventsInInnoDb(const ImportState &state)
         TemplateVariableBuilder(state.profile, plan, {}, names).forNode({});
     bool hasEffect = false;
     for (const EditRule &editRule : state.profile.settingRules) {
-        if (!editRule.op.id.endsWith(".innoDb"_L1) || !variables.satisfies(editRule.condition))
+        if (!editRule.condition.split(u' ').contains("eventStore.innoDb"_L1) ||
+            !variables.satisfies(editRule.condition))
             continue;
         const NodeValues storageEngineValues = state.collectNodeValues(editRule.op.id);
         if (!haveAllNodesSameValue(storageEngineValues) ||

@@ -28,11 +28,14 @@ QString changedLineCountText(const FilePreview &file)
 /// edits belong to no single setting of the plan, and so have no label.
 QString titleOfEdit(const Change &change)
 {
-    if (change.editId.endsWith("Db.url"_L1))
+    const bool isOfDatasource =
+        change.edit.location.section(u'/', -3, -2) == "definition/configuration"_L1;
+    const QString element = change.edit.location.section(u'/', -1);
+    if (isOfDatasource && element == "url"_L1)
         return ChangeTreeModel::tr("JDBC URL");
     // One rule writes all settings of a connection pool, so its ID does not tell them apart.
-    if (change.editId.endsWith("pool"_L1, Qt::CaseInsensitive))
-        return change.edit.location.section(u'/', -1);
+    if (isOfDatasource && change.edit.verb == EditVerb::Uncomment)
+        return element;
     QString name;
     for (const QChar c : change.editId.section(u'.', -1)) {
         if (c.isUpper() && !name.isEmpty() && name.back().isLower())
