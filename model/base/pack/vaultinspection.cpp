@@ -1,7 +1,6 @@
 #include "base/pack/vaultinspection.h"
 
 #include "base/document/propertiesedit.h"
-#include "base/support/text.h"
 
 #include <algorithm>
 

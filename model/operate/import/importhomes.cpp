@@ -11,7 +11,6 @@
 
 #include <QDir>
 #include <QFileInfo>
-#include <QRegularExpression>
 
 #include <algorithm>
 
@@ -132,10 +131,14 @@ void dropClusterIssuesIfStandalone(ImportState &state)
     // A plan marks a standalone server by the address 127.0.0.1 (see isStandalone()).
     state.plan.nodes.first().ip = u"127.0.0.1"_s;
     state.plan.spark.masterCount = 1;
-    static const QRegularExpression issueIdsKeptForStandaloneRegex(
-        uR"(\Aimport\.(datasource|file|node|purging)\.|\.twice\z)"_s);
+    static const QStringList keptIds{u"import.datasource.missing"_s, u"import.datasource.twice"_s,
+                                     u"import.datasource.unnamed"_s, u"import.datasource.unused"_s,
+                                     u"import.file.missing"_s,       u"import.mount.twice"_s,
+                                     u"import.node.stopped"_s,       u"import.purging.all-tables"_s,
+                                     u"import.purging.differs"_s,    u"import.purging.no-table"_s,
+                                     u"import.value.twice"_s,        u"node.ports.twice"_s};
     state.issues.removeIf([](const Issue &issue) {
-        return !isPackContentRule(issue.id) && !issue.id.contains(issueIdsKeptForStandaloneRegex);
+        return !isPackContentRule(issue.id) && !keptIds.contains(issue.id);
     });
     state.addIssue(home, home.settingValue(u"clustering.enable"_s).place,
                    {u"import.standalone"_s, Text::tr("%1 is a standalone server").arg(home.id),

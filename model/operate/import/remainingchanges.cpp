@@ -4,6 +4,7 @@
 #include "base/support/remedy.h"
 #include "base/support/text.h"
 #include "setup/change/changecalculator.h"
+#include "setup/rules/validate.h"
 
 #include <algorithm>
 
@@ -40,7 +41,7 @@ void reportFileChange(ImportState &state, const ImportedInstallation &home, cons
     }
     reasons.removeDuplicates();
     const bool fileHasImportIssue = std::ranges::any_of(state.issues, [&path](const Issue &issue) {
-        return issue.place.file == path && issue.id.startsWith("import."_L1);
+        return issue.place.file == path && !ruleIds().contains(issue.id);
     });
     if (reasons.isEmpty() && fileHasImportIssue)
         return;

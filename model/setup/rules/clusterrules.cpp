@@ -1,7 +1,6 @@
 #include "base/plan/sampleplan.h"
 #include "base/plan/timezones.h"
 #include "base/profile/hostneeds.h"
-#include "base/profile/templatevariables.h"
 #include "base/support/remedy.h"
 #include "base/support/text.h"
 #include "setup/rules/rules.h"

@@ -1,6 +1,5 @@
 #include "base/pack/drivers.h"
 #include "base/plan/databases.h"
-#include "base/profile/templatevariables.h"
 #include "base/support/remedy.h"
 #include "base/support/text.h"
 #include "setup/rules/rules.h"
@@ -139,7 +138,7 @@ constexpr Rule kJarRules[] = {
     {"jar.unreadable", Severity::Warning, checkUnreadableJars, "databases, drivers"},
     {"jar.several-drivers", Severity::Error, checkOneDriverForEachType, "databases, one driver"},
     {"pack.several-drivers", Severity::Warning, checkSeveralInstalledDrivers,
-     "databases, one driver"},
+     "databases, one driver", RuleSubject::Files},
     {"mysql.driver-jar.not-a-driver", Severity::Error, checkJarIsMySqlDriver, "databases, drivers"},
     {"sync.client-jars.no-bundle", Severity::Error, checkSvnKitIsOsgiBundle,
      "subversion, client libraries"},

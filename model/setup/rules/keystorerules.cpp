@@ -271,10 +271,13 @@ constexpr Rule kKeystoreRules[] = {
      "vault, certificate names"},
     {"keystore.untested", Severity::Hint, checkKeystoreOfPlan<findSkippedKeystoreChecks>,
      "vault, own keystore"},
-    {"pack.key", Severity::Warning, checkDefaultPrivateKey, "vault, keystore"},
-    {"pack.key-password", Severity::Hint, checkDefaultKeystorePassword, "vault, keystore"},
-    {"pack.keystore", Severity::Warning, checkInstalledKeystores, "vault, own keystore"},
-    {"pack.certificate", Severity::Warning, checkInstalledCertificates, "vault, keystore"},
+    {"pack.key", Severity::Warning, checkDefaultPrivateKey, "vault, keystore", RuleSubject::Files},
+    {"pack.key-password", Severity::Hint, checkDefaultKeystorePassword, "vault, keystore",
+     RuleSubject::Files},
+    {"pack.keystore", Severity::Warning, checkInstalledKeystores, "vault, own keystore",
+     RuleSubject::Files},
+    {"pack.certificate", Severity::Warning, checkInstalledCertificates, "vault, keystore",
+     RuleSubject::Files},
 };
 
 } // namespace

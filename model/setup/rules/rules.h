@@ -63,6 +63,9 @@ Fix missingDriverFix(const RuleInput &input, const DatabaseConnection &connectio
 /// the fix is an instruction to download them.
 Fix missingSvnClientFix(const RuleInput &input);
 
+/// Says whether a rule judges the plan, or the files of a product pack or installation folder.
+enum class RuleSubject : quint8 { Plan, Files };
+
 /// Describes one validation rule. To add a rule, write a check function and add it to the table in
 /// the matching file, such as portrules.cpp.
 struct Rule {
@@ -72,6 +75,7 @@ struct Rule {
     /// The documentation section in resources/facts/ that justifies the rule, such as "clustering,
     /// members".
     const char *documentationSection;
+    RuleSubject subject = RuleSubject::Plan;
 };
 
 /// Returns the rules about the product, the deployment pattern, the roles and the cluster domain.

@@ -114,8 +114,9 @@ void checkStorePools(const RuleInput &input, Issues &issues)
 constexpr Rule kInsecureDefaultsRules[] = {
     {"security.admin-password", Severity::Warning, checkPlanKeepsDefaultAdminPassword,
      "registry, administrator"},
-    {"pack.pools", Severity::Warning, checkStorePools, "databases, pools"},
-    {"pack.administrator", Severity::Hint, checkDefaultAdminPassword, "registry, administrator"},
+    {"pack.pools", Severity::Warning, checkStorePools, "databases, pools", RuleSubject::Files},
+    {"pack.administrator", Severity::Hint, checkDefaultAdminPassword, "registry, administrator",
+     RuleSubject::Files},
 };
 
 } // namespace

@@ -4,7 +4,6 @@
 #include "base/support/remedy.h"
 #include "base/support/text.h"
 #include "setup/rules/rules.h"
-#include "setup/rules/ruletools.h"
 
 namespace das {
 

@@ -61,10 +61,20 @@ std::vector<qsizetype> sortKeyForPlanKey(const QString &planKey)
     return sortKey;
 }
 
+const Rule *findRule(const QString &id)
+{
+    for (const std::span<const Rule> table : allRuleTables())
+        for (const Rule &rule : table)
+            if (id == QLatin1StringView(rule.id))
+                return &rule;
+    return nullptr;
+}
+
 bool concernsOnlyStartedServers(const Issue &issue)
 {
-    return issue.id.endsWith(".loopback"_L1) || issue.id == "spark.symbolic-link.missing"_L1 ||
-           issue.id == "pack.key"_L1;
+    return issue.id == "node.ip.loopback"_L1 || issue.id == "mysql.host.loopback"_L1 ||
+           issue.id == "hosts.address.loopback"_L1 ||
+           issue.id == "spark.symbolic-link.missing"_L1 || issue.id == "pack.key"_L1;
 }
 
 bool isIssueOrderedBefore(const Issue &left, const Issue &right)
@@ -84,7 +94,9 @@ void Issues::add(const QString &planKey, const QString &message, const QString &
 
 void Issues::removeMisleadingIpv6Issues()
 {
-    const auto isIpv6Issue = [](const Issue &issue) { return issue.id.endsWith(".ipv6"_L1); };
+    const auto isIpv6Issue = [](const Issue &issue) {
+        return issue.id == "address.ipv6"_L1 || issue.id == "node.ip.ipv6"_L1;
+    };
     QSet<QString> planKeysWithIpv6Issue;
     for (const Issue &issue : std::as_const(m_issues)) {
         if (isIpv6Issue(issue))
@@ -169,11 +181,15 @@ QStringList ruleIds()
 
 const ProductFact *documentationForRule(const QString &ruleId)
 {
-    for (const std::span<const Rule> table : allRuleTables())
-        for (const Rule &rule : table)
-            if (ruleId == QLatin1StringView(rule.id))
-                return findProductFact(QString::fromLatin1(rule.documentationSection));
-    return nullptr;
+    const Rule *rule = findRule(ruleId);
+    return rule != nullptr ? findProductFact(QString::fromLatin1(rule->documentationSection))
+                           : nullptr;
+}
+
+bool isPackContentRule(const QString &ruleId)
+{
+    const Rule *rule = findRule(ruleId);
+    return rule != nullptr && rule->subject == RuleSubject::Files;
 }
 
 } // namespace das

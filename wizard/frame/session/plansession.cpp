@@ -274,7 +274,9 @@ QList<Issue> PlanSession::importIssues() const
 void PlanSession::setImportIssues(const QList<Issue> &issues)
 {
     m_importIssues = issues;
-    m_importIssues.removeIf([](const Issue &issue) { return !issue.id.startsWith("import."_L1); });
+    // The session runs the rules itself.
+    m_importIssues.removeIf(
+        [rules = ruleIds()](const Issue &issue) { return rules.contains(issue.id); });
     m_importedPlan = m_plan;
     emit issuesChanged();
 }
