@@ -1,6 +1,7 @@
 <!-- Lists the texts that servers log for well-known problems, with their meaning and their remedy. The first row that matches an
      event is used, so a cause must come before its consequences.
 
+     about           The part that has the error, if a check depends on it. ErrorSubject in knownerrors.h lists the values.
      signs           The event, including its stack trace, must contain one of these texts. "|" separates them.
      packages        An error that no row describes by its text belongs to the first row that has the Java package of its logger.
      also            The event must contain this text too.
@@ -13,7 +14,7 @@
      aborts-start    The server does not complete its start after this event, even if another row names the cause.
      cure            The remedy. A harmless hint has none, and is shown only on request.
      action          Required if `cure` names a command. The window then shows its own sentence for this action instead.
-                     readAction() in model/operate/logs/knownerrors.cpp lists the values.
+                     kActions in model/operate/logs/knownerrors.cpp lists the values.
      lost            The error loses events, so it ends when it is no longer logged, and remains as a warning with this text.
 
      Do not add a row whose remedy would only be to read the log. The rows at the end cover such errors.
@@ -29,17 +30,17 @@
            means="The host has too little memory for the server's heap"
            cure="Reduce the heap size of this node in the plan, or add memory"/>
     <!-- These errors mean that Java or the host has run out of a resource, such as memory. -->
-    <error id="server.memory" signs="java.lang.OutOfMemoryError"
+    <error id="server.memory" about="process" signs="java.lang.OutOfMemoryError"
            means="The server ran out of memory"
            cure="Increase the heap size of this node in the plan, then deploy"/>
-    <error id="server.files" signs="Too many open files"
+    <error id="server.files" about="process" signs="Too many open files"
            means="The server's user has reached the limit of open files"
            cure="Increase the user's limit (nofile), then restart the server"/>
-    <error id="server.disk" signs="No space left on device"
+    <error id="server.disk" about="process" signs="No space left on device"
            means="A disk of the node is full"
            cure="Free disk space, then restart the server"/>
     <!-- Spark's worker exits after this error, and it runs in the server's process (facts: spark, failover). -->
-    <error id="server.spark-worker" logger="Worker" signs="Worker registration failed"
+    <error id="server.spark-worker" about="process" logger="Worker" signs="Worker registration failed"
            means="Spark's worker has shut the whole server down"
            cure="Start it"/>
     <!-- These errors concern the targets of the node's own event publishers (facts: logs, output adapters). They come early, because
@@ -73,7 +74,7 @@
            cure="Find datasource errors above this line. Compare stats-datasources.xml with the plan: das-setup diff"/>
     <!-- These messages come from database servers and JDBC drivers. In a log, they appear as the
          cause below the error of another component. -->
-    <error id="database.embedded-port" signs="Exception opening port &quot;0&quot;"
+    <error id="database.embedded-port" about="database" signs="Exception opening port &quot;0&quot;"
            means="The embedded H2 database has asked the host for any free port, and got none"
            cure="Find the program that uses up the ports of the host (ss -tanp), or remove AUTO_SERVER from the URL of the H2 datasource"/>
     <!-- On a standby, the record store only logs this warning, and reports success (facts: databases, several hosts). -->
@@ -81,120 +82,120 @@
            means="Events are lost, because the database server is a standby"
            lost="Events were lost, because the database server was a standby"
            cure="Enter the primary server, or all servers as a list of hosts"/>
-    <error id="database.read-only" signs="is running with the --read-only|is running with the --super-read-only|in a read-only transaction|Connection is read-only"
+    <error id="database.read-only" about="database" signs="is running with the --read-only|is running with the --super-read-only|in a read-only transaction|Connection is read-only"
            means="The database server is read-only"
            cure="Enter the primary server, not a replica, or turn off read_only"/>
-    <error id="database.key-too-long" signs="Specified key was too long"
+    <error id="database.key-too-long" about="database" signs="Specified key was too long"
            means="An index is too long for the database's character set"
            cure="Drop the database, create it with CHARACTER SET latin1, and run the pack's script again"/>
     <!-- MySQL refuses the server's writes if its binary log has the statement format (facts:
          databases, binary log). -->
-    <error id="database.binary-log" signs="impossible to write to binary log" also="BINLOG_FORMAT = STATEMENT"
+    <error id="database.binary-log" about="database" signs="impossible to write to binary log" also="BINLOG_FORMAT = STATEMENT"
            means="MySQL refuses the server's writes, because its binlog_format is STATEMENT"
            cure="Set binlog_format to ROW or MIXED in my.cnf. Restart MySQL, then the server"/>
     <!-- Some of the product's tables have no primary key, which some MySQL configurations require
          (facts: databases, primary keys). -->
-    <error id="database.group-replication" signs="does not comply with the requirements by an external plugin"
+    <error id="database.group-replication" about="database" signs="does not comply with the requirements by an external plugin"
            means="MySQL's group replication refuses writes to MyISAM tables and to tables without a primary key"
            action="test-database"
            cure="Run das-setup test, which names the tables and the statement that corrects them"/>
-    <error id="database.primary-key" signs="Unable to create or change a table without a primary key|This table type requires a primary key"
+    <error id="database.primary-key" about="database" signs="Unable to create or change a table without a primary key|This table type requires a primary key"
            means="The database server refuses tables without a primary key"
            action="recreate-database"
            cure="Drop the database, then run das-setup databases --create --tables, which adds the keys"/>
     <!-- The event store creates MyISAM tables, which some database servers refuse (facts:
          databases, kinds of table). -->
-    <error id="database.myisam" signs="Storage engine MyISAM is disabled|running with the NO_ENGINE_SUBSTITUTION option"
+    <error id="database.myisam" about="database" signs="Storage engine MyISAM is disabled|running with the NO_ENGINE_SUBSTITUTION option"
            means="The database server refuses the MyISAM tables of a record store"
            cure="Set eventStore/innoDb to true in the plan, then deploy"/>
     <!-- Prepared statements fail behind PgBouncer in transaction mode (facts: databases,
          pgbouncer). -->
-    <error id="database.prepared-statement" signs="ERROR: prepared statement &quot;S_|, but prepared statement &quot;S_"
+    <error id="database.prepared-statement" about="database" signs="ERROR: prepared statement &quot;S_|, but prepared statement &quot;S_"
            means="A pooler such as PgBouncer shares prepared statements among clients, so events are lost"
            cure="Add the URL parameter prepareThreshold=0, then deploy"/>
-    <error id="database.time-zone" signs="invalid value for parameter &quot;TimeZone&quot;"
+    <error id="database.time-zone" about="database" signs="invalid value for parameter &quot;TimeZone&quot;"
            means="PostgreSQL does not know the time zone of this node"
            cure="Install tzdata-legacy on the database server, or give this host a time zone with a current name"/>
-    <error id="database.startup-parameter" signs="unsupported startup parameter"
+    <error id="database.startup-parameter" about="database" signs="unsupported startup parameter"
            means="PgBouncer refuses a parameter that the JDBC driver sends when it connects"
            action="test-database"
            cure="Run das-setup test, which names the setting that is needed"/>
     <!-- The log text of the next entry comes from a user report on GitHub: wso2/analytics-apim#1141. -->
-    <error id="database.page-size" signs="SQLSTATE=54008"
+    <error id="database.page-size" about="database" signs="SQLSTATE=54008"
            means="An index is too long for the page size of DB2"
            cure="Create the database with a page size of 32 K"/>
-    <error id="database.zero-date" signs="Invalid default value for"
+    <error id="database.zero-date" about="database" signs="Invalid default value for"
            means="The script for MySQL 5.6 does not work on this server"
            cure="Drop the database and create it as described in the runbook, without -Dsetup"/>
     <!-- The log text of the next entry comes from a user report on GitHub: wso2/product-iots#831 and wso2/product-is#15672. -->
-    <error id="database.pool" until="database" kind="connection" signs="Pool empty. Unable to fetch a connection"
+    <error id="database.pool" about="database" until="database" kind="connection" signs="Pool empty. Unable to fetch a connection"
            means="All connections of a datasource are in use"
            cure="Restart the server. If the database was restarted before, set testOnBorrow to true and validationInterval to 0 in the datasource. Otherwise increase its maxActive, and the connection limit of the database server with it"/>
-    <error id="database.row-size" signs="Row size too large"
+    <error id="database.row-size" about="database" signs="Row size too large"
            means="The event store does not support the character sets utf8 and utf8mb4"
            cure="Drop the database and create it with CHARACTER SET latin1"/>
-    <error id="database.public-key" signs="Public Key Retrieval is not allowed"
+    <error id="database.public-key" about="database" signs="Public Key Retrieval is not allowed"
            means="The JDBC driver may not retrieve the server's public key"
            cure="Add the URL parameter allowPublicKeyRetrieval=true"/>
     <!-- The log text of the next entry comes from a user report on GitHub: wso2/product-iots#560. -->
-    <error id="database.log-table" severity="hint" signs=".REG_LOG' doesn't exist"
+    <error id="database.log-table" about="database" severity="hint" signs=".REG_LOG' doesn't exist"
            means="Harmless at a start with -Dsetup"/>
     <!-- Spark's scripts create API Manager's statistics tables (facts: clients, statistics). -->
-    <error id="database.statistics-table" signs=".API_|.api_|relation &quot;api_" also="t exist"
+    <error id="database.statistics-table" about="database" signs=".API_|.api_|relation &quot;api_" also="t exist"
            means="A table of API Manager's statistics is missing"
            cure="Spark's scripts create it at their first run. Check that a script has run, and that WSO2AM_STATS_DB leads to the same database in both products. With DAS 3.0, create the tables with API Manager's SQL script"/>
-    <error id="database.table" signs="Table '" also="doesn't exist"
+    <error id="database.table" about="database" signs="Table '" also="doesn't exist"
            means="A table is missing"
            cure="Run the pack's script on that database, as described in the runbook"/>
-    <error id="database.relation" signs="ERROR: relation &quot;" also="does not exist"
+    <error id="database.relation" about="database" signs="ERROR: relation &quot;" also="does not exist"
            means="A table is missing"
            cure="Run the pack's script on that database, as described in the runbook"/>
-    <error id="database.object" signs="ORA-00942|Invalid object name '"
+    <error id="database.object" about="database" signs="ORA-00942|Invalid object name '"
            means="A table is missing"
            cure="Run the pack's script on that database, as described in the runbook"/>
     <!-- The log text of the next entry comes from a user report on GitHub: wso2/product-apim#3731. -->
-    <error id="database.name-too-long" signs="ORA-00972"
+    <error id="database.name-too-long" about="database" signs="ORA-00972"
            means="A table name is too long for this version of Oracle"
            cure="Use Oracle 12.2 or later"/>
-    <error id="database.sessions" until="database" kind="connection" signs="ORA-00018|ORA-00020|ORA-12516|ORA-12519"
+    <error id="database.sessions" about="database" until="database" kind="connection" signs="ORA-00018|ORA-00020|ORA-12516|ORA-12519"
            means="The database server has too many connections"
            cure="Increase Oracle's parameter PROCESSES"/>
-    <error id="database.connections" until="database" kind="connection" signs="Too many connections|sorry, too many clients already|remaining connection slots are reserved|The session limit for the database is"
+    <error id="database.connections" about="database" until="database" kind="connection" signs="Too many connections|sorry, too many clients already|remaining connection slots are reserved|The session limit for the database is"
            means="The database server has too many connections"
            cure="Increase max_connections. Each node uses about 50 for each database"/>
-    <error id="database.url-options" signs="Unknown database '" also="=true'"
+    <error id="database.url-options" about="database" signs="Unknown database '" also="=true'"
            means="The JDBC URL is not valid: the &quot;?&quot; before the URL parameters is missing"
            action="deploy"
            cure="Deploy the plan again: das-setup deploy --local"/>
-    <error id="database.unknown" signs="Unknown database '|FATAL: database &quot;|Cannot open database &quot;"
+    <error id="database.unknown" about="database" signs="Unknown database '|FATAL: database &quot;|Cannot open database &quot;"
            means="A database is missing"
            action="create-database"
            cure="Create it: das-setup databases"/>
-    <error id="database.service" signs="ORA-12505|ORA-12514"
+    <error id="database.service" about="database" signs="ORA-12505|ORA-12514"
            means="The service name or SID does not exist on the Oracle server"
            cure="Enter the service name or SID"/>
-    <error id="database.denied" signs="Access denied for user|password authentication failed for user|no pg_hba.conf entry for host|Login failed for user '|ORA-01017|ORA-28000|ORA-28001|FATAL: role &quot;|permission denied for relation|permission denied for table|is not allowed to connect to this M"
+    <error id="database.denied" about="database" signs="Access denied for user|password authentication failed for user|no pg_hba.conf entry for host|Login failed for user '|ORA-01017|ORA-28000|ORA-28001|FATAL: role &quot;|permission denied for relation|permission denied for table|is not allowed to connect to this M"
            means="Access denied by the database server: wrong user, password or host, or a missing Secure Vault entry"
            action="test-database"
            cure="Test the connection with das-setup test. Compare the datasource with cipher-text.properties"/>
-    <error id="database.unreachable" until="database" kind="connection" signs="Communications link failure|No operations allowed after connection closed|terminating connection due to administrator command|PSQLException: This connection has been closed|FATAL: the database system is |SQLServerException: The connection is closed|ORA-01034|Exception: Closed Connection|No more data to read from socket|the postmaster is accepting TCP/IP connections|PSQLException: The connection attempt failed|An I/O error occurred while sending to the backend|The TCP/IP connection to the host|SQLServerException: Connection reset|The Network Adapter could not establish the connection"
+    <error id="database.unreachable" about="database" until="database" kind="connection" signs="Communications link failure|No operations allowed after connection closed|terminating connection due to administrator command|PSQLException: This connection has been closed|FATAL: the database system is |SQLServerException: The connection is closed|ORA-01034|Exception: Closed Connection|No more data to read from socket|the postmaster is accepting TCP/IP connections|PSQLException: The connection attempt failed|An I/O error occurred while sending to the backend|The TCP/IP connection to the host|SQLServerException: Connection reset|The Network Adapter could not establish the connection"
            means="The database server cannot be reached from the node"
            action="check-network"
            cure="Check address, port and firewall. das-setup deploy --check tests the connection from each node"/>
-    <error id="database.driver" signs="Unable to load class: com.mysql|ClassNotFoundException: com.mysql|ClassNotFoundException: org.postgresql|ClassNotFoundException: oracle.jdbc|ClassNotFoundException: com.microsoft.sqlserver"
+    <error id="database.driver" about="database" signs="Unable to load class: com.mysql|ClassNotFoundException: com.mysql|ClassNotFoundException: org.postgresql|ClassNotFoundException: oracle.jdbc|ClassNotFoundException: com.microsoft.sqlserver"
            means="The JDBC driver is missing"
            cure="Add the driver's jar, as START-HERE.txt describes, then restart the server"/>
-    <error id="database.certificate" signs="could not establish a secure connection to SQL Server" also="PKIX path building failed"
+    <error id="database.certificate" about="database" signs="could not establish a secure connection to SQL Server" also="PKIX path building failed"
            means="One side of a connection does not trust the other's certificate"
            cure="Import the server's certificate into the client's client-truststore.jks"/>
     <!-- The log text of the next entry comes from a user report on GitHub: wso2/carbon-analytics#1931. -->
-    <error id="database.deadlock" kind="traffic" signs="Deadlock found when trying to get lock|was deadlocked on lock resources|ERROR: deadlock detected|ORA-00060"
+    <error id="database.deadlock" about="database" kind="traffic" signs="Deadlock found when trying to get lock|was deadlocked on lock resources|ERROR: deadlock detected|ORA-00060"
            means="The database has cancelled a write because of a deadlock, so a script has failed"
            cure="Run the script again. If this repeats, let each Spark worker run only one executor"/>
-    <error id="database.statement" signs="Error occurred while executing : "
+    <error id="database.statement" about="database" signs="Error occurred while executing : "
            means="A statement of a database script failed"
            cure="Read the cause below this line. Empty the database before you run the script again"/>
-    <error id="database.tables" signs="Error occurred while creating the database|Error in creating the database|Failed to create database tables for registry resource store"
+    <error id="database.tables" about="database" signs="Error occurred while creating the database|Error in creating the database|Failed to create database tables for registry resource store"
            means="The tables of a database could not be created"
            cure="Run the pack's script on an empty database, as described in the runbook"/>
     <!-- The log text of the next entry comes from a user report on GitHub: wso2/carbon-metrics#55 and wso2/product-apim#1645.
@@ -217,66 +218,66 @@
            cure="Compare the provider's class with the original file"/>
     <!-- These errors come from the record stores and the analytics file system. -->
     <!-- The client logs each attempt at the level INFO, and gives up only after minutes (facts: event store, dead datanode). -->
-    <error id="store.hbase-log" until="event-store" kind="connection" logger="AsyncProcess" signs="DamagedWALException"
+    <error id="store.hbase-log" about="event-store" until="event-store" kind="connection" logger="AsyncProcess" signs="DamagedWALException"
            means="A region server of HBase refuses events, because an outage of HDFS has damaged its write-ahead log"
            cure="Make sure that the DataNodes run, then restart the region servers"/>
-    <error id="store.hbase-denied" signs="AccessDeniedException" also="Insufficient permissions"
+    <error id="store.hbase-denied" about="event-store" signs="AccessDeniedException" also="Insufficient permissions"
            means="HBase has access control, and refuses the server's user"
            action="test-event-store"
            cure="Grant that user read, write and create on the namespace default, then restart the server. das-setup test prints the grant"/>
-    <error id="store.hdfs-account" signs="Permission denied: user=" also="access=WRITE"
+    <error id="store.hdfs-account" about="event-store" signs="Permission denied: user=" also="access=WRITE"
            means="Permission denied by HDFS for the server's user"
            cure="Create the folder /_data with that user as owner. Use the same user on all nodes"/>
-    <error id="store.hdfs-data" signs="could only be replicated to 0 nodes|could only be written to 0 of the"
+    <error id="store.hdfs-data" about="event-store" signs="could only be replicated to 0 nodes|could only be written to 0 of the"
            means="This node cannot reach any HDFS DataNode"
            cure="Start the DataNodes, check their addresses, and open their port"/>
-    <error id="store.hdfs-standby" signs="is not supported in state standby"
+    <error id="store.hdfs-standby" about="event-store" signs="is not supported in state standby"
            means="The NameNode in the plan is on standby"
            cure="Enter the active NameNode in the plan, then deploy again"/>
     <!-- WSO2's store writes first, and creates a missing table afterwards (facts: event store, new hbase table). -->
-    <error id="store.hbase-new-table" severity="hint" logger="AsyncProcess" signs="TableNotFoundException"
+    <error id="store.hbase-new-table" about="event-store" severity="hint" logger="AsyncProcess" signs="TableNotFoundException"
            means="Harmless: the server creates an HBase table when it first writes to it"/>
-    <error id="store.hbase-region" until="event-store" kind="connection" severity="warning" signs="RegionOpeningException"
+    <error id="store.hbase-region" about="event-store" until="event-store" kind="connection" severity="warning" signs="RegionOpeningException"
            means="HBase was still starting"
            cure="Wait a few minutes, then check again"/>
-    <error id="store.hbase-starting" until="event-store" signs="ServerNotRunningYetException"
+    <error id="store.hbase-starting" about="event-store" until="event-store" signs="ServerNotRunningYetException"
            means="HBase was still starting"
            cure="Wait until HBase is ready and HDFS is out of safe mode, then restart the node"/>
-    <error id="store.safe-mode" until="hdfs" signs="Name node is in safe mode|SafeModeException"
+    <error id="store.safe-mode" about="event-store" until="hdfs" signs="Name node is in safe mode|SafeModeException"
            means="HDFS was in safe mode when the node started"
            cure="Wait until the NameNode has left safe mode, then restart the node"/>
-    <error id="store.database-section" signs="Cannot find a database section in the RDBMS configuration"
+    <error id="store.database-section" about="event-store" signs="Cannot find a database section in the RDBMS configuration"
            means="The event store does not support this JDBC driver"
            cure="Use MySQL Connector/J instead of MariaDB Connector/J"/>
-    <error id="store.database-lookup" until="database" signs="Error in looking up database type"
+    <error id="store.database-lookup" about="event-store" until="database" signs="Error in looking up database type"
            means="The database of a store cannot be reached"
            action="test-database"
            cure="Read the SQL message in this line. Run das-setup test"/>
-    <error id="store.hbase-definition" signs="Failed to initialize HBase configuration"
+    <error id="store.hbase-definition" about="event-store" signs="Failed to initialize HBase configuration"
            means="The HBase datasource is not valid"
            action="compare"
            cure="Compare it with the plan: das-setup diff"/>
-    <error id="store.hbase" until="event-store" kind="connection" signs="Error establishing connection to HBase instance|Error checking existence of table"
+    <error id="store.hbase" about="event-store" until="event-store" kind="connection" signs="Error establishing connection to HBase instance|Error checking existence of table"
            means="HBase cannot be reached"
            action="check-network"
            cure="Add the names of all HBase and ZooKeeper hosts to DNS or the hosts file. das-setup deploy --check tests the connection from each node"/>
-    <error id="store.hdfs-definition" signs="Failed to initialize HDFS configuration"
+    <error id="store.hdfs-definition" about="event-store" signs="Failed to initialize HDFS configuration"
            means="The HDFS datasource is not valid"
            action="compare"
            cure="Compare it with the plan: das-setup diff"/>
-    <error id="store.hdfs" until="hdfs" kind="connection" signs="Error establishing connection to HDFS instance"
+    <error id="store.hdfs" about="event-store" until="hdfs" kind="connection" signs="Error establishing connection to HDFS instance"
            means="HDFS cannot be reached"
            action="check-network"
            cure="Check the NameNode's name and port. das-setup deploy --check tests the connection from each node"/>
-    <error id="store.class" signs="Error in creating analytics record store with name"
+    <error id="store.class" about="event-store" signs="Error in creating analytics record store with name"
            means="A record store could not be created"
            action="compare"
            cure="Compare analytics-config.xml with the plan: das-setup diff"/>
-    <error id="store.primary" signs="The primary record store with name" also="cannot be found"
+    <error id="store.primary" about="event-store" signs="The primary record store with name" also="cannot be found"
            means="The primary store in analytics-config.xml does not exist"
            action="compare"
            cure="Compare analytics-config.xml with the plan: das-setup diff"/>
-    <error id="store.failed" aborts-start="true" kind="permanent" signs="Error in activating analytics data service"
+    <error id="store.failed" about="event-store" aborts-start="true" kind="permanent" signs="Error in activating analytics data service"
            means="The event stores failed to start"
            cure="Read the cause in and below this line, correct it, then restart the node"/>
     <!-- These errors come from the registry and the user store. -->
@@ -384,90 +385,90 @@
            cure="This is normal while that node restarts. If it continues, check that the node runs, and open the port between them"/>
     <!-- These errors come from Spark. -->
     <!-- The log text of the next entry comes from a user report on GitHub: wso2/product-ei#112. -->
-    <error id="spark.bind" kind="permanent" signs="Cannot assign requested address" also="Service '"
+    <error id="spark.bind" about="spark" kind="permanent" signs="Cannot assign requested address" also="Service '"
            means="The host name leads to an address that this host does not have"
            cure="Correct the name in the hosts file. From DAS 3.1.0 on, you can also put SPARK_LOCAL_IP=ADDRESS before the start command"/>
     <!-- The log text of the next entry comes from a user report on GitHub: wso2/puppet-apim#49. Every write that MySQL refuses
          causes the same message (facts: databases, refused writes). -->
-    <error id="spark.meta-table" signs="SQL String can not be NULL|SQL String cannot be NULL"
+    <error id="spark.meta-table" about="spark" signs="SQL String can not be NULL|SQL String cannot be NULL"
            means="The database refused a write, and the record store does not log the reason"
            action="test-database-and-restart"
            cure="Run das-setup test, which checks the privileges and the server's settings. If it passes after a switchover of the database, restart the server, whose pool still uses the old primary. Otherwise compare rdbms-config.xml with the original file"/>
-    <error id="spark.mode" signs="Unknown mode for Spark Server start up|Unknown cluster mode for Spark|&quot;yarn-cluster&quot; mode is not supported"
+    <error id="spark.mode" about="spark" signs="Unknown mode for Spark Server start up|Unknown cluster mode for Spark|&quot;yarn-cluster&quot; mode is not supported"
            means="The value of carbon.spark.master is not valid in this version"
            cure="Set it to local in DAS 3.0.x, to carbon in later versions"/>
-    <error id="spark.no-clustering" signs="Using Carbon Clustering without enabling clustering in axis2"
+    <error id="spark.no-clustering" about="spark" signs="Using Carbon Clustering without enabling clustering in axis2"
            means="Spark requires clustering, which is off"
            cure="Turn clustering on in axis2.xml"/>
-    <error id="spark.configuration-folder" kind="permanent" signs="the analytics data service configuration file cannot be found at"
+    <error id="spark.configuration-folder" about="spark" kind="permanent" signs="the analytics data service configuration file cannot be found at"
            means="Spark's executors cannot find the configuration, so every script fails"
            action="deploy"
            cure="Deploy the plan again. For an imported cluster, das-setup diff names the line to add to spark-defaults.conf"/>
-    <error id="spark.class-path" signs="Unable to create the extra spark classpath"
+    <error id="spark.class-path" about="spark" signs="Unable to create the extra spark classpath"
            means="Spark's symbolic link is missing"
            cure="Create the link to the installation folder, with the same path on every node"/>
-    <error id="spark.no-master" kind="permanent" signs="No Spark master is available in the cluster to be elected as the leader"
+    <error id="spark.no-master" about="spark" kind="permanent" signs="No Spark master is available in the cluster to be elected as the leader"
            means="No Spark master is active"
            cure="Restart the analyzers"/>
     <!-- The log text of the next entry comes from a user report on GitHub: wso2/kubernetes-apim#53. -->
-    <error id="spark.key-alias" signs="Cannot process Carbon datasources during Spark executor initialization: null"
+    <error id="spark.key-alias" about="spark" signs="Cannot process Carbon datasources during Spark executor initialization: null"
            means="The key alias in carbon.xml may be missing in the keystore"
            cure="Compare KeyAlias in carbon.xml with keytool -list"/>
     <!-- The log text of the next entry comes from a user report on GitHub: wso2-attic/product-das#349 and
          wso2/carbon-analytics#1553. -->
-    <error id="spark.stopped" kind="permanent" signs="Cannot call methods on a stopped SparkContext|SparkContext has been shutdown|Master removed our application|All masters are unresponsive! Giving up"
+    <error id="spark.stopped" about="spark" kind="permanent" signs="Cannot call methods on a stopped SparkContext|SparkContext has been shutdown|Master removed our application|All masters are unresponsive! Giving up"
            means="Spark has stopped, for example because too many of its executors have failed"
            cure="Restart the analyzers"/>
-    <error id="spark.executor-folder" until="spark" severity="warning" signs="Failed to launch executor" also="Failed to create directory"
+    <error id="spark.executor-folder" about="spark" until="spark" severity="warning" signs="Failed to launch executor" also="Failed to create directory"
            means="Spark could not create the folder of an executor"
            cure="This is common just after a restart, and other executors do the work. If it continues, let the server's user write to the folder &quot;work&quot;"/>
-    <error id="spark.executor" kind="permanent" signs="Error initializing analytics executor"
+    <error id="spark.executor" about="spark" kind="permanent" signs="Error initializing analytics executor"
            means="Spark failed to start, and the server does not try again"
            cure="Restart this server. If the error returns, correct the reason at the end of this line"/>
     <!-- The log text of the next entry comes from a user report on GitHub: wso2/puppet-apim#50. -->
-    <error id="spark.no-table" logger="CarbonAnalyticsProcessorService|AnalyticsTask|SparkAnalyticsExecutor|TaskSetManager|Executor" severity="warning" signs="AnalyticsTableNotAvailableException"
+    <error id="spark.no-table" about="spark" logger="CarbonAnalyticsProcessorService|AnalyticsTask|SparkAnalyticsExecutor|TaskSetManager|Executor" severity="warning" signs="AnalyticsTableNotAvailableException"
            means="A script reads an event table that does not exist"
            cure="Deploy the stream of that table, or remove the script"/>
-    <error id="spark.wrong-node" signs="Analytics query execution is disabled in this node"
+    <error id="spark.wrong-node" about="spark" signs="Analytics query execution is disabled in this node"
            means="A script was started on a node that is not an analyzer"
            cure="Run it on an analyzer. Compare this node's start command with the runbook"/>
-    <error id="spark.not-local" severity="warning" signs="Carbon clustering enabled without having carbon.spark.master as 'local'"
+    <error id="spark.not-local" about="spark" severity="warning" signs="Carbon clustering enabled without having carbon.spark.master as 'local'"
            means="This version requires &quot;local&quot; to create a Spark cluster"
            cure="Set carbon.spark.master to local"/>
-    <error id="spark.local-deprecated" severity="warning" signs="Using 'local' with Carbon clustering is deprecated"
+    <error id="spark.local-deprecated" about="spark" severity="warning" signs="Using 'local' with Carbon clustering is deprecated"
            means="&quot;local&quot; is deprecated; use &quot;carbon&quot;"
            cure="Set carbon.spark.master to carbon"/>
-    <error id="spark.context" until="spark" severity="warning" signs="Spark SQL Context is not available"
+    <error id="spark.context" about="spark" until="spark" severity="warning" signs="Spark SQL Context is not available"
            means="A script was started before the Spark cluster was ready"
            cure="If this continues, start at least as many analyzers as carbon.spark.master.count"/>
-    <error id="spark.heartbeat" kind="outage" severity="warning" logger="Master" signs="because we got no heartbeat in"
+    <error id="spark.heartbeat" about="spark" kind="outage" severity="warning" logger="Master" signs="because we got no heartbeat in"
            means="A Spark worker stopped responding"
            cure="Check that the analyzer runs and has enough memory"/>
-    <error id="spark.peer-lost" kind="outage" severity="warning" signs="Connection to master failed|Failed to send RPC|Lost executor "
+    <error id="spark.peer-lost" about="spark" kind="outage" severity="warning" signs="Connection to master failed|Failed to send RPC|Lost executor "
            means="Spark has lost the connection to another analyzer"
            cure="This is normal while an analyzer restarts. If it continues, check that all analyzers run, and open Spark's ports between them"/>
     <!-- A server logs each failure of a scheduled script twice, first as a failed query (facts: logs, scripts). -->
-    <error id="spark.script" consequence="true" until="spark" logger="AnalyticsTask" signs="Error while executing the scheduled task for the script" subject-after="for the script:"
+    <error id="spark.script" about="spark" consequence="true" until="spark" logger="AnalyticsTask" signs="Error while executing the scheduled task for the script" subject-after="for the script:"
            means="The scheduled script %1 fails, so its summaries are not updated"
            cure="Correct the cause that the log names, and try the script in the management console"/>
     <!-- This error is only a warning, because any user of the console can cause it. -->
-    <error id="spark.query" until="spark" kind="sporadic" severity="warning" logger="CarbonAnalyticsProcessorService|AnalyticsProcessorAdminService|SparkAnalyticsExecutor|TaskSetManager" signs="Error while executing query|Unable to execute query|times; aborting job"
+    <error id="spark.query" about="spark" until="spark" kind="sporadic" severity="warning" logger="CarbonAnalyticsProcessorService|AnalyticsProcessorAdminService|SparkAnalyticsExecutor|TaskSetManager" signs="Error while executing query|Unable to execute query|times; aborting job"
            means="A Spark query has failed"
            cure="Read the cause below this line"/>
     <!-- The log text of the next entry comes from a user report on GitHub: wso2-attic/product-das#351. -->
-    <error id="index.lock" signs="Lock obtain timed out: NativeFSLock"
+    <error id="index.lock" about="index" signs="Lock obtain timed out: NativeFSLock"
            means="Another running server holds the index, so new events are not indexed"
            cure="Stop the other server that uses this folder, then restart this one. Do not delete the lock"/>
     <!-- An indexer interrupts its own work when it stops and when the members change (facts: event store, interrupted indexing). -->
-    <error id="index.writer-closed" kind="permanent" signs="this IndexWriter is closed" logger="AnalyticsDataIndexer"
+    <error id="index.writer-closed" about="index" kind="permanent" signs="this IndexWriter is closed" logger="AnalyticsDataIndexer"
            means="A shard of the index is closed, so searches fail and new events are not indexed"
            cure="Restart this server with DAS Setup, which then has those events indexed again"/>
-    <error id="index.batch-lost" kind="traffic" severity="warning" signs="Error in processing index batch operations|RemoteMemberIndexCommunicator$RecordsHolder"
+    <error id="index.batch-lost" about="index" kind="traffic" severity="warning" signs="Error in processing index batch operations|RemoteMemberIndexCommunicator$RecordsHolder"
            means="Stored events are missing from a copy of the index, so searches can miss them"
            lost="Stored events were left out of a copy of the index, so searches can miss them"
            action="reindex"
            cure="Check that all indexers run, then index those events again: das-setup reindex"/>
-    <error id="index.unreachable" kind="outage" severity="warning" signs="Error in sending remote record batch put to member"
+    <error id="index.unreachable" about="index" kind="outage" severity="warning" signs="Error in sending remote record batch put to member"
            means="An indexer cannot be reached"
            cure="This is normal while an indexer restarts. If it continues, check that all indexers run and have joined the cluster"/>
     <!-- These errors come from the deployment synchronizer. -->
@@ -558,7 +559,7 @@
            lost="Events were lost, because the server could not match them to a stream"
            cure="Compare the stream's definition on this node with that of the publisher"/>
     <!-- The server passes a batch to the indexers after it has stored it (facts: logs, lost events). -->
-    <error id="index.not-indexed" consequence="true" kind="traffic" signs="Error processing event" also="IndexNodeCoordinator.put"
+    <error id="index.not-indexed" about="index" consequence="true" kind="traffic" signs="Error processing event" also="IndexNodeCoordinator.put"
            means="Events are stored, but not indexed, so searches miss them"
            lost="Events were stored, but not indexed, so searches miss them"
            action="reindex"
@@ -593,13 +594,13 @@
     <error id="receiver.errors" kind="sporadic" packages="org.wso2.carbon.event.receiver|org.wso2.carbon.event.input|org.wso2.carbon.databridge.core|org.wso2.carbon.databridge.receiver"
            means="An event receiver has logged an error"
            cure="Read the log from this line"/>
-    <error id="index.errors" kind="sporadic" packages="org.wso2.carbon.analytics.dataservice.core.indexing|org.wso2.carbon.analytics.dataservice.indexing"
+    <error id="index.errors" about="index" kind="sporadic" packages="org.wso2.carbon.analytics.dataservice.core.indexing|org.wso2.carbon.analytics.dataservice.indexing"
            means="The indexer has logged an error"
            cure="Read the log from this line"/>
-    <error id="store.errors" kind="sporadic" packages="org.wso2.carbon.analytics.eventsink|org.wso2.carbon.analytics.dataservice|org.wso2.carbon.analytics.datasource"
+    <error id="store.errors" about="event-store" kind="sporadic" packages="org.wso2.carbon.analytics.eventsink|org.wso2.carbon.analytics.dataservice|org.wso2.carbon.analytics.datasource"
            means="The event store has logged an error"
            cure="Read the log from this line"/>
-    <error id="spark.errors" kind="sporadic" until="spark" packages="org.wso2.carbon.analytics.spark|org.apache.spark"
+    <error id="spark.errors" about="spark" kind="sporadic" until="spark" packages="org.wso2.carbon.analytics.spark|org.apache.spark"
            means="Spark has logged an error"
            cure="Read the log from this line"/>
     <error id="processor.errors" kind="sporadic" packages="org.wso2.carbon.event.processor|org.wso2.siddhi"

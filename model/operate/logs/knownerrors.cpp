@@ -17,63 +17,53 @@ namespace das {
 
 namespace {
 
-Severity readSeverity(StrictXmlReader &xml, const QDomElement &element)
+/// Returns the value for the keyword in `attribute`. The empty keyword in `values` is the default.
+template <typename Value>
+Value readKeyword(StrictXmlReader &xml, const QDomElement &element, const QString &attribute,
+                  const QHash<QString, Value> &values)
 {
-    const QString name = element.attribute(u"severity"_s, severityName(Severity::Error));
-    for (const Severity severity : {Severity::Hint, Severity::Warning, Severity::Error}) {
-        if (name == severityName(severity))
-            return severity;
-    }
-    xml.recordError(element, u"there is no severity \"%1\""_s.arg(name));
-    return Severity::Error;
+    const QString keyword = element.attribute(attribute);
+    if (!values.contains(keyword))
+        xml.recordError(element, u"there is no %1 \"%2\""_s.arg(attribute, keyword));
+    return values.value(keyword);
 }
 
-ErrorKind readErrorKind(StrictXmlReader &xml, const QDomElement &element)
-{
-    static const QHash<QString, ErrorKind> errorKindByName{
-        {u"fault"_s, ErrorKind::Fault},         {u"connection"_s, ErrorKind::Connection},
-        {u"permanent"_s, ErrorKind::Permanent}, {u"traffic"_s, ErrorKind::Traffic},
-        {u"sporadic"_s, ErrorKind::Sporadic},   {u"outage"_s, ErrorKind::Outage},
-        {u"pending"_s, ErrorKind::Pending}};
-    const QString name = element.attribute(u"kind"_s, u"fault"_s);
-    if (!errorKindByName.contains(name))
-        xml.recordError(element, u"there is no kind \"%1\""_s.arg(name));
-    return errorKindByName.value(name);
-}
-
-Recovery readRecovery(StrictXmlReader &xml, const QDomElement &element)
-{
-    static const QHash<QString, Recovery> recoveryByName{{QString(), Recovery::None},
-                                                         {u"database"_s, Recovery::Database},
-                                                         {u"event-store"_s, Recovery::EventStore},
-                                                         {u"hdfs"_s, Recovery::Hdfs},
-                                                         {u"subversion"_s, Recovery::Subversion},
-                                                         {u"spark"_s, Recovery::Spark}};
-    const QString name = element.attribute(u"until"_s);
-    if (!recoveryByName.contains(name))
-        xml.recordError(element, u"there is no evidence \"%1\""_s.arg(name));
-    return recoveryByName.value(name);
-}
-
-std::optional<Remedy> readAction(StrictXmlReader &xml, const QDomElement &element)
-{
-    static const QHash<QString, std::optional<Remedy>> remedyByName{
-        {QString(), std::nullopt},
-        {u"compare"_s, Remedy::CompareWithPlan},
-        {u"deploy"_s, Remedy::DeployAgain},
-        {u"test-database"_s, Remedy::TestDatabase},
-        {u"test-database-and-restart"_s, Remedy::TestDatabaseAndRestart},
-        {u"test-event-store"_s, Remedy::TestEventStore},
-        {u"test-synchronizer"_s, Remedy::TestSynchronizer},
-        {u"create-database"_s, Remedy::CreateDatabase},
-        {u"recreate-database"_s, Remedy::RecreateDatabase},
-        {u"check-network"_s, Remedy::CheckNetwork},
-        {u"reindex"_s, Remedy::IndexAgain}};
-    const QString name = element.attribute(u"action"_s);
-    if (!remedyByName.contains(name))
-        xml.recordError(element, u"there is no action \"%1\""_s.arg(name));
-    return remedyByName.value(name);
-}
+const QHash<QString, Severity> kSeverities{{{}, Severity::Error},
+                                           {u"error"_s, Severity::Error},
+                                           {u"warning"_s, Severity::Warning},
+                                           {u"hint"_s, Severity::Hint}};
+const QHash<QString, ErrorSubject> kSubjects{{{}, ErrorSubject::Other},
+                                             {u"process"_s, ErrorSubject::Process},
+                                             {u"database"_s, ErrorSubject::Database},
+                                             {u"event-store"_s, ErrorSubject::EventStore},
+                                             {u"spark"_s, ErrorSubject::Spark},
+                                             {u"index"_s, ErrorSubject::Index}};
+const QHash<QString, ErrorKind> kErrorKinds{{{}, ErrorKind::Fault},
+                                            {u"fault"_s, ErrorKind::Fault},
+                                            {u"connection"_s, ErrorKind::Connection},
+                                            {u"permanent"_s, ErrorKind::Permanent},
+                                            {u"traffic"_s, ErrorKind::Traffic},
+                                            {u"sporadic"_s, ErrorKind::Sporadic},
+                                            {u"outage"_s, ErrorKind::Outage},
+                                            {u"pending"_s, ErrorKind::Pending}};
+const QHash<QString, Recovery> kRecoveries{{{}, Recovery::None},
+                                           {u"database"_s, Recovery::Database},
+                                           {u"event-store"_s, Recovery::EventStore},
+                                           {u"hdfs"_s, Recovery::Hdfs},
+                                           {u"subversion"_s, Recovery::Subversion},
+                                           {u"spark"_s, Recovery::Spark}};
+const QHash<QString, std::optional<Remedy>> kActions{
+    {{}, std::nullopt},
+    {u"compare"_s, Remedy::CompareWithPlan},
+    {u"deploy"_s, Remedy::DeployAgain},
+    {u"test-database"_s, Remedy::TestDatabase},
+    {u"test-database-and-restart"_s, Remedy::TestDatabaseAndRestart},
+    {u"test-event-store"_s, Remedy::TestEventStore},
+    {u"test-synchronizer"_s, Remedy::TestSynchronizer},
+    {u"create-database"_s, Remedy::CreateDatabase},
+    {u"recreate-database"_s, Remedy::RecreateDatabase},
+    {u"check-network"_s, Remedy::CheckNetwork},
+    {u"reindex"_s, Remedy::IndexAgain}};
 
 KnownError readKnownError(StrictXmlReader &xml, const QDomElement &element)
 {
@@ -84,15 +74,16 @@ KnownError readKnownError(StrictXmlReader &xml, const QDomElement &element)
         {u"id"_s, element.hasAttribute(u"packages"_s) ? u"packages"_s : u"signs"_s, u"means"_s},
         {u"signs"_s, u"cure"_s, u"severity"_s, u"kind"_s, u"logger"_s, u"also"_s,
          u"subject-after"_s, u"until-started"_s, u"until"_s, u"consequence"_s, u"aborts-start"_s,
-         u"lost"_s, u"action"_s});
+         u"lost"_s, u"action"_s, u"about"_s});
     xml.checkElementIsEmpty(element);
     const auto readList = [&element](const QString &attribute) {
         return element.attribute(attribute).split(u'|', Qt::SkipEmptyParts);
     };
     return {.id = element.attribute(u"id"_s),
-            .severity = readSeverity(xml, element),
-            .kind = readErrorKind(xml, element),
-            .recovery = readRecovery(xml, element),
+            .severity = readKeyword(xml, element, u"severity"_s, kSeverities),
+            .subject = readKeyword(xml, element, u"about"_s, kSubjects),
+            .kind = readKeyword(xml, element, u"kind"_s, kErrorKinds),
+            .recovery = readKeyword(xml, element, u"until"_s, kRecoveries),
             .loggers = readList(u"logger"_s),
             .searchTexts = readList(u"signs"_s),
             .packages = readList(u"packages"_s),
@@ -100,7 +91,7 @@ KnownError readKnownError(StrictXmlReader &xml, const QDomElement &element)
             .textsBeforeArtifactName = readList(u"subject-after"_s),
             .explanation = element.attribute(u"means"_s).toUtf8(),
             .fix = element.attribute(u"cure"_s).toUtf8(),
-            .remedy = readAction(xml, element),
+            .remedy = readKeyword(xml, element, u"action"_s, kActions),
             .appliesOnlyDuringStart = xml.readBoolAttribute(element, u"until-started"_s),
             .isConsequence = xml.readBoolAttribute(element, u"consequence"_s),
             .abortsStart = xml.readBoolAttribute(element, u"aborts-start"_s),

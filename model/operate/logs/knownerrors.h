@@ -32,6 +32,9 @@ enum class ErrorKind : quint8 {
     Outage,
 };
 
+/// The part that has an error. Process is the Java process of the server, with its resources.
+enum class ErrorSubject : quint8 { Other, Process, Database, EventStore, Spark, Index };
+
 /// The evidence that ends an error before the time of its ErrorKind has passed.
 enum class Recovery : quint8 {
     None,
@@ -48,6 +51,7 @@ enum class Recovery : quint8 {
 struct KnownError {
     QString id;
     Severity severity = Severity::Error;
+    ErrorSubject subject = ErrorSubject::Other;
     ErrorKind kind = ErrorKind::Fault;
     Recovery recovery = Recovery::None;
     /// The logging Java classes, without their packages. An empty list matches any class.

@@ -19,7 +19,7 @@ bool hasJustLoggedDatabaseError(const NodeState &node)
 {
     constexpr qint64 kMaxAgeSeconds = 60;
     return node.log && std::ranges::any_of(node.log->errors, [&node](const LoggedError &error) {
-               return error.known->id.startsWith("database."_L1) &&
+               return error.known->subject == ErrorSubject::Database &&
                       node.secondsSince(error) <= kMaxAgeSeconds;
            });
 }

@@ -32,7 +32,9 @@ bool isScriptFailure(const LoggedError &error)
 
 bool isAboutUnreachableService(const LoggedError &error)
 {
-    return error.known != nullptr && error.known->id.endsWith(".unreachable"_L1);
+    return error.known != nullptr &&
+           (error.known->id == "database.unreachable"_L1 ||
+            error.known->id == "sync.unreachable"_L1 || error.known->id == "index.unreachable"_L1);
 }
 
 bool respondsToNode(Recovery service, const LogCheckInput &input)
@@ -150,7 +152,7 @@ bool isEndedBySparkRestart(const LoggedError &error, const LogCheckInput &input)
 {
     // A restart does not correct a script that keeps failing for a reason of its own.
     const bool isCausedBySpark = error.cause != nullptr &&
-                                 error.cause->id.startsWith("spark."_L1) &&
+                                 error.cause->subject == ErrorSubject::Spark &&
                                  error.cause->id != "spark.no-table"_L1;
     if (isScriptFailure(error) && isRecurringError(error) && !isCausedBySpark)
         return false;
@@ -214,9 +216,9 @@ bool isOlderThanStoredEvent(const LoggedError &error, const LogCheckInput &input
 /// Returns true if `error` is one of a database, and the event store has accepted writes since.
 bool isEndedByStoredEvents(const LoggedError &error, const LogCheckInput &input)
 {
-    const QString &id = error.known->id;
-    const bool isOfDatabase =
-        id.startsWith("database."_L1) || id.startsWith("store."_L1) || id == "spark.meta-table"_L1;
+    const bool isOfDatabase = error.known->subject == ErrorSubject::Database ||
+                              error.known->subject == ErrorSubject::EventStore ||
+                              error.known->id == "spark.meta-table"_L1;
     return isOfDatabase && error.kind() != ErrorKind::Permanent &&
            !isErrorOfStart(error, input.facts()) && hasStoppedRecurring(error, input) &&
            (!input.process() || respondsToNode(Recovery::EventStore, input)) &&
@@ -254,7 +256,7 @@ bool hasEndedWithServer(const LoggedError &error, const LogCheckInput &input)
 {
     const bool mayExplainStop =
         error.known != nullptr &&
-        (error.known->id.startsWith("server."_L1) || error.known->id == "cluster.quorum"_L1);
+        (error.known->subject == ErrorSubject::Process || error.known->id == "cluster.quorum"_L1);
     return input.membershipGraph.hasServerStopped(input.index) &&
            !isErrorOfStart(error, input.facts()) && !mayExplainStop;
 }
@@ -297,7 +299,7 @@ QString lossDetailText(const LoggedError &error)
 /// Returns the advice about a loss of events that has ended.
 QString adviceAboutPastLoss(const LoggedError &error, const LogFacts &facts)
 {
-    if (error.known->id.startsWith("index."_L1)) // These events are in the event store.
+    if (error.known->subject == ErrorSubject::Index) // These events are in the event store.
         return error.known->translatedFix();
     const bool isOfStart = isErrorOfStart(error, facts, kArtifactDeploymentDelay);
     if (error.isArtifactDeployedSince)
@@ -399,7 +401,7 @@ void addLossesOfEarlierRuns(const LogCheckInput &input)
         if (ageOfError(loss, input) > 24h)
             continue;
         input.issues.append(toIssue(loss, ErrorStatus::Expired, input));
-        if (!loss.known->id.startsWith("index."_L1))
+        if (loss.known->subject != ErrorSubject::Index)
             input.issues.last().fix = {adviceToSendAgain()};
     }
 }
