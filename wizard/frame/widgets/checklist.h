@@ -43,6 +43,7 @@ struct CheckRow {
     QString icon = {};
     /// The files or nodes that the row concerns, which are shown beside the text.
     QList<Chip> chips = {};
+    bool isOfService = false; ///< True if the row shows the connection test of a service.
 
     bool isProblem() const { return state == State::Warning || state == State::Error; }
 };

@@ -103,7 +103,8 @@ HostIssue issueForHostMessage(const HostCheckMessage &message, const HostCheck &
         const QString advice = Text::tr(wording->advice).replace("%1"_L1, message.values.value(0));
         issue.detail = (withFullStop(message.problem) + u' ' + advice).trimmed();
     }
-    if (wording->summary == kUnsuitableJava && !check.suitableJava.isEmpty()) {
+    if ((message.id == "other-java"_L1 || message.id == "no-java"_L1) &&
+        !check.suitableJava.isEmpty()) {
         issue.remedy = HostIssue::Remedy::UseJdk;
         issue.remedyValue = check.suitableJava;
     } else if (wording->planKey != nullptr) {

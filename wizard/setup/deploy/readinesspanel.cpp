@@ -356,7 +356,7 @@ QList<CheckRow> ReadinessPanel::rowsForIssues(const QList<Issue> &issues)
 QList<CheckRow> ReadinessPanel::withPassedServicesFolded(QList<CheckRow> rows)
 {
     const auto isFoldable = [](const CheckRow &row) {
-        return isServiceRow(row) && row.state == RowState::Passed && row.field == nullptr;
+        return row.isOfService && row.state == RowState::Passed && row.field == nullptr;
     };
     const auto count = int(std::ranges::count_if(rows, isFoldable));
     if (count == 0)
@@ -367,7 +367,7 @@ QList<CheckRow> ReadinessPanel::withPassedServicesFolded(QList<CheckRow> rows)
                                  m_showsPassedServices = !m_showsPassedServices;
                                  emit changed();
                              }};
-    const QString title = count == std::ranges::count_if(rows, isServiceRow)
+    const QString title = count == std::ranges::count_if(rows, &CheckRow::isOfService)
                               ? tr("%n services respond", nullptr, count)
                               : tr("%n other services respond", nullptr, count);
     const qsizetype firstIndex = std::ranges::find_if(rows, isFoldable) - rows.begin();
@@ -444,7 +444,7 @@ QString ReadinessPanel::headingWithoutErrors(const QList<CheckRow> &rows,
                (row.id != "hosts"_L1 || !target.requiresOfflineReview());
     });
     const bool hasAnyPassed = std::ranges::any_of(rows, [](const CheckRow &row) {
-        return row.state == RowState::Passed && (isServiceRow(row) || row.id == "hosts"_L1);
+        return row.state == RowState::Passed && (row.isOfService || row.id == "hosts"_L1);
     });
     if (!hasAnyPassed && !counts.lastTestEndedAt.isValid())
         return tr("Nothing was tested");

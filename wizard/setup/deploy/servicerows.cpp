@@ -10,8 +10,6 @@ namespace das {
 
 namespace {
 
-const QString kServiceRowIdPrefix = u"service:"_s;
-
 QString probeNameOfService(const ReadinessRow &service)
 {
     using enum ReadinessRow::Subject;
@@ -113,11 +111,6 @@ QList<CheckRow> rowsForFailedChecks(PlanPage &page, const QList<ProbeReport> &re
     return rows;
 }
 
-bool isServiceRow(const CheckRow &row)
-{
-    return row.id.startsWith(kServiceRowIdPrefix);
-}
-
 bool hasSignedIn(PlanSession &session, const ReadinessRow &service)
 {
     return service.observation != ReadinessRow::Observation::SignInRefused &&
@@ -131,10 +124,13 @@ QList<CheckRow> rowsForService(PlanSession &session, PlanPage &page, const Readi
                                const ReadinessRow &service, bool createsDatabases)
 {
     const QString probeName = probeNameOfService(service);
-    const QString id = kServiceRowIdPrefix + probeName + service.address;
+    const QString id = u"service:"_s + probeName + service.address;
     const QString name = serviceName(session.plan(), readiness, service);
     if (session.connectionTests().counts({probeName}).runningCount > 0)
-        return {{id, CheckRow::State::Running, Text::tr("Testing %1...").arg(name)}};
+        return {{.id = id,
+                 .state = CheckRow::State::Running,
+                 .title = Text::tr("Testing %1...").arg(name),
+                 .isOfService = true}};
 
     const bool lacksDatabases = service.observation == ReadinessRow::Observation::DatabasesMissing;
     QList<ProbeReport> reports = reportsOfService(session, service);
@@ -149,6 +145,8 @@ QList<CheckRow> rowsForService(PlanSession &session, PlanPage &page, const Readi
     if (rows.isEmpty() || rows.first().state != CheckRow::State::Error)
         rows.prepend(rowForObservation(service, name));
     rows.first().id = id;
+    for (CheckRow &row : rows)
+        row.isOfService = true;
     if (lacksDatabases) {
         rows.append(rowForMissingDatabases(page, int(service.names.size()), createsDatabases));
         rows.last().id = u"databases:"_s + service.address;

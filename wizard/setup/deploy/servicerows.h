@@ -18,9 +18,6 @@ struct ProbeReport;
 QList<CheckRow> rowsForService(PlanSession &session, PlanPage &page, const Readiness &readiness,
                                const ReadinessRow &service, bool createsDatabases);
 
-/// Returns true if `row` is one of rowsForService() that states the result of a test.
-bool isServiceRow(const CheckRow &row);
-
 /// Returns a row for each failure and warning in `reports`. Its button leads to the tested setting.
 QList<CheckRow> rowsForFailedChecks(PlanPage &page, const QList<ProbeReport> &reports);
 
