@@ -165,9 +165,8 @@ Result<> diagnoseRestoredServers(Rollout &run)
     for (const NodeState &state : run.hosts.inspect(nodes))
         run.record(state);
     observeSettledSpark(run);
-    const auto mayDependOnPlan = [](const Issue &issue) {
-        return !issue.id.startsWith("start."_L1) && !issue.id.startsWith("node."_L1) &&
-               issue.id != kLostApplicationIssueId &&
+    const auto mayDependOnPlan = [](const ClusterIssue &issue) {
+        return !issue.concernsServerItself() && issue.id != kLostApplicationIssueId &&
                std::ranges::find(knownErrors(), issue.id, &KnownError::id) == knownErrors().end();
     };
     const ClusterDiagnosis diagnosis = diagnose(*run.input.profile, run.input.plan, run.state());

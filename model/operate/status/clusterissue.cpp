@@ -18,6 +18,14 @@ bool ClusterIssue::matches(QLatin1StringView patterns) const
     return false;
 }
 
+bool ClusterIssue::concernsServerItself() const
+{
+    return matches(
+               "start.aborted start.outside-unit start.restart-open start.several start.stopped start.stuck start.suspended start.unfinished"_L1) ||
+           matches(
+               "node.missed-deployment node.not-installed node.other-cluster node.unreachable"_L1);
+}
+
 QString ClusterIssue::messageWithNode() const
 {
     return node.isEmpty() ? message : Text::tr("%1: %2").arg(node, message);

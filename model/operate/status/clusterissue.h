@@ -43,6 +43,9 @@ struct ClusterIssue : Issue {
     bool isUnknownError() const { return matches("*.errors"_L1); }
     /// Returns true for an issue about events whose `detail` has their number and their time.
     bool isLoss() const { return matches("events.*"_L1); }
+    /// Returns true for an issue about the start of a server or about its node, whatever the plan
+    /// is.
+    bool concernsServerItself() const;
     /// Returns true if the ID is among `patterns`, which spaces separate. A pattern can begin or
     /// end with an asterisk, which stands for any text.
     bool matches(QLatin1StringView patterns) const;
