@@ -1,5 +1,6 @@
 // Tests that user-visible texts and type names use the project's standard terms instead of obsolete
-// ones. Public names, such as commands, options, keys, IDs and file names, are exempt.
+// ones. Public names, such as commands, options, keys, IDs and file names, are exempt. It also
+// checks other conventions that the text of the sources shows.
 #include "support/stock.h"
 #include "support/testmain.h"
 
@@ -130,6 +131,28 @@ private slots:
                  names.filter(QRegularExpression(QString::fromLatin1(term.pattern))))
                 violations.append(
                     u"call \"%1\": %2"_s.arg(QString::fromLatin1(term.replacement), name));
+        QVERIFY2(violations.isEmpty(), qPrintable(violations.join(u'\n')));
+    }
+
+    void no_code_takes_an_id_apart()
+    {
+        static const QRegularExpression dissection(
+            uR"((\bid|[a-z]Id|\bproduct)\.(startsWith|endsWith|section)\()"_s);
+        const QStringList exemptFiles{
+            u"bundle.cpp"_s, // It checks that the name of a node can be that of a file.
+            u"sampleplan.cpp"_s,   u"changetreemodel.cpp"_s, // They make a name from an ID.
+            u"differences.cpp"_s,  u"importedhome.cpp"_s,    // They follow the path of a setting.
+            u"clusterissue.cpp"_s, // It matches the patterns in the tables of causes and verdicts.
+        };
+        QStringList violations;
+        for (const char *folder : {"app", "model", "wizard"}) {
+            QDirIterator files(test::projectRootFolder() + u'/' + QLatin1StringView(folder),
+                               {u"*.cpp"_s, u"*.h"_s}, QDir::Files, QDirIterator::Subdirectories);
+            while (files.hasNext())
+                if (fileText(files.next()).contains(dissection) &&
+                    !exemptFiles.contains(files.fileName()))
+                    violations.append(files.filePath());
+        }
         QVERIFY2(violations.isEmpty(), qPrintable(violations.join(u'\n')));
     }
 

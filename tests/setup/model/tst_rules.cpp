@@ -75,6 +75,12 @@ class TestRules : public QObject {
     Q_OBJECT
 
 private slots:
+    void each_profile_has_a_product_family()
+    {
+        for (const ProductProfile &profile : builtInProfiles())
+            QVERIFY2(productFamily(profile.id) != ProductFamily::Unknown, qPrintable(profile.id));
+    }
+
     void fully_qualified_names_need_no_hosts_table()
     {
         ClusterPlan plan = planWithoutIssues();
