@@ -86,9 +86,8 @@ target_link_libraries(das_testservers PUBLIC das_testcli
                       PRIVATE das_options das_testwire das_wire das_zookeeper)
 
 # The main() function of all test programs.
-add_library(das_testmain STATIC support/testmain.cpp ${PROJECT_SOURCE_DIR}/app/cli/frame/commandlineremedies.cpp)
-target_include_directories(das_testmain PRIVATE ${PROJECT_SOURCE_DIR}/app)
-target_link_libraries(das_testmain PUBLIC das_testheaders PRIVATE das_testbase das_support das_options)
+add_library(das_testmain STATIC support/testmain.cpp)
+target_link_libraries(das_testmain PUBLIC das_testheaders PRIVATE das_testbase das_cli_setup das_options)
 target_compile_definitions(das_testmain PRIVATE DAS_TEST_DATA_HOME="${CMAKE_CURRENT_BINARY_DIR}/data-home")
 
 foreach(library das_testbase das_testpacks das_testcli das_testservers das_testmain)
