@@ -58,7 +58,7 @@ packages() {
 # Installs the packages in a clean Debian, and deploys with them.
 installation() { sh packaging/trypackage.sh; }
 
-# Builds the portable download, and tries it in a clean Debian 11.
+# Builds the portable archive, and tries it in a clean Debian 11.
 portable() {
     sh packaging/portable.sh
     sh packaging/tryportable.sh

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Builds the portable download, build/portable/packages/das-setup-VERSION-linux-x86_64.tar.gz. It runs on any x86-64 Linux with
+# Builds the portable archive, build/portable/packages/das-setup-VERSION-linux-x86_64.tar.gz. It runs on any x86-64 Linux with
 # glibc 2.17 or later. The compiler and the libraries come from conda-forge, and are kept in ~/.cache/das-setup (3 GB).
 # The script needs Debian 12 and micromamba. It treats compiler warnings as errors.
 # Usage: sh packaging/portable.sh
@@ -7,7 +7,7 @@ set -eu
 cd "$(dirname "$0")/.."
 # shellcheck disable=SC1091 # The file belongs to the system.
 if [ "$(. /etc/os-release && echo "$ID ${VERSION_ID:-} $(uname -m)")" != "debian 12 x86_64" ]; then
-    echo "Run this script on Debian 12 for x86-64. The download includes libraries of that system." >&2
+    echo "Run this script on Debian 12 for x86-64. The archive includes libraries of that system." >&2
     exit 1
 fi
 command -v micromamba >/dev/null || { echo "Install the program micromamba, which downloads the compiler." >&2; exit 1; }

@@ -110,8 +110,8 @@ configure_release() {
     echo >&2
     [ -z "$missing" ] || echo "Install these programs, and run this script again:$missing" >&2
     cat >&2 <<END
-To use DAS Setup without building it, unpack the portable download das-setup-VERSION-linux-x86_64.tar.gz of a release.
-It runs on any x86-64 Linux without root. "sh packaging/portable.sh" creates it on a computer with Debian 12.
+If you cannot build DAS Setup here, build the portable archive on a computer with Debian 12: sh packaging/portable.sh
+You can then unpack it on any x86-64 Linux, and run it without root.
 END
     exit 1
 }

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Builds the Debian packages and the portable download of a release, and runs the checks that take too long for CI.
+# Builds the Debian packages and the portable archive of a release, and runs the checks that take too long for CI.
 # Fails if a translation is unfinished. The translations are checked last, so that unfinished texts do not block the other checks.
 # Usage: sh packaging/release.sh
 set -eu

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Unpacks the portable download into a folder with a space in its name, and tries it as an ordinary user. tryportable.sh runs
+# Unpacks the portable archive into a folder with a space in its name, and tries it as an ordinary user. tryportable.sh runs
 # this script as root in a clean Debian, in which only apt has network access.
 set -eu
 useradd --create-home person

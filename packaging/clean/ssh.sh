@@ -1,5 +1,5 @@
 #!/bin/sh
-# Checks that a Debian package or the portable download deploys over SSH from a computer that has nothing else but OpenSSH.
+# Checks that a Debian package or the portable archive deploys over SSH from a computer that has nothing else but OpenSSH.
 # trypackage.sh and tryportable.sh run this script as root in a clean Debian, with a copy of tests/hosts in the folder hosts.
 # Usage: sh ssh.sh FILE
 set -eu

@@ -126,18 +126,18 @@ private slots:
         QCOMPARE(exitCode, 1);
         QVERIFY2(output.contains(u"again: cmake (3.25 or later) ninja %1\n"_s.arg(program)),
                  qPrintable(output));
-        QVERIFY2(output.contains("portable download"_L1), qPrintable(output));
+        QVERIFY2(output.contains("portable archive"_L1), qPrintable(output));
         QVERIFY2(!output.contains("--build"_L1) && !output.contains("not found"_L1),
                  qPrintable(output));
     }
 
-    void portable_download_is_suggested_if_a_library_is_missing()
+    void portable_archive_is_suggested_if_a_library_is_missing()
     {
         const SimulatedSystem system;
         system.installStubProgram(u"cmake"_s, "echo cmake version 4.1.0; [ $1 != --preset ]");
         const auto [exitCode, output] = system.run(u"run.sh"_s);
         QCOMPARE(exitCode, 1);
-        QVERIFY2(output.contains("portable download"_L1) && !output.contains("--build"_L1),
+        QVERIFY2(output.contains("portable archive"_L1) && !output.contains("--build"_L1),
                  qPrintable(output));
     }
 
