@@ -1,4 +1,4 @@
-"""Runs the commands of the section "Your first cluster" of the project's README, exactly as they are written."""
+"""Runs the commands of the section "Operate it over SSH" of the project's README, exactly as they are written."""
 import json
 import os
 import pty
@@ -36,7 +36,7 @@ class ReadmePair(Cluster):
         self.plan_file = folder / 'orders.dasplan'
 
     def follow_readme(self):
-        section = README.read_text().partition('## Your first cluster')[2].partition('\n## ')[0]
+        section = README.read_text().partition('## Operate it over SSH')[2].partition('\n## ')[0]
         commands = re.findall('(?m)^das-setup .*', section)
         for command in commands:
             outcome = self.type_command(command)
