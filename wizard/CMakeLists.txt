@@ -66,7 +66,6 @@ add_library(das_wizard STATIC
     frame/widgets/whybutton.cpp
     frame/widgets/wrappingcheckbox.cpp
     frame/widgets/wrappingrow.cpp
-    frame/window/pagetable.cpp
     frame/window/pendingbar.cpp
     frame/window/planfiles.cpp
     frame/window/sandboxbanner.cpp
@@ -155,6 +154,7 @@ add_library(das_wizard STATIC
     setup/security/keypairrows.cpp
     setup/security/securityform.cpp
     setup/security/securitypage.cpp
+    setup/window/setuppages.cpp
 )
 set_target_properties(das_wizard PROPERTIES UNITY_BUILD_BATCH_SIZE 56)
 target_include_directories(das_wizard PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})

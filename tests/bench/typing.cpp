@@ -1,7 +1,7 @@
 #include "frame/session/connectiontests.h"
 #include "frame/session/plansession.h"
-#include "frame/window/pagetable.h"
 #include "frame/window/setupwizard.h"
+#include "frame/window/windowcontents.h"
 #include "setup/diagram/diagramview.h"
 #include "stall.h"
 

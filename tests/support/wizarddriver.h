@@ -2,8 +2,8 @@
 
 #include "frame/page/dialogs.h"
 #include "frame/session/plansession.h"
-#include "frame/window/pagetable.h"
 #include "frame/window/setupwizard.h"
+#include "frame/window/windowcontents.h"
 
 #include <QString>
 #include <QTemporaryDir>

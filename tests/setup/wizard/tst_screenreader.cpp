@@ -1,7 +1,7 @@
 #include "support/screenreader.h"
 
 #include "frame/page/planpage.h"
-#include "frame/window/pagetable.h"
+#include "frame/window/windowcontents.h"
 #include "support/serverprocess.h"
 #include "support/testmain.h"
 

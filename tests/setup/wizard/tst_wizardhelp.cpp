@@ -1,4 +1,4 @@
-#include "frame/window/pagetable.h"
+#include "frame/window/windowcontents.h"
 #include "support/programdocs.h"
 #include "support/testmain.h"
 

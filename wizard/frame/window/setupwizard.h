@@ -5,7 +5,7 @@
 /// footer and the plan menu. WizardWindow creates it, and wizard tests drive it directly.
 #include "frame/page/dialogs.h"
 #include "frame/session/plansession.h"
-#include "frame/window/pagetable.h"
+#include "frame/window/windowcontents.h"
 
 #include <QDialog>
 #include <QUndoGroup>

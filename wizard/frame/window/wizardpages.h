@@ -2,7 +2,7 @@
 
 #include "frame/page/planpage.h"
 #include "frame/steps/stepmodel.h"
-#include "frame/window/pagetable.h"
+#include "frame/window/windowcontents.h"
 
 #include <QList>
 #include <QObject>

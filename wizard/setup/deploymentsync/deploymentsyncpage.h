@@ -2,7 +2,7 @@
 
 /// \file
 /// The wizard's page for the deployment synchronizer, which copies deployed artifacts between
-/// nodes. The page table in wizard/frame/window/pagetable.cpp creates the page.
+/// nodes. The page table in wizard/setup/window/setuppages.cpp creates the page.
 
 #include "frame/page/planpage.h"
 

@@ -1,7 +1,7 @@
 #pragma once
 
 /// \file
-/// The wizard's Event store page. The page table in wizard/frame/window/pagetable.cpp creates it.
+/// The wizard's Event store page. The page table in wizard/setup/window/setuppages.cpp creates it.
 
 #include "frame/page/planpage.h"
 

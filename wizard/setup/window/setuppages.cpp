@@ -1,4 +1,4 @@
-#include "frame/window/pagetable.h"
+#include "frame/window/windowcontents.h"
 
 #include "operate/cluster/clusterpage.h"
 #include "operate/history/historypage.h"
