@@ -57,7 +57,7 @@ target_precompile_headers(das-setup REUSE_FROM das_support)
 
 add_executable(das-setup-wizard main.cpp wizardcommand.cpp)
 target_include_directories(das-setup-wizard PRIVATE ${CMAKE_CURRENT_SOURCE_DIR})
-target_link_libraries(das-setup-wizard PRIVATE das_wizard das_options)
+target_link_libraries(das-setup-wizard PRIVATE das_wizard_operate das_options)
 target_compile_definitions(das-setup-wizard PRIVATE DAS_SETUP_VERSION="${PROJECT_VERSION}")
 target_precompile_headers(das-setup-wizard REUSE_FROM das_support)
 

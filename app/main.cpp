@@ -9,12 +9,13 @@
 #include "frame/session/rememberedpasswords.h"
 #include "frame/session/sandboxrun.h"
 #include "frame/session/startplan.h"
-#include "frame/steps/stepnames.h"
 #include "frame/widgets/applogo.h"
 #include "frame/window/planfiles.h"
 #include "frame/window/setupwizard.h"
 #include "frame/window/wizardwindow.h"
 #include "keyring/desktopkeyring.h"
+#include "operate/window/operations.h"
+#include "setup/window/setuppages.h"
 #include "wizardcommand.h"
 
 #include <QApplication>
@@ -164,7 +165,8 @@ int main(int argc, char *argv[])
     else if (const das::Result<> openResult = session.open(plan); !openResult)
         return printError(openResult.error().text(), ExitUsage);
     session.deferValidation(); // Show the window first, and validate the plan afterwards.
-    const das::WizardWindow window(session);
+    das::Operations operations(session);
+    const das::WizardWindow window(session, operations.addedTo(das::setupContents()));
     das::SetupWizard &wizard = window.wizard();
     das::SandboxRun &sandbox = session.sandbox();
     if (const QString folder = parser.value(u"sandbox"_s); !folder.isEmpty())

@@ -1,9 +1,22 @@
 #include "wizardcommand.h"
 
 #include "base/support/text.h"
-#include "frame/steps/stepnames.h"
+#include "operate/steps/operatesteps.h"
 
 namespace das {
+
+QList<StepInfo> windowSteps()
+{
+    return setupSteps() << kClusterStep << kHistoryStep;
+}
+
+QStringList windowPageIds()
+{
+    QStringList ids;
+    for (const StepInfo &step : windowSteps())
+        ids.append(step.id);
+    return ids;
+}
 
 Command wizardCommand()
 {

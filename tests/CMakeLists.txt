@@ -98,10 +98,11 @@ endforeach()
 add_library(das_guitestsupport STATIC
     support/simulateduser.cpp
     support/keyboarduser.cpp
+    support/wholewindow.cpp
     support/windowtexts.cpp
     support/wizarddriver.cpp
 )
-target_link_libraries(das_guitestsupport PUBLIC das_testcli das_wizard PRIVATE das_options)
+target_link_libraries(das_guitestsupport PUBLIC das_testcli das_wizard_operate PRIVATE das_options)
 qt_generate_moc(support/wizarddriver.h moc_wizarddriver.cpp)
 target_sources(das_guitestsupport PRIVATE moc_wizarddriver.cpp)
 target_precompile_headers(das_guitestsupport PRIVATE ${DAS_TEST_HEADERS}

@@ -1,5 +1,28 @@
-# The wizard is the only library that depends on Qt Widgets.
-add_library(das_wizard STATIC
+# The window's two libraries are the only ones that depend on Qt Widgets.
+
+# das_configure_window_library(LIBRARY FOLDER...) sets up LIBRARY, whose sources are in the given folders.
+function(das_configure_window_library library)
+    set_target_properties(${library} PROPERTIES UNITY_BUILD_BATCH_SIZE 56)
+    target_include_directories(${library} PUBLIC ${CMAKE_CURRENT_SOURCE_DIR} PRIVATE ${CMAKE_CURRENT_BINARY_DIR})
+    target_link_libraries(${library} PRIVATE das_options das_resources Qt6::Concurrent Qt6::Svg)
+
+    # AUTOMOC passes all include paths to moc, which then parses Qt again for each header and needs a hundred times as long. moc writes
+    # an empty file for a header without Q_OBJECT. One source includes all of its results, so that they are compiled together.
+    list(TRANSFORM ARGN APPEND /*.h OUTPUT_VARIABLE patterns)
+    file(GLOB_RECURSE headers CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} ${patterns})
+    set(moc_includes "")
+    foreach(header IN LISTS headers)
+        string(MAKE_C_IDENTIFIER ${header} name)
+        add_custom_command(OUTPUT ${name}.moc DEPENDS ${header} VERBATIM
+            COMMAND Qt6::moc --no-notes -f ${header} -o ${name}.moc ${CMAKE_CURRENT_SOURCE_DIR}/${header})
+        target_sources(${library} PRIVATE ${name}.moc)
+        string(APPEND moc_includes "#include \"${name}.moc\"\n")
+    endforeach()
+    file(CONFIGURE OUTPUT ${library}_mocs.cpp CONTENT "${moc_includes}")
+    target_sources(${library} PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/${library}_mocs.cpp)
+endfunction()
+
+add_library(das_wizard_setup STATIC
     frame/connections/connectionpanel.cpp
     frame/connections/connectionrows.cpp
     frame/connections/connectionstatus.cpp
@@ -77,20 +100,6 @@ add_library(das_wizard STATIC
     frame/window/wizardgeometry.cpp
     frame/window/wizardpages.cpp
     frame/window/wizardwindow.cpp
-    operate/cluster/clusterpage.cpp
-    operate/cluster/clusterpanel.cpp
-    operate/cluster/detailrows.cpp
-    operate/cluster/livecluster.cpp
-    operate/cluster/verdictbar.cpp
-    operate/history/historypage.cpp
-    operate/history/undotarget.cpp
-    operate/import/importissues.cpp
-    operate/import/readclusterpopover.cpp
-    operate/ssh/accesspanel.cpp
-    operate/ssh/hostcheckrows.cpp
-    operate/ssh/hostissues.cpp
-    operate/ssh/nodecheck.cpp
-    operate/ssh/sshdeploytarget.cpp
     setup/databases/databasecreation.cpp
     setup/databases/databaseedits.cpp
     setup/databases/databasemodel.cpp
@@ -156,24 +165,32 @@ add_library(das_wizard STATIC
     setup/security/securitypage.cpp
     setup/window/setuppages.cpp
 )
-set_target_properties(das_wizard PROPERTIES UNITY_BUILD_BATCH_SIZE 56)
-target_include_directories(das_wizard PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
-target_link_libraries(das_wizard PUBLIC das_model_operate das_sandbox das_keyring Qt6::Widgets PRIVATE das_options das_resources
-                      Qt6::Concurrent Qt6::Svg)
-target_precompile_headers(das_wizard PRIVATE ${DAS_COMMON_HEADERS} <QApplication> <QBoxLayout> <QLabel> <QPainter> <QWidget>)
-
-# AUTOMOC passes all include paths to moc, which then parses Qt again for each header and needs a hundred times as long. moc writes
-# an empty file for a header without Q_OBJECT. mocs.cpp includes all of its results, so that they are compiled together.
-file(GLOB_RECURSE headers CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} *.h)
-set(moc_includes "")
-foreach(header IN LISTS headers)
-    string(MAKE_C_IDENTIFIER ${header} name)
-    add_custom_command(OUTPUT ${name}.moc DEPENDS ${header} VERBATIM
-        COMMAND Qt6::moc --no-notes -f ${header} -o ${name}.moc ${CMAKE_CURRENT_SOURCE_DIR}/${header})
-    target_sources(das_wizard PRIVATE ${name}.moc)
-    string(APPEND moc_includes "#include \"${name}.moc\"\n")
-endforeach()
-file(CONFIGURE OUTPUT mocs.cpp CONTENT "${moc_includes}")
+das_configure_window_library(das_wizard_setup frame setup)
+target_link_libraries(das_wizard_setup PUBLIC das_model_operate das_sandbox das_keyring Qt6::Widgets)
+target_precompile_headers(das_wizard_setup PRIVATE ${DAS_COMMON_HEADERS} <QApplication> <QBoxLayout> <QLabel> <QPainter> <QWidget>)
 qt_generate_moc(frame/widgets/screenreader.cpp screenreader.moc)
-target_sources(das_wizard PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/mocs.cpp screenreader.moc)
-target_include_directories(das_wizard PRIVATE ${CMAKE_CURRENT_BINARY_DIR})
+target_sources(das_wizard_setup PRIVATE screenreader.moc)
+
+add_library(das_wizard_operate STATIC
+    operate/cluster/clusterpage.cpp
+    operate/cluster/clusterpanel.cpp
+    operate/cluster/detailrows.cpp
+    operate/cluster/livecluster.cpp
+    operate/cluster/verdictbar.cpp
+    operate/history/historypage.cpp
+    operate/history/undotarget.cpp
+    operate/import/importcard.cpp
+    operate/import/importissues.cpp
+    operate/import/importpanel.cpp
+    operate/import/readclusterpopover.cpp
+    operate/ssh/accesspanel.cpp
+    operate/ssh/checkednodespage.cpp
+    operate/ssh/hostcheckrows.cpp
+    operate/ssh/hostissues.cpp
+    operate/ssh/nodecheck.cpp
+    operate/ssh/sshdeploytarget.cpp
+    operate/window/operations.cpp
+)
+das_configure_window_library(das_wizard_operate operate)
+target_link_libraries(das_wizard_operate PUBLIC das_wizard_setup das_model_operate)
+target_precompile_headers(das_wizard_operate REUSE_FROM das_wizard_setup)

@@ -7,7 +7,6 @@
 #include "cli/operate/commands.h"
 #include "docs/completions.h"
 #include "docs/manpage.h"
-#include "frame/steps/stepnames.h"
 #include "wizardcommand.h"
 
 #include <QCoreApplication>
@@ -61,8 +60,8 @@ FileFromTemplate commandLineManPage(const Program &program)
 FileFromTemplate wizardManPage(const Program &program)
 {
     QList<HelpRow> wizardPageRows;
-    for (const QString &id : windowPageIds())
-        wizardPageRows.append({id, stepTitle(id)});
+    for (const StepInfo &step : windowSteps())
+        wizardPageRows.append({step.id, step.title()});
     return {u"das-setup-wizard.1"_s,
             u"das-setup-wizard.1.in"_s,
             {{u"SYNOPSIS"_s, manSynopsis(program)},

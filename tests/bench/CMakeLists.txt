@@ -6,5 +6,5 @@ add_custom_target(bench
     DEPENDS das-setup das-setup-wizard das_typing USES_TERMINAL VERBATIM)
 
 add_executable(das_typing EXCLUDE_FROM_ALL typing.cpp)
-target_link_libraries(das_typing PRIVATE das_wizard das_options)
+target_link_libraries(das_typing PRIVATE das_wizard_operate das_options)
 set_target_properties(das_typing PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/tests) # The helper programs are found relative to this folder.

@@ -2,7 +2,9 @@
 #include "frame/session/plansession.h"
 #include "frame/window/setupwizard.h"
 #include "frame/window/windowcontents.h"
+#include "operate/window/operations.h"
 #include "setup/diagram/diagramview.h"
+#include "setup/window/setuppages.h"
 #include "stall.h"
 
 #include <QAbstractItemView>
@@ -108,7 +110,8 @@ int main(int argc, char *argv[])
     // The addresses of the plan do not exist, so neither a test nor ssh may contact them.
     session.connectionTests().disableAutomaticTests();
     qputenv("PATH", {});
-    SetupWizard wizard(session);
+    Operations operations(session);
+    SetupWizard wizard(session, operations.addedTo(setupContents()));
     QEventLoop wizardStartupLoop;
     QObject::connect(&wizard, &SetupWizard::opened, &wizardStartupLoop, &QEventLoop::quit);
     wizard.show();

@@ -25,8 +25,9 @@ const QStringList kModelLayers =
 const QStringList kWizardLayers =
     u"frame/look frame/session frame/steps frame/widgets frame/connections frame/page frame/window "
     "setup/product setup/diagram setup/review setup/deploy setup/nodes setup/databases "
-    "setup/eventstore setup/deploymentsync setup/security operate/ssh operate/import "
-    "operate/cluster operate/history"_s.split(u' ');
+    "setup/eventstore setup/deploymentsync setup/security setup/window operate/steps operate/ssh "
+    "operate/import "
+    "operate/cluster operate/history operate/window"_s.split(u' ');
 
 /// The folders that still include headers of later ones.
 const QStringList kUnseparatedFolders = u"frame/session frame/page frame/window setup/review "

@@ -61,7 +61,7 @@ public:
     template <typename Inspector>
     void visitPages(Inspector inspect)
     {
-        WizardWindow window(session);
+        WizardWindow window(session, *contents);
         SetupWizard &wizard = window.wizard();
         wizard.resize(kDefaultWindowSize);
         wizard.show();
@@ -82,6 +82,7 @@ public:
 
     TemporarySettings settings;
     PlanSession session;
+    std::shared_ptr<const WindowContents> contents = testedWindowContents(session);
 };
 
 inline QString describeTexts(const QString &page, const QList<WindowText> &texts)

@@ -3,6 +3,7 @@
 #include "frame/look/desktoplook.h"
 #include "frame/page/planpage.h"
 #include "frame/session/connectiontests.h"
+#include "setup/deploy/deploypage.h"
 #include "support/simulateduser.h"
 
 #include <QAbstractSpinBox>
@@ -100,7 +101,7 @@ TemporarySettings::TemporarySettings()
 }
 
 WizardDriver::WizardDriver(const ClusterPlan &plan, const QList<PageEntry> &pages)
-    : m_wizard(m_session, pages)
+    : m_wizard(m_session, pages.isEmpty() ? *m_contents : WindowContents{pages})
 {
     m_session.connectionTests().setTaskFactory(
         [](const ProbeInput &) { return QList<ProbeTask>(); });
@@ -110,6 +111,11 @@ WizardDriver::WizardDriver(const ClusterPlan &plan, const QList<PageEntry> &page
     m_wizard.activateWindow();
     if (!QTest::qWaitForWindowActive(&m_wizard))
         qWarning("the window did not become active");
+}
+
+PlannedChanges &WizardDriver::plannedChanges()
+{
+    return qobject_cast<DeployPage *>(m_wizard.page(u"review"_s))->plannedChanges();
 }
 
 void WizardDriver::fill(const QString &name, const QString &text)

@@ -3,13 +3,17 @@
 #include "frame/page/dialogs.h"
 #include "frame/session/plansession.h"
 #include "frame/window/setupwizard.h"
-#include "frame/window/windowcontents.h"
+#include "support/testedwindow.h"
 
 #include <QString>
 #include <QTemporaryDir>
 #include <QTest>
 
 #include <optional>
+
+namespace das {
+class PlannedChanges;
+} // namespace das
 
 namespace das::test {
 
@@ -61,12 +65,14 @@ private:
 /// wizard does not connect to the plan's servers.
 class WizardDriver {
 public:
-    explicit WizardDriver(const ClusterPlan &plan = {},
-                          const QList<PageEntry> &pages = pageTable());
+    /// Shows the window of testedWindowContents(), or one with only `pages`.
+    explicit WizardDriver(const ClusterPlan &plan = {}, const QList<PageEntry> &pages = {});
 
     PlanSession &session() { return m_session; }
     SetupWizard &wizard() { return m_wizard; }
     FakeDialogs &dialogs() { return m_dialogs; }
+    /// Returns the comparison of the Review page.
+    PlannedChanges &plannedChanges();
     TemporarySettings &files() { return m_settings; }
 
     /// Returns the widget with the object name `name`, searching the current page first. Fails the
@@ -104,6 +110,7 @@ private:
     TemporarySettings m_settings;
     PlanSession m_session;
     FakeDialogs m_dialogs;
+    std::shared_ptr<const WindowContents> m_contents = testedWindowContents(m_session);
     SetupWizard m_wizard;
 };
 

@@ -4,7 +4,7 @@
 #include "frame/page/dialogs.h"
 #include "frame/page/planpage.h"
 #include "frame/session/deploymentstate.h"
-#include "frame/window/startpage.h"
+#include "operate/import/importcard.h"
 #include "operate/import/remoteimport.h"
 #include "operate/ssh/nodecheck.h"
 #include "support/faultserver.h"
@@ -190,7 +190,7 @@ class TestWindowDeployment : public QObject {
         }
         QCOMPARE(cluster->plan.spark.masterCount, plan.spark.masterCount);
         driver().dialogs().savePromptAnswer = SaveAnswer::CloseWithoutSaving;
-        emit driver().wizard().findChild<StartPage *>()->clusterImported(*cluster, true);
+        driver().wizard().findChild<ImportCard *>()->openCluster(*cluster, true);
         QCOMPARE(driver().step(), u"cluster"_s);
         QTRY_COMPARE_WITH_TIMEOUT(driver().wizard().currentPage()->status().summary,
                                   u"7 of 7 running"_s, kDeploymentTimeoutMs);

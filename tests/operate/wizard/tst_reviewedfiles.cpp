@@ -53,7 +53,7 @@ public:
 
     QString path(const QString &name) const { return m_folder.filePath(name); }
     QString labelText(const QString &name) { return driver.find<QLabel>(name)->text(); }
-    const PlannedChanges &changes() { return PlannedChanges::of(driver.session()); }
+    const PlannedChanges &changes() { return driver.plannedChanges(); }
 
     /// Returns the contents of the files in all nodes' installation folders, keyed by "NODE/PATH".
     /// DAS Setup's own files, such as backups, are left out.

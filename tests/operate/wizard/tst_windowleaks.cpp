@@ -182,7 +182,7 @@ void TestWindowLeaks::initTestCase()
     m_user->fill(u"svnPasswordEdit"_s, kSvnPassword);
     QVERIFY((m_user->driver().session().secrets() ==
              Secrets{{kDatabasePasswordName, kMySqlPassword}, {kSvnPasswordName, kSvnPassword}}));
-    const PlannedChanges &changes = PlannedChanges::of(m_user->driver().session());
+    const PlannedChanges &changes = m_user->driver().plannedChanges();
     goTo(u"review"_s);
     QTRY_COMPARE_WITH_TIMEOUT(changes.state(), PlannedChanges::State::Ready,
                               kBackgroundWorkTimeoutMs);
@@ -295,7 +295,7 @@ void TestWindowLeaks::revealed_password_is_hidden_when_its_page_is_left()
     auto *field = m_user->driver().find<PasswordField>(u"mysqlPasswordEdit"_s);
     field->setRevealed(true);
     goTo(u"review"_s);
-    QTRY_COMPARE_WITH_TIMEOUT(PlannedChanges::of(m_user->driver().session()).state(),
+    QTRY_COMPARE_WITH_TIMEOUT(m_user->driver().plannedChanges().state(),
                               PlannedChanges::State::Ready, kBackgroundWorkTimeoutMs);
     m_user->click(u"showChangesButton"_s);
     auto *showPasswordsBox = m_user->driver().find<QAbstractButton>(u"showPasswordsCheck"_s);

@@ -43,7 +43,7 @@ public:
                                   test::kBackgroundWorkTimeoutMs);
         driver.click(u"showChangesButton"_s);
     }
-    PlannedChanges &changes() { return PlannedChanges::of(driver.session()); }
+    PlannedChanges &changes() { return driver.plannedChanges(); }
 
     QTemporaryDir m_folder;
     WizardDriver driver;

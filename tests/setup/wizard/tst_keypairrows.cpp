@@ -49,7 +49,7 @@ struct KeyPairFixture {
     /// button that renews the keystore's certificate appears, and returns false on timeout.
     bool requestPreviewAndAwaitKeystore()
     {
-        PlannedChanges::of(screen.session).request();
+        PlannedChanges(screen.session).request();
         return QTest::qWaitFor(
             [this] { return screen.find<QWidget>("renewCertificateButton")->isVisible(); },
             kKeytoolTimeoutMs);

@@ -78,7 +78,7 @@ private slots:
     void language_can_be_changed_while_the_window_is_open()
     {
         PageWalker pageWalker;
-        WizardWindow window(pageWalker.session);
+        WizardWindow window(pageWalker.session, *pageWalker.contents);
         window.wizard().show();
         pageWalker.session.markStepVisited(u"nodes"_s);
         QVERIFY(window.wizard().goToStep(u"nodes"_s));

@@ -1,8 +1,10 @@
 #include "support/screenreader.h"
 
 #include "frame/page/planpage.h"
-#include "frame/window/windowcontents.h"
+#include "frame/session/plansession.h"
+#include "operate/steps/operatesteps.h"
 #include "support/serverprocess.h"
+#include "support/testedwindow.h"
 #include "support/testmain.h"
 
 #include <QApplication>
@@ -33,8 +35,10 @@ bool isInteractiveControl(const QJsonObject &node)
 /// Returns the titles of all pages, in order.
 QStringList pageTitles()
 {
+    PlanSession session;
+    const auto contents = test::testedWindowContents(session);
     QStringList titles;
-    for (const PageEntry &entry : pageTable())
+    for (const PageEntry &entry : contents->pages)
         titles.append(entry.title());
     return titles;
 }
@@ -68,9 +72,9 @@ void TestScreenReader::every_control_of_every_page_has_a_name()
     QJsonObject pages =
         m_reader.read(u"review"_s, QStringList{u"pages"_s} + titles.first(titles.size() - 2))
             .object();
-    for (const QString &step : {u"cluster"_s, u"history"_s})
-        pages.insert(stepTitle(step),
-                     m_reader.read(step, {u"pages"_s, stepTitle(step)})[stepTitle(step)]);
+    for (const StepInfo &step : {kClusterStep, kHistoryStep})
+        pages.insert(step.title(),
+                     m_reader.read(step.id, {u"pages"_s, step.title()})[step.title()]);
     QCOMPARE(pages.keys().size(), titles.size());
     // Every page shows the plan menu, the step list and one list item for each of the seven steps.
     const qsizetype controlCountOutsidePage = 2 + 7;

@@ -78,8 +78,8 @@ QList<PageEntry> fivePages()
 {
     const auto createPageEntry = [](const QString &id, const QString &prefix, StepSection section) {
         return PageEntry{id, section, [id] { return id; },
-                         [id, prefix](PlanSession &session) -> PlanPage * {
-                             return new SingleFieldPage(session, id, prefix);
+                         [id, prefix](SetupWizard &window) {
+                             return new SingleFieldPage(window.session(), id, prefix);
                          }};
     };
     return {createPageEntry(u"a"_s, u"x1"_s, StepSection::Plan),
@@ -475,9 +475,11 @@ private slots:
         plan.nodes.first().ip.clear();
         session.start(plan);
         session.rememberedPasswords().setKeyring(keyring);
+        const auto contents = test::testedWindowContents(session);
         const ShownWindowRecorder windowRecorder;
-        for (const PageEntry &entry : pageTable()) {
-            const std::unique_ptr<PlanPage> page(entry.create(session));
+        const SetupWizard wizard(session, *contents);
+        for (const QString &id : wizard.stepIds()) {
+            QVERIFY(wizard.page(id) != nullptr);
             QCOMPARE(windowRecorder.windowClassNames, QStringList());
         }
     }
@@ -487,7 +489,7 @@ private slots:
         test::TemporarySettings settings;
         PlanSession session;
         session.start(validPlan());
-        SetupWizard wizard(session, fivePages());
+        SetupWizard wizard(session, {fivePages()});
         QSignalSpy openedSpy(&wizard, &SetupWizard::opened);
         QCOMPARE(wizard.findChildren<PlanPage *>().size(), 1);
         wizard.show();
@@ -506,7 +508,7 @@ private slots:
         plan.cluster.domain = u" blanks "_s;
         session.start(plan);
         session.deferValidation();
-        SetupWizard wizard(session, fivePages());
+        SetupWizard wizard(session, {fivePages()});
         QSignalSpy issuesChangedSpy(&session, &PlanSession::issuesChanged);
         wizard.show();
         QVERIFY(session.issues().isEmpty());
@@ -519,7 +521,7 @@ private slots:
         test::TemporarySettings settings;
         PlanSession session;
         session.start(validPlan());
-        SetupWizard wizard(session, fivePages());
+        SetupWizard wizard(session, {fivePages()});
         wizard.goToStep(u"a"_s);
         QCOMPARE(wizard.findChildren<PlanPage *>().size(), 1);
         wizard.next();

@@ -283,7 +283,7 @@ void TestWalkthrough::reviewChanges()
     QVERIFY(m_user->driver().find(u"topologyView"_s)->isVisible());
     QTRY_VERIFY_WITH_TIMEOUT(hasKeystoreFile(m_user->plan()), kBackgroundWorkTimeoutMs);
     m_samplePlan.security.keystore = m_user->plan().security.keystore;
-    const PlannedChanges &changes = PlannedChanges::of(m_user->driver().session());
+    const PlannedChanges &changes = m_user->driver().plannedChanges();
     QTRY_COMPARE_WITH_TIMEOUT(changes.state(), PlannedChanges::State::Ready,
                               kBackgroundWorkTimeoutMs);
     QVERIFY(changes.review().passwords.missingNames.isEmpty());

@@ -1,5 +1,6 @@
-#include "frame/window/windowcontents.h"
+#include "frame/session/plansession.h"
 #include "support/programdocs.h"
+#include "support/testedwindow.h"
 #include "support/testmain.h"
 
 #include <QApplication>
@@ -33,8 +34,10 @@ ProcessOutput runWizard(const QStringList &arguments)
 
 QStringList pageIds()
 {
+    PlanSession session;
+    const auto contents = test::testedWindowContents(session);
     QStringList ids{u"start"_s};
-    for (const PageEntry &entry : pageTable())
+    for (const PageEntry &entry : contents->pages)
         ids.append(entry.id);
     return ids;
 }

@@ -31,9 +31,9 @@ void ClusterTask::postToGuiThread(const std::function<void()> &function)
         Qt::QueuedConnection);
 }
 
-ClusterTasks::ClusterTasks(PlanSession &session, const PlanPage &page)
+ClusterTasks::ClusterTasks(PlanSession &session, const PlanPage *page)
     : m_session(session),
-      m_page(&page)
+      m_page(page)
 {
     // Do not limit the number of threads. A task that starts a server may wait for another server
     // to start. If the task for that other server were stuck in the queue, both would wait.

@@ -63,7 +63,8 @@ public:
     using Function =
         std::function<void(ClusterTask &task, const DeploymentInput &input, const NodeAccess &)>;
 
-    ClusterTasks(PlanSession &session, const PlanPage &page);
+    /// `page` may be nullptr if setPage() is called before start().
+    ClusterTasks(PlanSession &session, const PlanPage *page);
     /// Cancels all tasks and waits for their threads.
     ~ClusterTasks() override;
 

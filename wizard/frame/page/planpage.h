@@ -2,7 +2,7 @@
 
 /// \file
 /// Declares the base class of all wizard pages. The window (SetupWizard) creates the pages from
-/// window/pagetable.cpp and controls them through this interface.
+/// its WindowContents, and controls them through this interface.
 #include "frame/page/dialogs.h"
 #include "frame/session/plansession.h"
 #include "frame/steps/stepnames.h"
@@ -26,7 +26,7 @@ class Form;
 /// PlanSession::update(). Validation rules belong to the model, not to the page.
 ///
 /// To add a page, derive from this class, build the widgets in the constructor, implement load()
-/// and status(), and register the page in pagetable.cpp and steps/stepnames.cpp. A page that
+/// and status(), and register the page in setuppages.cpp and steps/stepnames.cpp. A page that
 /// consists of a form needs little more than its fields:
 ///
 ///     class SparkPage : public PlanPage {
@@ -135,6 +135,10 @@ signals:
     void goToFieldRequested(const QString &planKey);
     /// Asks the wizard to switch to the step `stepId`, such as "review".
     void stepRequested(const QString &stepId);
+    /// Asks the wizard to switch to the step with which it would open the plan.
+    void openingStepRequested();
+    /// Emitted when the installation folders should be inspected again for the issues of the plan.
+    void folderScanRequested();
 
 protected:
     PlanSession &session() const { return m_session; }

@@ -5,6 +5,7 @@
 #include "base/support/fileio.h"
 #include "base/support/sha256.h"
 #include "base/support/text.h"
+#include "frame/session/plansession.h"
 
 #include <QFileInfo>
 #include <QSettings>
@@ -12,6 +13,10 @@
 namespace das {
 
 namespace {
+
+/// The QSettings key that stores, for each plan file, the folder in which its node bundles were
+/// last created.
+const QString kBundleFoldersSettingsKey = u"write/writeFolderEdit"_s;
 
 constexpr qsizetype kMaxRecentPlans = 10;
 
@@ -176,6 +181,22 @@ QStringList rememberedVisitedSteps(const QString &path)
 void rememberVisitedSteps(const QString &path, const QStringList &stepIds)
 {
     setValueForPlanFile(kVisitedStepsKey, path, stepIds);
+}
+
+QString rememberedBundleFolder(const PlanSession &session)
+{
+    const QString defaultFolder = session.defaultPlanFolder() + u"/bundles"_s;
+    const QVariantMap folders = QSettings().value(kBundleFoldersSettingsKey).toMap();
+    return session.resolvePath(
+        folders.value(session.filePath(), defaultFolder).toString().trimmed());
+}
+
+void rememberBundleFolder(const QString &path, const QString &folder)
+{
+    QVariantMap folders = QSettings().value(kBundleFoldersSettingsKey).toMap();
+    folders.removeIf([](auto entry) { return !QFileInfo::exists(entry.key()); });
+    folders.insert(path, folder);
+    QSettings().setValue(kBundleFoldersSettingsKey, folders);
 }
 
 } // namespace das

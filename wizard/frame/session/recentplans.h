@@ -9,6 +9,8 @@
 
 namespace das {
 
+class PlanSession;
+
 /// Returns the paths of the recently opened or saved plan files that still exist, newest first.
 QStringList recentPlanPaths();
 void addRecentPlan(const QString &path);
@@ -51,5 +53,10 @@ void setCreatedInWizard(const QString &path, const QByteArray &fileContent, bool
 /// empty if that is not known.
 QStringList rememberedVisitedSteps(const QString &path);
 void rememberVisitedSteps(const QString &path, const QStringList &stepIds);
+
+/// Returns the folder in which the bundles of the session's plan were last created, or else a
+/// folder that is named after the plan.
+QString rememberedBundleFolder(const PlanSession &session);
+void rememberBundleFolder(const QString &path, const QString &folder);
 
 } // namespace das

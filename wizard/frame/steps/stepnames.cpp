@@ -11,13 +11,6 @@ namespace das {
 
 namespace {
 
-struct StepInfo {
-    QLatin1StringView id;
-    const char *title;
-    /// The sections of the plan file that this wizard page edits, separated by spaces, such as
-    /// "connections databases registry".
-    QLatin1StringView keys = {};
-};
 constexpr std::array kStepInfos{
     StepInfo{kStartPageId, QT_TRANSLATE_NOOP("das::StepNames", "All clusters")},
     StepInfo{"product"_L1, QT_TRANSLATE_NOOP("das::StepNames", "Product"),
@@ -33,8 +26,6 @@ constexpr std::array kStepInfos{
     StepInfo{"security"_L1, QT_TRANSLATE_NOOP("das::StepNames", "Security"),
              "security admin keystore"_L1},
     StepInfo{"review"_L1, QT_TRANSLATE_NOOP("das::StepNames", "Review and deploy")},
-    StepInfo{"cluster"_L1, QT_TRANSLATE_NOOP("das::StepNames", "Cluster")},
-    StepInfo{"history"_L1, QT_TRANSLATE_NOOP("das::StepNames", "History")},
 };
 
 const StepInfo &stepInfoForId(const QString &id)
@@ -46,17 +37,19 @@ const StepInfo &stepInfoForId(const QString &id)
 
 } // namespace
 
-QStringList windowPageIds()
+QString StepInfo::title() const
 {
-    QStringList ids;
-    for (const StepInfo &step : kStepInfos)
-        ids.append(step.id);
-    return ids;
+    return QCoreApplication::translate("das::StepNames", untranslatedTitle);
+}
+
+QList<StepInfo> setupSteps()
+{
+    return {kStepInfos.begin(), kStepInfos.end()};
 }
 
 QString stepTitle(const QString &id)
 {
-    return QCoreApplication::translate("das::StepNames", stepInfoForId(id).title);
+    return stepInfoForId(id).title();
 }
 
 QStringList planKeysEditedByStep(const QString &id)

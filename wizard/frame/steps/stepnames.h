@@ -11,8 +11,19 @@ enum class StepSection : quint8 { Plan, Review, Operate };
 /// The ID of the start page, which is not a step of a plan.
 inline constexpr QLatin1StringView kStartPageId("start");
 
-/// Returns the ID of the start page, followed by those of all steps in their order.
-QStringList windowPageIds();
+struct StepInfo {
+    QLatin1StringView id;
+    const char *untranslatedTitle; ///< Its context for translations is "das::StepNames".
+    /// The sections of the plan file that this wizard page edits, separated by spaces, such as
+    /// "connections databases registry".
+    QLatin1StringView keys = {};
+
+    QString title() const;
+};
+
+/// Returns the start page, followed by the steps that set up a cluster. The other functions in this
+/// file accept only these steps.
+QList<StepInfo> setupSteps();
 
 /// Returns the translated title of a step, such as "Event store" for "event-store".
 QString stepTitle(const QString &id);

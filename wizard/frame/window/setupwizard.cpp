@@ -22,9 +22,6 @@
 #include "frame/window/wizardfooter.h"
 #include "frame/window/wizardgeometry.h"
 #include "frame/window/wizardpages.h"
-#include "operate/history/historypage.h"
-#include "setup/deploy/deploypage.h"
-#include "setup/product/productpage.h"
 
 #include <QAbstractSpinBox>
 #include <QApplication>
@@ -37,15 +34,15 @@
 
 namespace das {
 
-SetupWizard::SetupWizard(PlanSession &session, const QList<PageEntry> &pages)
+SetupWizard::SetupWizard(PlanSession &session, const WindowContents &contents)
     : m_session(session),
       m_defaultDialogs(std::make_unique<Dialogs>(this)),
       m_dialogs(m_defaultDialogs.get()),
       m_planFiles(new PlanFiles(session, *m_dialogs, this)),
       m_installationFolderWatcher(std::make_unique<FolderScanner>(session)),
-      m_pages(new WizardPages(session, pages)),
+      m_pages(new WizardPages(*this, contents.pages)),
       m_stepModel(new StepModel(this)),
-      m_startPage(new StartPage(session, this)),
+      m_startPage(new StartPage(*this, contents.startCards)),
       m_pendingBar(new PendingBar)
 {
     installAccessibilityWorkarounds();
@@ -135,10 +132,12 @@ void SetupWizard::goToField(const QString &settingPath)
 
 void SetupWizard::showOpenedPlan()
 {
-    if (m_session.deploymentState().isKnownAsDeployed())
-        goToStep(u"cluster"_s);
+    const QList<PageEntry> &entries = m_pages->entries();
+    const auto operation = std::ranges::find(entries, StepSection::Operate, &PageEntry::section);
+    if (m_session.deploymentState().isKnownAsDeployed() && operation != entries.end())
+        goToStep(operation->id);
     else
-        goToStep(stepIds()[m_pages->firstUnfinishedPageId()]);
+        goToStep(entries[m_pages->firstUnfinishedPageId()].id);
 }
 
 void SetupWizard::showStartPage()
@@ -172,25 +171,7 @@ void SetupWizard::connectStartPage()
     connect(m_startPage, &StartPage::newPlanRequested, this, &SetupWizard::newPlan);
     connect(m_startPage, &StartPage::openPlanRequested, m_planFiles, &PlanFiles::open);
     connect(m_startPage, &StartPage::returnRequested, this, [this] { goToStep(currentStepId()); });
-    connect(m_startPage, &StartPage::clusterImported, this, &SetupWizard::openImportedCluster);
     connect(m_startPage, &StartPage::helpRequested, this, &SetupWizard::showHelp);
-    connect(m_startPage, &StartPage::importFolderRequested, this, [this] {
-        m_dialogs->chooseFolder(tr("Add the installation folder of a node"), u"homes"_s,
-                                [this](const QString &path) { m_startPage->openImport({path}); });
-    });
-}
-
-void SetupWizard::openImportedCluster(const ImportedCluster &cluster, bool isOverSsh)
-{
-    m_planFiles->startUnsavedPlan(cluster.plan, [this, cluster, isOverSsh] {
-        if (isOverSsh) // The window then lists the edits since the import, even without a
-                       // connection.
-            m_session.deploymentState().setStoredPlans({planToStore(cluster.plan)});
-        m_session.setImportIssues(cluster.issues);
-        goToStep(isOverSsh ? u"cluster"_s : stepIds().first());
-        if (auto *product = qobject_cast<ProductPage *>(page(stepIds().first())))
-            product->showImportedCluster(cluster);
-    });
 }
 
 void SetupWizard::setDialogs(Dialogs &dialogs)
@@ -322,14 +303,9 @@ void SetupWizard::connectPage(PlanPage &page)
             [this] { m_footer->buttonToFocus()->setFocus(); });
     connect(&page, &PlanPage::goToFieldRequested, this, &SetupWizard::goToField);
     connect(&page, &PlanPage::stepRequested, this, &SetupWizard::goToStep);
-    if (auto *review = qobject_cast<DeployPage *>(&page))
-        connect(review, &DeployPage::folderScanRequested, m_installationFolderWatcher.get(),
-                &FolderScanner::startFolderAndJarScan);
-    if (auto *history = qobject_cast<HistoryPage *>(&page))
-        connect(history, &HistoryPage::undoRequested, this, [this](const AnyRequest &request) {
-            qobject_cast<DeployPage *>(this->page(u"review"_s))->startUndo(request);
-            goToStep(u"review"_s);
-        });
+    connect(&page, &PlanPage::openingStepRequested, this, &SetupWizard::showOpenedPlan);
+    connect(&page, &PlanPage::folderScanRequested, m_installationFolderWatcher.get(),
+            &FolderScanner::startFolderAndJarScan);
 }
 
 void SetupWizard::addSidePanel()

@@ -15,7 +15,6 @@
 namespace das {
 
 class FolderScanner;
-struct ImportedCluster;
 class PendingBar;
 class PlanFiles;
 class PlanPage;
@@ -31,9 +30,10 @@ class SetupWizard : public QDialog {
     Q_OBJECT
 
 public:
-    explicit SetupWizard(PlanSession &session, const QList<PageEntry> &pages = pageTable());
+    SetupWizard(PlanSession &session, const WindowContents &contents);
     ~SetupWizard() override;
 
+    PlanSession &session() const { return m_session; }
     QStringList stepIds() const;
     /// Returns the ID of the current step, or an empty string if no page is shown yet.
     QString currentStepId() const;
@@ -49,8 +49,8 @@ public:
     /// Shows the page for the setting `settingPath`, such as "cluster/domain", and focuses its
     /// field.
     void goToField(const QString &settingPath);
-    /// Goes to the Cluster page if the opened plan was deployed over SSH, and otherwise to the
-    /// first step that is not finished.
+    /// Goes to the first page of StepSection::Operate if the opened plan is known as deployed, and
+    /// otherwise to the first step that is not finished.
     void showOpenedPlan();
     /// Shows the start page in place of the open plan, until the next call of goToStep(). Does
     /// nothing while navigation is blocked.
@@ -60,6 +60,7 @@ public:
     /// Replaces the object that shows message boxes and file dialogs, for example with a fake in
     /// tests. Does not take ownership.
     void setDialogs(Dialogs &dialogs);
+    Dialogs &dialogs() const { return *m_dialogs; }
     PlanFiles &files() const { return *m_planFiles; }
 
     void newPlan();
@@ -107,7 +108,6 @@ private:
     void addSidePanel();
     void connectStartPage();
     void setStartPageShown(bool isShown);
-    void openImportedCluster(const ImportedCluster &cluster, bool isOverSsh);
     void arrangeWidgets();
     void connectSession();
     void onPageEntered(int id);

@@ -6,12 +6,12 @@
 #include "frame/widgets/controls.h"
 #include "frame/widgets/pagebody.h"
 #include "frame/widgets/secondarylabel.h"
+#include "frame/window/setupwizard.h"
 #include "frame/window/startbuttons.h"
-#include "operate/import/readclusterpopover.h"
 
 #include <QBoxLayout>
 #include <QDir>
-#include <QDropEvent>
+#include <QKeyEvent>
 #include <QMenu>
 
 namespace das {
@@ -37,18 +37,19 @@ QVBoxLayout *addCentredSection(QVBoxLayout &page, QPalette::ColorRole background
 
 } // namespace
 
-StartPage::StartPage(PlanSession &session, QWidget *parent) : QWidget(parent), m_session(session)
+StartPage::StartPage(SetupWizard &window, const QList<StartCardFactory> &moreCards)
+    : QWidget(&window),
+      m_session(window.session())
 {
     setObjectName(u"startPage"_s);
     setAccessibleName(tr("All clusters"));
-    setAcceptDrops(true);
     auto *body = new PageBody;
     newLayout<QVBoxLayout>(this)->addWidget(body);
     QVBoxLayout *content = body->contentLayout();
     content->setSpacing(0);
     QVBoxLayout *top = addCentredSection(*content, QPalette::AlternateBase);
     top->addLayout(createTitle());
-    top->addLayout(createCards());
+    top->addLayout(createCards(window, moreCards));
     m_listSection = addCentredSection(*content, QPalette::Window);
     content->addStretch(1);
 }
@@ -59,35 +60,12 @@ void StartPage::setLanguageMenu(QMenu *menu)
     m_languageButton->setMenu(menu);
 }
 
-void StartPage::openImport(const QStringList &folders)
-{
-    if (m_importPopover == nullptr) {
-        m_importPopover = new ReadClusterPopover(this);
-        connect(m_importPopover, &ReadClusterPopover::clusterImported, this,
-                [this](const ImportedCluster &cluster) {
-                    emit clusterImported(cluster, m_importPopover->importsOverSsh());
-                });
-        connect(m_importPopover, &ReadClusterPopover::addFolderRequested, this,
-                &StartPage::importFolderRequested);
-    }
-    if (m_importPopover->isVisible())
-        m_importPopover->addInstallationFolders(folders);
-    else
-        m_importPopover->openWithFolders(folders, m_importCard);
-}
-
 void StartPage::showEvent(QShowEvent *event)
 {
     if (event->spontaneous())
         return;
     listClusters();
     m_newCard->setFocus();
-}
-
-void StartPage::hideEvent(QHideEvent *event)
-{
-    if (!event->spontaneous() && m_importPopover != nullptr)
-        m_importPopover->closeAndReturnFocus();
 }
 
 void StartPage::keyPressEvent(QKeyEvent *event)
@@ -97,20 +75,6 @@ void StartPage::keyPressEvent(QKeyEvent *event)
         button->click();
     else
         QWidget::keyPressEvent(event);
-}
-
-void StartPage::dragEnterEvent(QDragEnterEvent *event)
-{
-    // The main window handles dropped plan files.
-    event->setAccepted(!draggedFolders(*event->mimeData()).isEmpty());
-}
-
-void StartPage::dropEvent(QDropEvent *event)
-{
-    const QStringList folders = draggedFolders(*event->mimeData());
-    event->setAccepted(!folders.isEmpty());
-    if (!folders.isEmpty())
-        openImport(folders);
 }
 
 QLayout *StartPage::createTitle()
@@ -132,27 +96,23 @@ QLayout *StartPage::createTitle()
     return cells;
 }
 
-QLayout *StartPage::createCards()
+QLayout *StartPage::createCards(SetupWizard &window, const QList<StartCardFactory> &moreCards)
 {
     auto *create = new StartCard(u"newcluster"_s, tr("&New cluster"),
                                  tr("Enter the hosts and databases, test them, and deploy."),
                                  u"newClusterButton"_s);
     create->makeMain();
     connect(create, &StartCard::clicked, this, &StartPage::newPlanRequested);
-    auto *read =
-        new StartCard(u"importcluster"_s, tr("&Import existing cluster"),
-                      tr("Read a cluster over SSH or from its folders. Nothing on it is changed."),
-                      u"readClusterButton"_s);
-    connect(read, &StartCard::clicked, this, [this] { openImport({}); });
     auto *sandbox =
         new StartCard(u"thiscomputer"_s, tr("&Try it on this computer"),
                       tr("Explore a sample cluster. No other host is needed."), u"sandboxButton"_s);
     connect(sandbox, &StartCard::clicked, this, &StartPage::startSandbox);
     m_newCard = create;
-    m_importCard = read;
     auto *row = newLayout<QHBoxLayout>(nullptr, 1);
-    for (StartCard *card : {create, read, sandbox})
-        row->addWidget(card, 1);
+    row->addWidget(create, 1);
+    for (const StartCardFactory &createCard : moreCards)
+        row->addWidget(createCard(window, *this), 1);
+    row->addWidget(sandbox, 1);
     return row;
 }
 

@@ -7,6 +7,7 @@
 #include "frame/session/recentplans.h"
 #include "frame/window/planfiles.h"
 #include "frame/window/setupwizard.h"
+#include "frame/window/wizardpages.h"
 #include "frame/window/wizardwindow.h"
 
 #include <QActionGroup>
@@ -128,7 +129,8 @@ QMenu *createLanguageMenu(SetupWizard &wizard)
     return menu;
 }
 
-QMenu *createPlanMenu(SetupWizard &wizard, QWidget &pages, PlanFiles &files, QUndoGroup &undoGroup)
+QMenu *createPlanMenu(SetupWizard &wizard, WizardPages &pages, PlanFiles &files,
+                      QUndoGroup &undoGroup)
 {
     auto *menu = new QMenu(&wizard);
     const auto addMenuAction = [menu, &wizard](const QString &text, const QKeySequence &keys,
@@ -157,8 +159,10 @@ QMenu *createPlanMenu(SetupWizard &wizard, QWidget &pages, PlanFiles &files, QUn
     pages.addActions({undo, redo});
     menu->addSeparator();
     // The side list of a new plan lacks these pages, but somebody else may have deployed the plan.
-    for (const QString &step : {u"cluster"_s, u"history"_s})
-        addMenuAction(stepTitle(step), {}, [&wizard, step] { wizard.goToStep(step); });
+    for (const PageEntry &page : pages.entries()) {
+        if (page.section == StepSection::Operate)
+            addMenuAction(page.title(), {}, [&wizard, id = page.id] { wizard.goToStep(id); });
+    }
     menu->addSeparator();
     QMenu *languageMenu = createLanguageMenu(wizard);
     menu->addMenu(languageMenu);

@@ -8,6 +8,7 @@ namespace das {
 
 class PlanFiles;
 class SetupWizard;
+class WizardPages;
 
 /// Adds the keyboard shortcuts that work on every page of a plan, while `pages` is visible.
 void addWizardActions(SetupWizard &wizard, QWidget &pages);
@@ -17,6 +18,7 @@ QMenu *createLanguageMenu(SetupWizard &wizard);
 
 /// Creates the menu that opens when the user clicks the plan's name. The window has this menu
 /// instead of a menu bar. The caller must not delete the menu, because `wizard` owns it.
-QMenu *createPlanMenu(SetupWizard &wizard, QWidget &pages, PlanFiles &files, QUndoGroup &undoGroup);
+QMenu *createPlanMenu(SetupWizard &wizard, WizardPages &pages, PlanFiles &files,
+                      QUndoGroup &undoGroup);
 
 } // namespace das

@@ -1,9 +1,10 @@
 #include "frame/window/wizardpages.h"
 
 #include "frame/session/deploymentstate.h"
+#include "frame/session/recentplans.h"
 #include "frame/widgets/controls.h"
+#include "frame/window/setupwizard.h"
 #include "setup/change/nodefiles.h"
-#include "setup/deploy/bundlestarget.h"
 
 #include <QFileInfo>
 #include <QVBoxLayout>
@@ -26,8 +27,9 @@ bool hasWrittenFiles(const PlanSession &session)
 
 } // namespace
 
-WizardPages::WizardPages(PlanSession &session, const QList<PageEntry> &entries)
-    : m_session(session),
+WizardPages::WizardPages(SetupWizard &window, const QList<PageEntry> &entries)
+    : m_window(window),
+      m_session(window.session()),
       m_pageEntries(entries),
       m_pages(entries.size(), nullptr)
 {
@@ -56,7 +58,7 @@ int WizardPages::pageIdForStep(const QString &stepId) const
 PlanPage *WizardPages::ensurePage(int id)
 {
     if (m_pages[id] == nullptr) {
-        PlanPage *page = m_pageEntries[id].create(m_session);
+        PlanPage *page = m_pageEntries[id].create(m_window);
         page->setObjectName(u"page-"_s + m_pageEntries[id].id);
         m_pages[id] = page;
         page->hide();
@@ -87,13 +89,13 @@ QList<Step> WizardPages::steps()
     const StepSection currentSection =
         m_currentId < 0 ? StepSection::Plan : m_pageEntries[m_currentId].section;
     QList<Step> settings = stepsOfSection(StepSection::Plan);
-    if (!isDeployed) {
+    QList<Step> operation = stepsOfSection(StepSection::Operate);
+    if (!isDeployed || operation.isEmpty()) {
         const bool listsOperation =
             currentSection == StepSection::Operate || hasWrittenFiles(m_session);
         return settings + stepsOfSection(StepSection::Review) +
-               (listsOperation ? stepsOfSection(StepSection::Operate) : QList<Step>());
+               (listsOperation ? operation : QList<Step>());
     }
-    QList<Step> operation = stepsOfSection(StepSection::Operate);
     operation.first().isCurrent |= currentSection == StepSection::Review;
     settings.first().heading = tr("Settings");
     return operation + settings;

@@ -17,7 +17,7 @@ class WizardPages : public QWidget {
 
 public:
     /// Constructs the page collection. A page's ID is its index in `entries`.
-    WizardPages(PlanSession &session, const QList<PageEntry> &entries);
+    WizardPages(SetupWizard &window, const QList<PageEntry> &entries);
 
     const QList<PageEntry> &entries() const { return m_pageEntries; }
     /// Returns the ID of the page that is shown, or -1 before the first call of showPage().
@@ -33,9 +33,9 @@ public:
     /// Returns whether the page applies to the current plan. The Next and Back buttons skip pages
     /// that do not apply.
     bool isPageNeeded(int id) { return ensurePage(id)->status().state != StepState::NotNeeded; }
-    /// Returns the rows of the side list. A new plan has its numbered steps, and gets Cluster and
-    /// History once it has been written into folders. A deployed cluster begins with those two, and
-    /// has no row for Review, which counts as a part of Cluster.
+    /// Returns the rows of the side list. A new plan has its numbered steps, and gets those of
+    /// StepSection::Operate once it has been written. A deployed cluster begins with those, and has
+    /// no row for Review, which counts as a part of the first.
     QList<Step> steps();
     /// Returns the issues that the side list and the footer count for page `id`: those of its
     /// settings, or all for the Review page. While the plan has errors that must be fixed, failed
@@ -72,6 +72,7 @@ private:
     Step stepForPage(int id, bool isDeployed);
     void createFirstMissingPage();
 
+    SetupWizard &m_window;
     PlanSession &m_session;
     QList<PageEntry> m_pageEntries;
     QList<PlanPage *> m_pages; ///< The page of each entry, or nullptr if it is not created yet.

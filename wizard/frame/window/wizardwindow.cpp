@@ -32,13 +32,18 @@ void applySavedLanguage()
     QApplication::setLayoutDirection(QLocale().textDirection());
 }
 
-WizardWindow::WizardWindow(PlanSession &session) : m_session(session), m_wizard(createWizard()) {}
+WizardWindow::WizardWindow(PlanSession &session, WindowContents contents)
+    : m_session(session),
+      m_contents(std::move(contents)),
+      m_wizard(createWizard())
+{
+}
 
 WizardWindow::~WizardWindow() = default;
 
 std::unique_ptr<SetupWizard> WizardWindow::createWizard()
 {
-    auto wizard = std::make_unique<SetupWizard>(m_session);
+    auto wizard = std::make_unique<SetupWizard>(m_session, m_contents);
     // The connection is queued because setLanguage() destroys the menu that emits the signal.
     connect(wizard.get(), &SetupWizard::languageChosen, this, &WizardWindow::setLanguage,
             Qt::QueuedConnection);

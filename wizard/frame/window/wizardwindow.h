@@ -1,14 +1,14 @@
 #pragma once
 
+#include "frame/window/windowcontents.h"
+
 #include <QObject>
-#include <QString>
 
 #include <memory>
 
 namespace das {
 
 class PlanSession;
-class SetupWizard;
 
 /// Returns the code of the language that the user chose, or an empty string for the system
 /// language.
@@ -22,7 +22,7 @@ class WizardWindow : public QObject {
     Q_OBJECT
 
 public:
-    explicit WizardWindow(PlanSession &session);
+    WizardWindow(PlanSession &session, WindowContents contents);
     ~WizardWindow() override;
 
     SetupWizard &wizard() const { return *m_wizard; }
@@ -34,6 +34,7 @@ private:
     std::unique_ptr<SetupWizard> createWizard();
 
     PlanSession &m_session;
+    WindowContents m_contents;
     std::unique_ptr<SetupWizard> m_wizard;
 };
 

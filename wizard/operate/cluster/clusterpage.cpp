@@ -9,6 +9,7 @@
 #include "operate/cluster/verdictbar.h"
 #include "operate/status/diagnosismarks.h"
 #include "operate/status/verdicts.h"
+#include "operate/steps/operatesteps.h"
 #include "setup/diagram/diagramview.h"
 #include "setup/output/clientsteps.h"
 
@@ -74,7 +75,7 @@ QList<FunctionVerdict> unobservedVerdicts(const ClusterPlan &plan)
 } // namespace
 
 ClusterPage::ClusterPage(PlanSession &session)
-    : PlanPage(session, u"cluster"_s, tr("The live state of the nodes.")),
+    : PlanPage(session, kClusterStep.title(), tr("The live state of the nodes."), {}),
       m_cluster(new LiveCluster(session, *this)),
       m_verdictBar(new VerdictBar),
       m_drawingAndDetails(newLayout<QHBoxLayout>()),

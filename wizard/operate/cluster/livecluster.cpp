@@ -36,7 +36,7 @@ bool haveSameServerStates(const ClusterDiagnosis &a, const ClusterDiagnosis &b)
 LiveCluster::LiveCluster(PlanSession &session, const PlanPage &page)
     : m_session(session),
       m_plan(session.plan()),
-      m_tasks(session, page)
+      m_tasks(session, &page)
 {
     m_diagnosisExpiryTimer.setSingleShot(true);
     connect(&m_diagnosisExpiryTimer, &QTimer::timeout, this, &LiveCluster::discardNodeStatus);

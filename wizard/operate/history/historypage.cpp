@@ -1,9 +1,10 @@
 #include "operate/history/historypage.h"
 
 #include "frame/session/deploymentstate.h"
+#include "frame/session/recentplans.h"
 #include "frame/widgets/controls.h"
 #include "frame/widgets/secondarylabel.h"
-#include "setup/deploy/bundlestarget.h"
+#include "operate/steps/operatesteps.h"
 #include "setup/review/bundlereview.h"
 #include "setup/review/interactiverun.h"
 
@@ -59,11 +60,11 @@ bool hasNewerDeployment(const DeploymentResult &folders, const DeploymentResult 
 } // namespace
 
 HistoryPage::HistoryPage(PlanSession &session)
-    : PlanPage(session, u"history"_s,
-               tr("The deployments that are in effect and the last bundles, newest first.")),
+    : PlanPage(session, kHistoryStep.title(),
+               tr("The deployments that are in effect and the last bundles, newest first."), {}),
       m_panel(new DeployPanel),
       m_undoButton(newButton(tr("&Undo last deployment..."), u"undoDeploymentButton"_s)),
-      m_tasks(session, *this)
+      m_tasks(session, this)
 {
     headerButtonLayout()->addWidget(m_undoButton, 0, Qt::AlignTop);
     body()->addWidget(m_panel);

@@ -1,12 +1,13 @@
 #include "operate/history/undotarget.h"
 
 #include "setup/deploy/clusterrun.h"
+#include "setup/deploy/deploypage.h"
 
 #include <algorithm>
 
 namespace das {
 
-UndoTarget::UndoTarget(PlanPage &page, PlanSession &session)
+UndoTarget::UndoTarget(DeployPage &page, PlanSession &session)
     : DeployTarget(page, session, {u"undo"_s, PlanOutput::Undo, tr("Undo the last deployment")}),
       m_run(new ClusterRun(session, page))
 {
@@ -22,7 +23,7 @@ UndoTarget::UndoTarget(PlanPage &page, PlanSession &session)
     });
 }
 
-QString UndoTarget::question() const
+QString UndoTarget::title(bool /*describesChange*/) const
 {
     return tr("Undo the last deployment of %1?").arg(session().name());
 }

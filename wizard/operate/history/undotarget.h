@@ -13,12 +13,12 @@ class UndoTarget : public DeployTarget {
     Q_OBJECT
 
 public:
-    UndoTarget(PlanPage &page, PlanSession &session);
+    UndoTarget(DeployPage &page, PlanSession &session);
 
     /// Sets the run that start() carries out, which is an undo over SSH or in folders.
     void setRequest(const AnyRequest &request) { m_request = request; }
 
-    QString question() const override;
+    QString title(bool describesChange) const override;
     QString nextButtonText(bool hasFailedTests) const override;
     void start() override;
     void stop() override;

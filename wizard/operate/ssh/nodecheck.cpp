@@ -30,25 +30,7 @@ bool haveSameHostSettings(const ClusterPlan &first, const ClusterPlan &second)
 
 } // namespace
 
-NodeCheck &NodeCheck::of(PlanSession &session, PlanPage &page)
-{
-    auto *check = session.findChild<NodeCheck *>({}, Qt::FindDirectChildrenOnly);
-    if (check == nullptr)
-        check = new NodeCheck(session, page);
-    check->m_tasks.setPage(page);
-    disconnect(check->m_pageConnection);
-    // No signal is emitted here, because the other pages are being destroyed too.
-    check->m_pageConnection = connect(&page, &QObject::destroyed, check, [check] {
-        const QSignalBlocker blocker(check);
-        check->invalidate();
-    });
-    return *check;
-}
-
-NodeCheck::NodeCheck(PlanSession &session, PlanPage &page)
-    : QObject(&session),
-      m_session(session),
-      m_tasks(session, page)
+NodeCheck::NodeCheck(PlanSession &session) : m_session(session), m_tasks(session, nullptr)
 {
     connect(&session, &PlanSession::planReplaced, this, [this] {
         m_trustedHostKeys.clear();
@@ -59,6 +41,17 @@ NodeCheck::NodeCheck(PlanSession &session, PlanPage &page)
     connect(&session, &PlanSession::newPasswordNamesChanged, this, &NodeCheck::invalidate);
     connect(&session.deploymentState(), &DeploymentState::nodesChanged, this,
             &NodeCheck::discardAllResults);
+}
+
+void NodeCheck::setPage(const PlanPage &page)
+{
+    m_tasks.setPage(page);
+    disconnect(m_pageConnection);
+    // No signal is emitted here, because the other pages are being destroyed too.
+    m_pageConnection = connect(&page, &QObject::destroyed, this, [this] {
+        const QSignalBlocker blocker(this);
+        invalidate();
+    });
 }
 
 bool NodeCheck::canConnect() const

@@ -29,9 +29,11 @@ public:
         FailedLocally
     };
 
-    /// Returns the instance for `session`, which owns it. From now on, it asks its questions in the
-    /// window of `page`.
-    static NodeCheck &of(PlanSession &session, PlanPage &page);
+    explicit NodeCheck(PlanSession &session);
+
+    /// Makes the check ask its questions in the window of `page`, and end with that page. Call this
+    /// before start().
+    void setPage(const PlanPage &page);
 
     /// Returns true if the plan says how to reach its nodes.
     bool canConnect() const;
@@ -63,7 +65,6 @@ signals:
     void changed();
 
 private:
-    NodeCheck(PlanSession &session, PlanPage &page);
     void discardOutdatedResults();
     void discardAllResults();
     void finish(const RolloutResult &result, const ReviewDiffs &diffs);

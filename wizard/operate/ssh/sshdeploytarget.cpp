@@ -14,14 +14,17 @@
 #include "operate/ssh/nodecheck.h"
 #include "operate/status/diagnosismarks.h"
 #include "setup/deploy/clusterrun.h"
+#include "setup/deploy/deploypage.h"
 #include "setup/diagram/diagramview.h"
 #include "setup/review/interactiverun.h"
+#include "setup/review/reviewview.h"
 #include "setup/services/probecatalog.h"
 
 #include <QCheckBox>
 #include <QHBoxLayout>
 #include <QPushButton>
 
+#include <QStandardPaths>
 #include <algorithm>
 
 namespace das {
@@ -38,7 +41,7 @@ void openLogOfFailure(const NodeProgress &node, QWidget *window)
 
 } // namespace
 
-SshDeployTarget::SshDeployTarget(PlanPage &page, PlanSession &session, NodeCheck &nodeCheck)
+SshDeployTarget::SshDeployTarget(DeployPage &page, PlanSession &session, NodeCheck &nodeCheck)
     : DeployTarget(
           page, session,
           {u"rollout"_s, PlanOutput::Ssh, tr("Over SSH"), tr("Configure and start the nodes.")}),
@@ -50,6 +53,7 @@ SshDeployTarget::SshDeployTarget(PlanPage &page, PlanSession &session, NodeCheck
     m_progressDiagram->setObjectName(u"sshDeployView"_s);
     m_progressDiagram->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::MinimumExpanding);
     addFields();
+    nodeCheck.setPage(page);
     connect(&nodeCheck, &NodeCheck::changed, this, &DeployTarget::changed);
     connect(&session, &PlanSession::planChanged, this, [this] {
         m_skippedNodeIds.clear();
@@ -100,6 +104,27 @@ QWidget *SshDeployTarget::progressView() const
     return m_progressDiagram;
 }
 
+bool SshDeployTarget::isOffered() const
+{
+    return !hasOnlySampleNodes(plan());
+}
+
+/// A plan without SSH settings contacts no host, unless the user has chosen SSH before.
+Suitability SshDeployTarget::suitability() const
+{
+    if (QStandardPaths::findExecutable(u"ssh"_s).isEmpty() || !checkSshDeploymentSupport(plan()))
+        return Suitability::Impossible;
+    if (session().deploymentState().isKnownAsDeployed())
+        return Suitability::Required;
+    return sshAccessFromPlan(plan()) != SshAccess() ? Suitability::Prepared : Suitability::Possible;
+}
+
+/// The dry run also compares the passwords of the nodes with those of this computer.
+void SshDeployTarget::handleEnteredPassword()
+{
+    m_nodeCheck.invalidate();
+}
+
 void SshDeployTarget::refresh()
 {
     m_resumeAtNodeId.clear();
@@ -140,9 +165,36 @@ Review SshDeployTarget::review() const
     return m_nodeCheck.result().review.value_or(DeployTarget::review());
 }
 
-QString SshDeployTarget::question() const
+ComparisonState SshDeployTarget::comparison() const
 {
-    return tr("Deploy %1 to %n nodes?", nullptr, count()).arg(session().name());
+    if (const std::optional<Review> &review = m_nodeCheck.result().review)
+        return {&*review, &m_nodeCheck.diffs()};
+    return {.isRunning = m_nodeCheck.state() == NodeCheck::State::Running};
+}
+
+QString SshDeployTarget::title(bool describesChange) const
+{
+    if (!describesChange)
+        return titleUnlessUpToDate(
+            tr("Deploy %1 to %n nodes?", nullptr, count()).arg(session().name()));
+    const Review *review = comparison().review;
+    const auto count =
+        int(review != nullptr ? review->settings.size()
+                              : session().deploymentState().pendingSettings().size());
+    return (count == 0 ? tr("Deploy the changes to %1?")
+                       : tr("Deploy %n changes to %1?", nullptr, count))
+        .arg(session().name());
+}
+
+void SshDeployTarget::addLastHostCheck(QList<CheckRow> &rows)
+{
+    if (std::ranges::any_of(m_nodeCheck.hosts(), &CheckedHost::isChecked))
+        rows.last().title = tr("The hosts were last checked at %1")
+                                .arg(m_nodeCheck.checkedAt().toString(u"HH:mm"_s));
+    // The issues of an earlier check may still exist, but its successes are not recent.
+    QList<CheckRow> problems = hostCheckRows(m_nodeCheck, page());
+    problems.removeIf([](const CheckRow &row) { return !row.isProblem(); });
+    rows = problems + rows;
 }
 
 QList<CheckRow> SshDeployTarget::checkRows()

@@ -16,19 +16,23 @@ class SshDeployTarget : public DeployTarget {
     Q_OBJECT
 
 public:
-    SshDeployTarget(PlanPage &page, PlanSession &session, NodeCheck &nodeCheck);
-
-    /// Returns the drawing that shows the progress and the result. The page owns it.
-    QWidget *progressView() const;
+    SshDeployTarget(DeployPage &page, PlanSession &session, NodeCheck &nodeCheck);
 
     QWidget *fields() override { return m_fields; }
+    QWidget *progressView() const override;
+    bool isOffered() const override;
+    Suitability suitability() const override;
     void refresh() override;
     QString reasonNotReady() const override;
     Review review() const override;
     QStringList missingPasswords() const override { return {}; }
-    bool requiresOfflineReview() const override { return false; }
-    QString question() const override;
+    ComparisonState comparison() const override;
+    bool contactsHosts() const override { return true; }
+    QString title(bool describesChange) const override;
     QList<CheckRow> checkRows() override;
+    void addLastHostCheck(QList<CheckRow> &rows) override;
+    void leave() override { checkAgain(); }
+    void handleEnteredPassword() override;
     /// Also discards the user's decisions to skip nodes or checks.
     void checkAgain() override;
     bool mayNodesLackJars() const override;

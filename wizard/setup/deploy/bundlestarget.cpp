@@ -17,7 +17,6 @@
 #include <QLineEdit>
 #include <QLocale>
 #include <QPushButton>
-#include <QSettings>
 
 #include <algorithm>
 
@@ -30,21 +29,9 @@ QString sizeText(qint64 size)
     return QLocale().formattedDataSize(size, size < 1'000'000 ? 0 : 1, QLocale::DataSizeSIFormat);
 }
 
-/// The QSettings key that stores, for each plan file, the folder in which its node bundles were
-/// last created.
-const QString kBundleFoldersSettingsKey = u"write/writeFolderEdit"_s;
-
 } // namespace
 
-QString rememberedBundleFolder(const PlanSession &session)
-{
-    const QString defaultFolder = session.defaultPlanFolder() + u"/bundles"_s;
-    const QVariantMap folders = QSettings().value(kBundleFoldersSettingsKey).toMap();
-    return session.resolvePath(
-        folders.value(session.filePath(), defaultFolder).toString().trimmed());
-}
-
-BundlesTarget::BundlesTarget(PlanPage &page, PlanSession &session)
+BundlesTarget::BundlesTarget(DeployPage &page, PlanSession &session)
     : DeployTarget(page, session,
                    {u"bundles"_s, PlanOutput::Bundles, tr("Node bund&les"),
                     tr("One zip for each administrator.")})
@@ -55,6 +42,15 @@ BundlesTarget::BundlesTarget(PlanPage &page, PlanSession &session)
 QCheckBox *BundlesTarget::rareOption()
 {
     return m_includeProductCheckBox;
+}
+
+Suitability BundlesTarget::suitability() const
+{
+    if (wasLastUsed())
+        return Suitability::LastUsed;
+    return std::ranges::any_of(plan().nodes, isCopyOfConfiguration, &NodePlan::localFolder)
+               ? Suitability::Required
+               : Suitability::Fallback;
 }
 
 void BundlesTarget::refresh()
@@ -83,7 +79,7 @@ QString BundlesTarget::reasonNotReady() const
     return QDir::isAbsolutePath(folder()) ? QString() : tr("Enter the full path of the folder");
 }
 
-QString BundlesTarget::question() const
+QString BundlesTarget::title(bool /*describesChange*/) const
 {
     const Review &planned = changes().review();
     if (const auto changeCount = int(planned.settings.size() + planned.changedPasswordNames.size());
@@ -165,15 +161,10 @@ void BundlesTarget::confirm(const std::function<void(bool)> &answer)
 
 void BundlesTarget::start()
 {
-    QVariantMap folders = QSettings().value(kBundleFoldersSettingsKey).toMap();
-    folders.removeIf([](auto entry) { return !QFile::exists(entry.key()); });
-    // Remember the output folder for the next time, keyed by the path of the plan file. This is not
-    // possible for a plan that has not been saved yet.
     if (!session().filePath().isEmpty()) {
         m_prefilledOutputFolder = m_folder->text();
-        folders.insert(session().filePath(), m_prefilledOutputFolder);
+        rememberBundleFolder(session().filePath(), m_prefilledOutputFolder);
     }
-    QSettings().setValue(kBundleFoldersSettingsKey, folders);
     const bool includesProductFiles =
         m_includeProductCheckBox->isChecked() && m_includeProductCheckBox->isEnabled();
     m_secretWarnings = rowsForSecretWarnings();
@@ -281,6 +272,7 @@ DeployResult BundlesTarget::resultForBundles(const QStringList &paths) const
     DeployResult result{tr("%n bundles are ready to hand over", nullptr, count()),
                         sentences.join(u' ')};
     result.problems = m_secretWarnings;
+    result.isInstalled = false;
     addHandover(result,
                 workForBundles(*session().profile(), plan(), m_runbookDetails.readiness,
                                m_runbookDetails.earlier),

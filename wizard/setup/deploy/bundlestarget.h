@@ -10,23 +10,20 @@ namespace das {
 
 class WrappingCheckBox;
 
-/// Returns the folder in which the bundles of the session's plan were last created, or else a
-/// folder that is named after the plan.
-QString rememberedBundleFolder(const PlanSession &session);
-
 /// The deployment method that creates a zip file (bundle) for each node, and a "cluster" folder
 /// with the shared files, as `das-setup bundle` does.
 class BundlesTarget : public DeployTarget {
     Q_OBJECT
 
 public:
-    BundlesTarget(PlanPage &page, PlanSession &session);
+    BundlesTarget(DeployPage &page, PlanSession &session);
 
     QWidget *fields() override { return m_fields; }
     QCheckBox *rareOption() override;
+    Suitability suitability() const override;
     void refresh() override;
     QString reasonNotReady() const override;
-    QString question() const override;
+    QString title(bool describesChange) const override;
     QString nextStepText() const override;
     QList<CheckRow> checkRows() override;
     PackInspectionResults packs() const override;

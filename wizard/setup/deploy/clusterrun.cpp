@@ -25,7 +25,7 @@ bool needsConfirmation(const Review &review, const Review &confirmed)
 
 ClusterRun::ClusterRun(PlanSession &session, PlanPage &page)
     : QObject(&page),
-      m_tasks(session, page)
+      m_tasks(session, &page)
 {
 }
 

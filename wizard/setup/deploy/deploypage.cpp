@@ -1,18 +1,12 @@
 #include "setup/deploy/deploypage.h"
 
-#include "base/pack/jardownloads.h"
 #include "frame/session/clusterkeys.h"
 #include "frame/session/connectiontests.h"
 #include "frame/session/deploymentstate.h"
 #include "frame/session/generatedpasswords.h"
 #include "frame/session/recentplans.h"
-#include "frame/session/sandboxrun.h"
 #include "frame/widgets/controls.h"
 #include "frame/widgets/passwordfield.h"
-#include "operate/history/undotarget.h"
-#include "operate/rollout/anyrun.h"
-#include "operate/ssh/nodecheck.h"
-#include "operate/ssh/sshdeploytarget.h"
 #include "setup/deploy/bundlestarget.h"
 #include "setup/deploy/deploypanel.h"
 #include "setup/deploy/deployrisks.h"
@@ -22,18 +16,15 @@
 #include "setup/deploy/resultview.h"
 #include "setup/review/changetexts.h"
 #include "setup/review/interactiverun.h"
-#include "setup/review/plannedchanges.h"
 #include "setup/review/reviewview.h"
 
 #include <QDesktopServices>
-#include <QFileInfo>
 #include <QHBoxLayout>
 #include <QHideEvent>
 #include <QKeyEvent>
 #include <QPointer>
 #include <QPushButton>
 #include <QShowEvent>
-#include <QStandardPaths>
 
 using namespace std::chrono_literals;
 
@@ -64,20 +55,27 @@ void addUnmetNeeds(DeployResult &result, const QList<CheckRow> &needs)
             DeployPage::tr("The files were written, but %n errors remain", nullptr, count);
 }
 
+QList<DeployTarget *> createMethods(DeployPage &page, const QList<DeployMethodFactory> &factories)
+{
+    QList<DeployTarget *> methods;
+    for (const DeployMethodFactory &create : factories)
+        methods.append(create(page));
+    return methods;
+}
+
 } // namespace
 
-DeployPage::DeployPage(PlanSession &session)
+DeployPage::DeployPage(PlanSession &session, const QList<DeployMethodFactory> &moreMethods)
     : PlanPage(session, u"review"_s, {}),
-      m_nodeCheck(&NodeCheck::of(session, *this)),
-      m_sshMethod(new SshDeployTarget(*this, session, *m_nodeCheck)),
+      m_plannedChanges(session),
       m_localFoldersMethod(new LocalDeployTarget(*this, session)),
       m_bundlesMethod(new BundlesTarget(*this, session)),
-      m_undo(new UndoTarget(*this, session)),
+      m_methods(createMethods(*this, moreMethods) << m_localFoldersMethod << m_bundlesMethod),
       m_target(m_bundlesMethod),
-      m_reviewView(new ReviewView(session, *this, *m_nodeCheck)),
+      m_reviewView(new ReviewView(session, *this)),
       m_readinessPanel(new ReadinessPanel(session, *this)),
       m_reviewArea(new QWidget),
-      m_deployMethodChooser(new DeployTargets(deployMethods())),
+      m_deployMethodChooser(new DeployTargets(m_methods)),
       m_consentList(new CheckList(u"runConsents"_s, tr("Confirmations"))),
       m_consents(new DeployRisks(*m_consentList)),
       m_progressPanel(new DeployPanel),
@@ -93,11 +91,6 @@ DeployPage::DeployPage(PlanSession &session)
     connect(&m_doubleClickGuard, &QTimer::timeout, this, &PlanPage::statusChanged);
 }
 
-QList<DeployTarget *> DeployPage::deployMethods() const
-{
-    return {m_sshMethod, m_localFoldersMethod, m_bundlesMethod};
-}
-
 void DeployPage::arrangeWidgets()
 {
     headerButtonLayout()->addWidget(m_reviewView->links(), 0, Qt::AlignTop);
@@ -111,8 +104,21 @@ void DeployPage::arrangeWidgets()
     body()->addWidget(m_consentList);
     body()->addWidget(m_progressPanel);
     body()->addWidget(m_resultView);
-    body()->addWidget(m_sshMethod->progressView(), 1);
+    for (const DeployTarget *method : std::as_const(m_methods)) {
+        if (QWidget *view = method->progressView())
+            body()->addWidget(view, 1);
+    }
     body()->addStretch();
+}
+
+void DeployPage::connectTarget(const DeployTarget &target)
+{
+    target.disconnect(this); // An undo can be started several times.
+    connect(&target, &DeployTarget::changed, this, &DeployPage::refresh);
+    connect(&target, &DeployTarget::deploymentResultOutdated, this, &DeployPage::returnToReview);
+    connect(&target, &DeployTarget::questionAsked, this, &DeployPage::showQuestion);
+    connect(&target, &DeployTarget::progressChanged, this, &DeployPage::showProgress);
+    connect(&target, &DeployTarget::finished, this, &DeployPage::finish);
 }
 
 void DeployPage::connectWidgets()
@@ -120,13 +126,8 @@ void DeployPage::connectWidgets()
     connect(m_deployMethodChooser, &DeployTargets::chosen, this, &DeployPage::chooseDeployMethod);
     connect(m_localFoldersMethod, &LocalDeployTarget::bundlesRequested, this,
             [this] { chooseDeployMethod(m_bundlesMethod); });
-    for (const DeployTarget *target : deployMethods() + QList<DeployTarget *>{m_undo}) {
-        connect(target, &DeployTarget::changed, this, &DeployPage::refresh);
-        connect(target, &DeployTarget::deploymentResultOutdated, this, &DeployPage::returnToReview);
-        connect(target, &DeployTarget::questionAsked, this, &DeployPage::showQuestion);
-        connect(target, &DeployTarget::progressChanged, this, &DeployPage::showProgress);
-        connect(target, &DeployTarget::finished, this, &DeployPage::finish);
-    }
+    for (const DeployTarget *method : std::as_const(m_methods))
+        connectTarget(*method);
     connect(m_consents, &DeployRisks::changed, this, &PlanPage::statusChanged);
     connect(m_progressPanel, &DeployPanel::stopRequested, this, &DeployPage::stopRun);
     connect(m_returnButton, &QPushButton::clicked, this, [this] {
@@ -136,10 +137,9 @@ void DeployPage::connectWidgets()
     connect(m_reviewView, &ReviewView::diffShownChanged, this, &DeployPage::refresh);
     connect(m_readinessPanel, &ReadinessPanel::changed, this, &DeployPage::refresh);
     connect(m_readinessPanel, &ReadinessPanel::testRequested, this, &DeployPage::testConnections);
-    // The dry run also compares the passwords of the nodes with those of this computer.
     connect(&session(), &PlanSession::passwordEntered, this, [this] {
-        if (isVisible() && m_target == m_sshMethod && m_phase == DeployPhase::Ready)
-            m_nodeCheck->invalidate();
+        if (isVisible() && m_phase == DeployPhase::Ready)
+            m_target->handleEnteredPassword();
     });
 }
 
@@ -147,8 +147,8 @@ void DeployPage::connectSession()
 {
     connect(&session().connectionTests(), &ConnectionTests::changed, this,
             &DeployPage::finishEarlyClick, Qt::QueuedConnection);
-    connect(&PlannedChanges::of(session()), &PlannedChanges::changed, this,
-            &DeployPage::finishEarlyClick, Qt::QueuedConnection);
+    connect(&m_plannedChanges, &PlannedChanges::changed, this, &DeployPage::finishEarlyClick,
+            Qt::QueuedConnection);
     connect(&session(), &PlanSession::planChanged, this, &DeployPage::returnToReview);
     // A change of the plan on this page, such as a new driver, can outdate the test results.
     const auto renewTests = [this] {
@@ -168,7 +168,7 @@ void DeployPage::connectSession()
             Qt::QueuedConnection);
     connect(&session().deploymentState(), &DeploymentState::nodesChanged, this,
             &DeployPage::returnToReview);
-    connect(&PlannedChanges::of(session()), &PlannedChanges::changed, this, &DeployPage::refresh);
+    connect(&m_plannedChanges, &PlannedChanges::changed, this, &DeployPage::refresh);
     connect(&session().clusterKeys(), &ClusterKeys::changed, this, &DeployPage::refresh);
 }
 
@@ -194,7 +194,7 @@ StepStatus DeployPage::statusOfReview() const
     if (isComparing())
         return {.summary = tr("Comparing"), .state = StepState::Running};
     StepStatus status{.state = StepState::NotVisited};
-    const Review *review = comparison();
+    const Review *review = m_target->comparison().review;
     if (review != nullptr && review->changedFileCount() > 0)
         status.summary = tr("%n files will change", nullptr, review->changedFileCount());
     else if (review != nullptr && review->hasChanges())
@@ -314,7 +314,7 @@ std::optional<CheckAction> DeployPage::secondaryAction()
     if (m_phase == DeployPhase::Asking)
         return CheckAction{tr("Cancel"), u"cancelReviewButton"_s, [this] {
                                if (isUndoing())
-                                   emit stepRequested(u"history"_s);
+                                   emit stepRequested(m_stepIdAfterUndo);
                                else
                                    checkAgain();
                            }};
@@ -323,7 +323,7 @@ std::optional<CheckAction> DeployPage::secondaryAction()
     if (!session().deploymentState().isKnownAsDeployed() || isDeployed())
         return std::nullopt;
     return CheckAction{tr("Cancel"), u"cancelReviewButton"_s,
-                       [this] { emit stepRequested(u"cluster"_s); }};
+                       [this] { emit openingStepRequested(); }};
 }
 
 bool DeployPage::validatePage()
@@ -334,7 +334,7 @@ bool DeployPage::validatePage()
         return false;
     }
     if (isUndoing()) {
-        emit stepRequested(u"history"_s);
+        emit stepRequested(m_stepIdAfterUndo);
         return false;
     }
     if (opensFolder()) {
@@ -377,9 +377,10 @@ void DeployPage::finishEarlyClick()
 
 bool DeployPage::isTyping() const
 {
-    // Over SSH, a password leads to a new dry run, which the user must see first.
+    // On the hosts, a password leads to a new dry run, which the user must see first.
     const auto *field = qobject_cast<QLineEdit *>(focusWidget());
-    return field != nullptr && field->hasFocus() && field->isModified() && m_target != m_sshMethod;
+    return field != nullptr && field->hasFocus() && field->isModified() &&
+           !m_target->contactsHosts();
 }
 
 /// Enter in a password field only has the password tested, so that the user sees the result first.
@@ -404,7 +405,8 @@ void DeployPage::hideEvent(QHideEvent *event)
         return;
     if (m_phase == DeployPhase::Asking)
         returnToReview();
-    m_sshMethod->checkAgain(); // The nodes may change before the user returns.
+    for (DeployTarget *method : std::as_const(m_methods))
+        method->leave(); // The nodes may change before the user returns.
 }
 
 void DeployPage::load(const ClusterPlan & /*plan*/)
@@ -412,47 +414,18 @@ void DeployPage::load(const ClusterPlan & /*plan*/)
     refresh();
 }
 
-/// Returns the deployment method to preselect for the plan. Its last way and what it says about its
-/// nodes come before the user's last choice. A plan without SSH settings contacts no host unless
-/// the user has chosen SSH before.
-DeployTarget *DeployPage::defaultDeployMethod() const
-{
-    for (DeployTarget *method : deployMethods()) {
-        if (method != m_sshMethod &&
-            method->methodDescription().output == rememberedLastOutput(session().filePath()))
-            return method;
-    }
-    const bool hasSsh =
-        !QStandardPaths::findExecutable(u"ssh"_s).isEmpty() && checkSshDeploymentSupport(plan());
-    if (hasSsh && session().deploymentState().isKnownAsDeployed())
-        return m_sshMethod;
-    if (std::ranges::any_of(plan().nodes, isCopyOfConfiguration, &NodePlan::localFolder))
-        return m_bundlesMethod;
-    const bool hasAnyLocalFolder = std::ranges::any_of(plan().nodes, [](const NodePlan &node) {
-        return !node.wasImportedFromElsewhere() && QFileInfo(node.folderOnThisComputer()).isDir();
-    });
-    if (session().sandbox().state() == SandboxRun::State::Open ||
-        (hasAnyLocalFolder && plan().source.isEmpty()) ||
-        !std::ranges::all_of(plan().nodes, &QString::isEmpty, &NodePlan::localFolder))
-        return m_localFoldersMethod;
-    if (hasSsh && sshAccessFromPlan(plan()) != SshAccess())
-        return m_sshMethod;
-    if (DeployTarget *lastUsed = m_deployMethodChooser->lastUsedMethod();
-        lastUsed != nullptr && (hasSsh || lastUsed != m_sshMethod))
-        return lastUsed;
-    return hasAnyLocalFolder ? m_localFoldersMethod : m_bundlesMethod;
-}
-
 void DeployPage::chooseDeployMethod(DeployTarget *target)
 {
     m_hasUserChosenDeployMethod = true;
     m_target = target;
-    if (target != m_sshMethod)
-        m_sshMethod->checkAgain();
+    for (DeployTarget *method : std::as_const(m_methods)) {
+        if (method != target)
+            method->leave();
+    }
     m_readinessPanel->reset();
     m_reviewView->reset();
     returnToReview();
-    if (target == m_localFoldersMethod)
+    if (target->hasTable())
         m_reviewView->scrollToTable();
 }
 
@@ -462,18 +435,17 @@ void DeployPage::beginReview()
         return;
     emit folderScanRequested();
     if (!m_hasUserChosenDeployMethod)
-        m_target = defaultDeployMethod();
+        m_target = m_deployMethodChooser->mostSuitableMethod();
     m_doubleClickGuard.start();
     m_readinessPanel->reset();
     m_reviewView->reset();
     {
         // Files may have been edited since the last review. The page is refreshed once, below.
-        PlannedChanges &changes = PlannedChanges::of(session());
-        const QSignalBlocker blocker(changes);
-        changes.invalidate();
+        const QSignalBlocker blocker(m_plannedChanges);
+        m_plannedChanges.invalidate();
     }
     returnToReview();
-    if (m_target == m_localFoldersMethod && m_localFoldersMethod->hasNoFolder())
+    if (m_target->hasTable() && m_localFoldersMethod->hasNoFolder())
         m_reviewView->scrollToTable();
     session().connectionTests().repeat();
 }
@@ -489,7 +461,7 @@ void DeployPage::returnToReview()
         answerQuestion(false);
     m_phase = DeployPhase::Ready;
     if (isUndoing()) {
-        m_target = defaultDeployMethod();
+        m_target = m_deployMethodChooser->mostSuitableMethod();
         m_doubleClickGuard.start(); // A click that was meant for the undo must not deploy.
     }
     refresh();
@@ -523,7 +495,10 @@ void DeployPage::refresh()
     m_progressPanel->setVisible(m_phase == DeployPhase::Writing);
     m_resultView->setVisible(hasEnded());
     m_returnButton->setVisible(hasEnded() && !isUndoing());
-    m_sshMethod->progressView()->setVisible(!showsReview && m_target == m_sshMethod);
+    for (const DeployTarget *method : std::as_const(m_methods)) {
+        if (QWidget *view = method->progressView())
+            view->setVisible(!showsReview && method == m_target);
+    }
     emit statusChanged();
 }
 
@@ -535,7 +510,7 @@ void DeployPage::showHeaderOfRun()
     else if (m_phase == DeployPhase::Writing)
         setHeader(reasonNotReady(), withoutMnemonic(m_target->methodDescription().title));
     else if (isUndoing())
-        setHeader(m_target->question(),
+        setHeader(m_target->title(true),
                   undone ? tr("Last deployment: %1.").arg(undone->timeAndAuthor()) : QString());
     else
         setHeader(tr("Review this again before you deploy"),
@@ -545,53 +520,17 @@ void DeployPage::showHeaderOfRun()
 
 void DeployPage::refreshReview()
 {
-    m_deployMethodChooser->setOffered(m_sshMethod, !hasOnlySampleNodes(plan()));
     m_deployMethodChooser->setChosen(m_target);
     m_target->refresh();
     {
         // The signal of this request would only repeat the refresh that is under way.
-        PlannedChanges &changes = PlannedChanges::of(session());
-        const QSignalBlocker blocker(changes);
-        changes.request();
+        const QSignalBlocker blocker(m_plannedChanges);
+        m_plannedChanges.request();
     }
-    m_reviewView->refresh(hasComparison(), m_target == m_localFoldersMethod,
-                          m_target->nextStepText());
-    m_readinessPanel->refresh(*m_target, comparison(), !m_reviewView->describesChange());
-    setHeader(reviewTitle(), reviewSubtitle());
-}
-
-QString DeployPage::reviewTitle() const
-{
-    const Review *review = comparison();
-    if (m_target == m_bundlesMethod)
-        return m_target->question();
-    if (m_target == m_sshMethod && m_reviewView->describesChange()) {
-        const auto count =
-            int(review != nullptr ? review->settings.size()
-                                  : session().deploymentState().pendingSettings().size());
-        return (count == 0 ? tr("Deploy the changes to %1?")
-                           : tr("Deploy %n changes to %1?", nullptr, count))
-            .arg(session().name());
-    }
-    const bool isUpToDate = review != nullptr && hasDeployedNodes(*review) &&
-                            !review->filesByNode.isEmpty() && !review->hasChanges();
-    return isUpToDate ? pendingChangesHeadline(*review) : m_target->question();
-}
-
-QString DeployPage::reviewSubtitle() const
-{
-    const Review *review = comparison();
-    if (review == nullptr || !hasDeployedNodes(*review))
-        return m_target == m_localFoldersMethod && !m_reviewView->describesChange()
-                   ? tr("The folders are below the drawing.")
-                   : QString();
-    if (m_target == m_localFoldersMethod && review->lastDeployment)
-        return tr("Compared with the folders, which were last written on %1.")
-            .arg(review->lastDeployment->timeAndAuthor());
-    if (review->isFilesOnly)
-        return review->describeBaselines();
-    return tr("Compared with the nodes at %1.")
-        .arg(review->observedAt.toLocalTime().toString(u"HH:mm"_s));
+    m_reviewView->refresh(m_target->comparison(), m_target->hasTable(), m_target->nextStepText());
+    const bool describesChange = m_reviewView->describesChange();
+    m_readinessPanel->refresh(*m_target, m_target->comparison().review, !describesChange);
+    setHeader(m_target->title(describesChange), m_target->subtitle(describesChange));
 }
 
 void DeployPage::confirmFailedTestsAndDeploy()
@@ -629,10 +568,11 @@ void DeployPage::savePasswordsAndDeploy()
     });
 }
 
-void DeployPage::startUndo(const AnyRequest &request)
+void DeployPage::startUndo(DeployTarget &undo, const QString &returnStepId)
 {
-    m_undo->setRequest(request);
-    m_target = m_undo;
+    connectTarget(undo);
+    m_target = &undo;
+    m_stepIdAfterUndo = returnStepId;
     start();
 }
 
@@ -669,7 +609,7 @@ void DeployPage::enterWritingPhase()
     refresh();
     // The main button is disabled now. The focus must not move on to the Stop button, where a
     // second key press would stop the deployment.
-    (m_target == m_sshMethod ? m_sshMethod->progressView() : m_progressPanel)->setFocus();
+    progressWidget()->setFocus();
 }
 
 void DeployPage::showProgress(int completedCount)
@@ -687,20 +627,20 @@ void DeployPage::showProgress(int completedCount)
 void DeployPage::finish(DeployPhase finalPhase, DeployResult result)
 {
     const bool hasSucceeded = finalPhase == DeployPhase::Written;
-    // Over SSH, the deployment has seen the servers start, which the tests could only predict.
-    if (hasSucceeded && m_target != m_sshMethod && !isUndoing())
+    // On the hosts, the deployment has seen the servers start, which the tests could only predict.
+    if (hasSucceeded && !m_target->contactsHosts() && !isUndoing())
         addUnmetNeeds(result, m_readinessPanel->unmetNeeds(result.isFirstDeployment));
     m_phase = finalPhase;
     m_result = std::move(result);
     m_finishedAt = QTime::currentTime();
     if (hasSucceeded)
         rememberLastOutput(session().filePath(), m_target->methodDescription().output);
-    const bool hadFocus = m_progressPanel->hasFocus() || m_sshMethod->progressView()->hasFocus();
+    const bool hadFocus = m_progressPanel->hasFocus() || progressWidget()->hasFocus();
     if (hasSucceeded && !isUndoing())
         recordSuccess();
     // Compare again, because the folders may have changed.
-    PlannedChanges::of(session()).invalidate();
-    PlannedChanges::of(session()).request();
+    m_plannedChanges.invalidate();
+    m_plannedChanges.request();
     emit folderScanRequested();
     m_resultView->showResult(m_result);
     refresh();
@@ -713,7 +653,7 @@ void DeployPage::finish(DeployPhase finalPhase, DeployResult result)
 /// Updates the session after a deployment that has succeeded.
 void DeployPage::recordSuccess()
 {
-    if (m_target != m_bundlesMethod) {
+    if (m_result.isInstalled) {
         // Importing the cluster may have reported issues in the nodes' configuration files. The
         // deployment has just replaced those files, so clear the issues.
         session().setImportIssues({});
@@ -730,30 +670,14 @@ void DeployPage::recordSuccess()
         std::ignore = session().save(session().filePath());
 }
 
-bool DeployPage::isUndoing() const
-{
-    return m_target == m_undo;
-}
-
 bool DeployPage::isComparing() const
 {
-    if (!m_target->requiresOfflineReview())
-        return m_nodeCheck->state() == NodeCheck::State::Running;
-    const PlannedChanges::State state = PlannedChanges::of(session()).state();
-    return state == PlannedChanges::State::Outdated || state == PlannedChanges::State::Running;
+    return m_target->comparison().isRunning;
 }
 
-bool DeployPage::hasComparison() const
+QWidget *DeployPage::progressWidget() const
 {
-    // This method names the folder that prevents a comparison.
-    if (m_target == m_localFoldersMethod)
-        return PlannedChanges::of(session()).state() != PlannedChanges::State::NotPossible;
-    return m_target->requiresOfflineReview() || m_nodeCheck->result().review;
-}
-
-const Review *DeployPage::comparison() const
-{
-    return hasComparison() ? m_reviewView->review() : nullptr;
+    return m_target->progressView() != nullptr ? m_target->progressView() : m_progressPanel;
 }
 
 bool DeployPage::isDeployed() const

@@ -2,6 +2,7 @@
 
 #include "frame/page/planpage.h"
 #include "setup/deploy/deploytarget.h"
+#include "setup/review/plannedchanges.h"
 
 #include <QTime>
 #include <QTimer>
@@ -15,16 +16,14 @@ class QShowEvent;
 namespace das {
 
 class LocalDeployTarget;
-class NodeCheck;
 class ReviewView;
-class SshDeployTarget;
 class DeployPanel;
 class ReadinessPanel;
 class ResultView;
 class DeployRisks;
 class DeployTargets;
-class UndoTarget;
-struct AnyRequest;
+
+using DeployMethodFactory = std::function<DeployTarget *(DeployPage &page)>;
 
 /// The page "Review and deploy". On entering, it runs the connection tests and compares the
 /// plan with what the chosen deployment method (a DeployTarget) would change. Its main button then
@@ -38,7 +37,11 @@ class DeployPage : public PlanPage {
 public:
     using FolderOpener = std::function<void(const QUrl &)>;
 
-    explicit DeployPage(PlanSession &session);
+    /// The page offers `moreMethods`, followed by folders and bundles.
+    explicit DeployPage(PlanSession &session, const QList<DeployMethodFactory> &moreMethods = {});
+
+    const QList<DeployTarget *> &deployMethods() const { return m_methods; }
+    PlannedChanges &plannedChanges() { return m_plannedChanges; }
 
     StepStatus status() const override;
     QString reasonNotReady() const override;
@@ -51,19 +54,16 @@ public:
     QString nextButtonText() const override;
     bool continuesAnyway() const override;
     std::optional<CheckAction> secondaryAction() override;
-    /// Handles the main button. Returns true if the Cluster page comes next. Otherwise, opens the
+    /// Handles the main button. Returns true to continue to the next page. Otherwise, opens the
     /// folder with the result or starts the deployment if it is ready, and returns false.
     bool validatePage() override;
 
-    /// Begins the undo `request`, which changes nothing before the user has confirmed it here.
-    void startUndo(const AnyRequest &request);
+    /// Starts `undo`, which changes nothing before the user has confirmed it here. The page then
+    /// leads back to the step `returnStepId`.
+    void startUndo(DeployTarget &undo, const QString &returnStepId);
 
     /// Sets the function that opens a folder, so that tests do not start a real file manager.
     void setFolderOpener(const FolderOpener &opener) { m_openFolder = opener; }
-
-signals:
-    /// Emitted when the installation folders should be inspected again for the issues of the plan.
-    void folderScanRequested();
 
 protected:
     void keyPressEvent(QKeyEvent *event) override;
@@ -72,18 +72,15 @@ protected:
     void load(const ClusterPlan &plan) override;
 
 private:
-    QList<DeployTarget *> deployMethods() const;
     void arrangeWidgets();
+    void connectTarget(const DeployTarget &target);
     void connectWidgets();
     void connectSession();
-    DeployTarget *defaultDeployMethod() const;
     void chooseDeployMethod(DeployTarget *target);
     void beginReview();
     void returnToReview();
     void refresh();
     void refreshReview();
-    QString reviewTitle() const;
-    QString reviewSubtitle() const;
     void checkAgain();
     void finishEarlyClick();
     /// Returns true while the user types a path or a password for the folders or the bundles.
@@ -99,12 +96,9 @@ private:
     void showProgress(int completedCount);
     void finish(DeployPhase finalPhase, DeployResult result);
     StepStatus statusOfReview() const;
-    /// Returns true if the comparison that the chosen method needs is under way or due.
     bool isComparing() const;
-    /// Returns false if the chosen method lacks the comparison that it needs, and says so itself.
-    bool hasComparison() const;
-    /// Returns the comparison that the chosen method needs, or nullptr if it is not at hand.
-    const Review *comparison() const;
+    /// Returns the widget that has the focus during a run.
+    QWidget *progressWidget() const;
     /// Returns true if nothing is left to deploy.
     bool isDeployed() const;
     /// Returns true if the main button opens the folder with the result.
@@ -112,15 +106,15 @@ private:
     /// Returns true if the last deployment has not succeeded, and cannot be resumed.
     bool needsNewReview() const;
     bool hasPlanErrors() const;
-    bool isUndoing() const;
+    bool isUndoing() const { return !m_methods.contains(m_target); }
     bool hasEnded() const { return m_phase >= DeployPhase::Written; }
 
-    NodeCheck *m_nodeCheck;
-    SshDeployTarget *m_sshMethod;
+    PlannedChanges m_plannedChanges;
     LocalDeployTarget *m_localFoldersMethod;
     DeployTarget *m_bundlesMethod;
-    UndoTarget *m_undo;
-    DeployTarget *m_target; ///< The chosen deployment method, or m_undo.
+    QList<DeployTarget *> m_methods;
+    DeployTarget *m_target; ///< The chosen deployment method, or an undo.
+    QString m_stepIdAfterUndo;
     bool m_hasUserChosenDeployMethod = false;
 
     ReviewView *m_reviewView;

@@ -2,9 +2,11 @@
 
 #include "base/pack/jardownloads.h"
 #include "frame/widgets/controls.h"
-#include "operate/ssh/hostcheckrows.h"
-#include "operate/ssh/nodecheck.h"
+#include "setup/deploy/deploypage.h"
+#include "setup/review/changetexts.h"
+#include "setup/review/interactiverun.h"
 #include "setup/review/plannedchanges.h"
+#include "setup/review/reviewview.h"
 #include "setup/run/outcome.h"
 
 #include <QDir>
@@ -37,7 +39,7 @@ QWidget *newFolderFieldRow(const QString &name, QLineEdit *field, QWidget *choos
     return widget;
 }
 
-DeployTarget::DeployTarget(PlanPage &page, PlanSession &session,
+DeployTarget::DeployTarget(DeployPage &page, PlanSession &session,
                            DeployMethodDescription methodDescription)
     : QObject(&page),
       m_page(page),
@@ -74,9 +76,45 @@ CancelCheck DeployTarget::resetStopAndCreateCancelCheck()
     return [isRequested = m_isStopRequested] { return isRequested->load(); };
 }
 
+PlanPage &DeployTarget::page() const
+{
+    return m_page;
+}
+
 PlannedChanges &DeployTarget::changes() const
 {
-    return PlannedChanges::of(m_session);
+    return m_page.plannedChanges();
+}
+
+ComparisonState DeployTarget::comparison() const
+{
+    if (changes().state() == PlannedChanges::State::Ready)
+        return {&changes().review(), &changes().diffs()};
+    return {.isRunning = changes().state() != PlannedChanges::State::NotPossible};
+}
+
+bool DeployTarget::wasLastUsed() const
+{
+    return rememberedLastOutput(m_session.filePath()) == m_methodDescription.output;
+}
+
+QString DeployTarget::titleUnlessUpToDate(const QString &question) const
+{
+    const Review *review = comparison().review;
+    const bool isUpToDate = review != nullptr && hasDeployedNodes(*review) &&
+                            !review->filesByNode.isEmpty() && !review->hasChanges();
+    return isUpToDate ? pendingChangesHeadline(*review) : question;
+}
+
+QString DeployTarget::subtitle(bool /*describesChange*/) const
+{
+    const Review *review = comparison().review;
+    if (review == nullptr || !hasDeployedNodes(*review))
+        return {};
+    if (review->isFilesOnly)
+        return review->describeBaselines();
+    return tr("Compared with the nodes at %1.")
+        .arg(review->observedAt.toLocalTime().toString(u"HH:mm"_s));
 }
 
 QStringList DeployTarget::missingPasswords() const
@@ -95,15 +133,11 @@ QList<CheckRow> DeployTarget::rowsForUncontactedHosts(const QString &advice) con
 {
     if (hasOnlySampleNodes(plan()))
         return {};
-    NodeCheck &check = NodeCheck::of(m_session, m_page);
-    // The issues of an earlier check may still exist, but its successes are not recent.
-    QList<CheckRow> rows = hostCheckRows(check, m_page);
-    rows.removeIf([](const CheckRow &row) { return !row.isProblem(); });
-    const QString title =
-        std::ranges::any_of(check.hosts(), &CheckedHost::isChecked)
-            ? tr("The hosts were last checked at %1").arg(check.checkedAt().toString(u"HH:mm"_s))
-            : tr("The hosts were not checked");
-    return rows << CheckRow{u"hosts"_s, CheckRow::State::NotChecked, title, advice};
+    QList<CheckRow> rows{
+        {u"hosts"_s, CheckRow::State::NotChecked, tr("The hosts were not checked"), advice}};
+    for (DeployTarget *method : m_page.deployMethods())
+        method->addLastHostCheck(rows);
+    return rows;
 }
 
 CheckRow DeployTarget::rowForImpossibleComparison(const QString &title) const

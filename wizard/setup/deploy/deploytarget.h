@@ -22,6 +22,8 @@ class QLineEdit;
 
 namespace das {
 
+struct ComparisonState;
+class DeployPage;
 class PlannedChanges;
 struct Outcome;
 
@@ -33,6 +35,7 @@ struct DeployResult {
     bool hasFailed = false;
     /// True if the nodes have got the password and the key that the user must now keep.
     bool isFirstDeployment = false;
+    bool isInstalled = true; ///< False if the nodes have yet to install what was written.
     QString stepsHeading = {};
     QList<CheckRow> steps = {};
     std::optional<CheckAction> secondaryAction = {}; ///< The button beside the main button.
@@ -57,15 +60,28 @@ struct DeployMethodDescription {
 /// answer to a RunQuestion (Asking), succeeded (Written), stopped or failed.
 enum class DeployPhase : quint8 { Ready, Writing, Asking, Written, Stopped, Failed };
 
+/// Says how well a deployment method suits the plan. The Review page preselects the method with the
+/// highest value, and the first of equal ones.
+enum class Suitability : quint8 {
+    Impossible,
+    Possible,
+    Fallback,
+    LastChosen, ///< The user has last chosen the method, for any plan. The page sets this value.
+    Prepared,   ///< The plan has settings that only this method needs.
+    Intended,   ///< The plan names what the method writes.
+    Required,   ///< No other method reaches the nodes.
+    LastUsed,   ///< The last output of this plan was written in this way.
+};
+
 /// The base class of a deployment method, such as SSH or node bundles. Each method has its own
 /// fields, rows in the ReadinessPanel and result. The Review page provides everything else.
 ///
-/// To add a method, derive from this class and add it in DeployPage::deployMethods().
+/// To add a method, derive from this class and pass a DeployMethodFactory to the DeployPage.
 class DeployTarget : public QObject {
     Q_OBJECT
 
 public:
-    DeployTarget(PlanPage &page, PlanSession &session, DeployMethodDescription methodDescription);
+    DeployTarget(DeployPage &page, PlanSession &session, DeployMethodDescription methodDescription);
     ~DeployTarget() override;
 
     const DeployMethodDescription &methodDescription() const { return m_methodDescription; }
@@ -75,17 +91,34 @@ public:
     virtual QWidget *fields() { return nullptr; }
     /// Returns the check box behind "More options", or nullptr. The page owns it.
     virtual QCheckBox *rareOption() { return nullptr; }
+    /// Returns the drawing that shows the progress and the result, or nullptr. The page owns it.
+    virtual QWidget *progressView() const { return nullptr; }
+    /// Returns true if the review shows the table of the folders.
+    virtual bool hasTable() const { return false; }
+    virtual Suitability suitability() const { return Suitability::Impossible; }
+    /// Returns false if the user cannot choose this method for the plan.
+    virtual bool isOffered() const { return true; }
     /// Updates the fields and the table from the plan. Called while the page shows this target.
     virtual void refresh() {}
     /// Returns the reason why this deployment method cannot start, or an empty string if it can.
     /// Errors in the plan and missing passwords are not included; the Review page checks those.
     virtual QString reasonNotReady() const { return {}; }
-    /// Returns the title of the page for a new cluster, such as "Create 7 bundles for Orders?".
-    virtual QString question() const = 0;
+    /// Returns the title of the page, such as "Create 7 bundles for Orders?". `describesChange` is
+    /// true if the page shows a change to deployed nodes.
+    virtual QString title(bool describesChange) const = 0;
+    /// Returns the line below the title, which says what the plan was compared with.
+    virtual QString subtitle(bool describesChange) const;
     /// Returns how a change reaches the nodes after this method, unless it does that itself.
     virtual QString nextStepText() const { return {}; }
     /// Returns what this method adds to the ReadinessPanel.
     virtual QList<CheckRow> checkRows() { return {}; }
+    /// Adds what this method has last seen on the hosts to the `rows` of a method that contacts no
+    /// host. The last row sums up the hosts.
+    virtual void addLastHostCheck(QList<CheckRow> & /*rows*/) {}
+    /// Called when the user leaves the page, or chooses another method.
+    virtual void leave() {}
+    /// Called when the user has entered a password while the page reviews this method.
+    virtual void handleEnteredPassword() {}
     /// Discards what is known about the nodes or folders, so that refresh() reads them again.
     virtual void checkAgain();
     /// Returns the packs and folders whose jars the nodes will have.
@@ -98,8 +131,10 @@ public:
     virtual QStringList missingPasswords() const;
     /// Returns the review whose risks the user must accept. The page does not deploy before that.
     virtual Review review() const { return {.risks = risksOfPlan(plan())}; }
-    /// Returns whether start() depends on the offline comparison in PlannedChanges.
-    virtual bool requiresOfflineReview() const { return true; }
+    /// Returns the comparison that this method needs. The default is that of PlannedChanges.
+    virtual ComparisonState comparison() const;
+    /// Returns true if the method checks the hosts and sees their servers start.
+    virtual bool contactsHosts() const { return false; }
 
     /// Returns true if the nodes already match the plan. The Next button then goes to the next page
     /// without deploying.
@@ -149,6 +184,10 @@ protected:
     CancelCheck resetStopAndCreateCancelCheck();
     bool isStopRequested() const { return *m_isStopRequested; }
 
+    /// Returns true if this method has written the last output of the plan.
+    bool wasLastUsed() const;
+    /// Returns `question`, unless the comparison has found that the nodes are up to date.
+    QString titleUnlessUpToDate(const QString &question) const;
     /// Returns the rows about the hosts, for a method that does not contact them. `advice` says who
     /// checks them.
     QList<CheckRow> rowsForUncontactedHosts(const QString &advice) const;
@@ -161,11 +200,11 @@ protected:
 
     PlanSession &session() const { return m_session; }
     const ClusterPlan &plan() const { return m_session.plan(); }
-    PlanPage &page() const { return m_page; }
+    PlanPage &page() const;
     PlannedChanges &changes() const;
 
 private:
-    PlanPage &m_page;
+    DeployPage &m_page;
     PlanSession &m_session;
     DeployMethodDescription m_methodDescription;
     QFutureWatcher<Result<QStringList>> m_writeWatcher;

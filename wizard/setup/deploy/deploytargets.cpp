@@ -91,24 +91,26 @@ QWidget *DeployTargets::createFieldsArea()
     return area;
 }
 
-DeployTarget *DeployTargets::lastUsedMethod() const
+DeployTarget *DeployTargets::mostSuitableMethod() const
 {
-    const auto method = std::ranges::find(
-        m_deployMethods, QSettings().value(kLastMethodSettingsKey).toString(),
-        [](const DeployTarget *target) { return target->methodDescription().id; });
-    return method == m_deployMethods.end() ? nullptr : *method;
+    const QString lastChosenId = QSettings().value(kLastMethodSettingsKey).toString();
+    return *std::ranges::max_element(
+        m_deployMethods, {}, [&lastChosenId](const DeployTarget *method) {
+            const Suitability suitability = method->suitability();
+            return suitability != Suitability::Impossible &&
+                           method->methodDescription().id == lastChosenId
+                       ? std::max(suitability, Suitability::LastChosen)
+                       : suitability;
+        });
 }
 
 void DeployTargets::setChosen(DeployTarget *method)
 {
     m_chosenMethod = method;
+    for (qsizetype i = 0; i < m_deployMethods.size(); ++i)
+        m_methodButtons[i]->setEnabled(m_deployMethods[i]->isOffered());
     m_methodButtons[m_deployMethods.indexOf(method)]->setChecked(true);
     showFieldsOfChosenMethod();
-}
-
-void DeployTargets::setOffered(DeployTarget *method, bool isOffered)
-{
-    m_methodButtons[m_deployMethods.indexOf(method)]->setEnabled(isOffered);
 }
 
 void DeployTargets::showFieldsOfChosenMethod()

@@ -19,12 +19,11 @@ public:
     /// Adopts the fields and the options of `methods`.
     explicit DeployTargets(const QList<DeployTarget *> &methods);
 
-    /// Returns the deployment method that the user chose last, for any plan, or nullptr if there is
-    /// none.
-    DeployTarget *lastUsedMethod() const;
-    /// Shows the deployment method `method` as selected, without emitting chosen().
+    /// Returns the deployment method to preselect for the plan.
+    DeployTarget *mostSuitableMethod() const;
+    /// Shows the deployment method `method` as selected, without emitting chosen(), and disables
+    /// the methods that are not offered.
     void setChosen(DeployTarget *method);
-    void setOffered(DeployTarget *method, bool isOffered);
 
 signals:
     void chosen(das::DeployTarget *method);

@@ -6,12 +6,16 @@
 #include "base/support/oneline.h"
 #include "frame/session/connectiontests.h"
 #include "frame/session/homepath.h"
+#include "frame/session/sandboxrun.h"
 #include "frame/session/sessioninput.h"
 #include "frame/widgets/controls.h"
 #include "frame/widgets/secondarylabel.h"
 #include "setup/change/findfolders.h"
 #include "setup/deploy/clusterrun.h"
+#include "setup/deploy/deploypage.h"
+#include "setup/review/interactiverun.h"
 #include "setup/review/plannedchanges.h"
+#include "setup/review/reviewview.h"
 
 #include <QBoxLayout>
 #include <QDir>
@@ -103,7 +107,7 @@ bool runsInOtherFolder(const NodePlan &node)
 
 } // namespace
 
-LocalDeployTarget::LocalDeployTarget(PlanPage &page, PlanSession &session)
+LocalDeployTarget::LocalDeployTarget(DeployPage &page, PlanSession &session)
     : DeployTarget(page, session,
                    {u"homes"_s, PlanOutput::Folders, tr("&Into DAS_HOME folders"),
                     tr("Write to folders on this computer.")}),
@@ -153,11 +157,25 @@ void LocalDeployTarget::arrangeSection()
     column->addWidget(m_otherFoldersNote);
 }
 
+Suitability LocalDeployTarget::suitability() const
+{
+    if (wasLastUsed())
+        return Suitability::LastUsed;
+    const bool hasAnyFolder = std::ranges::any_of(plan().nodes, [](const NodePlan &node) {
+        return !node.wasImportedFromElsewhere() && QFileInfo(node.folderOnThisComputer()).isDir();
+    });
+    if (session().sandbox().state() == SandboxRun::State::Open ||
+        (hasAnyFolder && plan().source.isEmpty()) ||
+        !std::ranges::all_of(plan().nodes, &QString::isEmpty, &NodePlan::localFolder))
+        return Suitability::Intended;
+    return hasAnyFolder ? Suitability::Fallback : Suitability::Possible;
+}
+
 void LocalDeployTarget::refresh()
 {
     changes().requestFor(Delivery::Folder);
     const DeploymentInput input = deploymentInputFromSession(session());
-    const QString packRefusal = isReading() ? QString() : packRefusalReason(input);
+    const QString packRefusal = comparison().isRunning ? QString() : packRefusalReason(input);
     QList<FolderRow> rows;
     for (const NodePlan &node : input.plan.nodes)
         rows.append(rowForNode(node, packRefusal));
@@ -188,7 +206,8 @@ FolderRow LocalDeployTarget::rowForNode(const NodePlan &node, const QString &pac
         const Error &error = changes().error();
         if (QString(QDir::cleanPath(error.file) + u'/').startsWith(QDir::cleanPath(folder) + u'/'))
             return row(FolderState::Refused, issueText.isEmpty() ? error.text() : issueText);
-        return row(FolderState::NotCompared, isReading() ? tr("Reading...") : tr("Not compared"));
+        return row(FolderState::NotCompared,
+                   comparison().isRunning ? tr("Reading...") : tr("Not compared"));
     }
     if (!preview->refusalReason.isEmpty())
         return row(FolderState::Refused, preview->refusalReason);
@@ -212,12 +231,6 @@ int LocalDeployTarget::count() const
     return int(nodesIn(FolderState::Changed).size());
 }
 
-bool LocalDeployTarget::isReading() const
-{
-    return changes().state() == PlannedChanges::State::Outdated ||
-           changes().state() == PlannedChanges::State::Running;
-}
-
 bool LocalDeployTarget::hasNoFolder() const
 {
     return nodesIn(FolderState::NotChosen).size() == m_table->rows().size();
@@ -225,7 +238,7 @@ bool LocalDeployTarget::hasNoFolder() const
 
 QString LocalDeployTarget::reasonNotReady() const
 {
-    if (isReading())
+    if (comparison().isRunning)
         return tr("Reading the installation folders");
     if (const auto count = int(nodesIn(FolderState::Refused).size()))
         return tr("%n nodes cannot be changed", nullptr, count);
@@ -234,13 +247,25 @@ QString LocalDeployTarget::reasonNotReady() const
     return count() == 0 ? tr("The changes cannot be computed yet") : QString();
 }
 
-QString LocalDeployTarget::question() const
+QString LocalDeployTarget::title(bool /*describesChange*/) const
 {
     const Review &planned = changes().review();
     const auto changeCount = int(planned.settings.size() + planned.changedPasswordNames.size());
-    return (changeCount == 0 ? tr("Write the folders of %1?")
-                             : tr("Write %n changes into the folders of %1?", nullptr, changeCount))
-        .arg(session().name());
+    return titleUnlessUpToDate(
+        (changeCount == 0 ? tr("Write the folders of %1?")
+                          : tr("Write %n changes into the folders of %1?", nullptr, changeCount))
+            .arg(session().name()));
+}
+
+QString LocalDeployTarget::subtitle(bool describesChange) const
+{
+    const Review *review = comparison().review;
+    if (review == nullptr || !hasDeployedNodes(*review))
+        return describesChange ? QString() : tr("The folders are below the drawing.");
+    if (!review->lastDeployment)
+        return DeployTarget::subtitle(describesChange);
+    return tr("Compared with the folders, which were last written on %1.")
+        .arg(review->lastDeployment->timeAndAuthor());
 }
 
 QString LocalDeployTarget::nextStepText() const

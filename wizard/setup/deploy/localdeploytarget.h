@@ -15,7 +15,7 @@ class LocalDeployTarget : public DeployTarget {
     Q_OBJECT
 
 public:
-    LocalDeployTarget(PlanPage &page, PlanSession &session);
+    LocalDeployTarget(DeployPage &page, PlanSession &session);
 
     /// Returns the table with the folder of each node, with its heading and links. The page owns
     /// it.
@@ -23,9 +23,12 @@ public:
     bool hasNoFolder() const;
     void focusFolder(qsizetype nodeIndex) { m_table->focusRow(nodeIndex); }
 
+    bool hasTable() const override { return true; }
+    Suitability suitability() const override;
     void refresh() override;
     QString reasonNotReady() const override;
-    QString question() const override;
+    QString title(bool describesChange) const override;
+    QString subtitle(bool describesChange) const override;
     QString nextStepText() const override;
     QList<CheckRow> checkRows() override;
     QStringList missingPasswords() const override;
@@ -50,7 +53,6 @@ private:
     void runNodesInTheirFolders();
     FolderRow rowForNode(const NodePlan &node, const QString &packRefusal) const;
     QStringList nodesIn(FolderRow::State state) const;
-    bool isReading() const;
     QList<CheckRow> rowsForRefusedFolders();
     CheckAction goToFolderAction(const QString &node);
     void finish(const DeploymentResult &deployment);

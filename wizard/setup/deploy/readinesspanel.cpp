@@ -441,7 +441,7 @@ QString ReadinessPanel::headingWithoutErrors(const QList<CheckRow> &rows,
     // A way to deploy that contacts no host has no test of the hosts, and its row says so.
     const bool isAnyUntested = std::ranges::any_of(rows, [&target](const CheckRow &row) {
         return row.state == RowState::NotChecked &&
-               (row.id != "hosts"_L1 || !target.requiresOfflineReview());
+               (row.id != "hosts"_L1 || target.contactsHosts());
     });
     const bool hasAnyPassed = std::ranges::any_of(rows, [](const CheckRow &row) {
         return row.state == RowState::Passed && (row.isOfService || row.id == "hosts"_L1);

@@ -1,13 +1,9 @@
 #include "setup/nodes/nodespage.h"
 
 #include "base/plan/timezones.h"
-#include "frame/look/icons.h"
 #include "frame/widgets/controls.h"
 #include "frame/widgets/emptystate.h"
 #include "frame/widgets/form.h"
-#include "frame/widgets/secondarylabel.h"
-#include "operate/ssh/accesspanel.h"
-#include "operate/ssh/nodecheck.h"
 #include "setup/nodes/nodeactions.h"
 #include "setup/nodes/nodetable.h"
 #include "setup/nodes/nodetablemodel.h"
@@ -31,8 +27,7 @@ NodesPage::NodesPage(PlanSession &session)
                   "below it.")),
       m_model(new NodeTableModel(session, this)),
       m_table(new NodeTable(session, *m_model)),
-      m_nodeActions(new NodeActions(session, *m_model, *m_table)),
-      m_hostCheck(NodeCheck::of(session, *this))
+      m_nodeActions(new NodeActions(session, *m_model, *m_table))
 {
     body()->addWidget(m_table);
     body()->addWidget(buildToolbar());
@@ -41,13 +36,8 @@ NodesPage::NodesPage(PlanSession &session)
     // availability, because the user adds and removes nodes on this page.
     addIssueList({u"nodes"_s, u"pattern"_s}, u"nodesFindings"_s);
 
-    addAccessPanel();
     m_form = addForm();
     addAdvancedFields();
-    connect(&m_hostCheck, &NodeCheck::changed, this, [this] {
-        showHostStates();
-        emit statusChanged();
-    });
 }
 
 StepStatus NodesPage::status() const
@@ -56,22 +46,13 @@ StepStatus NodesPage::status() const
     if (count == 0)
         return {.summary = tr("No nodes"), .subject = tr("No nodes")};
     const QString nodes = tr("%n nodes", nullptr, count);
-    const auto hostCount = [this](Severity severity) {
-        return int(std::ranges::count_if(m_hostCheck.hosts(), [severity](const CheckedHost &host) {
-            return !host.issues.isEmpty() && host.issues.first().severity == severity;
-        }));
-    };
-    if (const int errorCount = hostCount(Severity::Error); errorCount > 0)
-        return {tr("%n hosts are not ready", nullptr, errorCount), StepState::Error, nodes};
-    if (const int warningCount = hostCount(Severity::Warning); warningCount > 0)
-        return {tr("%n hosts have warnings", nullptr, warningCount), StepState::Warning, nodes};
     return {.summary = nodes, .subject = nodes};
 }
 
 bool NodesPage::focusField(const QString &planKey)
 {
     if (!matchesAnySettingPrefix(planKey, {u"nodes"_s}))
-        return m_accessPanel->form().focusField(planKey) || PlanPage::focusField(planKey);
+        return PlanPage::focusField(planKey);
     m_table->setFocus(Qt::OtherFocusReason);
     m_table->goToCell(m_model->cellForKey(planKey));
     return true;
@@ -84,9 +65,7 @@ QString NodesPage::helpText() const
            "localhost. The installation folder (DAS_HOME) contains the unpacked product pack."),
         tr("To change several nodes at once, select their rows and type."),
         tr("Nodes on one host need different cluster ports and port offsets. The offset is added "
-           "to the server's ports, such as HTTPS 9443."),
-        tr("Check hosts signs in over SSH and checks Java, folders, ports and connections. It "
-           "changes nothing.")}
+           "to the server's ports, such as HTTPS 9443.")}
         .join(u"\n\n"_s);
 }
 
@@ -107,8 +86,6 @@ void NodesPage::load(const ClusterPlan &plan)
     m_emptyTablePlaceholder->setVisible(plan.nodes.isEmpty());
     m_nodeActions->updateActionsEnabled();
     m_form->load(plan);
-    m_accessPanel->load();
-    showHostStates();
     // Hide the option to persist the event processor's state if this DAS version does not support
     // persistence in a high-availability cluster (facts: event processing, state).
     const ProductProfile *profile = session().profile();
@@ -168,39 +145,12 @@ void NodesPage::buildEmptyTablePlaceholder()
     connect(button, &QPushButton::clicked, action, &QAction::trigger);
 }
 
-void NodesPage::addAccessPanel()
+void NodesPage::addSection(QLayout *heading, QWidget *content)
 {
-    auto *heading = newLayout<QHBoxLayout>();
-    heading->setContentsMargins(0, Grid(this).lines(1.0 / 3), 0, 0);
-    heading->addWidget(newHeading(tr("Access"), 1.2));
-    heading->addWidget(
-        new SecondaryLabel(tr("Bundles and folders on this computer need none of these settings.")),
-        1);
+    m_form->setParent(nullptr); // Adding the form again also puts it last in the tab order.
     body()->addLayout(heading);
-    m_accessPanel = new AccessPanel(session(), *this, m_hostCheck);
-    body()->addWidget(m_accessPanel);
-}
-
-void NodesPage::showHostStates()
-{
-    QHash<QString, StateText> states;
-    if (m_hostCheck.state() == NodeCheck::State::Running) {
-        for (const NodePlan &node : plan().nodes)
-            states.insert(node.id, {u"running"_s, tr("Checking...")});
-    }
-    for (const CheckedHost &host : m_hostCheck.hosts()) {
-        if (!host.issues.isEmpty())
-            states.insert(host.node, {severityIconName(host.issues.first().severity),
-                                      host.issues.first().summary});
-        else if (host.isChecked)
-            states.insert(host.node, {u"ok"_s, tr("Ready")});
-    }
-    m_model->setHostStates(states);
-}
-
-void NodesPage::testConnections()
-{
-    m_hostCheck.checkHosts();
+    body()->addWidget(content);
+    body()->addWidget(m_form, 1);
 }
 
 /// Adds the settings that few users change.

@@ -1,7 +1,7 @@
 #pragma once
 
 /// \file
-/// Declares the wizard's Nodes page, which window/pagetable.cpp creates. The page combines
+/// Declares the wizard's Nodes page, which setup/window/setuppages.cpp creates. The page combines
 /// NodeTableModel, NodeTable and NodeActions.
 #include "frame/page/planpage.h"
 
@@ -9,11 +9,9 @@ class QLabel;
 
 namespace das {
 
-class AccessPanel;
 class EmptyState;
 class FormRow;
 class NodeActions;
-class NodeCheck;
 class NodeTable;
 class NodeTableModel;
 
@@ -26,24 +24,22 @@ public:
 
     StepStatus status() const override;
     QString helpText() const override;
-    void testConnections() override;
     bool focusField(const QString &planKey) override;
 
 protected:
     void load(const ClusterPlan &plan) override;
+    NodeTableModel &tableModel() const { return *m_model; }
+    /// Adds a section between the table and the advanced fields.
+    void addSection(QLayout *heading, QWidget *content);
 
 private:
     QWidget *buildToolbar();
     void buildEmptyTablePlaceholder();
-    void addAccessPanel();
-    void showHostStates();
     void addAdvancedFields();
 
     NodeTableModel *m_model;
     NodeTable *m_table;
     NodeActions *m_nodeActions;
-    NodeCheck &m_hostCheck;
-    AccessPanel *m_accessPanel = nullptr;
     EmptyState *m_emptyTablePlaceholder = nullptr;
     Form *m_form = nullptr;
     QLabel *m_analyzerCountLabel = nullptr;

@@ -7,9 +7,6 @@
 #include "frame/widgets/choicecard.h"
 #include "frame/widgets/controls.h"
 #include "frame/widgets/fieldhelp.h"
-#include "frame/widgets/panel.h"
-#include "frame/widgets/secondarylabel.h"
-#include "operate/import/importissues.h"
 #include "setup/product/packchoice.h"
 #include "setup/product/patternpicture.h"
 #include "setup/product/productchoice.h"
@@ -19,7 +16,6 @@
 #include <QHBoxLayout>
 #include <QLineEdit>
 #include <QMimeData>
-#include <QPushButton>
 #include <QRadioButton>
 #include <QUrl>
 #include <QVBoxLayout>
@@ -164,14 +160,8 @@ void ProductPage::addDeferredWidgets()
     delete body()->takeAt(body()->count() - 1);
     addIssueList({u"product"_s, u"pattern"_s}, u"startFindings"_s);
     body()->addSpacing(Grid(this).lines(1.0 / 2));
-    addImportPanel();
     body()->addStretch(1);
     setAcceptDrops(true);
-    connect(&session(), &PlanSession::planReplaced, this, [this] {
-        m_importedCluster.reset();
-        updateImportPanel();
-    });
-    updateImportPanel();
     const QList<QWidget *> existingTabStops = tabStops();
     QWidget *nameRow = createClusterNameRow();
     m_productChoice = new ProductChoice(session());
@@ -227,25 +217,6 @@ void ProductPage::addDeploymentPatternCards()
     body()->addLayout(ChoiceCard::createRow(m_cards.values()));
 }
 
-void ProductPage::addImportPanel()
-{
-    const Grid grid(this);
-    m_importPanel = new QWidget;
-    m_importPanel->setObjectName(u"reading"_s);
-    auto *layout = new QVBoxLayout(m_importPanel);
-    layout->setContentsMargins(0, 0, 0, grid.lines());
-    auto *panel = new Panel;
-    layout->addWidget(panel);
-    auto *row = newLayout<QHBoxLayout>(panel);
-    m_importSummaryLabel = new SecondaryLabel;
-    m_importSummaryLabel->setObjectName(u"readingText"_s);
-    m_issuesButton = newButton(tr("S&how issues"), u"showReadingButton"_s);
-    connect(m_issuesButton, &QPushButton::clicked, this, &ProductPage::showIssues);
-    row->addWidget(m_importSummaryLabel, 1);
-    row->addWidget(m_issuesButton);
-    body()->addWidget(m_importPanel);
-}
-
 void ProductPage::choosePattern(Pattern pattern)
 {
     const bool isUnedited = isUneditedInitialPlan(plan());
@@ -257,54 +228,9 @@ void ProductPage::choosePattern(Pattern pattern)
     });
 }
 
-void ProductPage::showImportedCluster(const ImportedCluster &cluster)
+void ProductPage::addPanel(QWidget *panel)
 {
-    m_importedCluster = cluster;
-    updateImportPanel();
-    const IssueCounts counts = countIssues(cluster.issues);
-    if (isVisible() || counts.errors + counts.warnings > 0)
-        showIssues();
-}
-
-void ProductPage::updateImportPanel()
-{
-    m_importPanel->setVisible(m_importedCluster.has_value());
-    if (!m_importedCluster)
-        return;
-    const auto homes = static_cast<int>(m_importedCluster->plan.nodes.size());
-    m_importSummaryLabel->setText(
-        tr("This cluster was imported from %n installation folders: %1.", nullptr, homes)
-            .arg(importIssueCountsText(m_importedCluster->issues)));
-}
-
-void ProductPage::showIssues()
-{
-    if (m_issuesPopover == nullptr) {
-        m_issuesPopover = new ImportIssues(window());
-        connect(m_issuesPopover, &ImportIssues::activated, this, &ProductPage::goToFieldRequested);
-        connect(m_issuesPopover, &ImportIssues::fixRequested, this, &ProductPage::fixImportIssue);
-        connect(m_issuesPopover, &ImportIssues::reviewRequested, this,
-                [this] { emit stepRequested(u"review"_s); });
-    }
-    m_issuesPopover->openFor(*m_importedCluster, m_issuesButton);
-}
-
-/// Applies the automatic correction for an issue that was found while importing a cluster. The plan
-/// may have changed since the import, so the correction is applied only if validation still reports
-/// the issue.
-void ProductPage::fixImportIssue(const Issue &issue)
-{
-    const auto isSameIssue = [&issue](const Issue &other) {
-        return other.id == issue.id && other.where == issue.where;
-    };
-    const QList<Issue> issues = session().issues();
-    if (const auto currentIssue = std::ranges::find_if(issues, isSameIssue);
-        currentIssue != issues.end())
-        session().applyFix(*currentIssue);
-    m_importedCluster->issues.removeIf(isSameIssue);
-    m_issuesPopover->closeAndReturnFocus();
-    updateImportPanel();
-    showIssues();
+    body()->insertWidget(body()->count() - 1, panel);
 }
 
 } // namespace das

@@ -52,13 +52,7 @@ BundleReview withoutBundleDetails(const OfflineReview &folders)
 
 } // namespace
 
-PlannedChanges &PlannedChanges::of(PlanSession &session)
-{
-    auto *found = session.findChild<PlannedChanges *>({}, Qt::FindDirectChildrenOnly);
-    return found != nullptr ? *found : *new PlannedChanges(session);
-}
-
-PlannedChanges::PlannedChanges(PlanSession &session) : QObject(&session), m_session(session)
+PlannedChanges::PlannedChanges(PlanSession &session) : m_session(session)
 {
     connect(&session, &PlanSession::planChanged, this, &PlannedChanges::invalidate);
     connect(&session, &PlanSession::secretsChanged, this, &PlannedChanges::invalidate);

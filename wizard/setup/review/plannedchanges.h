@@ -20,9 +20,8 @@ class PlannedChanges : public QObject {
 public:
     enum class State : quint8 { Outdated, Running, Ready, NotPossible };
 
+    explicit PlannedChanges(PlanSession &session);
     ~PlannedChanges() override;
-    /// Returns the instance for `session`, creating it on first use. The session owns it.
-    static PlannedChanges &of(PlanSession &session);
 
     /// Starts computing which files the next deployment will change, unless an up-to-date result
     /// exists or is being computed.
@@ -59,7 +58,6 @@ private:
         QHash<QString, CopiedPeer> peers;
     };
 
-    explicit PlannedChanges(PlanSession &session);
     void finish();
     void setPreviewError(const Error &error, const QString &stepId);
 

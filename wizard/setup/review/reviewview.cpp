@@ -4,7 +4,6 @@
 #include "frame/session/deploymentstate.h"
 #include "frame/widgets/controls.h"
 #include "frame/widgets/pagebody.h"
-#include "operate/ssh/nodecheck.h"
 #include "setup/diagram/diagramview.h"
 #include "setup/diagram/plandrawing.h"
 #include "setup/review/changelist.h"
@@ -12,7 +11,6 @@
 #include "setup/review/consequencesview.h"
 #include "setup/review/interactiverun.h"
 #include "setup/review/lossbox.h"
-#include "setup/review/plannedchanges.h"
 #include "setup/review/runquestion.h"
 
 #include <QBoxLayout>
@@ -21,10 +19,8 @@
 
 namespace das {
 
-ReviewView::ReviewView(PlanSession &session, PlanPage &page, const NodeCheck &nodeCheck)
+ReviewView::ReviewView(PlanSession &session, PlanPage &page)
     : m_session(session),
-      m_changes(PlannedChanges::of(session)),
-      m_nodeCheck(nodeCheck),
       m_drawing(new PlanDrawing(session, page)),
       m_changeList(new ChangeList(session)),
       m_changeListArea(PageBody::around(m_changeList)),
@@ -66,7 +62,7 @@ void ReviewView::addTable(QWidget *table)
     m_detailsArea->contentLayout()->insertWidget(1, table);
 }
 
-void ReviewView::refresh(bool hasComparison, bool showsTable, const QString &nextStep)
+void ReviewView::refresh(ComparisonState comparison, bool showsTable, const QString &nextStep)
 {
     m_nextStep = nextStep;
     m_isQuestion = false;
@@ -74,11 +70,8 @@ void ReviewView::refresh(bool hasComparison, bool showsTable, const QString &nex
     m_table->setVisible(showsTable);
     m_drawing->view()->setKeepsWholeHeight(showsTable);
     // A half-typed path cannot be compared, and must not move its field.
-    const bool isTypingPath =
-        m_describesChange && m_table->isAncestorOf(QApplication::focusWidget());
-    showComparison(hasComparison ? review() : nullptr,
-                   isTypingPath || m_nodeCheck.state() == NodeCheck::State::Running ||
-                       (hasComparison && m_changes.state() != PlannedChanges::State::NotPossible));
+    comparison.isRunning |= m_describesChange && m_table->isAncestorOf(QApplication::focusWidget());
+    showComparison(comparison);
     showChosenPart();
 }
 
@@ -104,7 +97,7 @@ void ReviewView::reset()
     m_detailsArea->keepInView(m_drawing);
     m_prefersDrawing = false;
     m_isDiffShown = false;
-    showComparison(nullptr, false);
+    showComparison({});
 }
 
 /// Returns what follows from the plan alone, and from the plan that the nodes were seen to have.
@@ -118,22 +111,19 @@ Review ReviewView::reviewWithoutFiles() const
             .newRetentionDays = isPurgingNew ? m_session.plan().eventStore.eventRetentionDays : 0};
 }
 
-/// Shows `comparison`, which may be nullptr. If one `isExpected` shortly, the previous summary
-/// stays until then, so that the page does not flicker while the user types a password.
-void ReviewView::showComparison(const Review *comparison, bool isExpected)
+/// While `comparison` is running, the previous summary stays, so that the page does not flicker
+/// while the user types a password.
+void ReviewView::showComparison(const ComparisonState &comparison)
 {
-    const ReviewDiffs *diffs =
-        comparison == nullptr
-            ? nullptr
-            : &(m_nodeCheck.result().review ? m_nodeCheck.diffs() : m_changes.diffs());
+    const auto &[review, diffs, isRunning] = comparison;
     if (std::exchange(m_diffsInView, diffs) != diffs)
         m_changesView->setDiffs(diffs == nullptr ? ReviewDiffs() : *diffs);
-    if (comparison == nullptr && isExpected)
+    if (review == nullptr && isRunning)
         return;
-    const Review shown = comparison != nullptr ? *comparison : reviewWithoutFiles();
+    const Review shown = review != nullptr ? *review : reviewWithoutFiles();
     const bool hasExistingNodes = hasDeployedNodes(shown) || !shown.changedHomeWarning.isEmpty() ||
                                   !shown.timeZoneWarning.isEmpty();
-    showSummary(shown, (comparison == nullptr || hasExistingNodes) &&
+    showSummary(shown, (review == nullptr || hasExistingNodes) &&
                            (shown.hasChanges() || shown.stopsServers));
 }
 
@@ -170,13 +160,6 @@ void ReviewView::showChosenPart()
     m_toggleDrawingButton->setText(m_prefersDrawing ? tr("Show summary") : tr("Show drawing"));
     m_toggleDrawingButton->setVisible(m_describesChange && !m_isDiffShown && !m_isQuestion);
     m_drawing->exportButton()->setVisible(showsDrawing);
-}
-
-const Review *ReviewView::review() const
-{
-    if (const std::optional<Review> &observed = m_nodeCheck.result().review)
-        return &*observed;
-    return m_changes.state() == PlannedChanges::State::Ready ? &m_changes.review() : nullptr;
 }
 
 QString ReviewView::summaryText() const

@@ -10,43 +10,42 @@ class ChangeList;
 class ChangesView;
 class ConsequencesView;
 class LossBox;
-class NodeCheck;
 class PageBody;
 class PlanDrawing;
 class PlanPage;
 class PlanSession;
-class PlannedChanges;
 struct Review;
 struct ReviewDiffs;
 struct RunQuestion;
 
+/// The comparison of the plan with the nodes, the folders or the last bundles.
+struct ComparisonState {
+    const Review *review = nullptr; ///< It is nullptr, like `diffs`, while there is no result.
+    const ReviewDiffs *diffs = nullptr;
+    bool isRunning = false; ///< True if the comparison is under way or due.
+};
+
 /// The main area of the Review page. It shows the drawing of a new cluster, or the summary of the
 /// changes to a deployed one. On request, the diff takes their place. These parts scroll by
 /// themselves, so that "What may be lost" always stays in sight.
-///
-/// The view shows the review of a NodeCheck if there is one, and otherwise the offline comparison.
 class ReviewView : public QWidget {
     Q_OBJECT
 
 public:
-    ReviewView(PlanSession &session, PlanPage &page, const NodeCheck &nodeCheck);
+    ReviewView(PlanSession &session, PlanPage &page);
 
     /// Returns a widget with the links that switch the view. The caller must add it to a layout.
     QWidget *links() const { return m_links; }
     /// Adopts `table`, which refresh() can then show.
     void addTable(QWidget *table);
     void scrollToTable();
-    /// Shows the current plan and comparison. Pass false for `hasComparison` while the way to
-    /// deploy needs another comparison than the one that is at hand. `nextStep` is shown below a
-    /// change.
-    void refresh(bool hasComparison, bool showsTable, const QString &nextStep);
+    /// Shows the current plan and `comparison`. `nextStep` is shown below a change.
+    void refresh(ComparisonState comparison, bool showsTable, const QString &nextStep);
     /// Shows what a run has found, until the next refresh().
     void showQuestion(const RunQuestion &question);
     /// Forgets the last comparison, and what the user has chosen to see.
     void reset();
 
-    /// Returns the comparison that is at hand, or nullptr if there is none.
-    const Review *review() const;
     /// Returns true if the plan changes nodes that are deployed already.
     bool describesChange() const { return m_describesChange; }
     /// Returns the changes and the losses that the view lists.
@@ -61,13 +60,11 @@ signals:
 
 private:
     Review reviewWithoutFiles() const;
-    void showComparison(const Review *comparison, bool isExpected);
+    void showComparison(const ComparisonState &comparison);
     void showSummary(const Review &review, bool describesChange);
     void showChosenPart();
 
     PlanSession &m_session;
-    PlannedChanges &m_changes;
-    const NodeCheck &m_nodeCheck;
     PlanDrawing *m_drawing;
     ChangeList *m_changeList;
     PageBody *m_changeListArea;

@@ -1,7 +1,6 @@
-#include "frame/window/windowcontents.h"
+#include "setup/window/setuppages.h"
 
-#include "operate/cluster/clusterpage.h"
-#include "operate/history/historypage.h"
+#include "frame/window/setupwizard.h"
 #include "setup/databases/databasespage.h"
 #include "setup/deploy/deploypage.h"
 #include "setup/deploymentsync/deploymentsyncpage.h"
@@ -18,26 +17,23 @@ template <typename Page>
 PageEntry makePageEntry(const QString &id, StepSection section, const QString &icon = {})
 {
     return {id, section, [id] { return stepTitle(id); },
-            [](PlanSession &session) -> PlanPage * { return new Page(session); }, icon};
+            [](SetupWizard &window) { return new Page(window.session()); }, icon};
 }
 
 } // namespace
 
-const QList<PageEntry> &pageTable()
+WindowContents setupContents()
 {
-    static const QList<PageEntry> pages{
-        makePageEntry<ProductPage>(u"product"_s, StepSection::Plan, u"package"_s),
-        makePageEntry<NodesPage>(u"nodes"_s, StepSection::Plan, u"server"_s),
-        makePageEntry<DatabasesPage>(u"databases"_s, StepSection::Plan, u"database"_s),
-        makePageEntry<EventStorePage>(u"event-store"_s, StepSection::Plan, u"disks"_s),
-        makePageEntry<DeploymentSyncPage>(u"deployment-synchronizer"_s, StepSection::Plan,
-                                          u"branch"_s),
-        makePageEntry<SecurityPage>(u"security"_s, StepSection::Plan, u"locked"_s),
-        makePageEntry<DeployPage>(u"review"_s, StepSection::Review),
-        makePageEntry<ClusterPage>(u"cluster"_s, StepSection::Operate, u"pulse"_s),
-        makePageEntry<HistoryPage>(u"history"_s, StepSection::Operate, u"clock"_s),
-    };
-    return pages;
+    return {.pages = {
+                makePageEntry<ProductPage>(u"product"_s, StepSection::Plan, u"package"_s),
+                makePageEntry<NodesPage>(u"nodes"_s, StepSection::Plan, u"server"_s),
+                makePageEntry<DatabasesPage>(u"databases"_s, StepSection::Plan, u"database"_s),
+                makePageEntry<EventStorePage>(u"event-store"_s, StepSection::Plan, u"disks"_s),
+                makePageEntry<DeploymentSyncPage>(u"deployment-synchronizer"_s, StepSection::Plan,
+                                                  u"branch"_s),
+                makePageEntry<SecurityPage>(u"security"_s, StepSection::Plan, u"locked"_s),
+                makePageEntry<DeployPage>(u"review"_s, StepSection::Review),
+            }};
 }
 
 } // namespace das
