@@ -166,7 +166,7 @@ add_library(das_wizard_setup STATIC
     setup/window/setuppages.cpp
 )
 das_configure_window_library(das_wizard_setup frame setup)
-target_link_libraries(das_wizard_setup PUBLIC das_model_operate das_sandbox das_keyring Qt6::Widgets)
+target_link_libraries(das_wizard_setup PUBLIC das_model_setup das_sandbox das_keyring Qt6::Widgets)
 target_precompile_headers(das_wizard_setup PRIVATE ${DAS_COMMON_HEADERS} <QApplication> <QBoxLayout> <QLabel> <QPainter> <QWidget>)
 qt_generate_moc(frame/widgets/screenreader.cpp screenreader.moc)
 target_sources(das_wizard_setup PRIVATE screenreader.moc)
@@ -185,6 +185,7 @@ add_library(das_wizard_operate STATIC
     operate/import/readclusterpopover.cpp
     operate/ssh/accesspanel.cpp
     operate/ssh/checkednodespage.cpp
+    operate/ssh/hostaccess.cpp
     operate/ssh/hostcheckrows.cpp
     operate/ssh/hostissues.cpp
     operate/ssh/nodecheck.cpp

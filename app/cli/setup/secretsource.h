@@ -1,7 +1,7 @@
 #pragma once
 
 #include "cli/frame/commandcontext.h"
-#include "operate/rollout/anyrun.h"
+#include "setup/run/deployment.h"
 
 namespace das {
 

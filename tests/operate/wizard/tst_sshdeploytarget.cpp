@@ -3,6 +3,7 @@
 #include "frame/page/interruptionmarker.h"
 #include "frame/session/deploymentstate.h"
 #include "frame/session/sessioninput.h"
+#include "operate/ssh/hostaccess.h"
 #include "setup/deploy/deploypage.h"
 #include "setup/diagram/diagramview.h"
 #include "setup/review/changesview.h"
@@ -106,8 +107,10 @@ private slots:
         QVERIFY(fixture.driver.wizard().goToStep(u"history"_s));
         fixture.driver.click(u"writeRemedyButton"_s);
         fixture.waitForHeadline(u"No deployment to undo"_s);
-        fixture.driver.session().start({});
-        QCOMPARE(fixture.driver.session().deploymentState().access().password, QString());
+        QVERIFY_OK(fixture.driver.session().open(fixture.path(u"sample.dasplan"_s)));
+        QVERIFY(fixture.driver.wizard().goToStep(u"review"_s));
+        fixture.chooseSsh();
+        QVERIFY(test::answerPasswordQuestion(u"ssh-pass"_s).startsWith(u"Password for SSH"_s));
     }
 
     void equal_warnings_of_several_hosts_are_one_line()
@@ -465,7 +468,7 @@ private slots:
         QVERIFY(
             fixture.plan().ssh ==
             SshPlan({u"admin"_s, 2222, u"key"_s, u"gateway"_s, u"wso2"_s, true, true, 600, {}}));
-        const SshAccess access = session.deploymentState().access();
+        const SshAccess access = HostAccess(session).sshAccess();
         QCOMPARE(access.keyFile, fixture.path(u"key"_s));
         session.undoStack().undo();
         QCOMPARE(fixture.driver.find<QLineEdit>(u"sshOwnerEdit"_s)->text(), QString());

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "operate/status/clustermonitor.h"
+#include "setup/change/deploymentinput.h"
 
 #include <QObject>
 #include <QSemaphore>
@@ -12,6 +12,7 @@
 
 namespace das {
 
+class ClusterTasks;
 class Dialogs;
 class PlanPage;
 class PlanSession;
@@ -20,7 +21,10 @@ class PlanSession;
 /// call the GUI thread and to detect cancellation. All functions are thread-safe.
 class ClusterTask : public std::enable_shared_from_this<ClusterTask> {
 public:
-    explicit ClusterTask(QObject &receiver) : m_guiThreadContext(receiver) {}
+    explicit ClusterTask(ClusterTasks &owner) : m_owner(owner) {}
+
+    /// Returns the owner of the task, whose functions must be called in the GUI thread.
+    ClusterTasks &owner() const { return m_owner; }
 
     void cancel();
     bool isCancelled() const { return m_isCancelled; }
@@ -49,48 +53,33 @@ public:
     }
 
 private:
-    QObject &m_guiThreadContext;
+    ClusterTasks &m_owner;
     std::atomic_bool m_isCancelled = false;
     QSemaphore m_cancelSemaphore;
 };
 
-/// Runs functions that contact the nodes, each in a thread of its own, and shows their questions
-/// about host keys and passwords as dialogs.
+/// Runs functions that contact the nodes, each in a thread of its own.
 class ClusterTasks : public QObject {
     Q_OBJECT
 
 public:
-    using Function =
-        std::function<void(ClusterTask &task, const DeploymentInput &input, const NodeAccess &)>;
+    using Function = std::function<void(ClusterTask &task, const DeploymentInput &input)>;
 
     /// `page` may be nullptr if setPage() is called before start().
     ClusterTasks(PlanSession &session, const PlanPage *page);
     /// Cancels all tasks and waits for their threads.
     ~ClusterTasks() override;
 
-    /// Runs `function` in a new worker thread, with the session's current plan. The plan's product
-    /// must be one that DAS Setup supports.
+    /// Runs `function` in a new worker thread, with the session's current plan. The input has only
+    /// the administrator's password. The plan's product must be one that DAS Setup supports.
     std::shared_ptr<ClusterTask> start(const Function &function);
     void cancelAll();
     /// Sets the page whose dialogs show the questions of the tasks.
     void setPage(const PlanPage &page) { m_page = &page; }
-    /// Returns true if the plan has a supported product, and every node has a valid ID, address and
-    /// folder.
-    bool canConnect() const;
-    /// Returns true if all nodes run on this computer, so that the tasks need no SSH connection.
-    bool areNodesLocal() const;
     Dialogs &dialogs() const;
-    /// Returns the window over which the questions of the tasks appear.
-    QWidget *window() const;
     PlanSession &session() const { return m_session; }
 
 private:
-    NodeAccess createNodeAccess(ClusterTask &task);
-    void askToTrustHostKeys(const QList<HostKey> &keys,
-                            const std::function<void(bool)> &answer) const;
-    void askForPassword(PasswordKind kind, const QString &host,
-                        const std::function<void(QString)> &answer);
-
     PlanSession &m_session;
     const PlanPage *m_page;
     QList<std::weak_ptr<ClusterTask>> m_tasks;

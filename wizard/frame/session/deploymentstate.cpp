@@ -1,6 +1,5 @@
 #include "frame/session/deploymentstate.h"
 
-#include "operate/status/hostclient.h"
 #include "setup/review/deploymenthistory.h"
 
 #include <QFileInfo>
@@ -76,30 +75,8 @@ void DeploymentState::findPendingSettings()
         emit changed();
 }
 
-SshAccess DeploymentState::access() const
-{
-    SshAccess access = sshAccessFromPlan(m_session.plan());
-    access.keyFile = m_session.resolvePath(access.keyFile);
-    access.password = m_passwords.password;
-    access.sudoPassword = m_passwords.sudoPassword;
-    access.jumpHostPasswords = m_passwords.jumpHostPasswords;
-    return access;
-}
-
-void DeploymentState::setPassword(PasswordKind kind, const QString &host, const QString &password)
-{
-    if (!password.isEmpty())
-        m_passwords.setPassword(kind, host, password);
-}
-
-void DeploymentState::forgetPasswords()
-{
-    m_passwords = {};
-}
-
 void DeploymentState::load()
 {
-    forgetPasswords();
     const QVariantMap plans = QSettings().value(kDeployedPlansSettingsKey).toMap();
     m_deployedAddresses = plans.value(m_session.filePath()).toStringList();
     forgetStoredPlans();

@@ -2,8 +2,6 @@
 
 #include "base/plan/storedplan.h"
 #include "frame/session/plansession.h"
-#include "operate/ssh/sshaccess.h"
-#include "operate/ssh/sshtransport.h"
 
 #include <QObject>
 
@@ -11,7 +9,7 @@ namespace das {
 
 struct PastDeployment;
 
-/// Holds how the window signs in to the nodes of the open plan, and whether it may do so unasked.
+/// Holds whether the open plan is known to be deployed, and which of its settings are not yet.
 class DeploymentState : public QObject {
     Q_OBJECT
 
@@ -36,12 +34,6 @@ public:
     /// not prove that nothing is pending: only a Review compares files, and the nodes may be
     /// unobserved.
     const QList<SettingChange> &pendingSettings() const { return m_pendingSettings; }
-    /// Returns the SSH settings of the plan together with the passwords that the user has entered.
-    SshAccess access() const;
-    /// Remembers a password for all pages, in memory only, until another plan is opened.
-    void setPassword(PasswordKind kind, const QString &host, const QString &password);
-    /// Discards the passwords, so that the next sign-in asks again.
-    void forgetPasswords();
 
 signals:
     /// Emitted when isKnownAsDeployed() or pendingSettings() may have changed.
@@ -60,7 +52,6 @@ private:
     QStringList m_deployedAddresses; ///< The addresses of the nodes at markAsDeployed().
     QList<ClusterPlan> m_storedPlans;
     QList<SettingChange> m_pendingSettings;
-    SshAccess m_passwords; ///< Only its passwords are set.
 };
 
 } // namespace das

@@ -74,9 +74,9 @@ QList<FunctionVerdict> unobservedVerdicts(const ClusterPlan &plan)
 
 } // namespace
 
-ClusterPage::ClusterPage(PlanSession &session)
+ClusterPage::ClusterPage(PlanSession &session, HostAccess &access)
     : PlanPage(session, kClusterStep.title(), tr("The live state of the nodes."), {}),
-      m_cluster(new LiveCluster(session, *this)),
+      m_cluster(new LiveCluster(session, access, *this)),
       m_verdictBar(new VerdictBar),
       m_drawingAndDetails(newLayout<QHBoxLayout>()),
       m_diagramView(new DiagramView)

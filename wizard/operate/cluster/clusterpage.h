@@ -9,6 +9,7 @@ namespace das {
 
 class ClusterPanel;
 class DiagramView;
+class HostAccess;
 class LiveCluster;
 struct ServerCommand;
 class VerdictBar;
@@ -18,7 +19,7 @@ class ClusterPage : public PlanPage {
     Q_OBJECT
 
 public:
-    explicit ClusterPage(PlanSession &session);
+    ClusterPage(PlanSession &session, HostAccess &access);
 
     StepStatus status() const override;
     bool hasFooter() const override { return false; }

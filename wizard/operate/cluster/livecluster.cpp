@@ -33,8 +33,9 @@ bool haveSameServerStates(const ClusterDiagnosis &a, const ClusterDiagnosis &b)
 
 } // namespace
 
-LiveCluster::LiveCluster(PlanSession &session, const PlanPage &page)
+LiveCluster::LiveCluster(PlanSession &session, HostAccess &access, const PlanPage &page)
     : m_session(session),
+      m_access(access),
       m_plan(session.plan()),
       m_tasks(session, &page)
 {
@@ -49,7 +50,7 @@ LiveCluster::LiveCluster(PlanSession &session, const PlanPage &page)
 
 bool LiveCluster::canConnect() const
 {
-    return m_tasks.canConnect() && !hasOnlySampleNodes(m_session.plan());
+    return m_access.canConnect() && !hasOnlySampleNodes(m_session.plan());
 }
 
 void LiveCluster::setPollingEnabled(bool isPollingEnabled)
@@ -64,7 +65,7 @@ void LiveCluster::checkStatusNow()
                            &NodeDiagnosis::state) > 0)
         // A node may be unreachable because a password was mistyped, so ask for the passwords
         // again.
-        m_session.deploymentState().forgetPasswords();
+        m_access.forgetPasswords();
     m_wasStatusCheckRequested = true;
     restartPolling();
 }
@@ -92,14 +93,11 @@ void LiveCluster::controlServers(const ServerCommand &command)
             (command.kind == DeploymentKind::Reindex && outcome.isComplete()))
             m_tasks.dialogs().showText(outcome.headline, outcomeText(outcome));
     };
-    m_tasks.start([this, command, finish](ClusterTask &task, const DeploymentInput &input,
-                                          const NodeAccess &access) {
-        const AnyRequest request{.kind = command.kind,
-                                 .access = access.access,
-                                 .isLocal = access.isLocal,
-                                 .selectedNode = command.node};
-        AnyCallbacks callbacks;
-        callbacks.signIn = access.signIn;
+    const HostAccess::HostRun run =
+        m_access.runOnHosts({.kind = command.kind},
+                            {.isLocal = m_access.areNodesLocal(), .selectedNode = command.node});
+    m_tasks.start([this, run, finish](ClusterTask &task, const DeploymentInput &input) {
+        RunCallbacks callbacks;
         callbacks.confirmChanges = [this, &task](const Review &review) {
             return task.ask<bool>(
                 [this, review](const auto &answer) { confirmCommand(review, answer); });
@@ -109,8 +107,7 @@ void LiveCluster::controlServers(const ServerCommand &command)
                 return StopRequest::Now;
             return m_isCommandCancelled ? StopRequest::AfterStep : StopRequest::None;
         };
-        const Outcome outcome =
-            InteractiveRun(m_tasks, task).deploy(input, request, callbacks).outcome;
+        const Outcome outcome = run(task, input, callbacks).outcome;
         task.postToGuiThread([finish, outcome] { finish(outcome); });
     });
     emit changed();
@@ -143,9 +140,10 @@ void LiveCluster::confirmCommand(const Review &review, const std::function<void(
 
 void LiveCluster::followLog(const QString &node, LogDialog &dialog)
 {
-    const std::shared_ptr<ClusterTask> reader = m_tasks.start(
-        [node, &dialog](ClusterTask &task, const DeploymentInput &input, const NodeAccess &access) {
-            HostClient nodeClient(input, access);
+    const std::shared_ptr<ClusterTask> reader =
+        m_tasks.start([node, &dialog, accessOf = m_access.nodeAccess()](
+                          ClusterTask &task, const DeploymentInput &input) {
+            HostClient nodeClient(input, accessOf(task));
             while (!task.isCancelled()) {
                 const Result<QString> log = readServerLog(nodeClient, node, kShownLogLines);
                 task.postToGuiThread([&dialog, log] { dialog.showLog(log); });
@@ -166,14 +164,14 @@ void LiveCluster::sendTestEvent()
         m_currentDiagnosis = withTestEvent(m_currentDiagnosis, result.eventSteps);
         emit changed();
     };
-    m_tasks.start(
-        [this, finish](ClusterTask &task, const DeploymentInput &input, const NodeAccess &options) {
-            ClusterMonitor monitor(input, options);
-            monitor.refresh();
-            const TestEventResult result = das::sendTestEvent(
-                monitor, createTestEventOptions(task, input.secrets.value(kAdminPasswordName)));
-            task.postToGuiThread([finish, result] { finish(result); });
-        });
+    m_tasks.start([this, finish, accessOf = m_access.nodeAccess()](ClusterTask &task,
+                                                                   const DeploymentInput &input) {
+        ClusterMonitor monitor(input, accessOf(task));
+        monitor.refresh();
+        const TestEventResult result = das::sendTestEvent(
+            monitor, createTestEventOptions(task, input.secrets.value(kAdminPasswordName)));
+        task.postToGuiThread([finish, result] { finish(result); });
+    });
     emit changed();
 }
 
@@ -213,22 +211,23 @@ void LiveCluster::restartPolling()
         std::exchange(m_pollingTask, nullptr)->cancel();
     if (m_isPollingEnabled && canConnect() &&
         (m_wasStatusCheckRequested || m_session.deploymentState().isKnownAsDeployed() ||
-         m_tasks.areNodesLocal())) {
-        m_pollingTask = m_tasks.start(
-            [this](ClusterTask &task, const DeploymentInput &input, const NodeAccess &options) {
-                ClusterMonitor monitor(input, options);
-                while (!task.isCancelled()) {
-                    task.postToGuiThread([this, diagnosis = withFirstStartAsHint(monitor.poll())] {
-                        storeDiagnosis(diagnosis);
+         m_access.areNodesLocal())) {
+        m_pollingTask = m_tasks.start([this, accessOf = m_access.nodeAccess()](
+                                          ClusterTask &task, const DeploymentInput &input) {
+            const NodeAccess access = accessOf(task);
+            ClusterMonitor monitor(input, access);
+            while (!task.isCancelled()) {
+                task.postToGuiThread([this, diagnosis = withFirstStartAsHint(monitor.poll())] {
+                    storeDiagnosis(diagnosis);
+                });
+                if (!access.isLocal) {
+                    task.postToGuiThread([this, plans = monitor.storedPlans()] {
+                        m_session.deploymentState().setStoredPlans(plans);
                     });
-                    if (!options.isLocal) {
-                        task.postToGuiThread([this, plans = monitor.storedPlans()] {
-                            m_session.deploymentState().setStoredPlans(plans);
-                        });
-                    }
-                    task.sleepUnlessCancelled(kClusterPollInterval);
                 }
-            });
+                task.sleepUnlessCancelled(kClusterPollInterval);
+            }
+        });
     }
     discardNodeStatus();
 }

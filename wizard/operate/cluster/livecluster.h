@@ -1,7 +1,6 @@
 #pragma once
 
-#include "frame/page/clustertasks.h"
-#include "operate/rollout/anyrun.h"
+#include "operate/ssh/hostaccess.h"
 #include "operate/status/testevent.h"
 
 #include <QTimer>
@@ -30,7 +29,7 @@ class LiveCluster : public QObject {
     Q_OBJECT
 
 public:
-    LiveCluster(PlanSession &session, const PlanPage &page);
+    LiveCluster(PlanSession &session, HostAccess &access, const PlanPage &page);
 
     /// Returns true if the plan has servers, and says how to reach them.
     bool canConnect() const;
@@ -85,6 +84,7 @@ private:
     void recordTestEventStep(const TestEventStep &eventStep);
 
     PlanSession &m_session;
+    HostAccess &m_access;
     ClusterPlan m_plan; ///< The plan whose nodes are polled.
     bool m_isPollingEnabled = false;
     bool m_wasStatusCheckRequested = false;

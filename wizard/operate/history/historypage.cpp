@@ -59,9 +59,10 @@ bool hasNewerDeployment(const DeploymentResult &folders, const DeploymentResult 
 
 } // namespace
 
-HistoryPage::HistoryPage(PlanSession &session)
+HistoryPage::HistoryPage(PlanSession &session, HostAccess &access)
     : PlanPage(session, kHistoryStep.title(),
                tr("The deployments that are in effect and the last bundles, newest first."), {}),
+      m_access(access),
       m_panel(new DeployPanel),
       m_undoButton(newButton(tr("&Undo last deployment..."), u"undoDeploymentButton"_s)),
       m_tasks(session, this)
@@ -71,7 +72,8 @@ HistoryPage::HistoryPage(PlanSession &session)
     body()->addStretch(1);
     connect(m_undoButton, &QPushButton::clicked, this, [this] {
         emit undoRequested(m_isNewestInFolders ? requestForFolders(DeploymentKind::Undo)
-                                               : AnyRequest{.kind = DeploymentKind::Undo});
+                                               : RunRequest{.kind = DeploymentKind::Undo},
+                           m_isNewestInFolders);
     });
     connect(m_panel, &DeployPanel::fixButtonClicked, this, [this, &session] {
         readHistories(!m_isNewestInFolders || session.deploymentState().isKnownAsDeployed());
@@ -100,9 +102,9 @@ void HistoryPage::hideEvent(QHideEvent *event)
     m_listedPlan.reset();
 }
 
-AnyRequest HistoryPage::requestForFolders(DeploymentKind kind) const
+RunRequest HistoryPage::requestForFolders(DeploymentKind kind) const
 {
-    AnyRequest request{.kind = kind, .isLocal = true, .restoresReviewedEdits = true};
+    RunRequest request{.kind = kind, .restoresReviewedEdits = true};
     for (const NodePlan &node : plan().nodes) {
         if (!QFileInfo(node.folderOnThisComputer()).isDir())
             request.skippedNodes.append(node.id);
@@ -112,7 +114,7 @@ AnyRequest HistoryPage::requestForFolders(DeploymentKind kind) const
 
 QString HistoryPage::reasonNotToAskNodes() const
 {
-    if (!m_tasks.canConnect())
+    if (!m_access.canConnect())
         return tr("Enter the address and folder of each node first.");
     const Result<> supported = checkSshDeploymentSupport(plan());
     return supported ? QString() : supported.error().text();
@@ -124,17 +126,15 @@ void HistoryPage::readHistories(bool asksNodes)
     if (session().profile() == nullptr)
         return showHistories({});
     m_tasks.start([this, asksNodes, bundleFolder = rememberedBundleFolder(session()),
-                   folders = requestForFolders(DeploymentKind::History)](
-                      ClusterTask &task, const DeploymentInput &input, const NodeAccess &access) {
-        InteractiveRun run(m_tasks, task);
+                   folders = requestForFolders(DeploymentKind::History),
+                   readNodes = m_access.runOnHosts({.kind = DeploymentKind::History})](
+                      ClusterTask &task, const DeploymentInput &input) {
         Histories histories;
         histories.lastBundles = deploymentOfBundles(input.plan, bundleFolder);
         if (asksNodes)
-            histories.ofNodes =
-                run.deploy(input, {.kind = DeploymentKind::History, .access = access.access},
-                           {{}, access.signIn});
+            histories.ofNodes = readNodes(task, input, {});
         if (folders.skippedNodes.size() < input.plan.nodes.size())
-            histories.ofFolders = run.deploy(input, folders, {});
+            histories.ofFolders = runInFolders(folders)(task, input, {});
         task.postToGuiThread([this, histories] { showHistories(histories); });
     });
     showCards({});
@@ -146,11 +146,10 @@ void HistoryPage::showHistories(const Histories &histories)
 {
     showCards(histories);
     const std::optional<DeploymentResult> &nodes = histories.ofNodes;
-    DeploymentState &state = session().deploymentState();
-    if (nodes && std::ranges::any_of(nodes->nodes, &NodeProgress::isUnreachable))
-        state.forgetPasswords(); // One of them may be mistyped.
+    if (nodes)
+        m_access.forgetPasswordsIfUnreachable(*nodes);
     if (nodes && !nodes->history.isEmpty())
-        state.setLastDeployment(nodes->history.last());
+        session().deploymentState().setLastDeployment(nodes->history.last());
     m_isNewestInFolders =
         histories.ofFolders && (!nodes || hasNewerDeployment(*histories.ofFolders, *nodes));
     const std::optional<DeploymentResult> &newest =

@@ -1,8 +1,7 @@
 #pragma once
 
-#include "frame/page/clustertasks.h"
 #include "frame/page/planpage.h"
-#include "operate/rollout/anyrun.h"
+#include "operate/ssh/hostaccess.h"
 #include "setup/deploy/deploypanel.h"
 
 class QPushButton;
@@ -15,7 +14,7 @@ class HistoryPage : public PlanPage {
     Q_OBJECT
 
 public:
-    explicit HistoryPage(PlanSession &session);
+    HistoryPage(PlanSession &session, HostAccess &access);
 
     StepStatus status() const override { return {.state = StepState::NotVisited}; }
     bool hasFooter() const override { return false; }
@@ -23,7 +22,7 @@ public:
 
 signals:
     /// Asks the window to show the undo `request` on the Review page.
-    void undoRequested(const das::AnyRequest &request);
+    void undoRequested(const das::RunRequest &request, bool isInFolders);
 
 protected:
     void load(const ClusterPlan &plan) override;
@@ -37,12 +36,13 @@ private:
         std::optional<PastDeployment> lastBundles;
     };
 
-    AnyRequest requestForFolders(DeploymentKind kind) const;
+    RunRequest requestForFolders(DeploymentKind kind) const;
     QString reasonNotToAskNodes() const;
     void readHistories(bool asksNodes);
     void showHistories(const Histories &histories);
     void showCards(const Histories &histories);
 
+    HostAccess &m_access;
     DeployPanel *m_panel;
     QPushButton *m_undoButton;
     QWidget *m_list = nullptr;

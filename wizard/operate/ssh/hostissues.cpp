@@ -2,7 +2,7 @@
 
 #include "base/support/text.h"
 #include "frame/steps/stepstatus.h"
-#include "operate/rollout/anyrun.h"
+#include "operate/rollout/deployonhosts.h"
 
 #include <algorithm>
 #include <array>

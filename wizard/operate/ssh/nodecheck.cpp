@@ -30,7 +30,10 @@ bool haveSameHostSettings(const ClusterPlan &first, const ClusterPlan &second)
 
 } // namespace
 
-NodeCheck::NodeCheck(PlanSession &session) : m_session(session), m_tasks(session, nullptr)
+NodeCheck::NodeCheck(PlanSession &session, HostAccess &access)
+    : m_session(session),
+      m_access(access),
+      m_tasks(session, nullptr)
 {
     connect(&session, &PlanSession::planReplaced, this, [this] {
         m_trustedHostKeys.clear();
@@ -56,10 +59,10 @@ void NodeCheck::setPage(const PlanPage &page)
 
 bool NodeCheck::canConnect() const
 {
-    return m_tasks.canConnect() && !hasOnlySampleNodes(m_session.plan());
+    return m_access.canConnect() && !hasOnlySampleNodes(m_session.plan());
 }
 
-void NodeCheck::start(const AnyRequest &request)
+void NodeCheck::start(const RunRequest &request, RolloutOptions options)
 {
     m_tasks.cancelAll();
     m_state = State::Running;
@@ -68,21 +71,15 @@ void NodeCheck::start(const AnyRequest &request)
     m_hosts.clear();
     m_outdatedHosts.clear();
     m_checkedPlan = m_session.plan();
-    m_tasks.start([this, request, trustedKeys = m_trustedHostKeys,
+    options.signIn.trustHostKeys = [trustedKeys = m_trustedHostKeys](const QList<HostKey> &keys) {
+        return std::ranges::all_of(keys, [&trustedKeys](const HostKey &key) {
+            return trustedKeys.contains(key.fingerprint);
+        });
+    };
+    m_tasks.start([this, run = m_access.runOnHosts(request, options),
                    input = deploymentInputFromSession(m_session)](
-                      ClusterTask &task, const DeploymentInput & /*inputWithoutPasswords*/,
-                      const NodeAccess &access) {
-        AnyRequest signedInRequest = request;
-        signedInRequest.access = access.access;
-        AnyCallbacks callbacks;
-        callbacks.signIn.askForPassword = access.signIn.askForPassword;
-        callbacks.signIn.trustHostKeys = [&trustedKeys](const QList<HostKey> &keys) {
-            return std::ranges::all_of(keys, [&trustedKeys](const HostKey &key) {
-                return trustedKeys.contains(key.fingerprint);
-            });
-        };
-        const RolloutResult result =
-            InteractiveRun(m_tasks, task).deploy(input, signedInRequest, callbacks);
+                      ClusterTask &task, const DeploymentInput & /*inputWithoutPasswords*/) {
+        const RolloutResult result = run(task, input, {});
         task.postToGuiThread(
             [this, result, diffs = diffsOfReview(result.review.value_or(Review()))] {
                 finish(result, diffs);
@@ -94,7 +91,7 @@ void NodeCheck::start(const AnyRequest &request)
 void NodeCheck::checkHosts()
 {
     if (canConnect())
-        start({.kind = DeploymentKind::Check, .allowsMissingDriver = true});
+        start({.kind = DeploymentKind::Check}, {.allowsMissingDriver = true});
 }
 
 void NodeCheck::invalidate()
@@ -163,11 +160,11 @@ void NodeCheck::finish(const RolloutResult &result, const ReviewDiffs &diffs)
     m_hosts = checkedHostsOf(result, m_checkedPlan);
     m_checkedAt = QTime::currentTime();
     m_state = stateOfResult();
-    DeploymentState &deployment = m_session.deploymentState();
     if (m_state == State::Unreachable)
-        deployment.forgetPasswords(); // One of them may be mistyped.
+        m_access.forgetPasswords(); // One of them may be mistyped.
     else if (result.review && hasDeployedNodes(*result.review))
-        deployment.setLastDeployment(result.review->lastDeployment.value_or(PastDeployment()));
+        m_session.deploymentState().setLastDeployment(
+            result.review->lastDeployment.value_or(PastDeployment()));
     emit changed();
 }
 

@@ -1,14 +1,10 @@
 #pragma once
 
-#include "frame/page/clustertasks.h"
-#include "operate/rollout/anyrun.h"
+#include "operate/ssh/hostaccess.h"
 #include "operate/ssh/hostissues.h"
 #include "setup/review/reviewdiffs.h"
 
 namespace das {
-
-class PlanPage;
-class PlanSession;
 
 /// Asks the nodes of the open plan over SSH, and changes nothing. It checks the hosts as `das-setup
 /// deploy --check` does, or reviews a deployment as `--dry-run` does. The result is discarded when
@@ -29,7 +25,7 @@ public:
         FailedLocally
     };
 
-    explicit NodeCheck(PlanSession &session);
+    NodeCheck(PlanSession &session, HostAccess &access);
 
     /// Makes the check ask its questions in the window of `page`, and end with that page. Call this
     /// before start().
@@ -37,9 +33,9 @@ public:
 
     /// Returns true if the plan says how to reach its nodes.
     bool canConnect() const;
-    /// Starts a run of the kind Check or DryRun, and adds the sign-in to `request`. A host whose
+    /// Starts a run of the kind Check or DryRun, and adds the sign-in to `options`. A host whose
     /// key is unknown gets no credentials before the user has trusted that key.
-    void start(const AnyRequest &request);
+    void start(const RunRequest &request, RolloutOptions options);
     /// Starts a run that only checks the hosts, if the plan says how to reach them.
     void checkHosts();
     /// Discards the state and the result. hosts() stays as it is.
@@ -71,6 +67,7 @@ private:
     State stateOfResult() const;
 
     PlanSession &m_session;
+    HostAccess &m_access;
     State m_state = State::NotAsked;
     bool m_isDryRun = false;
     QList<CheckedHost> m_hosts;

@@ -8,7 +8,6 @@
 #include "frame/widgets/fieldhelp.h"
 #include "frame/widgets/logdialog.h"
 #include "frame/widgets/wrappingcheckbox.h"
-#include "operate/rollout/anyrun.h"
 #include "operate/rollout/progressmarks.h"
 #include "operate/ssh/hostcheckrows.h"
 #include "operate/ssh/nodecheck.h"
@@ -41,10 +40,12 @@ void openLogOfFailure(const NodeProgress &node, QWidget *window)
 
 } // namespace
 
-SshDeployTarget::SshDeployTarget(DeployPage &page, PlanSession &session, NodeCheck &nodeCheck)
+SshDeployTarget::SshDeployTarget(DeployPage &page, PlanSession &session, HostAccess &access,
+                                 NodeCheck &nodeCheck)
     : DeployTarget(
           page, session,
           {u"rollout"_s, PlanOutput::Ssh, tr("Over SSH"), tr("Configure and start the nodes.")}),
+      m_access(access),
       m_nodeCheck(nodeCheck),
       m_run(new ClusterRun(session, page)),
       m_fields(new QWidget),
@@ -135,7 +136,7 @@ void SshDeployTarget::refresh()
     if (m_nodeCheck.needsDryRun() && reasonImpossible().isEmpty() &&
         countIssues(session().issues()).errors == 0 &&
         session().clusterKeys().reasonNotReady().isEmpty())
-        m_nodeCheck.start(createRequest(DeploymentKind::DryRun));
+        m_nodeCheck.start(createRequest(DeploymentKind::DryRun), createOptions());
 }
 
 /// Returns why the plan cannot be deployed over SSH at all, or an empty string.
@@ -282,12 +283,17 @@ QString SshDeployTarget::nextButtonText(bool hasFailedTests) const
                                       : tr("&Resume from %1").arg(m_resumeAtNodeId);
 }
 
-AnyRequest SshDeployTarget::createRequest(DeploymentKind kind) const
+RolloutOptions SshDeployTarget::createOptions() const
+{
+    return {.skipsHostChecks = m_skipsHostChecks,
+            .createsDatabases = createsDatabases(),
+            .givesUpFormerNodes = m_giveUpCheckBox->isChecked()};
+}
+
+RunRequest SshDeployTarget::createRequest(DeploymentKind kind) const
 {
     return {.kind = kind,
-            .skipsHostChecks = m_skipsHostChecks,
-            .createsDatabases = createsDatabases(),
-            .givesUpFormerNodes = m_giveUpCheckBox->isChecked(),
+
             .skippedNodes = m_skippedNodeIds,
             .readiness = session().connectionTests().readiness(packs()),
             .acceptedFailures = m_nodeCheck.result().failedTests};
@@ -297,7 +303,14 @@ void SshDeployTarget::start()
 {
     if (std::exchange(m_resumeAtNodeId, {}).isEmpty())
         m_confirmedReview = review();
-    m_run->start(createRequest(DeploymentKind::Deploy), m_confirmedReview);
+    const auto deploy =
+        [this, run = m_access.runOnHosts(createRequest(DeploymentKind::Deploy), createOptions())](
+            ClusterTask &task, const DeploymentInput &input, const RunCallbacks &callbacks) {
+            RolloutResult result = run(task, input, callbacks);
+            task.postToGuiThread([this, diagnosis = result.diagnosis] { m_diagnosis = diagnosis; });
+            return result;
+        };
+    m_run->start(deploy, m_confirmedReview);
 }
 
 void SshDeployTarget::stop()
@@ -342,9 +355,10 @@ void SshDeployTarget::showNodeProgress()
         int(std::ranges::count(m_run->nodes(), DeploymentStep::Joined, &NodeProgress::step)));
 }
 
-void SshDeployTarget::finish(const RolloutResult &deployment)
+void SshDeployTarget::finish(const DeploymentResult &deployment)
 {
     using enum DeploymentResult::Status;
+    m_access.forgetPasswordsIfUnreachable(deployment);
     // The test would otherwise still report the databases that the deployment has created.
     ConnectionTests &tests = session().connectionTests();
     if (createsDatabases() &&
@@ -369,11 +383,11 @@ void SshDeployTarget::finish(const RolloutResult &deployment)
 }
 
 /// Reports a deployment that has made all of its changes, even if the cluster does not work.
-void SshDeployTarget::finishCompleted(const RolloutResult &deployment)
+void SshDeployTarget::finishCompleted(const DeploymentResult &deployment)
 {
     session().deploymentState().setStoredPlans({plan()});
     m_progressDiagram->setCluster(plan(), session().profile(),
-                                  topologyStateForDiagnosis(plan(), deployment.diagnosis, {}));
+                                  topologyStateForDiagnosis(plan(), m_diagnosis, {}));
     DeployResult result = resultForOutcome(deployment.outcome);
     result.isFirstDeployment = !hasDeployedNodes(m_confirmedReview);
     result.stepsHeading = tr("What was done, and what comes next");

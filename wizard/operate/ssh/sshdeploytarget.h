@@ -1,12 +1,13 @@
 #pragma once
 
-#include "operate/rollout/anyrun.h"
+#include "operate/rollout/deployonhosts.h"
 #include "setup/deploy/deploytarget.h"
 
 namespace das {
 
 class ClusterRun;
 class DiagramView;
+class HostAccess;
 class NodeCheck;
 
 /// Deploys to the nodes over SSH, as the command line does. As soon as the page shows this method,
@@ -16,7 +17,8 @@ class SshDeployTarget : public DeployTarget {
     Q_OBJECT
 
 public:
-    SshDeployTarget(DeployPage &page, PlanSession &session, NodeCheck &nodeCheck);
+    SshDeployTarget(DeployPage &page, PlanSession &session, HostAccess &access,
+                    NodeCheck &nodeCheck);
 
     QWidget *fields() override { return m_fields; }
     QWidget *progressView() const override;
@@ -48,14 +50,16 @@ public:
 
 private:
     void addFields();
-    AnyRequest createRequest(DeploymentKind kind) const;
+    RunRequest createRequest(DeploymentKind kind) const;
+    RolloutOptions createOptions() const;
     void showNodeProgress();
     QString reasonImpossible() const;
     std::optional<CheckAction> skipAction();
     QList<CheckRow> rowsForChangesToHosts() const;
-    void finish(const RolloutResult &deployment);
-    void finishCompleted(const RolloutResult &deployment);
+    void finish(const DeploymentResult &deployment);
+    void finishCompleted(const DeploymentResult &deployment);
 
+    HostAccess &m_access;
     NodeCheck &m_nodeCheck;
     ClusterRun *m_run;
     QWidget *m_fields;
@@ -68,7 +72,8 @@ private:
     bool m_hasUnreachableFormerNodes = false;
     /// The review that the user has confirmed. It also applies when the deployment is resumed.
     Review m_confirmedReview;
-    QString m_resumeAtNodeId; ///< The node at which a stopped deployment resumes.
+    ClusterDiagnosis m_diagnosis; ///< The diagnosis at the end of the last deployment.
+    QString m_resumeAtNodeId;     ///< The node at which a stopped deployment resumes.
 };
 
 } // namespace das

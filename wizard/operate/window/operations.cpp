@@ -12,7 +12,12 @@
 
 namespace das {
 
-Operations::Operations(PlanSession &session) : m_session(session), m_nodeCheck(session) {}
+Operations::Operations(PlanSession &session)
+    : m_session(session),
+      m_hostAccess(session),
+      m_nodeCheck(session, m_hostAccess)
+{
+}
 
 WindowContents Operations::addedTo(WindowContents contents)
 {
@@ -25,7 +30,7 @@ WindowContents Operations::addedTo(WindowContents contents)
     row(u"review"_s)->create = [this](SetupWizard &) { return createReviewPage(); };
     contents.pages.append(
         {kClusterStep.id, StepSection::Operate, [] { return kClusterStep.title(); },
-         [this](SetupWizard &) { return new ClusterPage(m_session); }, u"pulse"_s});
+         [this](SetupWizard &) { return new ClusterPage(m_session, m_hostAccess); }, u"pulse"_s});
     contents.pages.append(
         {kHistoryStep.id, StepSection::Operate, [] { return kHistoryStep.title(); },
          [this](SetupWizard &window) { return createHistoryPage(window); }, u"clock"_s});
@@ -37,18 +42,19 @@ WindowContents Operations::addedTo(WindowContents contents)
 PlanPage *Operations::createReviewPage()
 {
     return new DeployPage(m_session, {[this](DeployPage &page) {
-                              return new SshDeployTarget(page, m_session, m_nodeCheck);
+                              return new SshDeployTarget(page, m_session, m_hostAccess,
+                                                         m_nodeCheck);
                           }});
 }
 
 PlanPage *Operations::createHistoryPage(SetupWizard &window)
 {
-    auto *history = new HistoryPage(m_session);
+    auto *history = new HistoryPage(m_session, m_hostAccess);
     auto *review = qobject_cast<DeployPage *>(window.page(u"review"_s));
-    auto *undo = new UndoTarget(*review, m_session);
+    auto *undo = new UndoTarget(*review, m_session, m_hostAccess);
     QObject::connect(history, &HistoryPage::undoRequested, undo,
-                     [review, undo, &window](const AnyRequest &request) {
-                         undo->setRequest(request);
+                     [review, undo, &window](const RunRequest &request, bool isInFolders) {
+                         undo->setRequest(request, isInFolders);
                          review->startUndo(*undo, kHistoryStep.id);
                          window.goToStep(u"review"_s);
                      });

@@ -20,6 +20,7 @@ private:
     PlanPage *createHistoryPage(SetupWizard &window);
 
     PlanSession &m_session;
+    HostAccess m_hostAccess;
     NodeCheck m_nodeCheck;
 };
 

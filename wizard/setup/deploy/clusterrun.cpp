@@ -3,7 +3,6 @@
 #include "frame/page/planpage.h"
 #include "frame/session/deploymentstate.h"
 #include "frame/session/sessioninput.h"
-#include "setup/review/interactiverun.h"
 
 namespace das {
 
@@ -29,19 +28,15 @@ ClusterRun::ClusterRun(PlanSession &session, PlanPage &page)
 {
 }
 
-void ClusterRun::start(const AnyRequest &request, const Review &confirmedReview)
+void ClusterRun::start(const InteractiveRun &run, const Review &confirmedReview)
 {
     m_nodes.clear();
     m_phaseTitle = Text::tr("Inspecting the nodes");
     m_isStopping = false;
     m_interruptionMarker.begin(m_tasks.session().filePath());
     m_tasks.start([=, this, input = deploymentInputFromSession(m_tasks.session())](
-                      ClusterTask &task, const DeploymentInput & /*inputWithoutPasswords*/,
-                      const NodeAccess &access) {
-        AnyRequest signedInRequest = request;
-        signedInRequest.access = request.isLocal ? SshAccess() : access.access;
-        AnyCallbacks callbacks;
-        callbacks.signIn = access.signIn;
+                      ClusterTask &task, const DeploymentInput & /*inputWithoutPasswords*/) {
+        RunCallbacks callbacks;
         callbacks.stopRequest = [this, &task] {
             return m_isStopping || task.isCancelled() ? StopRequest::AfterStep : StopRequest::None;
         };
@@ -51,9 +46,11 @@ void ClusterRun::start(const AnyRequest &request, const Review &confirmedReview)
             return !needsConfirmation(review, confirmedReview) || askToConfirm(task, review);
         };
         reportProgressTo(task, callbacks);
-        const RolloutResult result =
-            InteractiveRun(m_tasks, task).deploy(input, signedInRequest, callbacks);
-        task.postToGuiThread([this, result] { finish(result); });
+        task.postToGuiThread([this, result = run(task, input, callbacks)] {
+            m_interruptionMarker.end();
+            emit m_tasks.session().deploymentState().nodesChanged();
+            emit finished(result);
+        });
     });
     emit progressChanged();
 }
@@ -116,16 +113,6 @@ void ClusterRun::reportProgressTo(ClusterTask &task, RunCallbacks &callbacks)
             emit progressChanged();
         });
     };
-}
-
-void ClusterRun::finish(const RolloutResult &result)
-{
-    m_interruptionMarker.end();
-    DeploymentState &state = m_tasks.session().deploymentState();
-    if (std::ranges::any_of(result.nodes, &NodeProgress::isUnreachable))
-        state.forgetPasswords(); // One of them may be mistyped.
-    emit state.nodesChanged();
-    emit finished(result);
 }
 
 } // namespace das

@@ -2,14 +2,10 @@
 
 #include "frame/page/clustertasks.h"
 #include "frame/page/interruptionmarker.h"
-#include "operate/rollout/anyrun.h"
+#include "setup/review/interactiverun.h"
 #include "setup/review/runquestion.h"
 
 namespace das {
-
-class ClusterTask;
-class PlanPage;
-class PlanSession;
 
 /// Carries out a deployment or an undo in a worker thread, and describes its progress.
 class ClusterRun : public QObject {
@@ -18,9 +14,9 @@ class ClusterRun : public QObject {
 public:
     ClusterRun(PlanSession &session, PlanPage &page);
 
-    /// Starts a run with the open plan, and adds the sign-in to `request`. The run emits
+    /// Starts `run` with the open plan. The run emits
     /// questionAsked() unless `confirmedReview` covers what it finds.
-    void start(const AnyRequest &request, const Review &confirmedReview = {});
+    void start(const InteractiveRun &run, const Review &confirmedReview = {});
     /// Ends the run after its current step.
     void stop();
     bool isStopping() const { return m_isStopping; }
@@ -33,12 +29,11 @@ public:
 signals:
     void progressChanged();
     void questionAsked(const das::RunQuestion &question);
-    void finished(const das::RolloutResult &result);
+    void finished(const das::DeploymentResult &result);
 
 private:
     bool askToConfirm(ClusterTask &task, const Review &review);
     void reportProgressTo(ClusterTask &task, RunCallbacks &callbacks);
-    void finish(const RolloutResult &result);
 
     QList<NodeProgress> m_nodes;
     QString m_phaseTitle;

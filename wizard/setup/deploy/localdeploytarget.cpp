@@ -346,11 +346,11 @@ Review LocalDeployTarget::review() const
 
 void LocalDeployTarget::start()
 {
-    m_run->start({.isLocal = true,
-                  .writesInPortions = true,
-                  .skippedNodes = nodesIn(FolderState::NotChosen),
-                  .readiness = session().connectionTests().readiness(session().packs())},
-                 review());
+    m_run->start(
+        runInFolders({.writesInPortions = true,
+                      .skippedNodes = nodesIn(FolderState::NotChosen),
+                      .readiness = session().connectionTests().readiness(session().packs())}),
+        review());
 }
 
 void LocalDeployTarget::stop()

@@ -7,7 +7,6 @@
 #include "frame/page/dialogs.h"
 #include "frame/session/generatedpasswords.h"
 #include "frame/session/plansession.h"
-#include "operate/rollout/formernodes.h"
 
 #include <algorithm>
 
@@ -24,82 +23,21 @@ QString passwordPrompt(const QString &name, const ClusterPlan &plan)
     return Text::tr("Enter the %1 password").arg(serviceTitlesForPasswords(plan, {name}));
 }
 
-} // namespace
-
-RolloutResult InteractiveRun::deploy(const DeploymentInput &input, const AnyRequest &request,
-                                     AnyCallbacks callbacks)
+bool confirmTakeOver(ClusterTask &task, const QString &holder)
 {
-    if (request.kind == DeploymentKind::Deploy)
-        callbacks.confirmSignIn = [this](const QStringList &nodes) { return confirmSignIn(nodes); };
-    callbacks.confirmTakeOver = [this](const QString &holder) { return confirmTakeOver(holder); };
-    callbacks.requestPasswords = [this, &input](const PasswordRequest &passwords) {
-        return requestPasswords(passwords, input.plan);
-    };
-    // The Review page has asked about the failures that it knew.
-    callbacks.acceptFailedTests = [this, &request](const QStringList &failures) {
-        return failures == request.readiness.describeFailedTests() || acceptFailedTests(failures);
-    };
-    if (!callbacks.stopRequest)
-        callbacks.stopRequest = [this] {
-            return m_task.isCancelled() ? StopRequest::Now : StopRequest::None;
-        };
-    const Result<RolloutResult> result = das::deploy(input, request, callbacks);
-    if (result)
-        return *result;
-    return {{.status = DeploymentResult::Status::Failed,
-             .outcome = {Outcome::Severity::Error, Text::tr("Failed on this computer"),
-                         result.error().text()}}};
-}
-
-bool InteractiveRun::confirmSignIn(const QStringList &nodes) const
-{
-    return m_task.ask<bool>([&tasks = m_tasks, nodes](const auto &answer) {
-        tasks.dialogs().confirm(Text::tr("Sign in to hosts that are not in the plan?"),
-                                formerNodesText(nodes), Text::tr("&Sign in"), Text::tr("Cancel"),
-                                answer);
-    });
-}
-
-bool InteractiveRun::confirmTakeOver(const QString &holder) const
-{
-    return m_task.ask<bool>([&tasks = m_tasks, holder](const auto &answer) {
-        tasks.dialogs().confirm(
+    return task.ask<bool>([&task, holder](const auto &answer) {
+        task.owner().dialogs().confirm(
             Text::tr("Another deployment has not finished: %1").arg(holder),
             Text::tr("Continue only if nobody else is deploying to these nodes now."),
             Text::tr("&Continue anyway"), Text::tr("Cancel"), answer);
     });
 }
 
-bool InteractiveRun::acceptFailedTests(const QStringList &failures) const
-{
-    return m_task.ask<bool>([&tasks = m_tasks, failures](const auto &answer) {
-        askAboutFailedTests(tasks.dialogs(), failures, Text::tr("&Continue anyway"), answer);
-    });
-}
-
-/// Asks for the required passwords. They are used for this run only, so that the next run asks
-/// again for one that was mistyped.
-Result<Secrets> InteractiveRun::requestPasswords(const PasswordRequest &request,
-                                                 const ClusterPlan &plan) const
-{
-    Secrets secrets;
-    for (const QString &name : request.requiredNames) {
-        const Result<QString> password =
-            name == kAdminPasswordName && request.mayGenerateAdminPassword
-                ? generateAdminPassword()
-                : askForPassword(name, plan);
-        if (!password)
-            return tl::unexpected(password.error());
-        secrets.insert(name, *password);
-    }
-    return secrets;
-}
-
-Result<QString> InteractiveRun::askForPassword(const QString &name, const ClusterPlan &plan) const
+Result<QString> askForPassword(ClusterTask &task, const QString &name, const ClusterPlan &plan)
 {
     const QString prompt = passwordPrompt(name, plan);
-    const auto password = m_task.ask<QString>([&tasks = m_tasks, prompt](const auto &answer) {
-        tasks.dialogs().askForPassword(prompt, Text::tr("&Continue"), answer);
+    const auto password = task.ask<QString>([&task, prompt](const auto &answer) {
+        task.owner().dialogs().askForPassword(prompt, Text::tr("&Continue"), answer);
     });
     if (password.isEmpty())
         return fail(Text::tr("Nothing was changed, because a password was not entered."));
@@ -108,17 +46,78 @@ Result<QString> InteractiveRun::askForPassword(const QString &name, const Cluste
 
 /// Generates the administrator's password. Fails unless it was saved, so that no node gets a
 /// password of which the user has no copy.
-Result<QString> InteractiveRun::generateAdminPassword() const
+Result<QString> generateAdminPassword(ClusterTask &task)
 {
     const QString password = generatePassword();
-    const auto saved = m_task.ask<std::optional<Result<>>>(
-        [&session = m_tasks.session(), password](const auto &answer) {
+    const auto saved = task.ask<std::optional<Result<>>>(
+        [&session = task.owner().session(), password](const auto &answer) {
             session.setSecret(kAdminPasswordName, password);
             session.generatedPasswords().saveAsync(answer);
         });
     return saved.value_or(fail(Text::tr("Nothing was changed"))).map([&password] {
         return password;
     });
+}
+
+/// Asks for the required passwords. They are used for this run only, so that the next run asks
+/// again for one that was mistyped.
+Result<Secrets> requestPasswords(ClusterTask &task, const PasswordRequest &request,
+                                 const ClusterPlan &plan)
+{
+    Secrets secrets;
+    for (const QString &name : request.requiredNames) {
+        const Result<QString> password =
+            name == kAdminPasswordName && request.mayGenerateAdminPassword
+                ? generateAdminPassword(task)
+                : askForPassword(task, name, plan);
+        if (!password)
+            return tl::unexpected(password.error());
+        secrets.insert(name, *password);
+    }
+    return secrets;
+}
+
+} // namespace
+
+InteractiveRun runInFolders(const RunRequest &request)
+{
+    return
+        [request](ClusterTask &task, const DeploymentInput &input, const RunCallbacks &callbacks) {
+            const Result<DeploymentResult> result =
+                deployInFolders(input, request, withDialogs(callbacks, task, input.plan, request));
+            return result ? *result : resultOfLocalFailure(result.error());
+        };
+}
+
+RunCallbacks withDialogs(RunCallbacks callbacks, ClusterTask &task, const ClusterPlan &plan,
+                         const RunRequest &request)
+{
+    callbacks.confirmTakeOver = [&task](const QString &holder) {
+        return confirmTakeOver(task, holder);
+    };
+    callbacks.requestPasswords = [&task, &plan](const PasswordRequest &passwords) {
+        return requestPasswords(task, passwords, plan);
+    };
+    callbacks.acceptFailedTests = [&task, &request](const QStringList &failures) {
+        if (failures == request.readiness.describeFailedTests())
+            return true; // The Review page has asked about the failures that it knew.
+        return task.ask<bool>([&task, failures](const auto &answer) {
+            askAboutFailedTests(task.owner().dialogs(), failures, Text::tr("&Continue anyway"),
+                                answer);
+        });
+    };
+    if (!callbacks.stopRequest)
+        callbacks.stopRequest = [&task] {
+            return task.isCancelled() ? StopRequest::Now : StopRequest::None;
+        };
+    return callbacks;
+}
+
+DeploymentResult resultOfLocalFailure(const Error &error)
+{
+    return {
+        .status = DeploymentResult::Status::Failed,
+        .outcome = {Outcome::Severity::Error, Text::tr("Failed on this computer"), error.text()}};
 }
 
 void askAboutFailedTests(Dialogs &dialogs, const QStringList &failures, const QString &acceptText,

@@ -1,41 +1,31 @@
 #pragma once
 
 /// \file
-/// Connects deploy() to the window. Each question of a run is a dialog, and the run waits for the
+/// Connects a run to the window. Each question of a run is a dialog, and the run waits for the
 /// answer in its worker thread. It then carries out exactly what the user has seen.
 
-#include "operate/rollout/anyrun.h"
+#include "setup/run/deployment.h"
 
 namespace das {
 
 class ClusterTask;
-class ClusterTasks;
 class Dialogs;
 
-/// A call of deploy() whose questions are dialogs. Use it only in the worker thread of its task.
-class InteractiveRun {
-public:
-    InteractiveRun(const ClusterTasks &tasks, ClusterTask &task) : m_tasks(tasks), m_task(task) {}
+/// A run for the worker thread of `task`. The caller shows the review. A problem on this computer
+/// is returned as a failed result, so there is always an outcome.
+using InteractiveRun = std::function<DeploymentResult(
+    ClusterTask &task, const DeploymentInput &input, const RunCallbacks &callbacks)>;
 
-    /// Calls deploy(), and asks about sign-ins to former nodes, another deployment and passwords.
-    /// The caller shows the review. Without `callbacks.stopRequest`, the run stops when its task is
-    /// cancelled.
-    ///
-    /// A problem on this computer is returned as a failed result, so there is always an outcome.
-    RolloutResult deploy(const DeploymentInput &input, const AnyRequest &request,
-                         AnyCallbacks callbacks);
+/// Returns a run that calls deployInFolders() with the callbacks of withDialogs().
+InteractiveRun runInFolders(const RunRequest &request);
 
-private:
-    bool confirmSignIn(const QStringList &nodes) const;
-    bool confirmTakeOver(const QString &holder) const;
-    bool acceptFailedTests(const QStringList &failures) const;
-    Result<Secrets> requestPasswords(const PasswordRequest &request, const ClusterPlan &plan) const;
-    Result<QString> askForPassword(const QString &name, const ClusterPlan &plan) const;
-    Result<QString> generateAdminPassword() const;
+/// Adds to `callbacks` the questions about another deployment, passwords and failed tests. Without
+/// `callbacks.stopRequest`, the run stops when `task` is cancelled. The other arguments must
+/// outlive the result.
+RunCallbacks withDialogs(RunCallbacks callbacks, ClusterTask &task, const ClusterPlan &plan,
+                         const RunRequest &request);
 
-    const ClusterTasks &m_tasks;
-    ClusterTask &m_task;
-};
+DeploymentResult resultOfLocalFailure(const Error &error);
 
 /// Returns the cause and the details of `outcome`, each on a line of its own.
 QString outcomeText(const Outcome &outcome);
