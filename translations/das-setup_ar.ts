@@ -2,6 +2,53 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="ar" sourcelanguage="en">
 <context>
+    <name>Text</name>
+    <message>
+        <source>%1 is not a NameNode: %2</source>
+        <translation>%1 ليس NameNode: %2</translation>
+    </message>
+    <message>
+        <source>it is an HBase server</source>
+        <translation>إنه خادم HBase</translation>
+    </message>
+    <message>
+        <source>Check the port. It is in fs.defaultFS of the NameNode&apos;s core-site.xml, usually 8020 or 9000, not the web port</source>
+        <translation>تحقق من المنفذ. تجده في fs.defaultFS في ملف core-site.xml لـ NameNode، وهو عادةً 8020 أو 9000، وليس منفذ الويب</translation>
+    </message>
+    <message>
+        <source>%1 uses version %2 of Hadoop&apos;s IPC, so it is older than Hadoop 2.1</source>
+        <translation>يستخدم %1 الإصدار %2 من بروتوكول IPC في Hadoop، فهو أقدم من Hadoop 2.1</translation>
+    </message>
+    <message>
+        <source>DAS needs Hadoop 2.6.0 or later</source>
+        <translation>يحتاج DAS إلى Hadoop 2.6.0 أو أحدث</translation>
+    </message>
+    <message>
+        <source>%1 is not a valid ZooKeeper address</source>
+        <translation>%1 ليس عنوان ZooKeeper صالحًا</translation>
+    </message>
+    <message>
+        <source>%1 does not open a session within %2</source>
+        <translation>لا يفتح %1 جلسة خلال %2</translation>
+    </message>
+    <message>
+        <source>ZooKeeper did not respond for %1 within %2</source>
+        <translation>لم يستجب ZooKeeper بشأن %1 خلال %2</translation>
+    </message>
+    <message>
+        <source>ZooKeeper denies access to %1</source>
+        <translation>يرفض ZooKeeper الوصول إلى %1</translation>
+    </message>
+    <message>
+        <source>ZooKeeper cannot read %1: %2</source>
+        <translation>يتعذر على ZooKeeper قراءة %1: %2</translation>
+    </message>
+    <message>
+        <source>the server no longer offers it</source>
+        <translation>لم يعد الخادم يوفره</translation>
+    </message>
+</context>
+<context>
     <name>das</name>
     <message>
         <source>the installation folder of %1 is missing; add its &quot;home&quot; to the plan, or create bundles</source>
@@ -1152,22 +1199,6 @@
         <translation>HDFS</translation>
     </message>
     <message>
-        <source>Check the port. It is in fs.defaultFS of the NameNode&apos;s core-site.xml, usually 8020 or 9000, not the web port</source>
-        <translation>تحقق من المنفذ. تجده في fs.defaultFS في ملف core-site.xml لـ NameNode، وهو عادةً 8020 أو 9000، وليس منفذ الويب</translation>
-    </message>
-    <message>
-        <source>%1 is not a NameNode: %2</source>
-        <translation>%1 ليس NameNode: %2</translation>
-    </message>
-    <message>
-        <source>it is an HBase server</source>
-        <translation>إنه خادم HBase</translation>
-    </message>
-    <message>
-        <source>%1 uses version %2 of Hadoop&apos;s IPC, so it is older than Hadoop 2.1</source>
-        <translation>يستخدم %1 الإصدار %2 من بروتوكول IPC في Hadoop، فهو أقدم من Hadoop 2.1</translation>
-    </message>
-    <message>
         <source>Check the port. ZooKeeper&apos;s clientPort is usually 2181</source>
         <translation>تحقق من المنفذ. قيمة clientPort في ZooKeeper هي عادةً 2181</translation>
     </message>
@@ -1246,26 +1277,6 @@
     <message>
         <source>ZooKeeper</source>
         <translation>ZooKeeper</translation>
-    </message>
-    <message>
-        <source>ZooKeeper did not respond for %1 within %2</source>
-        <translation>لم يستجب ZooKeeper بشأن %1 خلال %2</translation>
-    </message>
-    <message>
-        <source>ZooKeeper denies access to %1</source>
-        <translation>يرفض ZooKeeper الوصول إلى %1</translation>
-    </message>
-    <message>
-        <source>ZooKeeper cannot read %1: %2</source>
-        <translation>يتعذر على ZooKeeper قراءة %1: %2</translation>
-    </message>
-    <message>
-        <source>%1 is not a valid ZooKeeper address</source>
-        <translation>%1 ليس عنوان ZooKeeper صالحًا</translation>
-    </message>
-    <message>
-        <source>%1 does not open a session within %2</source>
-        <translation>لا يفتح %1 جلسة خلال %2</translation>
     </message>
     <message>
         <source>the name server did not respond for %1 within %2</source>
@@ -4962,10 +4973,6 @@
     <message>
         <source>%1 has only an IPv6 address, but the servers support only IPv4</source>
         <translation>ليس لـ %1 إلا عنوان IPv6، والخوادم لا تدعم إلا IPv4</translation>
-    </message>
-    <message>
-        <source>the server no longer offers it</source>
-        <translation>لم يعد الخادم يوفره</translation>
     </message>
     <message>
         <source>%2 now requests the password of %1 with a weaker method. It was not sent</source>
@@ -13637,6 +13644,51 @@ before: %2</source>
     </message>
 </context>
 <context>
+    <name>das::CheckedNodesPage</name>
+    <message>
+        <source>Access</source>
+        <translation>الوصول</translation>
+    </message>
+    <message>
+        <source>Bundles and folders on this computer need none of these settings.</source>
+        <translation>اتركه فارغًا إذا أردت رزمًا أو مجلدات على هذا الحاسوب فقط.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n hosts are not ready</source>
+        <translation>
+            <numerusform>لا مضيفات غير جاهزة</numerusform>
+            <numerusform>مضيف واحد غير جاهز</numerusform>
+            <numerusform>مضيفان غير جاهزين</numerusform>
+            <numerusform>%n مضيفات غير جاهزة</numerusform>
+            <numerusform>%n مضيفًا غير جاهز</numerusform>
+            <numerusform>%n مضيف غير جاهز</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n hosts have warnings</source>
+        <translation>
+            <numerusform>لا مضيفات بها تحذيرات</numerusform>
+            <numerusform>مضيف واحد به تحذيرات</numerusform>
+            <numerusform>مضيفان بهما تحذيرات</numerusform>
+            <numerusform>%n مضيفات بها تحذيرات</numerusform>
+            <numerusform>%n مضيفًا بها تحذيرات</numerusform>
+            <numerusform>%n مضيف بها تحذيرات</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Check hosts signs in over SSH and checks Java, folders, ports and connections. It changes nothing.</source>
+        <translation>يسجّل «فحص المضيفات» الدخول عبر SSH ويفحص Java والمجلدات والمنافذ والاتصالات. ولا يغيّر شيئًا.</translation>
+    </message>
+    <message>
+        <source>Checking...</source>
+        <translation>جارٍ الفحص...</translation>
+    </message>
+    <message>
+        <source>Ready</source>
+        <translation>جاهز</translation>
+    </message>
+</context>
+<context>
     <name>das::ClusterKeys</name>
     <message>
         <source>Preparing the key pair...</source>
@@ -13870,36 +13922,6 @@ before: %2</source>
     <message>
         <source>Starting group %1 of %2</source>
         <translation>جارٍ تشغيل المجموعة %1 من %2</translation>
-    </message>
-</context>
-<context>
-    <name>das::ClusterTasks</name>
-    <message>
-        <source>Compare the fingerprints with those of the hosts.</source>
-        <translation>قارن البصمات ببصمات المضيفات.</translation>
-    </message>
-    <message numerus="yes">
-        <source>Trust %n unknown host keys?</source>
-        <translation>
-            <numerusform>هل تثق بـ %n مفتاح مضيف غير معروف؟</numerusform>
-            <numerusform>هل تثق بمفتاح مضيف غير معروف؟</numerusform>
-            <numerusform>هل تثق بمفتاحي مضيف غير معروفين؟</numerusform>
-            <numerusform>هل تثق بـ %n مفاتيح مضيفات غير معروفة؟</numerusform>
-            <numerusform>هل تثق بـ %n مفتاح مضيف غير معروف؟</numerusform>
-            <numerusform>هل تثق بـ %n مفتاح مضيف غير معروف؟</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>&amp;Trust</source>
-        <translation>وثوق(&amp;T)</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>إلغاء</translation>
-    </message>
-    <message>
-        <source>&amp;Sign in</source>
-        <translation>تسجيل الدخول(&amp;S)</translation>
     </message>
 </context>
 <context>
@@ -14380,21 +14402,6 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>إلغاء</translation>
     </message>
     <message>
-        <source>Deploy the changes to %1?</source>
-        <translation>هل تريد نشر التغييرات على %1؟</translation>
-    </message>
-    <message numerus="yes">
-        <source>Deploy %n changes to %1?</source>
-        <translation>
-            <numerusform>هل تريد نشر %n تغيير على %1؟</numerusform>
-            <numerusform>هل تريد نشر تغيير واحد على %1؟</numerusform>
-            <numerusform>هل تريد نشر تغييرين على %1؟</numerusform>
-            <numerusform>هل تريد نشر %n تغييرات على %1؟</numerusform>
-            <numerusform>هل تريد نشر %n تغييرًا على %1؟</numerusform>
-            <numerusform>هل تريد نشر %n تغيير على %1؟</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>Chec&amp;k again</source>
         <translation>إعادة الفحص(&amp;K)</translation>
     </message>
@@ -14456,18 +14463,6 @@ If the databases are on several servers, add connections under &quot;More option
         <source>The deployment has found something that the review did not show, and waits for you.</source>
         <translation>وجدت عملية النشر أمرًا لم تُظهره المراجعة، وهي بانتظارك.</translation>
     </message>
-    <message>
-        <source>Compared with the folders, which were last written on %1.</source>
-        <translation>تمت المقارنة بالمجلدات التي كُتبت آخر مرة في %1.</translation>
-    </message>
-    <message>
-        <source>Compared with the nodes at %1.</source>
-        <translation>تمت المقارنة بالعقد عند %1.</translation>
-    </message>
-    <message>
-        <source>The folders are below the drawing.</source>
-        <translation>المجلدات أسفل الرسم.</translation>
-    </message>
 </context>
 <context>
     <name>das::DeployPanel</name>
@@ -14518,8 +14513,8 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>فتح دليل التشغيل(&amp;R)</translation>
     </message>
     <message>
-        <source>The hosts were last checked at %1</source>
-        <translation>فُحصت المضيفات آخر مرة عند %1</translation>
+        <source>Compared with the nodes at %1.</source>
+        <translation>تمت المقارنة بالعقد عند %1.</translation>
     </message>
 </context>
 <context>
@@ -15013,6 +15008,36 @@ If the databases are on several servers, add connections under &quot;More option
     </message>
 </context>
 <context>
+    <name>das::HostAccess</name>
+    <message>
+        <source>Compare the fingerprints with those of the hosts.</source>
+        <translation>قارن البصمات ببصمات المضيفات.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Trust %n unknown host keys?</source>
+        <translation>
+            <numerusform>هل تثق بـ %n مفتاح مضيف غير معروف؟</numerusform>
+            <numerusform>هل تثق بمفتاح مضيف غير معروف؟</numerusform>
+            <numerusform>هل تثق بمفتاحي مضيف غير معروفين؟</numerusform>
+            <numerusform>هل تثق بـ %n مفاتيح مضيفات غير معروفة؟</numerusform>
+            <numerusform>هل تثق بـ %n مفتاح مضيف غير معروف؟</numerusform>
+            <numerusform>هل تثق بـ %n مفتاح مضيف غير معروف؟</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>&amp;Trust</source>
+        <translation>وثوق(&amp;T)</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>إلغاء</translation>
+    </message>
+    <message>
+        <source>&amp;Sign in</source>
+        <translation>تسجيل الدخول(&amp;S)</translation>
+    </message>
+</context>
+<context>
     <name>das::HostsModel</name>
     <message>
         <source>change of a host</source>
@@ -15090,6 +15115,21 @@ If the databases are on several servers, add connections under &quot;More option
     </message>
 </context>
 <context>
+    <name>das::ImportCard</name>
+    <message>
+        <source>&amp;Import existing cluster</source>
+        <translation>استيراد عنقود موجود(&amp;I)</translation>
+    </message>
+    <message>
+        <source>Read a cluster over SSH or from its folders. Nothing on it is changed.</source>
+        <translation>اقرأ عنقودًا عبر SSH أو من مجلداته. لا يتغير فيه شيء.</translation>
+    </message>
+    <message>
+        <source>Add the installation folder of a node</source>
+        <translation>إضافة مجلد تثبيت عقدة</translation>
+    </message>
+</context>
+<context>
     <name>das::ImportIssues</name>
     <message numerus="yes">
         <source>%n hints</source>
@@ -15160,6 +15200,24 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>&amp;Review</source>
         <translation>مراجعة(&amp;R)</translation>
+    </message>
+</context>
+<context>
+    <name>das::ImportPanel</name>
+    <message>
+        <source>S&amp;how issues</source>
+        <translation>عرض المشكلات(&amp;H)</translation>
+    </message>
+    <message numerus="yes">
+        <source>This cluster was imported from %n installation folders: %1.</source>
+        <translation>
+            <numerusform>استُورد هذا العنقود من %n مجلد تثبيت: %1.</numerusform>
+            <numerusform>استُورد هذا العنقود من مجلد تثبيت واحد: %1.</numerusform>
+            <numerusform>استُورد هذا العنقود من مجلدي تثبيت: %1.</numerusform>
+            <numerusform>استُورد هذا العنقود من %n مجلدات تثبيت: %1.</numerusform>
+            <numerusform>استُورد هذا العنقود من %n مجلد تثبيت: %1.</numerusform>
+            <numerusform>استُورد هذا العنقود من %n مجلد تثبيت: %1.</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -15524,6 +15582,14 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>Each folder keeps a backup.</source>
         <translation>يحتفظ كل مجلد بنسخة احتياطية.</translation>
+    </message>
+    <message>
+        <source>The folders are below the drawing.</source>
+        <translation>المجلدات أسفل الرسم.</translation>
+    </message>
+    <message>
+        <source>Compared with the folders, which were last written on %1.</source>
+        <translation>تمت المقارنة بالمجلدات التي كُتبت آخر مرة في %1.</translation>
     </message>
 </context>
 <context>
@@ -15908,32 +15974,6 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>تحرير الصفوف</translation>
     </message>
     <message>
-        <source>Access</source>
-        <translation>الوصول</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n hosts are not ready</source>
-        <translation>
-            <numerusform>لا مضيفات غير جاهزة</numerusform>
-            <numerusform>مضيف واحد غير جاهز</numerusform>
-            <numerusform>مضيفان غير جاهزين</numerusform>
-            <numerusform>%n مضيفات غير جاهزة</numerusform>
-            <numerusform>%n مضيفًا غير جاهز</numerusform>
-            <numerusform>%n مضيف غير جاهز</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n hosts have warnings</source>
-        <translation>
-            <numerusform>لا مضيفات بها تحذيرات</numerusform>
-            <numerusform>مضيف واحد به تحذيرات</numerusform>
-            <numerusform>مضيفان بهما تحذيرات</numerusform>
-            <numerusform>%n مضيفات بها تحذيرات</numerusform>
-            <numerusform>%n مضيفًا بها تحذيرات</numerusform>
-            <numerusform>%n مضيف بها تحذيرات</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>The table has one row for each server. Enter addresses that all nodes can reach, not localhost. The installation folder (DAS_HOME) contains the unpacked product pack.</source>
         <translation>في الجدول صف لكل خادم. أدخل عناوين تستطيع كل العقد الوصول إليها، لا localhost. يحتوي مجلد التثبيت (DAS_HOME) على حزمة المنتج بعد فك ضغطها.</translation>
     </message>
@@ -15942,28 +15982,12 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>تحتاج العقد التي على مضيف واحد إلى منافذ عنقود وإزاحات منافذ مختلفة. تضاف الإزاحة إلى منافذ الخادم، مثل HTTPS 9443.</translation>
     </message>
     <message>
-        <source>Check hosts signs in over SSH and checks Java, folders, ports and connections. It changes nothing.</source>
-        <translation>يسجّل «فحص المضيفات» الدخول عبر SSH ويفحص Java والمجلدات والمنافذ والاتصالات. ولا يغيّر شيئًا.</translation>
-    </message>
-    <message>
         <source>Show ports and names</source>
         <translation>عرض المنافذ والأسماء</translation>
     </message>
     <message>
         <source>Show roles and folders</source>
         <translation>عرض الأدوار والمجلدات</translation>
-    </message>
-    <message>
-        <source>Checking...</source>
-        <translation>جارٍ الفحص...</translation>
-    </message>
-    <message>
-        <source>Ready</source>
-        <translation>جاهز</translation>
-    </message>
-    <message>
-        <source>Bundles and folders on this computer need none of these settings.</source>
-        <translation>اتركه فارغًا إذا أردت رزمًا أو مجلدات على هذا الحاسوب فقط.</translation>
     </message>
     <message>
         <source>To change several nodes at once, select their rows and type.</source>
@@ -16418,10 +16442,6 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>أي عدد من العقد بأي مزيج من الأدوار.</translation>
     </message>
     <message>
-        <source>S&amp;how issues</source>
-        <translation>عرض المشكلات(&amp;H)</translation>
-    </message>
-    <message>
         <source>choice of the pattern</source>
         <translation>اختيار النمط</translation>
     </message>
@@ -16460,17 +16480,6 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>Do not use a pack that has been started: all nodes would share its node ID. You can plan without a pack, but not create bundles.</source>
         <translation>لا تستخدم حزمة سبق تشغيلها: فستتشارك كل العقد معرّف العقدة الخاص بها. يمكنك التخطيط دون حزمة، لكن لا يمكنك إنشاء الرزم.</translation>
-    </message>
-    <message numerus="yes">
-        <source>This cluster was imported from %n installation folders: %1.</source>
-        <translation>
-            <numerusform>استُورد هذا العنقود من %n مجلد تثبيت: %1.</numerusform>
-            <numerusform>استُورد هذا العنقود من مجلد تثبيت واحد: %1.</numerusform>
-            <numerusform>استُورد هذا العنقود من مجلدي تثبيت: %1.</numerusform>
-            <numerusform>استُورد هذا العنقود من %n مجلدات تثبيت: %1.</numerusform>
-            <numerusform>استُورد هذا العنقود من %n مجلد تثبيت: %1.</numerusform>
-            <numerusform>استُورد هذا العنقود من %n مجلد تثبيت: %1.</numerusform>
-        </translation>
     </message>
 </context>
 <context>
@@ -17080,10 +17089,6 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>المظهر(&amp;P)</translation>
     </message>
     <message>
-        <source>Add the installation folder of a node</source>
-        <translation>إضافة مجلد تثبيت عقدة</translation>
-    </message>
-    <message>
         <source>Undo</source>
         <translation>تراجع</translation>
     </message>
@@ -17331,6 +17336,25 @@ If the databases are on several servers, add connections under &quot;More option
             <numerusform>نشر على %n عقدة رغم ذلك(&amp;D)</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Deploy the changes to %1?</source>
+        <translation>هل تريد نشر التغييرات على %1؟</translation>
+    </message>
+    <message numerus="yes">
+        <source>Deploy %n changes to %1?</source>
+        <translation>
+            <numerusform>هل تريد نشر %n تغيير على %1؟</numerusform>
+            <numerusform>هل تريد نشر تغيير واحد على %1؟</numerusform>
+            <numerusform>هل تريد نشر تغييرين على %1؟</numerusform>
+            <numerusform>هل تريد نشر %n تغييرات على %1؟</numerusform>
+            <numerusform>هل تريد نشر %n تغييرًا على %1؟</numerusform>
+            <numerusform>هل تريد نشر %n تغيير على %1؟</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The hosts were last checked at %1</source>
+        <translation>فُحصت المضيفات آخر مرة عند %1</translation>
+    </message>
 </context>
 <context>
     <name>das::StartPage</name>
@@ -17353,14 +17377,6 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>Enter the hosts and databases, test them, and deploy.</source>
         <translation>أدخل المضيفات وقواعد البيانات، واختبرها، ثم انشر.</translation>
-    </message>
-    <message>
-        <source>&amp;Import existing cluster</source>
-        <translation>استيراد عنقود موجود(&amp;I)</translation>
-    </message>
-    <message>
-        <source>Read a cluster over SSH or from its folders. Nothing on it is changed.</source>
-        <translation>اقرأ عنقودًا عبر SSH أو من مجلداته. لا يتغير فيه شيء.</translation>
     </message>
     <message>
         <source>&amp;Try it on this computer</source>

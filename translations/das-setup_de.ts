@@ -2,6 +2,53 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="de" sourcelanguage="en">
 <context>
+    <name>Text</name>
+    <message>
+        <source>%1 is not a NameNode: %2</source>
+        <translation>%1 ist kein NameNode: %2</translation>
+    </message>
+    <message>
+        <source>it is an HBase server</source>
+        <translation>es ist ein HBase-Server</translation>
+    </message>
+    <message>
+        <source>Check the port. It is in fs.defaultFS of the NameNode&apos;s core-site.xml, usually 8020 or 9000, not the web port</source>
+        <translation>Prüfen Sie den Port. Er steht unter fs.defaultFS in der core-site.xml des NameNode und ist meist 8020 oder 9000, nicht der Web-Port</translation>
+    </message>
+    <message>
+        <source>%1 uses version %2 of Hadoop&apos;s IPC, so it is older than Hadoop 2.1</source>
+        <translation>%1 verwendet Version %2 von Hadoop-IPC und ist somit älter als Hadoop 2.1</translation>
+    </message>
+    <message>
+        <source>DAS needs Hadoop 2.6.0 or later</source>
+        <translation>DAS benötigt Hadoop 2.6.0 oder neuer</translation>
+    </message>
+    <message>
+        <source>%1 is not a valid ZooKeeper address</source>
+        <translation>%1 ist keine gültige ZooKeeper-Adresse</translation>
+    </message>
+    <message>
+        <source>%1 does not open a session within %2</source>
+        <translation>%1 öffnet innerhalb von %2 keine Sitzung</translation>
+    </message>
+    <message>
+        <source>ZooKeeper did not respond for %1 within %2</source>
+        <translation>ZooKeeper hat für %1 nicht innerhalb von %2 geantwortet</translation>
+    </message>
+    <message>
+        <source>ZooKeeper denies access to %1</source>
+        <translation>ZooKeeper verweigert den Zugriff auf %1</translation>
+    </message>
+    <message>
+        <source>ZooKeeper cannot read %1: %2</source>
+        <translation>ZooKeeper kann %1 nicht lesen: %2</translation>
+    </message>
+    <message>
+        <source>the server no longer offers it</source>
+        <translation>der Server bietet sie nicht mehr an</translation>
+    </message>
+</context>
+<context>
     <name>das</name>
     <message>
         <source>the installation folder of %1 is missing; add its &quot;home&quot; to the plan, or create bundles</source>
@@ -1152,22 +1199,6 @@
         <translation>HDFS</translation>
     </message>
     <message>
-        <source>Check the port. It is in fs.defaultFS of the NameNode&apos;s core-site.xml, usually 8020 or 9000, not the web port</source>
-        <translation>Prüfen Sie den Port. Er steht unter fs.defaultFS in der core-site.xml des NameNode und ist meist 8020 oder 9000, nicht der Web-Port</translation>
-    </message>
-    <message>
-        <source>%1 is not a NameNode: %2</source>
-        <translation>%1 ist kein NameNode: %2</translation>
-    </message>
-    <message>
-        <source>it is an HBase server</source>
-        <translation>es ist ein HBase-Server</translation>
-    </message>
-    <message>
-        <source>%1 uses version %2 of Hadoop&apos;s IPC, so it is older than Hadoop 2.1</source>
-        <translation>%1 verwendet Version %2 von Hadoop-IPC und ist somit älter als Hadoop 2.1</translation>
-    </message>
-    <message>
         <source>Check the port. ZooKeeper&apos;s clientPort is usually 2181</source>
         <translation>Prüfen Sie den Port. Der clientPort von ZooKeeper ist meist 2181</translation>
     </message>
@@ -1246,26 +1277,6 @@
     <message>
         <source>ZooKeeper</source>
         <translation>ZooKeeper</translation>
-    </message>
-    <message>
-        <source>ZooKeeper did not respond for %1 within %2</source>
-        <translation>ZooKeeper hat für %1 nicht innerhalb von %2 geantwortet</translation>
-    </message>
-    <message>
-        <source>ZooKeeper denies access to %1</source>
-        <translation>ZooKeeper verweigert den Zugriff auf %1</translation>
-    </message>
-    <message>
-        <source>ZooKeeper cannot read %1: %2</source>
-        <translation>ZooKeeper kann %1 nicht lesen: %2</translation>
-    </message>
-    <message>
-        <source>%1 is not a valid ZooKeeper address</source>
-        <translation>%1 ist keine gültige ZooKeeper-Adresse</translation>
-    </message>
-    <message>
-        <source>%1 does not open a session within %2</source>
-        <translation>%1 öffnet innerhalb von %2 keine Sitzung</translation>
     </message>
     <message>
         <source>the name server did not respond for %1 within %2</source>
@@ -4946,10 +4957,6 @@
     <message>
         <source>%1 has only an IPv6 address, but the servers support only IPv4</source>
         <translation>%1 hat nur eine IPv6-Adresse, die Server unterstützen aber nur IPv4</translation>
-    </message>
-    <message>
-        <source>the server no longer offers it</source>
-        <translation>der Server bietet sie nicht mehr an</translation>
     </message>
     <message>
         <source>%2 now requests the password of %1 with a weaker method. It was not sent</source>
@@ -13413,6 +13420,43 @@ vorher: %2</translation>
     </message>
 </context>
 <context>
+    <name>das::CheckedNodesPage</name>
+    <message>
+        <source>Access</source>
+        <translation>Zugang</translation>
+    </message>
+    <message>
+        <source>Bundles and folders on this computer need none of these settings.</source>
+        <translation>Lassen Sie dies leer, wenn Sie nur Bundles oder Ordner auf diesem Computer möchten.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n hosts are not ready</source>
+        <translation>
+            <numerusform>%n Host nicht bereit</numerusform>
+            <numerusform>%n Hosts nicht bereit</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n hosts have warnings</source>
+        <translation>
+            <numerusform>%n Host mit Warnung</numerusform>
+            <numerusform>%n Hosts mit Warnungen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Check hosts signs in over SSH and checks Java, folders, ports and connections. It changes nothing.</source>
+        <translation>„Hosts prüfen“ meldet sich über SSH an und prüft Java, Ordner, Ports und Verbindungen. Dabei wird nichts geändert.</translation>
+    </message>
+    <message>
+        <source>Checking...</source>
+        <translation>Wird geprüft...</translation>
+    </message>
+    <message>
+        <source>Ready</source>
+        <translation>Bereit</translation>
+    </message>
+</context>
+<context>
     <name>das::ClusterKeys</name>
     <message>
         <source>Preparing the key pair...</source>
@@ -13646,32 +13690,6 @@ vorher: %2</translation>
     <message>
         <source>Starting group %1 of %2</source>
         <translation>Gruppe %1 von %2 wird gestartet</translation>
-    </message>
-</context>
-<context>
-    <name>das::ClusterTasks</name>
-    <message>
-        <source>Compare the fingerprints with those of the hosts.</source>
-        <translation>Vergleichen Sie die Fingerabdrücke mit denen der Hosts.</translation>
-    </message>
-    <message numerus="yes">
-        <source>Trust %n unknown host keys?</source>
-        <translation>
-            <numerusform>%n unbekannten Hostschlüssel als vertrauenswürdig einstufen?</numerusform>
-            <numerusform>%n unbekannte Hostschlüssel als vertrauenswürdig einstufen?</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>&amp;Trust</source>
-        <translation>&amp;Vertrauen</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>Abbrechen</translation>
-    </message>
-    <message>
-        <source>&amp;Sign in</source>
-        <translation>&amp;Anmelden</translation>
     </message>
 </context>
 <context>
@@ -14120,17 +14138,6 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
         <translation>Abbrechen</translation>
     </message>
     <message>
-        <source>Deploy the changes to %1?</source>
-        <translation>Die Änderungen auf %1 bereitstellen?</translation>
-    </message>
-    <message numerus="yes">
-        <source>Deploy %n changes to %1?</source>
-        <translation>
-            <numerusform>%n Änderung auf %1 bereitstellen?</numerusform>
-            <numerusform>%n Änderungen auf %1 bereitstellen?</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>Chec&amp;k again</source>
         <translation>Erneut prü&amp;fen</translation>
     </message>
@@ -14184,18 +14191,6 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
         <source>The deployment has found something that the review did not show, and waits for you.</source>
         <translation>Die Bereitstellung hat etwas gefunden, das die Überprüfung nicht gezeigt hat, und wartet auf Sie.</translation>
     </message>
-    <message>
-        <source>Compared with the folders, which were last written on %1.</source>
-        <translation>Mit den Ordnern verglichen, zuletzt geschrieben am %1.</translation>
-    </message>
-    <message>
-        <source>Compared with the nodes at %1.</source>
-        <translation>Um %1 mit den Knoten verglichen.</translation>
-    </message>
-    <message>
-        <source>The folders are below the drawing.</source>
-        <translation>Die Ordner stehen unter dem Diagramm.</translation>
-    </message>
 </context>
 <context>
     <name>das::DeployPanel</name>
@@ -14246,8 +14241,8 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
         <translation>&amp;Runbook öffnen</translation>
     </message>
     <message>
-        <source>The hosts were last checked at %1</source>
-        <translation>Die Hosts wurden zuletzt um %1 geprüft</translation>
+        <source>Compared with the nodes at %1.</source>
+        <translation>Um %1 mit den Knoten verglichen.</translation>
     </message>
 </context>
 <context>
@@ -14729,6 +14724,32 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
     </message>
 </context>
 <context>
+    <name>das::HostAccess</name>
+    <message>
+        <source>Compare the fingerprints with those of the hosts.</source>
+        <translation>Vergleichen Sie die Fingerabdrücke mit denen der Hosts.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Trust %n unknown host keys?</source>
+        <translation>
+            <numerusform>%n unbekannten Hostschlüssel als vertrauenswürdig einstufen?</numerusform>
+            <numerusform>%n unbekannte Hostschlüssel als vertrauenswürdig einstufen?</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>&amp;Trust</source>
+        <translation>&amp;Vertrauen</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
+    </message>
+    <message>
+        <source>&amp;Sign in</source>
+        <translation>&amp;Anmelden</translation>
+    </message>
+</context>
+<context>
     <name>das::HostsModel</name>
     <message>
         <source>change of a host</source>
@@ -14802,6 +14823,21 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
     </message>
 </context>
 <context>
+    <name>das::ImportCard</name>
+    <message>
+        <source>&amp;Import existing cluster</source>
+        <translation>Cluster &amp;importieren</translation>
+    </message>
+    <message>
+        <source>Read a cluster over SSH or from its folders. Nothing on it is changed.</source>
+        <translation>Einen Cluster über SSH oder aus seinen Ordnern lesen. Er bleibt unverändert.</translation>
+    </message>
+    <message>
+        <source>Add the installation folder of a node</source>
+        <translation>Installationsordner eines Knotens hinzufügen</translation>
+    </message>
+</context>
+<context>
     <name>das::ImportIssues</name>
     <message numerus="yes">
         <source>%n hints</source>
@@ -14864,6 +14900,20 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
     <message>
         <source>&amp;Review</source>
         <translation>Überprü&amp;fen</translation>
+    </message>
+</context>
+<context>
+    <name>das::ImportPanel</name>
+    <message>
+        <source>S&amp;how issues</source>
+        <translation>Proble&amp;me anzeigen</translation>
+    </message>
+    <message numerus="yes">
+        <source>This cluster was imported from %n installation folders: %1.</source>
+        <translation>
+            <numerusform>Dieser Cluster wurde aus %n Installationsordner importiert: %1.</numerusform>
+            <numerusform>Dieser Cluster wurde aus %n Installationsordnern importiert: %1.</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -15192,6 +15242,14 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
     <message>
         <source>Each folder keeps a backup.</source>
         <translation>In jedem Ordner bleibt eine Sicherung.</translation>
+    </message>
+    <message>
+        <source>The folders are below the drawing.</source>
+        <translation>Die Ordner stehen unter dem Diagramm.</translation>
+    </message>
+    <message>
+        <source>Compared with the folders, which were last written on %1.</source>
+        <translation>Mit den Ordnern verglichen, zuletzt geschrieben am %1.</translation>
     </message>
 </context>
 <context>
@@ -15536,24 +15594,6 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
         <translation>Zeilen bearbeiten</translation>
     </message>
     <message>
-        <source>Access</source>
-        <translation>Zugang</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n hosts are not ready</source>
-        <translation>
-            <numerusform>%n Host nicht bereit</numerusform>
-            <numerusform>%n Hosts nicht bereit</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n hosts have warnings</source>
-        <translation>
-            <numerusform>%n Host mit Warnung</numerusform>
-            <numerusform>%n Hosts mit Warnungen</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>The table has one row for each server. Enter addresses that all nodes can reach, not localhost. The installation folder (DAS_HOME) contains the unpacked product pack.</source>
         <translation>Die Tabelle enthält eine Zeile pro Server. Geben Sie Adressen ein, die alle Knoten erreichen können, nicht localhost. Der Installationsordner (DAS_HOME) enthält das entpackte Produktpaket.</translation>
     </message>
@@ -15562,28 +15602,12 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
         <translation>Knoten auf demselben Host benötigen unterschiedliche Cluster-Ports und Port-Offsets. Der Offset wird zu den Ports des Servers addiert, etwa zu HTTPS 9443.</translation>
     </message>
     <message>
-        <source>Check hosts signs in over SSH and checks Java, folders, ports and connections. It changes nothing.</source>
-        <translation>„Hosts prüfen“ meldet sich über SSH an und prüft Java, Ordner, Ports und Verbindungen. Dabei wird nichts geändert.</translation>
-    </message>
-    <message>
         <source>Show ports and names</source>
         <translation>Ports und Namen anzeigen</translation>
     </message>
     <message>
         <source>Show roles and folders</source>
         <translation>Rollen und Ordner anzeigen</translation>
-    </message>
-    <message>
-        <source>Checking...</source>
-        <translation>Wird geprüft...</translation>
-    </message>
-    <message>
-        <source>Ready</source>
-        <translation>Bereit</translation>
-    </message>
-    <message>
-        <source>Bundles and folders on this computer need none of these settings.</source>
-        <translation>Lassen Sie dies leer, wenn Sie nur Bundles oder Ordner auf diesem Computer möchten.</translation>
     </message>
     <message>
         <source>To change several nodes at once, select their rows and type.</source>
@@ -16026,10 +16050,6 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
         <translation>Beliebig viele Knoten mit beliebig kombinierten Rollen.</translation>
     </message>
     <message>
-        <source>S&amp;how issues</source>
-        <translation>Proble&amp;me anzeigen</translation>
-    </message>
-    <message>
         <source>choice of the pattern</source>
         <translation>Wahl des Musters</translation>
     </message>
@@ -16068,13 +16088,6 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
     <message>
         <source>Do not use a pack that has been started: all nodes would share its node ID. You can plan without a pack, but not create bundles.</source>
         <translation>Verwenden Sie kein Paket, das bereits gestartet wurde: Alle Knoten hätten dann dessen Knoten-ID. Ohne Paket können Sie planen, aber keine Bundles erstellen.</translation>
-    </message>
-    <message numerus="yes">
-        <source>This cluster was imported from %n installation folders: %1.</source>
-        <translation>
-            <numerusform>Dieser Cluster wurde aus %n Installationsordner importiert: %1.</numerusform>
-            <numerusform>Dieser Cluster wurde aus %n Installationsordnern importiert: %1.</numerusform>
-        </translation>
     </message>
 </context>
 <context>
@@ -16644,10 +16657,6 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
         <translation>&amp;Erscheinungsbild</translation>
     </message>
     <message>
-        <source>Add the installation folder of a node</source>
-        <translation>Installationsordner eines Knotens hinzufügen</translation>
-    </message>
-    <message>
         <source>Undo</source>
         <translation>Rückgängig</translation>
     </message>
@@ -16875,6 +16884,21 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
             <numerusform>Trotzdem auf %n Kno&amp;ten bereitstellen</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Deploy the changes to %1?</source>
+        <translation>Die Änderungen auf %1 bereitstellen?</translation>
+    </message>
+    <message numerus="yes">
+        <source>Deploy %n changes to %1?</source>
+        <translation>
+            <numerusform>%n Änderung auf %1 bereitstellen?</numerusform>
+            <numerusform>%n Änderungen auf %1 bereitstellen?</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The hosts were last checked at %1</source>
+        <translation>Die Hosts wurden zuletzt um %1 geprüft</translation>
+    </message>
 </context>
 <context>
     <name>das::StartPage</name>
@@ -16897,14 +16921,6 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
     <message>
         <source>Enter the hosts and databases, test them, and deploy.</source>
         <translation>Hosts und Datenbanken eingeben, testen und den Cluster bereitstellen.</translation>
-    </message>
-    <message>
-        <source>&amp;Import existing cluster</source>
-        <translation>Cluster &amp;importieren</translation>
-    </message>
-    <message>
-        <source>Read a cluster over SSH or from its folders. Nothing on it is changed.</source>
-        <translation>Einen Cluster über SSH oder aus seinen Ordnern lesen. Er bleibt unverändert.</translation>
     </message>
     <message>
         <source>&amp;Try it on this computer</source>

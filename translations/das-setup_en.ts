@@ -407,12 +407,19 @@
     </message>
 </context>
 <context>
-    <name>das::ClusterTasks</name>
+    <name>das::CheckedNodesPage</name>
     <message numerus="yes">
-        <source>Trust %n unknown host keys?</source>
+        <source>%n hosts are not ready</source>
         <translation>
-            <numerusform>Trust %n unknown host key?</numerusform>
-            <numerusform>Trust %n unknown host keys?</numerusform>
+            <numerusform>%n host is not ready</numerusform>
+            <numerusform>%n hosts are not ready</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n hosts have warnings</source>
+        <translation>
+            <numerusform>%n host has warnings</numerusform>
+            <numerusform>%n hosts have warnings</numerusform>
         </translation>
     </message>
 </context>
@@ -488,13 +495,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>Deploy %n changes to %1?</source>
-        <translation>
-            <numerusform>Deploy %n change to %1?</numerusform>
-            <numerusform>Deploy %n changes to %1?</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n values differ</source>
         <translation>
             <numerusform>%n value differs</numerusform>
@@ -533,6 +533,16 @@
     </message>
 </context>
 <context>
+    <name>das::HostAccess</name>
+    <message numerus="yes">
+        <source>Trust %n unknown host keys?</source>
+        <translation>
+            <numerusform>Trust %n unknown host key?</numerusform>
+            <numerusform>Trust %n unknown host keys?</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>das::HostsModel</name>
     <message numerus="yes">
         <source>%n new hosts</source>
@@ -556,6 +566,16 @@
         <translation>
             <numerusform>%n node imported</numerusform>
             <numerusform>%n nodes imported</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>das::ImportPanel</name>
+    <message numerus="yes">
+        <source>This cluster was imported from %n installation folders: %1.</source>
+        <translation>
+            <numerusform>This cluster was imported from %n installation folder: %1.</numerusform>
+            <numerusform>This cluster was imported from %n installation folders: %1.</numerusform>
         </translation>
     </message>
 </context>
@@ -709,20 +729,6 @@
             <numerusform>of %n analyzers</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>%n hosts are not ready</source>
-        <translation>
-            <numerusform>%n host is not ready</numerusform>
-            <numerusform>%n hosts are not ready</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n hosts have warnings</source>
-        <translation>
-            <numerusform>%n host has warnings</numerusform>
-            <numerusform>%n hosts have warnings</numerusform>
-        </translation>
-    </message>
 </context>
 <context>
     <name>das::PendingBar</name>
@@ -748,16 +754,6 @@
         <translation>
             <numerusform>%n more</numerusform>
             <numerusform>%n more</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>das::ProductPage</name>
-    <message numerus="yes">
-        <source>This cluster was imported from %n installation folders: %1.</source>
-        <translation>
-            <numerusform>This cluster was imported from %n installation folder: %1.</numerusform>
-            <numerusform>This cluster was imported from %n installation folders: %1.</numerusform>
         </translation>
     </message>
 </context>
@@ -875,6 +871,13 @@
         <translation>
             <numerusform>%n node has the settings of the plan</numerusform>
             <numerusform>%n nodes have the settings of the plan</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Deploy %n changes to %1?</source>
+        <translation>
+            <numerusform>Deploy %n change to %1?</numerusform>
+            <numerusform>Deploy %n changes to %1?</numerusform>
         </translation>
     </message>
 </context>

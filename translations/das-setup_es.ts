@@ -2,6 +2,53 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="es" sourcelanguage="en">
 <context>
+    <name>Text</name>
+    <message>
+        <source>%1 is not a NameNode: %2</source>
+        <translation>%1 no es un NameNode: %2</translation>
+    </message>
+    <message>
+        <source>it is an HBase server</source>
+        <translation>es un servidor HBase</translation>
+    </message>
+    <message>
+        <source>Check the port. It is in fs.defaultFS of the NameNode&apos;s core-site.xml, usually 8020 or 9000, not the web port</source>
+        <translation>Compruebe el puerto. Figura en fs.defaultFS de core-site.xml del NameNode y suele ser 8020 o 9000, no el puerto web</translation>
+    </message>
+    <message>
+        <source>%1 uses version %2 of Hadoop&apos;s IPC, so it is older than Hadoop 2.1</source>
+        <translation>%1 usa la versión %2 del IPC de Hadoop, así que es anterior a Hadoop 2.1</translation>
+    </message>
+    <message>
+        <source>DAS needs Hadoop 2.6.0 or later</source>
+        <translation>DAS necesita Hadoop 2.6.0 o posterior</translation>
+    </message>
+    <message>
+        <source>%1 is not a valid ZooKeeper address</source>
+        <translation>%1 no es una dirección de ZooKeeper válida</translation>
+    </message>
+    <message>
+        <source>%1 does not open a session within %2</source>
+        <translation>%1 no abre una sesión en %2</translation>
+    </message>
+    <message>
+        <source>ZooKeeper did not respond for %1 within %2</source>
+        <translation>ZooKeeper no respondió sobre %1 en %2</translation>
+    </message>
+    <message>
+        <source>ZooKeeper denies access to %1</source>
+        <translation>ZooKeeper deniega el acceso a %1</translation>
+    </message>
+    <message>
+        <source>ZooKeeper cannot read %1: %2</source>
+        <translation>ZooKeeper no puede leer %1: %2</translation>
+    </message>
+    <message>
+        <source>the server no longer offers it</source>
+        <translation>el servidor ya no lo ofrece</translation>
+    </message>
+</context>
+<context>
     <name>das</name>
     <message>
         <source>the installation folder of %1 is missing; add its &quot;home&quot; to the plan, or create bundles</source>
@@ -1152,22 +1199,6 @@
         <translation>HDFS</translation>
     </message>
     <message>
-        <source>Check the port. It is in fs.defaultFS of the NameNode&apos;s core-site.xml, usually 8020 or 9000, not the web port</source>
-        <translation>Compruebe el puerto. Figura en fs.defaultFS de core-site.xml del NameNode y suele ser 8020 o 9000, no el puerto web</translation>
-    </message>
-    <message>
-        <source>%1 is not a NameNode: %2</source>
-        <translation>%1 no es un NameNode: %2</translation>
-    </message>
-    <message>
-        <source>it is an HBase server</source>
-        <translation>es un servidor HBase</translation>
-    </message>
-    <message>
-        <source>%1 uses version %2 of Hadoop&apos;s IPC, so it is older than Hadoop 2.1</source>
-        <translation>%1 usa la versión %2 del IPC de Hadoop, así que es anterior a Hadoop 2.1</translation>
-    </message>
-    <message>
         <source>Check the port. ZooKeeper&apos;s clientPort is usually 2181</source>
         <translation>Compruebe el puerto. El clientPort de ZooKeeper suele ser 2181</translation>
     </message>
@@ -1246,26 +1277,6 @@
     <message>
         <source>ZooKeeper</source>
         <translation>ZooKeeper</translation>
-    </message>
-    <message>
-        <source>ZooKeeper did not respond for %1 within %2</source>
-        <translation>ZooKeeper no respondió sobre %1 en %2</translation>
-    </message>
-    <message>
-        <source>ZooKeeper denies access to %1</source>
-        <translation>ZooKeeper deniega el acceso a %1</translation>
-    </message>
-    <message>
-        <source>ZooKeeper cannot read %1: %2</source>
-        <translation>ZooKeeper no puede leer %1: %2</translation>
-    </message>
-    <message>
-        <source>%1 is not a valid ZooKeeper address</source>
-        <translation>%1 no es una dirección de ZooKeeper válida</translation>
-    </message>
-    <message>
-        <source>%1 does not open a session within %2</source>
-        <translation>%1 no abre una sesión en %2</translation>
     </message>
     <message>
         <source>the name server did not respond for %1 within %2</source>
@@ -4946,10 +4957,6 @@
     <message>
         <source>%1 has only an IPv6 address, but the servers support only IPv4</source>
         <translation>%1 solo tiene una dirección IPv6, pero los servidores solo admiten IPv4</translation>
-    </message>
-    <message>
-        <source>the server no longer offers it</source>
-        <translation>el servidor ya no lo ofrece</translation>
     </message>
     <message>
         <source>%2 now requests the password of %1 with a weaker method. It was not sent</source>
@@ -13413,6 +13420,43 @@ antes: %2</translation>
     </message>
 </context>
 <context>
+    <name>das::CheckedNodesPage</name>
+    <message>
+        <source>Access</source>
+        <translation>Acceso</translation>
+    </message>
+    <message>
+        <source>Bundles and folders on this computer need none of these settings.</source>
+        <translation>Déjelo vacío si solo quiere paquetes o carpetas en este equipo.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n hosts are not ready</source>
+        <translation>
+            <numerusform>%n host no está listo</numerusform>
+            <numerusform>%n hosts no están listos</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n hosts have warnings</source>
+        <translation>
+            <numerusform>%n host con advertencias</numerusform>
+            <numerusform>%n hosts con advertencias</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Check hosts signs in over SSH and checks Java, folders, ports and connections. It changes nothing.</source>
+        <translation>Comprobar hosts inicia sesión por SSH y comprueba Java, las carpetas, los puertos y las conexiones. No cambia nada.</translation>
+    </message>
+    <message>
+        <source>Checking...</source>
+        <translation>Comprobando...</translation>
+    </message>
+    <message>
+        <source>Ready</source>
+        <translation>Listo</translation>
+    </message>
+</context>
+<context>
     <name>das::ClusterKeys</name>
     <message>
         <source>Preparing the key pair...</source>
@@ -13646,32 +13690,6 @@ antes: %2</translation>
     <message>
         <source>Starting group %1 of %2</source>
         <translation>Iniciando el grupo %1 de %2</translation>
-    </message>
-</context>
-<context>
-    <name>das::ClusterTasks</name>
-    <message>
-        <source>Compare the fingerprints with those of the hosts.</source>
-        <translation>Compare las huellas digitales con las de los hosts.</translation>
-    </message>
-    <message numerus="yes">
-        <source>Trust %n unknown host keys?</source>
-        <translation>
-            <numerusform>¿Confiar en %n clave de host desconocida?</numerusform>
-            <numerusform>¿Confiar en %n claves de host desconocidas?</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>&amp;Trust</source>
-        <translation>&amp;Confiar</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>Cancelar</translation>
-    </message>
-    <message>
-        <source>&amp;Sign in</source>
-        <translation>&amp;Iniciar sesión</translation>
     </message>
 </context>
 <context>
@@ -14120,17 +14138,6 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
         <translation>Cancelar</translation>
     </message>
     <message>
-        <source>Deploy the changes to %1?</source>
-        <translation>¿Desplegar los cambios en %1?</translation>
-    </message>
-    <message numerus="yes">
-        <source>Deploy %n changes to %1?</source>
-        <translation>
-            <numerusform>¿Desplegar %n cambio en %1?</numerusform>
-            <numerusform>¿Desplegar %n cambios en %1?</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>Chec&amp;k again</source>
         <translation>&amp;Volver a comprobar</translation>
     </message>
@@ -14184,18 +14191,6 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
         <source>The deployment has found something that the review did not show, and waits for you.</source>
         <translation>El despliegue encontró algo que la revisión no mostraba y espera su respuesta.</translation>
     </message>
-    <message>
-        <source>Compared with the folders, which were last written on %1.</source>
-        <translation>Comparado con las carpetas, escritas por última vez el %1.</translation>
-    </message>
-    <message>
-        <source>Compared with the nodes at %1.</source>
-        <translation>Comparado con los nodos a las %1.</translation>
-    </message>
-    <message>
-        <source>The folders are below the drawing.</source>
-        <translation>Las carpetas están debajo del diagrama.</translation>
-    </message>
 </context>
 <context>
     <name>das::DeployPanel</name>
@@ -14246,8 +14241,8 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
         <translation>Abrir &amp;runbook</translation>
     </message>
     <message>
-        <source>The hosts were last checked at %1</source>
-        <translation>Los hosts se comprobaron por última vez a las %1</translation>
+        <source>Compared with the nodes at %1.</source>
+        <translation>Comparado con los nodos a las %1.</translation>
     </message>
 </context>
 <context>
@@ -14729,6 +14724,32 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
     </message>
 </context>
 <context>
+    <name>das::HostAccess</name>
+    <message>
+        <source>Compare the fingerprints with those of the hosts.</source>
+        <translation>Compare las huellas digitales con las de los hosts.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Trust %n unknown host keys?</source>
+        <translation>
+            <numerusform>¿Confiar en %n clave de host desconocida?</numerusform>
+            <numerusform>¿Confiar en %n claves de host desconocidas?</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>&amp;Trust</source>
+        <translation>&amp;Confiar</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Cancelar</translation>
+    </message>
+    <message>
+        <source>&amp;Sign in</source>
+        <translation>&amp;Iniciar sesión</translation>
+    </message>
+</context>
+<context>
     <name>das::HostsModel</name>
     <message>
         <source>change of a host</source>
@@ -14802,6 +14823,21 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
     </message>
 </context>
 <context>
+    <name>das::ImportCard</name>
+    <message>
+        <source>&amp;Import existing cluster</source>
+        <translation>&amp;Importar clúster</translation>
+    </message>
+    <message>
+        <source>Read a cluster over SSH or from its folders. Nothing on it is changed.</source>
+        <translation>Lea un clúster por SSH o desde sus carpetas. No se cambia nada en él.</translation>
+    </message>
+    <message>
+        <source>Add the installation folder of a node</source>
+        <translation>Agregar la carpeta de instalación de un nodo</translation>
+    </message>
+</context>
+<context>
     <name>das::ImportIssues</name>
     <message numerus="yes">
         <source>%n hints</source>
@@ -14864,6 +14900,20 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
     <message>
         <source>&amp;Review</source>
         <translation>&amp;Revisar</translation>
+    </message>
+</context>
+<context>
+    <name>das::ImportPanel</name>
+    <message>
+        <source>S&amp;how issues</source>
+        <translation>&amp;Mostrar problemas</translation>
+    </message>
+    <message numerus="yes">
+        <source>This cluster was imported from %n installation folders: %1.</source>
+        <translation>
+            <numerusform>Este clúster se importó de %n carpeta de instalación: %1.</numerusform>
+            <numerusform>Este clúster se importó de %n carpetas de instalación: %1.</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -15192,6 +15242,14 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
     <message>
         <source>Each folder keeps a backup.</source>
         <translation>Cada carpeta guarda una copia de seguridad.</translation>
+    </message>
+    <message>
+        <source>The folders are below the drawing.</source>
+        <translation>Las carpetas están debajo del diagrama.</translation>
+    </message>
+    <message>
+        <source>Compared with the folders, which were last written on %1.</source>
+        <translation>Comparado con las carpetas, escritas por última vez el %1.</translation>
     </message>
 </context>
 <context>
@@ -15536,24 +15594,6 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
         <translation>Editar filas</translation>
     </message>
     <message>
-        <source>Access</source>
-        <translation>Acceso</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n hosts are not ready</source>
-        <translation>
-            <numerusform>%n host no está listo</numerusform>
-            <numerusform>%n hosts no están listos</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n hosts have warnings</source>
-        <translation>
-            <numerusform>%n host con advertencias</numerusform>
-            <numerusform>%n hosts con advertencias</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>The table has one row for each server. Enter addresses that all nodes can reach, not localhost. The installation folder (DAS_HOME) contains the unpacked product pack.</source>
         <translation>La tabla tiene una fila por servidor. Introduzca direcciones a las que puedan acceder todos los nodos, no localhost. La carpeta de instalación (DAS_HOME) contiene la distribución del producto descomprimida.</translation>
     </message>
@@ -15562,28 +15602,12 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
         <translation>Los nodos de un mismo host necesitan puertos de clúster y offsets de puertos distintos. El offset se suma a los puertos del servidor, como el 9443 de HTTPS.</translation>
     </message>
     <message>
-        <source>Check hosts signs in over SSH and checks Java, folders, ports and connections. It changes nothing.</source>
-        <translation>Comprobar hosts inicia sesión por SSH y comprueba Java, las carpetas, los puertos y las conexiones. No cambia nada.</translation>
-    </message>
-    <message>
         <source>Show ports and names</source>
         <translation>Mostrar puertos y nombres</translation>
     </message>
     <message>
         <source>Show roles and folders</source>
         <translation>Mostrar roles y carpetas</translation>
-    </message>
-    <message>
-        <source>Checking...</source>
-        <translation>Comprobando...</translation>
-    </message>
-    <message>
-        <source>Ready</source>
-        <translation>Listo</translation>
-    </message>
-    <message>
-        <source>Bundles and folders on this computer need none of these settings.</source>
-        <translation>Déjelo vacío si solo quiere paquetes o carpetas en este equipo.</translation>
     </message>
     <message>
         <source>To change several nodes at once, select their rows and type.</source>
@@ -16026,10 +16050,6 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
         <translation>Cualquier número de nodos con cualquier combinación de roles.</translation>
     </message>
     <message>
-        <source>S&amp;how issues</source>
-        <translation>&amp;Mostrar problemas</translation>
-    </message>
-    <message>
         <source>choice of the pattern</source>
         <translation>elección del patrón</translation>
     </message>
@@ -16068,13 +16088,6 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
     <message>
         <source>Do not use a pack that has been started: all nodes would share its node ID. You can plan without a pack, but not create bundles.</source>
         <translation>No use una distribución que ya se haya iniciado: todos los nodos compartirían su ID de nodo. Sin distribución puede planificar, pero no crear paquetes.</translation>
-    </message>
-    <message numerus="yes">
-        <source>This cluster was imported from %n installation folders: %1.</source>
-        <translation>
-            <numerusform>Este clúster se importó de %n carpeta de instalación: %1.</numerusform>
-            <numerusform>Este clúster se importó de %n carpetas de instalación: %1.</numerusform>
-        </translation>
     </message>
 </context>
 <context>
@@ -16644,10 +16657,6 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
         <translation>A&amp;pariencia</translation>
     </message>
     <message>
-        <source>Add the installation folder of a node</source>
-        <translation>Agregar la carpeta de instalación de un nodo</translation>
-    </message>
-    <message>
         <source>Undo</source>
         <translation>Deshacer</translation>
     </message>
@@ -16875,6 +16884,21 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
             <numerusform>Desp&amp;legar en %n nodos igualmente</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Deploy the changes to %1?</source>
+        <translation>¿Desplegar los cambios en %1?</translation>
+    </message>
+    <message numerus="yes">
+        <source>Deploy %n changes to %1?</source>
+        <translation>
+            <numerusform>¿Desplegar %n cambio en %1?</numerusform>
+            <numerusform>¿Desplegar %n cambios en %1?</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The hosts were last checked at %1</source>
+        <translation>Los hosts se comprobaron por última vez a las %1</translation>
+    </message>
 </context>
 <context>
     <name>das::StartPage</name>
@@ -16897,14 +16921,6 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
     <message>
         <source>Enter the hosts and databases, test them, and deploy.</source>
         <translation>Introduzca los hosts y las bases de datos, pruébelos y despliegue.</translation>
-    </message>
-    <message>
-        <source>&amp;Import existing cluster</source>
-        <translation>&amp;Importar clúster</translation>
-    </message>
-    <message>
-        <source>Read a cluster over SSH or from its folders. Nothing on it is changed.</source>
-        <translation>Lea un clúster por SSH o desde sus carpetas. No se cambia nada en él.</translation>
     </message>
     <message>
         <source>&amp;Try it on this computer</source>

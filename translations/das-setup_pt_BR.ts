@@ -2,6 +2,53 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="pt_BR" sourcelanguage="en">
 <context>
+    <name>Text</name>
+    <message>
+        <source>%1 is not a NameNode: %2</source>
+        <translation>%1 não é um NameNode: %2</translation>
+    </message>
+    <message>
+        <source>it is an HBase server</source>
+        <translation>é um servidor HBase</translation>
+    </message>
+    <message>
+        <source>Check the port. It is in fs.defaultFS of the NameNode&apos;s core-site.xml, usually 8020 or 9000, not the web port</source>
+        <translation>Verifique a porta. Ela consta em fs.defaultFS no core-site.xml do NameNode e geralmente é 8020 ou 9000, não a porta web</translation>
+    </message>
+    <message>
+        <source>%1 uses version %2 of Hadoop&apos;s IPC, so it is older than Hadoop 2.1</source>
+        <translation>%1 usa a versão %2 do IPC do Hadoop, portanto é anterior ao Hadoop 2.1</translation>
+    </message>
+    <message>
+        <source>DAS needs Hadoop 2.6.0 or later</source>
+        <translation>O DAS requer o Hadoop 2.6.0 ou posterior</translation>
+    </message>
+    <message>
+        <source>%1 is not a valid ZooKeeper address</source>
+        <translation>%1 não é um endereço válido do ZooKeeper</translation>
+    </message>
+    <message>
+        <source>%1 does not open a session within %2</source>
+        <translation>%1 não abre uma sessão em %2</translation>
+    </message>
+    <message>
+        <source>ZooKeeper did not respond for %1 within %2</source>
+        <translation>O ZooKeeper não respondeu à consulta de %1 em %2</translation>
+    </message>
+    <message>
+        <source>ZooKeeper denies access to %1</source>
+        <translation>O ZooKeeper nega o acesso a %1</translation>
+    </message>
+    <message>
+        <source>ZooKeeper cannot read %1: %2</source>
+        <translation>O ZooKeeper não consegue ler %1: %2</translation>
+    </message>
+    <message>
+        <source>the server no longer offers it</source>
+        <translation>o servidor não a oferece mais</translation>
+    </message>
+</context>
+<context>
     <name>das</name>
     <message>
         <source>the installation folder of %1 is missing; add its &quot;home&quot; to the plan, or create bundles</source>
@@ -1152,22 +1199,6 @@
         <translation>HDFS</translation>
     </message>
     <message>
-        <source>Check the port. It is in fs.defaultFS of the NameNode&apos;s core-site.xml, usually 8020 or 9000, not the web port</source>
-        <translation>Verifique a porta. Ela consta em fs.defaultFS no core-site.xml do NameNode e geralmente é 8020 ou 9000, não a porta web</translation>
-    </message>
-    <message>
-        <source>%1 is not a NameNode: %2</source>
-        <translation>%1 não é um NameNode: %2</translation>
-    </message>
-    <message>
-        <source>it is an HBase server</source>
-        <translation>é um servidor HBase</translation>
-    </message>
-    <message>
-        <source>%1 uses version %2 of Hadoop&apos;s IPC, so it is older than Hadoop 2.1</source>
-        <translation>%1 usa a versão %2 do IPC do Hadoop, portanto é anterior ao Hadoop 2.1</translation>
-    </message>
-    <message>
         <source>Check the port. ZooKeeper&apos;s clientPort is usually 2181</source>
         <translation>Verifique a porta. O clientPort do ZooKeeper geralmente é 2181</translation>
     </message>
@@ -1246,26 +1277,6 @@
     <message>
         <source>ZooKeeper</source>
         <translation>ZooKeeper</translation>
-    </message>
-    <message>
-        <source>ZooKeeper did not respond for %1 within %2</source>
-        <translation>O ZooKeeper não respondeu à consulta de %1 em %2</translation>
-    </message>
-    <message>
-        <source>ZooKeeper denies access to %1</source>
-        <translation>O ZooKeeper nega o acesso a %1</translation>
-    </message>
-    <message>
-        <source>ZooKeeper cannot read %1: %2</source>
-        <translation>O ZooKeeper não consegue ler %1: %2</translation>
-    </message>
-    <message>
-        <source>%1 is not a valid ZooKeeper address</source>
-        <translation>%1 não é um endereço válido do ZooKeeper</translation>
-    </message>
-    <message>
-        <source>%1 does not open a session within %2</source>
-        <translation>%1 não abre uma sessão em %2</translation>
     </message>
     <message>
         <source>the name server did not respond for %1 within %2</source>
@@ -4946,10 +4957,6 @@
     <message>
         <source>%1 has only an IPv6 address, but the servers support only IPv4</source>
         <translation>%1 tem apenas um endereço IPv6, mas os servidores só aceitam IPv4</translation>
-    </message>
-    <message>
-        <source>the server no longer offers it</source>
-        <translation>o servidor não a oferece mais</translation>
     </message>
     <message>
         <source>%2 now requests the password of %1 with a weaker method. It was not sent</source>
@@ -13413,6 +13420,43 @@ antes: %2</translation>
     </message>
 </context>
 <context>
+    <name>das::CheckedNodesPage</name>
+    <message>
+        <source>Access</source>
+        <translation>Acesso</translation>
+    </message>
+    <message>
+        <source>Bundles and folders on this computer need none of these settings.</source>
+        <translation>Deixe em branco se quiser apenas bundles ou pastas neste computador.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n hosts are not ready</source>
+        <translation>
+            <numerusform>%n host não está pronto</numerusform>
+            <numerusform>%n hosts não estão prontos</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n hosts have warnings</source>
+        <translation>
+            <numerusform>%n host com avisos</numerusform>
+            <numerusform>%n hosts com avisos</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Check hosts signs in over SSH and checks Java, folders, ports and connections. It changes nothing.</source>
+        <translation>Verificar hosts faz login por SSH e verifica o Java, as pastas, as portas e as conexões. Nada é alterado.</translation>
+    </message>
+    <message>
+        <source>Checking...</source>
+        <translation>Verificando...</translation>
+    </message>
+    <message>
+        <source>Ready</source>
+        <translation>Pronto</translation>
+    </message>
+</context>
+<context>
     <name>das::ClusterKeys</name>
     <message>
         <source>Preparing the key pair...</source>
@@ -13646,32 +13690,6 @@ antes: %2</translation>
     <message>
         <source>Starting group %1 of %2</source>
         <translation>Iniciando o grupo %1 de %2</translation>
-    </message>
-</context>
-<context>
-    <name>das::ClusterTasks</name>
-    <message>
-        <source>Compare the fingerprints with those of the hosts.</source>
-        <translation>Compare as impressões digitais com as dos hosts.</translation>
-    </message>
-    <message numerus="yes">
-        <source>Trust %n unknown host keys?</source>
-        <translation>
-            <numerusform>Confiar em %n chave de host desconhecida?</numerusform>
-            <numerusform>Confiar em %n chaves de host desconhecidas?</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>&amp;Trust</source>
-        <translation>C&amp;onfiar</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>Cancelar</translation>
-    </message>
-    <message>
-        <source>&amp;Sign in</source>
-        <translation>&amp;Entrar</translation>
     </message>
 </context>
 <context>
@@ -14120,17 +14138,6 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
         <translation>Cancelar</translation>
     </message>
     <message>
-        <source>Deploy the changes to %1?</source>
-        <translation>Implantar as alterações em %1?</translation>
-    </message>
-    <message numerus="yes">
-        <source>Deploy %n changes to %1?</source>
-        <translation>
-            <numerusform>Implantar %n alteração em %1?</numerusform>
-            <numerusform>Implantar %n alterações em %1?</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>Chec&amp;k again</source>
         <translation>Veri&amp;ficar de novo</translation>
     </message>
@@ -14184,18 +14191,6 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
         <source>The deployment has found something that the review did not show, and waits for you.</source>
         <translation>A implantação encontrou algo que a revisão não mostrou e aguarda sua resposta.</translation>
     </message>
-    <message>
-        <source>Compared with the folders, which were last written on %1.</source>
-        <translation>Comparado com as pastas, gravadas pela última vez em %1.</translation>
-    </message>
-    <message>
-        <source>Compared with the nodes at %1.</source>
-        <translation>Comparado com os nós às %1.</translation>
-    </message>
-    <message>
-        <source>The folders are below the drawing.</source>
-        <translation>As pastas estão abaixo do diagrama.</translation>
-    </message>
 </context>
 <context>
     <name>das::DeployPanel</name>
@@ -14246,8 +14241,8 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
         <translation>Abrir runboo&amp;k</translation>
     </message>
     <message>
-        <source>The hosts were last checked at %1</source>
-        <translation>Os hosts foram verificados pela última vez às %1</translation>
+        <source>Compared with the nodes at %1.</source>
+        <translation>Comparado com os nós às %1.</translation>
     </message>
 </context>
 <context>
@@ -14729,6 +14724,32 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
     </message>
 </context>
 <context>
+    <name>das::HostAccess</name>
+    <message>
+        <source>Compare the fingerprints with those of the hosts.</source>
+        <translation>Compare as impressões digitais com as dos hosts.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Trust %n unknown host keys?</source>
+        <translation>
+            <numerusform>Confiar em %n chave de host desconhecida?</numerusform>
+            <numerusform>Confiar em %n chaves de host desconhecidas?</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>&amp;Trust</source>
+        <translation>C&amp;onfiar</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Cancelar</translation>
+    </message>
+    <message>
+        <source>&amp;Sign in</source>
+        <translation>&amp;Entrar</translation>
+    </message>
+</context>
+<context>
     <name>das::HostsModel</name>
     <message>
         <source>change of a host</source>
@@ -14802,6 +14823,21 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
     </message>
 </context>
 <context>
+    <name>das::ImportCard</name>
+    <message>
+        <source>&amp;Import existing cluster</source>
+        <translation>&amp;Importar cluster</translation>
+    </message>
+    <message>
+        <source>Read a cluster over SSH or from its folders. Nothing on it is changed.</source>
+        <translation>Leia um cluster via SSH ou de suas pastas. Nada nele é alterado.</translation>
+    </message>
+    <message>
+        <source>Add the installation folder of a node</source>
+        <translation>Adicionar a pasta de instalação de um nó</translation>
+    </message>
+</context>
+<context>
     <name>das::ImportIssues</name>
     <message numerus="yes">
         <source>%n hints</source>
@@ -14864,6 +14900,20 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
     <message>
         <source>&amp;Review</source>
         <translation>&amp;Revisar</translation>
+    </message>
+</context>
+<context>
+    <name>das::ImportPanel</name>
+    <message>
+        <source>S&amp;how issues</source>
+        <translation>&amp;Mostrar problemas</translation>
+    </message>
+    <message numerus="yes">
+        <source>This cluster was imported from %n installation folders: %1.</source>
+        <translation>
+            <numerusform>Este cluster foi importado de %n pasta de instalação: %1.</numerusform>
+            <numerusform>Este cluster foi importado de %n pastas de instalação: %1.</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -15192,6 +15242,14 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
     <message>
         <source>Each folder keeps a backup.</source>
         <translation>Cada pasta mantém um backup.</translation>
+    </message>
+    <message>
+        <source>The folders are below the drawing.</source>
+        <translation>As pastas estão abaixo do diagrama.</translation>
+    </message>
+    <message>
+        <source>Compared with the folders, which were last written on %1.</source>
+        <translation>Comparado com as pastas, gravadas pela última vez em %1.</translation>
     </message>
 </context>
 <context>
@@ -15536,24 +15594,6 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
         <translation>Editar linhas</translation>
     </message>
     <message>
-        <source>Access</source>
-        <translation>Acesso</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n hosts are not ready</source>
-        <translation>
-            <numerusform>%n host não está pronto</numerusform>
-            <numerusform>%n hosts não estão prontos</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n hosts have warnings</source>
-        <translation>
-            <numerusform>%n host com avisos</numerusform>
-            <numerusform>%n hosts com avisos</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>The table has one row for each server. Enter addresses that all nodes can reach, not localhost. The installation folder (DAS_HOME) contains the unpacked product pack.</source>
         <translation>A tabela tem uma linha por servidor. Informe endereços que todos os nós consigam acessar, não localhost. A pasta de instalação (DAS_HOME) contém o pacote do produto descompactado.</translation>
     </message>
@@ -15562,28 +15602,12 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
         <translation>Nós no mesmo host precisam de portas do cluster e offsets de porta diferentes. O offset é somado às portas do servidor, como a 9443 do HTTPS.</translation>
     </message>
     <message>
-        <source>Check hosts signs in over SSH and checks Java, folders, ports and connections. It changes nothing.</source>
-        <translation>Verificar hosts faz login por SSH e verifica o Java, as pastas, as portas e as conexões. Nada é alterado.</translation>
-    </message>
-    <message>
         <source>Show ports and names</source>
         <translation>Mostrar portas e nomes</translation>
     </message>
     <message>
         <source>Show roles and folders</source>
         <translation>Mostrar funções e pastas</translation>
-    </message>
-    <message>
-        <source>Checking...</source>
-        <translation>Verificando...</translation>
-    </message>
-    <message>
-        <source>Ready</source>
-        <translation>Pronto</translation>
-    </message>
-    <message>
-        <source>Bundles and folders on this computer need none of these settings.</source>
-        <translation>Deixe em branco se quiser apenas bundles ou pastas neste computador.</translation>
     </message>
     <message>
         <source>To change several nodes at once, select their rows and type.</source>
@@ -16026,10 +16050,6 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
         <translation>Qualquer número de nós, com qualquer combinação de funções.</translation>
     </message>
     <message>
-        <source>S&amp;how issues</source>
-        <translation>&amp;Mostrar problemas</translation>
-    </message>
-    <message>
         <source>choice of the pattern</source>
         <translation>escolha do modelo</translation>
     </message>
@@ -16068,13 +16088,6 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
     <message>
         <source>Do not use a pack that has been started: all nodes would share its node ID. You can plan without a pack, but not create bundles.</source>
         <translation>Não use um pacote que já foi iniciado: todos os nós ficariam com o ID de nó dele. Sem um pacote, você pode planejar, mas não criar bundles.</translation>
-    </message>
-    <message numerus="yes">
-        <source>This cluster was imported from %n installation folders: %1.</source>
-        <translation>
-            <numerusform>Este cluster foi importado de %n pasta de instalação: %1.</numerusform>
-            <numerusform>Este cluster foi importado de %n pastas de instalação: %1.</numerusform>
-        </translation>
     </message>
 </context>
 <context>
@@ -16644,10 +16657,6 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
         <translation>A&amp;parência</translation>
     </message>
     <message>
-        <source>Add the installation folder of a node</source>
-        <translation>Adicionar a pasta de instalação de um nó</translation>
-    </message>
-    <message>
         <source>Undo</source>
         <translation>Desfazer</translation>
     </message>
@@ -16875,6 +16884,21 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
             <numerusform>Implantar em %n &amp;nós mesmo assim</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Deploy the changes to %1?</source>
+        <translation>Implantar as alterações em %1?</translation>
+    </message>
+    <message numerus="yes">
+        <source>Deploy %n changes to %1?</source>
+        <translation>
+            <numerusform>Implantar %n alteração em %1?</numerusform>
+            <numerusform>Implantar %n alterações em %1?</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The hosts were last checked at %1</source>
+        <translation>Os hosts foram verificados pela última vez às %1</translation>
+    </message>
 </context>
 <context>
     <name>das::StartPage</name>
@@ -16897,14 +16921,6 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
     <message>
         <source>Enter the hosts and databases, test them, and deploy.</source>
         <translation>Informe os hosts e os bancos de dados, teste-os e implante.</translation>
-    </message>
-    <message>
-        <source>&amp;Import existing cluster</source>
-        <translation>&amp;Importar cluster</translation>
-    </message>
-    <message>
-        <source>Read a cluster over SSH or from its folders. Nothing on it is changed.</source>
-        <translation>Leia um cluster via SSH ou de suas pastas. Nada nele é alterado.</translation>
     </message>
     <message>
         <source>&amp;Try it on this computer</source>

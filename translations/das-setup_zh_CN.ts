@@ -2,6 +2,53 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="zh_CN" sourcelanguage="en">
 <context>
+    <name>Text</name>
+    <message>
+        <source>%1 is not a NameNode: %2</source>
+        <translation>%1 不是 NameNode：%2</translation>
+    </message>
+    <message>
+        <source>it is an HBase server</source>
+        <translation>它是 HBase 服务器</translation>
+    </message>
+    <message>
+        <source>Check the port. It is in fs.defaultFS of the NameNode&apos;s core-site.xml, usually 8020 or 9000, not the web port</source>
+        <translation>请检查端口。端口见 NameNode 的 core-site.xml 中的 fs.defaultFS，通常为 8020 或 9000，不是 Web 端口</translation>
+    </message>
+    <message>
+        <source>%1 uses version %2 of Hadoop&apos;s IPC, so it is older than Hadoop 2.1</source>
+        <translation>%1 使用第 %2 版 Hadoop IPC，因此其版本低于 Hadoop 2.1</translation>
+    </message>
+    <message>
+        <source>DAS needs Hadoop 2.6.0 or later</source>
+        <translation>DAS 需要 Hadoop 2.6.0 或更高版本</translation>
+    </message>
+    <message>
+        <source>%1 is not a valid ZooKeeper address</source>
+        <translation>%1 不是有效的 ZooKeeper 地址</translation>
+    </message>
+    <message>
+        <source>%1 does not open a session within %2</source>
+        <translation>%1 未在 %2内建立会话</translation>
+    </message>
+    <message>
+        <source>ZooKeeper did not respond for %1 within %2</source>
+        <translation>ZooKeeper 未在 %2内响应对 %1 的请求</translation>
+    </message>
+    <message>
+        <source>ZooKeeper denies access to %1</source>
+        <translation>ZooKeeper 拒绝访问 %1</translation>
+    </message>
+    <message>
+        <source>ZooKeeper cannot read %1: %2</source>
+        <translation>ZooKeeper 无法读取 %1：%2</translation>
+    </message>
+    <message>
+        <source>the server no longer offers it</source>
+        <translation>服务器已不再提供它</translation>
+    </message>
+</context>
+<context>
     <name>das</name>
     <message>
         <source>the installation folder of %1 is missing; add its &quot;home&quot; to the plan, or create bundles</source>
@@ -1152,22 +1199,6 @@
         <translation>HDFS</translation>
     </message>
     <message>
-        <source>Check the port. It is in fs.defaultFS of the NameNode&apos;s core-site.xml, usually 8020 or 9000, not the web port</source>
-        <translation>请检查端口。端口见 NameNode 的 core-site.xml 中的 fs.defaultFS，通常为 8020 或 9000，不是 Web 端口</translation>
-    </message>
-    <message>
-        <source>%1 is not a NameNode: %2</source>
-        <translation>%1 不是 NameNode：%2</translation>
-    </message>
-    <message>
-        <source>it is an HBase server</source>
-        <translation>它是 HBase 服务器</translation>
-    </message>
-    <message>
-        <source>%1 uses version %2 of Hadoop&apos;s IPC, so it is older than Hadoop 2.1</source>
-        <translation>%1 使用第 %2 版 Hadoop IPC，因此其版本低于 Hadoop 2.1</translation>
-    </message>
-    <message>
         <source>Check the port. ZooKeeper&apos;s clientPort is usually 2181</source>
         <translation>请检查端口。ZooKeeper 的 clientPort 通常为 2181</translation>
     </message>
@@ -1246,26 +1277,6 @@
     <message>
         <source>ZooKeeper</source>
         <translation>ZooKeeper</translation>
-    </message>
-    <message>
-        <source>ZooKeeper did not respond for %1 within %2</source>
-        <translation>ZooKeeper 未在 %2内响应对 %1 的请求</translation>
-    </message>
-    <message>
-        <source>ZooKeeper denies access to %1</source>
-        <translation>ZooKeeper 拒绝访问 %1</translation>
-    </message>
-    <message>
-        <source>ZooKeeper cannot read %1: %2</source>
-        <translation>ZooKeeper 无法读取 %1：%2</translation>
-    </message>
-    <message>
-        <source>%1 is not a valid ZooKeeper address</source>
-        <translation>%1 不是有效的 ZooKeeper 地址</translation>
-    </message>
-    <message>
-        <source>%1 does not open a session within %2</source>
-        <translation>%1 未在 %2内建立会话</translation>
     </message>
     <message>
         <source>the name server did not respond for %1 within %2</source>
@@ -4942,10 +4953,6 @@
     <message>
         <source>%1 has only an IPv6 address, but the servers support only IPv4</source>
         <translation>%1 只有 IPv6 地址，但服务器仅支持 IPv4</translation>
-    </message>
-    <message>
-        <source>the server no longer offers it</source>
-        <translation>服务器已不再提供它</translation>
     </message>
     <message>
         <source>%2 now requests the password of %1 with a weaker method. It was not sent</source>
@@ -13357,6 +13364,41 @@ before: %2</source>
     </message>
 </context>
 <context>
+    <name>das::CheckedNodesPage</name>
+    <message>
+        <source>Access</source>
+        <translation>访问</translation>
+    </message>
+    <message>
+        <source>Bundles and folders on this computer need none of these settings.</source>
+        <translation>如果只需要节点包或本机文件夹，请留空。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n hosts are not ready</source>
+        <translation>
+            <numerusform>%n 台主机未就绪</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n hosts have warnings</source>
+        <translation>
+            <numerusform>%n 台主机有警告</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Check hosts signs in over SSH and checks Java, folders, ports and connections. It changes nothing.</source>
+        <translation>“检查主机”通过 SSH 登录并检查 Java、文件夹、端口和连接，不做任何更改。</translation>
+    </message>
+    <message>
+        <source>Checking...</source>
+        <translation>正在检查...</translation>
+    </message>
+    <message>
+        <source>Ready</source>
+        <translation>就绪</translation>
+    </message>
+</context>
+<context>
     <name>das::ClusterKeys</name>
     <message>
         <source>Preparing the key pair...</source>
@@ -13590,31 +13632,6 @@ before: %2</source>
     <message>
         <source>Starting group %1 of %2</source>
         <translation>正在启动第 %1 组，共 %2 组</translation>
-    </message>
-</context>
-<context>
-    <name>das::ClusterTasks</name>
-    <message>
-        <source>Compare the fingerprints with those of the hosts.</source>
-        <translation>请将这些指纹与主机的指纹核对。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Trust %n unknown host keys?</source>
-        <translation>
-            <numerusform>是否信任 %n 个未知的主机密钥？</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>&amp;Trust</source>
-        <translation>信任(&amp;T)</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>取消</translation>
-    </message>
-    <message>
-        <source>&amp;Sign in</source>
-        <translation>登录(&amp;S)</translation>
     </message>
 </context>
 <context>
@@ -14055,16 +14072,6 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>取消</translation>
     </message>
     <message>
-        <source>Deploy the changes to %1?</source>
-        <translation>将更改部署到 %1？</translation>
-    </message>
-    <message numerus="yes">
-        <source>Deploy %n changes to %1?</source>
-        <translation>
-            <numerusform>将 %n 项更改部署到 %1？</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>Chec&amp;k again</source>
         <translation>重新检查(&amp;K)</translation>
     </message>
@@ -14116,18 +14123,6 @@ If the databases are on several servers, add connections under &quot;More option
         <source>The deployment has found something that the review did not show, and waits for you.</source>
         <translation>部署发现了审阅中未显示的情况，正在等待您处理。</translation>
     </message>
-    <message>
-        <source>Compared with the folders, which were last written on %1.</source>
-        <translation>已与目录比较。上次写入：%1。</translation>
-    </message>
-    <message>
-        <source>Compared with the nodes at %1.</source>
-        <translation>已于 %1 与节点比较。</translation>
-    </message>
-    <message>
-        <source>The folders are below the drawing.</source>
-        <translation>目录位于拓扑图下方。</translation>
-    </message>
 </context>
 <context>
     <name>das::DeployPanel</name>
@@ -14178,8 +14173,8 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>打开操作手册(&amp;R)</translation>
     </message>
     <message>
-        <source>The hosts were last checked at %1</source>
-        <translation>上次检查主机的时间为 %1</translation>
+        <source>Compared with the nodes at %1.</source>
+        <translation>已于 %1 与节点比较。</translation>
     </message>
 </context>
 <context>
@@ -14658,6 +14653,31 @@ If the databases are on several servers, add connections under &quot;More option
     </message>
 </context>
 <context>
+    <name>das::HostAccess</name>
+    <message>
+        <source>Compare the fingerprints with those of the hosts.</source>
+        <translation>请将这些指纹与主机的指纹核对。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Trust %n unknown host keys?</source>
+        <translation>
+            <numerusform>是否信任 %n 个未知的主机密钥？</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>&amp;Trust</source>
+        <translation>信任(&amp;T)</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+    <message>
+        <source>&amp;Sign in</source>
+        <translation>登录(&amp;S)</translation>
+    </message>
+</context>
+<context>
     <name>das::HostsModel</name>
     <message>
         <source>change of a host</source>
@@ -14730,6 +14750,21 @@ If the databases are on several servers, add connections under &quot;More option
     </message>
 </context>
 <context>
+    <name>das::ImportCard</name>
+    <message>
+        <source>&amp;Import existing cluster</source>
+        <translation>导入现有集群(&amp;I)</translation>
+    </message>
+    <message>
+        <source>Read a cluster over SSH or from its folders. Nothing on it is changed.</source>
+        <translation>通过 SSH 或从目录读取集群，不对其做任何更改。</translation>
+    </message>
+    <message>
+        <source>Add the installation folder of a node</source>
+        <translation>添加节点的安装目录</translation>
+    </message>
+</context>
+<context>
     <name>das::ImportIssues</name>
     <message numerus="yes">
         <source>%n hints</source>
@@ -14790,6 +14825,19 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>&amp;Review</source>
         <translation>审阅(&amp;R)</translation>
+    </message>
+</context>
+<context>
+    <name>das::ImportPanel</name>
+    <message>
+        <source>S&amp;how issues</source>
+        <translation>显示问题(&amp;H)</translation>
+    </message>
+    <message numerus="yes">
+        <source>This cluster was imported from %n installation folders: %1.</source>
+        <translation>
+            <numerusform>此集群导入自 %n 个安装目录：%1。</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -15109,6 +15157,14 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>Each folder keeps a backup.</source>
         <translation>每个目录都会保留备份。</translation>
+    </message>
+    <message>
+        <source>The folders are below the drawing.</source>
+        <translation>目录位于拓扑图下方。</translation>
+    </message>
+    <message>
+        <source>Compared with the folders, which were last written on %1.</source>
+        <translation>已与目录比较。上次写入：%1。</translation>
     </message>
 </context>
 <context>
@@ -15443,22 +15499,6 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>编辑行</translation>
     </message>
     <message>
-        <source>Access</source>
-        <translation>访问</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n hosts are not ready</source>
-        <translation>
-            <numerusform>%n 台主机未就绪</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n hosts have warnings</source>
-        <translation>
-            <numerusform>%n 台主机有警告</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>The table has one row for each server. Enter addresses that all nodes can reach, not localhost. The installation folder (DAS_HOME) contains the unpacked product pack.</source>
         <translation>表格中每个服务器占一行。请输入所有节点都能访问的地址，不要使用 localhost。安装目录（DAS_HOME）存放已解压的产品包。</translation>
     </message>
@@ -15467,28 +15507,12 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>同一主机上的节点须使用不同的集群端口和端口偏移量。偏移量会加到服务器的各端口上，例如 HTTPS 9443。</translation>
     </message>
     <message>
-        <source>Check hosts signs in over SSH and checks Java, folders, ports and connections. It changes nothing.</source>
-        <translation>“检查主机”通过 SSH 登录并检查 Java、文件夹、端口和连接，不做任何更改。</translation>
-    </message>
-    <message>
         <source>Show ports and names</source>
         <translation>显示端口和名称</translation>
     </message>
     <message>
         <source>Show roles and folders</source>
         <translation>显示角色和文件夹</translation>
-    </message>
-    <message>
-        <source>Checking...</source>
-        <translation>正在检查...</translation>
-    </message>
-    <message>
-        <source>Ready</source>
-        <translation>就绪</translation>
-    </message>
-    <message>
-        <source>Bundles and folders on this computer need none of these settings.</source>
-        <translation>如果只需要节点包或本机文件夹，请留空。</translation>
     </message>
     <message>
         <source>To change several nodes at once, select their rows and type.</source>
@@ -15928,10 +15952,6 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>节点数量不限，角色任意组合。</translation>
     </message>
     <message>
-        <source>S&amp;how issues</source>
-        <translation>显示问题(&amp;H)</translation>
-    </message>
-    <message>
         <source>choice of the pattern</source>
         <translation>选择部署模式</translation>
     </message>
@@ -15970,12 +15990,6 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>Do not use a pack that has been started: all nodes would share its node ID. You can plan without a pack, but not create bundles.</source>
         <translation>请勿使用启动过的产品包，否则所有节点会共用它的节点 ID。没有产品包也可以编写方案，但无法创建节点包。</translation>
-    </message>
-    <message numerus="yes">
-        <source>This cluster was imported from %n installation folders: %1.</source>
-        <translation>
-            <numerusform>此集群导入自 %n 个安装目录：%1。</numerusform>
-        </translation>
     </message>
 </context>
 <context>
@@ -16535,10 +16549,6 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>外观(&amp;P)</translation>
     </message>
     <message>
-        <source>Add the installation folder of a node</source>
-        <translation>添加节点的安装目录</translation>
-    </message>
-    <message>
         <source>Undo</source>
         <translation>撤销</translation>
     </message>
@@ -16761,6 +16771,20 @@ If the databases are on several servers, add connections under &quot;More option
             <numerusform>仍然部署到 %n 个节点(&amp;D)</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Deploy the changes to %1?</source>
+        <translation>将更改部署到 %1？</translation>
+    </message>
+    <message numerus="yes">
+        <source>Deploy %n changes to %1?</source>
+        <translation>
+            <numerusform>将 %n 项更改部署到 %1？</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The hosts were last checked at %1</source>
+        <translation>上次检查主机的时间为 %1</translation>
+    </message>
 </context>
 <context>
     <name>das::StartPage</name>
@@ -16783,14 +16807,6 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>Enter the hosts and databases, test them, and deploy.</source>
         <translation>输入主机和数据库，测试后即可部署。</translation>
-    </message>
-    <message>
-        <source>&amp;Import existing cluster</source>
-        <translation>导入现有集群(&amp;I)</translation>
-    </message>
-    <message>
-        <source>Read a cluster over SSH or from its folders. Nothing on it is changed.</source>
-        <translation>通过 SSH 或从目录读取集群，不对其做任何更改。</translation>
     </message>
     <message>
         <source>&amp;Try it on this computer</source>
