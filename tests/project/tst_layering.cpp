@@ -29,10 +29,6 @@ const QStringList kWizardLayers =
     "operate/import "
     "operate/cluster operate/history operate/window"_s.split(u' ');
 
-/// The folders that still include headers of later ones.
-const QStringList kUnseparatedFolders = u"frame/session frame/page frame/window setup/review "
-                                        "setup/deploy setup/product setup/nodes"_s.split(u' ');
-
 /// Returns the layer of a path below model/ or wizard/, such as "base/plan" or "sandbox".
 QString layerOf(const QString &path)
 {
@@ -85,12 +81,12 @@ private slots:
         QVERIFY(sourcesBelow(top).size() > 20);
         for (const QString &path : sourcesBelow(top)) {
             const QString layer = layerOf(path.section(u'/' + top + u'/', -1));
-            if (kUnseparatedFolders.contains(layer))
-                continue;
             const qsizetype fileLayerIndex = order.indexOf(layer);
             QVERIFY2(fileLayerIndex >= 0,
                      qPrintable(path + u" is in a folder that the order does not name"_s));
             for (const QString &name : includedHeaders(path)) {
+                QVERIFY2(layer.startsWith(u"operate/"_s) || !name.startsWith(u"operate/"_s),
+                         qPrintable(path + u" includes "_s + name));
                 // Check only headers from the source tree under test (model/ or wizard/). An
                 // include such as "setup/review/x.h" could belong to either, because both have
                 // folders with the same names.
