@@ -34,6 +34,7 @@ target_compile_definitions(das_cli_setup PRIVATE DAS_SETUP_VERSION="${PROJECT_VE
 target_precompile_headers(das_cli_setup REUSE_FROM das_support)
 
 add_library(das_cli_operate STATIC
+    cli/operate/clusterremedies.cpp
     cli/operate/commands.cpp
     cli/operate/explanations.cpp
     cli/operate/importcommand.cpp

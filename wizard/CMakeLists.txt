@@ -174,6 +174,7 @@ target_sources(das_wizard_setup PRIVATE screenreader.moc)
 add_library(das_wizard_operate STATIC
     operate/cluster/clusterpage.cpp
     operate/cluster/clusterpanel.cpp
+    operate/cluster/clusterremedies.cpp
     operate/cluster/detailrows.cpp
     operate/cluster/livecluster.cpp
     operate/cluster/verdictbar.cpp

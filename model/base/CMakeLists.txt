@@ -5,7 +5,6 @@ das_add_model_library(support
     oneline.cpp
     posixfile.cpp
     process.cpp
-    remedy.cpp
     result.cpp
     sha256.cpp
     shellquote.cpp

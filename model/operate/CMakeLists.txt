@@ -1,3 +1,13 @@
+das_add_model_library(logs
+    clusterlinks.cpp
+    knownerrors.cpp
+    logfacts.cpp
+    loggederror.cpp
+    logreader.cpp
+    nodelog.cpp
+)
+target_link_libraries(das_logs PUBLIC das_support das_plan PRIVATE das_profile das_resources Qt6::Xml)
+
 das_add_model_library(ssh
     lastingshell.cpp
     runfolder.cpp
@@ -5,7 +15,7 @@ das_add_model_library(ssh
     ssherrors.cpp
     sshtransport.cpp
 )
-target_link_libraries(das_ssh PUBLIC das_support das_script PRIVATE das_plan)
+target_link_libraries(das_ssh PUBLIC das_support das_script PRIVATE das_plan das_logs)
 
 das_add_model_library(import
     applicationchecks.cpp
@@ -28,17 +38,7 @@ das_add_model_library(import
 )
 target_link_libraries(das_import
     PUBLIC das_support das_plan das_profile das_pack das_change das_ssh
-    PRIVATE das_document das_rules das_script)
-
-das_add_model_library(logs
-    clusterlinks.cpp
-    knownerrors.cpp
-    logfacts.cpp
-    loggederror.cpp
-    logreader.cpp
-    nodelog.cpp
-)
-target_link_libraries(das_logs PUBLIC das_support das_plan PRIVATE das_profile das_resources Qt6::Xml)
+    PRIVATE das_document das_rules das_script das_logs)
 
 das_add_model_library(status
     adminaccess.cpp

@@ -69,7 +69,7 @@ int runTest(int argc, char **argv)
     const std::unique_ptr<QCoreApplication> application = testClass.createApplication(argc, argv);
     QCoreApplication::setAttribute(Qt::AA_Use96Dpi); // As in QTEST_MAIN().
     useLanguage(u"en"_s); // Without the English translation, plurals would read "2 node(s)".
-    installRemedyWording(wordRemedyForCommandLine); // A PlanSession installs that of the window.
+    remedyWording<Remedy> = wordRemedyForCommandLine; // A PlanSession installs that of the window.
     QLocale::setDefault(QLocale::c());
 
     QStringList arguments = QCoreApplication::arguments();

@@ -7,7 +7,9 @@
 /// installs a translator. A remedy that reads the same everywhere is a plain sentence, and is not
 /// listed.
 
-#include <QStringList>
+#include <QString>
+
+#include <atomic>
 
 namespace das {
 
@@ -19,13 +21,11 @@ enum class Remedy : quint8 {
     CopyRunningNode,
     DownloadDriver, ///< Takes the name of the jar and its Maven coordinates.
     DownloadSvnClient,
-    AddDriver,
     ReplaceCopyOfFiles,   ///< Takes the node.
     ProvideImportedFiles, ///< Takes the node.
     GenerateAdminPassword,
     EnterDatabasePassword, ///< Takes the name of the password and the user.
     UnifyPasswords,
-    EnterSudoPassword,
     InstallKeytool, ///< Takes the reason why keytool was not found.
     CreateKeyPair,
     ConvertKeystore,
@@ -41,57 +41,23 @@ enum class Remedy : quint8 {
     KeepLocalRegistries,
     SaveKeyBeforeChange,
     SaveKeyBeforeUndo,
-
-    // These remedies concern a running cluster.
-    DeployStandaloneWithoutSsh, ///< Takes the node.
-    DeployVaultWithoutSsh,
-    StartPartner, ///< Takes the node and its partner.
-    IndexLater,
-    ImportWholeFolder,
-    NameDatasource,
-    AddMount,
-    ReviewChange,
-    DeployOrKeepValue,
-    ReviewDifferences,
-    CheckAddresses,
-    UseJumpHost,
-    UseSshUser,
-    ListPurgedTables,
-    PurgeOnlyRawEvents,
-    CompareFiles,
-    CompareEventProcessor,
-    TurnOffAutoCommit,
-    FreeClusterPort, ///< Takes the port.
-    CompareMembers,
-    MergeClusterParts,
-    CloseIndexGaps,
-    RestartServer,
-    RestoreLog,
-    ChooseLog,        ///< Takes the node.
-    StartOrChooseLog, ///< Takes the node.
-    SetTimeZone,
-    RenewOnNode, ///< Takes the certificateRenewalAdvice().
-
-    // These remedies are the actions in knownerrors.xml. Each takes the `cure` of its error.
-    CompareWithPlan,
-    DeployAgain,
-    TestDatabase,
-    TestDatabaseAndRestart,
-    TestEventStore,
-    TestSynchronizer,
-    CreateDatabase,
-    RecreateDatabase,
-    CheckNetwork,
-    IndexAgain,
 };
 
-/// A function that returns the translated text of a remedy. Unused arguments are empty.
-using RemedyWording = QString (*)(Remedy remedy, const QString &first, const QString &second);
+/// A function that returns the translated text of a remedy. Unused arguments are empty. `Kind` is
+/// Remedy, or another enum of remedies that a higher layer defines.
+template <typename Kind>
+using RemedyWording = QString (*)(Kind remedy, const QString &first, const QString &second);
 
-/// Makes remedyText() use `wording` from now on, in all threads.
-void installRemedyWording(RemedyWording wording);
+/// The wording that the front end has installed. It applies to all threads.
+template <typename Kind>
+inline std::atomic<RemedyWording<Kind>> remedyWording = nullptr;
 
 /// Returns the text of `remedy` in the installed wording. Without one, it returns a placeholder.
-QString remedyText(Remedy remedy, const QString &first = {}, const QString &second = {});
+template <typename Kind>
+QString remedyText(Kind remedy, const QString &first = {}, const QString &second = {})
+{
+    const RemedyWording<Kind> wording = remedyWording<Kind>;
+    return wording != nullptr ? wording(remedy, first, second) : QString::number(int(remedy));
+}
 
 } // namespace das

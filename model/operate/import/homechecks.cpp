@@ -1,8 +1,8 @@
 #include "operate/import/importedhome.h"
 
 #include "base/plan/databases.h"
-#include "base/support/remedy.h"
 #include "base/support/text.h"
+#include "operate/logs/clusterremedy.h"
 
 #include <algorithm>
 
@@ -62,7 +62,7 @@ void reportMissingDatasource(ImportState &state, const ImportedInstallation &hom
             ? IssueDraft{u"import.datasource.unnamed"_s,
                          Text::tr("%1: %2 has no datasource").arg(home.id, dependentComponentName),
                          Text::tr("The element is missing or misspelled."),
-                         remedyText(Remedy::NameDatasource)}
+                         remedyText(ClusterRemedy::NameDatasource)}
             : IssueDraft{u"import.datasource.missing"_s,
                          Text::tr("%1: %2 uses the datasource \"%3\", which is missing")
                              .arg(home.id, dependentComponentName, name.text),
@@ -137,7 +137,7 @@ void checkRegistryMount(ImportState &state, const ImportedInstallation &home, co
             home, home.settingValue(u"registry.mount."_s + path.section(u'/', -1)).place,
             {u"import.mount.missing"_s, Text::tr("%1 does not mount %2").arg(home.id, path),
              Text::tr("It does not share that part of the registry."),
-             remedyText(Remedy::AddMount)});
+             remedyText(ClusterRemedy::AddMount)});
     const ConfigValue brokenReference =
         mount.dbConfig.exists ? mount.dbConfig : mount.remoteInstanceId;
     const QString reason = mount.dbConfig.exists

@@ -1,8 +1,8 @@
 #include "operate/import/importedhome.h"
 
 #include "base/profile/purging.h"
-#include "base/support/remedy.h"
 #include "base/support/text.h"
+#include "operate/logs/clusterremedy.h"
 
 #include <algorithm>
 
@@ -33,14 +33,14 @@ void checkPurgedTables(ImportState &state, const ImportedInstallation &home)
                         Text::tr("Purging is on at %1, but names no table").arg(home.id),
                         Text::tr("The server reads only the tables in purge-include-tables, so it "
                                  "deletes nothing."),
-                        remedyText(Remedy::ListPurgedTables), Severity::Warning});
+                        remedyText(ClusterRemedy::ListPurgedTables), Severity::Warning});
     else if (tables == kPurgeAllTablesPatterns &&
              plannedPurgedTables(state.profile) != kPurgeAllTablesPatterns)
         state.addIssue(home, place,
                        {u"import.purging.all-tables"_s,
                         Text::tr("%1 purges all tables, including the summaries").arg(home.id),
                         Text::tr("The dashboards lose their history together with the raw events."),
-                        remedyText(Remedy::PurgeOnlyRawEvents), Severity::Warning});
+                        remedyText(ClusterRemedy::PurgeOnlyRawEvents), Severity::Warning});
 }
 
 } // namespace

@@ -4,9 +4,9 @@
 #include "base/pack/partialhome.h"
 #include "base/plan/storedplan.h"
 #include "base/profile/profilecatalog.h"
-#include "base/support/remedy.h"
 #include "base/support/text.h"
 #include "operate/import/importedhome.h"
+#include "operate/logs/clusterremedy.h"
 #include "setup/rules/validate.h"
 
 #include <QDir>
@@ -152,7 +152,7 @@ Result<std::unique_ptr<PackSource>> openHome(const QString &path, const QString 
     if (pack)
         return pack;
     if (product.isEmpty())
-        pack.error().message += u". "_s + remedyText(Remedy::ImportWholeFolder);
+        pack.error().message += u". "_s + remedyText(ClusterRemedy::ImportWholeFolder);
     else if (const ProductProfile *profile = profileById(product))
         if (std::unique_ptr<PackSource> part = PartialHome::open(path, *profile))
             return part;

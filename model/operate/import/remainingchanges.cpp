@@ -1,8 +1,8 @@
 #include "operate/import/importedhome.h"
 
 #include "base/document/secretvalues.h"
-#include "base/support/remedy.h"
 #include "base/support/text.h"
+#include "operate/logs/clusterremedy.h"
 #include "setup/change/changecalculator.h"
 #include "setup/rules/validate.h"
 
@@ -50,7 +50,7 @@ void reportFileChange(ImportState &state, const ImportedInstallation &home, cons
         {u"import.change"_s,
          Text::tr("%1: a deployment would change %2").arg(home.id, file.path.section(u'/', -1)),
          reasons.isEmpty() ? QString() : reasons.join(u". "_s) + u'.',
-         remedyText(Remedy::ReviewChange), Severity::Hint});
+         remedyText(ClusterRemedy::ReviewChange), Severity::Hint});
 }
 
 } // namespace

@@ -3,8 +3,8 @@
 #include "base/plan/planvalues.h"
 #include "base/plan/sshvalues.h"
 #include "base/plan/storedplan.h"
-#include "base/support/remedy.h"
 #include "base/support/text.h"
+#include "operate/logs/clusterremedy.h"
 #include "setup/change/computechanges.h"
 #include "setup/change/nodeagreement.h"
 #include "setup/change/nodefiles.h"
@@ -76,7 +76,7 @@ Issue jumpHostIssue(const QString &jumpHost)
             .where = u"ssh/jumpHost"_s,
             .message = Text::tr("The cluster was deployed through the jump host %1").arg(jumpHost),
             .detail = Text::tr("It is not in the plan, because only the nodes have named it."),
-            .fix = {remedyText(Remedy::UseJumpHost),
+            .fix = {remedyText(ClusterRemedy::UseJumpHost),
                     [jumpHost](ClusterPlan &plan) { plan.ssh.jumpHost = jumpHost; }}};
 }
 
@@ -102,7 +102,7 @@ void removeUntrustedSignIn(ImportState &state, const Homes &witnesses, SshPlan &
              .message = Text::tr("According to %1, the cluster was deployed as the SSH user %2")
                             .arg(witnesses.first()->id, ssh.user),
              .detail = Text::tr("It is not in the plan, because no other node confirms it."),
-             .fix = {remedyText(Remedy::UseSshUser),
+             .fix = {remedyText(ClusterRemedy::UseSshUser),
                      [user = ssh.user](ClusterPlan &plan) { plan.ssh.user = user; }}});
     if (!needsSsh || !isUserConfirmed)
         ssh.user.clear();
@@ -164,7 +164,7 @@ void reportUnconfirmedPlan(ImportState &state, const Homes &witnesses)
              .message =
                  Text::tr("These nodes could not confirm the plan: %1").arg(names.join(u", "_s)),
              .detail = detail,
-             .fix = {remedyText(Remedy::CheckAddresses)}});
+             .fix = {remedyText(ClusterRemedy::CheckAddresses)}});
 }
 
 /// Gives the imported connections the pool settings that all nodes have stored. The import does not
@@ -218,7 +218,7 @@ Issue contradictedPlanIssue(const QString &message)
             .where = u"nodes"_s,
             .message = message,
             .detail = Text::tr("The imported plan has the values of the files."),
-            .fix = {remedyText(Remedy::ReviewDifferences)}};
+            .fix = {remedyText(ClusterRemedy::ReviewDifferences)}};
 }
 
 } // namespace

@@ -52,18 +52,18 @@ const QHash<QString, Recovery> kRecoveries{{{}, Recovery::None},
                                            {u"hdfs"_s, Recovery::Hdfs},
                                            {u"subversion"_s, Recovery::Subversion},
                                            {u"spark"_s, Recovery::Spark}};
-const QHash<QString, std::optional<Remedy>> kActions{
+const QHash<QString, std::optional<ClusterRemedy>> kActions{
     {{}, std::nullopt},
-    {u"compare"_s, Remedy::CompareWithPlan},
-    {u"deploy"_s, Remedy::DeployAgain},
-    {u"test-database"_s, Remedy::TestDatabase},
-    {u"test-database-and-restart"_s, Remedy::TestDatabaseAndRestart},
-    {u"test-event-store"_s, Remedy::TestEventStore},
-    {u"test-synchronizer"_s, Remedy::TestSynchronizer},
-    {u"create-database"_s, Remedy::CreateDatabase},
-    {u"recreate-database"_s, Remedy::RecreateDatabase},
-    {u"check-network"_s, Remedy::CheckNetwork},
-    {u"reindex"_s, Remedy::IndexAgain}};
+    {u"compare"_s, ClusterRemedy::CompareWithPlan},
+    {u"deploy"_s, ClusterRemedy::DeployAgain},
+    {u"test-database"_s, ClusterRemedy::TestDatabase},
+    {u"test-database-and-restart"_s, ClusterRemedy::TestDatabaseAndRestart},
+    {u"test-event-store"_s, ClusterRemedy::TestEventStore},
+    {u"test-synchronizer"_s, ClusterRemedy::TestSynchronizer},
+    {u"create-database"_s, ClusterRemedy::CreateDatabase},
+    {u"recreate-database"_s, ClusterRemedy::RecreateDatabase},
+    {u"check-network"_s, ClusterRemedy::CheckNetwork},
+    {u"reindex"_s, ClusterRemedy::IndexAgain}};
 
 KnownError readKnownError(StrictXmlReader &xml, const QDomElement &element)
 {

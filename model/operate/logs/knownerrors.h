@@ -1,8 +1,8 @@
 #pragma once
 
 #include "base/plan/issue.h"
-#include "base/support/remedy.h"
 #include "base/support/result.h"
+#include "operate/logs/clusterremedy.h"
 #include "operate/logs/logreader.h"
 
 #include <QByteArray>
@@ -67,7 +67,7 @@ struct KnownError {
     QStringList textsBeforeArtifactName;
     QByteArray explanation;              ///< The explanation for the user, in English.
     QByteArray fix;                      ///< The advice in English. Empty for a harmless hint.
-    std::optional<Remedy> remedy;        ///< Set if `fix` names a command.
+    std::optional<ClusterRemedy> remedy; ///< Set if `fix` names a command.
     bool appliesOnlyDuringStart = false; ///< True if the error is recognized only during startup.
     bool isConsequence = false; ///< True if the entry describes harm that can have any cause.
     bool abortsStart = false;   ///< True if the server does not complete its start after the error.

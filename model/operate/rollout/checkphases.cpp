@@ -2,7 +2,7 @@
 
 #include "base/pack/drivers.h"
 #include "base/plan/timezones.h"
-#include "base/support/remedy.h"
+#include "operate/logs/clusterremedy.h"
 #include "operate/status/timezonechecks.h"
 
 namespace das {
@@ -58,7 +58,7 @@ void checkPrerequisites(Rollout &run, const NodePlan &node, JarsForNewNodes &kno
     // A download is offered only for the jars that this computer knows to be missing.
     const QString remedy = node.wasImportedFromElsewhere()
                                ? Text::tr("Add the driver's jar to the plan")
-                               : remedyText(Remedy::AddDriver);
+                               : remedyText(ClusterRemedy::AddDriver);
     run.fail(node.id, {Text::tr("Its JDBC driver is missing: %1").arg(missingDrivers.join(u", "_s)),
                        remedy});
 }

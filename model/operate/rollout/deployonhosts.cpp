@@ -1,6 +1,6 @@
 #include "operate/rollout/deployonhosts.h"
 
-#include "base/support/remedy.h"
+#include "operate/logs/clusterremedy.h"
 #include "operate/rollout/rolloutphases.h"
 #include "setup/run/stepcommands.h"
 
@@ -134,10 +134,11 @@ Result<> checkSshDeploymentSupport(const ClusterPlan &plan)
 {
     // A standalone server has the address 127.0.0.1, so SSH would connect to this computer.
     if (isStandalone(plan))
-        return fail(remedyText(Remedy::DeployStandaloneWithoutSsh, plan.nodes.first().id));
+        return fail(remedyText(ClusterRemedy::DeployStandaloneWithoutSsh, plan.nodes.first().id));
     if (!plan.cluster.usesSecureVault)
         return {};
-    return fail(remedyText(Remedy::DeployVaultWithoutSsh) + u' ' + remedyText(Remedy::SetUpVault));
+    return fail(remedyText(ClusterRemedy::DeployVaultWithoutSsh) + u' ' +
+                remedyText(Remedy::SetUpVault));
 }
 
 Result<RolloutResult> deployOnHosts(const DeploymentInput &input, const RunRequest &request,

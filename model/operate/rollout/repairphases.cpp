@@ -3,7 +3,7 @@
 
 #include "operate/rollout/rolloutphases.h"
 
-#include "base/support/remedy.h"
+#include "operate/logs/clusterremedy.h"
 #include "operate/rollout/schedulebuilder.h"
 #include "operate/status/indexgap.h"
 #include "operate/status/refusedpassword.h"
@@ -138,7 +138,7 @@ void repairGaps(Rollout &run, QList<TimeSpan> gaps)
     }
     run.indexReport = Text::tr("Searches can miss the events %1. %2.")
                           .arg(describePeriods(gaps), report.error().cause) +
-                      u' ' + remedyText(Remedy::IndexLater);
+                      u' ' + remedyText(ClusterRemedy::IndexLater);
 }
 
 bool mayRestartSparkLeader(const Rollout &run)

@@ -1,6 +1,6 @@
 #include "base/profile/startline.h"
-#include "base/support/remedy.h"
 #include "base/support/text.h"
+#include "operate/logs/clusterremedy.h"
 #include "operate/rollout/schedulebuilder.h"
 
 #include <algorithm>
@@ -121,7 +121,7 @@ Result<Schedule> scheduleRestart(const ClusterPlan &plan, const ClusterState &st
         }
         if (const QString partner = stoppedPartnerOf(*plan.node(node), plan, builder);
             !partner.isEmpty())
-            return fail(remedyText(Remedy::StartPartner, node, partner));
+            return fail(remedyText(ClusterRemedy::StartPartner, node, partner));
         builder.restart(node, Text::tr("restarts"), {.keepsFiles = true});
     }
     Schedule result = builder.takeSchedule(isResumed);

@@ -1,7 +1,7 @@
 #include "operate/ssh/ssherrors.h"
 
-#include "base/support/remedy.h"
 #include "base/support/text.h"
+#include "operate/logs/clusterremedy.h"
 
 #include <QRegularExpression>
 
@@ -44,7 +44,7 @@ QList<KnownSshError> knownSudoErrors(const QString &user)
         {u"missing sudo password|sudo: a password is required|"
          "sudo(-rs)?: interactive authentication is required"_s,
          {NeedsSudoPassword, Text::tr("The host requires a password for sudo"),
-          remedyText(Remedy::EnterSudoPassword)}},
+          remedyText(ClusterRemedy::EnterSudoPassword)}},
     };
 }
 

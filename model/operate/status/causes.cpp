@@ -1,7 +1,7 @@
 #include "operate/status/causes.h"
 
-#include "base/support/remedy.h"
 #include "base/support/text.h"
+#include "operate/logs/clusterremedy.h"
 
 #include <algorithm>
 #include <numeric>
@@ -141,7 +141,7 @@ void mergeSignsOfSplitBrain(QList<ClusterIssue> &issues, const ClusterDiagnosis 
                         .message = Text::tr("Split brain: the nodes form separate clusters (%1)")
                                        .arg(parts.join(u" | "_s)),
                         .detail = firstSign->messageWithNode(),
-                        .fix = {remedyText(Remedy::MergeClusterParts)},
+                        .fix = {remedyText(ClusterRemedy::MergeClusterParts)},
                         .place = firstSign->place},
                        {});
     split.doubtfulFunctions =

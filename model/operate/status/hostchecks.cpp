@@ -2,8 +2,8 @@
 
 #include "base/profile/hostneeds.h"
 #include "base/profile/ports.h"
-#include "base/support/remedy.h"
 #include "base/support/text.h"
+#include "operate/logs/clusterremedy.h"
 #include "setup/change/keypair.h"
 
 #include <algorithm>
@@ -118,7 +118,7 @@ void checkCertificate(const ServerCertificate &certificate, const QDateTime &now
         {.id = u"host.certificate"_s,
          .severity = Severity::Warning,
          .message = message.arg(expiryTime.date().toString(Qt::ISODate)),
-         .fix = {remedyText(Remedy::RenewOnNode, certificateRenewalAdvice(certificate))}});
+         .fix = {remedyText(ClusterRemedy::RenewOnNode, certificateRenewalAdvice(certificate))}});
 }
 
 void checkForManuallyEditedFiles(const NodeState &state, QList<Issue> &issues)

@@ -1,8 +1,8 @@
 #include "operate/status/indexgap.h"
 
 #include "base/support/oneline.h"
-#include "base/support/remedy.h"
 #include "base/support/text.h"
+#include "operate/logs/clusterremedy.h"
 
 #include <algorithm>
 
@@ -53,7 +53,7 @@ ClusterIssue gapIssue(const QList<TimeSpan> &gaps)
         {.id = u"index.gap"_s,
          .severity = Severity::Warning,
          .message = Text::tr("Searches can miss the events %1").arg(describePeriods(gaps)),
-         .fix = {remedyText(Remedy::CloseIndexGaps)}},
+         .fix = {remedyText(ClusterRemedy::CloseIndexGaps)}},
         {});
     issue.doubtfulFunctions = ClusterFunction::Searching;
     return issue;

@@ -1,7 +1,7 @@
 #include "operate/status/verdictchecks.h"
 
-#include "base/support/remedy.h"
 #include "base/support/text.h"
+#include "operate/logs/clusterremedy.h"
 
 namespace das {
 
@@ -28,7 +28,7 @@ void checkClusteringIsOn(const LogCheckInput &input)
 {
     if (input.facts().clusteringDisabledLine.isKnown() && !isStandalone(input.plan))
         input.addIssue(input.facts().clusteringDisabledLine.place, Text::tr("Clustering is off"),
-                       remedyText(Remedy::CompareFiles));
+                       remedyText(ClusterRemedy::CompareFiles));
 }
 
 void checkHazelcastConfiguration(const LogCheckInput &input)
@@ -48,7 +48,7 @@ void checkMembershipScheme(const LogCheckInput &input)
         input.addIssue(
             input.facts().scheme.place,
             Text::tr("The membership scheme is %1 instead of wka").arg(input.facts().scheme.value),
-            remedyText(Remedy::CompareFiles));
+            remedyText(ClusterRemedy::CompareFiles));
 }
 
 void checkClusterDomain(const LogCheckInput &input)
@@ -57,7 +57,7 @@ void checkClusterDomain(const LogCheckInput &input)
         input.addIssue(input.facts().domain.place,
                        Text::tr("The cluster domain is %1 instead of %2")
                            .arg(input.facts().domain.value, input.plan.cluster.domain),
-                       remedyText(Remedy::CompareFiles));
+                       remedyText(ClusterRemedy::CompareFiles));
 }
 
 /// Returns true if the log has the warning that the node's cluster address (localMemberHost in
@@ -74,11 +74,12 @@ void checkHazelcastPortMatchesPlan(const LogCheckInput &input)
     if (input.facts().localMemberAddress.isKnown() && !hasLoopbackClusterAddress(input) &&
         portFromAddress(input.facts().localMemberAddress.value) !=
             QString::number(input.node().port))
-        input.addIssue(input.facts().localMemberAddress.place,
-                       Text::tr("Hazelcast uses port %1 instead of %2")
-                           .arg(portFromAddress(input.facts().localMemberAddress.value),
-                                QString::number(input.node().port)),
-                       remedyText(Remedy::FreeClusterPort, QString::number(input.node().port)));
+        input.addIssue(
+            input.facts().localMemberAddress.place,
+            Text::tr("Hazelcast uses port %1 instead of %2")
+                .arg(portFromAddress(input.facts().localMemberAddress.value),
+                     QString::number(input.node().port)),
+            remedyText(ClusterRemedy::FreeClusterPort, QString::number(input.node().port)));
 }
 
 void checkHazelcastHostMatchesPlan(const LogCheckInput &input)
@@ -90,7 +91,7 @@ void checkHazelcastHostMatchesPlan(const LogCheckInput &input)
         input.addIssue(input.facts().localMemberAddress.place,
                        Text::tr("Hazelcast announces this node at %1 instead of %2")
                            .arg(host, input.node().ip),
-                       remedyText(Remedy::CompareFiles));
+                       remedyText(ClusterRemedy::CompareFiles));
 }
 
 /// Reports a node that dropped out of the cluster unexpectedly: another node logged "Member left"
@@ -163,7 +164,7 @@ void checkMissingMembers(const LogCheckInput &input)
     if (!nodes.isEmpty() && !input.anyNodeMatches(logMayOmitMembers))
         input.addIssue(input.facts().localMemberAddress.place,
                        Text::tr("Not in one cluster with %1").arg(nodes.join(u", "_s)),
-                       remedyText(Remedy::CompareMembers));
+                       remedyText(ClusterRemedy::CompareMembers));
 }
 
 void checkUnplannedMembers(const LogCheckInput &input)

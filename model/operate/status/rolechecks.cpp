@@ -1,8 +1,8 @@
 #include "operate/status/verdictchecks.h"
 
 #include "base/plan/storedplan.h"
-#include "base/support/remedy.h"
 #include "base/support/text.h"
+#include "operate/logs/clusterremedy.h"
 #include "setup/rules/ruletools.h"
 
 #include <QUrl>
@@ -26,7 +26,8 @@ void checkSparkIsClustered(const LogCheckInput &input)
     if (isAnalyzer(input) && input.facts().sparkLocalModeLine.isKnown() &&
         !input.otherNodeIds(isAnalyzer).isEmpty())
         input.addIssue(input.facts().sparkLocalModeLine.place,
-                       Text::tr("Spark runs only on this node"), remedyText(Remedy::CompareFiles));
+                       Text::tr("Spark runs only on this node"),
+                       remedyText(ClusterRemedy::CompareFiles));
 }
 
 void checkSparkStarted(const LogCheckInput &input)
@@ -122,7 +123,7 @@ void checkHaModeIsOn(const LogCheckInput &input)
         input.addIssue(
             input.facts().eventProcessorStandaloneLine.place,
             Text::tr("Event processing is not in HA mode: every result is published twice"),
-            remedyText(Remedy::CompareFiles));
+            remedyText(ClusterRemedy::CompareFiles));
 }
 
 void checkHighAvailabilityStarted(const LogCheckInput &input)
@@ -131,7 +132,7 @@ void checkHighAvailabilityStarted(const LogCheckInput &input)
         !input.facts().eventProcessorStandaloneLine.isKnown() && isHaWorker(input))
         input.addIssue(input.facts().started.place,
                        Text::tr("Event processing did not start in HA mode"),
-                       remedyText(Remedy::CompareEventProcessor));
+                       remedyText(ClusterRemedy::CompareEventProcessor));
 }
 
 void checkSingleActiveReceiver(const LogCheckInput &input)
@@ -263,7 +264,7 @@ void checkRegistryMounted(const LogCheckInput &input)
         !input.facts().mount.isKnown() && !isStandalone(input.plan))
         input.addIssue(input.facts().registryStartedLine.place,
                        Text::tr("The shared registry is not mounted"),
-                       remedyText(Remedy::CompareFiles));
+                       remedyText(ClusterRemedy::CompareFiles));
 }
 
 bool isPlannedSvnCommitNode(const LogCheckInput &input)
@@ -280,7 +281,7 @@ void checkOnlyPlannedNodeCommitsToSvn(const LogCheckInput &input)
                            .arg(input.plan.deploymentSync.kind == DeploymentSyncKind::Svn
                                     ? input.plan.deploymentSync.autoCommitNodeId
                                     : Text::tr("the node that commits")),
-                       remedyText(Remedy::TurnOffAutoCommit));
+                       remedyText(ClusterRemedy::TurnOffAutoCommit));
 }
 
 constexpr LogCheck kRoleChecks[] = {

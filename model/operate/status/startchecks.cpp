@@ -1,7 +1,7 @@
 #include "operate/status/verdictchecks.h"
 
-#include "base/support/remedy.h"
 #include "base/support/text.h"
+#include "operate/logs/clusterremedy.h"
 
 namespace das {
 
@@ -21,15 +21,15 @@ void checkLogExists(const LogCheckInput &input)
 {
     if (!input.nodes[input.index])
         input.addIssue({}, Text::tr("Log missing: %1").arg(input.nodes[input.index].error().text()),
-                       input.process() ? remedyText(Remedy::RestoreLog)
-                                       : remedyText(Remedy::ChooseLog, input.node().id));
+                       input.process() ? remedyText(ClusterRemedy::RestoreLog)
+                                       : remedyText(ClusterRemedy::ChooseLog, input.node().id));
 }
 
 void checkLogHasMessages(const LogCheckInput &input)
 {
     if (input.nodes[input.index] && !input.hasLogEntries() && !input.process())
         input.addIssue({}, Text::tr("The log contains no server messages"),
-                       remedyText(Remedy::StartOrChooseLog, input.node().id));
+                       remedyText(ClusterRemedy::StartOrChooseLog, input.node().id));
 }
 
 void checkLogIncludesStart(const LogCheckInput &input)
@@ -73,7 +73,7 @@ void checkStartNotAborted(const LogCheckInput &input)
     ClusterIssue &issue = input.addIssue(
         failure.place,
         Text::tr("The start has failed, and the server does not try again until it is restarted"),
-        remedyText(Remedy::RestartServer));
+        remedyText(ClusterRemedy::RestartServer));
     issue.detail =
         Text::tr("\"%1\", logged at %2").arg(failure.value, failure.time.left(kLogTimeLength));
 }

@@ -2,8 +2,8 @@
 
 #include "base/plan/sparklinks.h"
 #include "base/plan/timezones.h"
-#include "base/support/remedy.h"
 #include "base/support/text.h"
+#include "operate/logs/clusterremedy.h"
 
 #include <algorithm>
 
@@ -17,7 +17,7 @@ QString timeZoneRemedy(const ClusterPlan &plan)
         return Text::tr("Deploy the plan. If the nodes have it already, remove any other "
                         "-Duser.timezone from the servers' environment and start command. Then "
                         "stop all servers, and start them again");
-    return remedyText(Remedy::SetTimeZone);
+    return remedyText(ClusterRemedy::SetTimeZone);
 }
 
 } // namespace

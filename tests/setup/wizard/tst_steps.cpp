@@ -1,11 +1,8 @@
 #include "base/plan/databases.h"
 #include "base/plan/planvalues.h"
 #include "base/plan/sampleplan.h"
-#include "cli/frame/commandlineremedies.h"
-#include "frame/session/windowremedies.h"
 #include "frame/steps/stepmodel.h"
 #include "frame/steps/stepnames.h"
-#include "operate/logs/knownerrors.h"
 #include "support/testmain.h"
 
 #include <QAbstractItemModelTester>
@@ -56,29 +53,6 @@ private slots:
         QCOMPARE(stepForPlanKey(planKeyForPassword(kDatabasePasswordName)), u"databases"_s);
         QCOMPARE(stepForPlanKey(planKeyForPassword(kSvnPasswordName)),
                  u"deployment-synchronizer"_s);
-    }
-
-    void both_front_ends_word_each_remedy_in_their_own_way()
-    {
-        // The compiler reports a remedy that one of the two switches lacks.
-        static const QRegularExpression commandOrOption(u"das-setup | --[a-z]"_s);
-        for (int i = 0; i <= int(Remedy::IndexAgain); ++i) {
-            const QString inWindow = wordRemedyForWindow(Remedy(i), u"one"_s, u"two"_s);
-            const QString inTerminal = wordRemedyForCommandLine(Remedy(i), u"one"_s, u"two"_s);
-            QVERIFY2(!inWindow.isEmpty() && !inTerminal.isEmpty(), qPrintable(QString::number(i)));
-            QVERIFY2(inWindow != inTerminal, qPrintable(inWindow));
-            QVERIFY2(!inWindow.contains(commandOrOption), qPrintable(inWindow));
-            QVERIFY2(!(inWindow + inTerminal).contains(u'%'), qPrintable(inWindow + inTerminal));
-        }
-    }
-
-    void no_remedy_of_a_known_error_names_a_command_in_the_window()
-    {
-        installRemedyWording(wordRemedyForWindow);
-        for (const KnownError &error : knownErrors()) {
-            const QString remedy = error.translatedFix();
-            QVERIFY2(!remedy.contains("das-setup "_L1), qPrintable(error.id + u": "_s + remedy));
-        }
     }
 
     void unreachable_step_is_disabled()

@@ -157,7 +157,7 @@ PlanSession::PlanSession()
       m_deploymentState(std::make_unique<DeploymentState>(*this)),
       m_sandbox(std::make_unique<SandboxRun>(*this))
 {
-    installRemedyWording(wordRemedyForWindow);
+    remedyWording<Remedy> = wordRemedyForWindow;
     connect(&m_undoStack, &QUndoStack::cleanChanged, this, &PlanSession::fileStateChanged);
 }
 
