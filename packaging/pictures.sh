@@ -16,18 +16,19 @@ XDG_CONFIG_HOME=$work XDG_DATA_HOME=$work LC_ALL=C.UTF-8 LANGUAGE='' QT_QPA_PLAT
 mkdir -p "$folder"
 cp "$work/pictures/"*-nodes.png "$folder/nodes.png"
 
-cmake --build --preset release --target tst_clusterpage
-# take_screenshots TEST FUNCTION: runs a test function, which saves its screenshots in $work/screenshots.
+cmake --build --preset release --target tst_clusterpage tst_sandboxwindow
+# take_screenshots PROGRAM TEST FUNCTION: runs a test function, which saves its screenshots in $work/screenshots.
 take_screenshots() (
+    program=$PWD/build/release/tests/$1
+    shift
     cd "$work"
-    LC_ALL=C.UTF-8 LANGUAGE='' QT_QPA_PLATFORM=offscreen DAS_SETUP_PALETTE=light DAS_REQUIRE_SERVERS=1 \
-        "$OLDPWD/build/release/tests/server_tests" "$@"
+    LC_ALL=C.UTF-8 LANGUAGE='' QT_QPA_PLATFORM=offscreen DAS_SETUP_PALETTE=light DAS_REQUIRE_SERVERS=1 "$program" "$@"
 )
 # Only the exhaustive run has seven nodes.
-(export DAS_SETUP_EXHAUSTIVE=1 && take_screenshots tst_clusterpage page_follows_a_running_cluster)
+(export DAS_SETUP_EXHAUSTIVE=1 && take_screenshots operate_tests tst_clusterpage page_follows_a_running_cluster)
 cp "$work/screenshots/cluster-page.png" "$folder/cluster.png"
 
-take_screenshots tst_sandboxwindow new_user_reaches_passed_tests_and_written_folders_within_three_clicks
+take_screenshots wizard_tests tst_sandboxwindow new_user_reaches_passed_tests_and_written_folders_within_three_clicks
 cp "$work/screenshots/sandbox-start.png" "$folder/start.png"
 cp "$work/screenshots/sandbox-tested.png" "$folder/topology.png"
 /usr/bin/python3 - "$work/screenshots" "$folder/first-minute.gif" <<'END'

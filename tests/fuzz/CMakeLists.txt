@@ -3,7 +3,7 @@ add_custom_target(das_fuzz)
 
 add_library(das_fuzzsupport STATIC editinput.cpp)
 target_include_directories(das_fuzzsupport PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
-target_link_libraries(das_fuzzsupport PUBLIC das_testpacks PRIVATE das_options)
+target_link_libraries(das_fuzzsupport PUBLIC das_model_operate das_testpacks PRIVATE das_options)
 
 # das_add_fuzz_target(fuzz_x) builds fuzz_x.cpp.
 function(das_add_fuzz_target name)

@@ -453,7 +453,7 @@ class FirstHour(SmallCluster):
         (self.folder / 'ssh_config').write_text(f'IdentityFile {self.folder}/key\nUserKnownHostsFile {self.folder}/known\n')
         run('mount', '--bind', self.folder / 'ssh_config', '/etc/ssh/ssh_config')
         tests = self.program.parent.parent / 'tests'  # The program also saves its screenshots there.
-        result = subprocess.run([tests / 'slow_tests', 'tst_firsthour'], cwd=tests, text=True, check=False,
+        result = subprocess.run([tests / 'operate_slow_tests', 'tst_firsthour'], cwd=tests, text=True, check=False,
                                 stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
                                 env={'PATH': os.environ['PATH'], 'LC_ALL': 'C.UTF-8', 'QT_QPA_PLATFORM': 'offscreen',
                                      'QTEST_FUNCTION_TIMEOUT': '900000', 'DBUS_SESSION_BUS_ADDRESS': 'disabled:', 'DAS_PACK': str(self.pack),

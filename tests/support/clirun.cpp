@@ -1,7 +1,7 @@
 #include "support/clirun.h"
 
 #include "base/plan/secrets.h"
-#include "cli/operate/commands.h"
+#include "cli/frame/cli.h"
 
 #include <sstream>
 
@@ -12,8 +12,9 @@ CliRun runCliCommand(const QStringList &arguments)
     std::istringstream in;
     std::ostringstream out;
     std::ostringstream err;
-    const int code = runCli(allCommands(), QStringList{QStringLiteral("das-setup")} + arguments,
-                            {in, out, err, secretsFromEnvironment()});
+    const int code =
+        runCli(commandsOfProgram(), QStringList{QStringLiteral("das-setup")} + arguments,
+               {in, out, err, secretsFromEnvironment()});
     return {code, QByteArray::fromStdString(out.str()), QByteArray::fromStdString(err.str())};
 }
 

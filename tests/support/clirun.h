@@ -1,5 +1,7 @@
 #pragma once
 
+#include "cli/frame/command.h"
+
 #include <QByteArray>
 #include <QStringList>
 
@@ -11,6 +13,10 @@ struct CliRun {
     QByteArray out;
     QByteArray err;
 };
+
+/// Returns the commands that runCliCommand() can run. A test program that links operate/ gets
+/// allcommands.cpp, which defines this function. Any other program gets setupcommands.cpp.
+QList<Command> commandsOfProgram();
 
 /// Runs `das-setup` in the current process with `arguments` and an empty standard input.
 CliRun runCliCommand(const QStringList &arguments);

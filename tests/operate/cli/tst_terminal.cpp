@@ -1,7 +1,7 @@
 #include "base/plan/planjson.h"
 #include "base/plan/sampleplan.h"
 #include "base/support/fileio.h"
-#include "cli/setup/commands.h"
+#include "cli/operate/commands.h"
 #include "support/resultmacros.h"
 #include "support/testmain.h"
 
@@ -24,7 +24,7 @@ class TestTerminal : public QObject {
     {
         std::istringstream in;
         std::ostringstream out;
-        runCli(setupCommands(), QStringList{u"das-setup"_s, command, m_planFile} + options,
+        runCli(allCommands(), QStringList{u"das-setup"_s, command, m_planFile} + options,
                {in, out, out, {}, nullptr, terminal, terminal});
         return QString::fromStdString(out.str());
     }

@@ -1,0 +1,7 @@
+#include "cli/operate/commands.h"
+#include "support/clirun.h"
+
+QList<das::Command> das::test::commandsOfProgram()
+{
+    return allCommands();
+}

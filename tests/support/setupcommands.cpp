@@ -1,0 +1,7 @@
+#include "cli/setup/commands.h"
+#include "support/clirun.h"
+
+QList<das::Command> das::test::commandsOfProgram()
+{
+    return setupCommands();
+}
