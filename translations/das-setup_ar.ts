@@ -17538,10 +17538,6 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>تتعذر الكتابة في %1: اجعله قابلًا للكتابة، أو أضف الأسماء إلى DNS واضبط ssh.manageHostsFile على false في الخطة</translation>
     </message>
     <message>
-        <source>%1 does not contain the product: unpack the product pack there</source>
-        <translation>لا يحتوي %1 على المنتج: فك ضغط حزمة المنتج هناك</translation>
-    </message>
-    <message>
         <source>%1 does not resolve</source>
         <translation>يتعذر تحليل الاسم %1</translation>
     </message>

@@ -17078,10 +17078,6 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
         <translation>%1 kann nicht geschrieben werden: Machen Sie die Datei beschreibbar, oder tragen Sie die Namen ins DNS ein und setzen Sie ssh.manageHostsFile im Plan auf false</translation>
     </message>
     <message>
-        <source>%1 does not contain the product: unpack the product pack there</source>
-        <translation>%1 enthält das Produkt nicht: Entpacken Sie das Produktpaket dort</translation>
-    </message>
-    <message>
         <source>%1 does not resolve</source>
         <translation>%1 lässt sich nicht auflösen</translation>
     </message>

@@ -17078,10 +17078,6 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
         <translation>no se puede escribir en %1: permita la escritura, o agregue los nombres al DNS y establezca ssh.manageHostsFile en false en el plan</translation>
     </message>
     <message>
-        <source>%1 does not contain the product: unpack the product pack there</source>
-        <translation>%1 no contiene el producto: descomprima allí la distribución del producto</translation>
-    </message>
-    <message>
         <source>%1 does not resolve</source>
         <translation>%1 no se resuelve</translation>
     </message>

@@ -17078,10 +17078,6 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
         <translation>não é possível gravar em %1: permita a gravação, ou adicione os nomes ao DNS e defina ssh.manageHostsFile como false no plano</translation>
     </message>
     <message>
-        <source>%1 does not contain the product: unpack the product pack there</source>
-        <translation>%1 não contém o produto: descompacte o pacote do produto nesse local</translation>
-    </message>
-    <message>
         <source>%1 does not resolve</source>
         <translation>%1 não é resolvido</translation>
     </message>

@@ -16963,10 +16963,6 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>无法写入 %1：请使其可写，或将这些名称添加到 DNS，并在方案中将 ssh.manageHostsFile 设为 false</translation>
     </message>
     <message>
-        <source>%1 does not contain the product: unpack the product pack there</source>
-        <translation>%1 中没有该产品：请将产品包解压到该处</translation>
-    </message>
-    <message>
         <source>%1 does not resolve</source>
         <translation>无法解析 %1</translation>
     </message>

@@ -4,7 +4,8 @@
 #include "base/support/text.h"
 #include "sandbox/localserver.h"
 #include "setup/change/nodehistory.h"
-#include "setup/script/operatescript.h"
+#include "setup/output/nodescript.h"
+#include "setup/script/folderscript.h"
 
 #include <unistd.h>
 
@@ -14,35 +15,23 @@ namespace das {
 
 namespace {
 
-/// A shell script that stops the sandbox's nodes when its standard input closes. If a node is still
-/// starting, the script first kills the start job, which would block the command "stop".
+/// A shell script that stops the sandbox's nodes when its standard input closes.
 const QString kWatchdogScript = uR"(
 read -r _
 while [ $# -gt 0 ]; do
-    job=$(cat "$2/das-setup-state/job/process")
-    ! grep -q run_detached_job "/proc/$job/cmdline" || kill -s TERM -- "-$job"
     sh "$1" stop "$2" &
     shift 2
 done
 wait)"_s;
 
-/// Runs a node's script with `arguments`. If it fails, the error contains the reasons that it has
-/// reported.
-Result<> runSandboxNodeScript(const QStringList &arguments, const CancelCheck &isCancelled)
-{
-    return runLocalProgram(u"sh"_s, arguments, isCancelled)
-        .and_then([](const ProgramOutcome &outcome) -> Result<> {
-            if (outcome.hasSucceeded)
-                return {};
-            const QList<KeyValueLine> lines = parseKeyValueOutput(outcome.output);
-            const QStringList reasons =
-                valuesForKey(lines, "failed"_L1) + valuesForKey(lines, "error"_L1);
-            return fail(reasons.isEmpty() ? Text::tr("node.sh has ended without giving a reason")
-                                          : reasons.join(u". "_s));
-        });
-}
-
 } // namespace
+
+QByteArray sandboxScript(const NodeNeeds &needs, const NodePlan &node)
+{
+    return (folderSettings(needs.profile(), needs.plan(), node) + javaSettings(needs, node))
+               .toUtf8() +
+           shellFiles(kRunFiles + QStringList{u"run/java.sh"_s, u"run/sandbox.sh"_s});
+}
 
 SandboxNodes::~SandboxNodes()
 {
@@ -57,9 +46,8 @@ Result<> SandboxNodes::startWatchdog(const DeploymentInput &input, const QString
     QDir().mkpath(scriptFolder);
     QStringList arguments{u"-c"_s, kWatchdogScript, u"das-setup-sandbox"_s};
     for (const NodePlan &node : input.plan.nodes) {
-        // The record in the node's folder has the start command.
         if (Result<> written =
-                writeFile(nodeScriptPath(node), operateScript(needs, node, {}), kPrivateFileMode);
+                writeFile(nodeScriptPath(node), sandboxScript(needs, node), kPrivateFileMode);
             !written)
             return written;
         arguments += {nodeScriptPath(node), node.home};
@@ -76,10 +64,14 @@ Result<> SandboxNodes::startWatchdog(const DeploymentInput &input, const QString
 
 Result<> SandboxNodes::start(const NodePlan &node, const CancelCheck &isCancelled) const
 {
-    const QString script = nodeScriptPath(node);
-    return runSandboxNodeScript({script, u"check"_s, u"--no-host-check"_s}, isCancelled)
-        .and_then([&] {
-            return runSandboxNodeScript({script, u"start"_s}, isCancelled);
+    return runLocalProgram(u"sh"_s, {nodeScriptPath(node), u"start"_s, node.home}, isCancelled)
+        .and_then([](const ProgramOutcome &outcome) -> Result<> {
+            if (outcome.hasSucceeded)
+                return {};
+            const QStringList reasons =
+                valuesForKey(parseKeyValueOutput(outcome.output), "error"_L1);
+            return fail(reasons.isEmpty() ? Text::tr("node.sh has ended without giving a reason")
+                                          : reasons.join(u". "_s));
         });
 }
 

@@ -2,10 +2,15 @@
 
 #include "base/support/progresscallbacks.h"
 #include "setup/change/deploymentinput.h"
+#include "setup/output/nodeneeds.h"
 
 #include <QProcess>
 
 namespace das {
+
+/// Returns the script that starts and stops the server of `node`; see
+/// resources/node/run/sandbox.sh.
+QByteArray sandboxScript(const NodeNeeds &needs, const NodePlan &node);
 
 /// Starts the WSO2 servers of a sandbox, and stops them when the object or the program ends.
 ///
@@ -18,13 +23,13 @@ public:
     ~SandboxNodes();
     Q_DISABLE_COPY_MOVE(SandboxNodes)
 
-    /// Writes each node's node.sh to a subfolder of `scriptFolder`, and starts the watchdog
-    /// process that stops the nodes when this program ends. Fails if a script cannot be written or
-    /// the process cannot be started.
+    /// Writes the sandboxScript() of each node into `scriptFolder`, and starts the
+    /// watchdog process that stops the nodes when this program ends. Fails if a script cannot be
+    /// written or the process cannot be started.
     Result<> startWatchdog(const DeploymentInput &input, const QString &scriptFolder);
-    /// Checks that `node` can run on this computer, starts its server, and waits until it has
-    /// started. Call startWatchdog() first. Fails if the check fails, the server does not start or
-    /// the call is cancelled. The error is the reason that node.sh has given.
+    /// Starts the server of `node` with the node.sh in its folder, and waits until it has started.
+    /// Call startWatchdog() first. Fails if no suitable Java is found, the server does not start or
+    /// the call is cancelled.
     Result<> start(const NodePlan &node, const CancelCheck &isCancelled) const;
 
 private:

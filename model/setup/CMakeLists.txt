@@ -106,11 +106,11 @@ target_link_libraries(das_output
     PRIVATE das_rules das_drawing das_resources)
 
 das_add_model_library(script
+    folderscript.cpp
     hostshell.cpp
     localtransport.cpp
     nodeclient.cpp
     nodeinstallation.cpp
-    operatescript.cpp
     processcalls.cpp
     readscript.cpp
     sshrefusal.cpp

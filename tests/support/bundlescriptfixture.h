@@ -2,11 +2,10 @@
 
 #include "base/pack/packarchive.h"
 #include "base/profile/profilecatalog.h"
-#include "base/profile/startline.h"
 #include "base/support/fileio.h"
 #include "base/support/sha256.h"
 #include "setup/output/bundle.h"
-#include "setup/script/operatescript.h"
+#include "setup/script/folderscript.h"
 #include "support/treesnapshot.h"
 
 #include <QDir>
@@ -38,7 +37,7 @@ struct ScriptRun {
     bool mentions(const char *text) const { return mentions(QString::fromUtf8(text)); }
 };
 
-/// A fixture for testing a bundle's node.sh, and the script that DAS Setup sends to a host. It
+/// A fixture for testing a bundle's node.sh, and the script that DAS Setup sends. It
 /// provides a small installation folder and an unpacked node bundle.
 ///
 /// The paths contain quotes, spaces and dollar signs to expose quoting errors. The fixture needs
@@ -168,7 +167,7 @@ struct BundleScriptFixture {
     QStringList arguments(const QString &command, const QStringList &options = {}) const
     {
         if (isRunByDasSetup)
-            return QStringList{writeOperateScript(command, options), command} + options +
+            return QStringList{writeSentScript(command, options), command} + options +
                    QStringList{home};
         return QStringList{script(), command} + options +
                QStringList{QStringLiteral("--home"), home};
@@ -176,7 +175,7 @@ struct BundleScriptFixture {
 
     /// Writes a file that runs the script which DAS Setup sends for `command`, and returns its
     /// path. The bundle comes on the standard input, before anything that the test writes there.
-    QString writeOperateScript(const QString &command, const QStringList &options) const
+    QString writeSentScript(const QString &command, const QStringList &options) const
     {
         const bool installsFiles =
             command == QStringLiteral("install") || options.contains(QStringLiteral("--install"));
@@ -192,8 +191,7 @@ struct BundleScriptFixture {
                        ? "cat \"$0.change\" - | eval \"$das_script\"\n"
                        : "eval \"$das_script\" <\"$0.change\"\n";
         createFile(path + QStringLiteral(".sh"),
-                   editScript(operateScript(NodeNeeds(profile(), plan), node,
-                                            startCommandLine(profile(), node, false))));
+                   editScript(makeScript(NodeNeeds(profile(), plan), node)));
         createFile(path + QStringLiteral(".change"), change);
         createFile(path, starter);
         return path;
@@ -254,8 +252,13 @@ struct BundleScriptFixture {
     ChangeSet changes;
     mutable QString bundleId; ///< The ID that regenerateBundle() has given to the bundle.
     mutable int bundleCount = 0;
-    /// True to run the script that DAS Setup sends to a host, instead of that of the bundle.
+    /// True to run the script that DAS Setup sends, instead of that of the bundle.
     bool isRunByDasSetup = false;
+    /// Returns that script. By default it is the one for a folder; see also useHostScript().
+    std::function<QByteArray(const NodeNeeds &, const NodePlan &)> makeScript =
+        [](const NodeNeeds &needs, const NodePlan &nodePlan) {
+            return folderScript(needs.profile(), needs.plan(), nodePlan);
+        };
     /// Lets a test change the script that DAS Setup sends.
     std::function<QByteArray(QByteArray)> editScript = std::identity();
 };

@@ -79,8 +79,10 @@ def add_scripts(target):
 
 
 def add_server_jars(target):
-    """Adds empty jars, so that the pack seems to have a server, a JDBC driver and the SVN client libraries."""
+    """Adds empty files, so that the pack seems to have a server with an artifact, a JDBC driver and the SVN client libraries."""
     for name in ("bin/bootstrap.jar", "repository/components/lib/mysql-connector-java-5.1.49.jar",
+                 "repository/components/plugins/org.wso2.carbon.deployment.synchronizer.subversion_4.4.8.jar",
+                 "repository/deployment/server/eventstreams/orders_1.0.0.json",
                  "repository/components/lib/trilead-ssh2-1.0.0-build215.jar",
                  "repository/components/dropins/svnkit-all-1.8.7.wso2v1.jar"):
         target.writestr(entry(name), b"")

@@ -7,7 +7,7 @@
 #include "base/support/oneline.h"
 #include "base/support/text.h"
 #include "setup/change/nodefiles.h"
-#include "setup/script/operatescript.h"
+#include "setup/script/readscript.h"
 
 #include <QRegularExpression>
 

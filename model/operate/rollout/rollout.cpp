@@ -34,6 +34,11 @@ bool Rollout::hasOtherAdminPassword() const
     return hasOtherAdminPasswordInDatabase(input);
 }
 
+QStringList Rollout::takeBatchOptions()
+{
+    return {u"--job"_s, u"%1.%2"_s.arg(identity.id()).arg(batchCount++)};
+}
+
 ClusterState Rollout::state() const
 {
     ClusterState cluster;

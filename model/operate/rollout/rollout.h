@@ -19,6 +19,7 @@ struct Rollout final : DeploymentRun {
     ClusterState stateWhenScheduled;              ///< The state from which the steps were planned.
     Schedule schedule;
     QList<KnownNode> formerNodes;
+    int batchCount = 0; ///< The number of batches so far, which makes job IDs unique.
     bool createsDatabases = false;
     /// True if the nodes have recorded that the search index may lack the events from now on.
     bool hasOpenIndexGap = false;
@@ -36,6 +37,7 @@ struct Rollout final : DeploymentRun {
     void inspectAll() override;
     bool hasStoredPlan(const QString &node) const override;
     bool hasOtherAdminPassword() const override;
+    QStringList takeBatchOptions() override;
 
     bool isCheckOnly() const { return request.kind == DeploymentKind::Check; }
     bool isControllingServers() const

@@ -1,9 +1,11 @@
 #include "operate/status/hostclient.h"
 
+#include "base/profile/startline.h"
 #include "base/support/shellquote.h"
 #include "base/support/text.h"
+#include "operate/status/hostscript.h"
+#include "setup/change/computechanges.h"
 #include "setup/script/localtransport.h"
-#include "setup/script/operatescript.h"
 
 #include <QNetworkInterface>
 
@@ -65,8 +67,11 @@ SshAccess sshAccessFromPlan(const ClusterPlan &plan)
 HostClient::HostClient(const DeploymentInput &input, NodeAccess access)
     : NodeClient(input, createTransport(access), access.isCancelled),
       m_access(std::move(access)),
+      m_needs(*input.profile, input.plan),
       m_serviceObserver(input.plan, m_access.isCancelled)
 {
+    for (const ChangeSet &changes : predictStartScriptChanges(*input.profile, input.plan))
+        m_areRolesSetInStartScriptByNode.insert(changes.nodeId, changes.areRolesSetInStartScript);
 }
 
 void HostClient::addFormerNode(const KnownNode &node)
@@ -180,7 +185,7 @@ HostCommand HostClient::scriptOf(const QString &name) const
 {
     const SshPlan &ssh = m_input.plan.ssh;
     const QString &owner = m_access.access.owner;
-    QStringList arguments{u"--for-deployment"_s};
+    QStringList arguments;
     if (!m_access.isLocal && !owner.isEmpty())
         arguments += {u"--owner"_s, owner};
     if (m_access.closesEventPorts)
@@ -190,8 +195,10 @@ HostCommand HostClient::scriptOf(const QString &name) const
     if (m_access.managesHost && ssh.installsService)
         arguments.append(u"--service"_s);
     arguments.append(m_access.isLocal ? node(name).folderOnThisComputer() : node(name).home);
+    const QString startCommand = startCommandLine(*m_input.profile, node(name),
+                                                  m_areRolesSetInStartScriptByNode.value(name));
     return {.host = node(name).ip,
-            .script = operateScript(m_needs, node(name), startCommandOf(name)),
+            .script = hostScript(m_needs, node(name), startCommand),
             .arguments = arguments,
             .privilege =
                 owner.isEmpty() ? HostCommand::Privilege::SshUser : HostCommand::Privilege::Root};

@@ -5,6 +5,7 @@
 #include "operate/status/clusterstate.h"
 #include "operate/status/remotelog.h"
 #include "operate/status/serviceobserver.h"
+#include "setup/output/nodeneeds.h"
 #include "setup/script/nodeclient.h"
 
 #include <map>
@@ -70,6 +71,8 @@ private:
     NodeState stateOf(const QString &name, const NodeOutput &result);
 
     NodeAccess m_access;
+    const NodeNeeds m_needs;
+    QHash<QString, bool> m_areRolesSetInStartScriptByNode;
     std::map<QString, LastingShell> m_shellByHost;
     QHash<QString, RemoteLog> m_serverLogByNode;
     ServiceObserver m_serviceObserver;

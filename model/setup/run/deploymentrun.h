@@ -41,7 +41,6 @@ struct DeploymentRun {
     bool hasMadeAllChanges = false; ///< True once the last step of the schedule has succeeded.
     bool hasReleasedLocks = false;
     bool removesCreatedFolders = false; ///< True if an undo removes the folders that it empties.
-    int batchCount = 0; ///< The number of batches so far, which makes job IDs unique.
     DeploymentResult result;
 
     virtual NodeClient &client() = 0;
@@ -51,6 +50,8 @@ struct DeploymentRun {
     virtual bool hasStoredPlan(const QString &node) const = 0;
     /// Returns true if the user database is known to have another administrator's password already.
     virtual bool hasOtherAdminPassword() const { return false; }
+    /// Returns further options for the steps that are sent next.
+    virtual QStringList takeBatchOptions() { return {}; }
 
     bool isUndo() const { return request.kind == DeploymentKind::Undo; }
     /// Returns the IDs of the plan's nodes that are not skipped.

@@ -34,9 +34,8 @@ NodeCommandLine commandLineOf(DeploymentRun &run, const StepCommand &step)
     const QString &node = step.node;
     NodeCommandLine command{node,
                             step.arguments + lockArguments(run, node) + run.undoOptions(node)};
-    command.arguments += {u"--job"_s,        u"%1.%2"_s.arg(run.identity.id()).arg(run.batchCount),
-                          u"--deployment"_s, run.outline.deployment,
-                          u"--by"_s,         run.identity.holder()};
+    command.arguments +=
+        {u"--deployment"_s, run.outline.deployment, u"--by"_s, run.identity.holder()};
     if (step.installs) {
         const PendingChanges &pending = *run.comparison.pending.constFind(node);
         if (pending.installsBundle)
@@ -90,9 +89,9 @@ StepCommand restoreStep(const QString &node, const QString &restoreTo)
 QList<NodeOutput> sendSteps(DeploymentRun &run, const QList<StepCommand> &steps)
 {
     QList<NodeCommandLine> commands;
+    const QStringList options = run.takeBatchOptions();
     for (const StepCommand &step : steps)
-        commands.append(commandLineOf(run, step));
-    ++run.batchCount;
+        commands.emplaceBack(commandLineOf(run, step)).arguments += options;
     QList<NodeOutput> outputs = run.client().run(commands);
     // A command whose connection was lost is sent once more, because every command of the script
     // can be repeated, and a repeated job only waits for the first.

@@ -1,10 +1,8 @@
 #include "setup/script/nodeclient.h"
 
-#include "base/profile/startline.h"
 #include "base/support/oneline.h"
 #include "base/support/text.h"
-#include "setup/change/computechanges.h"
-#include "setup/script/operatescript.h"
+#include "setup/script/folderscript.h"
 
 #include <QScopedValueRollback>
 
@@ -70,14 +68,11 @@ SentFiles toSentFiles(const NodeOutput &result, const QString &node)
 NodeClient::NodeClient(const DeploymentInput &input, std::unique_ptr<Transport> transport,
                        CancelCheck isCancelled)
     : m_input(input),
-      m_needs(*input.profile, input.plan),
       m_transport(std::move(transport)),
       m_isCancelled(std::move(isCancelled))
 {
     for (const NodePlan &node : input.plan.nodes)
         m_nodes.insert(node.id, node);
-    for (const ChangeSet &changes : predictStartScriptChanges(*input.profile, input.plan))
-        m_areRolesSetInStartScriptByNode.insert(changes.nodeId, changes.areRolesSetInStartScript);
 }
 
 QList<NodeInstallation> NodeClient::readInstallations(const QStringList &nodes)
@@ -138,10 +133,9 @@ QList<NodeOutput> NodeClient::runUncancellable(const QList<NodeCommandLine> &com
 
 HostCommand NodeClient::scriptOf(const QString &name) const
 {
-    return {
-        .host = node(name).ip,
-        .script = operateScript(m_needs, node(name), startCommandOf(name)),
-        .arguments = {u"--for-deployment"_s, u"--files-only"_s, node(name).folderOnThisComputer()}};
+    return {.host = node(name).ip,
+            .script = folderScript(*m_input.profile, m_input.plan, node(name)),
+            .arguments = {node(name).folderOnThisComputer()}};
 }
 
 QList<NodeOutput> NodeClient::runScripts(QList<HostCommand> commands)
@@ -164,12 +158,6 @@ NodeInstallation NodeClient::installationOf(const QString &name,
         return {.node = name, .observedAt = QDateTime::currentDateTimeUtc(), .failure = failure};
     return readInstallation(name, lines,
                             {m_input.plan.cluster.domain, node(name).ip, node(name).home});
-}
-
-QString NodeClient::startCommandOf(const QString &name) const
-{
-    return startCommandLine(*m_input.profile, node(name),
-                            m_areRolesSetInStartScriptByNode.value(name));
 }
 
 } // namespace das

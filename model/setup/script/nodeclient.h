@@ -6,7 +6,6 @@
 
 #include "base/pack/homeinmemory.h"
 #include "setup/change/deploymentinput.h"
-#include "setup/output/nodeneeds.h"
 #include "setup/script/nodeinstallation.h"
 #include "setup/script/readscript.h"
 #include "setup/script/transport.h"
@@ -70,16 +69,13 @@ protected:
     /// ended with `failure`.
     NodeInstallation installationOf(const QString &name, const std::optional<NodeFailure> &failure,
                                     const QList<KeyValueLine> &lines) const;
-    QString startCommandOf(const QString &name) const;
 
     const DeploymentInput &m_input;
-    const NodeNeeds m_needs;
     const std::unique_ptr<Transport> m_transport;
     QHash<QString, NodePlan> m_nodes;
 
 private:
     CancelCheck m_isCancelled;
-    QHash<QString, bool> m_areRolesSetInStartScriptByNode;
 };
 
 } // namespace das

@@ -1,9 +1,10 @@
 #include "setup/script/readscript.h"
 
 #include "base/pack/vaultinspection.h"
-#include "base/support/shellquote.h"
 #include "setup/change/noderecord.h"
 #include "setup/change/peerfiles.h"
+#include "setup/output/nodescript.h"
+#include "setup/script/folderscript.h"
 
 #include <functional>
 
@@ -59,7 +60,7 @@ QStringList filePatternsForNodeComparison(const ProductProfile &profile)
     return patterns;
 }
 
-QString readScriptSettings(const QList<ProductProfile> &profiles, const FileSelection &selection)
+QByteArray readScript(const QList<ProductProfile> &profiles, const FileSelection &selection)
 {
     const auto pathsOfAllProfiles = [&profiles](const auto &pathsOf) {
         QStringList paths;
@@ -67,20 +68,23 @@ QString readScriptSettings(const QList<ProductProfile> &profiles, const FileSele
             paths.append(std::invoke(pathsOf, profile));
         return paths;
     };
-    const auto assignment = [](QLatin1StringView variable, QStringList lines) -> QString {
+    const auto assignment = [](QLatin1StringView variable, QStringList lines) {
         lines.removeDuplicates();
-        return variable + u'=' + shellQuoted(lines.join(u'\n')) + u'\n';
+        return shellAssignment(variable, lines.join(u'\n'));
     };
     QStringList required = pathsOfAllProfiles(patternsOfRequiredFiles) + selection.furtherPaths;
     if (selection.isForNewNode)
         required += pathsOfAllProfiles(pathsCopiedFromTemplateNode);
-    return assignment("read_usual_home"_L1, {selection.usualHome}) +
-           assignment("read_configurations"_L1,
-                      pathsOfAllProfiles(&ProductProfile::configuration)) +
-           assignment("read_required"_L1, required) +
-           assignment("read_optional"_L1, pathsOfAllProfiles(patternsOfOptionalFiles)) +
-           assignment("read_listed"_L1, pathsOfAllProfiles(patternsOfFilesListedByName)) +
-           assignment("read_applications"_L1, {selection.isForNewNode ? u"1"_s : u"0"_s});
+    const QString settings =
+        kScriptHeader + assignment("read_usual_home"_L1, {selection.usualHome}) +
+        assignment("read_configurations"_L1, pathsOfAllProfiles(&ProductProfile::configuration)) +
+        assignment("read_required"_L1, required) +
+        assignment("read_optional"_L1, pathsOfAllProfiles(patternsOfOptionalFiles)) +
+        assignment("read_listed"_L1, pathsOfAllProfiles(patternsOfFilesListedByName)) +
+        shellFlagAssignment("read_applications"_L1, selection.isForNewNode);
+    return settings.toUtf8() +
+           shellFiles({u"run/output.sh"_s, u"run/owner.sh"_s, u"run/read.sh"_s}) +
+           "\nrun_read \"$@\"\n";
 }
 
 } // namespace das

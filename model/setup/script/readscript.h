@@ -1,8 +1,7 @@
 #pragma once
 
 /// \file
-/// Chooses the files that resources/node/run/read.sh sends from a node. readScript() in
-/// bundle/operatescript.h adds the code to these settings.
+/// Chooses the files that resources/node/run/read.sh sends from a node, and assembles that script.
 
 #include "base/profile/productprofile.h"
 
@@ -19,9 +18,10 @@ struct FileSelection {
     QString usualHome = {};
 };
 
-/// Returns the shell assignments with which read.sh reads `selection` from a node of any of
-/// `profiles`.
-QString readScriptSettings(const QList<ProductProfile> &profiles, const FileSelection &selection);
+/// Returns a script that prints the files of a node with one of the given products, for
+/// parseSentHomes(). Its argument is the installation folder. Without one, it reads the folder of
+/// each running server.
+QByteArray readScript(const QList<ProductProfile> &profiles, const FileSelection &selection = {});
 
 /// Returns shell patterns for the configuration files that the import compares between nodes. Each
 /// is a path, or a folder followed by "/*" and a suffix.

@@ -1,5 +1,5 @@
-# The command "check": reports whether this host is ready for its server, and changes nothing. With --for-deployment, it accepts
-# what a deployment adds by itself: the installation folder, the symbolic links and the lines of the hosts file.
+# The command "check": reports whether this host is ready for its server, and changes nothing. It accepts what a deployment adds by
+# itself: the installation folder, the symbolic links and the lines of the hosts file.
 
 check_space() { # FOLDER
     free=$(print_free_megabytes "$1")
@@ -20,13 +20,36 @@ check_home() {
     if [ -w "$home" ]; then check_space "$home"; else report_check failed unwritable "$(explain_unwritable "$home")"; fi
 }
 
+# Checks whether a missing installation folder can be created. The function runs as the user who would create it.
+check_missing_home() {
+    if ! can_give_home_away; then
+        report_check failed unsafe-path "$owner_problem"
+    elif can_create_home; then
+        check_space "$parent_folder"
+    elif [ "$user" = 0 ]; then
+        report_check failed unwritable "$(home=$parent_folder && find_owner && call_as_owner explain_unwritable "$parent_folder")"
+    else
+        failed uncreatable-folder "%1 may not create %2: choose another installation folder, or enter the user who runs the servers, so that sudo is used" "$account" "$home"
+    fi
+}
+
 check_link() { # LINK KIND
     inspect_link "$@"
-    case $link_state-$is_for_deployment in
-    ready-*) passed "$1, which Spark needs, exists" ;;
-    missing-1) passed "the symbolic link $1 will be created" ;;
+    case $link_state in
+    ready) passed "$1, which Spark needs, exists" ;;
+    missing) passed "the symbolic link $1 will be created" ;;
     *) report_check failed link "$link_advice" ;;
     esac
+}
+
+# Warns if the SVN client cannot create ~/.subversion. Java takes the user's home directory from the passwd database, not from HOME
+# (facts: subversion, home directory).
+check_subversion() {
+    [ -n "$svn_url" ] || return 0
+    user_home=$(getent passwd "$user" 2>/dev/null | cut -d : -f 6)
+    if [ -n "$user_home" ] && [ ! -w "$user_home" ] && [ ! -w "$user_home/.subversion" ]; then
+        warned subversion-folder "the SVN client needs %1/.subversion, which %2 cannot create: create it for this user" "$user_home" "$(id -un)"
+    fi
 }
 
 # Succeeds if registry.xml mounts /_system/config. XML comments are ignored.
@@ -85,6 +108,16 @@ check_limits() {
     fi
 }
 
+# Checks this host's clock against that of the deploying computer, because HBase rejects a difference of 30 seconds. The host may
+# appear up to 90 seconds ahead, because the reference time takes a while to arrive over SSH.
+check_clock() {
+    [ -n "$controller_time" ] || return 0
+    offset=$(($(date +%s) - controller_time))
+    if [ "$offset" -le -30 ] || [ "$offset" -ge 90 ]; then
+        failed clock "the clock differs by %1 s from that of the deploying computer: use one time server for all hosts" "${offset#-}"
+    fi
+}
+
 # Runs the checks that depend on the permissions and limits of the server's user. The caller must have switched to that user.
 check_as_server_user() {
     check_java
@@ -130,17 +163,12 @@ print_checks() {
     [ "$user" != 0 ] || account_id=$(id -u -- "$account" 2>/dev/null)
     check_root_server
     find_java
-    find_if_manages_hosts
-    if [ -n "$is_missing" ] && [ -n "$is_for_deployment" ]; then
-        check_missing_home
-    elif [ -n "$is_missing" ]; then
-        failed no-product "%1 does not contain the product: unpack the product pack there" "$home"
-    fi
+    [ -z "$is_missing" ] || check_missing_home
     if [ -n "$manages_hosts" ] && [ ! -w "$hosts_file" ] && ! is_hosts_block_current "$(print_hosts_block)"; then
         failed hosts-file "%1 cannot be written: make it writable, or add the names to DNS and set ssh.manageHostsFile to false in the plan" "$hosts_file"
     fi
     each_link check_link
-    [ -n "$is_files_only" ] || check_unit
+    check_unit
     [ -n "$skips_host_check" ] || check_clock
     if [ -n "$account_id" ]; then
         run_in_new_shell "$account_id" "su -s /usr/bin/env -- $account" check_as_server_user # Unlike setpriv, su applies the user's limits.
@@ -152,7 +180,8 @@ print_checks() {
 run_check() {
     locate_folder
     [ ! -r /etc/os-release ] || report system "$(sed -n 's/^PRETTY_NAME="\{0,1\}\([^"]*\).*/\1/p' /etc/os-release)"
-    results=$(print_checks; check_planned_repository) || { say "$results" && exit 2; } # A check has refused to continue.
+    results=$(print_checks; uses_planned_repository || report_check failed repository-change "$repository_problem") ||
+        { say "$results" && exit 2; } # A check has refused to continue.
     say "$results"
     ! say "$results" | grep -q '^failed='
 }

@@ -4,6 +4,28 @@
 held_extension=car.das-setup-held
 failed_run_pattern='Deployment synchronization (update|commit) for tenant .* failed'
 
+# Succeeds if the working copy has a file that is in the repository. Only such a file has a checksum in the working copy's database.
+has_synchronized_artifacts() {
+    as_owner grep -q -s -a -E 'normalfile(\([^)]*\))?\$sha1\$' "$server_home/$artifact_path/.svn/wc.db"
+}
+
+# Succeeds if the server has a synchronizer and artifacts, and none of them is in the repository yet.
+has_only_local_artifacts() {
+    ! has_synchronized_artifacts &&
+        as_owner find "$server_home/$artifact_path" -name .svn -prune -o -type f -print 2>/dev/null | grep -q '' &&
+        as_owner find "$home/" -maxdepth 4 -name 'org.wso2.carbon.deployment.synchronizer.subversion*' 2>/dev/null | grep -q ''
+}
+
+report_artifact_state() {
+    if [ -z "$svn_url" ]; then
+        return
+    elif has_synchronized_artifacts; then
+        report artifacts synchronized
+    elif has_only_local_artifacts; then
+        report artifacts local
+    fi
+}
+
 is_synchronizer_option_on() { # NAME
     [ "$(print_setting carbon.xml "$1" DeploymentSynchronizer)" = true ]
 }

@@ -2,11 +2,6 @@
 
 own_name_mark='# the name of this host'
 
-find_if_manages_hosts() {
-    manages_hosts=
-    [ -z "$hosts_file" ] || [ "$user" != 0 ] || manages_hosts=1
-}
-
 print_addresses_of_this_host() {
     awk '/32 host LOCAL/ { print found } { found = $2 }' /proc/net/fib_trie
 }
@@ -81,6 +76,5 @@ write_hosts_block() { # LINES
 }
 
 update_hosts_file() {
-    find_if_manages_hosts
     [ -z "$manages_hosts" ] || write_hosts_block "$(print_hosts_block)"
 }

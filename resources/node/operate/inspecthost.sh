@@ -4,7 +4,7 @@
 # Prints the log files of the server's last run, oldest first. The log is renamed at midnight, so a run can span several files.
 # Fails if no file contains the start of the run (facts: logs, file).
 print_log_files() {
-    set -- "$log_file".* "$log_file"
+    set -- "$home/$log".* "$home/$log"
     run_files='' index=$#
     while [ "$index" -gt 0 ]; do
         eval "file=\${$index}"
@@ -70,16 +70,9 @@ is_link_ready() { # LINK KIND
 # Succeeds if /etc/hosts, the symbolic links for Spark and the systemd unit are all up to date, so that a deployment would not
 # change them.
 is_host_prepared() {
-    find_if_manages_hosts
     each_link is_link_ready || return 1
     [ -z "$manages_hosts" ] || is_hosts_block_current "$(print_hosts_block)" || return 1
     [ -z "$wants_service" ] || ! maintains_own_unit || { find_java && is_unit_current; }
-}
-
-report_host_state() {
-    find_units
-    report_unit_state
-    ! is_host_prepared || report prepared yes
 }
 
 # Prints the time zone that Java finds in the system's files (facts: time zones, server).
@@ -115,6 +108,55 @@ report_time_zones() {
     grep -l -s 'CoarseGrained[E]xecutorBackend' /proc/[0-9]*/cmdline | cut -d / -f 3 | while read -r process; do
         ! read_process_state "$process" || [ "$parent_process" != "$server" ] || report executor_time_zone "$(print_java_time_zone "$process" '')"
     done
+}
+
+# Prints the folders of the servers that run in this network, and of those for which DAS Setup has written a unit.
+print_folders_in_use() {
+    grep -l -s -e '-Dcarbon\.home=' /proc/[0-9]*/cmdline | while read -r arguments_file; do
+        # shellcheck disable=SC3013 # Every current shell has -ef.
+        [ ! "${arguments_file%/*}/ns/net" -ef /proc/self/ns/net ] ||
+            tr '\0' '\n' <"$arguments_file" | sed -n "s|/$analytics_folder\$||; s/^-Dcarbon\.home=//p"
+    done
+    ! has_systemd || sed -n "s|^ExecStart=/bin/sh \"\(.*\)/$launcher\".*|\1|p" "$unit_folder"/das-*.service
+}
+
+print_candidate_homes() {
+    print_folders_in_use
+    [ -n "$is_missing" ] || call_as_owner print_record_value home '' # The record may be a copy from that folder.
+    print_neighbouring_folders
+}
+
+# Succeeds if the last installation has changed a database password, but no database user and no URL.
+changes_only_passwords() {
+    for old in "$backups/$newest_backup/$configuration"/datasources/*-datasources.xml; do
+        [ -f "$old" ] && awk '
+            /<password/ { passwords[FILENAME == ARGV[1]] = passwords[FILENAME == ARGV[1]] $0 }
+            /<(username|url)>/ { others[FILENAME == ARGV[1]] = others[FILENAME == ARGV[1]] $0 }
+            END { exit passwords[0] == passwords[1] || others[0] != others[1] }' "$old" "$home/${old#"$backups/$newest_backup/"}" && return 0
+    done 2>/dev/null
+    return 1
+}
+
+print_folder_and_server_state() {
+    print_folder_state
+    ! changes_only_passwords || report backup_changes_password yes
+    [ -z "$shows_members$awaited_members" ] || wait_for_members
+    report_artifact_state
+    [ -z "$log_cursor" ] || print_observations
+}
+
+run_inspect_on_host() {
+    locate_folder
+    [ -z "$shows_members" ] || report other_home "$(print_other_home print_candidate_homes)"
+    [ -z "$awaited_members" ] || [ -n "$is_missing" ] || wait_for_job
+    report_folder print_folder_and_server_state
+    if [ -z "$is_missing" ]; then
+        find_units
+        report_unit_state
+        ! is_host_prepared || report prepared yes
+    fi
+    report_time_zones
+    report_if_installed
 }
 
 print_last_run() {

@@ -30,10 +30,13 @@ inspect_link() { # LINK KIND
     else
         find_parent "$1"
         link_advice=$(format_message "Spark needs the symbolic link %1: run as root first: %2" "$1" "mkdir -p '$parent' && ln -s '$link_target' '$1'")
-        if [ -w "$link_parent" ] || [ "$is_run_by_root" = 1 ]; then
-            link_state=missing
-        fi
+        [ ! -w "$link_parent" ] || link_state=missing
     fi
+}
+
+verify_link() { # LINK KIND
+    inspect_link "$@"
+    [ "$link_state" != blocked ] || refuse "nothing was changed in $home: $link_advice"
 }
 
 # Succeeds if $1 is a symbolic link to this installation folder or to a folder in it.
@@ -107,7 +110,7 @@ remove_recorded_link() ( # PATH
 )
 
 remove_recorded_links() {
-    [ -z "$is_files_only" ] && ask_owner remove_own_links && [ -n "$become" ] || return 0
+    ask_owner remove_own_links && [ -n "$become" ] || return 0
     recorded_paths=$owner_output
     say "$recorded_paths" | grep '^/' | while IFS= read -r path; do
         remove_recorded_link "$path"

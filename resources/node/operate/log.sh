@@ -3,8 +3,13 @@
 # A server that logs one of these errors keeps running, and may even log that it has started.
 fatal_log_pattern='Cannot start User Manager Core bundle|Error in activating analytics data service|Failed to start component \[Connector\[[^]]*\]|LifeCycleException while starting tomcat connector'
 
+# Succeeds if TEXT has only digits. Root calculates with the output of a process of the owner only after this test.
+is_number() { # TEXT
+    [ -n "$1" ] && [ "$1" = "${1#*[!0-9]}" ]
+}
+
 print_log_size() {
-    log_size=$(as_owner stat -L -c %s -- "$log_file" 2>/dev/null)
+    log_size=$(as_owner stat -L -c %s -- "$home/$log" 2>/dev/null)
     is_number "$log_size" || log_size=0
     say "$log_size"
 }
@@ -16,7 +21,7 @@ mark_log_end() {
 # Prints what the server has logged since the byte offset `log_offset`.
 print_new_log() {
     [ "$log_offset" = 0 ] || [ "$(print_log_size)" -ge "$log_offset" ] || log_offset=0 # The log was rotated at midnight.
-    as_owner tail -c "+$((log_offset + 1))" "$log_file" 2>/dev/null
+    as_owner tail -c "+$((log_offset + 1))" "$home/$log" 2>/dev/null
 }
 
 show_log_end() {

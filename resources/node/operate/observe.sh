@@ -102,24 +102,10 @@ print_ended_executors() {
     done
 }
 
-# Prints two lines from the KeyStore element of carbon.xml: the alias of the server's key, and the path of the keystore. XML
-# comments are ignored.
-print_keystore_settings() {
-    [ -f "$home/$configuration/carbon.xml" ] || return 0 # Reading a named pipe would block forever.
-    # The size limit keeps a damaged file from stalling the command, because mawk is very slow on huge records.
-    head -c 1048576 "$home/$configuration/carbon.xml" 2>/dev/null | awk 'BEGIN { RS = "<"; FS = ">" }
-        /^!--/ { is_comment = 1 }
-        is_comment { is_comment = !/-->/; next }
-        $1 == "KeyStore" { is_inside = 1 }
-        is_inside { gsub(/^[ \t\r\n]+|[ \t\r\n]+$/, "", $2); values[$1] = $2 }
-        $1 == "/KeyStore" { print values["KeyAlias"]; print values["Location"]; exit }'
-}
-
-# Sets `keystore` to the path of the server's keystore, and `key_alias` to the alias of its key. Fails if there is no such file.
+# Sets `keystore` to the path of the server's keystore. Fails if there is no such file.
 find_keystore() {
-    { read -r key_alias && read -r keystore; } <<SETTINGS || return 1
-$(print_keystore_settings)
-SETTINGS
+    [ -f "$home/$configuration/carbon.xml" ] || return 1 # Reading a named pipe would block forever.
+    keystore=$(print_setting carbon.xml Location KeyStore)
     # shellcheck disable=SC2016 # The product expands this variable.
     keystore=${keystore#'${carbon.home}/'}
     [ "${keystore#/}" != "$keystore" ] || keystore=$server_home/$keystore
@@ -128,7 +114,7 @@ SETTINGS
 
 print_server_certificate() {
     find_keystore || return 0
-    report key_alias "$key_alias"
+    report key_alias "$(print_setting carbon.xml KeyAlias KeyStore)"
     report certificates "$(print_certificates "$keystore")"
 }
 
@@ -181,7 +167,7 @@ find_deleted_log() { # PROCESS
 }
 
 print_observations() {
-    now=$(date +%s)
+    now=$(date +%s) log_file=$home/$log
     print_disk_use
     print_server_certificate
     servers=$(print_servers)

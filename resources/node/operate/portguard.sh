@@ -24,7 +24,7 @@ guard_start() (
         wait_for_active_receiver
         say "The event ports open, because the server is ready to store events."
     else
-        say "The event ports open although the server is not ready, because its start has failed or takes too long: read $log_file"
+        say "The event ports open although the server is not ready, because its start has failed or takes too long: read $home/$log"
     fi
     open_event_ports
 )
@@ -50,7 +50,7 @@ run_port_guard() { # STEP FOLDER
 
 # The unit's copy of the script ends here.
 
-# Prints the unit's copy. It has the files from output.sh to this one, which come in that order in the script.
+# Prints the unit's copy. model/operate/status/hostscript.cpp marks its beginning, and puts the files that it needs before this one.
 print_port_guard() {
     say "$port_guard_settings"
     say "$das_script" | sed -n "/^# The unit's copy of the script begins here/,/^# The unit's copy of the script ends here/p"

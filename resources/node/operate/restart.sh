@@ -28,6 +28,10 @@ install_before_restart() {
     exit 3
 }
 
+undo_files() {
+    call_as_owner restore_files && remove_recorded_links
+}
+
 restore_previous_files() {
     [ -n "$previous_backup" ] || return 0
     undo_target=$previous_backup
@@ -74,10 +78,30 @@ restart_in_job() {
     bring_server_up || recover_from_failure
 }
 
+# Undoes a deployment's changes to the host: the systemd unit, the lines in /etc/hosts, and the installation folder if the
+# deployment unpacked it.
+remove_from_host() {
+    own_unit=$(print_own_unit)
+    if [ -n "$wants_service" ] && [ -n "$own_unit" ]; then
+        if [ "$user" = 0 ]; then
+            remove_unit || return 1
+        else
+            report warning "Only root can remove the service. Run: sudo systemctl disable $own_unit && sudo rm $unit_folder/$own_unit"
+        fi
+    fi
+    if ask_owner has_no_bundle; then
+        [ -z "$manages_hosts" ] || write_hosts_block '' || return 1
+        [ -n "$keeps_folder" ] || remove_unpacked_home
+    else
+        update_hosts_file
+    fi
+}
+
 run_stop() {
     locate_folder
     if [ -n "$is_missing" ]; then
-        [ "$file_action" != undo ] || finish_deletion || exit 3
+        # The deletion of the folder may have been interrupted.
+        [ "$file_action" != undo ] || ! as_owner test -e "$state_folder/deleting" || remove_unpacked_home || exit 3
         exit 0
     fi
     find_units

@@ -46,7 +46,7 @@ read_start_command() { # COMMAND
 }
 
 read_current_start_command() {
-    ask_owner current_start_command
+    ask_owner print_record_value start "$start_command"
     read_start_command "$owner_output"
 }
 
@@ -110,17 +110,14 @@ replace_root_file() ( # FILE
     cat >"$1.new" && mv -- "$1.new" "$1"
 )
 
-# Replaces the own unit with the standard input. systemd applies the new settings to a running server without a restart.
-replace_unit_file() {
-    replace_root_file "$unit_folder/$own_unit" && systemctl daemon-reload
-}
-
 write_unit() {
     [ "$owner" != 0 ] || (require_root_owns "$home") || return
     read_current_start_command
     own_unit=$(print_unit_name)
     ! wants_port_guard || write_port_guard || return 3
-    print_unit "$own_unit" | replace_unit_file && { [ -z "$wants_service" ] || systemctl -q enable -- "$own_unit"; } || return 3
+    # systemd applies the new settings to a running server without a restart.
+    print_unit "$own_unit" | replace_root_file "$unit_folder/$own_unit" && systemctl daemon-reload || return 3
+    [ -z "$wants_service" ] || systemctl -q enable -- "$own_unit" || return 3
     wants_port_guard || rm -f -- "$(print_port_guard_path "$own_unit")"
     find_units
 }

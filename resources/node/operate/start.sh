@@ -16,8 +16,8 @@ kill_server_of_other_user() { # PROCESS
 
 # Succeeds if the last server process has logged the end of its shutdown. A new process first writes its process ID.
 has_halted() {
-    as_owner test "$log_file" -nt "$server_home/wso2carbon.pid" &&
-        as_owner tail -c 1048576 "$log_file" 2>/dev/null | grep -a -o -E 'Starting WSO2 Carbon|Halting JVM' | tail -n 1 | grep -q Halting
+    as_owner test "$home/$log" -nt "$server_home/wso2carbon.pid" &&
+        as_owner tail -c 1048576 "$home/$log" 2>/dev/null | grep -a -o -E 'Starting WSO2 Carbon|Halting JVM' | tail -n 1 | grep -q Halting
 }
 
 # Waits for the end of a server that has shut down. Spark can keep its process alive for many minutes, so that is killed after half
@@ -77,13 +77,19 @@ launch() { # COMMAND
     return 1
 }
 
+# Prints the value of KEY in the record of the installed bundle, or DEFAULT if there is none.
+print_record_value() { # KEY DEFAULT
+    read_record "$1"
+    say "${record_value:-$2}"
+}
+
 start_server() {
-    ask_owner current_start_command
+    ask_owner print_record_value start "$start_command"
     current_command=${temporary_command:-$owner_output}
     end_halted_server
     if [ -n "$(server_process)" ]; then
         # shellcheck disable=SC2016 # The text is for awk.
-        log_offset=$(as_owner awk '/Starting WSO2 Carbon/ { at = sum + 0 } { sum += length($0) + 1 } END { print at }' "$log_file" 2>/dev/null)
+        log_offset=$(as_owner awk '/Starting WSO2 Carbon/ { at = sum + 0 } { sum += length($0) + 1 } END { print at }' "$home/$log" 2>/dev/null)
         is_number "$log_offset" || { log_offset='' && return 0; } # The server has been running since before the log was rotated.
     else
         mark_log_end
@@ -219,6 +225,14 @@ require_vault_password() {
         refuse "with Secure Vault, the server cannot start without its keystore password: save it in $server_home/password-tmp"
 }
 
+# Refuses to continue unless the folder $1 and everything in it belong to root. A server may run as root only from such a folder.
+require_root_owns() { # FOLDER
+    foreign_file=$(find "$1/" ! -user 0 | sed -n 1p) # With head, find would complain about a broken pipe.
+    if [ -n "$foreign_file" ]; then
+        refuse "run the server as the owner of its files, not as root: $foreign_file belongs to another user"
+    fi
+}
+
 # Checks that it will be possible to start the server, and exits with an error otherwise. A job calls this function before it
 # changes anything. One obstacle is a server that last ran as another user, because the folder's owner cannot write the files that
 # it left.
@@ -230,7 +244,7 @@ require_startable() {
     [ "$owner" != 0 ] || require_root_owns "$home"
     server=$(server_process)
     read -r _ _ last_user _ <<LAST
-$(if [ -n "$server" ]; then ls -ldn "/proc/$server"; else as_owner ls -ldn -- "$log_file"; fi 2>/dev/null)
+$(if [ -n "$server" ]; then ls -ldn "/proc/$server"; else as_owner ls -ldn -- "$home/$log"; fi 2>/dev/null)
 LAST
     if [ "${last_user:-$owner}" != "$owner" ]; then
         refuse "the server must run as $account, but last ran as user $last_user. Stop it, then run: chown -R $account: '$home'"

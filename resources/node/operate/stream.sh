@@ -74,8 +74,8 @@ remove_stream() { # FOLDER, or nothing for all files
 # Searches the server's log and prints which artifacts for the test event (stream, sink and receiver) are deployed, and the last
 # error about them.
 print_stream_state() {
-    [ -r "$log_file" ] || refuse "$log_file cannot be read"
-    grep -a -F -e "$stream" -e 'Starting WSO2 Carbon...' "$log_file" | awk '
+    [ -r "$home/$log" ] || refuse "$home/$log cannot be read"
+    grep -a -F -e "$stream" -e 'Starting WSO2 Carbon...' "$home/$log" | awk '
         /Starting WSO2 Carbon/ { stream = sink = receiver = 0; error = "" }
         /Stream definition is deployed successfully/ { stream = 1 }
         /Stream Definition was undeployed successfully/ { stream = 0; error = "" }

@@ -1,6 +1,12 @@
 # These functions find the systemd unit of a server, and start and stop the server through it. The unit can be the one that
 # service.sh writes, or one of the administrator. A unit belongs to the installation folder whose server it starts, whatever its name.
 
+unit_folder=/etc/systemd/system
+
+has_systemd() {
+    [ -d /run/systemd/system ]
+}
+
 print_unit_property() { # UNIT NAME
     property=$(systemctl show -p "$2" -- "$1" 2>/dev/null)
     say "${property#*=}" # Old versions of systemctl lack --value.
@@ -126,8 +132,7 @@ require_usable_unit() { # VERB
         unit_advice="end the server outside the unit with \"das-setup/node.sh stop\", and $unit_advice"
     fi
     [ -z "$file_action" ] || unit_advice="stop it with \"sudo systemctl stop $unit\", change its files, and start it with \"sudo systemctl start $unit\""
-    [ -z "$is_for_deployment" ] || unit_advice="sign in as a user who may use sudo and name $account as the owner, or $unit_advice"
-    refuse "this server has a systemd unit, which $account may not use: $unit_advice"
+    refuse "this server has a systemd unit, which $account may not use: sign in as a user who may use sudo and name $account as the owner, or $unit_advice"
 }
 
 # Succeeds if the server PROCESS was not started by the server's unit. An administrator's unit can use su, which moves the server
@@ -167,25 +172,19 @@ is_session_killed_at_logout() {
     esac
 }
 
-print_logout_problem() {
-    format_message "systemd-logind kills the processes of this user at logout, and the server has no systemd unit"
-}
-
 # Succeeds if a server that is started now would end with this login session.
 would_end_at_logout() {
     [ -z "$unit" ] && ! maintains_own_unit && is_session_killed_at_logout
 }
 
 explain_logout() {
-    printf '%s: ' "$(print_logout_problem)"
+    printf '%s: ' "$(format_message "systemd-logind kills the processes of this user at logout, and the server has no systemd unit")"
     format_message "deploy with sudo and without \"ssh.service\": false, or add %1 to KillExcludeUsers in logind.conf" "$session_user"
 }
 
-# A deployment logs out as soon as it has started the server, so it is refused. The sandbox gets a warning.
+# A deployment logs out as soon as it has started the server.
 require_server_outlasts_session() {
-    would_end_at_logout || return 0
-    [ -z "$is_for_deployment" ] || refuse "$(explain_logout)"
-    note "The server will end when you log out, because $(print_logout_problem)."
+    ! would_end_at_logout || refuse "$(explain_logout)"
 }
 
 # Warns of the options of the node's start command that the server's unit lacks.
@@ -202,7 +201,7 @@ check_unit_options() {
 check_unit() {
     find_units
     if [ -z "$unit" ]; then
-        [ -z "$is_for_deployment" ] || ! would_end_at_logout || report_check failed logout "$(explain_logout)"
+        ! would_end_at_logout || report_check failed logout "$(explain_logout)"
     elif ! maintains_own_unit; then
         check_unit_options
     elif [ -n "$wants_service" ] && ! systemctl -q is-enabled -- "$unit"; then

@@ -3,14 +3,6 @@
 newline='
 '
 tab='	'
-# The names of the variables that are exported when this script runs one of its functions in a new shell, for example as another
-# user. Most of them are options.
-shared_variables='is_check_only skips_host_check is_forced file_action wants_service keeps_folder acquires_lock shows_members
-is_for_deployment wanted_owner java_home timeout needed_megabytes controller_time hosts_file pack run_id job_id run_by replaced_run
-seen_record deployment undo_target start_goal index_id awaited_members partners records log_cursor log_texts home record backups
-state_folder server_home log_file owner account become is_run_by_root is_missing manages_hosts is_files_only input_size
-first_synchronization units unit own_unit operation copied_index_id former_index_ids releases_shards loss_texts trace_texts
-removes_folder closes_event_ports reports_message_keys'
 
 trap '' PIPE # The reader of the output can disappear at any time.
 
@@ -20,7 +12,7 @@ run_in_new_shell() ( # USER PREFIX FUNCTION [ARGUMENT...]
     new_user=$1 prefix=$2
     cd / || exit 3 # The new user may not be allowed to enter the current folder.
     shift 2
-    [ "$new_user" = "$user" ] || become='' is_run_by_root=1
+    [ "$new_user" = "$user" ] || become=''
     # shellcheck disable=SC2086,SC2163 # The list must be split into names.
     export $shared_variables
     # shellcheck disable=SC2016,SC2086 # The new shell expands the text.
@@ -67,11 +59,6 @@ read_first_line() { # FILE
     else
         IFS= read -r first_line <"$1" || [ -r "$1" ] # "read" also fails for a line without a line break.
     fi 2>/dev/null
-}
-
-# Succeeds if TEXT has only digits. Root calculates with the output of a process of the owner only after this test.
-is_number() { # TEXT
-    [ -n "$1" ] && [ "$1" = "${1#*[!0-9]}" ]
 }
 
 # Pauses a loop that waits for something. The first pauses are short, so that a short wait ends promptly. Later ones take a second,

@@ -18,16 +18,6 @@
 #     unindexed=FROM TO           the search index may lack the events of this period
 #     reindexed=FROM TO           the events of this period were indexed again
 
-# Checks this host's clock against that of the deploying computer, because HBase rejects a difference of 30 seconds. The host may
-# appear up to 90 seconds ahead, because the reference time takes a while to arrive over SSH.
-check_clock() {
-    [ -n "$controller_time" ] || return 0
-    offset=$(($(date +%s) - controller_time))
-    if [ "$offset" -le -30 ] || [ "$offset" -ge 90 ]; then
-        failed clock "the clock differs by %1 s from that of the deploying computer: use one time server for all hosts" "${offset#-}"
-    fi
-}
-
 append_to_history() { # LINES
     printf '\n%s\n' "$1" >>"$state_folder/history" || refuse "$state_folder/history cannot be written: check disk space and permissions"
 }

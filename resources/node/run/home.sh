@@ -1,14 +1,12 @@
 # Finds the installation folder, and checks that it contains the right product.
 
 artifact_path=repository/deployment/server # The server's applications, relative to `server_home`.
-unit_folder=/etc/systemd/system
 
 set_home() { # FOLDER
     home=$1
     record=$home/das-setup/node.txt backups=$home/das-setup-backup
     state_folder=$home/das-setup-state # What only deployments need, such as their lock and their history.
     server_home=$home${analytics_folder:+/$analytics_folder}
-    log_file=$home/$log
 }
 
 # Succeeds if the installation folder contains nothing, apart from what DAS Setup or the file system has put there.
@@ -30,7 +28,7 @@ refuse_closed_folder() {
 # Sets `home` to the installation folder that was given on the command line, and finds its owner. Sets `is_missing` if no product
 # is unpacked there yet.
 locate_folder() {
-    is_run_by_root=0 is_missing=1 become=''
+    is_missing=1 become=''
     if [ ! -d "$folder_argument" ]; then
         [ -x "$(existing_parent "$folder_argument")" ] || refuse_closed_folder
         set_home "${folder_argument%/}"
@@ -81,20 +79,11 @@ has_run() { # FOLDER
 }
 
 # Prints the text of the first element NAME in a configuration file. XML comments are ignored. With PARENT, the search begins at
-# the first element of that name.
+# the first element of that name. The size limit keeps a damaged file from stalling mawk, which is very slow on huge records.
 print_setting() { # FILE NAME [PARENT]
     as_owner head -c 1048576 -- "$home/$configuration/$1" 2>/dev/null | awk -v name="$2" -v parent="${3:-}" 'BEGIN { RS = "<"; FS = ">" }
         /^!--/ { is_comment = 1 }
         is_comment { is_comment = !/-->/; next }
         $1 == parent { parent = "" }
         parent == "" && $1 == name && !is_found++ { gsub(/^[ \t\r\n]+|[ \t\r\n]+$/, "", $2); print $2 }'
-}
-
-# Calls COMMAND with the arguments LINK KIND for each link. The links are outside the installation folder, so --files-only skips them.
-each_link() { # COMMAND
-    [ -n "$is_files_only" ] || each_planned_link "$1"
-}
-
-has_systemd() {
-    [ -d /run/systemd/system ]
 }

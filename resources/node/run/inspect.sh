@@ -1,4 +1,4 @@
-# The command "inspect", which changes nothing. model/operate/status/clusterstate.cpp reads its output.
+# The command "inspect", which changes nothing. model/setup/script/nodeinstallation.cpp reads its output.
 
 # Prints "file=HASH  PATH" for the files that a plan can change, and for those that a deployment has changed.
 print_file_hashes() (
@@ -19,17 +19,6 @@ print_file_hashes() (
     # shellcheck disable=SC2086 # The text must be split into lines.
     [ $# = 0 ] || printf 'file=%s\n' $hashes
 )
-
-# Succeeds if the last installation has changed a database password, but no database user and no URL.
-changes_only_passwords() {
-    for old in "$backups/$newest_backup/$configuration"/datasources/*-datasources.xml; do
-        [ -f "$old" ] && awk '
-            /<password/ { passwords[FILENAME == ARGV[1]] = passwords[FILENAME == ARGV[1]] $0 }
-            /<(username|url)>/ { others[FILENAME == ARGV[1]] = others[FILENAME == ARGV[1]] $0 }
-            END { exit passwords[0] == passwords[1] || others[0] != others[1] }' "$old" "$home/${old#"$backups/$newest_backup/"}" && return 0
-    done 2>/dev/null
-    return 1
-}
 
 # Prints what the node remembers. Each file is a line "memory=PATH", and a line "line=TEXT" for each of its lines. The plans in the
 # backups are printed only with --members.
@@ -61,7 +50,6 @@ print_folder_state() {
     report record_stamp "$(print_record_stamp)"
     ! is_change_interrupted || report interrupted yes
     print_records
-    ! changes_only_passwords || report backup_changes_password yes
     [ -z "$shows_members" ] || report other_node "$(print_other_node)"
     [ -z "$shows_members" ] || ! has_run "$home" || print_replaced_databases | sed 's/^/replaced_database=/'
     print_file_hashes
@@ -74,10 +62,6 @@ $jar_folders
 FOLDERS
     report index_id "$(print_index_id)"
     ! has_run "$home" || report has_run yes
-    [ -z "$is_files_only" ] || return 0
-    [ -z "$shows_members$awaited_members" ] || wait_for_members
-    report_artifact_state
-    [ -z "$log_cursor" ] || print_observations
 }
 
 print_incomplete_folder_state() {
@@ -89,18 +73,26 @@ print_incomplete_folder_state() {
     fi
 }
 
-run_inspect() {
-    locate_folder
-    [ -z "$shows_members" ] || report other_home "$(print_other_home)"
+# Reports the state of the installation folder. If the folder has the product, its owner calls FUNCTION to print that state.
+report_folder() { # FUNCTION
     if [ -z "$is_missing" ]; then
         # An earlier deployment that lost its SSH connection may have left a background job running. Wait for that job before
         # reporting the state, because it may still change the node.
-        [ -z "$shows_members$awaited_members" ] || wait_for_job
-        call_as_owner print_folder_state || exit
-        [ -n "$is_files_only" ] || report_host_state
+        [ -z "$shows_members" ] || wait_for_job
+        call_as_owner "$1" || exit
     elif [ -d "$home" ]; then
         call_as_owner print_incomplete_folder_state
     fi
-    [ -n "$is_files_only" ] || report_time_zones
+}
+
+# Prints the last line of "inspect", by which DAS Setup knows that the output is complete.
+report_if_installed() {
     if [ -z "$is_missing" ]; then report installed yes; else report installed no; fi
+}
+
+run_inspect() {
+    locate_folder
+    [ -z "$shows_members" ] || report other_home "$(print_other_home print_neighbouring_folders)"
+    report_folder print_folder_state
+    report_if_installed
 }

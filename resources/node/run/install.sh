@@ -1,5 +1,4 @@
-# The command "install": receives a bundle, and lets its node.sh install it. It then sets up the host. Without the
-# option --files, it only sets up the host.
+# The command "install": receives a bundle, and lets its node.sh install it. Without the option --files, it installs nothing.
 #
 # The bundle is a tar archive on the standard input, where the product pack may follow it. It is kept as file descriptor 3, in a
 # temporary file that is deleted at once. The owner of the installation folder can read it there, and so can a detached job.
@@ -46,23 +45,15 @@ install_bundle() {
     ensure_installation_id
 }
 
-verify_link() { # LINK KIND
-    inspect_link "$@"
-    [ "$link_state" != blocked ] || refuse "nothing was changed in $home: $link_advice"
-}
-
-install_files() {
-    [ -z "$input_size" ] || call_as_owner install_bundle || return
-    each_link make_missing_link || return 3
-}
-
-# Receives the bundle, and refuses it if it does not suit this host.
+# Receives the bundle, and refuses it if it does not suit this folder.
 prepare_installation() {
     [ -z "$input_size" ] || receive_bundle
-    require_planned_repository
+    uses_planned_repository || refuse "$repository_problem"
 }
 
-run_install() {
+# Receives the bundle, and unpacks the product if it is missing. Until the caller clears the trap EXIT, the end of the script removes
+# that product again.
+prepare_home() {
     locate_folder
     prepare_installation
     if [ -n "$is_missing" ]; then
@@ -70,11 +61,16 @@ run_install() {
     elif [ -z "$is_check_only" ]; then
         require_deployment_lock
     fi
-    each_link verify_link
+}
+
+install_files() {
     [ -z "$is_check_only" ] || { call_as_owner install_bundle; exit; }
     trap : HUP INT TERM # The process that writes the files reports how it has ended.
-    install_files || exit
-    trap - EXIT HUP INT TERM
-    update_hosts_file || exit 3
-    adopt_running_server || exit 3
+    [ -z "$input_size" ] || call_as_owner install_bundle || exit
+}
+
+run_install() {
+    prepare_home
+    install_files
+    trap - EXIT
 }

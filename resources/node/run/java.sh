@@ -1,12 +1,8 @@
 # Finds the server's Java, and checks its version.
 
-# Sets `java_home` from the plan, or from the environment of the server's user. If the sandbox finds no suitable Java there, it takes
-# one in the usual folders. A deployment proposes that one for the plan.
+# Sets `java_home` from the plan, or from the environment of the server's user, unless it is set already.
 find_java() {
-    java_home=${java_home:-$plan_java_home}
-    [ -z "$java_home" ] || return 0
-    java_home=${JAVA_HOME:-$(print_login_java)}
-    [ -n "$is_for_deployment$is_missing" ] || java_home=$(call_as_owner print_best_java)
+    java_home=${java_home:-${plan_java_home:-${JAVA_HOME:-$(print_login_java)}}}
 }
 
 # Prints the JAVA_HOME of the login profile of the server's user, or the folder of the java in its PATH.
@@ -22,12 +18,6 @@ print_login_java() {
     folder=${folder%/bin/java}
     [ ! -x "${folder%/jre}/bin/java" ] || folder=${folder%/jre}
     say "$folder"
-}
-
-# Prints `java_home`, unless it is unsuitable and one of the usual folders has a suitable Java.
-print_best_java() {
-    is_suitable_java "$java_home" || suitable_java=$(print_suitable_java)
-    say "${suitable_java:-$java_home}"
 }
 
 # Succeeds if FOLDER contains a Java that the product supports. Sets `version` to its version. Otherwise, sets `java_problem`.

@@ -14,36 +14,16 @@ has_run_as_node() ( # FOLDER
     [ ! "$1" -ef "$home" ] && has_run "$1" && home=$(CDPATH='' cd -- "$1" && pwd -P) && find_owner && has_identity_of_node
 ) >/dev/null 2>&1
 
-# Prints the folders of the servers that run in this network, and of those for which DAS Setup has written a unit.
-print_folders_in_use() {
-    grep -l -s -e '-Dcarbon\.home=' /proc/[0-9]*/cmdline | while read -r arguments_file; do
-        # shellcheck disable=SC3013 # Every current shell has -ef.
-        [ ! "${arguments_file%/*}/ns/net" -ef /proc/self/ns/net ] ||
-            tr '\0' '\n' <"$arguments_file" | sed -n "s|/$analytics_folder\$||; s/^-Dcarbon\.home=//p"
-    done
-    ! has_systemd || sed -n "s|^ExecStart=/bin/sh \"\(.*\)/$launcher\".*|\1|p" "$unit_folder"/das-*.service
-}
-
-# Prints the folder for which the last deployment was made. It is not $home if the record was copied from there.
-print_recorded_home() {
-    read_record home
-    say "$record_value"
-}
-
-print_candidate_homes() {
-    if [ -z "$is_files_only" ]; then
-        print_folders_in_use
-        [ -n "$is_missing" ] || call_as_owner print_recorded_home
-    fi
+print_neighbouring_folders() {
     # Once the node has its data and its settings in $home, a folder beside it is only an earlier copy.
     [ -n "$is_missing" ] || ! has_run "$home" || { ask_owner has_no_bundle && ! has_identity_of_node; } || return 0
     find_parent "$home"
     printf '%s\n' "$parent"/*
 }
 
-# Prints another folder than $home in which the node has run, if there is one.
-print_other_home() {
-    print_candidate_homes 2>/dev/null </dev/null | while IFS= read -r candidate; do
+# Prints another folder than $home in which the node has run, if there is one. FUNCTION prints the candidates.
+print_other_home() { # FUNCTION
+    "$1" 2>/dev/null </dev/null | while IFS= read -r candidate; do
         [ -z "$candidate" ] || ! has_run_as_node "$candidate" </dev/null || { say "$candidate" && break; }
     done
 }

@@ -1,8 +1,6 @@
 # Prints the messages for DAS Setup. Every message is a key=value line on the standard output. DAS Setup uses the keys and the exit
 # code, and only displays the sentences.
 
-# The unit's copy of the script begins here. Only a receiver has such a copy.
-
 say() {
     printf '%s\n' "$*" 2>/dev/null || :
 }

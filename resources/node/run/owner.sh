@@ -65,14 +65,6 @@ find_owner() {
     fi
 }
 
-# Refuses to continue unless the folder $1 and everything in it belong to root. A server may run as root only from such a folder.
-require_root_owns() { # FOLDER
-    foreign_file=$(find "$1/" ! -user 0 | sed -n 1p) # With head, find would complain about a broken pipe.
-    if [ -n "$foreign_file" ]; then
-        refuse "run the server as the owner of its files, not as root: $foreign_file belongs to another user"
-    fi
-}
-
 as_owner() { # COMMAND...
     # shellcheck disable=SC2086 # The prefix must be split into words.
     $become "$@"

@@ -28,19 +28,6 @@ can_give_home_away() {
     return 1
 }
 
-# Checks whether a missing installation folder can be created. The function runs as the user who would create it.
-check_missing_home() {
-    if ! can_give_home_away; then
-        report_check failed unsafe-path "$owner_problem"
-    elif can_create_home; then
-        check_space "$parent_folder"
-    elif [ "$user" = 0 ]; then
-        report_check failed unwritable "$(home=$parent_folder && find_owner && call_as_owner explain_unwritable "$parent_folder")"
-    else
-        failed uncreatable-folder "%1 may not create %2: choose another installation folder, or enter the user who runs the servers, so that sudo is used" "$account" "$home"
-    fi
-}
-
 give_away() { # FOLDER
     chown -h -- "$wanted_owner:$(id -g -- "$wanted_owner")" "$1"
 }

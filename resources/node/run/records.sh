@@ -31,12 +31,6 @@ find_backups() {
     done
 }
 
-# Prints the command that starts the server with the installed files. Without a record, that is $start_command.
-current_start_command() {
-    read_record start
-    say "${record_value:-$start_command}"
-}
-
 # Runs the copy SCRIPT of node.sh, and returns its exit code. The user has confirmed the risks in the review. Each refusal is printed
 # as "refusal=ID" and "error=TEXT", without the advice to use --accept.
 run_node_script() { # SCRIPT ARGUMENT...

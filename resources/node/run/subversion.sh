@@ -1,26 +1,4 @@
-# Examines the working copy of the deployment synchronizer, and checks what its Subversion client needs.
-
-# Succeeds if the working copy has a file that is in the repository. Only such a file has a checksum in the working copy's database.
-has_synchronized_artifacts() {
-    as_owner grep -q -s -a -E 'normalfile(\([^)]*\))?\$sha1\$' "$server_home/$artifact_path/.svn/wc.db"
-}
-
-# Succeeds if the server has a synchronizer and artifacts, and none of them is in the repository yet.
-has_only_local_artifacts() {
-    ! has_synchronized_artifacts &&
-        as_owner find "$server_home/$artifact_path" -name .svn -prune -o -type f -print 2>/dev/null | grep -q '' &&
-        as_owner find "$home/" -maxdepth 4 -name 'org.wso2.carbon.deployment.synchronizer.subversion*' 2>/dev/null | grep -q ''
-}
-
-report_artifact_state() {
-    if [ -z "$svn_url" ]; then
-        return
-    elif has_synchronized_artifacts; then
-        report artifacts synchronized
-    elif has_only_local_artifacts; then
-        report artifacts local
-    fi
-}
+# Refuses a new Subversion URL that the working copy of the deployment synchronizer would not follow.
 
 # Prints the working copies that would keep their repository although the plan changes the URL (facts: subversion, working copy).
 print_outdated_working_copies() {
@@ -45,22 +23,4 @@ uses_planned_repository() {
     repository_problem=$(format_message "the Subversion URL changes, but the server would go on using the old repository. Stop all servers, and copy the repository to its new place with svnadmin dump and load. Then run \"svn relocate OLD-URL %1\" as %2 in %3, and deploy again. For a new path in the same repository, use svn move and svn switch instead" \
         "$canonical_svn_url" "$account" "${outdated_copies% }")
     return 1
-}
-
-require_planned_repository() {
-    uses_planned_repository || refuse "$repository_problem"
-}
-
-check_planned_repository() {
-    uses_planned_repository || report_check failed repository-change "$repository_problem"
-}
-
-# Warns if the SVN client cannot create ~/.subversion. Java takes the user's home directory from the passwd database, not from HOME
-# (facts: subversion, home directory).
-check_subversion() {
-    [ -n "$svn_url" ] || return 0
-    user_home=$(getent passwd "$user" 2>/dev/null | cut -d : -f 6)
-    if [ -n "$user_home" ] && [ ! -w "$user_home" ] && [ ! -w "$user_home/.subversion" ]; then
-        warned subversion-folder "the SVN client needs %1/.subversion, which %2 cannot create: create it for this user" "$user_home" "$(id -un)"
-    fi
 }

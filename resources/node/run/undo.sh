@@ -1,5 +1,4 @@
-# The command "undo": lets node.sh take back the installations after the one that --to names, and removes the links that they needed.
-# With "--to -", the node gets its original files.
+# The command "undo": lets node.sh take back the installations after the one that --to names. With "--to -", the node gets its original files.
 
 # Sets `undo_argument` to what "node.sh undo" must take back next. Fails if nothing is left.
 find_undo_argument() {
@@ -31,10 +30,6 @@ restore_files() {
     done
 }
 
-undo_files() {
-    call_as_owner restore_files && remove_recorded_links
-}
-
 # Checks that the installations can be taken back. Exits with an error if not, and fails if there is none.
 prepare_undo() {
     ! ask_owner check_restorable
@@ -55,8 +50,7 @@ run_undo() {
     call_as_owner require_unchanged_node_for_undo || exit
     prepare_folder_removal
     trap : HUP INT TERM # The process that restores the files reports how it has ended.
-    undo_files || exit
-    update_hosts_file || exit 3
+    call_as_owner restore_files || exit
     finish_folder_removal || exit 3
 }
 

@@ -1,6 +1,6 @@
 #include "base/profile/profilecatalog.h"
 #include "operate/import/importhomes.h"
-#include "setup/script/operatescript.h"
+#include "setup/script/readscript.h"
 #include "support/manualclusterfixture.h"
 #include "support/standinpack.h"
 #include "support/standinserver.h"

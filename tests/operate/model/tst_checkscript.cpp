@@ -1,6 +1,7 @@
 #include "operate/rollout/hostcheck.h"
-#include "support/bundlescriptfixture.h"
+#include "sandbox/sandboxnodes.h"
 #include "support/exhaustive.h"
+#include "support/hostscriptfixture.h"
 #include "support/serverprocess.h"
 #include "support/standinserver.h"
 #include "support/testmain.h"
@@ -57,7 +58,7 @@ class TestCheckScript : public QObject {
     {
         const QString file = m_fixture->folder.filePath(u"hosts"_s);
         BundleScriptFixture::createFile(file, {});
-        return {u"--for-deployment"_s, u"--hosts-file"_s, file};
+        return {u"--hosts-file"_s, file};
     }
 
     /// Returns a port of this computer on which no program listens.
@@ -73,7 +74,7 @@ private slots:
     void init()
     {
         m_fixture = std::make_unique<BundleScriptFixture>();
-        m_fixture->isRunByDasSetup = true;
+        test::useHostScript(*m_fixture);
         qputenv("PATH", m_fixture->folder.filePath(u"tools:"_s).toLocal8Bit() + m_originalPath);
         // The tests must also pass on a computer that cannot resolve its own name.
         replaceProgram(u"getent"_s, "[ \"$2\" != '" + QSysInfo::machineHostName().toLocal8Bit() +
@@ -115,13 +116,11 @@ private slots:
     void new_folder_that_would_belong_to_root_gets_a_warning()
     {
         const QString warning = u"so the server will run as root"_s;
-        const QStringList options{u"--for-deployment"_s};
-        QVERIFY(!runCheck("1.8.0_292", options).output.contains(warning));
+        QVERIFY(!runCheck().output.contains(warning));
         m_fixture->home = m_fixture->folder.filePath(u"new/das"_s);
-        const ScriptRun run = runCheck("1.8.0_292", options);
+        const ScriptRun run = runCheck();
         QVERIFY2(run.output.contains(warning), qPrintable(run.output));
-        QVERIFY(!runCheck("1.8.0_292", options + QStringList{u"--owner"_s, u"daemon"_s})
-                     .output.contains(warning));
+        QVERIFY(!runCheck("1.8.0_292", {u"--owner"_s, u"daemon"_s}).output.contains(warning));
     }
 
     void existing_folder_of_root_gets_a_warning_data() { test::addShellRows(); }
@@ -267,16 +266,19 @@ private slots:
             ::mount(source.constData(), "/opt", nullptr, MS_BIND, nullptr);
             ::mount("none", "/usr/lib/jvm", "tmpfs", 0, nullptr);
         };
-        const auto runWithJdk = [&](const QStringList &options) {
-            return m_fixture->run(shell, u"check"_s, options, {}, mountJdk);
-        };
-        const ScriptRun found = runWithJdk({});
-        QVERIFY2(found.output.contains("ok=Java 1.8.0_292 in /opt/jdk8\n"_L1),
-                 qPrintable(found.output));
-        const ScriptRun deployment = runWithJdk({u"--for-deployment"_s});
+        const ScriptRun deployment = m_fixture->run(shell, u"check"_s, {}, {}, mountJdk);
         QVERIFY2(deployment.exitCode == 1 &&
                      deployment.output.contains("suitable_java=/opt/jdk8"_L1),
                  qPrintable(deployment.output));
+
+        // The sandbox uses that JDK without asking.
+        BundleScriptFixture::createFile(m_fixture->home + u"/bin/wso2server.sh"_s,
+                                        "echo \"Java in $JAVA_HOME\" >&2; exit 1\n");
+        m_fixture->chownInstallationFolder(0);
+        VERIFY_RUN(m_fixture->run(shell, u"install"_s), 0, "");
+        m_fixture->makeScript = sandboxScript;
+        VERIFY_RUN(m_fixture->run(shell, u"start"_s, {}, {}, mountJdk), 3,
+                   "error=Java in /opt/jdk8\n");
     }
 
     void bundle_starts_no_server_after_a_failed_host_check()
@@ -388,8 +390,8 @@ private slots:
                  qPrintable(receiver.output));
     }
 
-    void missing_link_fails_unless_the_deployment_creates_it_data() { test::addShellRows(); }
-    void missing_link_fails_unless_the_deployment_creates_it()
+    void missing_link_passes_unless_its_path_is_taken_data() { test::addShellRows(); }
+    void missing_link_passes_unless_its_path_is_taken()
     {
         const QString link = m_fixture->folder.filePath(u"analyzer2/das"_s);
         m_fixture->plan.nodes[1].roles = Role::Analyzer;
@@ -398,14 +400,10 @@ private slots:
         m_fixture->plan.nodes[1].ip = u"localhost"_s;
         m_fixture->plan.nodes[1].home = link;
         const ScriptRun runWithoutLink = runCheck();
-        QCOMPARE(runWithoutLink.exitCode, 1);
-        QVERIFY2(runWithoutLink.output.contains(u"failed=Spark needs the symbolic link "_s + link),
-                 qPrintable(runWithoutLink.output));
-        const ScriptRun checkForDeploymentRun = runCheck("1.8.0_292", {u"--for-deployment"_s});
-        QVERIFY2(checkForDeploymentRun.exitCode == 0, qPrintable(checkForDeploymentRun.output));
+        QVERIFY2(runWithoutLink.exitCode == 0, qPrintable(runWithoutLink.output));
 
         QVERIFY(QDir().mkpath(link));
-        const ScriptRun runWithFolderAtLinkPath = runCheck("1.8.0_292", {u"--for-deployment"_s});
+        const ScriptRun runWithFolderAtLinkPath = runCheck();
         QVERIFY2(runWithFolderAtLinkPath.output.contains(u"failed=%1 exists, but"_s.arg(link)),
                  qPrintable(runWithFolderAtLinkPath.output));
         QVERIFY(QDir().rmdir(link) && QFile::link(m_fixture->home, link));
@@ -518,10 +516,7 @@ private slots:
     void home_that_the_deployment_creates_may_be_missing()
     {
         m_fixture->home = m_fixture->folder.filePath(u"none"_s);
-        const ScriptRun runWithoutOptions = runCheck();
-        QVERIFY2(runWithoutOptions.output.contains(u"does not contain the product"_s),
-                 qPrintable(runWithoutOptions.output));
-        const ScriptRun run = runCheck("1.8.0_292", {u"--for-deployment"_s});
+        const ScriptRun run = runCheck();
         QVERIFY2(run.exitCode == 0, qPrintable(run.output));
     }
 

@@ -1,4 +1,4 @@
-#include "support/bundlescriptfixture.h"
+#include "support/hostscriptfixture.h"
 #include "support/testmain.h"
 
 #include <QTest>
@@ -38,7 +38,7 @@ private slots:
     void init()
     {
         m_fixture = std::make_unique<BundleScriptFixture>();
-        m_fixture->isRunByDasSetup = true;
+        test::useHostScript(*m_fixture);
         QFETCH_GLOBAL(QString, link);
         QFETCH_GLOBAL(QString, target);
         const QString rootOwnedFolder = m_fixture->folder.filePath(u"outside/folder"_s);

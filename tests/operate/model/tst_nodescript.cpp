@@ -1,4 +1,4 @@
-#include "support/bundlescriptfixture.h"
+#include "support/hostscriptfixture.h"
 
 #include "support/exhaustive.h"
 #include "support/testmain.h"
@@ -81,7 +81,7 @@ private slots:
     void init()
     {
         m_fixture = std::make_unique<BundleScriptFixture>(QDir::tempPath(), kDaemonUid);
-        m_fixture->isRunByDasSetup = true;
+        test::useHostScript(*m_fixture);
     }
 
     void pack_is_unpacked_into_a_missing_folder_and_removed()
@@ -215,7 +215,7 @@ private slots:
         m_fixture->run(shell, u"stop"_s, {u"--undo"_s, u"--to"_s, u"-"_s}, {}, [] { ::setsid(); });
         QVERIFY(QFile::remove(rm));
         QVERIFY(QFileInfo::exists(m_fixture->home + u"/repository"_s));
-        VERIFY_EXIT(0, u"stop"_s, u"--undo --to - --for-deployment"_s);
+        VERIFY_EXIT(0, u"stop"_s, u"--undo --to -"_s);
         QCOMPARE(QDir(m_fixture->folder.path()).entryList({u"das"_s, u"das.*"_s}), QStringList());
     }
 

@@ -1,5 +1,5 @@
-#include "support/bundlescriptfixture.h"
 #include "support/exhaustive.h"
+#include "support/hostscriptfixture.h"
 #include "support/testmain.h"
 
 #include <QTest>
@@ -62,7 +62,7 @@ private slots:
     void init()
     {
         m_fixture = std::make_unique<BundleScriptFixture>(QDir::tempPath(), kServerUid);
-        m_fixture->isRunByDasSetup = true;
+        test::useHostScript(*m_fixture);
         createFolder(u"user"_s, kServerUid);
         createFolder(u"elsewhere"_s, 0);
     }
@@ -83,7 +83,7 @@ private slots:
                 QFile::link(path(u"elsewhere"_s), path(u"shared/link"_s)) &&
                 QFile::link(u"user/link"_s, path(u"link-of-root"_s)));
         const ScriptRun installation = installInto(home);
-        const ScriptRun check = run(u"check"_s, {u"--for-deployment"_s, u"--no-host-check"_s});
+        const ScriptRun check = run(u"check"_s, {u"--no-host-check"_s});
         for (const ScriptRun &refused : {installation, check}) {
             QVERIFY2(refused.exitCode == 2, qPrintable(refused.output));
             QVERIFY2(refused.output.contains("another user can change that path"_L1),
@@ -98,8 +98,7 @@ private slots:
         const ScriptRun installation = installInto(u"user/das"_s);
         QVERIFY2(installation.exitCode == 2, qPrintable(installation.output));
         QVERIFY(isEmptyFolderOfRoot(u"user/das"_s));
-        const ScriptRun check = run(
-            u"check"_s, {u"--for-deployment"_s, u"--no-host-check"_s, u"--owner"_s, u"daemon"_s});
+        const ScriptRun check = run(u"check"_s, {u"--no-host-check"_s, u"--owner"_s, u"daemon"_s});
         QVERIFY2(check.output.contains("failed=root does not give"_L1), qPrintable(check.output));
     }
 
@@ -179,7 +178,7 @@ private slots:
     {
         m_fixture->editScript = [](const QByteArray &script) {
             return "is_library=1\n" + script +
-                   "shift; read_options \"$@\"; find_home; "
+                   "read_command_line read_host_flag read_host_value \"$@\"; find_home; "
                    "read_start_command ''\njava_home='/two\rwords'; print_unit "
                    "das.service\n";
         };

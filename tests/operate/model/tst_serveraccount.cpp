@@ -1,4 +1,4 @@
-#include "support/bundlescriptfixture.h"
+#include "support/hostscriptfixture.h"
 #include "support/standinserver.h"
 #include "support/testmain.h"
 
@@ -49,7 +49,7 @@ private slots:
     void init()
     {
         m_node = std::make_unique<BundleScriptFixture>();
-        m_node->isRunByDasSetup = true;
+        test::useHostScript(*m_node);
         m_node->addFakeStartScript();
     }
 

@@ -1,4 +1,4 @@
-#include "support/bundlescriptfixture.h"
+#include "support/hostscriptfixture.h"
 #include "support/networksandbox.h"
 #include "support/serverprocess.h"
 #include "support/testmain.h"
@@ -138,7 +138,7 @@ private slots:
     void init()
     {
         m_fixture = std::make_unique<BundleScriptFixture>(QDir::tempPath(), 1);
-        m_fixture->isRunByDasSetup = true;
+        test::useHostScript(*m_fixture);
         m_fixture->node.roles = Role::Receiver;
         m_fixture->regenerateBundle();
         m_fixture->addFakeStartScript();

@@ -3,8 +3,8 @@
 #include "base/profile/profilecatalog.h"
 #include "base/profile/startline.h"
 #include "base/support/fileio.h"
+#include "operate/status/hostscript.h"
 #include "setup/output/nodebundles.h"
-#include "setup/script/operatescript.h"
 #include "support/samplehomes.h"
 #include "support/scenario.h"
 #include "support/serverprocess.h"
@@ -126,9 +126,9 @@ private slots:
         m_node.roles = Role::Receiver;
         const ClusterPlan plan;
         const ProductProfile &profile = *profileById(kSamplePackProductId);
-        createExecutableFile(u"/srv/operate.sh"_s,
-                             operateScript(NodeNeeds(profile, plan), m_node,
-                                           startCommandLine(profile, m_node, false)));
+        createExecutableFile(
+            u"/srv/operate.sh"_s,
+            hostScript(NodeNeeds(profile, plan), m_node, startCommandLine(profile, m_node, false)));
         QVERIFY2(m_container.boot(), qPrintable(m_container.path(u"/../console"_s)));
         // Users other than root reach systemd through D-Bus.
         shell(u"systemctl add-wants multi-user.target dbus.service && systemctl start dbus"_s);
@@ -163,8 +163,7 @@ private:
     {
         shell(
             u"echo KillUserProcesses=yes >>/etc/systemd/logind.conf && systemctl restart systemd-logind"_s);
-        const QString inSession =
-            u"su daemon -s /usr/bin/env -- $node %1 --for-deployment --no-host-check \"$0\""_s;
+        const QString inSession = u"su daemon -s /usr/bin/env -- $node %1 --no-host-check \"$0\""_s;
         QVERIFY(shell(inSession.arg(u"check"_s), 1).contains("add daemon to KillExcludeUsers"_L1));
         QVERIFY(shell(inSession.arg(u"start"_s), 2).contains("at logout"_L1));
         QCOMPARE(startCount(), 0);

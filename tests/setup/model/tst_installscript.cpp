@@ -1,10 +1,9 @@
-#include "base/plan/sparklinks.h"
 #include "support/bundlescriptfixture.h"
 #include "support/exhaustive.h"
+#include "support/filelisting.h"
 #include "support/resultmacros.h"
 #include "support/testmain.h"
 
-#include <QDirIterator>
 #include <QTest>
 
 using namespace Qt::StringLiterals;
@@ -12,47 +11,13 @@ using namespace Qt::StringLiterals;
 namespace das::tst_installscript {
 
 using test::BundleScriptFixture;
+using test::fileContent;
+using test::fileMode;
+using test::fileOwner;
+using test::listFiles;
 using test::ScriptRun;
 
-namespace {
-
-unsigned fileMode(const QString &path)
-{
-    struct stat status {};
-    return ::lstat(qPrintable(path), &status) == 0 ? status.st_mode & 07777U : 0;
-}
-
-unsigned fileOwner(const QString &path)
-{
-    struct stat status {};
-    return ::lstat(qPrintable(path), &status) == 0 ? status.st_uid : ~0U;
-}
-
-QByteArray fileContent(const QString &path)
-{
-    return readFile(path).value_or(QByteArray("missing"));
-}
-
-/// Lists every entry below `folder` with its mode and content, to detect any change.
-QStringList snapshot(const QString &folder)
-{
-    QStringList entries;
-    QDirIterator files(folder,
-                       QDir::AllEntries | QDir::Hidden | QDir::System | QDir::NoDotAndDotDot,
-                       QDirIterator::Subdirectories);
-    while (files.hasNext()) {
-        const QString path = files.next();
-        const QString bytes =
-            files.fileInfo().isFile() ? QString::fromUtf8(fileContent(path)) : QString();
-        entries.append(u"%1 %2 %3"_s.arg(path, QString::number(fileMode(path), 8), bytes));
-    }
-    entries.sort();
-    return entries;
-}
-
-} // namespace
-
-/// Tests how node.sh installs and restores files, and how a deployment creates the links for Spark.
+/// Tests how node.sh installs and restores files.
 class TestInstallScript : public QObject {
     Q_OBJECT
 
@@ -67,21 +32,8 @@ class TestInstallScript : public QObject {
     ScriptRun install() const { return run(u"install"_s); }
     ScriptRun undo(const QStringList &options = {}) const
     {
-        if (m_fixture->isRunByDasSetup)
-            return run(u"undo"_s, {u"--to"_s, u"-"_s});
         return run(u"undo"_s,
                    QStringList{m_fixture->bundleId, u"--accept"_s, u"removal"_s} + options);
-    }
-
-    /// Adds an analyzer on another host to the plan, and creates the bundle again.
-    void addAnalyzer(const QString &home)
-    {
-        NodePlan &analyzer = m_fixture->plan.nodes.emplaceBack();
-        analyzer.id = u"analyzer%1"_s.arg(m_fixture->plan.nodes.size());
-        analyzer.roles = Role::Analyzer;
-        analyzer.ip = u"192.0.2.%1"_s.arg(m_fixture->plan.nodes.size());
-        analyzer.home = home;
-        m_fixture->regenerateBundle();
     }
 
 private slots:
@@ -115,11 +67,11 @@ private slots:
     void second_install_changes_nothing()
     {
         QCOMPARE(install().exitCode, 0);
-        const QStringList before = snapshot(m_fixture->home);
+        const QStringList before = listFiles(m_fixture->home);
         const ScriptRun second = install();
         QCOMPARE(second.exitCode, 0);
         QVERIFY2(!second.output.contains(u"written"_s), qPrintable(second.output));
-        QCOMPARE(snapshot(m_fixture->home), before);
+        QCOMPARE(listFiles(m_fixture->home), before);
     }
 
     void edit_between_two_deployments_is_not_mistaken_for_the_original_data()
@@ -147,10 +99,10 @@ private slots:
     void check_reports_pending_work_and_changes_nothing()
     {
         const auto verifyCheckExitCodes = [this](int ofInstall, int ofUndo) {
-            const QStringList before = snapshot(m_fixture->home);
+            const QStringList before = listFiles(m_fixture->home);
             VERIFY_RUN(run(u"install"_s, {u"--check"_s}), ofInstall, "");
             VERIFY_RUN(undo({u"--check"_s}), ofUndo, "");
-            QCOMPARE(snapshot(m_fixture->home), before);
+            QCOMPARE(listFiles(m_fixture->home), before);
         };
         verifyCheckExitCodes(1, 0);
         QCOMPARE(install().exitCode, 0);
@@ -165,11 +117,11 @@ private slots:
     {
         QVERIFY(QDir().mkpath(QFileInfo(m_fixture->home + u'/' + m_fixture->jar).path()));
         m_fixture->chownInstallationFolder(BundleScriptFixture::kInstallationOwnerUid);
-        const QStringList before = snapshot(m_fixture->home);
+        const QStringList before = listFiles(m_fixture->home);
         QCOMPARE(install().exitCode, 0);
         const ScriptRun undoRun = undo();
         QVERIFY2(undoRun.exitCode == 0, qPrintable(undoRun.output));
-        QCOMPARE(snapshot(m_fixture->home), before);
+        QCOMPARE(listFiles(m_fixture->home), before);
         QVERIFY(!QFileInfo::exists(m_fixture->home + u'/' + m_fixture->jar));
         QCOMPARE(fileOwner(m_fixture->home + u'/' + m_fixture->carbonXmlPath),
                  BundleScriptFixture::kInstallationOwnerUid);
@@ -264,11 +216,11 @@ private slots:
                                  : m_fixture->bundle + path.mid(QStringView(u"bundle").size());
         BundleScriptFixture::createFile(file, bytes);
         m_fixture->chownInstallationFolder(BundleScriptFixture::kInstallationOwnerUid);
-        const QStringList before = snapshot(m_fixture->home);
+        const QStringList before = listFiles(m_fixture->home);
         const ScriptRun refusedRun = install();
         QCOMPARE(refusedRun.exitCode, 2);
         QVERIFY2(refusedRun.output.contains(part), qPrintable(refusedRun.output));
-        QCOMPARE(snapshot(m_fixture->home), before);
+        QCOMPARE(listFiles(m_fixture->home), before);
     }
 
     void home_without_a_version_is_recognised_by_its_files_data() { test::addShellRows(); }
@@ -311,17 +263,17 @@ private slots:
         QCOMPARE(install().exitCode, 0);
         BundleScriptFixture::createFile(m_fixture->home + u'/' + m_fixture->carbonXmlPath,
                                         "edited");
-        const QStringList before = snapshot(m_fixture->home);
+        const QStringList before = listFiles(m_fixture->home);
         const ScriptRun refusedRun = undo();
         QCOMPARE(refusedRun.exitCode, 2);
         QVERIFY2(refusedRun.output.contains(m_fixture->carbonXmlPath),
                  qPrintable(refusedRun.output));
-        QCOMPARE(snapshot(m_fixture->home), before);
+        QCOMPARE(listFiles(m_fixture->home), before);
         const ScriptRun acceptedRun = undo({u"--accept"_s, u"edited-file"_s});
         QVERIFY2(acceptedRun.exitCode == 0, qPrintable(acceptedRun.output));
         QCOMPARE(fileContent(m_fixture->home + u'/' + m_fixture->carbonXmlPath),
                  QByteArray("stock\n"));
-        QCOMPARE(snapshot(m_fixture->home).filter(u"carbon.xml 644 edited"_s).size(), 1);
+        QCOMPARE(listFiles(m_fixture->home).filter(u"carbon.xml 644 edited"_s).size(), 1);
     }
 
     void failure_half_way_restores_all_files_data()
@@ -341,167 +293,12 @@ private slots:
                                         0755);
         QVERIFY(QDir().mkpath(QFileInfo(m_fixture->home + u'/' + m_fixture->jar).path()));
         m_fixture->chownInstallationFolder(BundleScriptFixture::kInstallationOwnerUid);
-        const QStringList before = snapshot(m_fixture->home);
+        const QStringList before = listFiles(m_fixture->home);
         const ScriptRun failedRun =
             run(u"install"_s, {}, fakeToolsFolder + u':' + qEnvironmentVariable("PATH"));
         QCOMPARE(failedRun.exitCode, 3);
         QVERIFY2(failedRun.output.contains(u"were restored"_s), qPrintable(failedRun.output));
-        QCOMPARE(snapshot(m_fixture->home), before);
-    }
-
-    void symbolic_link_is_created_and_removed_data() { test::addShellRows(); }
-    void symbolic_link_is_created_and_removed()
-    {
-        m_fixture->isRunByDasSetup = true;
-        const QString link = m_fixture->folder.filePath(u"das's link"_s);
-        m_fixture->plan.spark.symbolicLink = link;
-        m_fixture->regenerateBundle();
-        const ScriptRun installRun = install();
-        QVERIFY2(installRun.exitCode == 0, qPrintable(installRun.output));
-        QCOMPARE(QFileInfo(link).symLinkTarget(), QFileInfo(m_fixture->home).canonicalFilePath());
-        QCOMPARE(run(u"install"_s, {u"--check"_s}).exitCode, 0);
-        QCOMPARE(undo().exitCode, 0);
-        QVERIFY(!QFileInfo(link).isSymLink());
-        BundleScriptFixture::createFile(link, "something else");
-        const QStringList before = snapshot(m_fixture->home);
-        const ScriptRun refusedRun = install();
-        QCOMPARE(refusedRun.exitCode, 2);
-        QVERIFY2(refusedRun.output.contains(link), qPrintable(refusedRun.output));
-        QCOMPARE(snapshot(m_fixture->home), before);
-    }
-
-    void missing_permission_for_a_link_is_reported_with_a_command_for_root()
-    {
-        m_fixture->isRunByDasSetup = true;
-        // The user who runs the script cannot create this link, because its folder belongs to root.
-        const QString link = m_fixture->folder.filePath(u"link"_s);
-        m_fixture->plan.spark.symbolicLink = link;
-        m_fixture->regenerateBundle();
-        const QString owner = QString::number(BundleScriptFixture::kInstallationOwnerUid);
-        QCOMPARE(QProcess::execute(u"chown"_s, {u"-R"_s, owner, m_fixture->bundle}), 0);
-        const QStringList before = snapshot(m_fixture->home);
-        const ScriptRun refusedRun =
-            m_fixture->run({u"setpriv"_s, u"--reuid="_s + owner, u"--regid="_s + owner,
-                            u"--clear-groups"_s, u"/bin/dash"_s},
-                           u"install"_s);
-        QCOMPARE(refusedRun.exitCode, 2);
-        QVERIFY2(refusedRun.output.contains(u"run as root first: "_s) &&
-                     refusedRun.output.contains(link),
-                 qPrintable(refusedRun.output));
-        QCOMPARE(snapshot(m_fixture->home), before);
-    }
-
-    void folders_of_other_analyzers_are_linked_and_removed_data()
-    {
-        QTest::addColumn<QStringList>("shell");
-        QTest::addColumn<unsigned>("creator");
-        for (const QStringList &shell : test::testedShells())
-            QTest::addRow("%s, by root", qPrintable(shell.first())) << shell << 0U;
-        QTest::newRow("by the owner")
-            << QStringList{u"/bin/dash"_s} << BundleScriptFixture::kInstallationOwnerUid;
-    }
-    void folders_of_other_analyzers_are_linked_and_removed()
-    {
-        m_fixture->isRunByDasSetup = true;
-        QFETCH(const unsigned, creator);
-        const QString parentFolder = m_fixture->folder.filePath(u"place"_s);
-        QVERIFY(QDir().mkpath(parentFolder + u"/empty"_s));
-        for (const QString &folder : {parentFolder, QString(parentFolder + u"/empty"_s)})
-            QCOMPARE(::chown(qPrintable(folder), creator, 0), 0);
-        const QStringList before = snapshot(parentFolder);
-        QCOMPARE(install().exitCode, 0);
-        const QString firstBackup = u"1001-"_s + m_fixture->bundleId;
-
-        // Spark needs a symbolic link at the installation path of each analyzer on another host.
-        // The configuration files are up to date, so this deployment creates only those links.
-        const QStringList analyzerLinkPaths{parentFolder + u"/analyzer's 2/a/das"_s,
-                                            parentFolder + u"/analyzer's 2/b/das"_s,
-                                            parentFolder + u"/empty/das"_s};
-        for (const QString &link : analyzerLinkPaths)
-            addAnalyzer(link + u'/');
-        QCOMPARE(run(u"install"_s, {u"--check"_s}).exitCode, 1);
-        QCOMPARE(snapshot(parentFolder), before);
-        const ScriptRun installRun = install();
-        QVERIFY2(installRun.exitCode == 0, qPrintable(installRun.output));
-        for (const QString &link : analyzerLinkPaths) {
-            QCOMPARE(QFileInfo(link).symLinkTarget(),
-                     QFileInfo(m_fixture->home).canonicalFilePath());
-            QCOMPARE(fileOwner(link), creator);
-            QCOMPARE(fileMode(QFileInfo(link).path()), 0755U);
-        }
-        QCOMPARE(run(u"install"_s, {u"--check"_s}).exitCode, 0);
-
-        // Remove all nodes from the plan. Undo must still delete the symbolic links, because it
-        // reads their paths on the node.
-        m_fixture->plan.nodes.clear();
-        m_fixture->regenerateBundle();
-        const ScriptRun restored = run(u"undo"_s, {u"--to"_s, firstBackup});
-        QVERIFY2(restored.exitCode == 0, qPrintable(restored.output));
-        QCOMPARE(snapshot(parentFolder), before);
-        QCOMPARE(fileContent(m_fixture->home + u'/' + m_fixture->carbonXmlPath),
-                 QByteArray("changed\n"));
-    }
-
-    void restore_removes_all_links_and_their_folders_data() { test::addShellRows(); }
-    void restore_removes_all_links_and_their_folders()
-    {
-        m_fixture->isRunByDasSetup = true;
-        const QString parentFolder = m_fixture->folder.filePath(u"place"_s);
-        QVERIFY(QDir().mkpath(parentFolder));
-        QCOMPARE(::chown(qPrintable(parentFolder), BundleScriptFixture::kInstallationOwnerUid, 0),
-                 0);
-        m_fixture->plan.spark.symbolicLink = parentFolder + u"/link"_s;
-        addAnalyzer(parentFolder + u"/analyzer2/das"_s);
-        QCOMPARE(install().exitCode, 0);
-        QVERIFY(QFileInfo(parentFolder + u"/analyzer2/das"_s).isSymLink());
-        QCOMPARE(undo().exitCode, 0);
-        QCOMPARE(snapshot(parentFolder), QStringList());
-    }
-
-    void existing_link_or_installation_is_used_and_kept_data() { test::addShellRows(); }
-    void existing_link_or_installation_is_used_and_kept()
-    {
-        m_fixture->isRunByDasSetup = true;
-        const QString parentFolder = m_fixture->folder.filePath(u"place"_s);
-        BundleScriptFixture::createFile(parentFolder + u"/installed/bin/version.txt"_s,
-                                        "another node\n");
-        QVERIFY(QFile::link(m_fixture->home, parentFolder + u"/linked"_s));
-        m_fixture->plan.spark.symbolicLink = parentFolder + u"/linked"_s;
-        addAnalyzer(parentFolder + u"/installed"_s);
-        const QStringList before = snapshot(parentFolder);
-        QCOMPARE(install().exitCode, 0);
-        QCOMPARE(snapshot(parentFolder), before);
-        QCOMPARE(undo().exitCode, 0);
-        QCOMPARE(snapshot(parentFolder), before);
-    }
-
-    void other_folder_at_the_path_of_a_link_is_refused_data() { test::addShellRows(); }
-    void other_folder_at_the_path_of_a_link_is_refused()
-    {
-        m_fixture->isRunByDasSetup = true;
-        const QString folder = m_fixture->folder.filePath(u"analyzer2"_s);
-        BundleScriptFixture::createFile(folder + u"/notes"_s, "not an installation\n");
-        addAnalyzer(folder);
-        const QStringList before = snapshot(m_fixture->home) + snapshot(folder);
-        const ScriptRun refusedRun = install();
-        QCOMPARE(refusedRun.exitCode, 2);
-        QVERIFY2(refusedRun.output.contains(folder + u" exists, but Spark needs a symbolic link"_s),
-                 qPrintable(refusedRun.output));
-        QCOMPARE(snapshot(m_fixture->home) + snapshot(folder), before);
-    }
-
-    /// The deployment creates symbolic links at the installation paths of other Spark nodes. It
-    /// must skip nodes on the same host, because their real installation folder belongs at that
-    /// path.
-    void folder_of_a_node_on_the_same_host_is_not_linked()
-    {
-        addAnalyzer(u"/srv/second"_s);
-        addAnalyzer(u"/srv/third"_s);
-        m_fixture->node.ip = m_fixture->plan.nodes.first().ip;
-        QCOMPARE(symlinkPathsForSpark(m_fixture->plan, m_fixture->node),
-                 QStringList{u"/srv/third"_s});
-        m_fixture->plan.spark.master = u"spark://spark.example.com:7077"_s;
-        QCOMPARE(symlinkPathsForSpark(m_fixture->plan, m_fixture->node), QStringList());
+        QCOMPARE(listFiles(m_fixture->home), before);
     }
 
     void symbolic_link_is_needed_only_on_spark_nodes()

@@ -1,3 +1,4 @@
+#include "sandbox/sandboxnodes.h"
 #include "support/bundlescriptfixture.h"
 #include "support/serverprocess.h"
 #include "support/standinserver.h"
@@ -35,6 +36,11 @@ private slots:
         fixture.isRunByDasSetup = isRunByDasSetup;
         QCOMPARE(fixture.run({u"/bin/dash"_s}, u"install"_s).exitCode, 0);
         const test::StandInServer server(fixture.home);
+        if (isRunByDasSetup) {
+            VERIFY_RUN(fixture.run({u"/bin/dash"_s}, u"inspect"_s), 0,
+                       u"server=%1:"_s.arg(server.process()));
+            fixture.makeScript = sandboxScript;
+        }
         QCOMPARE(fixture.run({u"/bin/dash"_s}, u"stop"_s).exitCode, 0);
         QCOMPARE(readFile(u"/proc/%1/cmdline"_s.arg(server.process())).value_or(QByteArray()),
                  QByteArray());

@@ -1,16 +1,18 @@
 #include "base/plan/sampleplan.h"
 #include "base/profile/profilecatalog.h"
 #include "base/support/fileio.h"
+#include "sandbox/sandboxnodes.h"
 #include "setup/output/bundle.h"
 #include "setup/output/nodescript.h"
 #include "setup/output/samplepackzip.h"
-#include "setup/script/operatescript.h"
+#include "setup/script/folderscript.h"
+#include "setup/script/readscript.h"
 #include "support/resultmacros.h"
 #include "support/serverprocess.h"
+#include "support/shelltext.h"
 #include "support/stock.h"
 #include "support/testmain.h"
 
-#include <QProcess>
 #include <QRegularExpression>
 #include <QTemporaryDir>
 #include <QTest>
@@ -68,21 +70,46 @@ private slots:
     {
         QTest::addColumn<QByteArray>("script");
         QTest::newRow("node.sh") << nodeScript();
-        QTest::newRow("operate") << operateScript(NodeNeeds(m_profile, m_plan),
-                                                  m_plan.nodes.first(), u"true"_s);
+        QTest::newRow("folder") << folderScript(m_profile, m_plan, m_plan.nodes.first());
+        QTest::newRow("sandbox") << sandboxScript(NodeNeeds(m_profile, m_plan),
+                                                  m_plan.nodes.first());
         QTest::newRow("read") << readScript(builtInProfiles());
     }
     void script_passes_shellcheck()
     {
         DAS_NEEDS_PROGRAM("shellcheck");
         QFETCH(const QByteArray, script);
-        QProcess shellcheck;
-        shellcheck.setProcessChannelMode(QProcess::MergedChannels);
-        shellcheck.start(u"shellcheck"_s, {u"-"_s});
-        shellcheck.write(script);
-        shellcheck.closeWriteChannel();
-        QVERIFY(shellcheck.waitForFinished(-1));
-        QVERIFY2(shellcheck.exitCode() == 0, shellcheck.readAll().constData());
+        const QByteArray findings = test::shellCheckFindings(script);
+        QVERIFY2(findings.isEmpty(), findings.constData());
+    }
+
+    void script_defines_the_functions_that_it_calls_data() { script_passes_shellcheck_data(); }
+    void script_defines_the_functions_that_it_calls()
+    {
+        QFETCH(const QByteArray, script);
+        QCOMPARE(test::undefinedShellFunctions(QString::fromUtf8(script + "! no_such_function\n")),
+                 QStringList{u"no_such_function"_s});
+    }
+
+    void run_names_nothing_of_operate()
+    {
+        const QString run = QString::fromUtf8(shellFiles(shellFilePaths(u"run"_s)));
+        const QString operate = QString::fromUtf8(shellFiles(shellFilePaths(u"operate"_s)));
+        QVERIFY(!run.contains("operate/"_L1));
+        const QSet<QString> functions =
+            test::shellFunctionsOf(operate) - test::shellFunctionsOf(run);
+        QCOMPARE_GT(functions.size(), 100);
+        // A name without an underscore can also be a word of a sentence, so it counts only as a
+        // command.
+        const QSet<QString> usedNames =
+            test::findNames(run, R"(\b(\w+_\w+))") + test::shellCommandsOf(run);
+        QCOMPARE((functions & usedNames).values(), QStringList());
+        // ShellCheck does not report an unset variable that has a default value, as in ${name:-}.
+        const char *const assignment = R"(\b([a-z_]+)=)";
+        QCOMPARE(((test::findNames(operate, assignment) - test::findNames(run, assignment)) &
+                  test::findNames(run, R"(\$\{(\w+):?[-+])"))
+                     .values(),
+                 QStringList());
     }
 };
 

@@ -1,0 +1,138 @@
+#include "operate/status/hostscript.h"
+
+#include "base/plan/sparklinks.h"
+#include "base/plan/storedplan.h"
+#include "base/profile/hostneeds.h"
+#include "base/profile/startline.h"
+#include "base/support/shellquote.h"
+#include "setup/output/nodebundles.h"
+#include "setup/output/nodescript.h"
+#include "setup/script/folderscript.h"
+
+namespace das {
+
+namespace {
+
+/// Returns the code of the script. It begins with the files of which portguard.sh makes a copy for
+/// the unit, and ends with the one that runs the command.
+QByteArray hostCode()
+{
+    QStringList paths =
+        u"run/output.sh run/owner.sh run/common.sh run/home.sh run/server.sh operate/log.sh "
+        "operate/network.sh operate/events.sh operate/portguard.sh run/java.sh"_s.split(u' ');
+    paths += kRunFiles + shellFilePaths(u"operate"_s);
+    paths.removeDuplicates();
+    paths.removeOne("operate/main.sh"_L1);
+    return "# The unit's copy of the script begins here.\n" +
+           shellFiles(paths << u"operate/main.sh"_s);
+}
+
+/// Generates the shell function `name`, which takes a command and runs it once for each of `lines`,
+/// with that line as the arguments.
+QString generateShellForEachFunction(QLatin1StringView name, QLatin1StringView arguments,
+                                     const QStringList &lines)
+{
+    QString table = u"# Calls COMMAND once for each line below, with the arguments %2.\n"
+                    "%1() { # COMMAND\n"
+                    "    :\n"_s.arg(name, arguments);
+    for (const QString &line : lines)
+        table += u"    \"$1\" "_s + line + u'\n';
+    return table + u"}\n"_s;
+}
+
+QString symlinkListShellFunction(const NodeNeeds &needs, const NodePlan &node)
+{
+    QStringList lines;
+    for (const SparkLink &link : needs.sparkLinks(node))
+        lines.append(u"%1 %2 || return 1"_s.arg(shellQuoted(link.path), link.kind()));
+    return generateShellForEachFunction("each_link"_L1, "LINK KIND"_L1, lines);
+}
+
+QStringList endpointsAsShellArguments(const QList<NetworkEndpoint> &connections, bool mustBeOpen)
+{
+    QStringList lines;
+    for (const NetworkEndpoint &target : connections) {
+        const bool hasHostName = !target.host.isEmpty() && !target.host.contains(u' ');
+        if (target.mustBeOpen == mustBeOpen && hasHostName && !target.port.isEmpty())
+            lines.append(shellQuoted(target.host) + u' ' + shellQuoted(target.port) + u' ' +
+                         shellQuoted(target.purpose));
+    }
+    return lines;
+}
+
+QString eventPortVariables(const NodeNeeds &needs, const NodePlan &node)
+{
+    const ClusterPlan &plan = needs.plan();
+    QString otherReceiver;
+    if (isHaWorker(plan, node)) {
+        for (const NodePlan &other : plan.nodesWith(Role::Receiver)) {
+            if (other.id != node.id && isHaWorker(plan, other))
+                otherReceiver = other.ip + u':' + needs.eventPorts(other).value(0);
+        }
+    }
+    return shellAssignment("event_ports"_L1, needs.eventPorts(node).join(u',')) +
+           shellAssignment("other_receiver"_L1, otherReceiver);
+}
+
+/// Returns the beginning of the script with which a unit closes the event ports.
+QString portGuardSettings(const NodeNeeds &needs, const NodePlan &node)
+{
+    return kScriptHeader +
+           u"# Written by DAS Setup. It closes the event ports while the server starts.\n"_s +
+           eventPortVariables(needs, node) +
+           shellAssignment("timeout"_L1, QString::number(needs.plan().ssh.timeoutSeconds)) +
+           serverPathVariables(needs.profile());
+}
+
+QString portListShellFunctions(const NodeNeeds &needs, const NodePlan &node)
+{
+    QStringList listeningPortRows;
+    for (const EffectivePort &port : needs.ports().portsOpenedBy(node))
+        listeningPortRows.append(QString::number(port.number) + u' ' +
+                                 shellQuoted(port.description));
+    const QList<NetworkEndpoint> connections =
+        needs.services() + peerEndpoints(needs.plan(), needs.ports(), node);
+    return generateShellForEachFunction("each_port"_L1, "PORT PURPOSE"_L1, listeningPortRows) +
+           generateShellForEachFunction("each_service"_L1, "HOST PORT PURPOSE"_L1,
+                                        endpointsAsShellArguments(connections, true)) +
+           generateShellForEachFunction("each_peer"_L1, "HOST PORT PURPOSE"_L1,
+                                        endpointsAsShellArguments(connections, false));
+}
+
+/// Returns the settings that describe the host and the server of `node`.
+QString hostSettings(const NodeNeeds &needs, const NodePlan &node)
+{
+    const ClusterPlan &plan = needs.plan();
+    const QString heapSize =
+        node.heapSize.isEmpty() ? needs.profile().traits.heapSize : node.heapSize;
+    return shellAssignment("product"_L1, needs.profile().title) +
+           shellAssignment("launcher"_L1, needs.profile().launcher) +
+           shellAssignment("roleless_command"_L1,
+                           startCommandLine(needs.profile(), NodePlan(), false)) +
+           shellAssignment("service"_L1, serviceName(node)) + javaSettings(needs, node) +
+           shellAssignment("hosts_lines"_L1, needs.hostsLines()) +
+           shellFlagAssignment("has_second_address"_L1, mayListenOnOtherAddress(node)) +
+           shellAssignment("second_address"_L1, secondAddress(node)) +
+           shellAssignment("heap"_L1, QString::number(heapSizeInMegabytes(heapSize))) +
+           shellAssignment("working_megabytes"_L1,
+                           QString::number(workingSpaceMegabytes(plan, node))) +
+           shellFlagAssignment("mounts_registry"_L1, plan.databases.registry.isPlanned()) +
+           shellFlagAssignment("runs_spark"_L1, runsSparkWorker(plan, node)) +
+           shellFlagAssignment("plan_closes_event_ports"_L1, plan.cluster.closesEventPorts) +
+           eventPortVariables(needs, node) +
+           shellAssignment("port_guard_settings"_L1, portGuardSettings(needs, node)) +
+           symlinkListShellFunction(needs, node) + portListShellFunctions(needs, node);
+}
+
+} // namespace
+
+QByteArray hostScript(const NodeNeeds &needs, const NodePlan &node, const QString &startCommand)
+{
+    static const QByteArray code = hostCode();
+    return (folderSettings(needs.profile(), needs.plan(), node) + hostSettings(needs, node) +
+            shellAssignment("start_command"_L1, startCommand))
+               .toUtf8() +
+           code;
+}
+
+} // namespace das

@@ -1,0 +1,36 @@
+#pragma once
+
+/// \file
+/// Assembles the script that changes and inspects an installation folder, from the settings of its
+/// node and the files of resources/node/run/. Other scripts are made of the same parts.
+
+#include "setup/output/nodeneeds.h"
+
+namespace das {
+
+/// The first lines of the generated scripts. They turn off ShellCheck's warnings about dollar signs
+/// in single quotes and about variables that a subshell changes, which are intended.
+inline const QString kScriptHeader =
+    u"#!/bin/sh\n# shellcheck disable=SC2016,SC2030,SC2031\nset -u\nLC_ALL=C\nexport LC_ALL\n"_s;
+
+/// The files that define the commands for a folder, for shellFiles(). None of them runs a command.
+inline const QStringList kRunFiles =
+    u"run/output.sh run/owner.sh run/common.sh run/options.sh run/home.sh run/server.sh "
+    "run/records.sh run/identity.sh run/deployment.sh run/pack.sh run/subversion.sh run/install.sh "
+    "run/undo.sh run/databases.sh run/otherhome.sh run/inspect.sh"_s.split(u' ');
+
+QString shellAssignment(QLatin1StringView variable, const QString &value);
+QString shellFlagAssignment(QLatin1StringView variable, bool isSet);
+/// Returns the settings that locate the server, its configuration and its log in a folder.
+QString serverPathVariables(const ProductProfile &profile);
+/// Returns the beginning of a script, with the settings that kRunFiles need.
+QString folderSettings(const ProductProfile &profile, const ClusterPlan &plan,
+                       const NodePlan &node);
+/// Returns the settings that run/java.sh needs.
+QString javaSettings(const NodeNeeds &needs, const NodePlan &node);
+
+/// Returns the script for the folder of `node`, for HostCommand::script.
+QByteArray folderScript(const ProductProfile &profile, const ClusterPlan &plan,
+                        const NodePlan &node);
+
+} // namespace das
