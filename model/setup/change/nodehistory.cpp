@@ -37,7 +37,7 @@ QString withMatchesReplaced(const QString &text, const QRegularExpression &patte
 }
 
 /// Words the messages that the script has printed as a key and its values, in the user's language.
-/// resources/node/operate/README.md describes the format, under "Translated messages".
+/// format_message in resources/node/run/output.sh prints that format.
 QString withMessagesTranslated(const QString &text)
 {
     static const QRegularExpression messagePattern(uR"(\x02([^\x02\x03]*)\x03)"_s);

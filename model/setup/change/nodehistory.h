@@ -127,7 +127,7 @@ struct NodeHistory {
     bool operator==(const NodeHistory &) const = default;
 };
 
-/// One key=value line of the output of the script in resources/node/operate/.
+/// One key=value line of the output of the script in resources/node/run/.
 struct KeyValueLine {
     QString key;
     QString value;
