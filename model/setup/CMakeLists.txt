@@ -18,6 +18,7 @@ das_add_model_library(change
     nodehistory.cpp
     noderecord.cpp
     ownfiles.cpp
+    password.cpp
     peerfiles.cpp
     planpaths.cpp
     previoushome.cpp

@@ -31,7 +31,8 @@ std::optional<BundleReview> printBundleReview(const DeploymentInput &input,
         return std::nullopt;
     }
     Review &review = bundles->review;
-    review.passwords.missingNames.clear(); // The command asks for missing passwords next.
+    // The command asks for missing passwords next, so the summary need not name them.
+    review.passwords.removeIf(std::mem_fn(&Password::comesFromUser));
     QStringList lines = review.summary();
     if (review.earlierBundles && bundles->missingPasswords.requiredNames.isEmpty()) {
         lines.prepend(review.describeBaselines());

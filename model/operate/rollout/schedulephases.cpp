@@ -46,7 +46,7 @@ bool hasFilesOfPack(const NodeInstallation &node, const PackSource &pack)
 /// asked for only for a new database.
 Result<> decideOnDatabases(Rollout &run)
 {
-    const SecretChoice &passwords = run.comparison.passwords;
+    const Passwords &passwords = run.comparison.passwords;
     const auto usesNewDatabase = [](const PendingChanges &pending) {
         return pending.changes.effects.usesNewDatabase;
     };
@@ -56,11 +56,10 @@ Result<> decideOnDatabases(Rollout &run)
     const bool canPrepareStart =
         std::ranges::any_of(run.nodeIds(), isStopped) && !mayBeImported(run.input.plan) &&
         QFileInfo::exists(run.input.source) && run.input.secrets.contains(kDatabasePasswordName) &&
-        !passwords.differingNames.contains(kDatabasePasswordName);
-    run.createsDatabases =
-        run.options.createsDatabases &&
-        (canPrepareStart || passwords.writtenNames.contains(kDatabasePasswordName) ||
-         std::ranges::any_of(run.comparison.pending, usesNewDatabase));
+        !namesOf(passwords, Password::State::Differing).contains(kDatabasePasswordName);
+    run.createsDatabases = run.options.createsDatabases &&
+                           (canPrepareStart || comesFromUser(passwords, kDatabasePasswordName) ||
+                            std::ranges::any_of(run.comparison.pending, usesNewDatabase));
     PasswordRequest request{.requiredNames = databasePasswordNames(run.input.plan)};
     request.requiredNames.removeIf(
         [&run](const QString &name) { return run.input.secrets.contains(name); });

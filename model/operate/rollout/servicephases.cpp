@@ -30,7 +30,7 @@ QStringList refusalsOfKeptPassword(const Rollout &run)
     const bool wasRefused =
         std::ranges::count(run.request.readiness.rows, ReadinessRow::Observation::SignInRefused,
                            &ReadinessRow::observation) > 0;
-    if (wasRefused || !run.comparison.passwords.differingNames.isEmpty() ||
+    if (wasRefused || !namesOf(run.comparison.passwords, Password::State::Differing).isEmpty() ||
         replacedPasswordNames(run).contains(kDatabasePasswordName))
         return {};
     return refusedDatabaseSignIns(input, [&run] { return run.stopRequest() != StopRequest::None; });

@@ -6,8 +6,6 @@
 #include <QRegularExpression>
 #include <QUrl>
 
-#include <algorithm>
-
 namespace das {
 
 namespace {
@@ -41,11 +39,10 @@ AdministratorInfo readAdministrator(PackFiles &files, const ProductProfile &prof
                 signsInAsAdministrator(files, u"bpmn.url"_s, u"bpmn.user"_s, u"bpmn.password"_s)};
 }
 
-std::optional<QString> customAdminPassword(PackFiles &files)
+bool hasOwnAdminPassword(PackFiles &files)
 {
-    const ConfigValue password = files.value(kAdminPasswordRuleId);
-    return !password.exists || password.text == "admin"_L1 ? std::nullopt
-                                                           : std::optional(password.text);
+    const ConfigValue password = files.value(u"admin.password"_s);
+    return password.exists && password.text != "admin"_L1;
 }
 
 Result<> checkAdminPasswordFormat(const QString &password)

@@ -6,21 +6,16 @@
 
 #include "base/pack/packfiles.h"
 #include "base/profile/installedsettings.h"
-#include "setup/change/changeset.h"
 
 namespace das {
-
-/// The ID of the profiles' rule for the administrator's password in user-mgt.xml.
-inline const QString kAdminPasswordRuleId = QStringLiteral("admin.password");
 
 /// Reads from a node's configuration `files` where the administrator's password is stored.
 AdministratorInfo readAdministrator(PackFiles &files, const ProductProfile &profile,
                                     const ClusterPlan &plan);
 
-/// Returns the administrator's password from a node's configuration `files`. Returns an empty
-/// string if the password is in Secure Vault. Returns std::nullopt if the setting is missing or is
-/// still the default, "admin".
-std::optional<QString> customAdminPassword(PackFiles &files);
+/// Returns true if a node's configuration `files` have another administrator's password than the
+/// default, "admin". That includes a password in Secure Vault.
+bool hasOwnAdminPassword(PackFiles &files);
 
 /// Fails if `password` breaks the rule of the product's default user store, which requires 5 to 30
 /// characters without spaces.

@@ -5,6 +5,7 @@
 #include "base/plan/storedplan.h"
 #include "base/support/remedy.h"
 #include "base/support/text.h"
+#include "setup/change/adminpassword.h"
 #include "setup/change/driverchanges.h"
 #include "setup/change/guardedsettings.h"
 #include "setup/change/nodeagreement.h"
@@ -49,12 +50,8 @@ Result<ChangeSet> changesWithPasswords(NodeChangeCalculator &calculator,
                                        const NodeFiles *configured, bool keepsPasswords)
 {
     return calculator.neededPasswordNames(node).and_then([&](const QStringList &neededNames) {
-        const ChosenSecrets secrets =
-            chooseSecrets(input, node, neededNames, configured, keepsPasswords);
-        return calculator.changesFor(node, secrets.values).map([&secrets](ChangeSet changes) {
-            changes.passwords = secrets.choice;
-            return changes;
-        });
+        return calculator.changesFor(
+            node, choosePasswords(input, node, neededNames, configured, keepsPasswords));
     });
 }
 
@@ -72,9 +69,9 @@ Result<ChangeSet> ChangeCalculator::changesFor(const Baseline &baseline)
     Result<ChangeSet> changes = chooseStartAndCompute(baseline);
     if (!changes)
         return changes;
-    if (!m_input.isPreview && !changes->passwords.missingNames.isEmpty())
-        return fail(Text::tr("%1 is missing; use --secrets FILE")
-                        .arg(changes->passwords.missingNames.first()));
+    const QStringList missingNames = namesOf(changes->passwords, Password::State::Missing);
+    if (!m_input.isPreview && !missingNames.isEmpty())
+        return fail(Text::tr("%1 is missing; use --secrets FILE").arg(missingNames.first()));
     if (!m_input.isPreview && !changes->refusalReason.isEmpty())
         return fail(changes->refusalReason);
     if (changes->isNew)
@@ -102,7 +99,8 @@ QHash<QString, CopiedPeer> ChangeCalculator::copiedPeers(const QList<Baseline> &
 bool ChangeCalculator::hasClusterOwnAdminPassword()
 {
     return std::ranges::any_of(members(), [this](const Member &member) {
-        return hasOwnAdminPassword(member.files.current(), m_profile);
+        PackFiles settings(member.files.current(), m_profile);
+        return hasOwnAdminPassword(settings);
     });
 }
 

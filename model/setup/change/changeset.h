@@ -3,6 +3,7 @@
 #include "base/document/planedit.h"
 #include "base/pack/packsource.h"
 #include "setup/change/noderecord.h"
+#include "setup/change/password.h"
 
 #include <QByteArray>
 #include <QList>
@@ -65,20 +66,6 @@ struct SettingEffects {
     int newRetentionDays = 0;
 };
 
-/// Tells where the passwords in the files of one or more nodes come from. plan/secrets.h defines
-/// the names.
-struct SecretChoice {
-    QStringList writtenNames = {}; ///< The passwords that are written, including the missing ones.
-    /// The passwords that the user must still enter. A preview has kMissingPassword for them.
-    QStringList missingNames = {};
-    QStringList keptNames = {}; ///< The passwords that stay as the nodes have them.
-    /// The names of the kept passwords for which this computer remembers another value.
-    QStringList differingNames = {};
-
-    /// Adds the choice for another node.
-    void unite(const SecretChoice &other);
-};
-
 /// Describes the JDBC drivers of a node after its changes.
 struct DriverEffects {
     /// The relative path of the node's driver for each DatabaseType::name for which it has one.
@@ -135,7 +122,7 @@ struct ChangeSet {
     /// The paths of the files in which a value is overwritten that somebody has edited.
     QStringList overwrittenPaths = {};
     SettingEffects effects = {};
-    SecretChoice passwords = {};
+    Passwords passwords = {};
     DriverEffects drivers = {};
     /// Every file of the node's next record, including those that only earlier bundles have
     /// changed.

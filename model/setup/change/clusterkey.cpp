@@ -93,8 +93,8 @@ Result<> checkVaultKeyIsUnchanged(const ProductProfile &profile, const PackSourc
         inspectInstalledKeystore(pack, profile, files).inspection;
     const QByteArray bytes =
         bytesOrEmpty(pack, relativeKeystorePath(profile, files.value(u"keystore.location"_s).text));
-    const bool mayHaveSamePassword = password.isEmpty() || password == kMissingPassword ||
-                                     installed.isPkcs12 || isJksPasswordCorrect(bytes, password);
+    const bool mayHaveSamePassword =
+        password.isEmpty() || installed.isPkcs12 || isJksPasswordCorrect(bytes, password);
     if (installed.certificate &&
         installed.certificate->publicKey == key.inspection.certificate->publicKey &&
         installed.alias.compare(key.inspection.alias, Qt::CaseInsensitive) == 0 &&
@@ -110,7 +110,7 @@ Result<> checkVaultKeyIsUnchanged(const ProductProfile &profile, const PackSourc
 
 } // namespace
 
-Result<ClusterKey> readClusterKey(const ClusterPlan &plan, const Secrets &secrets)
+Result<ClusterKey> readClusterKey(const ClusterPlan &plan, const QString &password)
 {
     const QString &path = plan.security.keystore;
     if (!QFileInfo::exists(path))
@@ -118,9 +118,7 @@ Result<ClusterKey> readClusterKey(const ClusterPlan &plan, const Secrets &secret
     const Result<QByteArray> bytes = readRegularFile(path);
     if (!bytes)
         return failAtPlanSetting(kKeystoreSettingPath, bytes.error());
-    const QString password = secrets.value(kKeystorePasswordName);
-    const KeystoreInspectionResult inspection =
-        inspectKeystoreCached(*bytes, password == kMissingPassword ? QString() : password);
+    const KeystoreInspectionResult inspection = inspectKeystoreCached(*bytes, password);
     if (const QList<KeystoreProblem> keystoreProblems = findKeystoreProblems(inspection);
         !keystoreProblems.isEmpty())
         return failAtPlanSetting(kKeystoreSettingPath, {keystoreProblems.first().text(), path});
@@ -190,14 +188,14 @@ QString reasonToKeepKey(const ProductProfile &profile, const ClusterPlan &plan,
 }
 
 Result<> addKeystoreFiles(const ProductProfile &profile, const PackSource &pack,
-                          const ClusterKey &key, const Secrets &secrets, ChangeSet &changes)
+                          const ClusterKey &key, const Password &password, ChangeSet &changes)
 {
     const QString path = relativeKeystorePath(profile, kInstalledKeystoreLocation);
     const Result<std::optional<PackFile>> installed = pack.read(path);
     if (!installed)
         return tl::unexpected(installed.error());
     const bool isInstalled = isKeystoreInstalled(profile, pack, key.bytes);
-    if (!isInstalled && !secrets.contains(kKeystorePasswordName))
+    if (!isInstalled && !password.comesFromUser())
         changes.refusalReason = remedyText(Remedy::EnterKeystorePassword, kKeystorePasswordName);
     else if (!isInstalled && !key.inspection.certificate)
         changes.refusalReason = remedyText(Remedy::ConvertUnreadableKeystore);
@@ -207,7 +205,7 @@ Result<> addKeystoreFiles(const ProductProfile &profile, const PackSource &pack,
     PackFiles files(pack, profile);
     if (!isInstalled) {
         if (Result<> vaultKeyCheck = checkVaultKeyIsUnchanged(profile, pack, files, key,
-                                                              secrets.value(kKeystorePasswordName));
+                                                              password.value.value_or(QString()));
             !vaultKeyCheck)
             return vaultKeyCheck;
         if (!files.value(u"keystore.password"_s).alias.isEmpty())

@@ -12,10 +12,6 @@
 
 namespace das {
 
-/// Stands in a preview for a password that the user must still enter. DAS Setup does not try to
-/// open a keystore with it.
-inline const QString kMissingPassword = QStringLiteral("@das-setup:not-given-yet");
-
 /// The contents of the plan's keystore file, and the result of inspecting it.
 struct ClusterKey {
     QByteArray bytes;
@@ -25,8 +21,9 @@ struct ClusterKey {
 };
 
 /// Reads the keystore file that `plan` names. The plan must have one. Fails if the file is
-/// unreadable, if its password in `secrets` is wrong, or if a server could not use it.
-Result<ClusterKey> readClusterKey(const ClusterPlan &plan, const Secrets &secrets);
+/// unreadable, if `password` is wrong, or if a server could not use it. An empty password is not
+/// tried.
+Result<ClusterKey> readClusterKey(const ClusterPlan &plan, const QString &password);
 
 /// Returns the paths of the keystore and of the truststore that a deployment changes in a product
 /// pack, relative to the installation folder.
@@ -56,6 +53,6 @@ QString reasonToKeepKey(const ProductProfile &profile, const ClusterPlan &plan,
 /// Fails if a file of the node cannot be read, or if Secure Vault has encrypted its passwords with
 /// another key (facts: vault, new key).
 Result<> addKeystoreFiles(const ProductProfile &profile, const PackSource &pack,
-                          const ClusterKey &key, const Secrets &secrets, ChangeSet &changes);
+                          const ClusterKey &key, const Password &password, ChangeSet &changes);
 
 } // namespace das

@@ -126,15 +126,15 @@ Result<> checkPasswordCharacters(const QString &password, const QString &key)
 
 /// Fails if the administrator's password is to be written but is not valid. The default password
 /// rule is not enforced for an existing cluster, whose user store may have a different rule.
-Result<> checkAdminPassword(const TemplateVariables &templateVariables,
+Result<> checkAdminPassword(const Password &password, const TemplateVariables &templateVariables,
                             const InstalledSettings &installedSettings)
 {
-    if (!templateVariables.satisfies(u"admin.setsPassword"_s))
+    if (!password.value || !templateVariables.satisfies(u"admin.setsPassword"_s))
         return {};
-    const QString password = templateVariables.texts.value(kAdminPasswordName);
-    Result<> result = checkPasswordCharacters(password, kAdminPasswordName);
-    if (result && (password.isEmpty() || !installedSettings.administrator.belongsToExistingCluster))
-        result = checkAdminPasswordFormat(password);
+    Result<> result = checkPasswordCharacters(*password.value, kAdminPasswordName);
+    if (result &&
+        (password.value->isEmpty() || !installedSettings.administrator.belongsToExistingCluster))
+        result = checkAdminPasswordFormat(*password.value);
     if (!result)
         return failAtPlanSetting(planKeyForPassword(kAdminPasswordName), result.error());
     return {};
@@ -249,10 +249,10 @@ Result<QStringList> NodeChangeCalculator::neededPasswordNames(const NodePlan &no
     return names;
 }
 
-Result<ChangeSet> NodeChangeCalculator::changesFor(const NodePlan &node, const Secrets &secrets)
+Result<ChangeSet> NodeChangeCalculator::changesFor(const NodePlan &node, const Passwords &passwords)
 {
     return readInstalledSettings()
-        .and_then([&] { return setSecrets(secrets); })
+        .and_then([&] { return setPasswords(passwords); })
         .and_then([&] { return applyEdits(node); })
         .map([&](ChangeSet changes) {
             if (m_plan.cluster.membership == Membership::KeepExisting &&
@@ -280,7 +280,7 @@ Result<> NodeChangeCalculator::readInstalledSettings()
     m_installedSettings->isCopyOfPeer = m_origin.isCopyOfPeer;
     m_installedSettings->administrator = readAdministrator(files, m_profile, m_plan);
     m_installedSettings->administrator.belongsToExistingCluster &= !m_origin.isManaged;
-    m_hasOwnAdminPassword = customAdminPassword(files).has_value();
+    m_hasOwnAdminPassword = hasOwnAdminPassword(files);
     m_subversionAccount = readSubversionAccount(files);
     // Like that of a database, a password in Secure Vault moves to another server with its user.
     if (m_subversionAccount && !files.value(u"sync.password"_s).alias.isEmpty())
@@ -289,22 +289,23 @@ Result<> NodeChangeCalculator::readInstalledSettings()
     return {};
 }
 
-/// Checks `secrets`, and discards the cached work that depends on other ones.
-Result<> NodeChangeCalculator::setSecrets(const Secrets &secrets)
+/// Checks `passwords`, and discards the cached work that depends on other ones.
+Result<> NodeChangeCalculator::setPasswords(const Passwords &passwords)
 {
-    if (m_templateVariableBuilder && secrets == m_secrets)
+    if (m_templateVariableBuilder && passwords == m_passwords)
         return {};
-    for (const auto &[name, password] : secrets.asKeyValueRange()) {
-        if (name == kAdminPasswordName)
-            continue; // checkAdminPassword() validates this password, but only if it is written.
-        if (const Result<> validationResult = checkPasswordCharacters(password, name);
-            !validationResult)
-            return failAtPlanSetting(planKeyForPassword(name), validationResult.error());
+    for (const auto &[name, state, value] : passwords) {
+        // checkAdminPassword() validates the administrator's password, but only if it is written.
+        if (!value || name == kAdminPasswordName)
+            continue;
+        if (const Result<> checked = checkPasswordCharacters(*value, name); !checked)
+            return failAtPlanSetting(planKeyForPassword(name), checked.error());
     }
-    m_secrets = secrets;
+    m_passwords = passwords;
+    m_passwordTexts = textsForFiles(passwords);
     m_clusterKey.reset();
     m_keystoreChanges.reset();
-    m_templateVariableBuilder.emplace(m_profile, m_plan, m_secrets, *m_installedSettings);
+    m_templateVariableBuilder.emplace(m_profile, m_plan, m_passwordTexts, *m_installedSettings);
     return {};
 }
 
@@ -316,8 +317,10 @@ Result<ChangeSet> NodeChangeCalculator::applyEdits(const NodePlan &node)
                 .and_then([&] {
                     return checkNoDatasourceConflicts(templateVariables, *m_installedSettings);
                 })
-                .and_then(
-                    [&] { return checkAdminPassword(templateVariables, *m_installedSettings); })
+                .and_then([&] {
+                    return checkAdminPassword(findPassword(m_passwords, kAdminPasswordName),
+                                              templateVariables, *m_installedSettings);
+                })
                 .and_then([&] { return prepareKeystoreEdits(templateVariables); });
         !validationResult)
         return tl::unexpected(validationResult.error());
@@ -325,6 +328,7 @@ Result<ChangeSet> NodeChangeCalculator::applyEdits(const NodePlan &node)
     ChangeSet changes;
     changes.nodeId = node.id;
     changes.isNew = m_origin.isNew;
+    changes.passwords = m_passwords;
     QList<FileEdits> edits = applicableEdits(templateVariables);
     const QStringList refusedAliases = removeVaultedPasswords(node, edits, changes);
     for (const FileEdits &file : std::as_const(edits)) {
@@ -360,7 +364,8 @@ Result<> NodeChangeCalculator::prepareKeystoreEdits(TemplateVariables &templateV
     if (!hasKeystoreFile(m_plan) || m_origin.keepsKey)
         return {};
     if (!m_clusterKey) {
-        Result<ClusterKey> key = readClusterKey(m_plan, m_secrets);
+        const Password password = findPassword(m_passwords, kKeystorePasswordName);
+        Result<ClusterKey> key = readClusterKey(m_plan, password.value.value_or(QString()));
         if (!key)
             return tl::unexpected(key.error());
         m_clusterKey = std::move(*key);
@@ -458,8 +463,9 @@ Result<> NodeChangeCalculator::addKeystoreChanges(ChangeSet &changes)
         return {};
     if (!m_keystoreChanges) {
         ChangeSet keystoreChanges;
+        const Password password = findPassword(m_passwords, kKeystorePasswordName);
         if (Result<> addResult =
-                addKeystoreFiles(m_profile, m_pack, *m_clusterKey, m_secrets, keystoreChanges);
+                addKeystoreFiles(m_profile, m_pack, *m_clusterKey, password, keystoreChanges);
             !addResult)
             return addResult;
         m_keystoreChanges = std::move(keystoreChanges);
@@ -528,7 +534,10 @@ Result<ChangeSet> computeChanges(const ProductProfile &profile, const ClusterPla
                                  const NodePlan &node, const Secrets &secrets,
                                  const PackSource &pack, const FileOrigin &origin)
 {
-    return NodeChangeCalculator(profile, plan, pack, origin).changesFor(node, secrets);
+    Passwords passwords;
+    for (const auto &[name, value] : secrets.asKeyValueRange())
+        passwords.append({name, Password::State::Supplied, value});
+    return NodeChangeCalculator(profile, plan, pack, origin).changesFor(node, passwords);
 }
 
 QList<ChangeSet> predictStartScriptChanges(const ProductProfile &profile, const ClusterPlan &plan)

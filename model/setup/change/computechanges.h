@@ -44,12 +44,12 @@ public:
     Result<QStringList> neededPasswordNames(const NodePlan &node);
 
     /// Applies the product profile's edit rules to the configuration files of `node`, and returns
-    /// the files that change. A password that `secrets` lacks stays as it is.
+    /// the files that change. A password that `passwords` lacks stays as it is.
     ///
     /// Fails if a required file is missing or unreadable, if an edit cannot be applied, if a
     /// password is missing or unsupported, or if the plan's keystore is unusable. A password in
     /// Secure Vault is never written. If it would have to change, the result has a refusal reason.
-    Result<ChangeSet> changesFor(const NodePlan &node, const Secrets &secrets);
+    Result<ChangeSet> changesFor(const NodePlan &node, const Passwords &passwords);
 
 private:
     /// A cached original configuration file and the object that edits it. `editor` is empty if the
@@ -67,7 +67,7 @@ private:
     };
 
     Result<> readInstalledSettings();
-    Result<> setSecrets(const Secrets &secrets);
+    Result<> setPasswords(const Passwords &passwords);
     Result<ChangeSet> applyEdits(const NodePlan &node);
     Result<> prepareKeystoreEdits(TemplateVariables &templateVariables);
     QList<FileEdits> applicableEdits(const TemplateVariables &templateVariables);
@@ -83,7 +83,8 @@ private:
     const ClusterPlan &m_plan;
     const PackSource &m_pack;
     FileOrigin m_origin;
-    Secrets m_secrets;
+    Passwords m_passwords;
+    Secrets m_passwordTexts;
     const Secrets m_noSecrets;
     /// The settings found in the existing configuration files, such as the datasource names.
     std::optional<InstalledSettings> m_installedSettings;
@@ -101,7 +102,7 @@ private:
     QMap<QString, bool> m_isKeystoreEditApplicableById;
 };
 
-/// Returns the changes for a single node. Fails in the same cases as
+/// Returns the changes for a single node that gets all `secrets`. Fails in the same cases as
 /// NodeChangeCalculator::changesFor().
 Result<ChangeSet> computeChanges(const ProductProfile &profile, const ClusterPlan &plan,
                                  const NodePlan &node, const Secrets &secrets,

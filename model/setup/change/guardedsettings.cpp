@@ -51,7 +51,7 @@ QString fingerprintOfPassword(const ConfigValue &password)
 bool isPasswordSupplied(const QString &name, const ClusterPlan &plan, const ChangeSet &changes)
 {
     const auto isWritten = [&changes](const QString &password) {
-        return changes.passwords.writtenNames.contains(password);
+        return comesFromUser(changes.passwords, password);
     };
     if (name == kSubversionPassword)
         return isWritten(kSvnPasswordName);
@@ -85,14 +85,15 @@ QMap<QString, QString> readGuardedValues(const ProductProfile &profile, const Cl
 {
     PackFiles settings(files, profile);
     const Home home = readHome(settings, profile);
-    const std::optional<QString> adminPassword = customAdminPassword(settings);
     QString repository = readSubversionAccount(settings).value_or(Account()).url.trimmed();
     while (repository.endsWith(u'/'))
         repository.chop(1);
     QMap<QString, QString> values{
         {u"key"_s, fingerprintOfKey(profile, files)},
         {u"administrator"_s,
-         adminPassword ? shortFingerprint(adminPassword->toUtf8()) : kNoGuardedValue},
+         hasOwnAdminPassword(settings)
+             ? shortFingerprint(settings.value(u"admin.password"_s).text.toUtf8())
+             : kNoGuardedValue},
         {kSubversionPassword, repository.isEmpty()
                                   ? kNoGuardedValue
                                   : fingerprintOfPassword(settings.value(u"sync.password"_s))},

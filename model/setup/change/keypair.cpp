@@ -148,7 +148,7 @@ Result<KeyPair> ensureKeyPairExists(const ClusterPlan &plan, const QString &plan
     if (!hasKeystoreFile(plan))
         return generateKeystore(validCertificateNames(plan), password)
             .and_then(saveKeystoreNextToPlan);
-    const Result<ClusterKey> key = readClusterKey(plan, {{kKeystorePasswordName, password}});
+    const Result<ClusterKey> key = readClusterKey(plan, password);
     if (!key)
         return tl::unexpected(key.error());
     Result<QByteArray> keystore =

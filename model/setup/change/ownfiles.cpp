@@ -75,83 +75,60 @@ QString reasonToKeepDatabase(const DeploymentInput &input, const ClusterPlan &st
 void describePasswordChanges(ChangeSet &changes)
 {
     QStringList &names = changes.effects.changedPasswordNames;
-    names.removeIf(
-        [&changes](const QString &name) { return changes.passwords.missingNames.contains(name); });
+    for (const QString &name : namesOf(changes.passwords, Password::State::Missing))
+        names.removeOne(name);
     if (names.contains(kAdminPasswordName) && !changes.isNew)
         changes.notes.append(adminPasswordChangeAdvice());
 }
 
-/// Computes the changes of one node from its own files.
-class OwnFilesComparison {
-public:
-    OwnFilesComparison(const DeploymentInput &input, const NodePlan &node, const NodeFiles &files,
-                       const FileOrigin &origin)
-        : m_input(input),
-          m_profile(*input.profile),
-          m_node(node),
-          m_files(files),
-          m_origin(origin),
-          m_storedPlan(files.storedPlan())
-    {
-    }
-
-    Result<ChosenSecrets> choosePasswords() const;
-    Result<ChangeSet> changesWith(const ChosenSecrets &secrets) const;
-
-private:
-    const DeploymentInput &m_input;
-    const ProductProfile &m_profile;
-    const NodePlan &m_node;
-    const NodeFiles &m_files;
-    FileOrigin m_origin;
-    std::optional<ClusterPlan> m_storedPlan;
-};
-
-Result<ChosenSecrets> OwnFilesComparison::choosePasswords() const
+/// Returns the passwords for the changes that start from the node's own `files`.
+Result<Passwords> passwordsForOwnFiles(const DeploymentInput &input, const NodePlan &node,
+                                       const NodeFiles &files, const FileOrigin &origin)
 {
-    const ClusterPlan &plan = m_input.plan;
     Result<QStringList> neededNames =
-        NodeChangeCalculator(m_profile, plan, m_files.current(), m_origin)
-            .neededPasswordNames(m_node);
+        NodeChangeCalculator(*input.profile, input.plan, files.current(), origin)
+            .neededPasswordNames(node);
     // The passwords of another cluster are neither kept nor used.
-    if (neededNames && m_origin.isNew && m_files.hasRecord())
-        *neededNames += missingRequiredPasswordNames(plan, {});
-    return neededNames.map([this](const QStringList &names) {
-        return chooseSecrets(m_input, m_node, names, m_origin.isNew ? nullptr : &m_files,
-                             !m_origin.isNew);
+    if (neededNames && origin.isNew && files.hasRecord())
+        *neededNames += missingRequiredPasswordNames(input.plan, {});
+    return neededNames.map([&](const QStringList &names) {
+        return choosePasswords(input, node, names, origin.isNew ? nullptr : &files, !origin.isNew);
     });
 }
 
-Result<ChangeSet> OwnFilesComparison::changesWith(const ChosenSecrets &secrets) const
+/// Takes back the settings that have left the plan, and then applies the plan with `passwords`.
+Result<ChangeSet> withdrawAndApply(const DeploymentInput &input, const NodePlan &node,
+                                   const NodeFiles &files, const FileOrigin &origin,
+                                   const Passwords &passwords)
 {
+    const ProductProfile &profile = *input.profile;
     const Result<QList<FileChange>> withdrawn =
-        withdrawSettings(m_profile, m_input.plan, m_node, m_files, m_node.importedSettings);
+        withdrawSettings(profile, input.plan, node, files, node.importedSettings);
     if (!withdrawn)
         return tl::unexpected(withdrawn.error());
-    const OverlayPack start = withChanges(m_files.current(), *withdrawn);
+    const OverlayPack start = withChanges(files.current(), *withdrawn);
     Result<ChangeSet> changes =
-        computeChanges(m_profile, m_input.plan, m_node, secrets.values, start, m_origin);
+        NodeChangeCalculator(profile, input.plan, start, origin).changesFor(node, passwords);
     if (!changes)
         return changes;
 
-    changes->passwords = secrets.choice;
-    changes->editedPaths = m_files.editedPaths();
+    changes->editedPaths = files.editedPaths();
     addWithdrawnSettings(*changes, *withdrawn);
-    const OverlayPack after = withChanges(m_files.current(), changes->files);
+    const OverlayPack after = withChanges(files.current(), changes->files);
     if (!withdrawn->isEmpty())
-        changes->effects = compareSettings(m_profile, m_files.current(), after);
-    if (m_storedPlan && changes->refusalReason.isEmpty())
-        changes->refusalReason = reasonToKeepDatabase(m_input, *m_storedPlan, after);
+        changes->effects = compareSettings(profile, files.current(), after);
+    if (const std::optional<ClusterPlan> stored = files.storedPlan();
+        stored && changes->refusalReason.isEmpty())
+        changes->refusalReason = reasonToKeepDatabase(input, *stored, after);
     describePasswordChanges(*changes);
     if (!changes->keptDatasourceAliases.isEmpty() &&
         changes->effects.changedPasswordNames.contains(kDatabasePasswordName))
-        changes->refusalReason =
-            describeVaultedPasswords(m_node.id, changes->keptDatasourceAliases);
-    changes->notes += secureVaultNotes(m_profile, m_input.plan, m_files.current(), *changes);
+        changes->refusalReason = describeVaultedPasswords(node.id, changes->keptDatasourceAliases);
+    changes->notes += secureVaultNotes(profile, input.plan, files.current(), *changes);
     const QList<FileEdits> deployed =
-        changes->editedPaths.isEmpty() ? QList<FileEdits>() : deployedEdits(m_profile, m_files);
+        changes->editedPaths.isEmpty() ? QList<FileEdits>() : deployedEdits(profile, files);
     for (const FileChange &file : std::as_const(changes->files)) {
-        if (overwritesEdit(file, m_files, deployed, m_profile, m_origin.isManaged))
+        if (overwritesEdit(file, files, deployed, profile, origin.isManaged))
             changes->overwrittenPaths.append(file.path);
     }
     return changes;
@@ -169,9 +146,10 @@ Result<ChangeSet> changesFromOwnFiles(const DeploymentInput &input, const NodePl
         if (part != nullptr && !part->hasOwnFile(file.path))
             origin.unknownPaths.append(file.path);
     }
-    const OwnFilesComparison comparison(input, node, files, origin);
-    Result<ChangeSet> changes = comparison.choosePasswords().and_then(
-        [&comparison](const ChosenSecrets &secrets) { return comparison.changesWith(secrets); });
+    Result<ChangeSet> changes =
+        passwordsForOwnFiles(input, node, files, origin).and_then([&](const Passwords &passwords) {
+            return withdrawAndApply(input, node, files, origin, passwords);
+        });
     if (!changes)
         return changes;
     changes->keyNote = keyNote;

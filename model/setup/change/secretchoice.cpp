@@ -45,56 +45,41 @@ QString effectivePasswordName(const ClusterPlan &plan, const NodePlan &node, con
 
 } // namespace
 
-void SecretChoice::unite(const SecretChoice &other)
+Passwords choosePasswords(const DeploymentInput &input, const NodePlan &node,
+                          const QStringList &neededNames, const NodeFiles *configured,
+                          bool keepsPasswords)
 {
-    for (QStringList SecretChoice::*names :
-         {&SecretChoice::writtenNames, &SecretChoice::missingNames, &SecretChoice::keptNames,
-          &SecretChoice::differingNames}) {
-        this->*names += other.*names;
-        (this->*names).removeDuplicates();
-    }
-}
-
-ChosenSecrets chooseSecrets(const DeploymentInput &input, const NodePlan &node,
-                            const QStringList &neededNames, const NodeFiles *configured,
-                            bool keepsPasswords)
-{
-    const Secrets own =
+    const Secrets &atHand = input.secrets;
+    const Secrets installed =
         configured == nullptr ? Secrets() : installedPasswords(input, node, configured->current());
-    Secrets available = keepsPasswords ? input.secrets : own;
-    available.insert(keepsPasswords ? own : input.secrets);
+    Secrets available = atHand;
+    available.insert(installed);
+    QStringList needed;
+    for (const QString &name : neededNames)
+        needed.append(effectivePasswordName(input.plan, node, name, available));
 
-    ChosenSecrets chosen{input.secrets, {}};
-    chosen.values.removeIf([&](Secrets::iterator secret) {
-        return keepsPasswords && !input.newPasswordNames.contains(secret.key());
-    });
-    QStringList borrowedNames;
-    for (const QString &neededName : neededNames) {
-        const QString name = effectivePasswordName(input.plan, node, neededName, available);
-        if (chosen.values.contains(name))
-            continue;
-        chosen.values.insert(name, available.value(name, kMissingPassword));
-        if (!available.contains(name))
-            chosen.choice.missingNames.append(name);
-        else if (own.contains(name))
-            borrowedNames.append(name);
-    }
-    chosen.choice.writtenNames = chosen.values.keys();
-    chosen.choice.writtenNames.removeIf(
-        [&](const QString &name) { return borrowedNames.contains(name); });
-    if (!keepsPasswords)
-        return chosen;
-
-    const auto isWritten = [&chosen](const QString &name) {
-        return chosen.choice.writtenNames.contains(name);
+    const auto choose = [&](const QString &name) -> Password {
+        using enum Password::State;
+        if (atHand.contains(name) && (!keepsPasswords || input.newPasswordNames.contains(name)))
+            return {name, Supplied, atHand[name]};
+        if (needed.contains(name) && !installed.contains(name))
+            return atHand.contains(name) ? Password{name, Supplied, atHand[name]}
+                                         : Password{name, Missing};
+        if (!keepsPasswords)
+            return {name, Borrowed, installed[name]};
+        const bool differs =
+            atHand.contains(name) && installed.contains(name) && atHand[name] != installed[name];
+        return {name, differs ? Differing : Kept,
+                needed.contains(name) ? std::optional(installed[name]) : std::nullopt};
     };
-    chosen.choice.keptNames = missingRequiredPasswordNames(input.plan, {});
-    chosen.choice.keptNames.removeIf(isWritten);
-    chosen.choice.differingNames = own.keys();
-    chosen.choice.differingNames.removeIf([&](const QString &name) {
-        return isWritten(name) || input.secrets.value(name, own[name]) == own[name];
-    });
-    return chosen;
+    QStringList names = atHand.keys() + needed;
+    if (keepsPasswords)
+        names += missingRequiredPasswordNames(input.plan, atHand);
+    names.removeDuplicates();
+    Passwords passwords;
+    for (const QString &name : std::as_const(names))
+        passwords.append(choose(name));
+    return passwords;
 }
 
 Secrets installedPasswords(const DeploymentInput &input, const NodePlan &node,
@@ -127,17 +112,11 @@ Secrets installedPasswords(const DeploymentInput &input, const NodePlan &node,
     }
     if (readSubversionAccount(files) == Account{plan.deploymentSync.url, plan.deploymentSync.user})
         add(kSvnPasswordName, files.value(u"sync.password"_s));
-    if (customAdminPassword(files))
+    if (hasOwnAdminPassword(files))
         add(kAdminPasswordName, files.value(u"admin.password"_s));
     for (const QString &name : std::as_const(uncertainNames))
         passwords.remove(name);
     return passwords;
-}
-
-bool hasOwnAdminPassword(const PackSource &files, const ProductProfile &profile)
-{
-    PackFiles settings(files, profile);
-    return customAdminPassword(settings).has_value();
 }
 
 } // namespace das

@@ -6,18 +6,11 @@
 /// password that was mistyped for a connection test, or that a colleague has changed since,
 /// therefore cannot replace one that works.
 
-#include "setup/change/changeset.h"
-#include "setup/change/clusterkey.h"
 #include "setup/change/deploymentinput.h"
 #include "setup/change/nodefiles.h"
+#include "setup/change/password.h"
 
 namespace das {
-
-/// The passwords that are written into the files of one node.
-struct ChosenSecrets {
-    Secrets values; ///< A password that the user must still enter is kMissingPassword.
-    SecretChoice choice;
-};
 
 /// Returns the passwords for `node`. `neededNames` is the result of
 /// NodeChangeCalculator::neededPasswordNames().
@@ -26,17 +19,14 @@ struct ChosenSecrets {
 /// password that can be read there need not be entered for the same server and user. If
 /// `keepsPasswords` is true, the changes start from these files. Otherwise, the node gets all
 /// passwords that are at hand.
-ChosenSecrets chooseSecrets(const DeploymentInput &input, const NodePlan &node,
-                            const QStringList &neededNames, const NodeFiles *configured,
-                            bool keepsPasswords);
+Passwords choosePasswords(const DeploymentInput &input, const NodePlan &node,
+                          const QStringList &neededNames, const NodeFiles *configured,
+                          bool keepsPasswords);
 
 /// Returns the passwords that `pack` has for the servers and the users of the plan, and for the
 /// administrator. A password is left out if it cannot be read, or if two datasources disagree about
 /// it.
 Secrets installedPasswords(const DeploymentInput &input, const NodePlan &node,
                            const PackSource &pack);
-
-/// Returns true if `files` have another administrator's password than the default.
-bool hasOwnAdminPassword(const PackSource &files, const ProductProfile &profile);
 
 } // namespace das

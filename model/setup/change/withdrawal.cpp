@@ -110,9 +110,10 @@ Withdrawal::Withdrawal(const ProductProfile &profile, const NodeFiles &files)
 
 QList<FileEdits> Withdrawal::editsOf(const ClusterPlan &plan, const NodePlan &node) const
 {
-    Secrets secrets{{kSvnPasswordName, u"any"_s}};
+    Passwords passwords{{kSvnPasswordName, Password::State::Missing}};
     for (const QString &key : m_originalSettings.datasourcesByDatabaseKey.keys())
-        secrets.insert(databasePasswordName(key), u"any"_s);
+        passwords.append({databasePasswordName(key), Password::State::Missing});
+    const Secrets secrets = textsForFiles(passwords);
     const ClusterPlan storedPlan = planToStore(plan);
     return collectEditsPerFile(
         m_profile,

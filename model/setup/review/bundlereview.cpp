@@ -251,22 +251,23 @@ Result<BundleReview> reviewBundles(const DeploymentInput &input, const QString &
     const QList<Baseline> baselines = bundleBaselines(input);
     return reviewOffline(input, baselines, progress).map([&](OfflineReview whole) {
         const EarlierBundles earlier = readEarlierBundles(input.plan, folder);
-        const SecretChoice passwords = whole.review.passwords;
+        const Passwords passwords = whole.review.passwords;
+        const QStringList missingNames = namesOf(passwords, Password::State::Missing);
         BundleReview result{whole.review, passwordRequestFor(input, whole.comparison)};
-        if (passwords.missingNames.isEmpty())
+        if (missingNames.isEmpty())
             result.secretWarnings = describeReplacedSecrets(input, whole.comparison, earlier);
         // Copies of the nodes' files tell more than the bundles that were installed in them.
         const std::optional<PastDeployment> installed = whole.review.lastDeployment;
         if (earlier.newest && (!installed || installed->time < earlier.newest->time)) {
             // A password that is still to be entered is not a change.
-            if (!passwords.missingNames.isEmpty())
-                whole = reviewOffline(withEarlierPasswords(input, passwords.missingNames, earlier),
-                                      baselines, progress)
+            if (!missingNames.isEmpty())
+                whole = reviewOffline(withEarlierPasswords(input, missingNames, earlier), baselines,
+                                      progress)
                             .value_or(whole);
             result.review = reviewAsChange(whole, input, earlier);
             result.review.passwords = passwords;
             result.review.changedPasswordNames.removeIf(
-                [&](const QString &name) { return passwords.missingNames.contains(name); });
+                [&](const QString &name) { return missingNames.contains(name); });
         }
         if (earlier.newest)
             result.earlier = findEarlierHandover(input, {result.review, whole.comparison},

@@ -73,11 +73,11 @@ PendingChanges pendingChangesOf(const DeploymentInput &input, const Baseline &ba
 
 PasswordRequest passwordRequestFor(const DeploymentInput &input, const Comparison &comparison)
 {
-    const SecretChoice &passwords = comparison.passwords;
-    PasswordRequest request{.requiredNames = passwords.missingNames,
+    const Passwords &passwords = comparison.passwords;
+    PasswordRequest request{.requiredNames = namesOf(passwords, Password::State::Missing),
                             .mayGenerateAdminPassword = comparison.isFirstAdminPassword &&
                                                         !input.plan.security.adminPasswordExists};
-    if (passwords.writtenNames.contains(kDatabasePasswordName))
+    if (comesFromUser(passwords, kDatabasePasswordName))
         request.optionalNames = optionalSecretNames(input.plan);
     request.optionalNames.removeIf([&](const QString &name) {
         return input.secrets.contains(name) || request.requiredNames.contains(name);
@@ -125,7 +125,7 @@ Result<Comparison> compareWithPlan(DeploymentInput input, const QList<Baseline> 
     Comparison comparison;
     const auto addNode = [&](int index, const ChangeSet &changes,
                              const CancelCheck & /*isCancelled*/) {
-        comparison.passwords.unite(changes.passwords);
+        comparison.passwords += changes.passwords;
         comparison.pending.insert(changes.nodeId, pendingChangesOf(input, baselines[index], changes,
                                                                    *state.find(changes.nodeId)));
         return Result<>();
@@ -134,7 +134,7 @@ Result<Comparison> compareWithPlan(DeploymentInput input, const QList<Baseline> 
         // The plan does not show the passwords of a node's other folder.
         comparison.isFirstAdminPassword =
             std::ranges::all_of(state.nodes, &QString::isEmpty, &NodeInstallation::otherHome) &&
-            comparison.passwords.writtenNames.contains(kAdminPasswordName) &&
+            comesFromUser(comparison.passwords, kAdminPasswordName) &&
             !calculator.hasClusterOwnAdminPassword();
         return comparison;
     });

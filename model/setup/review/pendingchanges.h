@@ -48,7 +48,7 @@ PendingChanges pendingChangesOf(const DeploymentInput &input, const Baseline &ba
 /// The result of comparing nodes with the plan.
 struct Comparison {
     QHash<QString, PendingChanges> pending = {}; ///< The pending changes, by node ID.
-    SecretChoice passwords = {};
+    Passwords passwords = {};                    ///< The passwords of all nodes.
     /// True if no node has an administrator's password of its own, so that a new one would work.
     bool isFirstAdminPassword = false;
 };

@@ -60,7 +60,7 @@ struct Review {
     QStringList revertedKeys = {};
     /// The names of the passwords that change on nodes which have them already.
     QStringList changedPasswordNames = {};
-    SecretChoice passwords = {};
+    Passwords passwords = {}; ///< The passwords of all nodes.
     /// The age in days from which events will be deleted, if the run turns purging on or shortens
     /// that time. Otherwise 0.
     int newRetentionDays = 0;

@@ -94,13 +94,13 @@ QStringList describeRestoredValues(const Review &review)
     return lines;
 }
 
-QStringList describePasswordsAtHand(const SecretChoice &passwords)
+QStringList describePasswordsAtHand(const Passwords &passwords)
 {
     QStringList lines;
-    if (!passwords.missingNames.isEmpty())
-        lines.append(Text::tr("The deployment needs these passwords: %1.")
-                         .arg(passwords.missingNames.join(u", "_s)));
-    for (const QString &name : passwords.differingNames) {
+    if (const QStringList names = namesOf(passwords, Password::State::Missing); !names.isEmpty())
+        lines.append(
+            Text::tr("The deployment needs these passwords: %1.").arg(names.join(u", "_s)));
+    for (const QString &name : namesOf(passwords, Password::State::Differing)) {
         if (name == kAdminPasswordName)
             lines.append(Text::tr("The nodes have another administrator's password than this "
                                   "computer, and keep theirs."));

@@ -22,8 +22,10 @@ Secrets passwordsAfterRun(const DeploymentInput &input, const Comparison &compar
     if (!files)
         return {};
     Secrets passwords = installedPasswords(input, baseline.node, files->current());
-    for (const QString &name : changes.passwords.writtenNames)
-        passwords.insert(name, input.secrets.value(name));
+    for (const Password &password : changes.passwords) {
+        if (password.comesFromUser())
+            passwords.insert(password.name, password.value.value_or(QString()));
+    }
     passwords.remove(databasePasswordName(kLocalRegistryJsonKey)); // Each node can have its own.
     return passwords;
 }

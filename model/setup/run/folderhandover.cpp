@@ -27,7 +27,7 @@ void prepareFolderDocuments(FolderRun &run)
     Readiness &readiness = run.result.handover.work.readiness = run.request.readiness;
     QList<ChangeSet> changes;
     for (const PendingChanges &pending : std::as_const(run.comparison.pending)) {
-        readiness.distrustPasswords(pending.changes.passwords.differingNames);
+        readiness.distrustPasswords(namesOf(pending.changes.passwords, Password::State::Differing));
         changes.append(pending.changes);
     }
     if (!run.outline.hasSteps)

@@ -217,7 +217,7 @@ private slots:
                  u"Database host: %1 → db2."_s.arg(window.plan.connection().host));
         window.driver.saveScreenshot(u"review-second"_s);
         // The nodes' password is not given to another server unasked. That of Subversion stays.
-        QCOMPARE(window.changes().review().passwords.missingNames,
+        QCOMPARE(namesOf(window.changes().review().passwords, Password::State::Missing),
                  QStringList(kDatabasePasswordName));
         window.driver.session().setSecret(kDatabasePasswordName, u"db-works"_s);
         window.deployAndVerifyReviewedFiles(way);

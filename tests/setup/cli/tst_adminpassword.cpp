@@ -126,6 +126,32 @@ private slots:
         }
     }
 
+    void password_that_equals_a_placeholder_is_an_ordinary_password_data()
+    {
+        QTest::addColumn<QByteArray>("password");
+        QTest::newRow("of a missing password") << "@das-setup:not-given-yet"_ba;
+        QTest::newRow("of a masked password") << "********"_ba;
+    }
+
+    void password_that_equals_a_placeholder_is_an_ordinary_password()
+    {
+        QFETCH(QByteArray, password);
+        LocalPair pair;
+        pair.plan.security.hasCustomAdminPassword = true;
+        qputenv(kAdminPasswordVariable, password);
+        qputenv(kDatabasePasswordVariable, password);
+        QCOMPARE(pair.deploy().exitCode, int(ExitDone));
+
+        qunsetenv(kAdminPasswordVariable);
+        qunsetenv(kDatabasePasswordVariable);
+        pair.plan.nodes[0].portOffset = 3;
+        QCOMPARE(pair.deploy().exitCode, int(ExitDone));
+        QVERIFY(pair.file(kUserManagementXml).contains("<Password>" + password + '<'));
+        QVERIFY(pair.file(u"datasources/master-datasources.xml"_s)
+                    .contains("<password>" + password + '<'));
+        QCOMPARE(pair.run(u"diff"_s).exitCode, int(ExitDone));
+    }
+
     void changing_the_password_advises_using_the_management_console()
     {
         const LocalPair pair;

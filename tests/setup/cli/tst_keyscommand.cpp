@@ -133,6 +133,9 @@ private slots:
             addRow("two.jks", kPassword, "several private keys");
             addRow("keypass.jks", kPassword, "key password differs");
         }
+        QTest::newRow("password that equals the placeholder of a preview")
+            << u"own.jks"_s << u"deploy --local"_s << "@das-setup:not-given-yet"_ba
+            << "password is wrong"_ba;
         QTest::newRow("renewal of a certificate from a certificate authority")
             << u"issued.jks"_s << u"keys --renew"_s << kPassword << "keytool -certreq"_ba;
     }

@@ -105,7 +105,7 @@ private slots:
         const DeploymentInput input{m_plan, {}, m_plan.source, profileById(m_plan.product)};
         const Review review = reviewBundles(input, path(u"out"_s)).value().review;
         QVERIFY(!review.hasChanges());
-        QCOMPARE(review.passwords.missingNames.size(), 2);
+        QCOMPARE(namesOf(review.passwords, Password::State::Missing).size(), 2);
     }
 };
 

@@ -286,7 +286,7 @@ void TestWalkthrough::reviewChanges()
     const PlannedChanges &changes = m_user->driver().plannedChanges();
     QTRY_COMPARE_WITH_TIMEOUT(changes.state(), PlannedChanges::State::Ready,
                               kBackgroundWorkTimeoutMs);
-    QVERIFY(changes.review().passwords.missingNames.isEmpty());
+    QVERIFY(namesOf(changes.review().passwords, Password::State::Missing).isEmpty());
     QCOMPARE(changes.diffs().nodes.size(), m_samplePlan.nodes.size());
 }
 

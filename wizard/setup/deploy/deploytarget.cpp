@@ -121,7 +121,7 @@ QStringList DeployTarget::missingPasswords() const
 {
     return changes().state() == PlannedChanges::State::NotPossible
                ? missingRequiredPasswordNames(plan(), m_session.secrets())
-               : changes().review().passwords.missingNames;
+               : namesOf(changes().review().passwords, Password::State::Missing);
 }
 
 void DeployTarget::checkAgain()

@@ -321,7 +321,7 @@ CheckAction LocalDeployTarget::goToFolderAction(const QString &node)
 
 QStringList LocalDeployTarget::missingPasswords() const
 {
-    return changes().review().passwords.missingNames;
+    return namesOf(changes().review().passwords, Password::State::Missing);
 }
 
 bool LocalDeployTarget::isAlreadyDeployed() const

@@ -260,7 +260,7 @@ QList<CheckRow> ReadinessPanel::rowsForPasswordsOfNodes(const Readiness &readine
                                                         const Review &comparison)
 {
     QList<CheckRow> rows;
-    for (const QString &name : comparison.passwords.differingNames) {
+    for (const QString &name : namesOf(comparison.passwords, Password::State::Differing)) {
         CheckRow row{u"otherPassword:"_s + name, RowState::Hint,
                      tr("The nodes keep another %1 password than the one on this computer")
                          .arg(serviceTitlesForPasswords(m_session.plan(), {name}))};
@@ -274,8 +274,12 @@ QList<CheckRow> ReadinessPanel::rowsForPasswordsOfNodes(const Readiness &readine
         }
         rows.append(row);
     }
+    const QStringList required = missingRequiredPasswordNames(m_session.plan(), {});
+    const auto isKept = [&required](const Password &password) {
+        return password.staysOnNode() && required.contains(password.name);
+    };
     const bool haveNodesPasswords = comparison.isFilesOnly
-                                        ? !comparison.passwords.keptNames.isEmpty()
+                                        ? std::ranges::any_of(comparison.passwords, isKept)
                                         : hasDeployedNodes(comparison);
     if (haveNodesPasswords || !m_session.newPasswordNames().isEmpty())
         rows.append(rowForPasswordChange());
