@@ -227,38 +227,37 @@ Result<ChangeSet> ChangeCalculator::changesFromFiles(const Baseline &baseline,
     });
 }
 
-/// Returns the changes of a node whose `files` are those of the product pack.
+/// Returns the changes of a node whose `files` are those of the product pack. The node copies the
+/// peer that the plan names. Without a name, it copies a peer only if that loses nothing, and is
+/// otherwise told what it lacks.
 Result<ChangeSet> ChangeCalculator::changesOfNewNode(const Baseline &baseline,
                                                      const NodeFiles &files)
 {
     const NodePlan &node = baseline.node;
     const Member *peer = findPeer(node);
     const bool namesPeer = !node.templateNodeId.isEmpty();
-    const bool isOriginal =
-        (namesPeer || peer != nullptr) && hasOriginalSettings(files.current(), m_profile);
-    if (isOriginal && namesPeer &&
-        (peer == nullptr || peer->baseline.node.id != node.templateNodeId))
+    // The plan's product pack can have settings of its own, which a copy would replace.
+    if ((peer == nullptr && !namesPeer) || !hasOriginalSettings(files.current(), m_profile))
+        return changesWithoutCopies(baseline, files, peer);
+    if (namesPeer && (peer == nullptr || peer->baseline.node.id != node.templateNodeId))
         return fail(Text::tr("%1 takes the settings of %2, whose files are not on this computer; "
                              "deploy over SSH, or import a copy of the configuration of %2")
                         .arg(node.id, node.templateNodeId));
-    if (isOriginal && (namesPeer || canCopyUnasked(baseline, *peer))) {
-        // Over SSH, a node does not send most of the files that the copies replace.
-        if (files.sentFiles() != nullptr && !QFileInfo::exists(m_input.source))
-            return fail(describeMissingPack(m_input, node.id));
-        Result<ChangeSet> copied = (files.sentFiles() == nullptr ? files : openPack())
-                                       .and_then([&](const NodeFiles &original) {
-                                           return changesFromPeer(node, original, *peer);
-                                       });
-        if (namesPeer || !copied || baseline.kind != BaselineKind::Folder ||
-            !replacesEditedFile(*copied, *peer))
+    if (namesPeer)
+        return changesFromPeer(node, files, *peer);
+
+    if (canCopyUnasked(baseline, *peer)) {
+        Result<ChangeSet> copied = changesFromPeer(node, files, *peer);
+        if (!copied || baseline.kind != BaselineKind::Folder || !replacesEditedFile(*copied, *peer))
             return copied;
     }
-
-    return changesWithoutCopies(baseline, files, peer);
+    Result<ChangeSet> changes = changesWithoutCopies(baseline, files, peer);
+    if (changes)
+        noteDifferencesFromPeer(files, *peer, *changes);
+    return changes;
 }
 
-/// Returns the changes of a new node that starts from its own `files`, and names what it will lack.
-/// `peer` can be nullptr.
+/// Returns the changes of a new node that starts from its own `files`. `peer` can be nullptr.
 Result<ChangeSet> ChangeCalculator::changesWithoutCopies(const Baseline &baseline,
                                                          const NodeFiles &files, const Member *peer)
 {
@@ -269,19 +268,14 @@ Result<ChangeSet> ChangeCalculator::changesWithoutCopies(const Baseline &baselin
                              "(\"like\"). For the bundle of an existing node, import a copy of its "
                              "configuration")
                         .arg(node.id));
-    if (const Result<> vaultCheck = checkPlannedVaultExists(
-            m_input, files,
-            baseline.kind == BaselineKind::Pack ? Text::tr("The product pack") : node.id);
-        !vaultCheck)
-        return tl::unexpected(vaultCheck.error());
-    Result<ChangeSet> changes =
-        baseline.kind == BaselineKind::Pack
-            ? changesWithPasswords(*m_packCalculator, m_input, node,
-                                   peer == nullptr ? nullptr : &peer->files, false)
-            : changesFromOwnFiles(m_input, node, files, {.isNew = !node.wasImported()});
-    if (changes && peer != nullptr && hasOriginalSettings(files.current(), m_profile))
-        noteDifferencesFromPeer(files, *peer, *changes);
-    return changes;
+    if (baseline.kind != BaselineKind::Pack)
+        return checkPlannedVaultExists(m_input, files, node.id).and_then([&] {
+            return changesFromOwnFiles(m_input, node, files, {.isNew = !node.wasImported()});
+        });
+    return checkPlannedVaultExists(m_input, files, Text::tr("The product pack")).and_then([&] {
+        return changesWithPasswords(*m_packCalculator, m_input, node,
+                                    peer == nullptr ? nullptr : &peer->files, false);
+    });
 }
 
 /// Returns true if the new node of `baseline` copies `peer` although the plan does not ask for it.
@@ -292,8 +286,7 @@ bool ChangeCalculator::canCopyUnasked(const Baseline &baseline, const Member &pe
     if (baseline.differsFromPack || (baseline.isForBundle && peer.wasSetUpFromPack))
         return false;
     // A colleague who lacks the plan's pack is asked for it, because the node needs the peer's key.
-    const bool mayAskForPack = baseline.kind == BaselineKind::Node && !m_input.source.isEmpty() &&
-                               !baseline.node.wasImported();
+    const bool mayAskForPack = !m_input.source.isEmpty() && !baseline.node.wasImported();
     return baseline.kind != BaselineKind::Node || mayAskForPack ||
            QFileInfo::exists(m_input.source);
 }
@@ -311,9 +304,16 @@ bool ChangeCalculator::replacesEditedFile(const ChangeSet &changes, const Member
            });
 }
 
-Result<ChangeSet> ChangeCalculator::changesFromPeer(const NodePlan &node, const NodeFiles &original,
+/// Returns the changes of a new node with the original `files` that copies `peer`.
+Result<ChangeSet> ChangeCalculator::changesFromPeer(const NodePlan &node, const NodeFiles &files,
                                                     const Member &peer)
 {
+    // Over SSH, a node does not send most of the files that the copies replace.
+    if (files.sentFiles() != nullptr && !QFileInfo::exists(m_input.source))
+        return fail(describeMissingPack(m_input, node.id));
+    const Result<NodeFiles> original = files.sentFiles() == nullptr ? files : openPack();
+    if (!original)
+        return tl::unexpected(original.error());
     const NodePlan &peerNode = peer.baseline.node;
     if (const Result<> vaultCheck = checkPlannedVaultExists(m_input, peer.files, peerNode.id);
         !vaultCheck)
@@ -331,7 +331,7 @@ Result<ChangeSet> ChangeCalculator::changesFromPeer(const NodePlan &node, const 
     if (!copies)
         return tl::unexpected(copies.error());
 
-    OverlayPack start(original.current());
+    OverlayPack start(original->current());
     // Over SSH, the first comparison finds the peer, and knows only the names of its jars.
     for (const QString &path : copies->listedPaths)
         start.setFile(path, PackFile());
@@ -348,19 +348,19 @@ Result<ChangeSet> ChangeCalculator::changesFromPeer(const NodePlan &node, const 
             changes.startsFromCopy = peer.baseline.kind == BaselineKind::Copy;
             QStringList &unrecorded = changes.unrecordedPaths;
             unrecorded = findUnrecordedCopies(*copies, peer.files, peer.baseline.unconfirmedPaths,
-                                              original.current(), changes);
-            unrecorded += findUnplannedFiles({node, peerNode}, original,
+                                              original->current(), changes);
+            unrecorded += findUnplannedFiles({node, peerNode}, *original,
                                              withChanges(start, changes.files), keepsKey);
             unrecorded.removeDuplicates();
             unrecorded.sort();
             if (peerNode.roles != node.roles &&
                 bytesOrEmpty(peer.files.current(), m_profile.launcher) !=
-                    bytesOrEmpty(original.current(), m_profile.launcher))
+                    bytesOrEmpty(original->current(), m_profile.launcher))
                 changes.notes.append(Text::tr("%1 is not copied, because %2 has other roles")
                                          .arg(m_profile.launcher, peerNode.id));
             changes.notes +=
-                uncopiedEmptyFileNotes(m_profile, peerNode.id, peer.files, original.current());
-            return addCopiedFiles(m_profile, m_input.plan, peerNode, *copies, original.current(),
+                uncopiedEmptyFileNotes(m_profile, peerNode.id, peer.files, original->current());
+            return addCopiedFiles(m_profile, m_input.plan, peerNode, *copies, original->current(),
                                   changes)
                 .map([&changes] { return changes; });
         });

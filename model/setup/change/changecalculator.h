@@ -64,7 +64,7 @@ private:
                                            const Member *peer);
     bool canCopyUnasked(const Baseline &baseline, const Member &peer) const;
     bool replacesEditedFile(const ChangeSet &changes, const Member &peer);
-    Result<ChangeSet> changesFromPeer(const NodePlan &node, const NodeFiles &original,
+    Result<ChangeSet> changesFromPeer(const NodePlan &node, const NodeFiles &files,
                                       const Member &peer);
     QStringList findUnplannedFiles(const QList<NodePlan> &nodes, const NodeFiles &original,
                                    const PackSource &files, bool keepsKey);
