@@ -133,9 +133,9 @@ Error missingPasswordError(const QString &name)
                 .arg(name, QLatin1StringView(environmentVariable))};
 }
 
-/// Returns the passwords in `secretsFile`. If a password in `names` is not in that file, it is
-/// looked up in other places, such as the environment and the keyring. Never prompts the user.
-Result<Secrets> readStoredSecrets(const QString &secretsFile, const QStringList &names,
+/// Returns the passwords that the user has passed to the command: those in `secretsFile`, and the
+/// other ones of `names` from the environment.
+Result<Secrets> readPassedSecrets(const QString &secretsFile, const QStringList &names,
                                   const ClusterPlan &plan, const CommandContext &context)
 {
     Result<Secrets> secrets = secretsFile.isEmpty() ? Secrets() : readSecretsFile(secretsFile);
@@ -144,25 +144,43 @@ Result<Secrets> readStoredSecrets(const QString &secretsFile, const QStringList 
     secrets->removeIf([&names](Secrets::iterator secret) {
         return isPasswordLoadedOnDemand(secret.key()) && !names.contains(secret.key());
     });
-    const QString alternativeDatabasePasswordKey =
-        u"connections.%1.password"_s.arg(plan.connection().name);
-    if (secrets->contains(alternativeDatabasePasswordKey) &&
-        !secrets->contains(kDatabasePasswordName))
-        secrets->insert(kDatabasePasswordName, secrets->take(alternativeDatabasePasswordKey));
+    const QString connectionKey = u"connections.%1.password"_s.arg(plan.connection().name);
+    if (secrets->contains(connectionKey) && !secrets->contains(kDatabasePasswordName))
+        secrets->insert(kDatabasePasswordName, secrets->take(connectionKey));
     for (const QString &name : names) {
         if (!secrets->contains(name) && context.streams.environment.contains(name))
             secrets->insert(name, context.streams.environment.value(name));
-        if (secrets->contains(name) || !isGeneratedPassword(plan, name))
+    }
+    return secrets;
+}
+
+/// Returns `secrets` with the other passwords of `names` that this computer remembers, in the file
+/// beside the plan or in the keyring.
+Result<Secrets> withRememberedSecrets(Secrets secrets, const QStringList &names,
+                                      const ClusterPlan &plan, const CommandContext &context)
+{
+    for (const QString &name : names) {
+        if (secrets.contains(name) || !isGeneratedPassword(plan, name))
             continue;
         Result<Secrets> savedSecrets = readSecretsFileOfPlan(context.planFile());
         if (!savedSecrets)
             return savedSecrets;
         if (savedSecrets->contains(name))
-            secrets->insert(name, savedSecrets->value(name));
+            secrets.insert(name, savedSecrets->value(name));
     }
     if (context.streams.keyring != nullptr)
-        readFromKeyring(names, plan, context, *secrets);
+        readFromKeyring(names, plan, context, secrets);
     return secrets;
+}
+
+/// Stores `secrets` in `input`, or reports their error and returns false.
+bool storeOrReport(const Result<Secrets> &secrets, DeploymentInput &input, CommandContext &context)
+{
+    if (secrets)
+        input.secrets = *secrets;
+    else
+        context.reportError(ExitUsage, secrets.error());
+    return secrets.has_value();
 }
 
 } // namespace
@@ -171,26 +189,28 @@ Result<Secrets> readSecrets(const QString &secretsFile, const QStringList &requi
                             const ClusterPlan &plan, const CommandContext &context,
                             const QStringList &optionalPasswordNames)
 {
-    Result<Secrets> storedSecrets =
-        readStoredSecrets(secretsFile, requiredNames + optionalPasswordNames, plan, context);
-    if (!storedSecrets)
-        return storedSecrets;
-    Secrets secrets = *storedSecrets;
+    const QStringList names = requiredNames + optionalPasswordNames;
+    Result<Secrets> secrets =
+        readPassedSecrets(secretsFile, names, plan, context).and_then([&](const Secrets &passed) {
+            return withRememberedSecrets(passed, names, plan, context);
+        });
+    if (!secrets)
+        return secrets;
     for (const QString &name : requiredNames) {
-        if (secrets.contains(name))
+        if (secrets->contains(name))
             continue;
         const std::optional<QString> value = promptForPassword(name, context);
         if (!value)
             return tl::unexpected(missingPasswordError(name));
-        secrets.insert(name, *value);
+        secrets->insert(name, *value);
     }
     for (const QString &name : optionalPasswordNames) {
-        if (secrets.contains(name) || !shouldPromptForPassword(name, plan))
+        if (secrets->contains(name) || !shouldPromptForPassword(name, plan))
             continue;
         const QString question = Text::tr("%1 (press Enter to keep the current one)").arg(name);
         if (const QString value = promptForPassword(question, context).value_or(QString());
             !value.isEmpty())
-            secrets.insert(name, value);
+            secrets->insert(name, value);
     }
     return secrets;
 }
@@ -235,14 +255,10 @@ Result<QString> readSshPassword(const ClusterPlan &plan, const CommandContext &c
 bool loadSecrets(DeploymentInput &input, const QStringList &requiredNames, CommandContext &context,
                  const QStringList &optionalPasswordNames)
 {
-    const Result<Secrets> secrets = readSecrets(context.text(u"--secrets"_s), requiredNames,
-                                                input.plan, context, optionalPasswordNames);
-    if (secrets)
-        input.secrets = *secrets;
-    else
-        context.reportError(ExitUsage, secrets.error());
-    input.secrets.remove(kSshPasswordName);
-    return secrets.has_value();
+    const QString file = context.text(u"--secrets"_s);
+    return storeOrReport(
+        readSecrets(file, requiredNames, input.plan, context, optionalPasswordNames), input,
+        context);
 }
 
 namespace {
@@ -268,29 +284,14 @@ Result<QString> obtainAdminPassword(bool mayGenerate, const CommandContext &cont
                  QLatin1StringView(kAdminPasswordVariable)));
 }
 
-/// Returns the names of the passwords that the user has passed to this command.
-QStringList passwordNamesOfCommand(const ClusterPlan &plan, const CommandContext &context)
-{
-    const QString file = context.text(u"--secrets"_s);
-    QStringList names = context.streams.environment.keys();
-    if (!file.isEmpty())
-        names += readSecretsFile(file).value_or(Secrets()).keys();
-    if (names.contains(u"connections.%1.password"_s.arg(plan.connection().name)))
-        names.append(kDatabasePasswordName);
-    return names;
-}
-
 } // namespace
 
 bool loadAdminPassword(DeploymentInput &input, CommandContext &context)
 {
-    const Result<Secrets> secrets =
-        readStoredSecrets(context.text(u"--secrets"_s), {kAdminPasswordName}, input.plan, context);
-    if (!secrets)
-        context.reportError(ExitUsage, secrets.error());
-    else if (secrets->contains(kAdminPasswordName))
-        input.secrets.insert(kAdminPasswordName, secrets->value(kAdminPasswordName));
-    return secrets.has_value();
+    const bool isLoaded = loadSecrets(input, {}, context, {kAdminPasswordName});
+    input.secrets.removeIf(
+        [](Secrets::iterator secret) { return secret.key() != kAdminPasswordName; });
+    return isLoaded;
 }
 
 bool loadStoredSecrets(DeploymentInput &input, CommandContext &context)
@@ -299,12 +300,12 @@ bool loadStoredSecrets(DeploymentInput &input, CommandContext &context)
                         optionalSecretNames(input.plan) + QStringList(kAdminPasswordName);
     names.removeDuplicates();
     const Result<Secrets> secrets =
-        readStoredSecrets(context.text(u"--secrets"_s), names, input.plan, context);
-    if (!secrets)
-        context.reportError(ExitUsage, secrets.error());
-    input.secrets = secrets.value_or(Secrets());
-    input.newPasswordNames = passwordNamesOfCommand(input.plan, context);
-    return secrets.has_value();
+        readPassedSecrets(context.text(u"--secrets"_s), names, input.plan, context)
+            .and_then([&](const Secrets &passed) {
+                input.newPasswordNames = passed.keys();
+                return withRememberedSecrets(passed, names, input.plan, context);
+            });
+    return storeOrReport(secrets, input, context);
 }
 
 Result<Secrets> requestPasswords(const PasswordRequest &request, const ClusterPlan &plan,
