@@ -104,7 +104,7 @@ std::optional<RolloutResult> askHosts(DeploymentInput input, DeploymentKind kind
                     {.isOffline = options.isLocal,
                      .printsWarnings = kind != Check,
                      .printsStates = kind != Compare && kind != History && kind != Reindex});
-    RunCallbacks callbacks = run.callbacks(input.plan);
+    RunCallbacks callbacks = run.callbacks(input);
     callbacks.reportReview = [&, printReview = callbacks.reportReview](const Review &review) {
         if (showReview)
             return showReview(review);

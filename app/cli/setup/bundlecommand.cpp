@@ -34,7 +34,7 @@ std::optional<BundleReview> printBundleReview(const DeploymentInput &input,
     // The command asks for missing passwords next, so the summary need not name them.
     review.passwords.removeIf(std::mem_fn(&Password::comesFromUser));
     QStringList lines = review.summary();
-    if (review.earlierBundles && bundles->missingPasswords.requiredNames.isEmpty()) {
+    if (review.earlierBundles && bundles->missingPasswords.names.isEmpty()) {
         lines.prepend(review.describeBaselines());
         for (const auto &[id, node] : review.filesByNode.asKeyValueRange()) {
             QStringList names;
@@ -65,7 +65,7 @@ std::optional<BundleReview> confirmBundles(DeploymentInput &input, CommandContex
         return std::nullopt;
 
     const Result<Secrets> passwords =
-        requestPasswords(bundles->missingPasswords, input.plan, true, context);
+        requestPasswords(bundles->missingPasswords, input, true, context);
     if (!passwords) {
         context.reportError(ExitUsage, passwords.error());
         return std::nullopt;

@@ -44,7 +44,7 @@ QString commandThatDeploys(const QList<Baseline> &baselines)
 void compareWithFolders(const DeploymentInput &input, CommandContext &context)
 {
     TerminalRun run(context);
-    RunCallbacks callbacks = run.callbacks(input.plan);
+    RunCallbacks callbacks = run.callbacks(input);
     callbacks.reportReview = [&](const Review &review) {
         printDiffs(review, input.plan, u"deploy --local"_s, context);
     };

@@ -145,12 +145,12 @@ bool confirm(const QString &question, CommandContext &context)
     return false;
 }
 
-RunCallbacks TerminalRun::callbacks(const ClusterPlan &plan)
+RunCallbacks TerminalRun::callbacks(const DeploymentInput &input)
 {
     return {
         .requestPasswords =
-            [this, &plan](const PasswordRequest &passwords) {
-                return requestPasswords(passwords, plan, m_style.isOffline, m_context);
+            [this, &input](const PasswordRequest &passwords) {
+                return requestPasswords(passwords, input, m_style.isOffline, m_context);
             },
         .confirmTakeOver =
             [this](const QString &holder) { return confirmTakeOver(holder, m_context); },
@@ -237,7 +237,7 @@ bool printResult(const DeploymentResult &result, DeploymentKind kind, const Resu
 void runInFolders(const DeploymentInput &input, const RunRequest &request, CommandContext &context)
 {
     const Result<DeploymentResult> result =
-        deployInFolders(input, request, TerminalRun(context).callbacks(input.plan));
+        deployInFolders(input, request, TerminalRun(context).callbacks(input));
     if (!result)
         return context.reportError(result.error());
     if (hasDeployedNodes(*result, request.kind))

@@ -32,8 +32,8 @@ public:
     {
     }
 
-    /// Returns the callbacks for the run. This object and `plan` must outlive them.
-    RunCallbacks callbacks(const ClusterPlan &plan);
+    /// Returns the callbacks for the run. This object and `input` must outlive them.
+    RunCallbacks callbacks(const DeploymentInput &input);
 
 private:
     struct PendingRow {

@@ -263,6 +263,12 @@ bool loadSecrets(DeploymentInput &input, const QStringList &requiredNames, Comma
 
 namespace {
 
+/// Returns the names of the database passwords other than that of the first connection.
+QStringList passwordNamesOfFurtherUsers(const ClusterPlan &plan)
+{
+    return databasePasswordNames(plan).sliced(1) + perDatabasePasswordNames(plan);
+}
+
 /// Obtains the WSO2 administrator's password when none is stored. For a new cluster, generates a
 /// password. If the cluster already has one, prompts the user for it, and fails if none is entered.
 Result<QString> obtainAdminPassword(bool mayGenerate, const CommandContext &context)
@@ -297,7 +303,7 @@ bool loadAdminPassword(DeploymentInput &input, CommandContext &context)
 bool loadStoredSecrets(DeploymentInput &input, CommandContext &context)
 {
     QStringList names = missingRequiredPasswordNames(input.plan, {}) +
-                        optionalSecretNames(input.plan) + QStringList(kAdminPasswordName);
+                        passwordNamesOfFurtherUsers(input.plan) + QStringList(kAdminPasswordName);
     names.removeDuplicates();
     const Result<Secrets> secrets =
         readPassedSecrets(context.text(u"--secrets"_s), names, input.plan, context)
@@ -308,12 +314,15 @@ bool loadStoredSecrets(DeploymentInput &input, CommandContext &context)
     return storeOrReport(secrets, input, context);
 }
 
-Result<Secrets> requestPasswords(const PasswordRequest &request, const ClusterPlan &plan,
+Result<Secrets> requestPasswords(const PasswordRequest &request, const DeploymentInput &input,
                                  bool isOffline, const CommandContext &context)
 {
-    QStringList names = request.requiredNames;
+    QStringList names = request.names;
     const bool needsAdminPassword = names.removeOne(kAdminPasswordName);
-    Result<Secrets> secrets = readSecrets({}, names, plan, context, request.optionalNames);
+    QStringList optionalNames =
+        request.offersFurtherUsers ? passwordNamesOfFurtherUsers(input.plan) : QStringList();
+    optionalNames.removeIf([&input](const QString &name) { return input.secrets.contains(name); });
+    Result<Secrets> secrets = readSecrets({}, names, input.plan, context, optionalNames);
     if (!secrets || !needsAdminPassword)
         return secrets;
     return obtainAdminPassword(request.mayGenerateAdminPassword, context)

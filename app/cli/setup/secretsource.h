@@ -47,7 +47,7 @@ bool loadStoredSecrets(DeploymentInput &input, CommandContext &context);
 /// Prompts for the passwords that a deployment lacks. The administrator's password is generated and
 /// saved instead if `request` allows that. A command that `isOffline` cannot see whether that has
 /// an effect, and says so. Fails if a required password is not entered.
-Result<Secrets> requestPasswords(const PasswordRequest &request, const ClusterPlan &plan,
+Result<Secrets> requestPasswords(const PasswordRequest &request, const DeploymentInput &input,
                                  bool isOffline, const CommandContext &context);
 
 /// Prompts for a password without echoing it. Returns nothing if there is no terminal or no input.

@@ -60,8 +60,8 @@ Result<> decideOnDatabases(Rollout &run)
     run.createsDatabases = run.options.createsDatabases &&
                            (canPrepareStart || comesFromUser(passwords, kDatabasePasswordName) ||
                             std::ranges::any_of(run.comparison.pending, usesNewDatabase));
-    PasswordRequest request{.requiredNames = databasePasswordNames(run.input.plan)};
-    request.requiredNames.removeIf(
+    PasswordRequest request{.names = databasePasswordNames(run.input.plan)};
+    request.names.removeIf(
         [&run](const QString &name) { return run.input.secrets.contains(name); });
     return run.createsDatabases ? requestPasswords(run, request) : Result<>();
 }

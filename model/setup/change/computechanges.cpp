@@ -573,9 +573,4 @@ QStringList missingRequiredPasswordNames(const ClusterPlan &plan, const Secrets 
     return missingPasswordNames;
 }
 
-QStringList optionalSecretNames(const ClusterPlan &plan)
-{
-    return databasePasswordNames(plan).sliced(1) + perDatabasePasswordNames(plan);
-}
-
 } // namespace das

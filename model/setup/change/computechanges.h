@@ -118,9 +118,6 @@ QList<ChangeSet> predictStartScriptChanges(const ProductProfile &profile, const 
 /// depending on the node's existing files.
 QStringList missingRequiredPasswordNames(const ClusterPlan &plan, const Secrets &secrets);
 
-/// Returns the names of the passwords that are optional because a node may already have them.
-QStringList optionalSecretNames(const ClusterPlan &plan);
-
 /// Returns the reason for refusing to change the passwords that a node has in Secure Vault.
 QString describeVaultedPasswords(const QString &nodeId, const QStringList &aliases);
 

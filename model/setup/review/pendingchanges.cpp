@@ -73,26 +73,20 @@ PendingChanges pendingChangesOf(const DeploymentInput &input, const Baseline &ba
 
 PasswordRequest passwordRequestFor(const DeploymentInput &input, const Comparison &comparison)
 {
-    const Passwords &passwords = comparison.passwords;
-    PasswordRequest request{.requiredNames = namesOf(passwords, Password::State::Missing),
-                            .mayGenerateAdminPassword = comparison.isFirstAdminPassword &&
-                                                        !input.plan.security.adminPasswordExists};
-    if (comesFromUser(passwords, kDatabasePasswordName))
-        request.optionalNames = optionalSecretNames(input.plan);
-    request.optionalNames.removeIf([&](const QString &name) {
-        return input.secrets.contains(name) || request.requiredNames.contains(name);
-    });
-    return request;
+    return {.names = namesOf(comparison.passwords, Password::State::Missing),
+            .offersFurtherUsers = comesFromUser(comparison.passwords, kDatabasePasswordName),
+            .mayGenerateAdminPassword =
+                comparison.isFirstAdminPassword && !input.plan.security.adminPasswordExists};
 }
 
 void addRequestedPasswords(DeploymentInput &input, const PasswordRequest &request,
                            const Secrets &answer)
 {
-    for (const QString &name : request.requiredNames + request.optionalNames) {
-        if (answer.contains(name))
-            input.secrets.insert(name, answer[name]);
+    input.secrets.insert(answer);
+    for (const QString &name : answer.keys()) {
+        if (!request.names.contains(name))
+            input.newPasswordNames.append(name);
     }
-    input.newPasswordNames += request.optionalNames;
 }
 
 void markBaselines(QList<Baseline> &baselines, const Installations &state)

@@ -55,8 +55,10 @@ struct Comparison {
 
 /// The passwords that a comparison has found to be missing.
 struct PasswordRequest {
-    QStringList requiredNames = {};
-    QStringList optionalNames = {}; ///< The passwords of further database users.
+    QStringList names = {};
+    /// True if the database password is written, so that those of further database users can be
+    /// entered too.
+    bool offersFurtherUsers = false;
     /// True if neither the plan nor a node shows that the cluster has an administrator's password.
     bool mayGenerateAdminPassword = false;
 };
@@ -64,8 +66,8 @@ struct PasswordRequest {
 /// Returns the passwords to ask for before the changes of `comparison` can be written.
 PasswordRequest passwordRequestFor(const DeploymentInput &input, const Comparison &comparison);
 
-/// Adds the user's answer to `request` to the passwords of `input`. An optional password counts as
-/// a new one, because the user could have kept the present one.
+/// Adds the user's answer to `request` to the passwords of `input`. A password that was not missing
+/// counts as a new one, because the user could have kept the present one.
 void addRequestedPasswords(DeploymentInput &input, const PasswordRequest &request,
                            const Secrets &answer);
 

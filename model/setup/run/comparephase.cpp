@@ -103,14 +103,14 @@ Result<> checkNoConfigurationIsLost(DeploymentRun &run)
 /// was generated earlier, as the window does for a new plan.
 Result<> requestAdminPasswordLast(DeploymentRun &run, PasswordRequest request)
 {
-    const bool isMissing = request.requiredNames.removeOne(kAdminPasswordName);
+    const bool isMissing = request.names.removeOne(kAdminPasswordName);
     const bool isFirstUse = run.comparison.isFirstAdminPassword &&
                             run.input.plan.security.hasCustomAdminPassword &&
                             !run.input.newPasswordNames.contains(kAdminPasswordName);
     return requestPasswords(run, request).and_then([&]() -> Result<> {
         const bool hasNoEffect = isFirstUse && run.hasOtherAdminPassword();
         if (isMissing)
-            return requestPasswords(run, {.requiredNames = {kAdminPasswordName},
+            return requestPasswords(run, {.names = {kAdminPasswordName},
                                           .mayGenerateAdminPassword =
                                               request.mayGenerateAdminPassword && !hasNoEffect});
         if (hasNoEffect)
@@ -187,14 +187,12 @@ Result<> compareNodes(DeploymentRun &run, const QStringList &nodes, Comparison &
 
 Result<> requestPasswords(DeploymentRun &run, const PasswordRequest &request)
 {
-    if (request.requiredNames.isEmpty() && request.optionalNames.isEmpty())
-        return {};
     if (run.callbacks.requestPasswords)
         return run.callbacks.requestPasswords(request).map(
             [&](const Secrets &secrets) { addRequestedPasswords(run.input, request, secrets); });
-    if (request.requiredNames.isEmpty())
+    if (request.names.isEmpty())
         return {};
-    return fail(Text::tr("%1 is missing; use --secrets FILE").arg(request.requiredNames.first()));
+    return fail(Text::tr("%1 is missing; use --secrets FILE").arg(request.names.first()));
 }
 
 Result<> compareFiles(DeploymentRun &run)

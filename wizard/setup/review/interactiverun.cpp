@@ -59,13 +59,13 @@ Result<QString> generateAdminPassword(ClusterTask &task)
     });
 }
 
-/// Asks for the required passwords. They are used for this run only, so that the next run asks
+/// Asks for the missing passwords. They are used for this run only, so that the next run asks
 /// again for one that was mistyped.
 Result<Secrets> requestPasswords(ClusterTask &task, const PasswordRequest &request,
                                  const ClusterPlan &plan)
 {
     Secrets secrets;
-    for (const QString &name : request.requiredNames) {
+    for (const QString &name : request.names) {
         const Result<QString> password =
             name == kAdminPasswordName && request.mayGenerateAdminPassword
                 ? generateAdminPassword(task)
