@@ -73,8 +73,7 @@ TestEventResult runTestEvent(ClusterMonitor &monitor, const CancelCheck &isCance
         return isCancelled();
     };
     const TestEventResult result =
-        sendTestEvent(monitor, {.password = monitor.input().secrets.value(kAdminPasswordName),
-                                .askPassword = askPassword,
+        sendTestEvent(monitor, {.askPassword = askPassword,
                                 .confirmDeployment =
                                     [&context](const QString &question) {
                                         return confirmDeployingTestStream(question, context);

@@ -22,10 +22,10 @@ public:
     TestEventRun(ClusterMonitor &monitor, const TestEventOptions &options)
         : m_monitor(monitor),
           m_plan(monitor.input().plan),
-          m_options(options),
-          m_password(options.password.isEmpty() ? kDefaultAdminPassword : options.password),
-          m_usesDefaultPassword(options.password.isEmpty())
+          m_options(options)
     {
+        if (!storedPassword().isEmpty())
+            m_password = storedPassword();
     }
 
     TestEventResult run();
@@ -45,12 +45,12 @@ private:
 
     QStringList runningNodesWithRole(Role role) const;
     AdminAccess accessTo(const QString &node) const;
+    QString storedPassword() const { return m_monitor.input().secrets.value(kAdminPasswordName); }
 
     ClusterMonitor &m_monitor;
     const ClusterPlan &m_plan;
     const TestEventOptions &m_options;
-    QString m_password;
-    bool m_usesDefaultPassword;
+    std::optional<QString> m_password; ///< Without one, the product's default password is tried.
     QString m_storedEventToken; ///< The token of the last event that the event store has returned.
     TestEventRecorder m_recorder{m_options};
 };
@@ -60,7 +60,7 @@ TestEventResult TestEventRun::run()
     if (!checkServices())
         return m_recorder.result();
     const QStringList signedInReceivers = signInAtReceivers();
-    if (!signedInReceivers.isEmpty() && m_password == m_options.password)
+    if (!signedInReceivers.isEmpty() && m_password == storedPassword())
         setAdminPasswordRefused(m_monitor.input(), false);
     TestStream stream(m_monitor, runningNodesWithRole(Role::Receiver), m_options, m_recorder);
     if (!signedInReceivers.isEmpty() && !m_recorder.isCancelled() &&
@@ -141,21 +141,19 @@ NodeResult<bool> TestEventRun::signIn(const QString &receiver)
     m_recorder.begin({TestEventStepKind::SignIn, receiver, receiver},
                      Text::tr("Signing in as %1").arg(user));
     NodeResult<bool> isPasswordAccepted = EventClient(accessTo(receiver)).canSignIn();
-    if (!isPasswordAccepted || *isPasswordAccepted || !m_usesDefaultPassword ||
-        !m_options.askPassword)
+    if (!isPasswordAccepted || *isPasswordAccepted || m_password || !m_options.askPassword)
         return isPasswordAccepted;
     const QString password = m_options.askPassword(user).value_or(QString());
     if (password.isEmpty())
         return false;
     m_password = password;
-    m_usesDefaultPassword = false;
     m_recorder.restartStepTimer();
     return EventClient(accessTo(receiver)).canSignIn();
 }
 
 NodeFailure TestEventRun::accessDeniedFailure(const QString &user) const
 {
-    if (m_usesDefaultPassword)
+    if (!m_password)
         return {Text::tr("Access denied for %1 with the default password").arg(user),
                 Text::tr("Enter the administrator's password (%1)").arg(kAdminPasswordName)};
     return {Text::tr("Access denied for %1").arg(user),
@@ -293,7 +291,8 @@ QStringList TestEventRun::runningNodesWithRole(Role role) const
 
 AdminAccess TestEventRun::accessTo(const QString &node) const
 {
-    return adminAccessTo(*m_monitor.state().find(node), m_monitor.input(), m_password,
+    return adminAccessTo(*m_monitor.state().find(node), m_monitor.input(),
+                         m_password.value_or(kDefaultAdminPassword),
                          [this] { return m_recorder.isCancelled(); });
 }
 

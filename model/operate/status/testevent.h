@@ -15,10 +15,9 @@ namespace das {
 /// The options for sendTestEvent(). Each callback is optional, and is called on the thread that
 /// runs sendTestEvent().
 struct TestEventOptions {
-    /// The WSO2 administrator's password. If it is empty, the product's default password is tried.
-    QString password = {};
-    /// Asks for the password of `user` after a receiver has refused the default password. Return
-    /// nothing to give up.
+    /// Asks for the password of `user` after a receiver has refused the default password, which is
+    /// tried if the monitor's input has no administrator's password. Return nothing, or an empty
+    /// password, to give up.
     std::function<std::optional<QString>(const QString &user)> askPassword = {};
     /// Asks the user for permission to deploy the temporary event stream that the test needs, and
     /// returns the answer. `question` is the text to show. If this callback is empty, the test only

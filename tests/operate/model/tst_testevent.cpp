@@ -89,7 +89,7 @@ struct FakeClusterFixture {
 
     TestEventResult send() const
     {
-        ClusterMonitor monitor({plan, {}, {}, profileById(plan.product)},
+        ClusterMonitor monitor({plan, secrets, {}, profileById(plan.product)},
                                {.isLocal = true, .isCancelled = [this] { return isCancelled; }});
         monitor.refresh();
         return sendTestEvent(monitor, options);
@@ -108,6 +108,7 @@ struct FakeClusterFixture {
     test::StandInServices services;
     test::FakeClusterState sharedServerState;
     std::map<QString, std::unique_ptr<test::StandInReceiver>> servers;
+    Secrets secrets;
     TestEventOptions options;
     QString nodeThatIgnoresArtifacts;
     bool isCancelled = false;
@@ -126,7 +127,7 @@ private slots:
     {
         FakeClusterFixture cluster(m_localhostTls);
         cluster.sharedServerState.password = kPassword.toUtf8();
-        cluster.options.password = kPassword;
+        cluster.secrets = {{kAdminPasswordName, kPassword}};
         const TestEventResult result = cluster.send();
         QCOMPARE(stepSummaries(result).join(u", "_s),
                  u"sign-in receiver1 passed, sign-in receiver2 passed, "
@@ -206,7 +207,7 @@ private slots:
     void wrong_password_is_tried_once_and_fails_the_sign_in_step()
     {
         FakeClusterFixture cluster(m_localhostTls);
-        cluster.options.password = kPassword;
+        cluster.secrets = {{kAdminPasswordName, kPassword}};
         cluster.options.askPassword = [](const QString &) { return u"admin"_s; };
         const TestEventResult result = cluster.send();
         QCOMPARE(stepSummaries(result), QStringList{u"sign-in receiver1 failed"_s});
@@ -236,7 +237,7 @@ private slots:
     void password_in_a_response_is_not_shown()
     {
         FakeClusterFixture cluster(m_localhostTls);
-        cluster.options.password = kPassword;
+        cluster.secrets = {{kAdminPasswordName, kPassword}};
         cluster.sharedServerState.signInErrorMessage = "LDAP has refused " + kPassword.toUtf8();
         const QString message = firstStepThatDidNotPass(cluster.send()).message;
         QVERIFY2(message.endsWith(u"LDAP has refused ***"_s), qPrintable(message));
@@ -245,7 +246,7 @@ private slots:
     void password_is_not_sent_to_a_server_with_an_unexpected_certificate()
     {
         FakeClusterFixture cluster(m_localhostTls);
-        cluster.options.password = kPassword;
+        cluster.secrets = {{kAdminPasswordName, kPassword}};
         cluster.servers[u"receiver1"_s]->signInServer.setSslConfiguration(m_exampleComTls);
         QVERIFY(QFile::remove(cluster.home(u"receiver2"_s) +
                               u"/repository/resources/security/wso2carbon.jks"_s));

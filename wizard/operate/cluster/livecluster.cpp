@@ -168,8 +168,7 @@ void LiveCluster::sendTestEvent()
                                                                    const DeploymentInput &input) {
         ClusterMonitor monitor(input, accessOf(task));
         monitor.refresh();
-        const TestEventResult result = das::sendTestEvent(
-            monitor, createTestEventOptions(task, input.secrets.value(kAdminPasswordName)));
+        const TestEventResult result = das::sendTestEvent(monitor, createTestEventOptions(task));
         task.postToGuiThread([finish, result] { finish(result); });
     });
     emit changed();
@@ -261,15 +260,14 @@ void LiveCluster::discardNodeStatus()
 
 /// Returns the options for sending a test event. Their callbacks use `task` to reach the GUI
 /// thread. This function runs in the task's worker thread.
-TestEventOptions LiveCluster::createTestEventOptions(ClusterTask &task, const QString &password)
+TestEventOptions LiveCluster::createTestEventOptions(ClusterTask &task)
 {
-    TestEventOptions options{.password = password};
+    TestEventOptions options;
     options.askPassword = [this, &task](const QString &user) {
-        const auto enteredPassword = task.ask<QString>([this, user](const auto &answer) {
+        return task.ask<QString>([this, user](const auto &answer) {
             m_tasks.dialogs().askForPassword(tr("Password of the DAS user %1").arg(user),
                                              tr("&Sign in"), answer);
         });
-        return enteredPassword.isEmpty() ? std::nullopt : std::optional(enteredPassword);
     };
     options.confirmDeployment = [this, &task](const QString &question) {
         return task.ask<bool>([this, question](const auto &answer) {

@@ -80,7 +80,7 @@ private:
     void restartPolling();
     void storeDiagnosis(const ClusterDiagnosis &diagnosis);
     void discardNodeStatus();
-    TestEventOptions createTestEventOptions(ClusterTask &task, const QString &password);
+    TestEventOptions createTestEventOptions(ClusterTask &task);
     void recordTestEventStep(const TestEventStep &eventStep);
 
     PlanSession &m_session;
