@@ -28,7 +28,7 @@ struct TemplateVariables {
 
 /// Builds the template variables for several nodes, and computes the cluster-wide variables only
 /// once. Nodes with different existing configurations need separate builders. The constructor's
-/// arguments must outlive the builder.
+/// arguments must outlive the builder, except for `secrets`.
 class TemplateVariableBuilder {
 public:
     TemplateVariableBuilder(const ProductProfile &profile, const ClusterPlan &plan,
@@ -40,7 +40,7 @@ public:
 private:
     const ProductProfile &m_profile;
     const ClusterPlan &m_plan;
-    const Secrets &m_secrets;
+    Secrets m_secrets;
     const InstalledSettings &m_installedSettings;
     int m_taskServerCount;
     TemplateVariables m_clusterWideVariables;

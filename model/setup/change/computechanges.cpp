@@ -285,7 +285,7 @@ Result<> NodeChangeCalculator::readInstalledSettings()
     // Like that of a database, a password in Secure Vault moves to another server with its user.
     if (m_subversionAccount && !files.value(u"sync.password"_s).alias.isEmpty())
         m_subversionAccount->url = m_plan.deploymentSync.url;
-    m_builderWithoutSecrets.emplace(m_profile, m_plan, m_noSecrets, *m_installedSettings);
+    m_builderWithoutSecrets.emplace(m_profile, m_plan, Secrets(), *m_installedSettings);
     return {};
 }
 
@@ -302,10 +302,10 @@ Result<> NodeChangeCalculator::setPasswords(const Passwords &passwords)
             return failAtPlanSetting(planKeyForPassword(name), checked.error());
     }
     m_passwords = passwords;
-    m_passwordTexts = textsForFiles(passwords);
     m_clusterKey.reset();
     m_keystoreChanges.reset();
-    m_templateVariableBuilder.emplace(m_profile, m_plan, m_passwordTexts, *m_installedSettings);
+    m_templateVariableBuilder.emplace(m_profile, m_plan, textsForFiles(passwords),
+                                      *m_installedSettings);
     return {};
 }
 

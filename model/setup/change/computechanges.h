@@ -84,8 +84,6 @@ private:
     const PackSource &m_pack;
     FileOrigin m_origin;
     Passwords m_passwords;
-    Secrets m_passwordTexts;
-    const Secrets m_noSecrets;
     /// The settings found in the existing configuration files, such as the datasource names.
     std::optional<InstalledSettings> m_installedSettings;
     bool m_hasOwnAdminPassword = false;
