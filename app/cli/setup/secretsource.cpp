@@ -56,12 +56,6 @@ bool isPasswordLoadedOnDemand(const QString &name)
     return name == kSshPasswordName || name == kAdminPasswordName || name == kKeystorePasswordName;
 }
 
-/// Returns true if `name` is one of the passwords that DAS Setup generates for this plan.
-bool isGeneratedPassword(const ClusterPlan &plan, const QString &name)
-{
-    return generatedPasswordNames(plan).contains(name);
-}
-
 /// Looks up in the keyring each password in `names` that `secrets` lacks, and adds it to `secrets`.
 /// All requests are sent together, so that a locked keyring prompts the user only once.
 void readFromKeyring(const QStringList &names, const ClusterPlan &plan,
@@ -70,7 +64,7 @@ void readFromKeyring(const QStringList &names, const ClusterPlan &plan,
     QEventLoop loop;
     int pendingKeyringReadCount = 0;
     for (const QString &name : names) {
-        const QString key = isGeneratedPassword(plan, name)
+        const QString key = generatedPasswordNames(plan).contains(name)
                                 ? generatedPasswordKey(context.planFile(), name)
                                 : keyringKey(plan, name);
         if (secrets.contains(name) || key.isEmpty())
@@ -90,23 +84,6 @@ void readFromKeyring(const QStringList &names, const ClusterPlan &plan,
     if (pendingKeyringReadCount > 0)
         loop.exec();
 }
-
-} // namespace
-
-std::optional<QString> promptForPassword(const QString &name, const CommandContext &context)
-{
-    if (!context.isInteractive())
-        return std::nullopt;
-    // Turn the echo off before the prompt appears, because that discards all pending input.
-    const TerminalEchoBlocker echoBlocker;
-    context.streams.err << name.toStdString() << ": " << std::flush;
-    std::string line;
-    const bool wasLineRead = bool(std::getline(context.streams.in, line));
-    context.streams.err << '\n';
-    return wasLineRead ? std::optional(QString::fromStdString(line)) : std::nullopt;
-}
-
-namespace {
 
 /// Returns whether to prompt the user for an optional password. Returns false for the password of
 /// an Oracle schema, because a schema usually shares the password of its database connection.
@@ -160,7 +137,7 @@ Result<Secrets> withRememberedSecrets(Secrets secrets, const QStringList &names,
                                       const ClusterPlan &plan, const CommandContext &context)
 {
     for (const QString &name : names) {
-        if (secrets.contains(name) || !isGeneratedPassword(plan, name))
+        if (secrets.contains(name) || !generatedPasswordNames(plan).contains(name))
             continue;
         Result<Secrets> savedSecrets = readSecretsFileOfPlan(context.planFile());
         if (!savedSecrets)
@@ -183,7 +160,47 @@ bool storeOrReport(const Result<Secrets> &secrets, DeploymentInput &input, Comma
     return secrets.has_value();
 }
 
+/// Returns the names of the database passwords other than that of the first connection.
+QStringList passwordNamesOfFurtherUsers(const ClusterPlan &plan)
+{
+    return databasePasswordNames(plan).sliced(1) + perDatabasePasswordNames(plan);
+}
+
+/// Obtains the WSO2 administrator's password when none is stored. For a new cluster, generates a
+/// password. If the cluster already has one, prompts the user for it, and fails if none is entered.
+Result<QString> obtainAdminPassword(bool mayGenerate, const CommandContext &context)
+{
+    if (mayGenerate)
+        return generateAndSavePassword(kAdminPasswordName, context)
+            .map([&](const QString &password) {
+                recordAdminPasswordInPlan(context);
+                return password;
+            });
+    if (const std::optional<QString> password = promptForPassword(kAdminPasswordName, context))
+        return *password;
+    return fail(
+        Text::tr(
+            "%1 is missing, and the cluster has one already. Ask whoever has created it, and use "
+            "--secrets FILE or %3, or restore %2. If the plan is a copy for a new cluster, "
+            "remove security/adminLoginExists from it")
+            .arg(kAdminPasswordName, secretsFilePathForPlan(context.planFile()),
+                 QLatin1StringView(kAdminPasswordVariable)));
+}
+
 } // namespace
+
+std::optional<QString> promptForPassword(const QString &name, const CommandContext &context)
+{
+    if (!context.isInteractive())
+        return std::nullopt;
+    // Turn the echo off before the prompt appears, because that discards all pending input.
+    const TerminalEchoBlocker echoBlocker;
+    context.streams.err << name.toStdString() << ": " << std::flush;
+    std::string line;
+    const bool wasLineRead = bool(std::getline(context.streams.in, line));
+    context.streams.err << '\n';
+    return wasLineRead ? std::optional(QString::fromStdString(line)) : std::nullopt;
+}
 
 Result<Secrets> readSecrets(const QString &secretsFile, const QStringList &requiredNames,
                             const ClusterPlan &plan, const CommandContext &context,
@@ -260,37 +277,6 @@ bool loadSecrets(DeploymentInput &input, const QStringList &requiredNames, Comma
         readSecrets(file, requiredNames, input.plan, context, optionalPasswordNames), input,
         context);
 }
-
-namespace {
-
-/// Returns the names of the database passwords other than that of the first connection.
-QStringList passwordNamesOfFurtherUsers(const ClusterPlan &plan)
-{
-    return databasePasswordNames(plan).sliced(1) + perDatabasePasswordNames(plan);
-}
-
-/// Obtains the WSO2 administrator's password when none is stored. For a new cluster, generates a
-/// password. If the cluster already has one, prompts the user for it, and fails if none is entered.
-Result<QString> obtainAdminPassword(bool mayGenerate, const CommandContext &context)
-{
-    if (mayGenerate)
-        return generateAndSavePassword(kAdminPasswordName, context)
-            .map([&](const QString &password) {
-                recordAdminPasswordInPlan(context);
-                return password;
-            });
-    if (const std::optional<QString> password = promptForPassword(kAdminPasswordName, context))
-        return *password;
-    return fail(
-        Text::tr(
-            "%1 is missing, and the cluster has one already. Ask whoever has created it, and use "
-            "--secrets FILE or %3, or restore %2. If the plan is a copy for a new cluster, "
-            "remove security/adminLoginExists from it")
-            .arg(kAdminPasswordName, secretsFilePathForPlan(context.planFile()),
-                 QLatin1StringView(kAdminPasswordVariable)));
-}
-
-} // namespace
 
 bool loadAdminPassword(DeploymentInput &input, CommandContext &context)
 {
