@@ -277,10 +277,8 @@ Result<> reindexOnRequest(Rollout &run)
     if (gaps.isEmpty())
         return {};
     if (!run.input.secrets.contains(kAdminPasswordName) && run.callbacks.requestPasswords) {
-        const Result<Secrets> secrets = run.callbacks.requestPasswords({{kAdminPasswordName}});
-        if (!secrets)
-            return tl::unexpected(secrets.error());
-        run.input.secrets.insert(*secrets);
+        if (Result<> entered = requestPasswords(run, {{kAdminPasswordName}}); !entered)
+            return entered;
     }
     run.stateWhenScheduled = run.state();
     run.installedWhenScheduled = run.installed;

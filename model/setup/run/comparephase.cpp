@@ -98,40 +98,31 @@ Result<> checkNoConfigurationIsLost(DeploymentRun &run)
     return {};
 }
 
-/// Asks for the passwords of `request`. That of the administrator comes last, because the others
-/// are needed to see whether a generated one would have an effect. Fails if one without an effect
-/// was generated earlier, as the window does for a new plan.
-Result<> requestAdminPasswordLast(DeploymentRun &run, PasswordRequest request)
-{
-    const bool isMissing = request.names.removeOne(kAdminPasswordName);
-    const bool isFirstUse = run.comparison.isFirstAdminPassword &&
-                            run.input.plan.security.hasCustomAdminPassword &&
-                            !run.input.newPasswordNames.contains(kAdminPasswordName);
-    return requestPasswords(run, request).and_then([&]() -> Result<> {
-        const bool hasNoEffect = isFirstUse && run.hasOtherAdminPassword();
-        if (isMissing)
-            return requestPasswords(run, {.names = {kAdminPasswordName},
-                                          .mayGenerateAdminPassword =
-                                              request.mayGenerateAdminPassword && !hasNoEffect});
-        if (hasNoEffect)
-            return fail(Text::tr("Enter the administrator's present password (admin.password), or "
-                                 "use a new user database. The plan's user database already has "
-                                 "an administrator, so the saved password would have no effect"));
-        return {};
-    });
-}
-
 /// Asks for the passwords that the preview in `run.comparison` lacks, which turns it into changes
-/// that can be installed.
+/// that can be installed. That of the administrator comes last, because the others are needed to
+/// see whether a generated one would have an effect. Fails if one without an effect was generated
+/// earlier, as the window does for a new plan.
 Result<> addMissingPasswords(DeploymentRun &run)
 {
     const Secrets secretsAtHand = run.input.secrets;
-    return requestAdminPasswordLast(run, passwordRequestFor(run.input, run.comparison))
-        .and_then([&] {
-            return run.input.secrets == secretsAtHand
-                       ? Result<>()
-                       : compareNodes(run, run.nodeIds(), run.comparison);
-        });
+    PasswordRequest request = passwordRequestFor(run.input, run.comparison);
+    const bool lacksAdminPassword = request.names.removeOne(kAdminPasswordName);
+    Result<> result = requestPasswords(run, request);
+    const bool hasNoEffect = result && run.comparison.isFirstAdminPassword &&
+                             run.input.plan.security.hasCustomAdminPassword &&
+                             !run.input.newPasswordNames.contains(kAdminPasswordName) &&
+                             run.hasOtherAdminPassword();
+    if (hasNoEffect && !lacksAdminPassword)
+        return fail(Text::tr("Enter the administrator's present password (admin.password), or "
+                             "use a new user database. The plan's user database already has "
+                             "an administrator, so the saved password would have no effect"));
+    if (result && lacksAdminPassword)
+        result = requestPasswords(
+            run, {.names = {kAdminPasswordName},
+                  .mayGenerateAdminPassword = request.mayGenerateAdminPassword && !hasNoEffect});
+    if (!result || run.input.secrets == secretsAtHand)
+        return result;
+    return compareNodes(run, run.nodeIds(), run.comparison);
 }
 
 /// Returns true if the inspection of `node` proves that it has the files of `pending`. That is
