@@ -103,10 +103,7 @@ Result<QList<TextEdit>> insertMissingElement(const XmlFile &file, const XmlPath 
     const Result<int> previousSibling = findPrecedingSibling(file, *parent, op);
     if (!previousSibling)
         return tl::unexpected(previousSibling.error());
-    const Result<TextEdit> edit = insertElements(file, *parent, *previousSibling, {{fragment, 0}});
-    if (!edit)
-        return tl::unexpected(edit.error());
-    return QList<TextEdit>{*edit};
+    return insertElements(file, *parent, *previousSibling, {{fragment, 0}});
 }
 
 /// Parses the XML element inside a comment, such as `<!-- <Port>80</Port> -->` or
@@ -172,10 +169,7 @@ Result<QList<TextEdit>> insertMissingPathElements(const XmlFile &file, const Xml
     const Result<XmlFile> fragment = parseFragment(content, file.source.file());
     if (!fragment)
         return tl::unexpected(fragment.error());
-    const Result<TextEdit> edit = insertElements(file, *parent, -1, {{*fragment, 0}});
-    if (!edit)
-        return tl::unexpected(edit.error());
-    return QList<TextEdit>{*edit};
+    return insertElements(file, *parent, -1, {{*fragment, 0}});
 }
 
 /// Returns a copy of `fragment` whose root element has the text `value`.

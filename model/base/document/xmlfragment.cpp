@@ -5,7 +5,6 @@
 #include "base/support/text.h"
 
 #include <algorithm>
-#include <optional>
 
 namespace das {
 
@@ -135,19 +134,15 @@ qsizetype insertionOffsetAfter(const XmlFile &file, int sibling)
 
 /// Returns the edit that appends `insertedMarkup`, which must begin with a line break, to the
 /// content of `parent`. Fails if `parent` contains only text.
-Result<TextEdit> appendInsideElement(const XmlFile &file, int parent, const QString &insertedMarkup)
+Result<QList<TextEdit>> appendInsideElement(const XmlFile &file, int parent,
+                                            const QString &insertedMarkup)
 {
     const QStringView text = file.source.text();
     const XmlElement &element = file.index.element(parent);
     const QString whitespaceBeforeEndTag = file.source.newline() + lineIndentation(file, parent);
-    if (element.isSelfClosing()) {
-        qsizetype begin = element.startTag.end - 2;
-        while (text[begin - 1].isSpace())
-            --begin;
-        return TextEdit{{begin, element.startTag.end},
-                        u'>' + insertedMarkup + whitespaceBeforeEndTag + u"</"_s + element.name +
-                            u'>'};
-    }
+    if (element.isSelfClosing())
+        return QList<TextEdit>{
+            fillSelfClosingElement(file, parent, insertedMarkup + whitespaceBeforeEndTag)};
     if (element.children.isEmpty() && !element.text.trimmed().isEmpty())
         return fail(
             Text::tr("the element %1 contains text; elements cannot be added").arg(element.name),
@@ -157,29 +152,28 @@ Result<TextEdit> appendInsideElement(const XmlFile &file, int parent, const QStr
         --position;
     const bool isEndTagOnOwnLine =
         text.sliced(position, element.content().end - position).contains(u'\n');
-    return TextEdit{{position, position},
-                    isEndTagOnOwnLine ? insertedMarkup : insertedMarkup + whitespaceBeforeEndTag};
+    return QList<TextEdit>{
+        {{position, position},
+         isEndTagOnOwnLine ? insertedMarkup : insertedMarkup + whitespaceBeforeEndTag}};
 }
 
 /// Returns the text edit that inserts `items` as child elements of the XML element `parent`, each
-/// on its own line. `appendMarkup` is called to append the indented XML of one item.
-template <typename Items, typename AddMarkup>
-Result<TextEdit> insertOnSeparateLines(const XmlFile &file, int parent, int previousSibling,
-                                       const Items &items, const AddMarkup &appendMarkup)
+/// on its own line. `markupOf` returns the indented XML of one item.
+Result<QList<TextEdit>> insertOnSeparateLines(const XmlFile &file, int parent, int previousSibling,
+                                              const auto &items, const auto &markupOf)
 {
     QString insertedMarkup;
     const Indentation indentation = childIndentation(file, parent, previousSibling);
-    const QString newlineWithIndent = file.source.newline() + indentation.prefix;
     for (const auto &item : items) {
-        insertedMarkup += newlineWithIndent;
-        if (const Result<> appendResult = appendMarkup(insertedMarkup, item, indentation);
-            !appendResult)
-            return tl::unexpected(appendResult.error());
+        const Result<QString> markup = markupOf(item, indentation);
+        if (!markup)
+            return tl::unexpected(markup.error());
+        insertedMarkup += file.source.newline() + indentation.prefix + *markup;
     }
     if (previousSibling < 0)
         return appendInsideElement(file, parent, insertedMarkup);
     const qsizetype position = insertionOffsetAfter(file, previousSibling);
-    return TextEdit{{position, position}, insertedMarkup};
+    return QList<TextEdit>{{{position, position}, insertedMarkup}};
 }
 
 } // namespace
@@ -236,32 +230,34 @@ Result<QString> indentedMarkup(const XmlFile &file, const FragmentElement &fragm
     return adaptToFileEncodingAndNewlines(file.source, result);
 }
 
-Result<TextEdit> insertElements(const XmlFile &file, int parent, int previousSibling,
-                                const QList<FragmentElement> &elements)
+Result<QList<TextEdit>> insertElements(const XmlFile &file, int parent, int previousSibling,
+                                       const QList<FragmentElement> &elements)
 {
-    return insertOnSeparateLines(
-        file, parent, previousSibling, elements,
-        [&](QString &insertedMarkup, const FragmentElement &fragmentElement,
-            const Indentation &indentation) {
-            return indentedMarkup(file, fragmentElement, indentation)
-                .map([&](const QString &markup) { insertedMarkup += markup; });
-        });
+    const auto markupOf = [&file](const FragmentElement &element, const Indentation &indentation) {
+        return indentedMarkup(file, element, indentation);
+    };
+    return insertOnSeparateLines(file, parent, previousSibling, elements, markupOf);
 }
 
-Result<TextEdit> parseAndInsertElements(const XmlFile &file, int parent, int previousSibling,
-                                        const QStringList &fragmentTexts)
+Result<QList<TextEdit>> parseAndInsertElements(const XmlFile &file, int parent, int previousSibling,
+                                               const QStringList &fragmentTexts)
 {
-    return insertOnSeparateLines(
-        file, parent, previousSibling, fragmentTexts,
-        [&](QString &insertedMarkup, const QString &item,
-            const Indentation &indentation) -> Result<> {
-            const Result<XmlFile> fragment = parseFragment(item, file.source.file());
-            if (!fragment)
-                return tl::unexpected(fragment.error());
-            return indentedMarkup(file, {*fragment, 0}, indentation).map([&](const QString &text) {
-                insertedMarkup += text;
-            });
+    const auto markupOf = [&file](const QString &text, const Indentation &indentation) {
+        return parseFragment(text, file.source.file()).and_then([&](const XmlFile &fragment) {
+            return indentedMarkup(file, {fragment, 0}, indentation);
         });
+    };
+    return insertOnSeparateLines(file, parent, previousSibling, fragmentTexts, markupOf);
+}
+
+TextEdit fillSelfClosingElement(const XmlFile &file, int element, const QString &content)
+{
+    const XmlElement &emptyElement = file.index.element(element);
+    qsizetype begin = emptyElement.startTag.end - 2;
+    while (file.source.text()[begin - 1].isSpace())
+        --begin;
+    return {{begin, emptyElement.startTag.end},
+            u'>' + content + u"</"_s + emptyElement.name + u'>'};
 }
 
 TextEdit removeElement(const XmlFile &file, int element)

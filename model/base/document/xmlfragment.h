@@ -50,13 +50,16 @@ Result<QString> indentedMarkup(const XmlFile &file, const FragmentElement &fragm
 /// the end of `parent` if `previousSibling` is -1.
 ///
 /// Fails if `parent` contains only text or if the file's encoding cannot represent the markup.
-Result<TextEdit> insertElements(const XmlFile &file, int parent, int previousSibling,
-                                const QList<FragmentElement> &elements);
+Result<QList<TextEdit>> insertElements(const XmlFile &file, int parent, int previousSibling,
+                                       const QList<FragmentElement> &elements);
 
 /// Returns the edit that inserts the `fragmentTexts` as children of `parent`. Works like
 /// insertElements(), but takes unparsed text and also fails if a fragment is malformed.
-Result<TextEdit> parseAndInsertElements(const XmlFile &file, int parent, int previousSibling,
-                                        const QStringList &fragmentTexts);
+Result<QList<TextEdit>> parseAndInsertElements(const XmlFile &file, int parent, int previousSibling,
+                                               const QStringList &fragmentTexts);
+
+/// Returns the edit that gives a self-closing element the escaped `content` and an end tag.
+TextEdit fillSelfClosingElement(const XmlFile &file, int element, const QString &content);
 
 /// Returns the edit that removes the element, and its line if nothing else is on that line.
 TextEdit removeElement(const XmlFile &file, int element);

@@ -132,19 +132,12 @@ private:
 /// Combines the results of several functions that each return text edits or an error.
 class EditCollector {
 public:
-    void collect(Result<QList<TextEdit>> edits)
+    void collect(const Result<QList<TextEdit>> &edits)
     {
         if (!edits)
             m_error = edits.error();
         else
             m_edits += *edits;
-    }
-    void collect(const Result<TextEdit> &edit)
-    {
-        if (!edit)
-            m_error = edit.error();
-        else
-            m_edits.append(*edit);
     }
     Result<QList<TextEdit>> allEditsOrError() const
     {
@@ -232,7 +225,7 @@ Result<QList<TextEdit>> reconcileChildren(const XmlFile &file, int parent,
         edits.collect(reconcileElement(file, existingChildIds[i], {*childFragment, 0}));
     }
     for (qsizetype i = pairedChildCount; i < existingChildIds.size(); ++i)
-        edits.collect(removeElement(file, existingChildIds[i]));
+        edits.collect(QList<TextEdit>{removeElement(file, existingChildIds[i])});
     if (pairedChildCount < childFragments.size())
         edits.collect(parseAndInsertElements(
             file, parent, existingChildIds.isEmpty() ? -1 : existingChildIds.last(),

@@ -52,13 +52,8 @@ Result<QList<TextEdit>> setElementText(const XmlFile &file, int element, const Q
     const Result<QString> escapedText = escapedXmlText(targetFile, value);
     if (!escapedText)
         return tl::unexpected(escapedText.error());
-    if (leafElement.isSelfClosing()) {
-        qsizetype begin = leafElement.startTag.end - 2;
-        while (file.source.text()[begin - 1].isSpace())
-            --begin;
-        return QList<TextEdit>{{{begin, leafElement.startTag.end},
-                                u'>' + *escapedText + u"</"_s + leafElement.name + u'>'}};
-    }
+    if (leafElement.isSelfClosing())
+        return QList<TextEdit>{fillSelfClosingElement(file, element, *escapedText)};
     QList<TextEdit> edits;
     const QList<TextSpan> spans = textSpans(file, element);
     const qsizetype targetSpanIndex = chooseSpanForValue(file.source.text(), spans);
