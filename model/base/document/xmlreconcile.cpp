@@ -42,92 +42,66 @@ bool alreadyMatchesFragment(const XmlFile &file, int element, const FragmentElem
     return edits && edits->isEmpty();
 }
 
-/// A helper for merging new XML into an element of a file. For each new child element, it finds the
-/// existing child element to update.
-class ChildElementMatcher {
-public:
-    ChildElementMatcher(const XmlFile &file, int parent, const FragmentElement &desiredElement)
-        : m_file(file),
-          m_desiredElement(desiredElement)
-    {
-        for (const int child : file.index.element(parent).children)
-            m_existingChildIdsByName[file.index.element(child).name].append(child);
-        for (const int child : allDesiredChildIds())
-            m_desiredChildIdsByName[desiredElement.fragment.index.element(child).name].append(
-                child);
-        for (auto it = m_desiredChildIdsByName.begin(); it != m_desiredChildIdsByName.end(); ++it)
-            pairChildrenWithSameName(it.value(), m_existingChildIdsByName[it.key()]);
-    }
+/// Maps the ID of a new XML element to that of the existing element which it updates.
+using ElementPairs = QHash<int, int>;
 
-    const QList<int> &allDesiredChildIds() const
-    {
-        return m_desiredElement.fragment.index.element(m_desiredElement.element).children;
-    }
-    /// Returns the ID of the existing XML element that the new element `desiredChildId` updates, or
-    /// -1 if the new element must be inserted.
-    int matchingExistingChildId(int desiredChildId) const
-    {
-        return m_existingIdByDesiredId.value(desiredChildId, -1);
-    }
-
-private:
-    /// Pairs each new XML child element with the existing child that it will update. All elements
-    /// in both lists have the same tag.
-    ///
-    /// Elements that already match are paired first, and the rest by their name or ID (see
-    /// ElementIdentity). If each list has just one element, the two are paired unless their `name`,
-    /// `id` or `key` attribute differs.
-    void pairChildrenWithSameName(QList<int> &desiredChildIds, QList<int> &existingChildIds)
-    {
-        const auto desiredChildIdentity = [this](int child) {
-            return readElementIdentity(m_desiredElement.fragment.index, child);
-        };
-        const auto existingChildIdentity = [this](int child) {
-            return readElementIdentity(m_file.index, child);
-        };
-        if (desiredChildIds.size() == 1 && existingChildIds.size() == 1) {
-            if (desiredChildIdentity(desiredChildIds.first()).identifyingAttributeText ==
-                existingChildIdentity(existingChildIds.first()).identifyingAttributeText)
-                m_existingIdByDesiredId.insert(desiredChildIds.first(), existingChildIds.first());
-            return;
-        }
-        pairMatchingChildren(
-            desiredChildIds, existingChildIds, [&](int desiredChildId, int existingChildId) {
-                return alreadyMatchesFragment(m_file, existingChildId,
-                                              {m_desiredElement.fragment, desiredChildId});
-            });
-        pairMatchingChildren(desiredChildIds, existingChildIds,
-                             [&](int desiredChildId, int existingChildId) {
-                                 return desiredChildIdentity(desiredChildId) ==
-                                        existingChildIdentity(existingChildId);
-                             });
-    }
-
-    template <typename Predicate>
-    void pairMatchingChildren(QList<int> &desiredChildIds, QList<int> &existingChildIds,
-                              const Predicate &isMatch)
-    {
-        for (auto desiredChildId = desiredChildIds.begin();
-             desiredChildId != desiredChildIds.end();) {
-            const auto matchedChildId = std::find_if(
-                existingChildIds.begin(), existingChildIds.end(),
-                [&](int existingChildId) { return isMatch(*desiredChildId, existingChildId); });
-            if (matchedChildId == existingChildIds.end()) {
-                ++desiredChildId;
+/// Pairs each new XML child element with the existing child that it will update. All elements in
+/// both lists have the same tag.
+///
+/// Elements that already match are paired first, and the rest by their name or ID (see
+/// ElementIdentity). If each list has just one element, the two are paired unless their `name`,
+/// `id` or `key` attribute differs.
+ElementPairs pairChildrenWithSameName(const XmlFile &file, QList<int> existingIds,
+                                      const XmlFile &fragment, const QList<int> &desiredIds)
+{
+    ElementPairs pairs;
+    const auto pairWhere = [&](const auto &isMatch) {
+        for (const int desiredId : desiredIds) {
+            if (pairs.contains(desiredId))
                 continue;
-            }
-            m_existingIdByDesiredId.insert(*desiredChildId, *matchedChildId);
-            existingChildIds.erase(matchedChildId);
-            desiredChildId = desiredChildIds.erase(desiredChildId);
+            const auto match = std::ranges::find_if(
+                existingIds, [&](int existingId) { return isMatch(existingId, desiredId); });
+            if (match != existingIds.end())
+                pairs.insert(desiredId, existingIds.takeAt(match - existingIds.begin()));
         }
+    };
+    if (desiredIds.size() == 1 && existingIds.size() == 1) {
+        pairWhere([&](int existingId, int desiredId) {
+            return readElementIdentity(file.index, existingId).identifyingAttributeText ==
+                   readElementIdentity(fragment.index, desiredId).identifyingAttributeText;
+        });
+        return pairs;
     }
+    pairWhere([&](int existingId, int desiredId) {
+        return alreadyMatchesFragment(file, existingId, {fragment, desiredId});
+    });
+    pairWhere([&](int existingId, int desiredId) {
+        return readElementIdentity(file.index, existingId) ==
+               readElementIdentity(fragment.index, desiredId);
+    });
+    return pairs;
+}
 
-    const XmlFile &m_file;
-    const FragmentElement &m_desiredElement;
-    QHash<QString, QList<int>> m_existingChildIdsByName;
-    QHash<QString, QList<int>> m_desiredChildIdsByName;
-    QHash<int, int> m_existingIdByDesiredId;
-};
+QHash<QString, QList<int>> childIdsByName(const XmlIndex &index, int parent)
+{
+    QHash<QString, QList<int>> ids;
+    for (const int child : index.element(parent).children)
+        ids[index.element(child).name].append(child);
+    return ids;
+}
+
+/// Finds the child of `parent` that each child of `desiredElement` updates. A new element that is
+/// not in the result must be inserted.
+ElementPairs pairChildren(const XmlFile &file, int parent, const FragmentElement &desiredElement)
+{
+    const auto existingIds = childIdsByName(file.index, parent);
+    const auto desiredIds = childIdsByName(desiredElement.fragment.index, desiredElement.element);
+    ElementPairs pairs;
+    for (const auto &[name, ids] : desiredIds.asKeyValueRange())
+        pairs.insert(
+            pairChildrenWithSameName(file, existingIds[name], desiredElement.fragment, ids));
+    return pairs;
+}
 
 /// Combines the results of several functions that each return text edits or an error.
 class EditCollector {
@@ -165,12 +139,13 @@ Result<QList<TextEdit>> mergeChildElements(const XmlFile &file, int element,
                                            const FragmentElement &desiredElement)
 {
     EditCollector edits;
-    const ChildElementMatcher childMatcher(file, element, desiredElement);
+    const ElementPairs pairs = pairChildren(file, element, desiredElement);
     // The new elements, keyed by the ID of the sibling that they follow.
     QMap<int, QList<FragmentElement>> newElementsByPreviousSibling;
     int previousSibling = -1;
-    for (const int desiredChildId : childMatcher.allDesiredChildIds()) {
-        const int matchedChildId = childMatcher.matchingExistingChildId(desiredChildId);
+    for (const int desiredChildId :
+         desiredElement.fragment.index.element(desiredElement.element).children) {
+        const int matchedChildId = pairs.value(desiredChildId, -1);
         if (matchedChildId < 0) {
             newElementsByPreviousSibling[previousSibling].append(
                 {desiredElement.fragment, desiredChildId});
@@ -180,9 +155,8 @@ Result<QList<TextEdit>> mergeChildElements(const XmlFile &file, int element,
             reconcileElement(file, matchedChildId, {desiredElement.fragment, desiredChildId}));
         previousSibling = matchedChildId;
     }
-    for (auto it = newElementsByPreviousSibling.cbegin(); it != newElementsByPreviousSibling.cend();
-         ++it)
-        edits.collect(insertElements(file, element, it.key(), it.value()));
+    for (const auto &[sibling, newElements] : newElementsByPreviousSibling.asKeyValueRange())
+        edits.collect(insertElements(file, element, sibling, newElements));
     return edits.allEditsOrError();
 }
 
