@@ -37,17 +37,12 @@ const FileFormatHandler &handlerForFormat(DocumentKind kind)
     return kFileFormatHandlers.at(static_cast<std::size_t>(kind));
 }
 
-QString textAt(const SourceText &source, TextSpan span)
-{
-    return source.text().sliced(span.begin, span.end - span.begin).toString();
-}
-
 /// Returns the comment that `edits` replace, if they apply `op` by uncommenting an entry.
 QString uncommentedText(const SourceText &source, const EditOp &op, const QList<TextEdit> &edits)
 {
     return op.verb == EditVerb::Uncomment && edits.size() == 1 &&
                    !edits.first().replacement.contains(u'\n')
-               ? textAt(source, edits.first().span)
+               ? source.textAt(edits.first().span)
                : QString();
 }
 
@@ -113,7 +108,7 @@ QString entryText(DocumentKind kind, const SourceText &source, const EditOp &op)
 {
     const std::optional<DocumentEntry> entry =
         handlerForFormat(kind).findEntry(source, op).value_or(std::nullopt);
-    return entry ? textAt(source, entry->span) : QString();
+    return entry ? source.textAt(entry->span) : QString();
 }
 
 Result<QList<TextEdit>> planRestore(DocumentKind kind, const SourceText &source,

@@ -245,7 +245,7 @@ std::optional<TextSpan> findHeapSizeSpan(const SourceText &source, const JavaCom
     const QHash<QString, QList<qsizetype>> offsetsByVariable = findOptionInVariables(text, option);
     QList<qsizetype> heapSizeOffsets;
     for (const ShellWord &word : command.options) {
-        const QString wordText = text.sliced(word.span.begin, word.span.end - word.span.begin);
+        const QString wordText = source.textAt(word.span);
         if (wordText.contains(option))
             heapSizeOffsets = {word.span.begin + wordText.indexOf(option) + option.size()};
         const QString name = variableReferenceRegex.match(wordText).captured(1);
@@ -265,7 +265,7 @@ std::optional<TextSpan> findHeapSizeSpan(const SourceText &source, const JavaCom
 
 QString spanTextOrEmpty(const SourceText &source, const std::optional<TextSpan> &span)
 {
-    return span ? source.text().sliced(span->begin, span->end - span->begin).toString() : QString();
+    return span ? source.textAt(*span) : QString();
 }
 
 /// Returns the edit that sets the maximum heap size. If the existing -Xmx value cannot be replaced,

@@ -39,6 +39,7 @@ public:
                                      const QString &file);
 
     QStringView text() const { return m_text; }
+    QString textAt(TextSpan span) const { return m_text.sliced(span.begin, span.end - span.begin); }
     QString file() const { return m_filePath; }
     /// Returns the line break ("\r\n" or "\n") that most lines used when the file was decoded.
     QString newline() const { return m_newline; }

@@ -7,8 +7,6 @@
 #include <QRegularExpression>
 #include <QStringConverter>
 
-#include <algorithm>
-
 namespace das {
 
 namespace {
@@ -110,9 +108,7 @@ Result<QList<TextEdit>> insertMissingElement(const XmlFile &file, const XmlPath 
 /// `<!--Port>80</Port-->`. Fails if the comment contains anything else.
 Result<XmlFile> parseCommentedOutElement(const XmlFile &file, TextSpan commentSpan)
 {
-    QString content = file.source.text()
-                          .sliced(commentSpan.begin + 4, commentSpan.end - commentSpan.begin - 7)
-                          .toString();
+    QString content = file.source.textAt({commentSpan.begin + 4, commentSpan.end - 3});
     const QString trimmedComment = content.trimmed();
     if (!trimmedComment.startsWith(u'<'))
         content = u'<' + content.trimmed();
@@ -239,8 +235,8 @@ Result<QList<TextEdit>> uncommentElement(const XmlFile &file, const XmlPath &pat
         return elementDoesNotMatchPathError(file, path);
     if (commentedElements.isEmpty())
         return insertMissingElement(file, path, *fragment, op);
-    return QList<TextEdit>{
-        {commentedElements.first().comment, fragment->elementMarkup(0).toString()}};
+    return QList<TextEdit>{{commentedElements.first().comment,
+                            fragment->source.textAt(fragment->index.element(0).span())}};
 }
 
 Result<QList<TextEdit>> addOrUpdateElement(const XmlFile &file, const XmlPath &path,
@@ -275,9 +271,15 @@ Result<QList<TextEdit>> setChildElements(const XmlFile &file, const XmlPath &pat
     return reconcileChildren(file, *parent, op.items);
 }
 
-Result<XmlPath> parseEditLocation(const SourceText &source, const EditOp &op)
+/// An indexed file, and the path in it that an operation refers to.
+struct XmlLocation {
+    XmlFile file;
+    XmlPath path;
+};
+
+Result<XmlLocation> parseEditLocation(const SourceText &source, const EditOp &op)
 {
-    Result<XmlPath> path = parseXmlPath(op.location);
+    const Result<XmlPath> path = parseXmlPath(op.location);
     if (!path)
         return fail(path.error().message, source.file());
     const bool requiresElementPath =
@@ -285,7 +287,9 @@ Result<XmlPath> parseEditLocation(const SourceText &source, const EditOp &op)
     if (requiresElementPath && !path->attribute.isEmpty())
         return fail(Text::tr("the path %1 must end with an element").arg(op.location),
                     source.file());
-    return path;
+    return XmlIndex::build(source).map([&](const XmlIndex &index) {
+        return XmlLocation{{source, index}, *path};
+    });
 }
 
 } // namespace
@@ -296,8 +300,7 @@ Result<SourceText> decodeXml(const QByteArray &bytes, const QString &file)
         u"^\\s*<\\?xml[^>]*?\\sencoding\\s*=\\s*[\"']([^\"']*)[\"']"_s);
     const auto bomEncoding = QStringConverter::encodingForData(bytes);
     const QString startOfFile = QString::fromLatin1(bytes.left(1000));
-    const QRegularExpressionMatch match =
-        encodingDeclaration.match(bomEncoding ? startOfFile.sliced(0, 0) : startOfFile);
+    const QRegularExpressionMatch match = encodingDeclaration.match(startOfFile);
     QByteArray encoding = "UTF-8"_ba;
     if (bomEncoding)
         encoding = QStringConverter::nameForEncoding(*bomEncoding);
@@ -313,22 +316,19 @@ Result<SourceText> decodeXml(const QByteArray &bytes, const QString &file)
 
 Result<QList<TextEdit>> planXmlEdit(const SourceText &source, const EditOp &op)
 {
-    const Result<XmlPath> path = parseEditLocation(source, op);
-    if (!path)
-        return tl::unexpected(path.error());
-    Result<XmlIndex> index = XmlIndex::build(source);
-    if (!index)
-        return tl::unexpected(index.error());
-    const XmlFile file{source, *std::move(index)};
+    const Result<XmlLocation> location = parseEditLocation(source, op);
+    if (!location)
+        return tl::unexpected(location.error());
+    const auto &[file, path] = *location;
     switch (op.verb) {
     case EditVerb::Set:
-        return setValueAtPath(file, *path, op);
+        return setValueAtPath(file, path, op);
     case EditVerb::Uncomment:
-        return uncommentElement(file, *path, op);
+        return uncommentElement(file, path, op);
     case EditVerb::Ensure:
-        return addOrUpdateElement(file, *path, op);
+        return addOrUpdateElement(file, path, op);
     case EditVerb::SetChildren:
-        return setChildElements(file, *path, op);
+        return setChildElements(file, path, op);
     case EditVerb::JavaOption:
         break;
     }
@@ -337,21 +337,18 @@ Result<QList<TextEdit>> planXmlEdit(const SourceText &source, const EditOp &op)
 
 Result<QString> currentXmlValue(const SourceText &source, const EditOp &op)
 {
-    const Result<XmlPath> path = parseEditLocation(source, op);
-    if (!path)
-        return tl::unexpected(path.error());
-    Result<XmlIndex> index = XmlIndex::build(source);
-    if (!index)
-        return tl::unexpected(index.error());
-    const XmlFile file{source, *std::move(index)};
-    if (file.index.find(*path).isEmpty())
+    const Result<XmlLocation> location = parseEditLocation(source, op);
+    if (!location)
+        return tl::unexpected(location.error());
+    const auto &[file, path] = *location;
+    if (file.index.find(path).isEmpty())
         return QString();
-    const Result<int> elementId = findUniqueElement(file, *path);
+    const Result<int> elementId = findUniqueElement(file, path);
     if (!elementId)
         return tl::unexpected(elementId.error());
     const XmlElement &element = file.index.element(*elementId);
-    if (!path->attribute.isEmpty()) {
-        const XmlAttribute *attribute = element.attribute(path->attribute);
+    if (!path.attribute.isEmpty()) {
+        const XmlAttribute *attribute = element.attribute(path.attribute);
         return attribute ? attribute->value : QString();
     }
     return element.children.isEmpty() ? element.text : QString();
@@ -359,28 +356,27 @@ Result<QString> currentXmlValue(const SourceText &source, const EditOp &op)
 
 Result<std::optional<DocumentEntry>> findXmlEntry(const SourceText &source, const EditOp &op)
 {
-    const Result<XmlPath> path = parseEditLocation(source, op);
-    Result<XmlIndex> index =
-        path.and_then([&source](const XmlPath &) { return XmlIndex::build(source); });
-    if (!index)
-        return tl::unexpected(index.error());
-    const XmlFile file{source, *std::move(index)};
-    if (file.index.find(*path).isEmpty())
+    const Result<XmlLocation> location = parseEditLocation(source, op);
+    if (!location)
+        return tl::unexpected(location.error());
+    const auto &[file, path] = *location;
+    if (file.index.find(path).isEmpty())
         return std::nullopt;
-    return findUniqueElement(file, *path).map([&](int id) -> std::optional<DocumentEntry> {
-        if (path->attribute.isEmpty()) {
-            if (path->steps.size() > 1 && path->steps.last().name == "value"_L1)
-                id = file.index.element(id).parent;
-            return DocumentEntry{file.index.element(id).span(), removeElement(file, id)};
-        }
-        const XmlAttribute *attribute = file.index.element(id).attribute(path->attribute);
-        if (attribute == nullptr)
-            return std::nullopt;
-        TextSpan removed = attribute->span;
-        while (source.text()[removed.begin - 1].isSpace())
-            --removed.begin;
-        return DocumentEntry{attribute->span, {removed, {}}};
-    });
+    const Result<int> id = findUniqueElement(file, path);
+    if (!id)
+        return tl::unexpected(id.error());
+    if (path.attribute.isEmpty()) {
+        const bool isHadoopValue = path.steps.size() > 1 && path.steps.last().name == "value"_L1;
+        const int entry = isHadoopValue ? file.index.element(*id).parent : *id;
+        return DocumentEntry{file.index.element(entry).span(), removeElement(file, entry)};
+    }
+    const XmlAttribute *attribute = file.index.element(*id).attribute(path.attribute);
+    if (attribute == nullptr)
+        return std::nullopt;
+    TextSpan removed = attribute->span;
+    while (source.text()[removed.begin - 1].isSpace())
+        --removed.begin;
+    return DocumentEntry{attribute->span, {removed, {}}};
 }
 
 } // namespace das

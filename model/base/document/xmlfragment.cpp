@@ -178,12 +178,6 @@ Result<QList<TextEdit>> insertOnSeparateLines(const XmlFile &file, int parent, i
 
 } // namespace
 
-QStringView XmlFile::elementMarkup(int element) const
-{
-    const TextSpan span = index.element(element).span();
-    return source.text().sliced(span.begin, span.end - span.begin);
-}
-
 Result<XmlFile> parseFragment(const QString &text, const QString &file)
 {
     // Reject NUL characters here, because QXmlStreamReader does not reject all of them.

@@ -6,7 +6,6 @@
 
 #include <QString>
 #include <QStringList>
-#include <QStringView>
 
 namespace das {
 
@@ -14,9 +13,6 @@ namespace das {
 struct XmlFile {
     SourceText source;
     XmlIndex index;
-
-    /// Returns the source text of the element with this ID, including its start and end tags.
-    QStringView elementMarkup(int element) const;
 };
 
 /// Parses an XML fragment with one root element. `file` is the name of the destination file, for

@@ -214,9 +214,7 @@ private:
 const XmlAttribute *XmlElement::attribute(const QString &attributeName) const
 {
     const auto matchingAttribute =
-        std::find_if(attributes.cbegin(), attributes.cend(), [&](const XmlAttribute &candidate) {
-            return candidate.name == attributeName;
-        });
+        std::ranges::find(attributes, attributeName, &XmlAttribute::name);
     return matchingAttribute == attributes.cend() ? nullptr : &*matchingAttribute;
 }
 
