@@ -100,21 +100,15 @@ private:
     QList<TextSpan> m_commentSpans;
 };
 
+/// The characters that are written as a backslash and the letter at the same index.
+constexpr QStringView kEscapedCharacters = u"\\\t\n\r\f";
+constexpr QStringView kEscapeLetters = u"\\tnrf";
+
 /// Returns the character that the escape sequence of a backslash and `c` represents.
 QChar unescapedCharacter(QChar c)
 {
-    switch (c.unicode()) {
-    case u't':
-        return u'\t';
-    case u'n':
-        return u'\n';
-    case u'r':
-        return u'\r';
-    case u'f':
-        return u'\f';
-    default:
-        return c;
-    }
+    const qsizetype index = kEscapeLetters.indexOf(c);
+    return index < 0 ? c : kEscapedCharacters[index];
 }
 
 QString unescapedPropertyText(QStringView text)
@@ -174,20 +168,9 @@ QString unicodeEscape(QChar c)
 /// Java reads the file as ISO-8859-1 and Spark reads it as UTF-8.
 QString escapedCharacter(QChar c)
 {
-    switch (c.unicode()) {
-    case u'\\':
-        return u"\\\\"_s;
-    case u'\t':
-        return u"\\t"_s;
-    case u'\n':
-        return u"\\n"_s;
-    case u'\r':
-        return u"\\r"_s;
-    case u'\f':
-        return u"\\f"_s;
-    default:
-        return c < u' ' || c > u'~' ? unicodeEscape(c) : QString(c);
-    }
+    if (const qsizetype index = kEscapedCharacters.indexOf(c); index >= 0)
+        return u"\\"_s + kEscapeLetters[index];
+    return c < u' ' || c > u'~' ? unicodeEscape(c) : QString(c);
 }
 
 QString escapedValue(QStringView value, QStringView separator)
