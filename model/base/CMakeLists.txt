@@ -57,7 +57,6 @@ das_add_model_library(document
     shellwords.cpp
     sourcetext.cpp
     textlines.cpp
-    xmlcost.cpp
     xmledit.cpp
     xmlescape.cpp
     xmlfragment.cpp

@@ -58,7 +58,7 @@ public:
     /// Parses `source`, or reuses a cached index of the same text.
     ///
     /// Fails with a line number if the XML is malformed, nests more than 200 levels deep, uses an
-    /// undeclared entity or is rejected by checkXmlLimits().
+    /// undeclared entity, or has an internal DTD subset or a tag with more than 1000 attributes.
     static Result<XmlIndex> build(const SourceText &source);
 
     const QList<XmlElement> &elements() const { return m_elements; }
