@@ -44,12 +44,6 @@ struct PackListing {
     QList<PackEntry> entries = {};
 };
 
-tl::unexpected<Error> zipReadFailure(zip_error_t *error, const QString &zip)
-{
-    return fail(Text::tr("cannot be read: %1; download the pack again").arg(zipErrorText(error)),
-                zip);
-}
-
 Result<PackListing> listZip(const QString &path)
 {
     const Result<ZipArchive> zip = openZip(path);
@@ -67,7 +61,7 @@ Result<PackListing> listZip(const QString &path)
             continue;
         zip_stat_t status;
         if (zip_stat_index(zip->get(), i, 0, &status) != 0)
-            return zipReadFailure(zip_get_error(zip->get()), path);
+            return damagedPackError(zip_get_error(zip->get()), path);
         unsigned mode = unixModeOfEntry(zip->get(), i);
         if (!S_ISLNK(mode))
             mode = (mode & 0777U) | (name.endsWith(u'/') ? unsigned(S_IFDIR) : unsigned(S_IFREG));
@@ -215,11 +209,11 @@ private:
     {
         const ZipFile file(zip_fopen_index(m_zip.get(), source.zipIndex, 0));
         if (!file)
-            return zipReadFailure(zip_get_error(m_zip.get()), m_pack.path);
+            return damagedPackError(zip_get_error(m_zip.get()), m_pack.path);
         const qint64 size =
             copyContents([&] { return zip_fread(file.get(), m_buffer.data(), kTarBlockBytes); });
         if (size < 0)
-            return zipReadFailure(zip_file_get_error(file.get()), m_pack.path);
+            return damagedPackError(zip_file_get_error(file.get()), m_pack.path);
         return size;
     }
 

@@ -21,13 +21,9 @@ namespace {
 /// can contain jars that are too large for PackSource::read().
 Result<> unpackFile(zip_t *archive, zip_uint64_t index, const QString &zip, const QString &path)
 {
-    const auto zipReadFailure = [&zip](zip_error_t *error) {
-        return fail(
-            Text::tr("cannot be read: %1; download the pack again").arg(zipErrorText(error)), zip);
-    };
     const ZipFile entry(zip_fopen_index(archive, index, 0));
     if (!entry)
-        return zipReadFailure(zip_get_error(archive));
+        return damagedPackError(zip_get_error(archive), zip);
     QFile file(path);
     if (!file.open(QIODevice::WriteOnly | QIODevice::NewOnly | QIODevice::Unbuffered))
         return fail(file.errorString(), path);
@@ -35,7 +31,7 @@ Result<> unpackFile(zip_t *archive, zip_uint64_t index, const QString &zip, cons
     while (const zip_int64_t size =
                zip_fread(entry.get(), buffer.data(), zip_uint64_t(buffer.size()))) {
         if (size < 0)
-            return zipReadFailure(zip_file_get_error(entry.get()));
+            return damagedPackError(zip_file_get_error(entry.get()), zip);
         if (file.write(buffer.constData(), size) != size)
             return fail(file.errorString(), path);
     }

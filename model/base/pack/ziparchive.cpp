@@ -105,6 +105,12 @@ QString zipErrorText(zip_error_t *error)
     return QString::fromUtf8(zip_error_strerror(error));
 }
 
+tl::unexpected<Error> damagedPackError(zip_error_t *error, const QString &path)
+{
+    return fail(Text::tr("cannot be read: %1; download the pack again").arg(zipErrorText(error)),
+                path);
+}
+
 unsigned unixModeOfEntry(zip_t *archive, zip_uint64_t index)
 {
     zip_uint8_t creatorOperatingSystem = ZIP_OPSYS_DOS;
@@ -143,10 +149,8 @@ Result<ZipIndex> buildZipIndex(zip_t *archive, const QString &path)
     if (!root)
         return missingPackRootError(path);
     ZipIndex index{*root, {}};
-    for (auto entry = entries->keyValueBegin(); entry != entries->keyValueEnd(); ++entry) {
-        if (entry->first.startsWith(*root))
-            index.entries.insert(entry->first.mid(root->size()), entry->second);
-    }
+    for (const auto &[name, entryIndex] : entries->asKeyValueRange())
+        index.entries.insert(name.sliced(root->size()), entryIndex);
     return index;
 }
 

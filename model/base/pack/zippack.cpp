@@ -1,6 +1,5 @@
 #include "base/pack/zippack.h"
 
-#include "base/pack/packsource.h"
 #include "base/pack/ziparchive.h"
 #include "base/support/fileio.h"
 #include "base/support/text.h"
@@ -31,7 +30,6 @@ public:
     }
 
 private:
-    Result<PackFile> readEntry(const QString &path, zip_uint64_t index) const;
     Result<QByteArray> decompressEntry(const QString &path, const zip_stat_t &status) const;
 
     ZipArchive m_archive;
@@ -44,13 +42,7 @@ Result<std::optional<PackFile>> ZipPack::read(const QString &path) const
     const auto found = m_entryIndex.entries.constFind(path);
     if (found == m_entryIndex.entries.constEnd())
         return std::optional<PackFile>();
-    return readEntry(path, *found).map([](PackFile file) {
-        return std::optional(std::move(file));
-    });
-}
-
-Result<PackFile> ZipPack::readEntry(const QString &path, zip_uint64_t index) const
-{
+    const zip_uint64_t index = *found;
     const unsigned mode = unixModeOfEntry(m_archive.get(), index);
     if ((mode & S_IFMT) != 0 && !S_ISREG(mode))
         return fail(Text::tr("is not a regular file; download the product pack again"),
@@ -100,9 +92,7 @@ Result<QByteArray> ZipPack::decompressEntry(const QString &path, const zip_stat_
             ? lastReadByteCount
             : zip_fread(file.get(), byteAfterDeclaredSize.data(), byteAfterDeclaredSize.size());
     if (bytesBeyondDeclaredSize < 0)
-        return fail(Text::tr("cannot be read: %1; download the pack again")
-                        .arg(zipErrorText(zip_file_get_error(file.get()))),
-                    describe(path));
+        return damagedPackError(zip_file_get_error(file.get()), describe(path));
     if (bytesBeyondDeclaredSize > 0 || totalBytesRead != bytes.size())
         return fail(Text::tr("is damaged; download the pack again"), describe(path));
     return bytes;
