@@ -21,7 +21,7 @@ constexpr std::size_t kMaxNestingDepth = 64;
 
 /// Builds a JsonNode tree from RapidJSON's SAX events.
 /// A handler stops the parser by returning false.
-class JsonTreeBuilder {
+class JsonTreeBuilder : public rapidjson::BaseReaderHandler<rapidjson::UTF8<>, JsonTreeBuilder> {
 public:
     JsonTreeBuilder(QByteArrayView bytes, const rapidjson::MemoryStream &stream)
         : m_jsonBytes(bytes),
@@ -35,41 +35,34 @@ public:
 
     // RapidJSON calls the following functions for the tokens that it parses. It requires these
     // exact names, which is why they start with a capital letter.
-    bool Null() { return addLeafNode(JsonNode::withKind(JsonNode::Kind::Null)); }
+    bool Null()
+    {
+        addNode(JsonNode::Kind::Null);
+        return true;
+    }
     bool Bool(bool boolean)
     {
-        JsonNode node = JsonNode::withKind(JsonNode::Kind::Bool);
-        node.boolean = boolean;
-        return addLeafNode(std::move(node));
+        addNode(JsonNode::Kind::Bool).boolean = boolean;
+        return true;
     }
-    // The next five number handlers exist only to satisfy RapidJSON's interface. The parser is
-    // configured to pass all numbers to RawNumber() as text, because the full-precision number
-    // conversion of RapidJSON 1.1.0 has a memory bug.
-    bool Int(int) { return false; }
-    bool Uint(unsigned) { return false; }
-    bool Int64(int64_t) { return false; }
-    bool Uint64(uint64_t) { return false; }
-    bool Double(double) { return false; }
+    // The parser is configured to pass all numbers to RawNumber() as text, because the
+    // full-precision number conversion of RapidJSON 1.1.0 has a memory bug.
     bool RawNumber(const char *digits, rapidjson::SizeType length, bool)
     {
         const QByteArrayView number(digits, qsizetype(length));
-        JsonNode node = JsonNode::withKind(JsonNode::Kind::Integer);
         bool isInteger = false;
-        node.integerValue = number.toLongLong(&isInteger);
-        if (isInteger)
-            return addLeafNode(std::move(node));
-        node = JsonNode::withKind(JsonNode::Kind::Real);
-        node.realValue = number.toDouble();
-        if (std::isfinite(node.realValue))
-            return addLeafNode(std::move(node));
-        m_errorMessage = Text::tr("Number too big");
-        return false;
+        if (const qint64 integer = number.toLongLong(&isInteger); isInteger)
+            addNode(JsonNode::Kind::Integer).integerValue = integer;
+        else if (const double real = number.toDouble(); std::isfinite(real))
+            addNode(JsonNode::Kind::Real).realValue = real;
+        else
+            m_errorMessage = Text::tr("Number too big");
+        return m_errorMessage.isEmpty();
     }
     bool String(const char *text, rapidjson::SizeType length, bool)
     {
-        JsonNode node = JsonNode::withKind(JsonNode::Kind::Text);
-        node.text = QString::fromUtf8(text, length);
-        return addLeafNode(std::move(node));
+        addNode(JsonNode::Kind::Text).text = QString::fromUtf8(text, length);
+        return true;
     }
     bool StartObject() { return openContainer(JsonNode::Kind::Object); }
     bool Key(const char *text, rapidjson::SizeType length, bool)
@@ -93,24 +86,22 @@ private:
         return m_currentLine;
     }
 
-    JsonNode *insertNode(JsonNode node)
+    /// Returns the node that receives the next value: the root, a new item or the last member.
+    JsonNode &nextNode()
     {
-        node.line = currentLine();
-        if (m_openContainers.empty()) {
-            m_root = std::move(node);
-            return &m_root;
-        }
-        JsonNode *parent = m_openContainers.back();
-        if (parent->kind == JsonNode::Kind::Array)
-            return &parent->items.emplace_back(std::move(node));
-        parent->members.back().value = std::move(node);
-        return &parent->members.back().value;
+        if (m_openContainers.empty())
+            return m_root;
+        JsonNode &parent = *m_openContainers.back();
+        return parent.kind == JsonNode::Kind::Array ? parent.items.emplace_back()
+                                                    : parent.members.back().value;
     }
 
-    bool addLeafNode(JsonNode node)
+    JsonNode &addNode(JsonNode::Kind kind)
     {
-        insertNode(std::move(node));
-        return true;
+        JsonNode &node = nextNode();
+        node.kind = kind;
+        node.line = currentLine();
+        return node;
     }
 
     bool openContainer(JsonNode::Kind kind)
@@ -119,7 +110,7 @@ private:
             m_errorMessage = Text::tr("nested too deeply");
             return false;
         }
-        m_openContainers.push_back(insertNode(JsonNode::withKind(kind)));
+        m_openContainers.push_back(&addNode(kind));
         return true;
     }
 
@@ -141,13 +132,6 @@ private:
 };
 
 } // namespace
-
-JsonNode JsonNode::withKind(Kind kind)
-{
-    JsonNode node;
-    node.kind = kind;
-    return node;
-}
 
 const JsonMember *JsonNode::member(QStringView key) const
 {

@@ -26,7 +26,6 @@ struct JsonNode {
     std::vector<JsonMember> members; ///< The members of a JSON object, in file order.
     int line = 0;                    ///< The 1-based line on which the value begins.
 
-    static JsonNode withKind(Kind kind);
     /// Returns the first object member with the given key, or nullptr if there is none.
     const JsonMember *member(QStringView key) const;
     QJsonValue toJsonValue() const;

@@ -132,12 +132,17 @@ public:
     void visitObject(QLatin1StringView key, auto &section,
                      KeyPresence presence = KeyPresence::Required)
     {
-        readObject(key, section, presence,
-                   [](auto &reader, auto &target) { visitPlanSection(reader, target); });
+        if (const JsonNode *node = findValue(key, presence))
+            readSection(*node, path(key), section);
     }
     void visitObject(QLatin1StringView key, auto &section, auto readFields)
     {
-        readObject(key, section, KeyPresence::Required, readFields);
+        const JsonNode *node = findValue(key, KeyPresence::Required);
+        if (node == nullptr)
+            return;
+        PlanSectionReader reader(m_errorRecorder, *node, path(key));
+        readFields(reader, section);
+        section.unknownKeys = reader.unknownKeys();
     }
     /// Reads a JSON object of named entries, such as "connections", into a list in file order.
     /// Records an error if the object is empty.
@@ -159,12 +164,9 @@ public:
                 recordKeyError(
                     key, *node,
                     Text::tr("use only letters, digits, - and _, not \"%1\"").arg(jsonMember.key));
-            PlanSectionReader sectionReader(m_errorRecorder, jsonMember.value,
-                                            childKeyPath(path(key), jsonMember.key));
             Section &section = sections.emplaceBack();
             section.name = jsonMember.key;
-            visitPlanSection(sectionReader, section);
-            section.unknownKeys = sectionReader.unknownKeys();
+            readSection(jsonMember.value, childKeyPath(path(key), jsonMember.key), section);
         }
     }
     template <typename Section>
@@ -175,10 +177,8 @@ public:
             recordKeyError(key, nodes[kMaxNodesPerPlan],
                            Text::tr("a cluster can have at most %1 nodes").arg(kMaxNodesPerPlan));
         for (const JsonNode &node : nodes) {
-            PlanSectionReader reader(m_errorRecorder, node,
-                                     childKeyPath(path(key), QString::number(sections.size())));
-            visitPlanSection(reader, sections.emplaceBack());
-            sections.last().unknownKeys = reader.unknownKeys();
+            const QString itemPath = childKeyPath(path(key), QString::number(sections.size()));
+            readSection(node, itemPath, sections.emplaceBack());
         }
     }
 
@@ -304,14 +304,10 @@ private:
             recordKeyError(key, *node, Text::tr("must be a list [...]"));
         return node == nullptr ? emptyArray : node->items;
     }
-    void readObject(QLatin1StringView key, auto &section, KeyPresence presence, auto readFields)
+    void readSection(const JsonNode &node, const QString &keyPath, auto &section)
     {
-        static const JsonNode emptyObject = JsonNode::withKind(JsonNode::Kind::Object);
-        const JsonNode *node = findValue(key, presence);
-        if (node == nullptr && presence != KeyPresence::Required)
-            return;
-        PlanSectionReader reader(m_errorRecorder, node == nullptr ? emptyObject : *node, path(key));
-        readFields(reader, section);
+        PlanSectionReader reader(m_errorRecorder, node, keyPath);
+        visitPlanSection(reader, section);
         section.unknownKeys = reader.unknownKeys();
     }
 
@@ -480,11 +476,10 @@ Result<ClusterPlan> planFromJson(const QByteArray &json, const QString &file)
     // Read the "eventStore" section first, because it decides which other keys are required. The
     // plan file needs an event database only if the events are not stored in HBase.
     root.visitObject("eventStore"_L1, plan.eventStore);
-    if (version == 1)
+    if (version == 1) {
         readVersion1Plan(root, plan);
-    else
+    } else {
         visitPlanSection(root, plan);
-    if (version > 1) {
         checkConnectionReferences(errorRecorder, *tree, plan);
         checkValueFormats(errorRecorder, *tree);
     }
