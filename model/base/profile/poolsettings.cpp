@@ -1,5 +1,4 @@
 #include "base/profile/poolsettings.h"
-#include "base/document/planedit.h"
 
 namespace das {
 

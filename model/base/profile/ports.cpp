@@ -15,7 +15,7 @@ namespace {
 constexpr int kDefaultHazelcastPort = 4000;
 constexpr int kMaxPortOffset = 1000;
 
-/// Returns the ports that a node with the original files would open.
+/// Returns the ports that a node with the original files would open at port offset 0.
 QList<EffectivePort> originalPorts(const ProductProfile &profile, const ClusterPlan &plan,
                                    const NodePlan &node)
 {
@@ -24,12 +24,10 @@ QList<EffectivePort> originalPorts(const ProductProfile &profile, const ClusterP
     ports.append({u"hazelcast"_s, node.port, u"cluster"_s,
                   Text::tr("Cluster membership (Hazelcast)"), false});
     for (const PortTemplate &port : profile.ports) {
-        if (!variables.satisfies(port.condition))
-            continue;
-        const bool isShiftedByPortOffset = variables.satisfies(port.portOffsetCondition);
-        ports.append({port.id, port.number + (isShiftedByPortOffset ? node.portOffset : 0),
-                      port.peerKind, translateProfileText(port.description), isShiftedByPortOffset,
-                      port.isMovable, port.group});
+        if (variables.satisfies(port.condition))
+            ports.append(
+                {port.id, port.number, port.peerKind, translateProfileText(port.description),
+                 variables.satisfies(port.portOffsetCondition), port.isMovable, port.group});
     }
     return ports;
 }
@@ -97,12 +95,8 @@ QList<EffectivePort> PortAllocator::preferredPorts(const NodePlan &node) const
         return {{u"hazelcast"_s, node.port, {}, {}, false}};
     const int cacheKey = int(node.roles.toInt()) * 2 + (isHaWorker(m_plan, node) ? 1 : 0);
     auto cacheEntry = m_portCacheByRoles.constFind(cacheKey);
-    if (cacheEntry == m_portCacheByRoles.constEnd()) {
-        NodePlan nodeWithoutOffset = node;
-        nodeWithoutOffset.portOffset = 0;
-        cacheEntry = m_portCacheByRoles.insert(
-            cacheKey, originalPorts(*m_profile, m_plan, nodeWithoutOffset));
-    }
+    if (cacheEntry == m_portCacheByRoles.constEnd())
+        cacheEntry = m_portCacheByRoles.insert(cacheKey, originalPorts(*m_profile, m_plan, node));
     QList<EffectivePort> ports = *cacheEntry;
     for (EffectivePort &port : ports) {
         if (const int imported = port.isMovable ? importedValue(node, port.settingId()).toInt() : 0;

@@ -251,12 +251,8 @@ private:
     {
         m_xml.checkAttributes(element, {u"path"_s, u"kind"_s},
                               {u"when"_s, u"optional"_s, u"create"_s});
-        const QString documentKindName = element.attribute(u"kind"_s);
-        const auto *kind = std::ranges::find(kDocumentKindKeywords, documentKindName,
-                                             &Keyword<DocumentKind>::word);
-        if (kind == kDocumentKindKeywords.end())
-            return m_xml.recordError(element, u"there is no kind \"%1\""_s.arg(documentKindName));
-        FileEditRules file{withPathPlaceholdersFilled(element.attribute(u"path"_s)), kind->value,
+        const DocumentKind kind = readKeyword(element, u"kind"_s, kDocumentKindKeywords);
+        FileEditRules file{withPathPlaceholdersFilled(element.attribute(u"path"_s)), kind,
                            readCondition(element, u"when"_s),
                            m_xml.readBoolAttribute(element, u"optional"_s)};
         file.isCreatedIfMissing = m_xml.readBoolAttribute(element, u"create"_s);
@@ -390,10 +386,9 @@ Result<ProductProfile> readProfile(const QByteArray &bytes, const QString &file,
                                    const IncludedFileReader &readIncludedFile)
 {
     ProfileParseState state{readIncludedFile};
-    if (const Result<> readResult = ProfileFileReader(state, bytes, file, "profile"_L1).read();
-        !readResult)
-        return tl::unexpected(readResult.error());
-    return state.profile;
+    return ProfileFileReader(state, bytes, file, "profile"_L1).read().map([&state] {
+        return state.profile;
+    });
 }
 
 } // namespace das

@@ -358,8 +358,6 @@ TemplateVariableBuilder::TemplateVariableBuilder(const ProductProfile &profile,
         QString::number(plan.eventStore.eventRetentionDays);
     m_clusterWideVariables.flags[u"purging.hasOwnTables"_s] =
         isCustomPurgedTableList(installedSettings.purgedTables);
-    m_clusterWideVariables.texts[u"product.statisticsFile"_s] =
-        statisticsDatasourceFile(profile.id);
     m_clusterWideVariables.texts[u"product.singleMode"_s] = profile.traits.singleNodeModeName;
     m_clusterWideVariables.texts[u"spark.effectiveMaster"_s] =
         plan.spark.master.isEmpty() ? installedSettings.embeddedSparkMasterValue
