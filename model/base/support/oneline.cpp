@@ -1,27 +1,15 @@
 #include "base/support/oneline.h"
 
-#include "base/support/literals.h"
 #include "base/support/text.h"
 
 #include <algorithm>
-#include <utility>
 
 namespace das {
-
-namespace {
-
-/// Returns whether `c` is printable ASCII, which lets callers skip the slower Unicode checks.
-constexpr bool isPrintableAscii(QChar c)
-{
-    return c >= u' ' && c <= u'~';
-}
-
-} // namespace
 
 bool isControlOrBidiCharacter(QChar c)
 {
     const char16_t codeUnit = c.unicode();
-    if (isPrintableAscii(c))
+    if (c >= u' ' && c <= u'~') // Printable ASCII needs none of the slower Unicode checks.
         return false;
     const bool isBidiControl = codeUnit == 0x061c || codeUnit == 0x200e || codeUnit == 0x200f ||
                                (codeUnit >= 0x202a && codeUnit <= 0x202e) ||
@@ -45,7 +33,7 @@ QString terminalSafeText(QString text)
     };
     for (qsizetype i = 0; i < text.size(); ++i) {
         const QChar c = text.at(i);
-        if (!isPrintableAscii(c) && isControlOrBidiCharacter(c) && c != u'\t' && !isLineEndingAt(i))
+        if (isControlOrBidiCharacter(c) && c != u'\t' && !isLineEndingAt(i))
             text[i] = QChar::ReplacementCharacter;
     }
     return text;

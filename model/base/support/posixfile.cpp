@@ -12,18 +12,8 @@
 #include <cerrno>
 #include <cstdio>
 #include <cstring>
-#include <string>
 
 namespace das {
-
-namespace {
-
-std::string nativePath(const QString &path)
-{
-    return QFile::encodeName(path).toStdString();
-}
-
-} // namespace
 
 tl::unexpected<Error> systemCallError(const QString &messagePrefix, const QString &path, int error)
 {
@@ -50,14 +40,14 @@ QString findSymlinkLeavingFolder(const QString &root, const QString &path)
 
 Result<> renameFile(const QString &from, const QString &to)
 {
-    if (std::rename(nativePath(from).c_str(), nativePath(to).c_str()) != 0)
+    if (std::rename(QFile::encodeName(from).constData(), QFile::encodeName(to).constData()) != 0)
         return systemCallError(Text::tr("cannot be replaced"), to, errno);
     return {};
 }
 
 FolderLock::FolderLock(const QString &folder)
-    : m_folderDescriptor(
-          ::open(nativePath(folder).c_str(), O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC)),
+    : m_folderDescriptor(::open(QFile::encodeName(folder).constData(),
+                                O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC)),
       m_isHeld(m_folderDescriptor >= 0 && ::flock(m_folderDescriptor, LOCK_EX | LOCK_NB) == 0)
 {
 }
