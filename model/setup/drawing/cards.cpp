@@ -60,6 +60,19 @@ QList<Paragraph> cardParagraphs(const Card &card)
     return paragraphs;
 }
 
+/// Returns all facts of `card` that cardLabel() lacks. The most severe issue is the last.
+QStringList cardDetails(const Card &card)
+{
+    QStringList details;
+    for (const Paragraph &line : card.lines)
+        details.append(line.text());
+    details += card.remarks;
+    details.append(card.state.issue);
+    std::ranges::transform(details, details.begin(), toDrawableText);
+    details.removeAll(QString());
+    return details;
+}
+
 DiagramBox cardBox(const Card &card, const QSizeF &size)
 {
     DiagramBox box{.id = card.boxId,
@@ -112,18 +125,6 @@ QString cardLabel(const Card &card)
 {
     return toDrawableText(joinedByCommas(QStringList{card.name.text, cardStatusText(card.state)} +
                                          card.state.failoverStates));
-}
-
-QStringList cardDetails(const Card &card)
-{
-    QStringList details;
-    for (const Paragraph &line : card.lines)
-        details.append(line.text());
-    details += card.remarks;
-    details.append(card.state.issue);
-    std::ranges::transform(details, details.begin(), toDrawableText);
-    details.removeAll(QString());
-    return details;
 }
 
 } // namespace das

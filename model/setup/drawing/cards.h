@@ -29,7 +29,4 @@ TopologyDiagram layOutCard(const Card &card, QSizeF minimumSize, const TextMeasu
 /// Returns the name and the state of `card`, such as "receiver1, Running, Active".
 QString cardLabel(const Card &card);
 
-/// Returns all facts of `card` that cardLabel() lacks. The most severe issue is the last.
-QStringList cardDetails(const Card &card);
-
 } // namespace das

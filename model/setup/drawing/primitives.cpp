@@ -13,6 +13,21 @@ constexpr qreal kStatusIconSize = 14;
 constexpr qreal kStatusIconIndent = 19;
 constexpr qreal kMarkPadding = 3;
 
+struct StatusMarkStyle {
+    QLatin1StringView iconName;
+    ColourRole colour;
+};
+
+/// The styles in the order of StatusMark.
+constexpr std::array kStatusMarkStyles{
+    StatusMarkStyle{{}, ColourRole::Secondary},
+    StatusMarkStyle{"todo"_L1, ColourRole::Secondary},
+    StatusMarkStyle{"running"_L1, ColourRole::Busy},
+    StatusMarkStyle{"ok"_L1, ColourRole::Passed},
+    StatusMarkStyle{"warning"_L1, ColourRole::Warning},
+    StatusMarkStyle{"error"_L1, ColourRole::Error},
+};
+
 void addStatusIcon(TopologyDiagram &diagram, const QString &boxId, StatusMark mark, QPointF centre)
 {
     QRectF rect(0, 0, kStatusIconSize, kStatusIconSize);
@@ -220,39 +235,12 @@ void addArrow(TopologyDiagram &diagram, const QString &id, const QLineF &line, S
 
 QString statusMarkIconName(StatusMark mark)
 {
-    switch (mark) {
-    case StatusMark::None:
-        break;
-    case StatusMark::Unknown:
-        return u"todo"_s;
-    case StatusMark::Busy:
-        return u"running"_s;
-    case StatusMark::Passed:
-        return u"ok"_s;
-    case StatusMark::Warning:
-        return u"warning"_s;
-    case StatusMark::Error:
-        return u"error"_s;
-    }
-    return {};
+    return kStatusMarkStyles.at(std::size_t(mark)).iconName;
 }
 
 ColourRole statusMarkColour(StatusMark mark)
 {
-    switch (mark) {
-    case StatusMark::None:
-    case StatusMark::Unknown:
-        break;
-    case StatusMark::Busy:
-        return ColourRole::Busy;
-    case StatusMark::Passed:
-        return ColourRole::Passed;
-    case StatusMark::Warning:
-        return ColourRole::Warning;
-    case StatusMark::Error:
-        return ColourRole::Error;
-    }
-    return ColourRole::Secondary;
+    return kStatusMarkStyles.at(std::size_t(mark)).colour;
 }
 
 } // namespace das

@@ -1,9 +1,8 @@
 #include "setup/drawing/topologysvg.h"
 
+#include "base/support/fileio.h"
 #include "setup/drawing/textmeasure.h"
 
-#include <QFile>
-#include <QHash>
 #include <QXmlStreamReader>
 #include <QXmlStreamWriter>
 
@@ -79,10 +78,8 @@ private:
     void writeArrow(const DiagramArrow &arrow);
     void writeText(const DiagramText &text);
     void writeIcon(const DiagramIcon &icon);
-    const QByteArray &cachedIconSvg(const QString &name);
 
     QXmlStreamWriter m_xml;
-    QHash<QString, QByteArray> m_iconSvgByName;
 };
 
 void SvgWriter::writeDocument(const TopologyDiagram &diagram, const DiagramHeading &title)
@@ -203,7 +200,9 @@ void SvgWriter::writeIcon(const DiagramIcon &icon)
         {{"transform"_L1, u"translate(%1 %2) scale(%3)"_s.arg(
                               svgNumber(icon.rect.x()), svgNumber(icon.rect.y()),
                               QString::number(icon.rect.width() / kIconViewBoxSize, 'f', 4))}});
-    QXmlStreamReader source(cachedIconSvg(icon.name));
+    const Result<QByteArray> svg = readFile(u":/das/icons/%1.svg"_s.arg(icon.name));
+    Q_ASSERT_X(svg.has_value(), "topologySvg", "no such icon");
+    QXmlStreamReader source(svg.value_or(QByteArray()));
     source.readNextStartElement();
     for (int depth = 0; !source.atEnd();) {
         source.readNext();
@@ -223,18 +222,6 @@ void SvgWriter::writeIcon(const DiagramIcon &icon)
         }
     }
     m_xml.writeEndElement();
-}
-
-const QByteArray &SvgWriter::cachedIconSvg(const QString &name)
-{
-    auto cachedIcon = m_iconSvgByName.find(name);
-    if (cachedIcon == m_iconSvgByName.end()) {
-        QFile file(u":/das/icons/%1.svg"_s.arg(name));
-        const bool isOpen = file.open(QIODevice::ReadOnly);
-        Q_ASSERT_X(isOpen, "topologySvg", "no such icon");
-        cachedIcon = m_iconSvgByName.insert(name, isOpen ? file.readAll() : QByteArray());
-    }
-    return *cachedIcon;
 }
 
 } // namespace
