@@ -117,8 +117,8 @@ QStringList parseAlternativeNames(QByteArrayView list)
 
 constexpr quint8 kDerBooleanTag = 0x01;
 constexpr quint8 kCertificateVersionTag = 0xA0;
-// The next three constants identify the X.509 certificate extensions for key usage (2.5.29.15),
-// subject alternative names (2.5.29.17) and basic constraints (2.5.29.19) in DER encoding.
+// The next two constants identify the X.509 certificate extensions for subject alternative names
+// (2.5.29.17) and basic constraints (2.5.29.19) in DER encoding.
 constexpr QByteArrayView kAlternativeNamesExtensionOid = "\x55\x1D\x11";
 constexpr QByteArrayView kBasicConstraintsExtensionOid = "\x55\x1D\x13";
 

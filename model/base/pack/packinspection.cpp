@@ -5,8 +5,6 @@
 #include "base/pack/packfiles.h"
 #include "base/pack/packproduct.h"
 #include "base/pack/vaultinspection.h"
-#include "base/profile/poolsettings.h"
-#include "base/profile/profilecatalog.h"
 #include "base/support/process.h"
 
 #include <QFileInfo>

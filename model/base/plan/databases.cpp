@@ -4,7 +4,6 @@
 #include "base/plan/databaseurls.h"
 #include "base/support/text.h"
 
-#include <QCoreApplication>
 #include <QRegularExpression>
 
 #include <algorithm>

@@ -4,10 +4,7 @@
 #include "base/plan/databaseurls.h"
 #include "base/support/shellquote.h"
 
-#include <QCoreApplication>
 #include <QRegularExpression>
-
-#include <algorithm>
 
 namespace das {
 

@@ -1,7 +1,6 @@
 #include "base/plan/hdfs.h"
 
 #include <QRegularExpression>
-#include <QUrl>
 
 namespace das {
 

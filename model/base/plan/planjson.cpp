@@ -9,7 +9,6 @@
 #include <QRegularExpression>
 #include <QSet>
 
-#include <algorithm>
 #include <array>
 #include <optional>
 #include <utility>

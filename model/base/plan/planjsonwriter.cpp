@@ -8,8 +8,6 @@
 #include <rapidjson/prettywriter.h>
 #include <rapidjson/stringbuffer.h>
 
-#include <algorithm>
-
 namespace das {
 
 namespace {

@@ -3,8 +3,6 @@
 #include "base/plan/databases.h"
 #include "base/plan/productfamily.h"
 
-#include <algorithm>
-
 namespace das {
 
 namespace {

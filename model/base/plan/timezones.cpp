@@ -1,6 +1,6 @@
 #include "base/plan/timezones.h"
 
-#include "base/support/text.h"
+#include "base/support/literals.h"
 
 #include <QDateTime>
 #include <QRegularExpression>
