@@ -5578,10 +5578,6 @@
         <translation>منفذ وحدة تحكم الإدارة، محسوبًا من إزاحة المنافذ.</translation>
     </message>
     <message>
-        <source>&quot;%1&quot; is not a number</source>
-        <translation>&quot;%1&quot; ليس رقمًا</translation>
-    </message>
-    <message>
         <source>Create the folder .subversion there, and make this user its owner</source>
         <translation>أنشئ المجلد .subversion هناك، واجعل هذا المستخدم مالكه</translation>
     </message>
@@ -5796,30 +5792,6 @@
         <translation>تطابق ملفاتها عدة إصدارات.</translation>
     </message>
     <message>
-        <source>The range has more than %1 nodes</source>
-        <translation>يتجاوز عدد العقد في المدى %1</translation>
-    </message>
-    <message>
-        <source>A number is missing</source>
-        <translation>ينقص رقم</translation>
-    </message>
-    <message>
-        <source>The end of the range is missing</source>
-        <translation>نهاية المدى مفقودة</translation>
-    </message>
-    <message>
-        <source>The range ends before it begins: %1 is less than %2</source>
-        <translation>ينتهي المدى قبل أن يبدأ: %1 أقل من %2</translation>
-    </message>
-    <message>
-        <source>The bracket &quot;[&quot; is missing</source>
-        <translation>القوس &quot;[&quot; مفقود</translation>
-    </message>
-    <message>
-        <source>The bracket &quot;]&quot; is missing</source>
-        <translation>القوس &quot;]&quot; مفقود</translation>
-    </message>
-    <message>
         <source>Started</source>
         <translation>تم التشغيل</translation>
     </message>
@@ -5886,10 +5858,6 @@
     <message>
         <source>Pack not found</source>
         <translation>لم يُعثر على الحزمة</translation>
-    </message>
-    <message>
-        <source>%1, at character %2</source>
-        <translation>%1، عند الحرف %2</translation>
     </message>
     <message>
         <source>is missing; copy it from the original product pack</source>

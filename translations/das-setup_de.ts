@@ -5558,10 +5558,6 @@
         <translation>Der Port der Managementkonsole, aus dem Port-Offset berechnet.</translation>
     </message>
     <message>
-        <source>&quot;%1&quot; is not a number</source>
-        <translation>„%1“ ist keine Zahl</translation>
-    </message>
-    <message>
         <source>Create the folder .subversion there, and make this user its owner</source>
         <translation>Erstellen Sie dort den Ordner .subversion und machen Sie diesen Benutzer zum Eigentümer</translation>
     </message>
@@ -5768,30 +5764,6 @@
         <translation>Seine Dateien passen zu mehreren Versionen.</translation>
     </message>
     <message>
-        <source>The range has more than %1 nodes</source>
-        <translation>Der Bereich umfasst mehr als %1 Knoten</translation>
-    </message>
-    <message>
-        <source>A number is missing</source>
-        <translation>Eine Zahl fehlt</translation>
-    </message>
-    <message>
-        <source>The end of the range is missing</source>
-        <translation>Das Ende des Bereichs fehlt</translation>
-    </message>
-    <message>
-        <source>The range ends before it begins: %1 is less than %2</source>
-        <translation>Der Bereich endet vor seinem Anfang: %1 ist kleiner als %2</translation>
-    </message>
-    <message>
-        <source>The bracket &quot;[&quot; is missing</source>
-        <translation>Die Klammer „[“ fehlt</translation>
-    </message>
-    <message>
-        <source>The bracket &quot;]&quot; is missing</source>
-        <translation>Die Klammer „]“ fehlt</translation>
-    </message>
-    <message>
         <source>Started</source>
         <translation>Gestartet</translation>
     </message>
@@ -5858,10 +5830,6 @@
     <message>
         <source>Pack not found</source>
         <translation>Paket nicht gefunden</translation>
-    </message>
-    <message>
-        <source>%1, at character %2</source>
-        <translation>%1, bei Zeichen %2</translation>
     </message>
     <message>
         <source>is missing; copy it from the original product pack</source>

@@ -5558,10 +5558,6 @@
         <translation>El puerto de la consola de administración, calculado a partir del offset de puertos.</translation>
     </message>
     <message>
-        <source>&quot;%1&quot; is not a number</source>
-        <translation>&quot;%1&quot; no es un número</translation>
-    </message>
-    <message>
         <source>Create the folder .subversion there, and make this user its owner</source>
         <translation>Cree allí la carpeta .subversion y haga que este usuario sea su propietario</translation>
     </message>
@@ -5768,30 +5764,6 @@
         <translation>Sus archivos coinciden con varias versiones.</translation>
     </message>
     <message>
-        <source>The range has more than %1 nodes</source>
-        <translation>El rango tiene más de %1 nodos</translation>
-    </message>
-    <message>
-        <source>A number is missing</source>
-        <translation>Falta un número</translation>
-    </message>
-    <message>
-        <source>The end of the range is missing</source>
-        <translation>Falta el final del rango</translation>
-    </message>
-    <message>
-        <source>The range ends before it begins: %1 is less than %2</source>
-        <translation>El rango termina antes de empezar: %1 es menor que %2</translation>
-    </message>
-    <message>
-        <source>The bracket &quot;[&quot; is missing</source>
-        <translation>Falta el corchete &quot;[&quot;</translation>
-    </message>
-    <message>
-        <source>The bracket &quot;]&quot; is missing</source>
-        <translation>Falta el corchete &quot;]&quot;</translation>
-    </message>
-    <message>
         <source>Started</source>
         <translation>Iniciado</translation>
     </message>
@@ -5858,10 +5830,6 @@
     <message>
         <source>Pack not found</source>
         <translation>Distribución no encontrada</translation>
-    </message>
-    <message>
-        <source>%1, at character %2</source>
-        <translation>%1, en el carácter %2</translation>
     </message>
     <message>
         <source>is missing; copy it from the original product pack</source>

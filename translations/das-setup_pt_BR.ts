@@ -5558,10 +5558,6 @@
         <translation>A porta do console de gerenciamento, calculada a partir do offset de porta.</translation>
     </message>
     <message>
-        <source>&quot;%1&quot; is not a number</source>
-        <translation>&quot;%1&quot; não é um número</translation>
-    </message>
-    <message>
         <source>Create the folder .subversion there, and make this user its owner</source>
         <translation>Crie a pasta .subversion nesse local e torne este usuário o proprietário dela</translation>
     </message>
@@ -5768,30 +5764,6 @@
         <translation>Os arquivos dele correspondem a várias versões.</translation>
     </message>
     <message>
-        <source>The range has more than %1 nodes</source>
-        <translation>O intervalo tem mais de %1 nós</translation>
-    </message>
-    <message>
-        <source>A number is missing</source>
-        <translation>Falta um número</translation>
-    </message>
-    <message>
-        <source>The end of the range is missing</source>
-        <translation>Falta o fim do intervalo</translation>
-    </message>
-    <message>
-        <source>The range ends before it begins: %1 is less than %2</source>
-        <translation>O intervalo termina antes de começar: %1 é menor que %2</translation>
-    </message>
-    <message>
-        <source>The bracket &quot;[&quot; is missing</source>
-        <translation>Falta o colchete &quot;[&quot;</translation>
-    </message>
-    <message>
-        <source>The bracket &quot;]&quot; is missing</source>
-        <translation>Falta o colchete &quot;]&quot;</translation>
-    </message>
-    <message>
         <source>Started</source>
         <translation>Iniciado</translation>
     </message>
@@ -5858,10 +5830,6 @@
     <message>
         <source>Pack not found</source>
         <translation>Pacote não encontrado</translation>
-    </message>
-    <message>
-        <source>%1, at character %2</source>
-        <translation>%1, no caractere %2</translation>
     </message>
     <message>
         <source>is missing; copy it from the original product pack</source>

@@ -5553,10 +5553,6 @@
         <translation>管理控制台的端口，根据端口偏移量计算得出。</translation>
     </message>
     <message>
-        <source>&quot;%1&quot; is not a number</source>
-        <translation>“%1”不是数字</translation>
-    </message>
-    <message>
         <source>Create the folder .subversion there, and make this user its owner</source>
         <translation>请在该处创建目录 .subversion，并将此用户设为其所有者</translation>
     </message>
@@ -5761,30 +5757,6 @@
         <translation>其文件与多个版本相符。</translation>
     </message>
     <message>
-        <source>The range has more than %1 nodes</source>
-        <translation>该范围超过 %1 个节点</translation>
-    </message>
-    <message>
-        <source>A number is missing</source>
-        <translation>缺少数字</translation>
-    </message>
-    <message>
-        <source>The end of the range is missing</source>
-        <translation>缺少范围的终点</translation>
-    </message>
-    <message>
-        <source>The range ends before it begins: %1 is less than %2</source>
-        <translation>范围的终点在起点之前：%1 小于 %2</translation>
-    </message>
-    <message>
-        <source>The bracket &quot;[&quot; is missing</source>
-        <translation>缺少方括号“[”</translation>
-    </message>
-    <message>
-        <source>The bracket &quot;]&quot; is missing</source>
-        <translation>缺少方括号“]”</translation>
-    </message>
-    <message>
         <source>Started</source>
         <translation>已启动</translation>
     </message>
@@ -5851,10 +5823,6 @@
     <message>
         <source>Pack not found</source>
         <translation>未找到产品包</translation>
-    </message>
-    <message>
-        <source>%1, at character %2</source>
-        <translation>%1（第 %2 个字符处）</translation>
     </message>
     <message>
         <source>is missing; copy it from the original product pack</source>

@@ -20,8 +20,8 @@ class TestNodeRanges : public QObject {
 private slots:
     void range_expands_to_its_values_data();
     void range_expands_to_its_values();
-    void invalid_range_is_refused_with_its_position_data();
-    void invalid_range_is_refused_with_its_position();
+    void invalid_range_is_refused_data();
+    void invalid_range_is_refused();
     void names_addresses_and_folders_are_incremented_data();
     void names_addresses_and_folders_are_incremented();
     void node_id_is_replaced_in_text_data();
@@ -60,43 +60,29 @@ void TestNodeRanges::range_expands_to_its_values()
     QFETCH(QString, text);
     QFETCH(QStringList, values);
     const auto expandedValues = expandRangePatterns(text);
-    QVERIFY2(expandedValues.has_value(),
-             qPrintable(expandedValues ? QString() : expandedValues.error().message));
+    QVERIFY(expandedValues.has_value());
     QCOMPARE(*expandedValues, values);
 }
 
-void TestNodeRanges::invalid_range_is_refused_with_its_position_data()
+void TestNodeRanges::invalid_range_is_refused_data()
 {
     QTest::addColumn<QString>("text");
-    QTest::addColumn<qsizetype>("position");
-    QTest::addColumn<QString>("part");
-    QTest::newRow("missing closing bracket")
-        << u"das[1-3"_s << qsizetype(3) << u"\"]\" is missing"_s;
-    QTest::newRow("missing opening bracket")
-        << u"das1-3]"_s << qsizetype(6) << u"\"[\" is missing"_s;
-    QTest::newRow("empty bracket") << u"das[]"_s << qsizetype(4) << u"missing"_s;
-    QTest::newRow("range without an end")
-        << u"das[1-]"_s << qsizetype(6) << u"end of the range is missing"_s;
-    QTest::newRow("letters instead of numbers")
-        << u"das[a-c]"_s << qsizetype(4) << u"\"a\" is not a number"_s;
-    QTest::newRow("descending range") << u"das[7-1]"_s << qsizetype(4) << u"1 is less than 7"_s;
-    QTest::newRow("error in the second pattern") << u"a[1-2] b[x]"_s << qsizetype(9) << u"\"x\""_s;
-    QTest::newRow("too long a range") << u"n[1-1001]"_s << qsizetype(2) << u"1000"_s;
-    QTest::newRow("too many combinations") << u"n[1-100]x[1-11]"_s << qsizetype(9) << u"1000"_s;
-    QTest::newRow("number too large for an integer")
-        << u"n[1-99999999999]"_s << qsizetype(4) << u"not a number"_s;
+    QTest::newRow("missing closing bracket") << u"das[1-3"_s;
+    QTest::newRow("missing opening bracket") << u"das1-3]"_s;
+    QTest::newRow("empty bracket") << u"das[]"_s;
+    QTest::newRow("range without an end") << u"das[1-]"_s;
+    QTest::newRow("letters instead of numbers") << u"das[a-c]"_s;
+    QTest::newRow("descending range") << u"das[7-1]"_s;
+    QTest::newRow("error in the second pattern") << u"a[1-2] b[x]"_s;
+    QTest::newRow("too long a range") << u"n[1-1001]"_s;
+    QTest::newRow("too many combinations") << u"n[1-100]x[1-11]"_s;
+    QTest::newRow("number too large for an integer") << u"n[1-99999999999]"_s;
 }
 
-void TestNodeRanges::invalid_range_is_refused_with_its_position()
+void TestNodeRanges::invalid_range_is_refused()
 {
     QFETCH(QString, text);
-    QFETCH(qsizetype, position);
-    QFETCH(QString, part);
-    const auto expandedValues = expandRangePatterns(text);
-    QVERIFY(!expandedValues.has_value());
-    QCOMPARE(expandedValues.error().message.section(u"at character "_s, 1).toInt(), position + 1);
-    QVERIFY2(expandedValues.error().message.contains(part),
-             qPrintable(expandedValues.error().message));
+    QVERIFY(!expandRangePatterns(text).has_value());
 }
 
 void TestNodeRanges::names_addresses_and_folders_are_incremented_data()

@@ -39,7 +39,7 @@ QStringList databaseTypeTitles()
 /// Turns a range such as "db[1-2]" into the failover list "db1,db2". Any other text stays as it is.
 QString withRangesExpanded(const QString &hosts)
 {
-    const Result<QStringList> expanded = expandRangePatterns(hosts);
+    const std::optional<QStringList> expanded = expandRangePatterns(hosts);
     return hosts.contains(u'[') && expanded ? expanded->join(u',') : hosts;
 }
 

@@ -1,9 +1,9 @@
 #pragma once
 
-#include "base/support/result.h"
-
 #include <QString>
 #include <QStringList>
+
+#include <optional>
 
 namespace das {
 
@@ -16,8 +16,8 @@ inline constexpr qsizetype kMaxExpandedValueCount = 1000;
 /// pattern has several brackets, the last one varies fastest. Patterns are separated by commas or
 /// whitespace, and empty text yields an empty list.
 ///
-/// Fails on a syntax error, a descending range or more than kMaxExpandedValueCount values. The
-/// error message includes the character position.
-Result<QStringList> expandRangePatterns(const QString &text);
+/// Returns std::nullopt for a syntax error, a descending range or more than kMaxExpandedValueCount
+/// values.
+std::optional<QStringList> expandRangePatterns(const QString &text);
 
 } // namespace das
