@@ -5748,10 +5748,6 @@
         <translation>قيد التنفيذ</translation>
     </message>
     <message>
-        <source>locked</source>
-        <translation>مقفلة</translation>
-    </message>
-    <message>
         <source>not needed</source>
         <translation>غير لازمة</translation>
     </message>

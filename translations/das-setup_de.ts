@@ -5720,10 +5720,6 @@
         <translation>läuft</translation>
     </message>
     <message>
-        <source>locked</source>
-        <translation>gesperrt</translation>
-    </message>
-    <message>
         <source>not needed</source>
         <translation>nicht nötig</translation>
     </message>

@@ -5720,10 +5720,6 @@
         <translation>en curso</translation>
     </message>
     <message>
-        <source>locked</source>
-        <translation>bloqueado</translation>
-    </message>
-    <message>
         <source>not needed</source>
         <translation>no necesario</translation>
     </message>

@@ -5720,10 +5720,6 @@
         <translation>em execução</translation>
     </message>
     <message>
-        <source>locked</source>
-        <translation>bloqueada</translation>
-    </message>
-    <message>
         <source>not needed</source>
         <translation>desnecessária</translation>
     </message>

@@ -5713,10 +5713,6 @@
         <translation>运行中</translation>
     </message>
     <message>
-        <source>locked</source>
-        <translation>已锁定</translation>
-    </message>
-    <message>
         <source>not needed</source>
         <translation>不需要</translation>
     </message>

@@ -96,8 +96,7 @@ private slots:
         const StepStatus statusWithSubject{.summary = u"7 nodes"_s, .subject = u"7 nodes"_s};
         const StepStatus untestedStatus{.summary = u"1 connection not tested"_s,
                                         .state = StepState::Warning};
-        const StepStatus lockedStepStatus{.summary = u"written 14:21"_s,
-                                          .state = StepState::Locked};
+        const StepStatus unneededStatus{.summary = u"No servers"_s, .state = StepState::NotNeeded};
         const StepStatus undeployedStatus{.summary = u"Not deployed"_s,
                                           .state = StepState::NotVisited};
         QTest::newRow("summary is unchanged without issues")
@@ -123,8 +122,8 @@ private slots:
             << untestedStatus << true << QList<Severity>{Severity::Warning}
             << StepStatus{.summary = u"1 connection not tested, 1 warning"_s,
                           .state = StepState::Warning};
-        QTest::newRow("locked page ignores errors")
-            << lockedStepStatus << true << QList<Severity>{Severity::Error} << lockedStepStatus;
+        QTest::newRow("page that is not needed ignores errors")
+            << unneededStatus << true << QList<Severity>{Severity::Error} << unneededStatus;
     }
     void step_status_combines_page_state_and_issues()
     {

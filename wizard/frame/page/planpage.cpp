@@ -148,10 +148,10 @@ void PlanPage::setHeader(const QString &title, const QString &subtitle)
         !subtitle.isEmpty()); // A screen reader would stop at an empty label.
 }
 
-Form *PlanPage::addForm(QVBoxLayout *layout)
+Form *PlanPage::addForm()
 {
     m_form = new Form(m_session);
-    (layout == nullptr ? m_bodyLayout : layout)->addWidget(m_form, 1);
+    m_bodyLayout->addWidget(m_form, 1);
     return m_form;
 }
 

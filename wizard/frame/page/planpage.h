@@ -153,9 +153,9 @@ protected:
     QVBoxLayout *body() const { return m_bodyLayout; }
     /// Returns the layout beside the title, for buttons that apply to the whole page.
     QHBoxLayout *headerButtonLayout() const { return m_headerButtonLayout; }
-    /// Adds a form to `layout`, or to body() if `layout` is nullptr. The form takes all remaining
-    /// space, and focusField() looks for fields in it.
-    Form *addForm(QVBoxLayout *layout = nullptr);
+    /// Adds a form to body(). The form takes all remaining space, and focusField() looks for fields
+    /// in it.
+    Form *addForm();
     /// Places the panel for the connection tests `probeNames` beside the form, which must be
     /// complete and the last widget of body().
     ConnectionPanel *addConnectionPanel(const QStringList &probeNames);

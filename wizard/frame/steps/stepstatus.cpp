@@ -44,9 +44,8 @@ QString errorAndWarningCountText(const IssueCounts &counts)
 StepStatus combineStatusWithIssues(const StepStatus &pageStatus, bool visited,
                                    const QList<Issue> &issues)
 {
-    const bool shouldHideIssueCounts = pageStatus.state == StepState::Running ||
-                                       pageStatus.state == StepState::Locked ||
-                                       pageStatus.state == StepState::NotNeeded;
+    const bool shouldHideIssueCounts =
+        pageStatus.state == StepState::Running || pageStatus.state == StepState::NotNeeded;
     if (shouldHideIssueCounts)
         return pageStatus;
     if (!visited)
@@ -80,8 +79,6 @@ QString stepIconName(StepState state)
         return u"error"_s;
     case StepState::Running:
         return u"running"_s;
-    case StepState::Locked:
-        return u"locked"_s;
     case StepState::NotNeeded:
         return u"skipped"_s;
     case StepState::NotVisited:
@@ -101,8 +98,6 @@ QString stepStateName(StepState state)
         return Text::tr("error");
     case StepState::Running:
         return Text::tr("running");
-    case StepState::Locked:
-        return Text::tr("locked");
     case StepState::NotNeeded:
         return Text::tr("not needed");
     case StepState::NotVisited:

@@ -8,7 +8,7 @@
 namespace das {
 
 /// The state of a wizard step, which determines the step's icon in the side panel.
-enum class StepState : quint8 { NotVisited, Complete, Warning, Error, Running, Locked, NotNeeded };
+enum class StepState : quint8 { NotVisited, Complete, Warning, Error, Running, NotNeeded };
 
 /// The state and summary that the side panel shows for a wizard step. PlanPage::status() returns
 /// this struct, and combineStatusWithIssues() adds the page's errors and warnings.

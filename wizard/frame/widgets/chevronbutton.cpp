@@ -14,9 +14,7 @@ namespace {
 constexpr int kChevronSize = 16;
 } // namespace
 
-ChevronButton::ChevronButton(Qt::ArrowType arrowType, QWidget *parent)
-    : QToolButton(parent),
-      m_arrowType(arrowType)
+ChevronButton::ChevronButton()
 {
     setAutoRaise(true);
     setFocusPolicy(Qt::TabFocus);
@@ -66,7 +64,7 @@ void ChevronButton::paintEvent(QPaintEvent * /*event*/)
         palette().color(isEnabled() ? QPalette::Active : QPalette::Disabled, QPalette::Text));
     painter.drawText(QStyle::visualRect(layoutDirection(), rect(), textRect), Qt::AlignVCenter,
                      elidedText);
-    das::icon(m_arrowType == Qt::DownArrow || isChecked() ? u"chevrondown"_s : u"chevronright"_s)
+    das::icon(!isCheckable() || isChecked() ? u"chevrondown"_s : u"chevronright"_s)
         .paint(&painter, QStyle::visualRect(layoutDirection(), rect(), chevronRect),
                Qt::AlignCenter, isEnabled() ? QIcon::Normal : QIcon::Disabled);
 }

@@ -25,7 +25,6 @@ public:
     ChipRow();
 
     void setChips(const QList<Chip> &chips);
-    const QList<Chip> &chips() const { return m_chips; }
 
     int heightForWidth(int width) const override;
     QSize sizeHint() const override;

@@ -14,9 +14,8 @@
 namespace das {
 
 ChoiceCard::ChoiceCard(const QString &title, const QString &explanation, const QString &objectName,
-                       QWidget *picture, QWidget *parent)
-    : Panel(parent),
-      m_radioButton(new QRadioButton(title)),
+                       QWidget *picture)
+    : m_radioButton(new QRadioButton(title)),
       m_explanation(new SecondaryLabel(explanation)),
       m_explanationText(explanation)
 {

@@ -15,7 +15,7 @@ class ChoiceCard : public Panel {
 public:
     /// Creates a card. `objectName` is assigned to the radio button, and `picture` may be nullptr.
     ChoiceCard(const QString &title, const QString &explanation, const QString &objectName,
-               QWidget *picture = nullptr, QWidget *parent = nullptr);
+               QWidget *picture = nullptr);
 
     /// Returns a new layout that places `cards` side by side, and makes them mutually exclusive.
     static QLayout *createRow(const QList<ChoiceCard *> &cards);

@@ -77,8 +77,7 @@ QToolButton *newToolButton(const QString &iconName, const QString &text, const Q
     auto *button = new QToolButton;
     button->setObjectName(objectName);
     button->setAutoRaise(true);
-    if (!iconName.isEmpty())
-        button->setIcon(icon(iconName));
+    button->setIcon(icon(iconName));
     button->setToolTip(withoutMnemonic(text));
     button->setAccessibleName(button->toolTip());
     return button;

@@ -12,19 +12,17 @@
 
 namespace das {
 
-ElidedLabel::ElidedLabel(int maxLines, TextColour textColour, QFont::Weight weight, QWidget *parent)
-    : QWidget(parent),
-      m_maxLines(maxLines),
+ElidedLabel::ElidedLabel(int maxLines, TextColour textColour, QFont::Weight weight)
+    : m_maxLines(maxLines),
       m_textColour(textColour)
 {
     setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Fixed);
     setFont(scaledFont(QApplication::font(), 1, weight));
 }
 
-void ElidedLabel::setText(const QString &text, const QString &toolTip)
+void ElidedLabel::setText(const QString &text)
 {
     m_text = text;
-    m_toolTip = toolTip;
     setAccessibleName(text);
     updateToolTip();
     updateGeometry();
@@ -93,10 +91,6 @@ QStringList ElidedLabel::visibleLines() const
 
 void ElidedLabel::updateToolTip()
 {
-    if (!m_toolTip.isEmpty()) {
-        setToolTip(m_toolTip);
-        return;
-    }
     const QStringList lines = visibleLines();
     const bool isElided = !lines.isEmpty() && lines.last().endsWith(u'…');
     setToolTip(isElided ? m_text : QString());

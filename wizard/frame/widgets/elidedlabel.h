@@ -13,11 +13,9 @@ public:
     enum class TextColour : quint8 { Text, Secondary };
 
     explicit ElidedLabel(int maxLines, TextColour textColour = TextColour::Text,
-                         QFont::Weight weight = QFont::Normal, QWidget *parent = nullptr);
+                         QFont::Weight weight = QFont::Normal);
 
-    /// Sets the text. If `toolTip` is empty and the text does not fit, the full text is the tool
-    /// tip.
-    void setText(const QString &text, const QString &toolTip = {});
+    void setText(const QString &text);
     const QString &text() const { return m_text; }
 
     QSize sizeHint() const override;
@@ -33,7 +31,6 @@ private:
     void updateToolTip();
 
     QString m_text;
-    QString m_toolTip;
     int m_maxLines;
     TextColour m_textColour;
 };

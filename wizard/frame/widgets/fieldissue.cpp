@@ -13,9 +13,8 @@
 
 namespace das {
 
-FieldIssue::FieldIssue(QWidget *parent)
-    : QWidget(parent),
-      m_icon(new StateIcon),
+FieldIssue::FieldIssue()
+    : m_icon(new StateIcon),
       m_text(new QLabel),
       m_whyButton(new WhyButton),
       m_fixButton(newButton({}, {}))

@@ -18,7 +18,7 @@ class FieldIssue : public QWidget {
     Q_OBJECT
 
 public:
-    explicit FieldIssue(QWidget *parent = nullptr);
+    FieldIssue();
 
     void showIssue(const Issue &issue);
     /// Returns the ID of the validation rule that reported the displayed issue, or an empty string

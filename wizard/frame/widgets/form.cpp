@@ -40,7 +40,7 @@ FormRow *Form::addRow()
 
 QWidget *Form::addAdvancedSection(const QString &contents)
 {
-    m_advancedButton = new ChevronButton(Qt::RightArrow);
+    m_advancedButton = new ChevronButton;
     m_advancedButton->setObjectName(u"advancedButton"_s);
     m_advancedButton->setText(contents.isEmpty() ? tr("Advanced") : tr("More options"));
     m_advancedButton->setAccessibleDescription(contents);

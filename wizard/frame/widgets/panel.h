@@ -13,7 +13,6 @@ public:
 
     /// Sets whether the panel has a two-pixel border in the accent colour.
     void setHighlighted(bool highlighted);
-    bool isHighlighted() const { return m_isHighlighted; }
     /// Gives the panel the colours of an error.
     void setFailed(bool hasFailed);
 

@@ -9,10 +9,8 @@
 
 namespace das {
 
-PathList::PathList(const QString &id, int visibleRowCount, const PathListTexts &texts,
-                   QWidget *parent)
-    : QWidget(parent),
-      m_list(new QPlainTextEdit)
+PathList::PathList(const QString &id, int visibleRowCount, const PathListTexts &texts)
+    : m_list(new QPlainTextEdit)
 {
     const QString capitalizedId = id.at(0).toUpper() + id.mid(1);
     setObjectName(id + u's');

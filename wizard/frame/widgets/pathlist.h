@@ -24,8 +24,7 @@ class PathList : public QWidget {
 public:
     /// Creates a list that is `visibleRowCount` rows tall. The child widgets' object names are
     /// built from `id`: "home" yields "homesList" and "addHomeButton".
-    PathList(const QString &id, int visibleRowCount, const PathListTexts &texts,
-             QWidget *parent = nullptr);
+    PathList(const QString &id, int visibleRowCount, const PathListTexts &texts);
 
     QStringList paths() const;
     void setPaths(const QStringList &paths);

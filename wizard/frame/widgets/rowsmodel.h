@@ -25,8 +25,6 @@ struct RowsModelColumn {
     QString help = {};
     /// Whether the cells can be edited. An editable column must have a help text.
     bool isEditable = false;
-    /// Whether the column is right-aligned, as is usual for numbers.
-    bool isNumber = false;
 };
 
 /// A table model over a list of values that the owner replaces as a whole with setRows().
@@ -56,7 +54,7 @@ public:
             return {};
         const RowsModelColumn<Row> &column = m_columns[index.column()];
         if (role == Qt::TextAlignmentRole)
-            return textAlignmentForColumn(column);
+            return QVariant::fromValue(Qt::AlignLeft | Qt::AlignVCenter);
         const auto readCell = [&](const auto &getter) {
             return getter ? getter(m_rows[index.row()]) : QVariant();
         };
@@ -72,7 +70,7 @@ public:
             return {};
         const RowsModelColumn<Row> &column = m_columns[section];
         if (role == Qt::TextAlignmentRole)
-            return textAlignmentForColumn(column);
+            return QVariant::fromValue(Qt::AlignLeft | Qt::AlignVCenter);
         if (role == StateDelegate::IconNameRole)
             return bool(column.icon);
         return role == Qt::DisplayRole ? column.title : helpTextForRole(column.help, role);
@@ -106,12 +104,6 @@ public:
     }
 
 private:
-    static QVariant textAlignmentForColumn(const RowsModelColumn<Row> &column)
-    {
-        return QVariant::fromValue((column.isNumber ? Qt::AlignRight : Qt::AlignLeft) |
-                                   Qt::AlignVCenter);
-    }
-
     QList<RowsModelColumn<Row>> m_columns;
     QList<Row> m_rows;
 };

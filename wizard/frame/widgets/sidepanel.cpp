@@ -73,7 +73,7 @@ QWidget *SidePanel::createHeader(QMenu *planMenu)
                                                     grid.lines(1.0 / 3), grid.lines(1.1)));
     cells->setColumnStretch(1, 1);
     cells->addWidget(new AppLogo(grid.controlHeight()), 0, 0, 2, 1);
-    m_planMenuButton = new ChevronButton(Qt::DownArrow);
+    m_planMenuButton = new ChevronButton;
     m_planMenuButton->setObjectName(u"planButton"_s);
     m_planMenuButton->setFont(scaledFont(QApplication::font(), 1.2, QFont::DemiBold));
     connect(m_planMenuButton, &QToolButton::clicked, this, [this, planMenu] {

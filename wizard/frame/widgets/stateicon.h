@@ -16,7 +16,6 @@ public:
     explicit StateIcon(QString name = {}, QWidget *parent = nullptr);
 
     void setIcon(const QString &name);
-    const QString &iconName() const { return m_iconName; }
     /// Sets the icon size in pixels. The default is the style's small icon size, usually 16.
     void setIconSize(int size);
     /// Sets whether the icon is moved down to line up with the first line of the text beside it.

@@ -16,9 +16,8 @@
 
 namespace das {
 
-SqlView::SqlView(PlanSession &session, QWidget *parent)
-    : QWidget(parent),
-      m_session(session),
+SqlView::SqlView(PlanSession &session)
+    : m_session(session),
       m_hintLabel(new SecondaryLabel),
       m_sqlTextEdit(new QPlainTextEdit),
       m_copyButton(newButton(tr("Cop&y"), u"copySqlButton"_s))

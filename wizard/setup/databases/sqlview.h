@@ -15,7 +15,7 @@ class SqlView : public QWidget {
     Q_OBJECT
 
 public:
-    explicit SqlView(PlanSession &session, QWidget *parent = nullptr);
+    explicit SqlView(PlanSession &session);
 
     /// Regenerates the statements from the plan. The view also does this whenever it is shown.
     void load();

@@ -81,9 +81,7 @@ void scrollToRange(QScrollBar &bar, int first, int last)
 
 } // namespace
 
-DiagramView::DiagramView(QWidget *parent)
-    : QAbstractScrollArea(parent),
-      m_toolBar(new QWidget(this))
+DiagramView::DiagramView() : m_toolBar(new QWidget(this))
 {
     QAccessible::installFactory(createAccessibleDiagram);
     setAccessibleName(tr("Drawing of the cluster"));

@@ -17,7 +17,7 @@ class DiagramView : public QAbstractScrollArea {
     Q_OBJECT
 
 public:
-    explicit DiagramView(QWidget *parent = nullptr);
+    DiagramView();
 
     /// Draws `plan` with `state`. The selection is kept if the new drawing has a card with that ID.
     /// `profile` is nullptr if the product is not supported.

@@ -169,15 +169,12 @@ void NodeActions::applyEditedCellText(int row, NodeColumn column, const QString 
                      [&](ClusterPlan &plan) { setCells(plan, rows, column, text); });
 }
 
-void NodeActions::toggleRole(int row, NodeColumn column)
+void NodeActions::toggleRole(int row, Role role)
 {
-    const std::optional<Role> role = roleForColumn(column);
-    if (!role)
-        return;
     const QList<int> rows = rowsAffectedByEdit(row);
-    const bool shouldEnableRole = !m_session.plan().nodes[row].roles.testFlag(*role);
+    const bool shouldEnableRole = !m_session.plan().nodes[row].roles.testFlag(role);
     m_session.update(undoTextForEdit(rows),
-                     [&](ClusterPlan &plan) { setRole(plan, rows, *role, shouldEnableRole); });
+                     [&](ClusterPlan &plan) { setRole(plan, rows, role, shouldEnableRole); });
 }
 
 QList<int> NodeActions::rowsAffectedByEdit(int row) const

@@ -46,7 +46,7 @@ private:
     void copy();
     void moveRow(int from, int to);
     void applyEditedCellText(int row, NodeColumn column, const QString &text);
-    void toggleRole(int row, NodeColumn column);
+    void toggleRole(int row, Role role);
     /// Returns the rows to which an edit in `row` applies: all selected rows if `row` is selected,
     /// otherwise only `row`.
     QList<int> rowsAffectedByEdit(int row) const;

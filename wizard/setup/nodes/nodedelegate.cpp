@@ -221,8 +221,8 @@ void NodeDelegate::updateEditorGeometry(QWidget *editor, const QStyleOptionViewI
 bool NodeDelegate::editorEvent(QEvent *event, QAbstractItemModel * /*model*/,
                                const QStyleOptionViewItem &option, const QModelIndex &index)
 {
-    const NodeColumn column = NodeTableModel::columnAt(index.column());
-    if (!roleForColumn(column))
+    const std::optional<Role> role = roleForColumn(NodeTableModel::columnAt(index.column()));
+    if (!role)
         return false;
     switch (event->type()) {
     case QEvent::MouseButtonRelease: {
@@ -245,7 +245,7 @@ bool NodeDelegate::editorEvent(QEvent *event, QAbstractItemModel * /*model*/,
     default:
         return false;
     }
-    emit roleToggled(index.row(), column);
+    emit roleToggled(index.row(), *role);
     return true;
 }
 

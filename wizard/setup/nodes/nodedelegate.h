@@ -31,7 +31,7 @@ signals:
     /// Emitted when the user changes the text in a cell editor.
     void textEdited(int row, NodeColumn column, const QString &text) const;
     /// Emitted when the user toggles a role check box with the mouse or the Space key.
-    void roleToggled(int row, NodeColumn column);
+    void roleToggled(int row, Role role);
 
 protected:
     void storeText(const QModelIndex &index, const QString &text) const override;

@@ -12,9 +12,8 @@
 
 namespace das {
 
-PackView::PackView(QWidget *parent)
-    : QWidget(parent),
-      m_icon(new StateIcon),
+PackView::PackView()
+    : m_icon(new StateIcon),
       m_label(new QLabel),
       m_issues(new CheckList(u"packIssues"_s, tr("Issues"), CheckList::Appearance::Wide))
 {

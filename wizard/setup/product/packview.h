@@ -16,7 +16,7 @@ class PackView : public QWidget {
     Q_OBJECT
 
 public:
-    explicit PackView(QWidget *parent = nullptr);
+    PackView();
 
     /// Empties the view, for example because no pack is chosen.
     void clear();

@@ -69,9 +69,7 @@ void paintRoleColourStripe(QPainter &painter, const QRectF &box, const Grid &gri
 
 } // namespace
 
-PatternPicture::PatternPicture(Pattern pattern, QWidget *parent)
-    : QWidget(parent),
-      m_pattern(pattern)
+PatternPicture::PatternPicture(Pattern pattern) : m_pattern(pattern)
 {
     setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
 }

@@ -11,7 +11,7 @@ class PatternPicture : public QWidget {
     Q_OBJECT
 
 public:
-    explicit PatternPicture(Pattern pattern, QWidget *parent = nullptr);
+    explicit PatternPicture(Pattern pattern);
 
     QSize sizeHint() const override;
     QSize minimumSizeHint() const override { return sizeHint(); }
