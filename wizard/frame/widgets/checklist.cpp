@@ -101,7 +101,6 @@ public:
         layout->addLayout(m_column, 3);
         layout->addWidget(m_chips, 2);
         if (m_isFramed) {
-            m_icon->setAlignedToFirstLine(false);
             m_icon->setIconSize(Grid(this).lines(5.0 / 4));
             m_column->setAlignment(Qt::AlignVCenter); // The chips can make the row taller.
         }

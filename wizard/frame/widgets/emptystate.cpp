@@ -23,7 +23,6 @@ EmptyState::EmptyState(const QString &iconName, const QString &headline, const Q
     layout->setSpacing(grid.lines(1.0 / 3));
     layout->addStretch();
     auto *stateIcon = new StateIcon(iconName);
-    stateIcon->setAlignedToFirstLine(false);
     stateIcon->setIconSize(kIconSize);
     layout->addWidget(stateIcon, 0, Qt::AlignHCenter);
     layout->addWidget(newHeading(headline, 1.2), 0, Qt::AlignHCenter);

@@ -30,7 +30,7 @@ void StateDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
     const QString iconName = index.data(IconNameRole).toString();
     if (!iconName.isEmpty())
         paintStateIcon(*painter, QStyle::visualRect(item.direction, item.rect, iconRect), iconName,
-                       *view);
+                       item);
     painter->save();
     painter->setFont(item.font);
     painter->setPen(item.palette.color(QPalette::Active, QPalette::Text));

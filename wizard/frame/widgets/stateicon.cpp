@@ -4,10 +4,10 @@
 #include "frame/look/icons.h"
 
 #include <QAbstractItemView>
-#include <QEvent>
 #include <QPainter>
 #include <QPointer>
 #include <QStyle>
+#include <QStyleOptionViewItem>
 #include <QTimer>
 
 using namespace std::chrono_literals;
@@ -84,9 +84,10 @@ int spinnerAngle(QWidget *widget)
 }
 
 void paintStateIcon(QPainter &painter, const QRect &rect, const QString &iconName,
-                    const QAbstractItemView &view)
+                    const QStyleOptionViewItem &option)
 {
-    paintIconOrSpinner(painter, rect, iconName, view.viewport(), QIcon::Normal);
+    if (const auto *view = qobject_cast<const QAbstractItemView *>(option.widget))
+        paintIconOrSpinner(painter, rect, iconName, view->viewport(), QIcon::Normal);
 }
 
 StateIcon::StateIcon(QString name, QWidget *parent) : QWidget(parent), m_iconName(std::move(name))
@@ -109,17 +110,12 @@ void StateIcon::setIconSize(int size)
     update();
 }
 
-void StateIcon::setAlignedToFirstLine(bool aligned)
-{
-    m_isAlignedToFirstLine = aligned;
-    updateGeometry();
-}
-
 QSize StateIcon::sizeHint() const
 {
-    const int size = m_iconSize > 0 ? m_iconSize : style()->pixelMetric(QStyle::PM_SmallIconSize);
-    const int topMargin =
-        m_isAlignedToFirstLine ? std::max(0, (Grid(this).lines() - size + 1) / 2) : 0;
+    if (m_iconSize > 0)
+        return {m_iconSize, m_iconSize};
+    const int size = style()->pixelMetric(QStyle::PM_SmallIconSize);
+    const int topMargin = std::max(0, (Grid(this).lines() - size + 1) / 2);
     return {size, size + topMargin};
 }
 

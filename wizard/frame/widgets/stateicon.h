@@ -3,7 +3,7 @@
 #include <QString>
 #include <QWidget>
 
-class QAbstractItemView;
+class QStyleOptionViewItem;
 
 namespace das {
 
@@ -16,11 +16,9 @@ public:
     explicit StateIcon(QString name = {}, QWidget *parent = nullptr);
 
     void setIcon(const QString &name);
-    /// Sets the icon size in pixels. The default is the style's small icon size, usually 16.
+    /// Sets the icon size in pixels. By default, the icon has the style's small icon size, usually
+    /// 16, and is moved down to line up with the first line of the text beside it.
     void setIconSize(int size);
-    /// Sets whether the icon is moved down to line up with the first line of the text beside it.
-    /// The default is true.
-    void setAlignedToFirstLine(bool aligned);
 
     QSize sizeHint() const override;
     QSize minimumSizeHint() const override { return sizeHint(); }
@@ -31,16 +29,15 @@ protected:
 private:
     QString m_iconName;
     int m_iconSize = 0;
-    bool m_isAlignedToFirstLine = true;
 };
 
 /// Returns the current rotation of all spinners in degrees, and schedules a repaint of `widget` for
 /// the next frame. Spinners turn by 30 degrees every 100 ms. Returns 0 if animations are disabled.
 int spinnerAngle(QWidget *widget);
 
-/// Paints a state icon in an item view. For the "running" spinner, also schedules a repaint of
-/// `view`.
+/// Paints a state icon in the item view of `option`. For the "running" spinner, also schedules a
+/// repaint of that view.
 void paintStateIcon(QPainter &painter, const QRect &rect, const QString &iconName,
-                    const QAbstractItemView &view);
+                    const QStyleOptionViewItem &option);
 
 } // namespace das

@@ -65,13 +65,6 @@ void paintStepNumber(QPainter &painter, const QRectF &rect, const QModelIndex &s
     painter.drawText(rect, Qt::AlignCenter, QString::number(step.row() + 1));
 }
 
-void paintStepState(QPainter &painter, const QRect &rect, StepState state,
-                    const QStyleOptionViewItem &option)
-{
-    if (const auto *view = qobject_cast<const QAbstractItemView *>(option.widget))
-        paintStateIcon(painter, rect, stepIconName(state), *view);
-}
-
 /// Paints the number of a step that is current or not visited, and otherwise its state.
 void paintStepMark(QPainter &painter, const QRect &rect, const QModelIndex &step,
                    const QStyleOptionViewItem &option)
@@ -81,7 +74,7 @@ void paintStepMark(QPainter &painter, const QRect &rect, const QModelIndex &step
         (step.data(StepModel::CurrentRole).toBool() && state != StepState::Running))
         paintStepNumber(painter, rect, step, option.palette);
     else
-        paintStepState(painter, rect, state, option);
+        paintStateIcon(painter, rect, stepIconName(state), option);
 }
 
 /// Paints the icon of a page at the start of `row`. The end shows a state that needs attention, or
@@ -105,7 +98,7 @@ void paintPageMarks(QPainter &painter, const QRect &row, const QModelIndex &step
     const bool isPending = step.data(StepModel::PendingRole).toBool();
     if (state == StepState::Error ||
         (!isPending && (state == StepState::Warning || state == StepState::Running))) {
-        paintStepState(painter, end, state, option);
+        paintStateIcon(painter, end, stepIconName(state), option);
     } else if (isPending) {
         painter.setPen(Qt::NoPen);
         painter.setBrush(accentColour(option.palette));

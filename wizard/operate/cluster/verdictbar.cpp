@@ -47,7 +47,6 @@ VerdictBar::Card VerdictBar::addCard()
     card.panel->setContentsMargins(grid.lines(0.6), grid.lines(0.6), grid.lines(0.3),
                                    grid.lines(0.6));
     card.icon->setIconSize(grid.lines(1.1));
-    card.icon->setAlignedToFirstLine(false);
     card.title->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     card.state->setAlignment(Qt::AlignLeading | Qt::AlignTop);
     // Most observations take two lines, so the drawing does not move when they arrive.

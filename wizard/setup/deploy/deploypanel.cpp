@@ -94,7 +94,6 @@ QWidget *DeployPanel::createMessagePage()
     auto *column = newLayout<QVBoxLayout>(page, 1.0 / 6);
     auto *row = newLayout<QHBoxLayout>();
     m_icon = new StateIcon;
-    m_icon->setAlignedToFirstLine(false);
     m_icon->setIconSize(grid.lines(1.2));
     row->addWidget(m_icon);
     m_headline = newHeadlineLabel(u"writeHeadline"_s);

@@ -9,7 +9,6 @@
 #include "frame/widgets/stateicon.h"
 #include "setup/nodes/nodetablemodel.h"
 
-#include <QAbstractItemView>
 #include <QApplication>
 #include <QLineEdit>
 #include <QMouseEvent>
@@ -74,11 +73,10 @@ QRect paintHostStateIcon(QPainter *painter, const QStyleOptionViewItem &option, 
                          const QRect &rect)
 {
     const int size = iconSize(option.font);
-    if (const auto *view = qobject_cast<const QAbstractItemView *>(option.widget))
-        paintStateIcon(*painter,
-                       QStyle::alignedRect(option.direction, Qt::AlignLeft | Qt::AlignVCenter,
-                                           {size, size}, rect),
-                       name, *view);
+    paintStateIcon(
+        *painter,
+        QStyle::alignedRect(option.direction, Qt::AlignLeft | Qt::AlignVCenter, {size, size}, rect),
+        name, option);
     const int width = size + Grid(option.font).lines(4.0 / 9);
     return option.direction == Qt::RightToLeft ? rect.adjusted(0, 0, -width, 0)
                                                : rect.adjusted(width, 0, 0, 0);
