@@ -4,10 +4,7 @@
 
 namespace das {
 
-/// Edits table cells with a combo box, a password field or a line edit, depending on the cell's
-/// item data. For a combo box, the model receives the index of the chosen item.
-///
-/// Text that does not fit is elided and shown in full in a tool tip.
+/// Shows the cells of a table. Text that does not fit is elided and shown in full in a tool tip.
 class CellDelegate : public QStyledItemDelegate {
     Q_OBJECT
 
@@ -20,11 +17,6 @@ public:
 
     using QStyledItemDelegate::QStyledItemDelegate;
 
-    QWidget *createEditor(QWidget *parent, const QStyleOptionViewItem &option,
-                          const QModelIndex &index) const override;
-    void setEditorData(QWidget *editor, const QModelIndex &index) const override;
-    void setModelData(QWidget *editor, QAbstractItemModel *model,
-                      const QModelIndex &index) const override;
     bool helpEvent(QHelpEvent *event, QAbstractItemView *view, const QStyleOptionViewItem &option,
                    const QModelIndex &index) override;
 

@@ -2,8 +2,10 @@
 
 #include "frame/session/plansession.h"
 
+#include <QComboBox>
 #include <QLineEdit>
 #include <QScopedValueRollback>
+#include <QTimer>
 
 namespace das {
 
@@ -21,11 +23,37 @@ PlanCellDelegate::PlanCellDelegate(PlanSession &session, QObject *parent)
 QWidget *PlanCellDelegate::createEditor(QWidget *parent, const QStyleOptionViewItem &option,
                                         const QModelIndex &index) const
 {
-    QWidget *editor = CellDelegate::createEditor(parent, option, index);
-    const auto *edit = qobject_cast<QLineEdit *>(editor);
-    if (edit == nullptr)
-        return editor;
-    connect(edit, &QLineEdit::textEdited, this,
+    const bool hasChoices = !index.data(ChoicesRole).toStringList().isEmpty();
+    QWidget *editor =
+        hasChoices ? createComboBox(parent, index) : createLineEdit(parent, option, index);
+    editor->setAccessibleName(
+        index.model()->headerData(index.column(), Qt::Horizontal, Qt::DisplayRole).toString());
+    return editor;
+}
+
+QWidget *PlanCellDelegate::createComboBox(QWidget *parent, const QModelIndex &index) const
+{
+    auto *comboBox = new QComboBox(parent);
+    comboBox->setObjectName(u"cellChoiceBox"_s);
+    comboBox->addItems(index.data(ChoicesRole).toStringList());
+    comboBox->setCurrentText(index.data().toString());
+    // createEditor() is const, but the handler below emits signals, which are not const.
+    auto *mutableThis = const_cast<PlanCellDelegate *>(this);
+    connect(comboBox, &QComboBox::activated, mutableThis, [mutableThis, comboBox] {
+        emit mutableThis->commitData(comboBox);
+        emit mutableThis->closeEditor(comboBox);
+    });
+    QTimer::singleShot(0, comboBox, &QComboBox::showPopup);
+    return comboBox;
+}
+
+QWidget *PlanCellDelegate::createLineEdit(QWidget *parent, const QStyleOptionViewItem &option,
+                                          const QModelIndex &index) const
+{
+    auto *editor = static_cast<QLineEdit *>(CellDelegate::createEditor(parent, option, index));
+    if (index.data(IsPasswordRole).toBool())
+        editor->setEchoMode(QLineEdit::Password);
+    connect(editor, &QLineEdit::textEdited, this,
             [this, cell = QPersistentModelIndex(index)](const QString &text) {
                 const QScopedValueRollback isStoring(m_isStoringText, true);
                 m_session.typeInCell([&] { storeText(cell, text); });
@@ -58,8 +86,9 @@ void PlanCellDelegate::setEditorData(QWidget *editor, const QModelIndex &index) 
 void PlanCellDelegate::setModelData(QWidget *editor, QAbstractItemModel *model,
                                     const QModelIndex &index) const
 {
-    if (qobject_cast<QLineEdit *>(editor) == nullptr) // Typed text is in the plan already.
-        CellDelegate::setModelData(editor, model, index);
+    // Typed text is in the plan already.
+    if (const auto *comboBox = qobject_cast<const QComboBox *>(editor))
+        model->setData(index, comboBox->currentIndex());
 }
 
 void PlanCellDelegate::storeText(const QModelIndex &index, const QString &text) const
