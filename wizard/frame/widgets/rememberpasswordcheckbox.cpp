@@ -6,8 +6,9 @@
 namespace das {
 
 RememberPasswordCheckBox::RememberPasswordCheckBox(PlanSession &session, QString passwordName,
-                                                   const QString &objectName, QWidget *parent)
-    : QCheckBox(tr("Save the password in the &keyring"), parent),
+                                                   const QString &objectName, FormRow &row)
+    : QCheckBox(tr("Save the password in the &keyring"), &row),
+      m_row(row),
       m_rememberedPasswords(session.rememberedPasswords()),
       m_passwordName(std::move(passwordName))
 {
@@ -44,19 +45,7 @@ void RememberPasswordCheckBox::load()
     setVisible(m_rememberedPasswords.isKeyringAvailable());
     setEnabled(m_rememberedPasswords.canStoreInKeyring(m_passwordName));
     setChecked(m_rememberedPasswords.isStoredInKeyring(m_passwordName));
-    emit changed();
-}
-
-void addRememberPasswordBox(FormRow &row, PlanSession &session, const QString &passwordName,
-                            const QString &objectName)
-{
-    auto *checkBox = new RememberPasswordCheckBox(session, passwordName, objectName, &row);
-    row.addWidgetBelow(checkBox);
-    const auto updateExplanation = [&row, checkBox] {
-        row.setExplanation(checkBox->explanation());
-    };
-    QObject::connect(checkBox, &RememberPasswordCheckBox::changed, &row, updateExplanation);
-    updateExplanation();
+    m_row.setExplanation(explanation());
 }
 
 } // namespace das

@@ -14,28 +14,23 @@ class RememberPasswordCheckBox : public QCheckBox {
     Q_OBJECT
 
 public:
+    /// The caller adds the check box to `row`, whose explanation says whether the password is
+    /// saved.
     RememberPasswordCheckBox(PlanSession &session, QString passwordName, const QString &objectName,
-                             QWidget *parent);
+                             FormRow &row);
 
     /// Selects which password the check box saves in the keyring (see plan/secrets.h for names).
     void setPasswordName(const QString &name);
+
+private:
     /// Returns a message for the user that states whether the password is saved in the keyring.
     /// The message is empty if a keyring is available, but the password is not saved in it.
     QString explanation() const;
-
-signals:
-    void changed();
-
-private:
     void load();
 
+    FormRow &m_row;
     RememberedPasswords &m_rememberedPasswords;
     QString m_passwordName;
 };
-
-/// Adds a RememberPasswordCheckBox below the password field in `row`, and keeps the row's
-/// explanation up to date with whether the password is saved.
-void addRememberPasswordBox(FormRow &row, PlanSession &session, const QString &passwordName,
-                            const QString &objectName);
 
 } // namespace das

@@ -212,14 +212,9 @@ void ServerRows::addRememberPasswordRow()
 {
     FormRow *row = m_form.addRow();
     m_rememberPasswordCheckBox = new RememberPasswordCheckBox(m_session, kDatabasePasswordName,
-                                                              u"mysqlRememberCheck"_s, row);
+                                                              u"mysqlRememberCheck"_s, *row);
     m_rememberPasswordCheckBox->setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Fixed);
     row->addField({}, m_rememberPasswordCheckBox, connectionPlanKey("remember"_L1));
-    const auto updateExplanation = [this, row] {
-        row->setExplanation(m_rememberPasswordCheckBox->explanation());
-    };
-    connect(m_rememberPasswordCheckBox, &RememberPasswordCheckBox::changed, row, updateExplanation);
-    updateExplanation();
 }
 
 void ServerRows::addUrlPreviewRow()

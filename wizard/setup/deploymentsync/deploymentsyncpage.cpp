@@ -127,7 +127,8 @@ void DeploymentSyncPage::addRepositoryRows()
     row->addField(tr("Pass&word"),
                   new PasswordField(session(), kSvnPasswordName, u"svnPasswordEdit"_s),
                   u"svn/password"_s, kUserNameFieldWidthChars);
-    addRememberPasswordBox(*row, session(), kSvnPasswordName, u"svnRememberCheck"_s);
+    row->addWidgetBelow(
+        new RememberPasswordCheckBox(session(), kSvnPasswordName, u"svnRememberCheck"_s, *row));
     m_svnWidgets.append(row);
 }
 
