@@ -121,9 +121,4 @@ QList<CheckRow> progressRows(const QList<ConnectionTest> &tests)
     return rows + unencryptedConnectionRows(tests);
 }
 
-QStringList stringListFromReport(const ProbeReport &report, const QString &reportKey)
-{
-    return report.facts.value(reportKey).toVariant().toStringList();
-}
-
 } // namespace das

@@ -17,9 +17,4 @@ CheckRow problemRow(const ProbeReport &problem);
 /// connection that is not encrypted.
 QList<CheckRow> progressRows(const QList<ConnectionTest> &tests);
 
-/// Returns the list of strings that a connection test has stored in `report` under `reportKey`. For
-/// example, the key "missing" gives the names of the missing databases. The list is empty if the
-/// key is absent.
-QStringList stringListFromReport(const ProbeReport &report, const QString &reportKey);
-
 } // namespace das

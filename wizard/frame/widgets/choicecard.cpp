@@ -39,8 +39,7 @@ ChoiceCard::ChoiceCard(const QString &title, const QString &explanation, const Q
     layout->addWidget(m_explanation);
     layout->addStretch();
     connect(m_radioButton, &QRadioButton::clicked, this, &ChoiceCard::chosen);
-    connect(m_radioButton, &QRadioButton::toggled, this,
-            [this](bool checked) { setHighlighted(checked); });
+    connect(m_radioButton, &QRadioButton::toggled, this, &Panel::setHighlighted);
 }
 
 QLayout *ChoiceCard::createRow(const QList<ChoiceCard *> &cards)
@@ -52,11 +51,6 @@ QLayout *ChoiceCard::createRow(const QList<ChoiceCard *> &cards)
         row->addWidget(card, 1);
     }
     return row;
-}
-
-bool ChoiceCard::isChosen() const
-{
-    return m_radioButton->isChecked();
 }
 
 void ChoiceCard::setChosen(bool checked)

@@ -20,7 +20,6 @@ public:
     /// Returns a new layout that places `cards` side by side, and makes them mutually exclusive.
     static QLayout *createRow(const QList<ChoiceCard *> &cards);
 
-    bool isChosen() const;
     void setChosen(bool checked);
     /// Shows `reason` in place of the explanation, or the explanation again if it is empty.
     void setReasonUnavailable(const QString &reason);

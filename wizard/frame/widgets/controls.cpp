@@ -13,8 +13,6 @@
 #include <QPainter>
 #include <QPushButton>
 #include <QRegularExpression>
-#include <QScrollArea>
-#include <QTabBar>
 #include <QToolButton>
 #include <QToolTip>
 
@@ -95,24 +93,6 @@ void copyToClipboardWithFeedback(const QString &text, QAbstractButton &button)
     showFeedback(Text::tr("Copied"), button);
 }
 
-QTabBar *newTabBar(const QString &objectName, const QString &accessibleName,
-                   const QStringList &tabTitles)
-{
-    auto *tabBar = new QTabBar;
-    tabBar->setObjectName(objectName);
-    tabBar->setAccessibleName(accessibleName);
-    tabBar->setDocumentMode(true);
-    tabBar->setDrawBase(false);
-    tabBar->setExpanding(false);
-    for (const QString &tab : tabTitles)
-        tabBar->addTab(tab);
-    // Do not let the tab bar shrink below its size hint, so that the tab titles stay readable in a
-    // narrow window.
-    if (!tabTitles.isEmpty())
-        tabBar->setSizePolicy(QSizePolicy::Minimum, QSizePolicy::Fixed);
-    return tabBar;
-}
-
 QLabel *newHeading(const QString &text, qreal scale)
 {
     auto *heading = new QLabel(text);
@@ -130,14 +110,6 @@ QWidget *withLabelAbove(const QString &label, QWidget *field)
     column->addWidget(labelWidget);
     column->addWidget(field);
     return widget;
-}
-
-void makeScrollAreaFrameless(QScrollArea &area)
-{
-    area.setFrameShape(QFrame::NoFrame);
-    area.setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    area.setFocusPolicy(Qt::NoFocus);
-    area.viewport()->setAutoFillBackground(false); // Let the page's background show through.
 }
 
 void paintCard(QPainter &painter, const QWidget &widget, const QRect &rect,

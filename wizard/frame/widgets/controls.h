@@ -7,15 +7,12 @@
 
 #include <QApplication>
 #include <QString>
-#include <QStringList>
 
 class QAbstractButton;
 class QAbstractItemView;
 class QLabel;
 class QPainter;
 class QPushButton;
-class QScrollArea;
-class QTabBar;
 class QToolButton;
 
 namespace das {
@@ -39,10 +36,6 @@ void showFeedback(const QString &text, QAbstractButton &button);
 /// Puts `text` on the clipboard, and confirms this with a tool tip at `button`.
 void copyToClipboardWithFeedback(const QString &text, QAbstractButton &button);
 
-/// Creates a plain QTabBar. The caller switches the content when the current tab changes.
-QTabBar *newTabBar(const QString &objectName, const QString &accessibleName,
-                   const QStringList &tabTitles);
-
 /// Creates a semi-bold section heading. `scale` is relative to the application's font size.
 QLabel *newHeading(const QString &text, qreal scale = 1);
 
@@ -59,9 +52,6 @@ Layout *newLayout(QWidget *parent = nullptr, qreal spacingInLines = 1.0 / 2)
 
 /// Returns a widget that shows `label` above `field`, for a field that is not part of a Form.
 QWidget *withLabelAbove(const QString &label, QWidget *field);
-
-/// Removes the frame, background and horizontal scroll bar of `area`, and stops it taking focus.
-void makeScrollAreaFrameless(QScrollArea &area);
 
 /// Paints a rounded card in `rect`, using the palette of `widget`. The border is a hairline, or two
 /// pixels wide in the accent colour if `isHighlighted` is true.

@@ -13,7 +13,10 @@ PageBody::PageBody()
 {
     auto *content = new QWidget;
     m_contentLayout = newLayout<QVBoxLayout>(content);
-    makeScrollAreaFrameless(*this);
+    setFrameShape(QFrame::NoFrame);
+    setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    setFocusPolicy(Qt::NoFocus);
+    viewport()->setAutoFillBackground(false); // Let the page's background show through.
     setWidget(content);
     content->setAutoFillBackground(false);
     connect(qApp, &QApplication::focusChanged, this,

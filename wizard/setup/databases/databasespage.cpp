@@ -83,10 +83,15 @@ QString connectionTabIcon(const QList<ConnectionTest> &tests, const QList<Issue>
 
 DatabasesPage::DatabasesPage(PlanSession &session)
     : PlanPage(session, u"databases"_s, tr("The server that all nodes share.")),
-      m_connectionTabs(newTabBar(u"connectionTabs"_s, tr("Connections"), {})),
+      m_connectionTabs(new QTabBar),
       m_model(new DatabaseModel(session, this)),
       m_databaseCreation(new DatabaseCreation(session, this))
 {
+    m_connectionTabs->setObjectName(u"connectionTabs"_s);
+    m_connectionTabs->setAccessibleName(tr("Connections"));
+    m_connectionTabs->setDocumentMode(true);
+    m_connectionTabs->setDrawBase(false);
+    m_connectionTabs->setExpanding(false);
     body()->addWidget(m_connectionTabs);
     m_form = addForm();
     m_connectionFormRows = new ServerRows(*this, *m_form);

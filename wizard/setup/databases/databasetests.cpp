@@ -3,10 +3,7 @@
 #include "base/plan/databases.h"
 #include "base/plan/databaseservers.h"
 #include "base/support/text.h"
-#include "frame/connections/connectionrows.h"
 #include "setup/services/assessreadiness.h"
-
-#include <QJsonArray>
 
 #include <algorithm>
 
@@ -16,6 +13,14 @@ namespace {
 
 const QString kMissingDatabasesJsonKey = u"missing"_s;
 const QString kDatabasesExistCheckId = u"databases"_s;
+
+/// Returns the list of strings that a connection test has stored in `report` under `reportKey`. For
+/// example, the key "missing" gives the names of the missing databases. The list is empty if the
+/// key is absent.
+QStringList stringListFromReport(const ProbeReport &report, const QString &reportKey)
+{
+    return report.facts.value(reportKey).toVariant().toStringList();
+}
 
 /// Returns the test report that lists the missing databases. Returns nullptr if there is none, for
 /// example because the test could not connect to the server.

@@ -75,7 +75,7 @@ StepStatus DeploymentSyncPage::status() const
 bool DeploymentSyncPage::focusField(const QString &settingPath)
 {
     if (settingPath == kSyncKindKey) {
-        (m_svnCard->isChosen() ? m_svnCard : m_noSyncCard)
+        (m_svnCard->button()->isChecked() ? m_svnCard : m_noSyncCard)
             ->button()
             ->setFocus(Qt::OtherFocusReason);
         return true;

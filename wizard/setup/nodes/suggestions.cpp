@@ -68,6 +68,15 @@ QString withWordSuffixReplaced(const QString &text, const QString &from, const Q
     return endOfLastMatch == 0 ? QString() : result + text.sliced(endOfLastMatch);
 }
 
+/// Returns `name`, incremented as often as needed to differ from all `usedNames`, ignoring case.
+QString firstUnusedName(const QString &name, const QStringList &usedNames)
+{
+    QString candidateName = name;
+    for (int increment = 1; usedNames.contains(candidateName, Qt::CaseInsensitive); ++increment)
+        candidateName = incrementedName(name, increment);
+    return candidateName;
+}
+
 QStringList fieldValuesOfAllNodes(const ClusterPlan &plan, QString NodePlan::*member)
 {
     QStringList values;
@@ -135,14 +144,6 @@ QString incrementedFolder(const QString &folder, int increment)
     return match.hasMatch() ? withNumberIncremented(folder, match.capturedStart(),
                                                     match.capturedLength(), increment)
                             : folder;
-}
-
-QString firstUnusedName(const QString &name, const QStringList &usedNames)
-{
-    QString candidateName = name;
-    for (int increment = 1; usedNames.contains(candidateName, Qt::CaseInsensitive); ++increment)
-        candidateName = incrementedName(name, increment);
-    return candidateName;
 }
 
 QString firstUnusedNodeId(const ClusterPlan &plan, const QString &id)

@@ -6,7 +6,6 @@
 #include "base/plan/clusterplan.h"
 
 #include <QString>
-#include <QStringList>
 
 namespace das {
 
@@ -20,8 +19,6 @@ QString incrementedAddress(const QString &address, int increment);
 /// Returns `folder` with its trailing number increased by `increment`: /opt/das1 becomes /opt/das2.
 /// Returns `folder` unchanged if it ends in a dotted version number or in no number.
 QString incrementedFolder(const QString &folder, int increment);
-/// Returns `name`, incremented as often as needed to differ from all `usedNames`, ignoring case.
-QString firstUnusedName(const QString &name, const QStringList &usedNames);
 /// Returns `id`, incremented as often as needed to differ from all node IDs in the plan.
 QString firstUnusedNodeId(const ClusterPlan &plan, const QString &id);
 
