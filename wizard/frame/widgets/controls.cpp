@@ -13,6 +13,7 @@
 #include <QPainter>
 #include <QPushButton>
 #include <QRegularExpression>
+#include <QTextLayout>
 #include <QToolButton>
 #include <QToolTip>
 
@@ -151,6 +152,19 @@ QList<QWidget *> tabStopsIn(const QWidget &container)
 void usePaleSelectionColour(QAbstractItemView &view)
 {
     new ItemViewPaletteUpdater(view);
+}
+
+QString withLineBreaks(const QString &text, const QFont &font, int width)
+{
+    QTextLayout layout(text, font);
+    QStringList lines;
+    layout.beginLayout();
+    for (QTextLine line = layout.createLine(); line.isValid(); line = layout.createLine()) {
+        line.setLineWidth(width);
+        lines.append(text.sliced(line.textStart(), line.textLength()).trimmed());
+    }
+    layout.endLayout();
+    return lines.join(u'\n');
 }
 
 QString withoutMnemonic(QString text)

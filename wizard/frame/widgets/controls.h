@@ -69,6 +69,9 @@ QList<QWidget *> tabStopsIn(const QWidget &container);
 /// palette whenever the application's palette changes.
 void usePaleSelectionColour(QAbstractItemView &view);
 
+/// Inserts line breaks into `text`, so that it fits into `width` pixels.
+QString withLineBreaks(const QString &text, const QFont &font, int width);
+
 /// Returns `text` without its mnemonic: "&Save" becomes "Save". Also removes an appended mnemonic
 /// such as "(&S)", which Chinese and Japanese translations use.
 QString withoutMnemonic(QString text);

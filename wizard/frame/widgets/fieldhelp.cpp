@@ -1,11 +1,9 @@
 #include "frame/widgets/fieldhelp.h"
 
-#include "base/support/literals.h"
-#include "frame/look/grid.h"
+#include "frame/widgets/controls.h"
 
 #include <QAccessible>
 #include <QTableView>
-#include <QTextLayout>
 #include <QToolTip>
 
 #include <algorithm>
@@ -20,15 +18,7 @@ constexpr qreal kToolTipWidthChars = 60;
 QString wrappedForToolTip(const QString &text)
 {
     const QFont font = QToolTip::font();
-    QTextLayout layout(text, font);
-    QStringList lines;
-    layout.beginLayout();
-    for (QTextLine line = layout.createLine(); line.isValid(); line = layout.createLine()) {
-        line.setLineWidth(Grid(font).chars(kToolTipWidthChars));
-        lines.append(text.mid(line.textStart(), line.textLength()).trimmed());
-    }
-    layout.endLayout();
-    return lines.join(u'\n');
+    return withLineBreaks(text, font, Grid(font).chars(kToolTipWidthChars));
 }
 
 void appendColumnHelp(QList<FieldHelp> &help, const QTableView &table)

@@ -3,10 +3,6 @@
 #include "frame/widgets/controls.h"
 #include "frame/widgets/fieldhelp.h"
 
-#include <QCheckBox>
-#include <QResizeEvent>
-#include <QTextLayout>
-
 namespace das {
 
 WrappingCheckBox::WrappingCheckBox(const QString &label, const QString &objectName,
@@ -34,15 +30,7 @@ void WrappingCheckBox::resizeEvent(QResizeEvent *event)
 void WrappingCheckBox::wrapLabel()
 {
     const int indicatorWidth = Grid(this).lines(2);
-    QTextLayout layout(m_label, font());
-    QStringList lines;
-    layout.beginLayout();
-    for (QTextLine line = layout.createLine(); line.isValid(); line = layout.createLine()) {
-        line.setLineWidth(width() - indicatorWidth);
-        lines.append(m_label.sliced(line.textStart(), line.textLength()).trimmed());
-    }
-    layout.endLayout();
-    setText(lines.join(u'\n'));
+    setText(withLineBreaks(m_label, font(), width() - indicatorWidth));
 }
 
 } // namespace das

@@ -2,8 +2,6 @@
 
 #include <QCheckBox>
 
-class QResizeEvent;
-
 namespace das {
 
 /// A check box whose text continues on further lines if the box is too narrow for it.
