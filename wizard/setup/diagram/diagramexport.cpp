@@ -37,7 +37,7 @@ QByteArray renderAsPng(const DiagramExportData &exportData)
     image.fill(Qt::white);
     QPainter painter(&image);
     painter.scale(kPngPixelsPerDrawingUnit, kPngPixelsPerDrawingUnit);
-    DiagramPainter(painter, {.font = exportData.font}).paintDiagram(page);
+    paintDiagram(painter, page, {.font = exportData.font});
     painter.end();
     QBuffer buffer;
     buffer.open(QIODevice::WriteOnly);

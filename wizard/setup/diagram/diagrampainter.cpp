@@ -34,6 +34,64 @@ QFont diagramFont(QFont font, qreal pixelSize, bool bold)
     return font;
 }
 
+void paintDiagramBox(QPainter &painter, const DiagramBox &box, const DiagramAppearance &appearance)
+{
+    const QPen edge = box.edge == ColourRole::None
+                          ? QPen(Qt::NoPen)
+                          : QPen(appearance.colour(box.edge), box.edgeWidth);
+    painter.setBrush(appearance.colour(box.fill));
+    painter.setPen(edge);
+    painter.drawRoundedRect(box.rect, box.radius, box.radius);
+}
+
+void paintDiagramArrow(QPainter &painter, const DiagramArrow &arrow,
+                       const DiagramAppearance &appearance)
+{
+    painter.setPen(QPen(appearance.colour(arrow.colour), arrow.width));
+    painter.drawLine(arrow.start, arrow.shaftEnd());
+    painter.setPen(Qt::NoPen);
+    painter.setBrush(appearance.colour(arrow.colour));
+    painter.drawConvexPolygon(arrow.head.data(), static_cast<int>(arrow.head.size()));
+}
+
+void paintDiagramText(QPainter &painter, const DiagramText &text,
+                      const DiagramAppearance &appearance)
+{
+    for (const TextRun &run : text.runs) {
+        painter.setFont(diagramFont(appearance.font, text.pixelSize, run.bold));
+        painter.setPen(appearance.colour(run.colour));
+        // In a right-to-left language, a space at one end of the text would move to the other.
+        const qreal indent =
+            run.text.startsWith(u' ') ? QFontMetricsF(painter.font()).horizontalAdvance(u' ') : 0;
+        painter.drawText(QPointF(text.rect.left() + run.offset + indent, text.baseline()),
+                         withBidiIsolates(run.text.trimmed()));
+    }
+}
+
+void paintDiagramIcon(QPainter &painter, const DiagramIcon &icon,
+                      const DiagramAppearance &appearance)
+{
+    const QColor symbolColour = appearance.colour(ColourRole::Canvas);
+    if (!appearance.usesPixmapCache) {
+        QSvgRenderer(iconSvg(icon.name, appearance.colour(icon.colour), symbolColour))
+            .render(&painter, icon.rect);
+        return;
+    }
+    // The icon is placed on whole pixels, because a scaled pixmap would be blurred.
+    const QRectF deviceRect = painter.worldTransform().mapRect(icon.rect);
+    const int sideLength = std::max(1, qRound(deviceRect.width()));
+    const QPointF halfSize(sideLength / 2.0, sideLength / 2.0);
+    painter.save();
+    painter.setWorldTransform({});
+    painter.translate((deviceRect.center() - halfSize).toPoint() + halfSize);
+    if (icon.name == statusMarkIconName(StatusMark::Busy))
+        painter.rotate(appearance.spinnerAngle);
+    painter.drawPixmap(-halfSize,
+                       iconPixmap(icon.name, appearance.colour(icon.colour), symbolColour,
+                                  {sideLength, sideLength}, painter.device()->devicePixelRatioF()));
+    painter.restore();
+}
+
 } // namespace
 
 DiagramPalette diagramPalette(const QPalette &palette)
@@ -57,94 +115,30 @@ TextMeasure diagramTextMeasure(const QFont &font)
     };
 }
 
-DiagramPainter::DiagramPainter(QPainter &painter, DiagramAppearance appearance)
-    : m_painter(painter),
-      m_appearance(std::move(appearance))
+void paintDiagram(QPainter &painter, const TopologyDiagram &diagram,
+                  const DiagramAppearance &appearance, const QString &selectedId,
+                  const QColor &selectionColour)
 {
     painter.setRenderHints(QPainter::Antialiasing | QPainter::TextAntialiasing |
                            QPainter::SmoothPixmapTransform);
-}
-
-void DiagramPainter::paintDiagram(const TopologyDiagram &diagram, const QString &selectedId,
-                                  const QColor &selectionColour)
-{
     for (const DiagramBox &shape : diagram.boxes) {
-        paintBox(shape);
+        paintDiagramBox(painter, shape, appearance);
         if (shape.kind != BoxKind::Card || shape.id != selectedId)
             continue;
         constexpr qreal kSelectionRingWidth = 2.4;
-        m_painter.setPen(QPen(selectionColour, kSelectionRingWidth));
-        m_painter.setBrush(Qt::NoBrush);
-        m_painter.drawRoundedRect(shape.rect.adjusted(-kSelectionRingWidth, -kSelectionRingWidth,
-                                                      kSelectionRingWidth, kSelectionRingWidth),
-                                  shape.radius + kSelectionRingWidth,
-                                  shape.radius + kSelectionRingWidth);
+        painter.setPen(QPen(selectionColour, kSelectionRingWidth));
+        painter.setBrush(Qt::NoBrush);
+        painter.drawRoundedRect(shape.rect.adjusted(-kSelectionRingWidth, -kSelectionRingWidth,
+                                                    kSelectionRingWidth, kSelectionRingWidth),
+                                shape.radius + kSelectionRingWidth,
+                                shape.radius + kSelectionRingWidth);
     }
     for (const DiagramArrow &shape : diagram.arrows)
-        paintArrow(shape);
+        paintDiagramArrow(painter, shape, appearance);
     for (const DiagramText &shape : diagram.texts)
-        paintText(shape);
+        paintDiagramText(painter, shape, appearance);
     for (const DiagramIcon &shape : diagram.icons)
-        paintIcon(shape);
-}
-
-QColor DiagramPainter::colour(ColourRole role) const
-{
-    return QColor::fromRgb(diagramColour(role, m_appearance.palette));
-}
-
-void DiagramPainter::paintBox(const DiagramBox &box)
-{
-    const QPen edge =
-        box.edge == ColourRole::None ? QPen(Qt::NoPen) : QPen(colour(box.edge), box.edgeWidth);
-    m_painter.setBrush(colour(box.fill));
-    m_painter.setPen(edge);
-    m_painter.drawRoundedRect(box.rect, box.radius, box.radius);
-}
-
-void DiagramPainter::paintArrow(const DiagramArrow &arrow)
-{
-    m_painter.setPen(QPen(colour(arrow.colour), arrow.width));
-    m_painter.drawLine(arrow.start, arrow.shaftEnd());
-    m_painter.setPen(Qt::NoPen);
-    m_painter.setBrush(colour(arrow.colour));
-    m_painter.drawConvexPolygon(arrow.head.data(), static_cast<int>(arrow.head.size()));
-}
-
-void DiagramPainter::paintText(const DiagramText &text)
-{
-    for (const TextRun &run : text.runs) {
-        m_painter.setFont(diagramFont(m_appearance.font, text.pixelSize, run.bold));
-        m_painter.setPen(colour(run.colour));
-        // In a right-to-left language, a space at one end of the text would move to the other.
-        const qreal indent =
-            run.text.startsWith(u' ') ? QFontMetricsF(m_painter.font()).horizontalAdvance(u' ') : 0;
-        m_painter.drawText(QPointF(text.rect.left() + run.offset + indent, text.baseline()),
-                           withBidiIsolates(run.text.trimmed()));
-    }
-}
-
-void DiagramPainter::paintIcon(const DiagramIcon &icon)
-{
-    const QColor symbolColour = colour(ColourRole::Canvas);
-    if (!m_appearance.usesPixmapCache) {
-        QSvgRenderer(iconSvg(icon.name, colour(icon.colour), symbolColour))
-            .render(&m_painter, icon.rect);
-        return;
-    }
-    // The icon is placed on whole pixels, because a scaled pixmap would be blurred.
-    const QRectF deviceRect = m_painter.worldTransform().mapRect(icon.rect);
-    const int sideLength = std::max(1, qRound(deviceRect.width()));
-    const QPointF halfSize(sideLength / 2.0, sideLength / 2.0);
-    m_painter.save();
-    m_painter.setWorldTransform({});
-    m_painter.translate((deviceRect.center() - halfSize).toPoint() + halfSize);
-    if (icon.name == statusMarkIconName(StatusMark::Busy))
-        m_painter.rotate(m_appearance.spinnerAngle);
-    m_painter.drawPixmap(-halfSize, iconPixmap(icon.name, colour(icon.colour), symbolColour,
-                                               {sideLength, sideLength},
-                                               m_painter.device()->devicePixelRatioF()));
-    m_painter.restore();
+        paintDiagramIcon(painter, shape, appearance);
 }
 
 } // namespace das

@@ -18,31 +18,19 @@ struct DiagramAppearance {
     /// True to paint icons from the pixmap cache, which only the GUI thread may use.
     bool usesPixmapCache = false;
     int spinnerAngle = 0; ///< The rotation of the icon "running", in degrees.
+
+    QColor colour(ColourRole role) const { return QColor::fromRgb(diagramColour(role, palette)); }
 };
 
 DiagramPalette diagramPalette(const QPalette &palette);
 
-/// Returns a function that measures text as DiagramPainter paints it in the family of `font`.
+/// Returns a function that measures text as paintDiagram() paints it in the family of `font`.
 TextMeasure diagramTextMeasure(const QFont &font);
 
-/// Paints the boxes, arrows, texts and icons of the cluster diagram, in diagram coordinates.
-class DiagramPainter {
-public:
-    DiagramPainter(QPainter &painter, DiagramAppearance appearance);
-
-    /// Paints all shapes, and a ring in the colour `selectionColour` around the card `selectedId`.
-    void paintDiagram(const TopologyDiagram &diagram, const QString &selectedId = {},
-                      const QColor &selectionColour = {});
-
-private:
-    QColor colour(ColourRole role) const;
-    void paintBox(const DiagramBox &box);
-    void paintArrow(const DiagramArrow &arrow);
-    void paintText(const DiagramText &text);
-    void paintIcon(const DiagramIcon &icon);
-
-    QPainter &m_painter;
-    DiagramAppearance m_appearance;
-};
+/// Paints the boxes, arrows, texts and icons of `diagram`, in diagram coordinates. The card
+/// `selectedId` gets a ring in the colour `selectionColour`.
+void paintDiagram(QPainter &painter, const TopologyDiagram &diagram,
+                  const DiagramAppearance &appearance, const QString &selectedId = {},
+                  const QColor &selectionColour = {});
 
 } // namespace das

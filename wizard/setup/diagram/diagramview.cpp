@@ -240,10 +240,9 @@ void DiagramView::paintEvent(QPaintEvent * /*event*/)
     painter.setTransform(transform());
     const bool isBusy = std::ranges::count(m_diagram.icons, statusMarkIconName(StatusMark::Busy),
                                            &DiagramIcon::name) > 0;
-    DiagramPainter(painter,
-                   {diagramPalette(palette()), font(), true, isBusy ? spinnerAngle(viewport()) : 0})
-        .paintDiagram(m_diagram, selected.id,
-                      palette().color(QPalette::Active, QPalette::Highlight));
+    paintDiagram(painter, m_diagram,
+                 {diagramPalette(palette()), font(), true, isBusy ? spinnerAngle(viewport()) : 0},
+                 selected.id, palette().color(QPalette::Active, QPalette::Highlight));
 }
 
 void DiagramView::resizeEvent(QResizeEvent * /*event*/)
