@@ -86,7 +86,6 @@ add_library(das_wizard_setup STATIC
     frame/widgets/stateicon.cpp
     frame/widgets/steplist.cpp
     frame/widgets/wheelguard.cpp
-    frame/widgets/whybutton.cpp
     frame/widgets/wrappingcheckbox.cpp
     frame/widgets/wrappingrow.cpp
     frame/window/pendingbar.cpp
@@ -161,7 +160,6 @@ add_library(das_wizard_setup STATIC
     setup/review/reviewview.cpp
     setup/review/worddiff.cpp
     setup/security/keypairrows.cpp
-    setup/security/securityform.cpp
     setup/security/securitypage.cpp
     setup/window/setuppages.cpp
 )

@@ -3,15 +3,45 @@
 #include "frame/look/icons.h"
 #include "frame/steps/stepstatus.h"
 #include "frame/widgets/controls.h"
+#include "frame/widgets/helppanel.h"
 #include "frame/widgets/screenreader.h"
 #include "frame/widgets/stateicon.h"
-#include "frame/widgets/whybutton.h"
+#include "setup/rules/rulefacts.h"
 
 #include <QHBoxLayout>
 #include <QLabel>
 #include <QPushButton>
+#include <QToolButton>
 
 namespace das {
+
+/// The "Why?" button beside a validation issue. It opens the help panel with the section of
+/// the documentation that explains the issue.
+class WhyButton : public QToolButton {
+    Q_DECLARE_TR_FUNCTIONS(das::WhyButton)
+
+public:
+    WhyButton()
+    {
+        setObjectName(u"whyButton"_s);
+        setText(tr("Why?"));
+        setAutoRaise(true);
+        setFocusPolicy(Qt::TabFocus);
+        connect(this, &QToolButton::clicked, this,
+                [this] { HelpPanel::open(*window(), m_fact->title).setMarkdown(m_fact->text); });
+    }
+
+    /// Sets the validation rule to explain. The button is hidden if no explanation is documented
+    /// for that rule.
+    void setRuleId(const QString &ruleId)
+    {
+        m_fact = documentationForRule(ruleId);
+        setVisible(m_fact != nullptr);
+    }
+
+private:
+    const ProductFact *m_fact = nullptr;
+};
 
 FieldIssue::FieldIssue()
     : m_icon(new StateIcon),
