@@ -4,7 +4,6 @@
 #include "frame/look/controlpainter.h"
 #include "frame/look/grid.h"
 
-#include <QAbstractScrollArea>
 #include <QAbstractSpinBox>
 #include <QApplication>
 #include <QComboBox>

@@ -1,6 +1,5 @@
 #include "frame/widgets/choicecard.h"
 
-#include "frame/look/colours.h"
 #include "frame/widgets/controls.h"
 #include "frame/widgets/secondarylabel.h"
 #include "frame/widgets/wrappingrow.h"

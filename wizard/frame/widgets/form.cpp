@@ -6,7 +6,6 @@
 #include "frame/widgets/elidedlabel.h"
 #include "frame/widgets/pagebody.h"
 
-#include <QScrollBar>
 #include <QVBoxLayout>
 
 using namespace std::chrono_literals;

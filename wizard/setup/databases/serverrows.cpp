@@ -5,7 +5,6 @@
 #include "frame/session/plansession.h"
 #include "frame/widgets/controls.h"
 #include "frame/widgets/elidedlabel.h"
-#include "frame/widgets/fieldhelp.h"
 #include "frame/widgets/form.h"
 #include "frame/widgets/passwordfield.h"
 #include "frame/widgets/rememberpasswordcheckbox.h"
@@ -17,9 +16,6 @@
 #include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
-#include <QSpinBox>
-
-#include <algorithm>
 
 namespace das {
 

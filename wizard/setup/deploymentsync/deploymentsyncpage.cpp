@@ -2,8 +2,8 @@
 
 #include "frame/connections/connectionpanel.h"
 #include "frame/connections/connectionstatus.h"
+#include "frame/look/grid.h"
 #include "frame/widgets/choicecard.h"
-#include "frame/widgets/controls.h"
 #include "frame/widgets/form.h"
 #include "frame/widgets/passwordfield.h"
 #include "frame/widgets/pathlist.h"
@@ -11,7 +11,6 @@
 #include "setup/product/missingjars.h"
 
 #include <QHBoxLayout>
-#include <QPushButton>
 #include <QRadioButton>
 
 namespace das {

@@ -11,7 +11,6 @@ namespace das {
 class ChoiceCard;
 class ConnectionPanel;
 class Form;
-class FormRow;
 class MissingJars;
 class PathList;
 

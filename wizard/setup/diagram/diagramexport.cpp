@@ -5,7 +5,6 @@
 #include "setup/drawing/topologysvg.h"
 
 #include <QBuffer>
-#include <QFont>
 #include <QImage>
 #include <QPainter>
 

@@ -2,7 +2,6 @@
 
 #include "base/support/fileio.h"
 #include "frame/page/planpage.h"
-#include "frame/session/connectiontests.h"
 #include "frame/widgets/controls.h"
 #include "setup/diagram/diagramview.h"
 #include "setup/drawing/deviations.h"

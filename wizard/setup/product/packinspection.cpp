@@ -1,7 +1,6 @@
 #include "setup/product/packinspection.h"
 
 #include "base/pack/packproduct.h"
-#include "base/profile/profilecatalog.h"
 #include "base/support/text.h"
 
 #include <QFileInfo>

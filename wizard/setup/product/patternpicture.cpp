@@ -3,7 +3,6 @@
 #include "frame/look/colours.h"
 #include "frame/look/grid.h"
 
-#include <QLinearGradient>
 #include <QPainter>
 #include <QPainterPath>
 

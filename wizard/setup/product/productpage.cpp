@@ -13,10 +13,8 @@
 
 #include <QDragEnterEvent>
 #include <QFileInfo>
-#include <QHBoxLayout>
 #include <QLineEdit>
 #include <QMimeData>
-#include <QRadioButton>
 #include <QUrl>
 #include <QVBoxLayout>
 
