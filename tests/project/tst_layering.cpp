@@ -26,13 +26,31 @@ const QStringList kWizardLayers =
     u"frame/look frame/session frame/steps frame/widgets frame/connections frame/page frame/window "
     "setup/product setup/diagram setup/review setup/deploy setup/nodes setup/databases "
     "setup/eventstore setup/deploymentsync setup/security setup/window operate/steps operate/ssh "
-    "operate/import "
-    "operate/cluster operate/history operate/window"_s.split(u' ');
+    "operate/import operate/cluster operate/history operate/window"_s.split(u' ');
 
-/// Returns the layer of a path below model/ or wizard/, such as "base/plan" or "sandbox".
+/// Returns the layer of a path below model/, wizard/ or app/cli/, such as "base/plan" or "sandbox".
 QString layerOf(const QString &path)
 {
     return path.section(u'/', 0, std::min<qsizetype>(path.count(u'/') - 1, 1));
+}
+
+/// The layers of each part of the programs, from the lowest to the highest.
+const QMap<QString, QStringList> kLayersByTop{
+    {u"model"_s, kModelLayers},
+    {u"wizard"_s, kWizardLayers},
+    {u"app/cli"_s, {u"frame"_s, u"setup"_s, u"operate"_s}}};
+
+/// Returns true if `source`, which is a path below `top`, may include `header`.
+bool mayInclude(const QString &top, const QString &source, QString header)
+{
+    if (header.contains("operate/"_L1) && !source.startsWith("operate/"_L1))
+        return false;
+    // The front ends have folders with the same names as the model, whose order does not apply.
+    if (header.startsWith("cli/"_L1))
+        header = header.section(u'/', 1);
+    const QStringList layers = kLayersByTop[top];
+    return !QFile::exists(test::projectRootFolder() + u'/' + top + u'/' + header) ||
+           layers.indexOf(layerOf(header)) <= layers.indexOf(layerOf(source));
 }
 
 QStringList sourcesBelow(const QString &folder)
@@ -67,34 +85,48 @@ class TestLayering : public QObject {
     Q_OBJECT
 
 private slots:
-    void folders_include_only_lower_layers_data()
+    void sources_include_only_lower_layers()
     {
-        QTest::addColumn<QString>("top");
-        QTest::addColumn<QStringList>("order");
-        QTest::newRow("model") << u"model"_s << kModelLayers;
-        QTest::newRow("wizard") << u"wizard"_s << kWizardLayers;
-    }
-    void folders_include_only_lower_layers()
-    {
-        QFETCH(QString, top);
-        QFETCH(QStringList, order);
-        QVERIFY(sourcesBelow(top).size() > 20);
-        for (const QString &path : sourcesBelow(top)) {
-            const QString layer = layerOf(path.section(u'/' + top + u'/', -1));
-            const qsizetype fileLayerIndex = order.indexOf(layer);
-            QVERIFY2(fileLayerIndex >= 0,
-                     qPrintable(path + u" is in a folder that the order does not name"_s));
-            for (const QString &name : includedHeaders(path)) {
-                QVERIFY2(layer.startsWith(u"operate/"_s) || !name.startsWith(u"operate/"_s),
-                         qPrintable(path + u" includes "_s + name));
-                // Check only headers from the source tree under test (model/ or wizard/). An
-                // include such as "setup/review/x.h" could belong to either, because both have
-                // folders with the same names.
-                if (QFile::exists(test::projectRootFolder() + u'/' + top + u'/' + name))
-                    QVERIFY2(order.indexOf(layerOf(name)) <= fileLayerIndex,
-                             qPrintable(path + u" includes "_s + name));
+        const QDir root(test::projectRootFolder());
+        for (const auto &[top, layers] : kLayersByTop.asKeyValueRange()) {
+            QVERIFY(sourcesBelow(top).size() > 20);
+            for (const QString &path : sourcesBelow(top)) {
+                const QString source = root.relativeFilePath(path);
+                QVERIFY2(layers.contains(layerOf(source.mid(top.size() + 1))),
+                         qPrintable(source + u" is in a folder that the order does not name"_s));
+                for (const QString &name : includedHeaders(path))
+                    QVERIFY2(mayInclude(top, source.mid(top.size() + 1), name),
+                             qPrintable(source + u" includes "_s + name));
             }
         }
+    }
+
+    void include_in_the_wrong_direction_is_found_data()
+    {
+        QTest::addColumn<QString>("top");
+        QTest::addColumn<QString>("source");
+        QTest::addColumn<QString>("header");
+        const auto addRow = [](const char *top, const char *source, const char *header) {
+            QTest::addRow("%s/%s, %s", top, source, header)
+                << QString::fromUtf8(top) << QString::fromUtf8(source) << QString::fromUtf8(header);
+        };
+        addRow("model", "base/plan/x.cpp", "setup/change/changeset.h");
+        addRow("model", "setup/output/x.cpp", "setup/review/review.h");
+        addRow("model", "setup/run/x.cpp", "operate/ssh/sshtransport.h");
+        addRow("model", "sandbox/x.cpp", "operate/status/hostclient.h");
+        addRow("wizard", "frame/page/x.cpp", "setup/nodes/nodespage.h");
+        addRow("wizard", "setup/deploy/x.cpp", "operate/rollout/deployonhosts.h");
+        addRow("wizard", "setup/window/x.cpp", "operate/cluster/clusterpage.h");
+        addRow("app/cli", "frame/x.cpp", "cli/setup/rundeployment.h");
+        addRow("app/cli", "setup/x.cpp", "cli/operate/signin.h");
+        addRow("app/cli", "setup/x.cpp", "operate/logs/knownerrors.h");
+    }
+    void include_in_the_wrong_direction_is_found()
+    {
+        QFETCH(const QString, top);
+        QFETCH(const QString, source);
+        QFETCH(const QString, header);
+        QVERIFY(!mayInclude(top, source, header));
     }
 
     void libraries_link_exactly_the_folders_that_they_include()
