@@ -98,8 +98,6 @@ das_add_model_library(output
     stagedfolder.cpp
     starthere.cpp
     wholepack.cpp
-    zipcopy.cpp
-    zipentries.cpp
     zipwriter.cpp
 )
 target_link_libraries(das_output

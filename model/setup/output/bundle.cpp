@@ -7,7 +7,6 @@
 #include "setup/change/changecalculator.h"
 #include "setup/output/stagedfolder.h"
 #include "setup/output/wholepack.h"
-#include "setup/output/zipcopy.h"
 #include "setup/output/zipwriter.h"
 #include "setup/services/databasesql.h"
 

@@ -1,8 +1,9 @@
 #include "setup/output/wholepack.h"
 
+#include "base/pack/packsource.h"
+#include "base/pack/ziparchive.h"
 #include "base/support/fileio.h"
 #include "base/support/text.h"
-#include "setup/output/zipcopy.h"
 
 #include <QDir>
 #include <QFileInfo>
@@ -10,9 +11,13 @@
 
 #include <sys/stat.h>
 
+#include <utility>
+
 namespace das {
 
 namespace {
+
+constexpr qsizetype kZipReadChunkBytes = 1024LL * 1024;
 
 /// Returns a value that changes whenever the file is modified, or an empty array if stat() fails.
 QByteArray modificationStamp(const QString &path)
@@ -26,6 +31,32 @@ QByteArray modificationStamp(const QString &path)
         .arg(status.st_ctim.tv_sec)
         .arg(status.st_ctim.tv_nsec)
         .toLatin1();
+}
+
+/// Reads every entry of the zip, and fails if a checksum is wrong. copyZipWithFiles() would copy a
+/// damaged entry without noticing.
+Result<> verifyZipChecksums(const QString &zip, const CancelCheck &isCancelled)
+{
+    const Result<ZipArchive> opened = openZip(zip);
+    if (!opened)
+        return tl::unexpected(opened.error());
+    zip_t *archive = opened->get();
+    QByteArray buffer(kZipReadChunkBytes, Qt::Uninitialized);
+    const zip_int64_t count = zip_get_num_entries(archive, 0);
+    for (zip_uint64_t index = 0; std::cmp_less(index, count); ++index) {
+        const ZipFile file(zip_fopen_index(archive, index, 0));
+        zip_int64_t bytesRead = file ? 1 : -1;
+        // libzip verifies the checksum when it reaches the end of the entry.
+        while (bytesRead > 0 && !isCancelled())
+            bytesRead = zip_fread(file.get(), buffer.data(), kZipReadChunkBytes);
+        if (bytesRead < 0)
+            return fail(Text::tr("\"%1\" is damaged: %2; download the pack again")
+                            .arg(QString::fromUtf8(zip_get_name(archive, index, 0)),
+                                 zipErrorText(file ? zip_file_get_error(file.get())
+                                                   : zip_get_error(archive))),
+                        zip);
+    }
+    return {};
 }
 
 } // namespace
@@ -43,7 +74,11 @@ Result<ProductPackZip> openProductPackZip(const QString &source)
 {
     if (const Result<> usable = checkPackIsNotFolder(source); !usable)
         return tl::unexpected(usable.error());
-    return findZipTopFolder(source).map([&](const QString &folder) {
+    const Result<ZipArchive> archive = openZip(source);
+    if (!archive)
+        return tl::unexpected(archive.error());
+    return buildZipIndex(archive->get(), source).map([&](const ZipIndex &index) {
+        const QString folder = index.root.chopped(index.root.isEmpty() ? 0 : 1);
         return ProductPackZip{source, folder, QFileInfo(source).size()};
     });
 }
