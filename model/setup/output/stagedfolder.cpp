@@ -199,8 +199,6 @@ FolderCreationGuard::FolderCreationGuard(const QString &path)
 
 FolderCreationGuard::~FolderCreationGuard()
 {
-    if (m_isRollbackDisabled)
-        return;
     for (const QString &folder : m_createdFolderPaths) // Innermost first. A non-empty folder stays.
         QDir().rmdir(folder);
 }
@@ -333,8 +331,8 @@ Result<QStringList> StagedFolder::place()
     if (const Result<> pathCheck = checkTargetPaths(); !pathCheck)
         return tl::unexpected(pathCheck.error());
     const QByteArray previousFileList = readExportFileList(m_targetFolder);
-    std::list<FolderCreationGuard>
-        createdFolders; // Inner folders come first, so they are removed first.
+    // Inner folders come first, so they are removed first.
+    std::list<FolderCreationGuard> createdFolders;
     for (const QString &folder : subfolders()) {
         createdFolders.emplace_front(m_targetFolder + u'/' + folder);
         QDir().mkpath(replacedFilesFolder() + u'/' + folder);
@@ -360,9 +358,6 @@ Result<QStringList> StagedFolder::place()
             return tl::unexpected(movedAside.error());
     }
     fileMoves.keep();
-    for (FolderCreationGuard &folder : createdFolders)
-        folder.keep();
-    m_targetFolderGuard.keep();
     return paths;
 }
 

@@ -35,7 +35,7 @@ bool containsForeignFiles(const QString &folder, const DeploymentInput &input,
 /// Returns what the last export to `folder` has passed to StagedFolder::addNote(), if anything.
 QJsonObject readExportNote(const QString &folder);
 
-/// Creates a folder and its missing parents. The destructor removes them unless keep() was called.
+/// Creates a folder and its missing parents. The destructor removes them if they are still empty.
 class FolderCreationGuard {
 public:
     explicit FolderCreationGuard(const QString &path);
@@ -43,12 +43,10 @@ public:
     Q_DISABLE_COPY_MOVE(FolderCreationGuard)
 
     bool exists() const { return m_folderExists; }
-    void keep() { m_isRollbackDisabled = true; }
 
 private:
     QStringList m_createdFolderPaths;
     bool m_folderExists = false;
-    bool m_isRollbackDisabled = false;
 };
 
 /// Adds files to a target folder and its subfolders in one transaction. The files are first written
