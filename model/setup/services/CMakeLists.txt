@@ -6,7 +6,6 @@ add_library(das_services STATIC
     clockdifference.cpp
     databasescript.cpp
     databasesql.cpp
-    helperpath.cpp
     hostaddress.cpp
     preparedatabases.cpp
     probe.cpp
@@ -83,10 +82,10 @@ endif()
 set(helper_install_dir ${CMAKE_INSTALL_LIBEXECDIR}/das-setup)
 file(RELATIVE_PATH helper_relative_dir ${CMAKE_INSTALL_FULL_BINDIR} ${CMAKE_INSTALL_FULL_LIBEXECDIR}/das-setup)
 cmake_path(SET helper_build_dir NORMALIZE ${PROJECT_BINARY_DIR}/app/${helper_relative_dir})
-set_source_files_properties(helperpath.cpp PROPERTIES COMPILE_DEFINITIONS DAS_HELPER_FOLDER="${helper_relative_dir}")
+set_source_files_properties(blocking.cpp PROPERTIES COMPILE_DEFINITIONS DAS_HELPER_FOLDER="${helper_relative_dir}")
 
 # das-sql runs the Qt SQL drivers in a separate process, so that DAS Setup can kill the process if a driver hangs.
-add_executable(das-sql sql/pooltrial.cpp sql/sqlmain.cpp)
+add_executable(das-sql sql/sqlmain.cpp)
 target_include_directories(das-sql PRIVATE ${PROJECT_SOURCE_DIR}/model)
 target_link_libraries(das-sql PRIVATE Qt6::Sql das_options)
 target_precompile_headers(das-sql REUSE_FROM das_support)

@@ -2,6 +2,7 @@
 
 #include "base/support/text.h"
 
+#include <QDir>
 #include <QProcess>
 
 #include <algorithm>
@@ -10,6 +11,12 @@
 #include <vector>
 
 namespace das {
+
+QString helperProgramPath(const QString &fileName)
+{
+    return QDir::cleanPath(QCoreApplication::applicationDirPath() + u'/' +
+                           QStringLiteral(DAS_HELPER_FOLDER) + u'/' + fileName);
+}
 
 Result<> runHelperProgram(const ProbeRun &run, const ProgramInvocation &call,
                           const std::function<void(const QByteArray &line)> &onOutputLine)
@@ -46,12 +53,10 @@ void runInParallel(qsizetype count, const std::function<void(qsizetype)> &functi
         for (qsizetype i = nextIndex++; i < count; i = nextIndex++)
             function(i);
     };
-    std::vector<std::thread> threads;
+    std::vector<std::jthread> threads;
     for (qsizetype i = 1; i < std::min(count, maxThreads); ++i)
         threads.emplace_back(workerLoop);
     workerLoop();
-    for (std::thread &thread : threads)
-        thread.join();
 }
 
 } // namespace das

@@ -15,6 +15,10 @@
 
 namespace das {
 
+/// Returns the absolute path of a helper program that is installed with DAS Setup, such as
+/// /usr/libexec/das-setup/das-sql. Does not check that the file exists.
+QString helperProgramPath(const QString &fileName);
+
 /// A helper program to run, with its arguments, standard input and environment.
 struct ProgramInvocation {
     QString program;

@@ -6,7 +6,6 @@
 #include "setup/services/blocking.h"
 #include "setup/services/databases/databasehosts.h"
 #include "setup/services/databases/preparation.h"
-#include "setup/services/helperpath.h"
 
 #include <QDir>
 #include <QFileInfo>

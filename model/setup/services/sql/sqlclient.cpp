@@ -1,7 +1,6 @@
 #include "setup/services/sql/sqlclient.h"
 
 #include "setup/services/blocking.h"
-#include "setup/services/helperpath.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
