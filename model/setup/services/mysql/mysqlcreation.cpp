@@ -59,17 +59,11 @@ QString withPrimaryKey(QString statement)
 
 Result<> createMySqlDatabases(ProbeRun &run, const ProbeInput &input, QStringList &createdDatabases)
 {
-    const auto handshake = performMySqlHandshake(run, input.plan.connection());
-    if (!handshake)
-        return failWithConnectionError(handshake.error());
-    const auto credentials = prepareMySqlSignIn(run, input, *handshake);
-    if (!credentials)
-        return failWithConnectionError(credentials.error());
     MySqlSession session(run);
-    if (!session.open(*credentials))
-        return failWithConnectionError(describeLastMySqlError(session, input, run));
-    const std::optional<MySqlServer> server =
-        readMySqlServer(session, input, run, handshake->greeting);
+    const ProbeResult<MySqlGreeting> greeting = signInToMySql(run, input, session);
+    if (!greeting)
+        return failWithConnectionError(greeting.error());
+    const std::optional<MySqlServer> server = readMySqlServer(session, input, run, *greeting);
     if (!server)
         return failWithConnectionError(describeLastMySqlError(session, input, run));
     for (const PlannedDatabase &database : plannedDatabases(input.plan)) {
@@ -93,34 +87,32 @@ Result<bool> createMySqlTables(ProbeRun &run, const ProbeInput &input,
     ProbeInput inputWithDatasourceUser = input;
     inputWithDatasourceUser.plan.connection().user = datasource.user;
     inputWithDatasourceUser.secrets.insert(kDatabasePasswordName, datasource.password);
-    const auto handshake = performMySqlHandshake(run, inputWithDatasourceUser.plan.connection());
-    if (!handshake)
-        return failWithConnectionError(handshake.error());
-    const auto credentials = prepareMySqlSignIn(run, inputWithDatasourceUser, *handshake);
-    if (!credentials)
-        return failWithConnectionError(credentials.error());
     MySqlSession session(run);
-    const QString name =
-        quotedIdentifier(*inputWithDatasourceUser.plan.connection().type, datasource.database);
-    if (!session.open(*credentials) || !session.query(u"USE "_s + name))
+    const auto failWithLastError = [&] {
         return failWithConnectionError(
             describeLastMySqlError(session, inputWithDatasourceUser, run));
+    };
+    const ProbeResult<MySqlGreeting> greeting =
+        signInToMySql(run, inputWithDatasourceUser, session);
+    if (!greeting)
+        return failWithConnectionError(greeting.error());
+    if (!session.query(u"USE "_s +
+                       quotedIdentifier(*input.plan.connection().type, datasource.database)))
+        return failWithLastError();
     // Take a MySQL lock, so that two DAS Setup processes cannot create the same tables at once.
     // Otherwise one process would fail and then drop the other's tables while cleaning up.
     const std::optional<QList<QStringList>> lockResult =
         session.query(u"SELECT GET_LOCK(LEFT(CONCAT('das-setup ', DATABASE()), 64), 30)"_s);
     if (!lockResult)
-        return failWithConnectionError(
-            describeLastMySqlError(session, inputWithDatasourceUser, run));
+        return failWithLastError();
     if (firstCell(lockResult) != "1"_L1)
         return fail(Text::tr("Another program is creating its tables. Try again later"));
     const QString tableCount = firstCell(session.query(
         u"SELECT COUNT(*) FROM information_schema.TABLES WHERE TABLE_SCHEMA = DATABASE()"_s));
     MySqlServer server;
-    server.version = handshake->greeting.version;
+    server.version = greeting->version;
     if (tableCount.isEmpty() || !readMySqlVariables(session, server))
-        return failWithConnectionError(
-            describeLastMySqlError(session, inputWithDatasourceUser, run));
+        return failWithLastError();
     if (tableCount != "0"_L1)
         return false;
     // Allow the date 0000-00-00 in this session, because WSO2's script dbscripts/mysql.sql uses it
@@ -136,9 +128,7 @@ Result<bool> createMySqlTables(ProbeRun &run, const ProbeInput &input,
     for (const QString &statement : *scriptStatements) {
         if (session.query(shouldAddPrimaryKeys ? withPrimaryKey(statement) : statement))
             continue;
-        Error error =
-            failWithConnectionError(describeLastMySqlError(session, inputWithDatasourceUser, run))
-                .value();
+        Error error = failWithLastError().value();
         if (!dropCreatedTables(session, *scriptStatements))
             error.message +=
                 u". "_s +

@@ -10,7 +10,6 @@ namespace das {
 
 namespace {
 
-constexpr qsizetype kGreetingHeaderBytes = 4;
 /// The maximum length of a MySQL greeting packet, in bytes. A larger length means that the server
 /// is not MySQL: the first bytes of other protocols usually look like a length of several
 /// megabytes.
@@ -72,7 +71,7 @@ MySqlVersion mySqlVersion(QStringView text)
 
 qsizetype parseGreetingBodyLength(const QByteArray &header)
 {
-    if (header.size() != kGreetingHeaderBytes || header.at(3) != 0)
+    if (header.size() != kMySqlHeaderBytes || header.at(3) != 0)
         return 0;
     const qsizetype length = qFromLittleEndian<quint32>(header.constData()) & 0xffffff;
     return length <= kMaxGreetingLength ? length : 0;
@@ -88,15 +87,13 @@ Result<MySqlGreeting> parseGreeting(const QByteArray &body)
     // Before MySQL 4.1, the packet ends after the first capabilities field.
     constexpr qsizetype kBytesBetweenVersionAndCapabilities = 4 + 8 + 1;
     constexpr qsizetype kBytesFromCapabilitiesToAuthChallenge = 2 + 1 + 2 + 2 + 1 + 10;
-    const Error notMySqlError{u"no greeting of a MySQL server"_s, {}, 0};
     if (body.size() >= 3 && body.front() == kErrorPacketMarker)
         return parseErrorPacket(body);
     const qsizetype versionEndOffset = body.indexOf('\0');
-    if (!body.startsWith(kProtocolVersion10) || versionEndOffset < 2)
-        return tl::unexpected(notMySqlError);
     const qsizetype capabilitiesOffset = versionEndOffset + 1 + kBytesBetweenVersionAndCapabilities;
-    if (body.size() < capabilitiesOffset + 2)
-        return tl::unexpected(notMySqlError);
+    if (!body.startsWith(kProtocolVersion10) || versionEndOffset < 2 ||
+        body.size() < capabilitiesOffset + 2)
+        return fail(u"no greeting of a MySQL server"_s);
     MySqlGreeting greeting;
     greeting.versionText = QString::fromUtf8(body.mid(1, versionEndOffset - 1));
     greeting.version = mySqlVersion(greeting.versionText);
@@ -113,9 +110,7 @@ Result<MySqlGreeting> parseGreeting(const QByteArray &body)
         std::max(kMinAuthChallengePart2Bytes,
                  qsizetype(quint8(body.at(capabilitiesOffset + 7))) - kAuthChallengePart1Bytes);
     const QByteArray authPluginField = body.mid(challengeOffset + authChallengePart2Bytes);
-    greeting.authPlugin = QString::fromUtf8(authPluginField.first(
-        std::max<qsizetype>(0, authPluginField.indexOf('\0') < 0 ? authPluginField.size()
-                                                                 : authPluginField.indexOf('\0'))));
+    greeting.authPlugin = QString::fromUtf8(authPluginField.split('\0').first());
     return greeting;
 }
 

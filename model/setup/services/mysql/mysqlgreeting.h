@@ -47,6 +47,7 @@ struct MySqlGreeting {
     QString refusalReason;
 };
 
+inline constexpr qsizetype kMySqlHeaderBytes = 4;
 /// Returns the body length in bytes from the four-byte header of a greeting packet. Returns 0 if
 /// `header` is not such a header.
 qsizetype parseGreetingBodyLength(const QByteArray &header);

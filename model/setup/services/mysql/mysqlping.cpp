@@ -10,8 +10,6 @@ namespace das {
 
 namespace {
 
-constexpr qsizetype kMySqlHeaderBytes = 4;
-
 /// Returns a packet of the MySQL protocol. `body` must be shorter than 128 bytes.
 QByteArray mySqlPacket(char sequenceNumber, const QByteArray &body)
 {

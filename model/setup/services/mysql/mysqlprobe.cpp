@@ -162,15 +162,11 @@ void testMySql(ProbeRun &run, const ProbeInput &input)
 
 ProbeResult<bool> isMySqlPrimary(ProbeRun &run, const ProbeInput &input)
 {
-    const auto credentials = performMySqlHandshake(run, input.plan.connection())
-                                 .and_then([&](const MySqlHandshake &handshake) {
-                                     return prepareMySqlSignIn(run, input, handshake);
-                                 });
-    if (!credentials)
-        return tl::unexpected(credentials.error());
     MySqlSession session(run);
+    if (const auto greeting = signInToMySql(run, input, session); !greeting)
+        return tl::unexpected(greeting.error());
     MySqlServer server;
-    if (!session.open(*credentials) || !readMySqlVariables(session, server))
+    if (!readMySqlVariables(session, server))
         return tl::unexpected(describeLastMySqlError(session, input, run));
     return !server.isVariableOn(u"read_only"_s) && !server.isVariableOn(u"innodb_read_only"_s);
 }

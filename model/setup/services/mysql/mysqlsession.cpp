@@ -83,14 +83,13 @@ void MySqlSession::interruptBlockedCall(int socketDescriptor)
 /// unencrypted. The greeting is only peeked at, so that the library can still read it.
 bool MySqlSession::detectTlsDowngrade()
 {
-    constexpr qsizetype kPacketHeaderBytes = 4;
     waitForSocket(MYSQL_WAIT_READ);
     QByteArray bytes(1024, '\0');
     const ssize_t size = ::recv(int(mysql_get_socket(m_mysql)), bytes.data(), size_t(bytes.size()),
                                 MSG_PEEK | MSG_DONTWAIT);
     if (size <= 0)
         return false;
-    const Result<MySqlGreeting> greeting = parseGreeting(bytes.first(size).mid(kPacketHeaderBytes));
+    const Result<MySqlGreeting> greeting = parseGreeting(bytes.first(size).mid(kMySqlHeaderBytes));
     return !greeting || (!greeting->offersTls && greeting->serverErrorCode == 0);
 }
 

@@ -13,13 +13,11 @@ namespace das {
 
 namespace {
 
-constexpr qsizetype kPacketHeaderSize = 4;
-
 tl::unexpected<ProbeError> wrongProtocolError(ProbeSocket &socket, const DatabaseConnection &mysql,
                                               QByteArray bytes, const ProbeRun &run)
 {
     constexpr qsizetype kResponseExcerptBytes = 40;
-    if (bytes.size() <= kPacketHeaderSize)
+    if (bytes.size() <= kMySqlHeaderBytes)
         bytes += socket.readUntil("\n", kResponseExcerptBytes);
     return tl::unexpected(
         ProbeError{Text::tr("%1 is not a MySQL server: %2")
@@ -120,7 +118,7 @@ ProbeResult<MySqlHandshake> connectAndReadGreeting(const ProbeRun &run, ProbeSoc
                                                    const DatabaseConnection &mysql)
 {
     const QByteArray header =
-        socket.connectToHost() ? socket.read(kPacketHeaderSize) : QByteArray();
+        socket.connectToHost() ? socket.read(kMySqlHeaderBytes) : QByteArray();
     if (socket.failure() != SocketFailure::None)
         return tl::unexpected(socket.fault(mysql.type->title));
     const qsizetype length = parseGreetingBodyLength(header);
@@ -194,6 +192,20 @@ ProbeResult<MySqlCredentials> prepareMySqlSignIn(ProbeRun &run, const ProbeInput
         credentials.requiredCertificate = certificate;
         return credentials;
     });
+}
+
+ProbeResult<MySqlGreeting> signInToMySql(ProbeRun &run, const ProbeInput &input,
+                                         MySqlSession &session)
+{
+    const auto handshake = performMySqlHandshake(run, input.plan.connection());
+    if (!handshake)
+        return tl::unexpected(handshake.error());
+    const auto credentials = prepareMySqlSignIn(run, input, *handshake);
+    if (!credentials)
+        return tl::unexpected(credentials.error());
+    if (!session.open(*credentials))
+        return tl::unexpected(describeLastMySqlError(session, input, run));
+    return handshake->greeting;
 }
 
 ProbeError describeLastMySqlError(const MySqlSession &session, const ProbeInput &input,

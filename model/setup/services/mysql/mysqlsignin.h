@@ -26,6 +26,11 @@ ProbeResult<MySqlHandshake> performMySqlHandshake(ProbeRun &run, const DatabaseC
 ProbeResult<MySqlCredentials> prepareMySqlSignIn(ProbeRun &run, const ProbeInput &input,
                                                  const MySqlHandshake &handshake);
 
+/// Signs `session` in to the plan's server, and returns the server's greeting. Fails if
+/// performMySqlHandshake(), prepareMySqlSignIn() or the sign-in itself fails.
+ProbeResult<MySqlGreeting> signInToMySql(ProbeRun &run, const ProbeInput &input,
+                                         MySqlSession &session);
+
 /// Returns the user-facing description of the last failure of `session`.
 ProbeError describeLastMySqlError(const MySqlSession &session, const ProbeInput &input,
                                   const ProbeRun &run);
