@@ -34,8 +34,6 @@ Result<SqlSessionResult> runPostgresSession(const ProbeRun &run, const DatabaseC
     const auto reply = runPostgresSessions(run, server, handshake, {session});
     if (!reply)
         return tl::unexpected(reply.error());
-    if (!reply->hasDriver)
-        return fail(missingPostgresDriverHint());
     SqlSessionResult sessionResult = reply->sessionResults.first();
     if (const auto fault = findPostgresSessionError(run, server, session, sessionResult))
         sessionResult.error = failWithConnectionError(*fault).value().message;

@@ -99,10 +99,9 @@ bool signIn(ProbeRun &run, const ProbeInput &input, const PostgresHandshake &han
 {
     const DatabaseConnection &connection = input.plan.connection();
     const auto reply = runPostgresSessions(run, connection, handshake, signInAttempts.sessions);
-    if (!reply || !reply->hasDriver) {
+    if (!reply) {
         run.report(kSignInCheckId, ProbeStatus::Warned,
-                   Text::tr("User and databases were not tested"),
-                   reply ? missingPostgresDriverHint() : reply.error().text());
+                   Text::tr("User and databases were not tested"), reply.error().text());
         return false;
     }
     for (qsizetype i = 0; i < signInAttempts.sessions.size(); ++i) {
@@ -276,9 +275,8 @@ ProbeResult<bool> isPostgresPrimary(ProbeRun &run, const ProbeInput &input)
                              {u"SHOW transaction_read_only"_s},
                              handshake->fallbackDatabase};
     const auto reply = runPostgresSessions(run, connection, *handshake, {session});
-    if (!reply || !reply->hasDriver)
-        return tl::unexpected(
-            ProbeError{reply ? missingPostgresDriverHint() : reply.error().text()});
+    if (!reply)
+        return tl::unexpected(ProbeError{reply.error().text()});
     const SqlSessionResult &result = reply->sessionResults.first();
     if (const auto fault = findPostgresSessionError(run, connection, session, result))
         return tl::unexpected(*fault);

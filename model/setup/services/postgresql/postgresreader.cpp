@@ -40,18 +40,18 @@ bool isSqlTrue(const QString &cell)
 
 } // namespace
 
-QString missingPostgresDriverHint()
-{
-    return Text::tr("Install the Qt SQL driver QPSQL (on Debian: libqt6sql6-psql), and try again");
-}
-
 Result<SqlReply> runPostgresSessions(const ProbeRun &run, const DatabaseConnection &server,
                                      const PostgresHandshake &handshake,
                                      const QList<SqlSession> &sessions)
 {
     const std::unique_ptr<Relay> relay = startPostgresRelay(handshake, server.port);
-    return runSqlSessions(run, {u"QPSQL"_s, u"127.0.0.1"_s, relay->port(),
-                                u"gssencmode=disable;sslmode=disable"_s, sessions});
+    Result<SqlReply> reply =
+        runSqlSessions(run, {u"QPSQL"_s, u"127.0.0.1"_s, relay->port(),
+                             u"gssencmode=disable;sslmode=disable"_s, sessions});
+    if (reply && !reply->hasDriver)
+        return fail(Text::tr(
+            "Install the Qt SQL driver QPSQL (on Debian: libqt6sql6-psql), and try again"));
+    return reply;
 }
 
 std::optional<ProbeError> findPostgresSessionError(const ProbeRun &run,
@@ -93,7 +93,7 @@ QStringList buildServerInfoQueries(const QList<PlannedDatasource> &datasources)
             "(SELECT sum(numbackends) FROM pg_stat_database)"_s,
             u"SELECT CASE WHEN rolsuper THEN -1 ELSE rolconnlimit END, rolcreatedb OR rolsuper "
             "FROM pg_roles WHERE rolname = current_user"_s,
-            u"SELECT datname, pg_get_userbyid(datdba), pg_encoding_to_char(encoding), datconnlimit "
+            u"SELECT datname, pg_encoding_to_char(encoding), datconnlimit "
             "FROM pg_database WHERE datname IN (%1) OR lower(datname) IN (%2)"_s.arg(
                 postgresLiteralList(databaseNames),
                 postgresLiteralList(lowerCaseDatabaseNames + QStringList(QString())))};
@@ -113,7 +113,7 @@ void parseServerInfo(PostgresServer &server, const QString &user,
     server.otherClientConnectionCount = settingsRow.value(4).toInt() - 1;
     server.users.insert(user, {roleRow.value(0).toInt(), isSqlTrue(roleRow.value(1))});
     for (const QStringList &row : sessionResult.rowsPerStatement.value(2))
-        server.databases.insert(row.value(0), {row.value(1), row.value(2), row.value(3).toInt()});
+        server.databases.insert(row.value(0), {row.value(1), row.value(2).toInt()});
 }
 
 QString schemaInfoQuery(const PlannedDatasource &datasource)

@@ -8,11 +8,9 @@
 
 namespace das {
 
-/// Returns the hint that the user sees if Qt's SQL driver for PostgreSQL is not installed.
-QString missingPostgresDriverHint();
-
 /// Runs SQL sessions on a PostgreSQL server through a local TCP relay (see startPostgresRelay()).
-/// Fails if the helper program das-sql fails. SQL errors are returned in the reply.
+/// Fails if the helper program das-sql fails, or if Qt's SQL driver for PostgreSQL is not
+/// installed. SQL errors are returned in the reply.
 Result<SqlReply> runPostgresSessions(const ProbeRun &run, const DatabaseConnection &server,
                                      const PostgresHandshake &handshake,
                                      const QList<SqlSession> &sessions);

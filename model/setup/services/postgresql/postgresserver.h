@@ -37,7 +37,6 @@ struct PostgresDatasource : PlannedDatasource {
 };
 
 struct PostgresDatabase {
-    QString ownerUserName;
     QString encoding;
     /// The maximum number of connections to the database. -1 means no limit.
     int connectionLimit = -1;
