@@ -3,6 +3,7 @@
 #include "base/support/text.h"
 #include "hadooprpc.pb.h"
 #include "hbase.pb.h"
+#include "setup/services/probesocket.h"
 
 #include <QRegularExpression>
 #include <QUuid>
@@ -39,9 +40,7 @@ QByteArray serializeDelimited(const google::protobuf::MessageLite &message)
 
 QByteArray toLengthPrefixedFrame(const QByteArray &content)
 {
-    QByteArray frame(4, '\0');
-    qToBigEndian(quint32(content.size()), frame.data());
-    return frame + content;
+    return bigEndianBytes(quint32(content.size())) + content;
 }
 
 QByteArray serializeRpcHeader(int callId)

@@ -1,5 +1,6 @@
 #include "setup/services/hadoop/hbaseznodes.h"
 
+#include "base/profile/ports.h"
 #include "base/support/text.h"
 #include "hbase.pb.h"
 
@@ -22,11 +23,6 @@ bool isHostName(const QString &text)
     return pattern.match(text).hasMatch();
 }
 
-bool isValidServerPort(qint64 port)
-{
-    return port > 0 && port <= 0xffff;
-}
-
 /// Returns the serialized protobuf message in a znode's data, or std::nullopt if there is none.
 std::optional<QByteArray> extractProtobuf(const QByteArray &znodeData)
 {
@@ -44,7 +40,7 @@ std::optional<HBaseServer> parseHBaseServerName(const QString &name)
     if (parts.size() != 3 || !isHostName(parts.at(0)))
         return std::nullopt;
     const HBaseServer server{parts.at(0), parts.at(1).toInt(), parts.at(2).toLongLong()};
-    if (!isValidServerPort(server.port) || server.startTimeMs <= 0)
+    if (!isValidPortNumber(server.port) || server.startTimeMs <= 0)
         return std::nullopt;
     return server;
 }
@@ -67,7 +63,7 @@ Result<HBaseServer> parseHBaseServerZnode(const QByteArray &znodeData)
         if (node.ParseFromArray(message->constData(), int(message->size()))) {
             const HBaseServer server{QString::fromStdString(node.server().host_name()),
                                      int(node.server().port()), qint64(node.server().start_code())};
-            if (isHostName(server.host) && isValidServerPort(server.port))
+            if (isHostName(server.host) && isValidPortNumber(server.port))
                 return server;
         }
     }

@@ -22,23 +22,12 @@ constexpr qsizetype kConnectResponseSize = kLegacyConnectResponseSize + 1;
 /// hundred bytes.
 constexpr qsizetype kMaxStatusResponseBytes = 4096;
 
-template <typename Number>
-void appendBigEndian(QByteArray &bytes, Number number)
-{
-    char bigEndianBytes[sizeof(Number)];
-    qToBigEndian(number, bigEndianBytes);
-    bytes.append(bigEndianBytes, sizeof bigEndianBytes);
-}
-
 /// Returns ZooKeeper's closeSession request, including the length prefix.
 QByteArray closeSessionRequest()
 {
     constexpr qint32 kCloseSessionOpcode = -11;
-    QByteArray bytes;
-    appendBigEndian<qint32>(bytes, 8);
-    appendBigEndian<qint32>(bytes, 1);
-    appendBigEndian<qint32>(bytes, kCloseSessionOpcode);
-    return bytes;
+    return bigEndianBytes<qint32>(8) + bigEndianBytes<qint32>(1) +
+           bigEndianBytes(kCloseSessionOpcode);
 }
 
 /// Returns true if the ZooKeeper server reports "not serving requests", which means that it has not
@@ -72,16 +61,15 @@ QStringList zooKeeperQuorumHosts(const EventStorePlan &store)
 QByteArray zooKeeperConnectRequest(int timeoutMs)
 {
     QByteArray request;
-    appendBigEndian<qint32>(request, 0); // The protocol version.
-    appendBigEndian<qint64>(request, 0); // The ID of the last transaction that the client has seen.
-    appendBigEndian<qint32>(request, timeoutMs);
-    appendBigEndian<qint64>(request, 0); // The session ID 0 requests a new session.
-    appendBigEndian<qint32>(request, qint32(kSessionPasswordSize));
+    request += bigEndianBytes<qint32>(0); // The protocol version.
+    request +=
+        bigEndianBytes<qint64>(0); // The ID of the last transaction that the client has seen.
+    request += bigEndianBytes<qint32>(timeoutMs);
+    request += bigEndianBytes<qint64>(0); // The session ID 0 requests a new session.
+    request += bigEndianBytes<qint32>(qint32(kSessionPasswordSize));
     request.append(kSessionPasswordSize, '\0');
     request.append('\0'); // The client does not accept a read-only server.
-    QByteArray frame;
-    appendBigEndian<qint32>(frame, qint32(request.size()));
-    return frame + request;
+    return bigEndianBytes(qint32(request.size())) + request;
 }
 
 Result<qsizetype> zooKeeperResponseSize(const QByteArray &lengthPrefix)

@@ -9,7 +9,7 @@ namespace das {
 
 bool isPortTaken(const QString &address, int port)
 {
-    if (port < 1 || port > 65535)
+    if (!isValidPortNumber(port))
         return false;
     // The port is bound with SO_REUSEADDR, as the Java server will bind it. A recently closed
     // connection then does not make the port appear to be in use.

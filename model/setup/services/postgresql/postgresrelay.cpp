@@ -29,9 +29,7 @@ int readInt32(const QByteArray &bytes, qsizetype offset)
 
 QByteArray postgresMessage(char type, const QByteArray &body)
 {
-    QByteArray length(4, '\0');
-    qToBigEndian(qint32(body.size() + 4), length.data());
-    return type + length + body;
+    return type + bigEndianBytes(qint32(body.size() + 4)) + body;
 }
 
 /// Sends an error to the client and disconnects it, after the pending data has been written.

@@ -22,16 +22,9 @@ constexpr quint32 kMaxServerGreetingBytes = 16 * 1024;
 constexpr quint32 kProtocolVersion3 = 3 << 16;
 constexpr quint32 kSslRequestCode = 80877103;
 
-QByteArray bigEndianUInt32(quint32 value)
-{
-    QByteArray bytes(sizeof value, '\0');
-    qToBigEndian(value, bytes.data());
-    return bytes;
-}
-
 QByteArray withLengthPrefix(const QByteArray &body)
 {
-    return bigEndianUInt32(quint32(body.size()) + 4) + body;
+    return bigEndianBytes(quint32(body.size()) + 4) + body;
 }
 
 /// Parses an ErrorResponse. Each field starts with a letter: M for the message, C for the SQL
@@ -204,13 +197,13 @@ PostgresHandshakeResult performHandshakeForDatabase(ProbeRun &run, const Databas
 
 QByteArray postgresTlsRequest()
 {
-    return withLengthPrefix(bigEndianUInt32(kSslRequestCode));
+    return withLengthPrefix(bigEndianBytes(kSslRequestCode));
 }
 
 QByteArray startupPacket(const QString &user, const QString &database,
                          const QStringList &parameters)
 {
-    QByteArray body = bigEndianUInt32(kProtocolVersion3);
+    QByteArray body = bigEndianBytes(kProtocolVersion3);
     for (const QString &text : QStringList{u"user"_s, user, u"database"_s, database} + parameters)
         body += text.toUtf8() + '\0';
     return withLengthPrefix(body + '\0');
