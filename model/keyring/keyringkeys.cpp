@@ -5,8 +5,6 @@
 #include <QFileInfo>
 #include <QUrl>
 
-#include <algorithm>
-
 namespace das {
 
 namespace {

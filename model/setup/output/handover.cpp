@@ -1,7 +1,6 @@
 #include "setup/output/handover.h"
 
 #include "base/pack/keystoreinspection.h"
-#include "base/pack/keytool.h"
 #include "base/plan/databaseservers.h"
 #include "base/plan/hdfs.h"
 #include "base/profile/startline.h"

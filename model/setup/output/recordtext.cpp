@@ -5,7 +5,6 @@
 #include "base/plan/databases.h"
 #include "base/plan/sparklinks.h"
 #include "base/plan/storedplan.h"
-#include "base/profile/hostneeds.h"
 #include "base/profile/startline.h"
 #include "setup/change/noderecord.h"
 #include "setup/output/nodebundles.h"

@@ -19,7 +19,6 @@
 #include "setup/output/documenttemplate.h"
 #include "setup/output/handover.h"
 #include "setup/output/nodebundles.h"
-#include "setup/rules/ruletools.h"
 #include "setup/rules/validate.h"
 #include "setup/services/databasesql.h"
 

@@ -4,8 +4,6 @@
 #include "setup/rules/rules.h"
 #include "setup/rules/ruletools.h"
 
-#include <QLocale>
-
 #include <algorithm>
 
 namespace das {

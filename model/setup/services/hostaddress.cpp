@@ -5,7 +5,6 @@
 #include <QHostAddress>
 #include <QHostInfo>
 
-#include <algorithm>
 #include <future>
 #include <memory>
 #include <thread>

@@ -23,6 +23,14 @@ StatusMark toDiagramStatusMark(ProbeStatus status)
     return StatusMark::Error;
 }
 
+/// Returns the first report with the worst status, or nullptr for an empty list.
+const ProbeReport *worstReport(const QList<ProbeReport> &reports)
+{
+    const auto worstTargetReport = std::ranges::max_element(
+        reports, {}, [](const ProbeReport &report) { return toDiagramStatusMark(report.status); });
+    return worstTargetReport == reports.end() ? nullptr : &*worstTargetReport;
+}
+
 /// Returns the host of a target of the form "host:port", without the brackets of an IPv6 address.
 QString hostWithoutPort(const QString &target)
 {
@@ -141,13 +149,6 @@ ProbeStatus worstStatus(const QList<ProbeReport> &reports)
 {
     const ProbeReport *worstTargetReport = worstReport(reports);
     return worstTargetReport == nullptr ? ProbeStatus::Skipped : worstTargetReport->status;
-}
-
-const ProbeReport *worstReport(const QList<ProbeReport> &reports)
-{
-    const auto worstTargetReport = std::ranges::max_element(
-        reports, {}, [](const ProbeReport &report) { return toDiagramStatusMark(report.status); });
-    return worstTargetReport == reports.end() ? nullptr : &*worstTargetReport;
 }
 
 TopologyState applyProbeReports(TopologyState state, const ClusterPlan &plan,

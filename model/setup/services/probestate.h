@@ -13,9 +13,6 @@ namespace das {
 /// Skipped for an empty list.
 ProbeStatus worstStatus(const QList<ProbeReport> &reports);
 
-/// Returns the first report with the worst status, or nullptr for an empty list.
-const ProbeReport *worstReport(const QList<ProbeReport> &reports);
-
 /// Adds connection test results to the state of the topology diagram, and returns the new state.
 /// An issue that the diagram already shows is replaced only by a more severe one.
 TopologyState applyProbeReports(TopologyState state, const ClusterPlan &plan,

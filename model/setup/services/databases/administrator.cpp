@@ -1,7 +1,6 @@
 #include "setup/services/databases/administrator.h"
 
 #include "base/support/text.h"
-#include "setup/services/databases/databasecheck.h"
 
 #include <QCryptographicHash>
 

@@ -7,8 +7,6 @@
 #include "setup/services/databases/databasecheck.h"
 #include "setup/services/databases/databasehosts.h"
 
-#include <optional>
-
 namespace das {
 
 /// A callback that returns the SQL statements that create the tables of one database. If

@@ -1,7 +1,7 @@
 #include "setup/services/databases/databaseclient.h"
 
+#include "base/profile/ports.h"
 #include "base/support/text.h"
-#include "setup/rules/ruletools.h"
 #include "setup/rules/urlproblems.h"
 #include "setup/services/blocking.h"
 #include "setup/services/databases/databasehosts.h"

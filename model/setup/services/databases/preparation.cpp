@@ -62,7 +62,7 @@ Result<> createDatabasesOnServer(const ProbeInput &input, std::chrono::milliseco
 constexpr std::chrono::milliseconds kTableCreationTimeout = std::chrono::minutes(2);
 
 /// Returns the SQL statements from the selected table creation scripts, such as
-/// dbscripts/mysql.sql. Fails if a script is missing or invalid.
+/// dbscripts/mysql.sql. Fails if a script is missing.
 Result<QStringList> tableCreationStatements(const ProbeInput &input,
                                             const TableScriptsByPath &scripts,
                                             const QList<TableCreationMethod> &creationMethods,
@@ -77,11 +77,7 @@ Result<QStringList> tableCreationStatements(const ProbeInput &input,
                                  "in an installation folder on this computer. "
                                  "Choose the original pack, as downloaded")
                             .arg(scriptPath));
-        const Result<QStringList> scriptStatements =
-            splitSqlStatements(*input.profile, scriptPath, scripts[scriptPath]);
-        if (!scriptStatements)
-            return tl::unexpected(scriptStatements.error());
-        statements += *scriptStatements;
+        statements += splitSqlStatements(*input.profile, scriptPath, scripts[scriptPath]);
     }
     return statements;
 }

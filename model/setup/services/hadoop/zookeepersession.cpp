@@ -5,7 +5,6 @@
 
 #include <zookeeper/zookeeper.h>
 
-#include <algorithm>
 #include <future>
 #include <thread>
 

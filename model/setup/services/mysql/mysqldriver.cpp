@@ -2,7 +2,6 @@
 #include "base/support/text.h"
 #include "setup/rules/ruletools.h"
 #include "setup/services/mysql/mysqlserver.h"
-#include "setup/services/mysql/mysqltls.h"
 
 #include <algorithm>
 

@@ -8,7 +8,6 @@
 #include <QJsonArray>
 #include <QSet>
 
-#include <algorithm>
 #include <numeric>
 
 namespace das {

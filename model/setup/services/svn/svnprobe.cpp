@@ -23,6 +23,10 @@ const QString kCommitAccessCheckId = u"commit"_s;
 const QString kSvnVersionCheckId = u"version"_s;
 const QString kClockCheckId = u"clock"_s;
 
+/// The repository folder that holds the artifacts of the super tenant, which is WSO2's default
+/// tenant (facts: subversion, repository).
+const QString kSuperTenantFolder = u"-1234"_s;
+
 QList<ProbeCheck> svnChecksForScheme(const QString &scheme)
 {
     QList<ProbeCheck> checks{
@@ -46,7 +50,7 @@ public:
           m_target(target),
           m_user(plan.user),
           m_session(run, target, {plan.user.toUtf8(), password.toUtf8()},
-                    plan.appendTenantId ? defaultTenantFolder() : QString())
+                    plan.appendTenantId ? kSuperTenantFolder : QString())
     {
     }
 
@@ -210,11 +214,10 @@ ProbeError SvnConnectionTest::describeFailure(const QString &check) const
                 Text::tr("Check user and password. Both are case-sensitive")};
     case SvnFailure::UserRequired:
     case SvnFailure::Forbidden:
-        return svnAccessDeniedError(
-            check, m_user,
-            m_repository.missingCheckoutFolders.isEmpty()
-                ? QString()
-                : m_run.redacted(m_target.url + u'/' + defaultTenantFolder()));
+        return svnAccessDeniedError(check, m_user,
+                                    m_repository.missingCheckoutFolders.isEmpty()
+                                        ? QString()
+                                        : m_run.redacted(m_target.url + u'/' + kSuperTenantFolder));
     case SvnFailure::NotFound:
         return {Text::tr("No repository at %1").arg(m_run.redacted(m_target.url)),
                 Text::tr("Check the path of the URL. It starts with the name of the repository")};

@@ -62,9 +62,4 @@ ProbeResult<SvnTarget> parseSvnUrl(const QString &url)
     return SvnTarget{scheme, parsedUrl.host(), port, parsedUrl.toString(QUrl::FullyEncoded)};
 }
 
-QString defaultTenantFolder()
-{
-    return u"-1234"_s;
-}
-
 } // namespace das

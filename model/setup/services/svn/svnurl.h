@@ -22,8 +22,4 @@ inline constexpr qint64 kMaxSvnConnectionBytes = qint64(16) * 1024 * 1024;
 /// (facts: subversion, repository).
 ProbeResult<SvnTarget> parseSvnUrl(const QString &url);
 
-/// Returns the name of the repository folder that holds the artifacts of the super tenant, which is
-/// WSO2's default tenant (facts: subversion, repository).
-QString defaultTenantFolder();
-
 } // namespace das
