@@ -44,15 +44,25 @@ KeyringReply::Kind replyKindForError(QKeychain::Error error)
     return KeyringReply::NoKeyring;
 }
 
+KeyringReply replyOfFinishedJob(const QKeychain::Job &job)
+{
+    const KeyringReply::Kind kind = replyKindForError(job.error());
+    const auto *readJob = qobject_cast<const QKeychain::ReadPasswordJob *>(&job);
+    if (kind != KeyringReply::Done || readJob == nullptr)
+        return {kind, {}};
+    // An empty password is treated as a missing entry, because KWallet reports a refused read as a
+    // success with an empty password.
+    const QString password = readJob->textData();
+    return {password.isEmpty() ? KeyringReply::Absent : KeyringReply::Done, password};
+}
+
 /// Starts a QtKeychain job and calls `onReply` exactly once, when the job finishes or times out.
 ///
 /// A finished job deletes itself. A job that never finishes is never deleted, because a late reply
 /// of the keyring service would access the deleted job.
-template <typename Job, typename PasswordExtractor>
-void startKeychainJob(std::unique_ptr<Job> job, const QString &key,
+void startKeychainJob(std::unique_ptr<QKeychain::Job> job, const QString &key,
                       std::chrono::milliseconds timeout, QObject *context,
-                      const Keyring::ReplyCallback &onReply,
-                      const PasswordExtractor &extractPassword)
+                      const Keyring::ReplyCallback &onReply)
 {
     if (!hasSessionBus()) {
         QTimer::singleShot(0, context, [onReply] { onReply({}); });
@@ -65,35 +75,18 @@ void startKeychainJob(std::unique_ptr<Job> job, const QString &key,
     };
     job->setKey(key);
     job->setInsecureFallback(false);
-    QObject::connect(
-        job.get(), &QKeychain::Job::finished, context,
-        [job = job.get(), replyOnce, extractPassword] {
-            const KeyringReply::Kind kind = replyKindForError(job->error());
-            replyOnce({kind, kind == KeyringReply::Done ? extractPassword(*job) : QString()});
-        });
+    QObject::connect(job.get(), &QKeychain::Job::finished, context,
+                     [job = job.get(), replyOnce] { replyOnce(replyOfFinishedJob(*job)); });
     QTimer::singleShot(timeout, context, [replyOnce] { replyOnce({}); });
     job.release()->start();
-}
-
-QString noPasswordFromJob(const QKeychain::Job & /*job*/)
-{
-    return {};
 }
 
 } // namespace
 
 void DesktopKeyring::read(const QString &key, const ReplyCallback &onReply)
 {
-    // An empty password is treated as a missing entry, because KWallet reports a refused read as a
-    // success with an empty password.
-    const ReplyCallback onPasswordRead = [onReply](const KeyringReply &readReply) {
-        const bool isPasswordEmpty =
-            readReply.kind == KeyringReply::Done && readReply.password.isEmpty();
-        onReply(isPasswordEmpty ? KeyringReply{KeyringReply::Absent, {}} : readReply);
-    };
     startKeychainJob(std::make_unique<QKeychain::ReadPasswordJob>(kKeyringServiceName), key,
-                     m_replyTimeout, &m_callbackContext, onPasswordRead,
-                     [](const QKeychain::ReadPasswordJob &job) { return job.textData(); });
+                     m_replyTimeout, &m_callbackContext, onReply);
 }
 
 void DesktopKeyring::write(const QString &key, const QString &password,
@@ -101,14 +94,13 @@ void DesktopKeyring::write(const QString &key, const QString &password,
 {
     auto job = std::make_unique<QKeychain::WritePasswordJob>(kKeyringServiceName);
     job->setTextData(password);
-    startKeychainJob(std::move(job), key, m_replyTimeout, &m_callbackContext, onReply,
-                     noPasswordFromJob);
+    startKeychainJob(std::move(job), key, m_replyTimeout, &m_callbackContext, onReply);
 }
 
 void DesktopKeyring::remove(const QString &key, const ReplyCallback &onReply)
 {
     startKeychainJob(std::make_unique<QKeychain::DeletePasswordJob>(kKeyringServiceName), key,
-                     m_replyTimeout, &m_callbackContext, onReply, noPasswordFromJob);
+                     m_replyTimeout, &m_callbackContext, onReply);
 }
 
 } // namespace das
