@@ -1,5 +1,4 @@
 #include "base/profile/productfacts.h"
-#include "setup/rules/rulefacts.h"
 #include "setup/rules/validate.h"
 #include "support/stock.h"
 #include "support/testmain.h"

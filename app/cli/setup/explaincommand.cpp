@@ -3,7 +3,7 @@
 #include "base/plan/closestword.h"
 #include "base/support/text.h"
 #include "cli/frame/commonoptions.h"
-#include "setup/rules/rulefacts.h"
+#include "setup/rules/validate.h"
 
 #include <QRegularExpression>
 

@@ -125,18 +125,6 @@ void checkKeyPairNotYetCreated(const RuleInput &input, Issues &issues)
                    manualFix(keyPairCreationAdvice()));
 }
 
-/// Returns the inspection result for the installation folder of the node at `index`. Returns
-/// nullptr if the folder was not inspected or contains another product.
-const PackInspectionResult *nodeInspectionResult(const RuleInput &input, qsizetype index)
-{
-    const auto home =
-        input.packs.homes.constFind(input.plan.nodes[index].currentConfigurationPath());
-    const bool holdsPlannedProduct = input.profile != nullptr &&
-                                     home != input.packs.homes.constEnd() &&
-                                     home->productId == input.profile->id;
-    return holdsPlannedProduct ? &*home : nullptr;
-}
-
 /// Runs `findProblems` on each node's installation folder, and adds one issue per keystore problem,
 /// listing the affected nodes. Does nothing if the plan names a keystore, because that keystore
 /// will replace those of the nodes.
@@ -153,7 +141,7 @@ void addKeystoreIssuesForNodes(
     };
     QList<ProblemWithAffectedNodes> problemsWithNodes;
     for (qsizetype i = 0; i < input.plan.nodes.size(); ++i) {
-        const PackInspectionResult *home = nodeInspectionResult(input, i);
+        const PackInspectionResult *home = input.homeWithProduct(input.plan.nodes[i]);
         for (const KeystoreProblem &problem :
              home == nullptr ? KeystoreProblems() : findProblems(*home)) {
             auto matchingProblem = std::ranges::find_if(
@@ -218,13 +206,10 @@ bool installsDefaultPrivateKey(const RuleInput &input)
     if (!pack || !pack->isUsable() ||
         (pack->keystore.inspection.certificate && !hasDefaultPrivateKey(pack->keystore.inspection)))
         return false;
-    for (qsizetype i = 0; i < input.plan.nodes.size(); ++i) {
-        const NodePlan &node = input.plan.nodes[i];
-        if (nodeInspectionResult(input, i) == nullptr && !node.wasImported() &&
-            node.templateNodeId.isEmpty())
-            return true;
-    }
-    return false;
+    return std::ranges::any_of(input.plan.nodes, [&input](const NodePlan &node) {
+        return input.homeWithProduct(node) == nullptr && !node.wasImported() &&
+               node.templateNodeId.isEmpty();
+    });
 }
 
 void checkDefaultPrivateKey(const RuleInput &input, Issues &issues)

@@ -328,8 +328,7 @@ void checkOverlappingLocalFolders(const RuleInput &input, Issues &issues)
     const QList<NodePlan> &nodes = input.plan.nodes;
     QStringList folders;
     for (const NodePlan &node : nodes) {
-        const bool isHere = !node.localFolder.isEmpty() ||
-                            input.packs.homes.contains(node.currentConfigurationPath());
+        const bool isHere = !node.localFolder.isEmpty() || input.home(node) != nullptr;
         folders.append(isHere ? input.realPath(node.currentConfigurationPath()) : QString());
     }
     for (qsizetype j = 1; j < nodes.size(); ++j) {

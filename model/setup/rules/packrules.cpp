@@ -46,9 +46,7 @@ std::vector<InspectedProductFiles> allInspectedProductFiles(const RuleInput &inp
     if (input.packs.source)
         addIfMatchesProduct(*input.packs.source, u"source"_s, Text::tr("The product pack"), -1);
     for (qsizetype i = 0; i < input.plan.nodes.size(); ++i) {
-        const auto home =
-            input.packs.homes.constFind(input.plan.nodes[i].currentConfigurationPath());
-        if (home != input.packs.homes.constEnd())
+        if (const PackInspectionResult *home = input.home(input.plan.nodes[i]))
             addIfMatchesProduct(
                 *home, nodePlanKey(i, "home"_L1),
                 Text::tr("The installation folder of %1").arg(nodeLabel(input.plan, i)), i);
@@ -110,7 +108,7 @@ void checkUnseenImportedNodes(const RuleInput &input, Issues &issues)
 {
     QStringList nodes;
     for (const NodePlan &node : input.plan.nodes) {
-        if (node.wasImported() && !input.packs.homes.contains(node.currentConfigurationPath()))
+        if (node.wasImported() && input.home(node) == nullptr)
             nodes.append(node.id);
     }
     if (!nodes.isEmpty())
@@ -126,9 +124,8 @@ void checkUnseenImportedNodes(const RuleInput &input, Issues &issues)
 void checkProductIsInstalled(const RuleInput &input, Issues &issues)
 {
     for (qsizetype i = 0; i < input.plan.nodes.size(); ++i) {
-        const auto home =
-            input.packs.homes.constFind(input.plan.nodes[i].currentConfigurationPath());
-        if (home == input.packs.homes.constEnd())
+        const PackInspectionResult *home = input.home(input.plan.nodes[i]);
+        if (home == nullptr)
             continue;
         const bool differsFromPlannedProduct =
             home->isUsable() && home->productId != input.plan.product;

@@ -45,6 +45,11 @@ struct RuleInput {
     const PackInspectionResults &packs;
     QList<PlanValue> values;
 
+    /// Returns what was found in the installation folder of `node`, or nullptr if it was not
+    /// inspected.
+    const PackInspectionResult *home(const NodePlan &node) const;
+    /// Returns the same as home(), but also nullptr if the folder contains another product.
+    const PackInspectionResult *homeWithProduct(const NodePlan &node) const;
     /// Returns true if the contents of the product pack, or of all installation folders, are known.
     /// Only then can a rule determine which jars are missing. A node that was imported from another
     /// host does not count, because a deployment looks for its jars there.

@@ -11,15 +11,6 @@
 
 namespace das {
 
-namespace {
-
-bool matches(const QRegularExpression &pattern, QStringView text)
-{
-    return pattern.match(text).hasMatch();
-}
-
-} // namespace
-
 QString nodePlanKey(qsizetype index, QLatin1StringView key)
 {
     return u"nodes/"_s + QString::number(index) + u'/' + key;
@@ -55,7 +46,7 @@ Fix absolutePathFix(const QString &path,
                     const std::function<void(ClusterPlan &, const QString &)> &storeAbsolutePath)
 {
     static const QRegularExpression windowsPathPattern(uR"(\A[A-Za-z]:|\\)"_s);
-    if (matches(windowsPathPattern, path))
+    if (path.contains(windowsPathPattern))
         return manualFix(
             Text::tr("Enter a path that begins with a slash. Windows hosts are not supported"));
     if (path.startsWith(u'~'))
@@ -71,7 +62,7 @@ bool isIpv4(QStringView text)
 {
     static const QRegularExpression pattern(
         u"\\A(?:(?:25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)(?:\\.(?!\\z)|\\z)){4}\\z"_s);
-    return matches(pattern, text);
+    return text.contains(pattern);
 }
 
 bool isLoopback(QStringView host)
@@ -95,8 +86,8 @@ bool isHostName(QStringView text)
     // The last part of a host name is never a number, so text that ends in ".123" is valid only as
     // an IPv4 address.
     static const QRegularExpression numericLastLabelPattern(u"(?:\\A|\\.)[0-9]+\\z"_s);
-    return text.size() <= 253 && matches(pattern, text) &&
-           (isIpv4(text) || !matches(numericLastLabelPattern, text));
+    return text.size() <= 253 && text.contains(pattern) &&
+           (isIpv4(text) || !text.contains(numericLastLabelPattern));
 }
 
 QString hostFromEndpoint(QStringView endpoint)
@@ -115,7 +106,7 @@ bool isEndpoint(QStringView text)
 bool isValidDatabaseName(QStringView name)
 {
     static const QRegularExpression pattern(u"\\A[A-Za-z0-9_$-]{1,64}\\z"_s);
-    return matches(pattern, name);
+    return name.contains(pattern);
 }
 
 bool haveDifferentHomePaths(const QList<NodePlan> &nodes)

@@ -18,11 +18,9 @@ void addIssueForAffectedNodes(const RuleInput &input, Issues &issues, Predicate 
 {
     QStringList nodes;
     QString planKey;
-    for (qsizetype i = 0; input.profile != nullptr && i < input.plan.nodes.size(); ++i) {
-        const auto home =
-            input.packs.homes.constFind(input.plan.nodes[i].currentConfigurationPath());
-        if (home == input.packs.homes.constEnd() || home->productId != input.profile->id ||
-            !isAffected(*home))
+    for (qsizetype i = 0; i < input.plan.nodes.size(); ++i) {
+        const PackInspectionResult *home = input.homeWithProduct(input.plan.nodes[i]);
+        if (home == nullptr || !isAffected(*home))
             continue;
         if (nodes.isEmpty())
             planKey = nodePlanKey(i, "home"_L1);
@@ -52,11 +50,10 @@ void checkPlanKeepsDefaultAdminPassword(const RuleInput &input, Issues &issues)
         return pack.hasDefaultAdminPassword && !mayHaveAdministrator(pack);
     };
     const auto wouldKeepDefaultPassword = [&](const NodePlan &node) {
-        const auto home = input.packs.homes.constFind(node.currentConfigurationPath());
-        return home != input.packs.homes.constEnd()
-                   ? isUnconfiguredWithDefaultPassword(*home)
-                   : !node.wasImported() && input.packs.source &&
-                         isUnconfiguredWithDefaultPassword(*input.packs.source);
+        const PackInspectionResult *home = input.home(node);
+        return home != nullptr ? isUnconfiguredWithDefaultPassword(*home)
+                               : !node.wasImported() && input.packs.source &&
+                                     isUnconfiguredWithDefaultPassword(*input.packs.source);
     };
     if (!input.plan.security.hasCustomAdminPassword && !input.plan.nodes.isEmpty() &&
         std::ranges::all_of(input.plan.nodes, wouldKeepDefaultPassword))

@@ -2,7 +2,6 @@
 
 #include "base/pack/jardownloads.h"
 #include "base/plan/planvalues.h"
-#include "setup/rules/rulefacts.h"
 #include "setup/rules/rules.h"
 
 #include <QDir>
@@ -107,6 +106,19 @@ void Issues::removeMisleadingIpv6Issues()
     });
 }
 
+const PackInspectionResult *RuleInput::home(const NodePlan &node) const
+{
+    const auto found = packs.homes.constFind(node.currentConfigurationPath());
+    return found == packs.homes.constEnd() ? nullptr : &*found;
+}
+
+const PackInspectionResult *RuleInput::homeWithProduct(const NodePlan &node) const
+{
+    const PackInspectionResult *files = home(node);
+    return files != nullptr && profile != nullptr && files->productId == profile->id ? files
+                                                                                     : nullptr;
+}
+
 JarInfo RuleInput::jar(const QString &path) const
 {
     const auto found = packs.jars.jarInfoByPathInPlan.constFind(path);
@@ -127,9 +139,8 @@ bool RuleInput::areInstalledJarsKnown() const
     if (packs.source && containsPlannedProduct(*packs.source))
         return true;
     return !plan.nodes.isEmpty() && std::ranges::all_of(plan.nodes, [&](const NodePlan &node) {
-        const auto home = packs.homes.constFind(node.currentConfigurationPath());
-        return home != packs.homes.constEnd() ? containsPlannedProduct(*home)
-                                              : node.wasImportedFromElsewhere();
+        const PackInspectionResult *files = home(node);
+        return files != nullptr ? containsPlannedProduct(*files) : node.wasImportedFromElsewhere();
     });
 }
 

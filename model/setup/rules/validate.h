@@ -6,6 +6,7 @@
 #include "base/pack/packinspection.h"
 #include "base/plan/clusterplan.h"
 #include "base/plan/issue.h"
+#include "base/profile/productfacts.h"
 #include "base/profile/productprofile.h"
 
 #include <QList>
@@ -21,6 +22,10 @@ namespace das {
 /// those installation folders that could be inspected.
 QList<Issue> validate(const ClusterPlan &plan, const ProductProfile *profile,
                       const PackInspectionResults &packs = {});
+
+/// Returns the documentation section that explains the validation rule `ruleId`, or nullptr if
+/// there is no such rule.
+const ProductFact *documentationForRule(const QString &ruleId);
 
 /// Returns true if the rule `ruleId` is about the contents of a product pack
 /// or installation folder.

@@ -7,7 +7,7 @@
 #include "frame/widgets/sidepanel.h"
 #include "frame/widgets/steplist.h"
 #include "setup/databases/databasecreation.h"
-#include "setup/rules/rulefacts.h"
+#include "setup/rules/validate.h"
 #include "support/hangguard.h"
 #include "support/scriptedprobes.h"
 #include "support/testmain.h"

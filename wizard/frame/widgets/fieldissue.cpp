@@ -6,7 +6,7 @@
 #include "frame/widgets/helppanel.h"
 #include "frame/widgets/screenreader.h"
 #include "frame/widgets/stateicon.h"
-#include "setup/rules/rulefacts.h"
+#include "setup/rules/validate.h"
 
 #include <QHBoxLayout>
 #include <QLabel>

@@ -5,7 +5,7 @@
 #include "frame/widgets/controls.h"
 #include "frame/widgets/helppanel.h"
 #include "frame/widgets/screenreader.h"
-#include "setup/rules/rulefacts.h"
+#include "setup/rules/validate.h"
 
 #include <QLayout>
 #include <QPushButton>
