@@ -1,5 +1,6 @@
 #include "base/pack/keystore.h"
 
+#include "base/support/bigendian.h"
 #include "base/support/literals.h"
 
 #include <QCryptographicHash>
@@ -211,14 +212,6 @@ bool readJksEntry(BinaryReader &reader, QList<KeystoreEntry> &entries)
     entry.bytes = entryStart.chopped(reader.unreadBytes().size()).toByteArray();
     entries.append(entry);
     return !reader.hasFailed() && (entry.isPrivateKey || type == kJksCertificateEntry);
-}
-
-template <typename Number>
-QByteArray bigEndianBytes(Number number)
-{
-    QByteArray bytes(sizeof(Number), '\0');
-    qToBigEndian(number, bytes.data());
-    return bytes;
 }
 
 template <typename Number>

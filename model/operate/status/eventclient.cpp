@@ -1,5 +1,6 @@
 #include "operate/status/eventclient.h"
 
+#include "base/support/bigendian.h"
 #include "base/support/text.h"
 
 #include <QtEndian>
@@ -18,14 +19,6 @@ struct BinaryReply {
     /// reply.
     QByteArray text = {};
 };
-
-template <typename Number>
-QByteArray bigEndianBytes(Number number)
-{
-    QByteArray bytes(sizeof(Number), '\0');
-    qToBigEndian(number, bytes.data());
-    return bytes;
-}
 
 QByteArray encodedLength(const QByteArray &bytes)
 {

@@ -8,8 +8,6 @@
 #include "base/support/result.h"
 #include "setup/services/probe.h"
 
-#include <QtEndian>
-
 namespace das {
 
 /// A BlockingSocket for a connection test. It resolves the host as the nodes will, and its calls
@@ -34,15 +32,6 @@ private:
     int m_port = 0;
     QString m_address;
 };
-
-/// Returns `number` in network byte order.
-template <typename Number>
-QByteArray bigEndianBytes(Number number)
-{
-    QByteArray bytes(sizeof number, '\0');
-    qToBigEndian(number, bytes.data());
-    return bytes;
-}
 
 /// Describes an unexpected server response for an error message. Recognises HTTP, TLS, SSH and
 /// Subversion. For other printable responses, quotes the first bytes.

@@ -1,9 +1,9 @@
 #include "setup/services/hadoop/hadooprpc.h"
 
+#include "base/support/bigendian.h"
 #include "base/support/text.h"
 #include "hadooprpc.pb.h"
 #include "hbase.pb.h"
-#include "setup/services/probesocket.h"
 
 #include <QRegularExpression>
 #include <QUuid>

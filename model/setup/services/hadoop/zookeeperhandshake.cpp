@@ -1,5 +1,6 @@
 #include "setup/services/hadoop/zookeeperhandshake.h"
 
+#include "base/support/bigendian.h"
 #include "base/support/text.h"
 #include "setup/services/hostaddress.h"
 #include "setup/services/pings.h"
@@ -62,11 +63,10 @@ QByteArray zooKeeperConnectRequest(int timeoutMs)
 {
     QByteArray request;
     request += bigEndianBytes<qint32>(0); // The protocol version.
-    request +=
-        bigEndianBytes<qint64>(0); // The ID of the last transaction that the client has seen.
+    request += bigEndianBytes<qint64>(0); // The ID of the last transaction that the client saw.
     request += bigEndianBytes<qint32>(timeoutMs);
     request += bigEndianBytes<qint64>(0); // The session ID 0 requests a new session.
-    request += bigEndianBytes<qint32>(qint32(kSessionPasswordSize));
+    request += bigEndianBytes(qint32(kSessionPasswordSize));
     request.append(kSessionPasswordSize, '\0');
     request.append('\0'); // The client does not accept a read-only server.
     return bigEndianBytes(qint32(request.size())) + request;

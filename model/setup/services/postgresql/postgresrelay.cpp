@@ -1,5 +1,7 @@
 #include "setup/services/postgresql/postgresrelay.h"
 
+#include "base/support/bigendian.h"
+
 #include <QSslSocket>
 #include <QTimer>
 #include <QtEndian>

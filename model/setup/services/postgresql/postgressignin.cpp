@@ -1,5 +1,6 @@
 #include "setup/services/postgresql/postgressignin.h"
 
+#include "base/support/bigendian.h"
 #include "base/support/text.h"
 #include "setup/rules/ruletools.h"
 #include "setup/services/databases/databasetls.h"
