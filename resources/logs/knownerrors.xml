@@ -57,18 +57,18 @@
     <!-- These errors concern API Manager's statistics database, whose tables are created by Spark
          scripts (facts: clients, statistics). MySQL says "doesn't exist", and
          PostgreSQL "does not exist". -->
-    <error id="statistics.key-too-long" signs="in WSO2AM_STATS_DB: " also="key was too long"
+    <error id="statistics.key-too-long" about="statistics" signs="in WSO2AM_STATS_DB: " also="key was too long"
            means="The statistics database of API Manager must use the character set binary"
            cure="Drop the database and create it with CHARACTER SET binary. Its tables appear after some minutes"/>
     <!-- One value that a table refuses fails every later run of a script (facts: databases, names in statistics). -->
-    <error id="statistics.name" until="spark" logger="AnalyticsTask|CarbonAnalyticsProcessorService|SparkAnalyticsExecutor|TaskSetManager|Executor" signs="Incorrect string value"
+    <error id="statistics.name" about="statistics" until="spark" logger="AnalyticsTask|CarbonAnalyticsProcessorService|SparkAnalyticsExecutor|TaskSetManager|Executor" signs="Incorrect string value"
            means="A summary table cannot store the letters of a name, so every run of its script fails"
            action="test-database"
            cure="Convert the table to the character set binary. For API Manager's statistics, das-setup test gives the statements"/>
-    <error id="statistics.long-value" until="spark" logger="AnalyticsTask|CarbonAnalyticsProcessorService|SparkAnalyticsExecutor|TaskSetManager|Executor" signs="Data too long for column|value too long for type"
+    <error id="statistics.long-value" about="statistics" until="spark" logger="AnalyticsTask|CarbonAnalyticsProcessorService|SparkAnalyticsExecutor|TaskSetManager|Executor" signs="Data too long for column|value too long for type"
            means="One stored value is too long for a summary table, so every run of its script fails"
            cure="Widen the column with ALTER TABLE. For a long endpoint address in API Manager, it is destination in API_DESTINATION_SUMMARY"/>
-    <error id="statistics.missing" signs="Datasource WSO2AM_STATS_DB not found"
+    <error id="statistics.missing" about="statistics" signs="Datasource WSO2AM_STATS_DB not found"
            means="API Manager's statistics database is not available to Spark"
            action="compare"
            cure="Find datasource errors above this line. Compare stats-datasources.xml with the plan: das-setup diff"/>
@@ -78,7 +78,7 @@
            means="The embedded H2 database has asked the host for any free port, and got none"
            cure="Find the program that uses up the ports of the host (ss -tanp), or remove AUTO_SERVER from the URL of the H2 datasource"/>
     <!-- On a standby, the record store only logs this warning, and reports success (facts: databases, several hosts). -->
-    <error id="events.on-standby" kind="traffic" signs="Error while updating a Record" also="in a read-only transaction"
+    <error id="events.on-standby" about="events" kind="traffic" signs="Error while updating a Record" also="in a read-only transaction"
            means="Events are lost, because the database server is a standby"
            lost="Events were lost, because the database server was a standby"
            cure="Enter the primary server, or all servers as a list of hosts"/>
@@ -204,16 +204,16 @@
            means="The database rejected the metrics. Events are not affected"
            cure="Read the cause below this line, or turn off JDBC reporting in metrics.xml"/>
     <!-- These errors occur while the server loads its datasources. -->
-    <error id="datasource.reader" signs="A data source reader cannot be found for the type"
+    <error id="datasource.reader" about="datasource" signs="A data source reader cannot be found for the type"
            means="The provider of a datasource is disabled"
            cure="Uncomment the provider in analytics-datasources.xml"/>
-    <error id="datasource.xml" signs="Error in creating an XML document from file"
+    <error id="datasource.xml" about="datasource" signs="Error in creating an XML document from file"
            means="A datasource file is not well-formed XML"
            cure="In the file named in this line, write &amp;amp; instead of &amp;"/>
-    <error id="datasource.twice" signs="can not be updated" also="System datasource"
+    <error id="datasource.twice" about="datasource" signs="can not be updated" also="System datasource"
            means="Duplicate datasource name"
            cure="Remove the second datasource, or the copy of a *-datasources.xml"/>
-    <error id="datasource.provider" signs="Error in loading data source provider"
+    <error id="datasource.provider" about="datasource" signs="Error in loading data source provider"
            means="The provider of a datasource could not be loaded"
            cure="Compare the provider's class with the original file"/>
     <!-- These errors come from the record stores and the analytics file system. -->
@@ -281,26 +281,26 @@
            means="The event stores failed to start"
            cure="Read the cause in and below this line, correct it, then restart the node"/>
     <!-- These errors come from the registry and the user store. -->
-    <error id="registry.data-source" signs="Couldn't find dataSource '"
+    <error id="registry.data-source" about="registry" signs="Couldn't find dataSource '"
            means="The datasource in registry.xml does not exist"
            cure="Compare registry.xml with master-datasources.xml"/>
-    <error id="registry.jndi" signs="Unable to look-up JNDI name"
+    <error id="registry.jndi" about="registry" signs="Unable to look-up JNDI name"
            means="The JNDI name in registry.xml does not belong to a datasource"
            cure="Compare registry.xml with master-datasources.xml"/>
-    <error id="registry.same-instance" signs="Two remote instances can't have the same id|Two remote instances can't have the same path"
+    <error id="registry.same-instance" about="registry" signs="Two remote instances can't have the same id|Two remote instances can't have the same path"
            means="Duplicate mount in registry.xml"
            cure="Remove the second mount"/>
-    <error id="registry.mount-exists" signs="Unable to create remote mount"
+    <error id="registry.mount-exists" about="registry" signs="Unable to create remote mount"
            means="The path of a mount already exists in the local registry"
            cure="Delete that path from the local registry, or use an empty database"/>
-    <error id="registry.mount-instance" signs="The instance identifier was not specified for the mount"
+    <error id="registry.mount-instance" about="registry" signs="The instance identifier was not specified for the mount"
            means="A mount has no registry instance and is ignored"
            action="compare"
            cure="Compare registry.xml with the plan: das-setup diff"/>
-    <error id="users.together" signs="Cannot start User Manager Core bundle" also="IntegrityConstraintViolationException"
+    <error id="users.together" about="users" signs="Cannot start User Manager Core bundle" also="IntegrityConstraintViolationException"
            means="Another server created the users at the same time"
            cure="Restart this server"/>
-    <error id="users.store" aborts-start="true" signs="Cannot start User Manager Core bundle"
+    <error id="users.store" about="users" aborts-start="true" signs="Cannot start User Manager Core bundle"
            means="The user store failed to start"
            cure="Check the user database, its user, tables and driver. Then restart the server"/>
     <!-- These errors concern the clustering of the nodes. -->
@@ -330,7 +330,7 @@
     <error id="start.finalizer" aborts-start="true" signs="Cannot activate StartupFinalizerServiceComponent"
            means="The server failed to start completely"
            cure="Read the cause below this line"/>
-    <error id="registry.mount-target" kind="permanent" severity="warning" signs="Unable to create virtual remote mount"
+    <error id="registry.mount-target" about="registry" kind="permanent" severity="warning" signs="Unable to create virtual remote mount"
            means="The server keeps the earlier target of a registry mount, and ignores the new one"
            cure="Set the earlier path in the plan again, then deploy"/>
     <error id="start.failed" aborts-start="true" signs="WSO2 Carbon initialization Failed"
@@ -341,26 +341,26 @@
     <error id="webapp.thread" severity="hint" signs="appears to have started a thread named" also="but has failed to stop it"
            means="Harmless: a web application was deployed again, and one of its threads still runs"/>
     <!-- These errors mean that the server cannot open one of its ports. -->
-    <error id="port.tomcat" signs="LifeCycleException while starting tomcat connector|Failed to start component [Connector["
+    <error id="port.tomcat" about="port" signs="LifeCycleException while starting tomcat connector|Failed to start component [Connector["
            also="Address already in use"
            means="The port of the web console is in use"
            cure="Stop the program that uses it, or choose another port offset. Then restart the server"/>
-    <error id="port.jmx" signs="Cannot start JMX service"
+    <error id="port.jmx" about="port" signs="Cannot start JMX service"
            means="The JMX port is in use"
            cure="Stop the program that uses it, or choose another port offset"/>
-    <error id="port.thrift" signs="Cannot start Thrift server on port"
+    <error id="port.thrift" about="port" signs="Cannot start Thrift server on port"
            means="The port for Thrift events is in use"
            cure="Stop the program that uses it, or choose another port offset"/>
-    <error id="port.binary" signs="Error while starting binary data receiver"
+    <error id="port.binary" about="port" signs="Error while starting binary data receiver"
            means="The port for binary events is in use"
            cure="Stop the program that uses it, or choose another port offset"/>
-    <error id="port.event-sync" signs="Unable to start TCPEventServer"
+    <error id="port.event-sync" about="port" signs="Unable to start TCPEventServer"
            means="The event sync port is in use, or its address is wrong"
            cure="Compare eventSync in event-processor.xml with the node's address"/>
-    <error id="port.ha-management" signs="Cannot start CEP HA Snapshot Server"
+    <error id="port.ha-management" about="port" signs="Cannot start CEP HA Snapshot Server"
            means="The HA management port is in use, or its address is wrong"
            cure="Compare management in event-processor.xml with the node's address"/>
-    <error id="port.taken" until-started="true" signs="Address already in use"
+    <error id="port.taken" about="port" until-started="true" signs="Address already in use"
            means="A port is in use"
            cure="Stop the program that uses it, or choose another port offset"/>
     <!-- These errors come from the event processor in high availability (HA) mode. -->
@@ -505,56 +505,56 @@
     <error id="sync.unversioned" severity="warning" logger="SVNBasedArtifactRepository" signs="Unversioned file problem. Retrying"
            means="Unversioned files block the checkout from Subversion"
            cure="If this continues, move deployment/server away and restart the server"/>
-    <error id="tls.keystore" signs="Keystore was tampered with, or password was incorrect"
+    <error id="tls.keystore" about="tls" signs="Keystore was tampered with, or password was incorrect"
            means="The password of a keystore is wrong"
            cure="Test the password in the configuration with keytool -list"/>
-    <error id="tls.expired" signs="CertificateExpiredException"
+    <error id="tls.expired" about="tls" signs="CertificateExpiredException"
            means="A certificate has expired"
            cure="Replace it in the keystore and in the clients' truststores"/>
     <!-- The log text of the next entry comes from a user report on GitHub: wso2/docker-apim#56. The gadget server logs it with
          the level INFO. -->
-    <error id="dashboard.certificate" logger="BasicHttpFetcher" signs="No subject alternative|hostname in certificate didn't match"
+    <error id="dashboard.certificate" about="dashboard" logger="BasicHttpFetcher" signs="No subject alternative|hostname in certificate didn't match"
            means="Dashboards stay empty, because the certificate lacks the host name that the portal uses"
            cure="Add that name to the certificate, or set the hostname in portal/configs/designer.json to a name that it has"/>
-    <error id="dashboard.portal" consequence="true" kind="permanent" signs="while deploying webapp" also="jaggeryapps/portal"
+    <error id="dashboard.portal" about="dashboard" consequence="true" kind="permanent" signs="while deploying webapp" also="jaggeryapps/portal"
            means="The portal could not be deployed"
            cure="Read the cause in and below this line, correct it, then restart the node"/>
-    <error id="tls.name" severity="warning" signs="No subject alternative|hostname in certificate didn't match"
+    <error id="tls.name" about="tls" severity="warning" signs="No subject alternative|hostname in certificate didn't match"
            means="A certificate was issued for another host name"
            cure="Connect with the name in the certificate, or replace the certificate"/>
     <!-- This error is only a warning, because any browser can cause it. It was reported in
          wso2/docker-apim#114. -->
-    <error id="tls.untrusted" severity="warning" signs="PKIX path building failed|Received fatal alert: certificate_unknown"
+    <error id="tls.untrusted" about="tls" severity="warning" signs="PKIX path building failed|Received fatal alert: certificate_unknown"
            means="One side of a connection does not trust the other's certificate"
            cure="Import the server's certificate into the client's client-truststore.jks"/>
     <!-- These errors mean that events are lost on their way to the event store
          (facts: logs, lost events). The first matching entry is used, so these come last: an entry
          above may match the same log event and name the cause. -->
     <!-- The log text of the next entry comes from a user report on GitHub: wso2/analytics-apim#894. -->
-    <error id="events.denied" kind="sporadic" logger="Authenticator" signs="wrong userName or password"
+    <error id="events.denied" about="events" kind="sporadic" logger="Authenticator" signs="wrong userName or password"
            means="A publisher is refused because of its password, so its events are lost"
            cure="Correct the password where the publisher keeps it: in api-manager.xml, in its files in deployment/server/eventpublishers, or in its own settings"/>
     <!-- The server logs these lines when a test event is cancelled (facts: clients, test
          stream). -->
-    <error id="events.stream-removed" severity="hint" signs="DAS_SETUP_TEST.xml cannot be found|while un-deploying the Event receiver configuration files"
+    <error id="events.stream-removed" about="events" severity="hint" signs="DAS_SETUP_TEST.xml cannot be found|while un-deploying the Event receiver configuration files"
            means="A stream was removed before its event receiver"/>
     <!-- The log text of the next entry comes from a user report on GitHub: wso2/product-iots#1009 and wso2/product-apim#2956.
          -->
-    <error id="events.no-stream" kind="traffic" signs="No StreamDefinition for streamId" subject-after="for streamId"
+    <error id="events.no-stream" about="events" kind="traffic" signs="No StreamDefinition for streamId" subject-after="for streamId"
            means="Events are dropped, because their stream is not deployed on this node"
            lost="Events were lost, because they arrived while their stream %1 was not deployed"
            cure="Deploy the stream on this node, in the version that the publisher sends"/>
-    <error id="events.dropped" kind="traffic" signs="Dropping wrongly formatted event" packages="org.wso2.carbon.event.receiver.core.internal.type"
+    <error id="events.dropped" about="events" kind="traffic" signs="Dropping wrongly formatted event" packages="org.wso2.carbon.event.receiver.core.internal.type"
            means="Events are dropped, because they do not match their stream"
            lost="Events were lost, because the server could not match them to a stream"
            cure="Compare the stream's definition on this node with that of the publisher"/>
-    <error id="events.no-store" kind="permanent" signs="Unable to deploy the event store" subject-after="event store:"
+    <error id="events.no-store" about="events" kind="permanent" signs="Unable to deploy the event store" subject-after="event store:"
            means="The events of a stream are not stored, because its event store could not be deployed"
            cure="Read the cause below this line, and deploy the file in deployment/server/eventsink again"/>
-    <error id="events.dispatcher" consequence="true" kind="permanent" signs="Error in dispatching events"
+    <error id="events.dispatcher" about="events" consequence="true" kind="permanent" signs="Error in dispatching events"
            means="The dispatcher of an event receiver has ended, so its events are lost and its publishers block"
            cure="Restart this server"/>
-    <error id="events.unreadable" consequence="true" kind="traffic" signs="Dropping event. Error processing event"
+    <error id="events.unreadable" about="events" consequence="true" kind="traffic" signs="Dropping event. Error processing event"
            means="Events are dropped, because they do not match their stream"
            lost="Events were lost, because the server could not match them to a stream"
            cure="Compare the stream's definition on this node with that of the publisher"/>
@@ -564,16 +564,16 @@
            lost="Events were stored, but not indexed, so searches miss them"
            action="reindex"
            cure="Check that all indexers run, then index those events again: das-setup reindex"/>
-    <error id="events.not-processed" consequence="true" kind="traffic" signs="Error processing event"
+    <error id="events.not-processed" about="events" consequence="true" kind="traffic" signs="Error processing event"
            means="Events are lost: they are accepted, but not stored"
            lost="Events were lost: they were accepted, but not stored"
            cure="Check that the event store runs, and read the cause below this line"/>
-    <error id="events.queue-full" kind="traffic" signs="Event queue is full"
+    <error id="events.queue-full" about="events" kind="traffic" signs="Event queue is full"
            means="Events are dropped, because this node cannot pass them on to the address in this line"
            lost="Events were lost, because this node could not pass them on to the address in this line"
            cure="Start the receiver at that address, and let this node reach it"/>
     <!-- The log text of the next entry comes from a user report on GitHub: wso2/product-is#7612. -->
-    <error id="events.no-receiver" kind="traffic" signs="Cannot borrow client for"
+    <error id="events.no-receiver" about="events" kind="traffic" signs="Cannot borrow client for"
            means="This node cannot sign in at the receiver in this line, so its events do not arrive there"
            cure="Check that receiver's address, certificate and password in the file in deployment/server/eventpublishers"/>
     <!-- The log text of the next entry comes from a user report on GitHub: wso2/carbon-analytics#386. -->
@@ -581,11 +581,11 @@
            means="A Carbon application failed to deploy, and the server has removed its artifacts again"
            cure="Read the error above this line, correct the application, and deploy it again"/>
     <!-- These errors come from the deployer of execution plans (facts: logs, execution plans). -->
-    <error id="processor.plan" kind="permanent" logger="EventProcessorDeployer" signs="is not deployed and in inactive state|t deploy the execution plan"
+    <error id="processor.plan" about="processor" kind="permanent" logger="EventProcessorDeployer" signs="is not deployed and in inactive state|t deploy the execution plan"
            subject-after="inactive state :|deploy the execution plan:"
            means="The execution plan %1 could not be deployed, so its results are not written"
            cure="Correct the cause that the log names, and deploy the execution plan again"/>
-    <error id="processor.plan-held" kind="pending" logger="EventProcessorDeployer" signs="Execution plan deployment held back" subject-after="inactive state :"
+    <error id="processor.plan-held" about="processor" kind="pending" logger="EventProcessorDeployer" signs="Execution plan deployment held back" subject-after="inactive state :"
            means="The execution plan %1 waits for a stream, so its results are not written"
            cure="Deploy the stream that this line names"/>
     <!-- The remaining rows class all other errors by the part of the server that logs them. Their IDs end with ".errors". -->
@@ -603,16 +603,16 @@
     <error id="spark.errors" about="spark" kind="sporadic" until="spark" packages="org.wso2.carbon.analytics.spark|org.apache.spark"
            means="Spark has logged an error"
            cure="Read the log from this line"/>
-    <error id="processor.errors" kind="sporadic" packages="org.wso2.carbon.event.processor|org.wso2.siddhi"
+    <error id="processor.errors" about="processor" kind="sporadic" packages="org.wso2.carbon.event.processor|org.wso2.siddhi"
            means="The event processor has logged an error"
            cure="Read the log from this line"/>
-    <error id="dashboard.errors" kind="sporadic" packages="org.jaggeryjs|JAGGERY|org.wso2.carbon.dashboard|org.wso2.carbon.dashboards|org.apache.shindig"
+    <error id="dashboard.errors" about="dashboard" kind="sporadic" packages="org.jaggeryjs|JAGGERY|org.wso2.carbon.dashboard|org.wso2.carbon.dashboards|org.apache.shindig"
            means="The portal has logged an error"
            cure="Read the log from this line"/>
-    <error id="registry.errors" kind="sporadic" until="database" packages="org.wso2.carbon.registry"
+    <error id="registry.errors" about="registry" kind="sporadic" until="database" packages="org.wso2.carbon.registry"
            means="The registry has logged an error"
            cure="Read the log from this line"/>
-    <error id="datasource.errors" packages="org.wso2.carbon.ndatasource"
+    <error id="datasource.errors" about="datasource" packages="org.wso2.carbon.ndatasource"
            means="A datasource could not be loaded"
            cure="Read the log from this line"/>
     <error id="sync.errors" kind="connection" packages="org.wso2.carbon.deployment.synchronizer|org.wso2.carbon.core.deployment.CarbonDeploymentSchedulerTask"

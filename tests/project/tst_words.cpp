@@ -140,9 +140,8 @@ private slots:
             uR"((\bid|[a-z]Id|\bproduct)\.(startsWith|endsWith|section)\()"_s);
         const QStringList exemptFiles{
             u"bundle.cpp"_s, // It checks that the name of a node can be that of a file.
-            u"sampleplan.cpp"_s,   u"changetreemodel.cpp"_s, // They make a name from an ID.
-            u"differences.cpp"_s,  u"importedhome.cpp"_s,    // They follow the path of a setting.
-            u"clusterissue.cpp"_s, // It matches the patterns in the tables of causes and verdicts.
+            u"sampleplan.cpp"_s,  u"changetreemodel.cpp"_s, // They make a name from an ID.
+            u"differences.cpp"_s, u"importedhome.cpp"_s,    // They follow the path of a setting.
         };
         QStringList violations;
         for (const char *folder : {"app", "model", "wizard"}) {

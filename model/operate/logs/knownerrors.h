@@ -6,6 +6,7 @@
 #include "operate/logs/logreader.h"
 
 #include <QByteArray>
+#include <QFlags>
 #include <QList>
 #include <QString>
 #include <QStringList>
@@ -33,7 +34,27 @@ enum class ErrorKind : quint8 {
 };
 
 /// The part that has an error. Process is the Java process of the server, with its resources.
-enum class ErrorSubject : quint8 { Other, Process, Database, EventStore, Spark, Index };
+enum class ErrorSubject : quint16 {
+    Other = 1 << 0,
+    Process = 1 << 1,
+    Port = 1 << 2,
+    Tls = 1 << 3,
+    Database = 1 << 4,
+    Datasource = 1 << 5,
+    Registry = 1 << 6,
+    UserStore = 1 << 7,
+    EventStore = 1 << 8,
+    Events = 1 << 9,
+    EventProcessor = 1 << 10,
+    Spark = 1 << 11,
+    Index = 1 << 12,
+    Statistics = 1 << 13,
+    Dashboard = 1 << 14,
+    /// Marks an error whose meaning is unknown, in addition to the part that has logged it.
+    UnknownError = 1 << 15,
+};
+using ErrorSubjects = QFlags<ErrorSubject>;
+Q_DECLARE_OPERATORS_FOR_FLAGS(ErrorSubjects)
 
 /// The evidence that ends an error before the time of its ErrorKind has passed.
 enum class Recovery : quint8 {

@@ -51,66 +51,95 @@ bool isOnNodeWithRole(const ClusterIssue &cause, const ClusterIssue &, const Clu
     return plan.node(cause.node)->roles.testFlag(NodeRole);
 }
 
-/// Says that errors explain other issues. Both are patterns for ClusterIssue::matches().
+/// Says that errors explain other issues.
 struct Explanation {
-    QLatin1StringView causes;
-    QLatin1StringView consequences;
+    IssueSet causes;
+    IssueSet consequences;
     CauseCondition condition;
 };
 
 constexpr auto kAbsentServerIssues = "start.stopped start.aborted start.suspended member.down"_L1;
 constexpr auto kDatabaseOutageIssues =
     "database.unreachable database.pool store.database-lookup users.store metrics.refused registry.errors"_L1;
-constexpr auto kSplitBrainSigns = "member.left member.missing cluster.two-*"_L1;
+constexpr auto kSplitBrainSigns =
+    "member.left member.missing cluster.two-coordinators cluster.two-leaders"_L1;
+constexpr auto kServiceOutages =
+    "service.database service.zookeeper service.hbase-master service.hbase-region-server service.hdfs service.hdfs-datanode service.subversion"_L1;
+/// Several nodes can have one of these errors for the same reason.
+constexpr auto kDatabaseRefusals =
+    "database.unreachable database.denied database.read-only database.connections"_L1;
+constexpr IssueSet kAnyIssue{{}, ~ErrorSubjects()};
 
 /// An issue gets the first cause that this table has for it.
 constexpr Explanation kExplanations[] = {
-    {"*"_L1, "events.not-processed index.not-indexed spark.script"_L1, isInSameLogEvent},
+    {kAnyIssue, "events.not-processed index.not-indexed spark.script"_L1, isInSameLogEvent},
     {"spark.script"_L1, "spark.no-table"_L1, isOnSameNode},
 
     {"service.database"_L1, kDatabaseOutageIssues, isOnAnyNode},
     {"service.subversion"_L1, "sync.unreachable sync.errors sync.commit sync.directory"_L1,
      isOnAnyNode},
-    {"service.hdfs"_L1, "service.hbase-* store.hdfs* store.safe-mode"_L1, isOnAnyNode},
-    {"service.hdfs-datanode"_L1, "service.hbase-* store.hdfs* store.hbase-log"_L1,
+    {"service.hdfs"_L1,
+     "service.hbase-master service.hbase-region-server store.hdfs store.hdfs-account store.hdfs-data store.hdfs-definition store.hdfs-standby store.safe-mode"_L1,
+     isOnAnyNode},
+    {"service.hdfs-datanode"_L1,
+     "service.hbase-master service.hbase-region-server store.hdfs store.hdfs-account store.hdfs-data store.hdfs-definition store.hdfs-standby store.hbase-log"_L1,
      endangersStoring},
-    {"store.hbase-log"_L1, "events.not-processed *.errors"_L1, isOnAnyNode},
-    {"service.zookeeper service.hbase-*"_L1, "store.hbase store.hbase-starting"_L1, isOnAnyNode},
-    {"service.*"_L1, "events.not-processed *.errors"_L1, stopsFunction<ClusterFunction::Storing>},
-    {"service.*"_L1, "events.denied *.errors"_L1, stopsFunction<ClusterFunction::Receiving>},
-    {"service.*"_L1,
+    {"store.hbase-log"_L1, IssueSet("events.not-processed"_L1, ErrorSubject::UnknownError),
+     isOnAnyNode},
+    {"service.zookeeper service.hbase-master service.hbase-region-server"_L1,
+     "store.hbase store.hbase-starting"_L1, isOnAnyNode},
+    {kServiceOutages, IssueSet("events.not-processed"_L1, ErrorSubject::UnknownError),
+     stopsFunction<ClusterFunction::Storing>},
+    {kServiceOutages, IssueSet("events.denied"_L1, ErrorSubject::UnknownError),
+     stopsFunction<ClusterFunction::Receiving>},
+    {kServiceOutages,
      "spark.script spark.query spark.errors spark.no-table spark.executors spark.meta-table"_L1,
      stopsFunction<ClusterFunction::Summaries>},
     {"service.unreachable"_L1, kDatabaseOutageIssues, isOnSameNode},
     {"service.unreachable"_L1, "sync.unreachable store.hbase store.hdfs events.not-processed"_L1,
      isOnSameNode},
 
-    {"server.memory"_L1, "start.stopped member.down port.closed *.errors"_L1, isOnSameNode},
+    {"server.memory"_L1,
+     IssueSet("start.stopped member.down port.closed"_L1, ErrorSubject::UnknownError),
+     isOnSameNode},
     {"server.spark-worker server.crash"_L1, "start.stopped"_L1, isOnSameNode},
     {"start.stopped"_L1, "port.closed"_L1, isOnSameNode},
-    {"server.disk"_L1, "host.disk *.errors"_L1, isOnSameNode},
+    {"server.disk"_L1, IssueSet("host.disk"_L1, ErrorSubject::UnknownError), isOnSameNode},
     {"node.unreachable start.suspended"_L1, "member.down"_L1, isOnSameNode},
-    {"server.* database.* datasource.* store.* registry.* users.* port.* tls.* cluster.failed cluster.scheme start.failed start.finalizer"_L1,
+    {IssueSet("cluster.failed cluster.scheme start.failed start.finalizer"_L1,
+              ErrorSubject::Process | ErrorSubject::Database | ErrorSubject::Datasource |
+                  ErrorSubject::EventStore | ErrorSubject::Registry | ErrorSubject::UserStore |
+                  ErrorSubject::Port | ErrorSubject::Tls),
      "start.aborted"_L1, isOnSameNode},
-    {"start.aborted"_L1, "spark.missing spark.unusable ha.missing store.not-shown *.errors"_L1,
+    {"start.aborted"_L1,
+     IssueSet("spark.missing spark.unusable ha.missing store.not-shown"_L1,
+              ErrorSubject::UnknownError),
      isOnSameNode},
-    {"database.unreachable database.denied database.read-only database.connections"_L1, "*"_L1,
-     isSameIssue},
+    {kDatabaseRefusals, kDatabaseRefusals, isSameIssue},
     {"sync.conflict"_L1, "sync.errors"_L1, isOnSameNode},
 
     {"cluster.off cluster.configuration cluster.not-wka cluster.domain cluster.host cluster.loopback server.memory"_L1,
      "cluster.split"_L1, isOnAnyNode},
     {"cluster.split"_L1,
-     "cluster.groups member.rejoined index.outdated spark.two-leaders ha.two-active ha.disconnected ha.connection ha.sync-failed index.dropped index.shards index.unreachable index.not-indexed cluster.member-* spark.no-application spark.no-master spark.stopped spark.unusable spark.heartbeat spark.peer-lost events.not-processed *.errors"_L1,
+     IssueSet(
+         "cluster.groups member.rejoined index.outdated spark.two-leaders ha.two-active ha.disconnected ha.connection ha.sync-failed index.dropped index.shards index.unreachable index.not-indexed cluster.member-gone cluster.member-retry spark.no-application spark.no-master spark.stopped spark.unusable spark.heartbeat spark.peer-lost events.not-processed"_L1,
+         ErrorSubject::UnknownError),
      isOnAnyNode},
     // The remedies of these consequences are restarts, which hang while the groups are damaged.
     {"cluster.groups"_L1,
-     "cluster.groups cluster.member-* member.rejoined index.* spark.two-leaders spark.no-application spark.no-master spark.stopped spark.unusable spark.script spark.query ha.disconnected ha.two-active ha.none-stores events.not-processed start.unfinished start.stuck *.errors"_L1,
+     IssueSet(
+         "cluster.groups cluster.member-gone cluster.member-retry member.rejoined spark.two-leaders spark.no-application spark.no-master spark.stopped spark.unusable spark.script spark.query ha.disconnected ha.two-active ha.none-stores events.not-processed start.unfinished start.stuck"_L1,
+         ErrorSubject::Index | ErrorSubject::UnknownError),
      isOnAnyNode},
     {"member.rejoined"_L1,
-     "index.dropped index.outdated index.not-indexed spark.* ha.disconnected events.not-processed"_L1,
+     IssueSet(
+         "index.dropped index.outdated index.not-indexed ha.disconnected events.not-processed"_L1,
+         ErrorSubject::Spark),
      isOnSameNode},
-    {"member.rejoined"_L1, "cluster.member-* index.shards *.errors"_L1, isOnAnyNode},
+    {"member.rejoined"_L1,
+     IssueSet("cluster.member-gone cluster.member-retry index.shards"_L1,
+              ErrorSubject::UnknownError),
+     isOnAnyNode},
     {"index.dropped"_L1, "index.shards index.not-indexed"_L1, isOnAnyNode},
     {kAbsentServerIssues, "index.shards index.not-indexed"_L1, isOnNodeWithRole<Role::Indexer>},
     {kAbsentServerIssues, "spark.no-master spark.unusable"_L1, isOnNodeWithRole<Role::Analyzer>},
@@ -124,7 +153,7 @@ constexpr Explanation kExplanations[] = {
 /// Replaces the signs of a split brain in `issues` with one error that names the parts.
 void mergeSignsOfSplitBrain(QList<ClusterIssue> &issues, const ClusterDiagnosis &diagnosis)
 {
-    const auto isSign = [](const ClusterIssue &issue) { return issue.matches(kSplitBrainSigns); };
+    const auto isSign = [](const ClusterIssue &issue) { return issue.isIn(kSplitBrainSigns); };
     const auto firstSign = std::ranges::find_if(issues, isSign);
     if (firstSign == issues.end())
         return;
@@ -157,11 +186,11 @@ QList<qsizetype> findRootCauses(const QList<ClusterIssue> &issues, const Cluster
     std::iota(roots.begin(), roots.end(), 0);
     for (const Explanation &row : kExplanations) {
         for (qsizetype cause = 0; cause < issues.size(); ++cause) {
-            if (!issues[cause].isError() || !issues[cause].matches(row.causes))
+            if (!issues[cause].isError() || !issues[cause].isIn(row.causes))
                 continue;
             const qsizetype root = roots[cause];
             for (qsizetype i = 0; i < issues.size(); ++i) {
-                if (roots[i] == i && !issues[i].isPast && issues[i].matches(row.consequences) &&
+                if (roots[i] == i && !issues[i].isPast && issues[i].isIn(row.consequences) &&
                     row.condition(issues[cause], issues[i], plan))
                     std::ranges::replace(roots, i, root);
             }

@@ -2,28 +2,58 @@
 
 #include "base/support/text.h"
 
+#include <QHash>
 #include <QStringTokenizer>
 
 #include <algorithm>
 
 namespace das {
 
-bool ClusterIssue::matches(QLatin1StringView patterns) const
+namespace {
+
+/// The subjects of the issues that are not in knownerrors.xml, if they have one.
+constexpr std::pair<ErrorSubject, QLatin1StringView> kSubjectsOfChecks[] = {
+    {ErrorSubject::Process, "server.crash"_L1},
+    {ErrorSubject::Port, "port.closed"_L1},
+    {ErrorSubject::Registry, "registry.not-mounted"_L1},
+    {ErrorSubject::EventStore, "store.not-shown"_L1},
+    {ErrorSubject::Events, "events.failover events.standby"_L1},
+    {ErrorSubject::Spark,
+     "spark.address spark.alone spark.elsewhere spark.executors spark.missing spark.no-application spark.truststore spark.two-leaders spark.unusable"_L1},
+    {ErrorSubject::Index,
+     "index.dropped index.former-owner index.gap index.outdated index.role index.shards"_L1},
+    {ErrorSubject::UnknownError, "log.errors"_L1},
+};
+
+QHash<QString, ErrorSubjects> collectSubjectsById()
 {
-    for (const QLatin1StringView pattern : patterns.tokenize(u' ')) {
-        if (id == pattern || (pattern.endsWith(u'*') && id.startsWith(pattern.chopped(1))) ||
-            (pattern.startsWith(u'*') && id.endsWith(pattern.sliced(1))))
+    QHash<QString, ErrorSubjects> subjects;
+    for (const KnownError &error : knownErrors())
+        subjects[error.id] = ErrorSubjects(error.subject)
+                                 .setFlag(ErrorSubject::UnknownError, error.searchTexts.isEmpty());
+    for (const auto &[subject, ids] : kSubjectsOfChecks) {
+        for (const QLatin1StringView id : ids.tokenize(u' '))
+            subjects[id] = subject;
+    }
+    return subjects;
+}
+
+} // namespace
+
+bool ClusterIssue::isIn(const IssueSet &set) const
+{
+    static const QHash<QString, ErrorSubjects> subjectsById = collectSubjectsById();
+    for (const QLatin1StringView candidate : set.ids.tokenize(u' ', Qt::SkipEmptyParts)) {
+        if (id == candidate)
             return true;
     }
-    return false;
+    return subjectsById.value(id, ErrorSubject::Other).testAnyFlags(set.subjects);
 }
 
 bool ClusterIssue::concernsServerItself() const
 {
-    return matches(
-               "start.aborted start.outside-unit start.restart-open start.several start.stopped start.stuck start.suspended start.unfinished"_L1) ||
-           matches(
-               "node.missed-deployment node.not-installed node.other-cluster node.unreachable"_L1);
+    return isIn(
+        "start.aborted start.outside-unit start.restart-open start.several start.stopped start.stuck start.suspended start.unfinished node.missed-deployment node.not-installed node.other-cluster node.unreachable"_L1);
 }
 
 QString ClusterIssue::messageWithNode() const

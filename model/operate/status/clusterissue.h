@@ -2,6 +2,7 @@
 
 #include "base/plan/issue.h"
 #include "base/support/timespan.h"
+#include "operate/logs/knownerrors.h"
 
 #include <QFlags>
 #include <QList>
@@ -19,6 +20,18 @@ enum class ClusterFunction : quint8 {
 };
 using ClusterFunctions = QFlags<ClusterFunction>;
 Q_DECLARE_OPERATORS_FOR_FLAGS(ClusterFunctions)
+
+/// Selects the issues that have one of `ids`, which spaces separate, or one of `subjects`.
+struct IssueSet {
+    constexpr IssueSet(QLatin1StringView issueIds, ErrorSubjects issueSubjects = {})
+        : ids(issueIds),
+          subjects(issueSubjects)
+    {
+    }
+
+    QLatin1StringView ids;
+    ErrorSubjects subjects;
+};
 
 /// An issue of a running cluster.
 struct ClusterIssue : Issue {
@@ -40,15 +53,13 @@ struct ClusterIssue : Issue {
 
     bool isError() const { return severity == Severity::Error; }
     /// Returns true for an error of a log whose meaning is unknown. Only its `detail` tells more.
-    bool isUnknownError() const { return matches("*.errors"_L1); }
+    bool isUnknownError() const { return isIn({{}, ErrorSubject::UnknownError}); }
     /// Returns true for an issue about events whose `detail` has their number and their time.
-    bool isLoss() const { return matches("events.*"_L1); }
+    bool isLoss() const { return isIn({{}, ErrorSubject::Events}); }
     /// Returns true for an issue about the start of a server or about its node, whatever the plan
     /// is.
     bool concernsServerItself() const;
-    /// Returns true if the ID is among `patterns`, which spaces separate. A pattern can begin or
-    /// end with an asterisk, which stands for any text.
-    bool matches(QLatin1StringView patterns) const;
+    bool isIn(const IssueSet &set) const;
     /// Returns the message, after the name of the node if there is one.
     QString messageWithNode() const;
 };

@@ -419,7 +419,7 @@ ClusterDiagnosis withFirstStartAsHint(ClusterDiagnosis diagnosis)
         for (ClusterIssue &issue : node.issues) {
             // While other servers run, a job that fails for lack of this one remains an error.
             const bool isHarmless = diagnosis.lacksFirstStart() || !issue.failingFunctions;
-            if (node.lacksFirstStart && isHarmless && issue.matches("start.stopped log.missing"_L1))
+            if (node.lacksFirstStart && isHarmless && issue.isIn("start.stopped log.missing"_L1))
                 issue.severity = Severity::Hint;
         }
     }

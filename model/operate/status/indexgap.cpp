@@ -92,9 +92,9 @@ void addIndexGaps(ClusterDiagnosis &diagnosis, const ClusterPlan &plan, const Cl
         const bool isIndexer = plan.node(node.node)->roles.testFlag(Role::Indexer);
         for (const ClusterIssue &issue : std::exchange(node.issues, {})) {
             const bool hasTime = issue.period.from.isValid(); // A copied log has no time zone.
-            const bool isLoss = hasTime && issue.matches(kLostIndexEntryIssues);
+            const bool isLoss = hasTime && issue.isIn(kLostIndexEntryIssues);
             const TimeSpan period = certainPeriodOf(issue);
-            if (isLoss || (hasTime && isIndexer && issue.matches(kIndexerFailureIssues)))
+            if (isLoss || (hasTime && isIndexer && issue.isIn(kIndexerFailureIssues)))
                 gaps.append(period);
             if (!isLoss || !(issue.isPast || isCoveredByAny({period.to}, recorded + repaired)))
                 node.issues.append(issue);

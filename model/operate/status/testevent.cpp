@@ -87,7 +87,8 @@ bool TestEventRun::checkServices()
     outages.removeIf([](const ClusterIssue &issue) {
         return !issue.failingFunctions.testAnyFlags(ClusterFunction::Receiving |
                                                     ClusterFunction::Storing) &&
-               !issue.matches("service.hbase-master service.hdfs* service.subversion"_L1);
+               !issue.isIn(
+                   "service.hbase-master service.hdfs service.hdfs-datanode service.subversion"_L1);
     });
     sortByHarm(outages);
     const QList<NodePlan> receivers = m_plan.nodesWith(Role::Receiver);

@@ -9,16 +9,15 @@ namespace das {
 
 namespace {
 
-/// Describes what a job of the cluster depends on. The texts are patterns for
-/// ClusterIssue::matches(), and apply only to errors.
+/// Describes what a job of the cluster depends on. The sets apply only to errors.
 struct FunctionRule {
     ClusterFunction function;
     const char *title;
     const char *failure;
     const char *evidence; ///< Says what was observed if the verdict is ok.
     Role role;
-    QLatin1StringView failsWith;      ///< These errors count on any node.
-    QLatin1StringView isDoubtfulWith; ///< These errors count on a node with the role.
+    IssueSet failsWith;      ///< These errors count on any node.
+    IssueSet isDoubtfulWith; ///< These errors count on a node with the role.
 };
 
 constexpr FunctionRule kFunctionRules[] = {
@@ -26,33 +25,40 @@ constexpr FunctionRule kFunctionRules[] = {
      QT_TRANSLATE_NOOP("das", "Events are refused or dropped."),
      QT_TRANSLATE_NOOP("das", "The event ports are open"), Role::Receiver,
      "events.dispatcher events.denied events.no-stream events.dropped events.unreadable"_L1,
-     "port.* users.* receiver.errors"_L1},
+     IssueSet("receiver.errors"_L1, ErrorSubject::Port | ErrorSubject::UserStore)},
     {ClusterFunction::Storing, QT_TRANSLATE_NOOP("das", "Storing"),
      QT_TRANSLATE_NOOP("das", "Events are not being stored."),
      QT_TRANSLATE_NOOP("das", "The event store responds"), Role::Receiver,
      "events.dispatcher events.not-processed events.no-store events.on-standby store.hbase-log ha.disconnected ha.none-stores"_L1,
-     "store.* ha.two-active ha.missing"_L1},
+     IssueSet("ha.two-active ha.missing"_L1, ErrorSubject::EventStore)},
     {ClusterFunction::Searching, QT_TRANSLATE_NOOP("das", "Searching"),
      QT_TRANSLATE_NOOP("das", "Searches miss events."),
      QT_TRANSLATE_NOOP("das", "An indexer runs. No search was tried"), Role::Indexer,
      "index.shards index.not-indexed index.outdated index.lock index.writer-closed"_L1,
-     "store.* index.role index.errors cluster.member-gone"_L1},
+     IssueSet("index.role index.errors cluster.member-gone"_L1, ErrorSubject::EventStore)},
     {ClusterFunction::Summaries, QT_TRANSLATE_NOOP("das", "Summaries"),
      QT_TRANSLATE_NOOP("das", "Summaries are not being updated."),
      QT_TRANSLATE_NOOP("das", "Spark has a leader"), Role::Analyzer,
-     "spark.script spark.stopped spark.no-application spark.no-master spark.unusable spark.executors spark.truststore spark.configuration-folder statistics.*"_L1,
-     "store.* spark.* processor.* registry.* cluster.member-gone"_L1},
+     IssueSet(
+         "spark.script spark.stopped spark.no-application spark.no-master spark.unusable spark.executors spark.truststore spark.configuration-folder"_L1,
+         ErrorSubject::Statistics),
+     IssueSet("cluster.member-gone"_L1, ErrorSubject::EventStore | ErrorSubject::Spark |
+                                            ErrorSubject::EventProcessor | ErrorSubject::Registry)},
     {ClusterFunction::Dashboards, QT_TRANSLATE_NOOP("das", "Dashboards"),
      QT_TRANSLATE_NOOP("das", "Dashboards are not working."),
      QT_TRANSLATE_NOOP("das", "The portal is deployed. No page was opened"), Role::Dashboard,
-     "dashboard.*"_L1, "port.* users.* registry.* store.*"_L1},
+     IssueSet({}, ErrorSubject::Dashboard),
+     IssueSet({}, ErrorSubject::Port | ErrorSubject::UserStore | ErrorSubject::Registry |
+                      ErrorSubject::EventStore)},
 };
 
 /// With one of these errors, a server does none of its jobs.
 constexpr auto kOutOfServiceIssues =
     "node.not-installed start.stopped start.aborted start.stuck start.suspended member.down"_L1;
 /// These errors make every job of their node doubtful.
-constexpr auto kGeneralIssues = "server.* host.disk database.* datasource.* start.several"_L1;
+constexpr IssueSet kGeneralIssues{"host.disk start.several"_L1, ErrorSubject::Process |
+                                                                    ErrorSubject::Database |
+                                                                    ErrorSubject::Datasource};
 
 const FunctionRule &ruleFor(ClusterFunction function)
 {
@@ -62,7 +68,7 @@ const FunctionRule &ruleFor(ClusterFunction function)
 bool isOutOfService(const NodeDiagnosis &node)
 {
     return std::ranges::any_of(
-        node.issues, [](const ClusterIssue &issue) { return issue.matches(kOutOfServiceIssues); });
+        node.issues, [](const ClusterIssue &issue) { return issue.isIn(kOutOfServiceIssues); });
 }
 
 void assessHarmToFunction(const FunctionRule &rule, QList<NodeDiagnosis> &nodes,
@@ -81,11 +87,11 @@ void assessHarmToFunction(const FunctionRule &rule, QList<NodeDiagnosis> &nodes,
             // Lucene closes an index that it could not write (facts: event store, outages).
             const bool breaksIndex =
                 rule.role == Role::Indexer && hasRole(node) && issue.id == "server.disk"_L1;
-            if (issue.matches(rule.failsWith) || breaksIndex ||
-                (hasRole(node) && !isAnyNodeLeft && issue.matches(kOutOfServiceIssues)))
+            if (issue.isIn(rule.failsWith) || breaksIndex ||
+                (hasRole(node) && !isAnyNodeLeft && issue.isIn(kOutOfServiceIssues)))
                 issue.failingFunctions |= rule.function;
             else if (hasRole(node) && isInService &&
-                     (issue.matches(rule.isDoubtfulWith) || issue.matches(kGeneralIssues)))
+                     (issue.isIn(rule.isDoubtfulWith) || issue.isIn(kGeneralIssues)))
                 issue.doubtfulFunctions |= rule.function;
         }
     }

@@ -338,6 +338,35 @@ private slots:
         QCOMPARE(untestedIds.join(u' '), QString());
     }
 
+    void issues_that_are_named_after_a_part_have_its_subject()
+    {
+        using enum ErrorSubject;
+        const QHash<QString, ErrorSubject> subjectByPart{{u"server"_s, Process},
+                                                         {u"port"_s, Port},
+                                                         {u"tls"_s, Tls},
+                                                         {u"database"_s, Database},
+                                                         {u"datasource"_s, Datasource},
+                                                         {u"registry"_s, Registry},
+                                                         {u"users"_s, UserStore},
+                                                         {u"store"_s, EventStore},
+                                                         {u"events"_s, Events},
+                                                         {u"processor"_s, EventProcessor},
+                                                         {u"spark"_s, Spark},
+                                                         {u"index"_s, Index},
+                                                         {u"statistics"_s, Statistics},
+                                                         {u"dashboard"_s, Dashboard}};
+        QStringList ids = logCheckIds();
+        for (const KnownError &error : knownErrors())
+            ids.append(error.id);
+        for (const QString &id : std::as_const(ids)) {
+            ClusterIssue issue;
+            issue.id = id;
+            const ErrorSubject subject = subjectByPart.value(id.section(u'.', 0, 0), Other);
+            QVERIFY2(issue.isIn(IssueSet({}, subject)), qPrintable(id));
+            QCOMPARE(issue.isUnknownError(), id.endsWith(".errors"_L1));
+        }
+    }
+
     void issue_points_to_its_log_line()
     {
         LogCluster cluster(sevenNodePlan());
