@@ -32,42 +32,16 @@ QString describeFailedEventStep(const TestEventStep &eventStep)
 
 QString eventStepKindName(TestEventStepKind kind)
 {
-    switch (kind) {
-    case TestEventStepKind::Services:
-        return u"services"_s;
-    case TestEventStepKind::SignIn:
-        return u"sign-in"_s;
-    case TestEventStepKind::DeployStream:
-        return u"deploy-stream"_s;
-    case TestEventStepKind::Send:
-        return u"send"_s;
-    case TestEventStepKind::Store:
-        return u"store"_s;
-    case TestEventStepKind::Index:
-        return u"index"_s;
-    case TestEventStepKind::Query:
-        return u"query"_s;
-    case TestEventStepKind::CleanUp:
-        return u"clean-up"_s;
-    }
-    return {};
+    static const QStringList names{u"services"_s, u"sign-in"_s, u"deploy-stream"_s, u"send"_s,
+                                   u"store"_s,    u"index"_s,   u"query"_s,         u"clean-up"_s};
+    return names[qsizetype(kind)];
 }
 
 QString eventStepOutcomeName(TestEventStepOutcome outcome)
 {
-    switch (outcome) {
-    case TestEventStepOutcome::Running:
-        return u"running"_s;
-    case TestEventStepOutcome::Passed:
-        return u"passed"_s;
-    case TestEventStepOutcome::Failed:
-        return u"failed"_s;
-    case TestEventStepOutcome::NotReadBack:
-        return u"not-read-back"_s;
-    case TestEventStepOutcome::Skipped:
-        return u"skipped"_s;
-    }
-    return {};
+    static const QStringList names{u"running"_s, u"passed"_s, u"failed"_s, u"not-read-back"_s,
+                                   u"skipped"_s};
+    return names[qsizetype(outcome)];
 }
 
 QString eventStepTitle(TestEventStepKind kind)
