@@ -4,15 +4,6 @@
 
 namespace das {
 
-namespace {
-
-QString endpoint(const QString &host, int port)
-{
-    return host + u':' + QString::number(port);
-}
-
-} // namespace
-
 ClusterMembershipGraph::ClusterMembershipGraph(const ClusterPlan &plan,
                                                const QList<Result<LogFacts>> &nodes,
                                                const ProcessObservations &processes)
@@ -37,7 +28,8 @@ bool ClusterMembershipGraph::areInSameCluster(qsizetype a, qsizetype b) const
         findMemberLeftLine(b, a) != nullptr)
         return false;
     return m_clusterIdByNode[a] == m_clusterIdByNode[b] || findMemberJoinedLine(a, b) != nullptr ||
-           findMemberJoinedLine(b, a) != nullptr || m_inferredClusterPeers.contains(NodePair(a, b));
+           findMemberJoinedLine(b, a) != nullptr ||
+           m_inferredClusterPeers.contains(std::minmax(a, b));
 }
 
 const LoggedClusterMember *ClusterMembershipGraph::findMemberLeftLine(qsizetype a,
@@ -116,7 +108,7 @@ void ClusterMembershipGraph::mapAddressesToNodes(const ClusterPlan &plan)
             m_nodeIndexByAddress.insert(m_nodeLogs[i]->localMemberAddress.value, i);
     }
     for (qsizetype i = 0; i < m_nodeLogs.size(); ++i) {
-        const QString planned = endpoint(plan.nodes[i].ip, plan.nodes[i].port);
+        const QString planned = plan.nodes[i].endpoint();
         if (!m_nodeIndexByAddress.contains(planned))
             m_nodeIndexByAddress.insert(planned, i);
     }
@@ -154,7 +146,7 @@ void ClusterMembershipGraph::inferMembershipFromSyncRequests()
             continue;
         for (const QString &id : m_nodeLogs[b]->receivedSyncRequestIds) {
             if (const qsizetype a = senderByRequestId.value(id, b); a != b)
-                m_inferredClusterPeers.insert(NodePair(a, b));
+                m_inferredClusterPeers.insert(std::minmax(a, b));
         }
     }
 }
@@ -172,7 +164,7 @@ void ClusterMembershipGraph::inferMembershipFromLoggedDepartures()
                 continue;
             if (const qsizetype loggingNode = witnessByDepartedMemberId.value(member.id, a);
                 loggingNode != a)
-                m_inferredClusterPeers.insert(NodePair(a, loggingNode));
+                m_inferredClusterPeers.insert(std::minmax(a, loggingNode));
             else
                 witnessByDepartedMemberId.insert(member.id, a);
         }
@@ -191,7 +183,7 @@ void ClusterMembershipGraph::inferMembershipFromStoppedNodeLogs()
         });
         for (qsizetype i = 1; i < joinedNodeIndexes.size(); ++i)
             m_inferredClusterPeers.insert(
-                NodePair(joinedNodeIndexes.first(), joinedNodeIndexes[i]));
+                std::minmax(joinedNodeIndexes.first(), joinedNodeIndexes[i]));
     }
 }
 

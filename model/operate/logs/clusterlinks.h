@@ -68,16 +68,6 @@ public:
     qsizetype findNodeByAddress(const QString &address) const;
 
 private:
-    /// An unordered pair of node indexes.
-    struct NodePair {
-        NodePair(qsizetype a, qsizetype b) : lowerIndex(qMin(a, b)), higherIndex(qMax(a, b)) {}
-        // clang-tidy 14 mistakes the 0 in the generated comparison for a pointer.
-        auto operator<=>(const NodePair &) const = default; // NOLINT(modernize-use-nullptr)
-
-        qsizetype lowerIndex;
-        qsizetype higherIndex;
-    };
-
     void mapAddressesToNodes(const ClusterPlan &plan);
     void collectMembershipLogLines(qsizetype a);
     void inferMembershipFromSyncRequests();
@@ -95,8 +85,8 @@ private:
     /// node `b`. Both are indexes into the plan's nodes.
     QList<QHash<qsizetype, const LoggedClusterMember *>> m_lastJoinOrLeaveLines;
     /// Pairs of nodes that are known to be in one cluster from indirect evidence, such as a message
-    /// that one node sent and the other received.
-    std::set<NodePair> m_inferredClusterPeers;
+    /// that one node sent and the other received. The lower index comes first.
+    std::set<std::pair<qsizetype, qsizetype>> m_inferredClusterPeers;
     /// The cluster that each node belongs to, or -1 if the node is down. Nodes in the same cluster
     /// have the same value, which is the index of one of them.
     QList<qsizetype> m_clusterIdByNode;

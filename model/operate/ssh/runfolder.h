@@ -14,8 +14,7 @@ class RunFolder {
 public:
     RunFolder();
     ~RunFolder();
-    RunFolder(const RunFolder &) = delete;
-    RunFolder &operator=(const RunFolder &) = delete;
+    Q_DISABLE_COPY_MOVE(RunFolder)
 
     /// Fails if the folder could not be created, locked or marked as a RunFolder. After a failure,
     /// do not store passwords in the folder, because it might not be removed after a crash.

@@ -261,7 +261,7 @@ bool isShuttingDown(const NodeState &state)
 
 bool NodeDiagnosis::hasError() const
 {
-    return std::ranges::find(issues, Severity::Error, &Issue::severity) != issues.end();
+    return std::ranges::any_of(issues, &ClusterIssue::isError);
 }
 
 bool NodeDiagnosis::hasIssue(QLatin1StringView id) const

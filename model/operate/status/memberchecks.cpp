@@ -2,6 +2,7 @@
 
 #include "base/support/text.h"
 #include "operate/logs/clusterremedy.h"
+#include "setup/rules/ruletools.h"
 
 namespace das {
 
@@ -10,11 +11,6 @@ namespace {
 QString portFromAddress(const QString &address)
 {
     return address.mid(address.lastIndexOf(u':') + 1);
-}
-
-QString hostFromAddress(const QString &address)
-{
-    return address.left(address.lastIndexOf(u':'));
 }
 
 /// Returns true if the plan keeps each node's existing settings for finding the other cluster
@@ -84,7 +80,7 @@ void checkHazelcastPortMatchesPlan(const LogCheckInput &input)
 
 void checkHazelcastHostMatchesPlan(const LogCheckInput &input)
 {
-    const QString host = hostFromAddress(input.facts().localMemberAddress.value);
+    const QString host = hostFromEndpoint(input.facts().localMemberAddress.value);
     if (input.facts().localMemberAddress.isKnown() && host != input.node().ip &&
         host != input.node().hostName && !hasLoopbackClusterAddress(input) &&
         !keepsExistingMembershipSettings(input))
@@ -193,8 +189,7 @@ bool hasSplitBrainHealed(const LogCheckInput &a, const LogCheckInput &b)
 void checkSingleCoordinator(const LogCheckInput &input)
 {
     const auto isCoordinator = [](const LogCheckInput &node) {
-        return node.facts().electedAsCoordinatorLine.isKnown() &&
-               node.membershipGraph.isLive(node.index) &&
+        return node.facts().electedAsCoordinatorLine.isKnown() && node.isLive() &&
                !node.membershipGraph.lagsBehindMerge(node.index);
     };
     if (!isCoordinator(input))
@@ -214,7 +209,7 @@ void checkSingleCoordinator(const LogCheckInput &input)
 /// leader's address if it is not in the plan, and an empty string if no leader is known.
 QString loggedGroupLeader(const LogCheckInput &input)
 {
-    if (!input.membershipGraph.isLive(input.index))
+    if (!input.isLive())
         return {};
     const QString &address = input.facts().groupLeader.value;
     const qsizetype leader = input.membershipGraph.findNodeByAddress(address);

@@ -138,7 +138,7 @@ void checkHighAvailabilityStarted(const LogCheckInput &input)
 void checkSingleActiveReceiver(const LogCheckInput &input)
 {
     const auto isActive = [](const LogCheckInput &node) {
-        return node.facts().haRole.value == "Active"_L1 && node.membershipGraph.isLive(node.index);
+        return node.facts().haRole.value == "Active"_L1 && node.isLive();
     };
     if (!isActive(input))
         return;
