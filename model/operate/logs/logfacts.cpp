@@ -434,8 +434,7 @@ void recordIfError(LogFacts &facts, const LogEvent &event)
         return;
     // A deployment stops a server whose start has failed, so a later quote of such a text must not
     // count.
-    const bool isStarting = facts.run.isKnown() && !facts.started.isKnown();
-    if (match.abortsStart && isStarting && event.level >= LogLevel::Error &&
+    if (match.abortsStart && facts.hasUnfinishedStart() && event.level >= LogLevel::Error &&
         !facts.startFailure.isKnown())
         facts.startFailure = {logEventText(event), event.time, event.place};
     if (match.cause == nullptr && match.consequence == nullptr && event.level >= LogLevel::Error)

@@ -120,6 +120,9 @@ struct LogFacts {
     /// The latest losses of events before the last start, as far as the log was read.
     QList<LoggedError> lossesOfEarlierRuns;
 
+    /// Returns true if the log has the beginning of the server's start, but not its end.
+    bool hasUnfinishedStart() const { return run.isKnown() && !started.isKnown(); }
+
     bool operator==(const LogFacts &) const = default;
 };
 

@@ -182,9 +182,7 @@ Result<QString> readServerLog(HostClient &nodeClient, const QString &node, int m
     constexpr qsizetype kMaxLineLength = 2000;
     const NodeOutput result = nodeClient.run({{node, {u"log"_s}}}).first();
     if (result.failure)
-        return fail(result.failure->remedy.isEmpty()
-                        ? result.failure->cause
-                        : result.failure->cause + u". "_s + result.failure->remedy);
+        return fail(result.failure->text());
     const QByteArrayList lines = result.output.trimmed().split('\n');
     QStringList lastLines;
     for (const QByteArray &line : lines.last(std::min<qsizetype>(maxLines, lines.size())))

@@ -41,8 +41,7 @@ bool LogCheckInput::isStarting() const
 {
     if (isDown() || facts().startFailure.isKnown())
         return false;
-    return hasLogEntries() ? facts().run.isKnown() && !facts().started.isKnown()
-                           : nodes[index] && process();
+    return hasLogEntries() ? facts().hasUnfinishedStart() : nodes[index] && process();
 }
 
 qint64 LogCheckInput::ageInSeconds(const LogFact &fact) const

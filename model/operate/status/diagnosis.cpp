@@ -71,8 +71,7 @@ ServerState determineServerState(const NodeState &state, const Result<LogFacts> 
         return ServerState::Stopped;
     if (log && log->startFailure.isKnown())
         return ServerState::Failed;
-    const bool isStarting =
-        log && (!log->first.isKnown() || (log->run.isKnown() && !log->started.isKnown()));
+    const bool isStarting = log && (!log->first.isKnown() || log->hasUnfinishedStart());
     return isStarting ? ServerState::Starting : ServerState::Running;
 }
 

@@ -90,9 +90,8 @@ std::chrono::seconds ageOfError(const LoggedError &error, const LogCheckInput &i
 bool isErrorOfStart(const LoggedError &error, const LogFacts &facts,
                     std::chrono::seconds delay = 0s)
 {
-    return (facts.run.isKnown() && !facts.started.isKnown()) ||
-           logTimeToSeconds(error.last.time) <=
-               logTimeToSeconds(facts.started.time) + delay.count();
+    return facts.hasUnfinishedStart() || logTimeToSeconds(error.last.time) <=
+                                             logTimeToSeconds(facts.started.time) + delay.count();
 }
 
 bool isWithinItsTime(const LoggedError &error, const LogCheckInput &input)

@@ -10,12 +10,6 @@ namespace das {
 
 namespace {
 
-Error errorOnNode(const QString &node, const NodeFailure &failure)
-{
-    return {failure.remedy.isEmpty() ? failure.cause : failure.cause + u". "_s + failure.remedy,
-            node};
-}
-
 /// Returns the node that has the newest certificate for the cluster's own key.
 Result<QString> findNodeWithKey(QList<NodeState> nodes)
 {
@@ -25,7 +19,7 @@ Result<QString> findNodeWithKey(QList<NodeState> nodes)
         failedNode == nodes.end()
             ? Error{Text::tr("No node has a key of its own. To create one, run `das-setup keys` "
                              "without --from-nodes")}
-            : errorOnNode(failedNode->node, failedNode->failure.value_or(NodeFailure()));
+            : Error{failedNode->failure.value_or(NodeFailure()).text(), failedNode->node};
     const auto certificateOf = [](const NodeState &node) {
         return node.certificate.value_or(
             ServerCertificate{.expiryTime = {}, .isWso2Default = true});
@@ -75,7 +69,7 @@ Result<NodeKeystore> readKeystoreFromNodes(const DeploymentInput &input, const N
         .and_then([&nodeClient](const QString &node) -> Result<NodeKeystore> {
             const NodeOutput result = nodeClient.run({{node, {u"keystore"_s}}}).first();
             if (result.failure)
-                return tl::unexpected(errorOnNode(node, *result.failure));
+                return fail(result.failure->text(), node);
             const QList<KeyValueLine> lines = parseKeyValueOutput(result.output);
             NodeKeystore keystore{
                 node, QByteArray::fromHex(valuesForKey(lines, "keystore"_L1).value(0).toLatin1()),

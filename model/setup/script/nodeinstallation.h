@@ -30,6 +30,8 @@ struct NodeFailure {
     bool isUnreachable = false;
     bool isAccessDenied = false;   ///< True if a server has refused the administrator's password.
     bool dependsOnSshUser = false; ///< True if ssh or sudo has refused the SSH user.
+
+    QString text() const { return remedy.isEmpty() ? cause : cause + u". "_s + remedy; }
 };
 
 /// A database that a server has used, and in place of which the plan has another one.
