@@ -57,7 +57,6 @@ das_add_model_library(status
     hostscript.cpp
     indexchecks.cpp
     indexgap.cpp
-    measuretables.cpp
     memberchecks.cpp
     nodekeystore.cpp
     refusedpassword.cpp
