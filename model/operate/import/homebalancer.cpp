@@ -4,8 +4,6 @@
 #include "base/support/text.h"
 #include "setup/rules/ruletools.h"
 
-#include <algorithm>
-
 namespace das {
 
 namespace {

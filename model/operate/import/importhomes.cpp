@@ -20,7 +20,7 @@ namespace {
 
 tl::unexpected<InstallationOpenError> unsupportedInstallationError(const Error &error)
 {
-    return tl::unexpected(InstallationOpenError{error, true, {}});
+    return tl::unexpected(InstallationOpenError{error, true});
 }
 
 /// Excludes a tie-breaker server from the import. Such a server joins the cluster only to provide a
@@ -167,21 +167,20 @@ std::optional<InstallationOpenError> identifyProduct(const PackSource &pack, con
 {
     const Result<RecognisedPack> recognised = recognisePack(pack, product);
     if (!recognised)
-        return InstallationOpenError{recognised.error(), false, {}};
+        return InstallationOpenError{recognised.error(), false};
     const ProductProfile *profile = recognised->profile;
     if (profile == nullptr)
         return InstallationOpenError{
             {recognised->errorMessage, path}, true, recognised->candidateProductIds};
     if (!product.isEmpty() && profile->id != product)
-        return InstallationOpenError{
-            {Text::tr("is %1, not %2").arg(profile->id, product), path}, true, {}};
+        return InstallationOpenError{{Text::tr("is %1, not %2").arg(profile->id, product), path},
+                                     true};
     if (opened.profile != nullptr && profile != opened.profile)
         return InstallationOpenError{
             {Text::tr("is %1, but the folders before it are %2. A cluster has one product")
                  .arg(profile->title, opened.profile->title),
              path},
-            true,
-            {}};
+            true};
     opened.profile = profile;
     return std::nullopt;
 }

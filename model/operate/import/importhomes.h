@@ -4,7 +4,7 @@
 /// Builds a plan from the installation folders of an existing cluster.
 ///
 /// Call openInstallations() and then importHomes(). The callers are the `import` command, the
-/// wizard's start page and the import over SSH in model/transport.
+/// wizard's start page and RemoteImport.
 #include "base/pack/homeinmemory.h"
 #include "base/plan/issue.h"
 #include "base/profile/productprofile.h"
@@ -33,7 +33,7 @@ struct InstallationOpenError {
     /// if the import failed because of an error while reading the files.
     bool isInvalidInputPath = false;
     /// The IDs of the possible products, if the files do not identify a single one.
-    QStringList candidateProductIds;
+    QStringList candidateProductIds = {};
 };
 
 /// Returns the installation folders directly below the parent folder `path`, without symbolic links

@@ -7,7 +7,6 @@
 #include "operate/logs/clusterremedy.h"
 #include "setup/change/computechanges.h"
 #include "setup/change/nodeagreement.h"
-#include "setup/change/nodefiles.h"
 #include "setup/rules/validate.h"
 
 #include <algorithm>

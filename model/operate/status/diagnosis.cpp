@@ -9,7 +9,6 @@
 #include "operate/status/servicechecks.h"
 #include "operate/status/timezonechecks.h"
 #include "operate/status/verdicts.h"
-#include "setup/rules/ruletools.h"
 
 #include <QRegularExpression>
 

@@ -3,8 +3,6 @@
 #include "base/support/oneline.h"
 #include "base/support/text.h"
 
-#include <algorithm>
-
 namespace das {
 
 namespace {

@@ -2,9 +2,9 @@
 
 #include "base/plan/databaseservers.h"
 #include "base/plan/hdfs.h"
+#include "base/profile/ports.h"
 #include "base/support/text.h"
 #include "operate/status/servicerequest.h"
-#include "setup/rules/ruletools.h"
 #include "setup/services/blocking.h"
 #include "setup/services/databases/databasehosts.h"
 #include "setup/services/hadoop/hbaseregistry.h"

@@ -1,6 +1,5 @@
 #include "operate/status/testeventstep.h"
 
-#include "base/support/literals.h"
 #include "base/support/text.h"
 
 #include <algorithm>
