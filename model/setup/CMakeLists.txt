@@ -139,7 +139,6 @@ das_add_model_library(run
     deployment.cpp
     deploymentrun.cpp
     folderhandover.cpp
-    folderrun.cpp
     inspectphases.cpp
     localfolders.cpp
     outcome.cpp

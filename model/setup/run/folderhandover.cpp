@@ -1,4 +1,4 @@
-#include "setup/run/folderrun.h"
+#include "setup/run/phases.h"
 
 #include <QFileInfo>
 
@@ -21,7 +21,7 @@ bool mayConcernPublishers(const PendingChanges &pending)
 
 } // namespace
 
-void prepareFolderDocuments(FolderRun &run)
+void prepareFolderDocuments(DeploymentRun &run)
 {
     const ClusterPlan &plan = run.input.plan;
     Readiness &readiness = run.result.handover.work.readiness = run.request.readiness;
@@ -39,7 +39,7 @@ void prepareFolderDocuments(FolderRun &run)
         file.path.prepend(kClusterFolderInInstallation);
 }
 
-void describeFolderHandover(FolderRun &run)
+void describeFolderHandover(DeploymentRun &run)
 {
     const auto isNew = [&run](const QString &node) {
         return run.comparison.pending.value(node).changes.isNew;
@@ -61,8 +61,8 @@ void describeFolderHandover(FolderRun &run)
     });
     // Only a folder that this run has changed has the newest runbook.
     for (const NodeProgress &node : std::as_const(run.result.nodes)) {
-        const QString path =
-            run.folderOf(node.node) + u'/' + kClusterFolderInInstallation + kRunbookFileName;
+        const QString path = run.input.plan.node(node.node)->folderOnThisComputer() + u'/' +
+                             kClusterFolderInInstallation + kRunbookFileName;
         if (node.step == DeploymentStep::Configured && QFileInfo::exists(path)) {
             handover.runbookPath = path;
             return;

@@ -72,4 +72,11 @@ QStringList refusalsOfNewPasswords(const DeploymentRun &run, const QStringList &
 /// Declines the run unless the user accepts all of DeploymentResult::failedTests.
 void declineUnlessFailuresAreAccepted(DeploymentRun &run);
 
+// The functions of folderhandover.cpp, for a deployment in folders.
+
+/// Sets DeploymentRun::clusterDocuments.
+void prepareFolderDocuments(DeploymentRun &run);
+/// Records the runbook's path and the start order of the new nodes in the result of a deployment.
+void describeFolderHandover(DeploymentRun &run);
+
 } // namespace das
