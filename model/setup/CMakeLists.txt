@@ -112,7 +112,6 @@ das_add_model_library(script
     nodeinstallation.cpp
     processcalls.cpp
     readscript.cpp
-    sshrefusal.cpp
 )
 target_link_libraries(das_script
     PUBLIC das_support das_profile das_pack das_change das_output

@@ -7,6 +7,7 @@
 #include "base/support/oneline.h"
 #include "base/support/text.h"
 #include "setup/change/noderecord.h"
+#include "setup/script/hostshell.h"
 #include "setup/script/readscript.h"
 
 #include <QRegularExpression>
@@ -105,7 +106,7 @@ Issue unreachableMemberIssue(const QString &host, const QString &reason)
 /// password.
 bool needsHostKeyOrPassword(const HostResult &result)
 {
-    using enum SshRefusal::Kind;
+    using enum TransportError::Kind;
     return !result &&
            (result.error().kind == UnknownHostKey || result.error().kind == NeedsSshPassword ||
             result.error().kind == NeedsSudoPassword);

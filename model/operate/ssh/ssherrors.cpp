@@ -2,6 +2,7 @@
 
 #include "base/support/text.h"
 #include "operate/logs/clusterremedy.h"
+#include "setup/script/hostshell.h"
 
 #include <QRegularExpression>
 
@@ -11,12 +12,12 @@ namespace {
 
 struct KnownSshError {
     QString pattern; ///< A regular expression that is matched without regard to case.
-    SshRefusal refusal;
+    TransportError refusal;
 };
 
 QList<KnownSshError> knownSudoErrors(const QString &user)
 {
-    using enum SshRefusal::Kind;
+    using enum TransportError::Kind;
     return {
         {u"must have a tty to run sudo"_s,
          {NeedsTerminal, Text::tr("The host allows sudo only in a terminal"),
@@ -50,7 +51,7 @@ QList<KnownSshError> knownSudoErrors(const QString &user)
 
 QList<KnownSshError> knownSignInErrors(const QString &user)
 {
-    using enum SshRefusal::Kind;
+    using enum TransportError::Kind;
     const QString accessDeniedMessage = Text::tr("Access denied for %1").arg(user);
     return {
         {u"host identification has changed|keys of different type are already known"_s,
@@ -81,7 +82,7 @@ QList<KnownSshError> knownSignInErrors(const QString &user)
 
 QList<KnownSshError> knownNetworkErrors()
 {
-    using enum SshRefusal::Kind;
+    using enum TransportError::Kind;
     const QString unreachableHostAdvice =
         Text::tr("Check the address, and make sure that the host is running "
                  "and that no firewall blocks SSH");
@@ -114,7 +115,7 @@ QList<KnownSshError> knownNetworkErrors()
 
 } // namespace
 
-SshRefusal explainSshError(const QString &errorOutput, const QString &user)
+TransportError explainSshError(const QString &errorOutput, const QString &user)
 {
     // Take the user name from ssh's error message if it has one. Access may have been denied by a
     // jump host, where the user name can differ from the one on the target host.
@@ -129,7 +130,7 @@ SshRefusal explainSshError(const QString &errorOutput, const QString &user)
         if (!errorOutput.contains(
                 QRegularExpression(known.pattern, QRegularExpression::CaseInsensitiveOption)))
             continue;
-        SshRefusal refusal = known.refusal;
+        TransportError refusal = known.refusal;
         if (user.isEmpty() && errorOutput.contains(deniedUserPattern))
             refusal.remedy = Text::tr("Enter the SSH user, which is empty. If %1 is the right "
                                       "user: %2")

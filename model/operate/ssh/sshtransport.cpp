@@ -140,7 +140,7 @@ ProcessCall settingsCall(const QStringList &destination)
 
 /// A question of ssh that the askpass script could not answer.
 struct OpenQuestion {
-    SshRefusal refusal;
+    TransportError refusal;
     QString fingerprint = {}; ///< Set for an unknown host key.
     QString host = {};        ///< The server that has asked for a password, if its prompt names it.
 };
@@ -162,10 +162,10 @@ std::optional<OpenQuestion> takeOpenQuestion(const QString &file, const QString 
                         .host = prompt.captured(1)};
 }
 
-bool isDenial(const SshRefusal &refusal)
+bool isDenial(const TransportError &refusal)
 {
-    return refusal.kind == SshRefusal::Kind::AccessDenied ||
-           refusal.kind == SshRefusal::Kind::NeedsSshPassword;
+    return refusal.kind == TransportError::Kind::AccessDenied ||
+           refusal.kind == TransportError::Kind::NeedsSshPassword;
 }
 
 /// Returns whether ssh's error output only says that the connection was closed. The real cause may
@@ -177,10 +177,10 @@ bool mayHideJumpHostError(const QString &errors)
 }
 
 /// A connection that ends before a command has started was not lost, but never made.
-SshRefusal asSignInRefusal(SshRefusal refusal)
+TransportError asSignInRefusal(TransportError refusal)
 {
-    if (refusal.kind == SshRefusal::Kind::ConnectionLost)
-        refusal.kind = SshRefusal::Kind::Unreachable;
+    if (refusal.kind == TransportError::Kind::ConnectionLost)
+        refusal.kind = TransportError::Kind::Unreachable;
     return refusal;
 }
 
@@ -192,8 +192,8 @@ HostResult toHostResult(const HostShellReply &reply, const QString &user)
         (reply.state != SudoRefused && result.exitCode == 0))
         return result;
     if (reply.state == Interrupted)
-        return tl::unexpected(SshRefusal{SshRefusal::Kind::ConnectionLost,
-                                         Text::tr("The connection to the host was lost")});
+        return tl::unexpected(TransportError{TransportError::Kind::ConnectionLost,
+                                             Text::tr("The connection to the host was lost")});
     // If standard error is empty, look for the cause of the failure in standard output. A login
     // shell such as nologin prints its refusal there.
     const bool hasErrors = !result.errors.trimmed().isEmpty();
@@ -204,8 +204,8 @@ HostResult toHostResult(const HostShellReply &reply, const QString &user)
 
 /// Returns the reason why ssh must not be started for `user` on `host`, or std::nullopt if all
 /// values are valid.
-std::optional<SshRefusal> refusalOfInvalidValue(const SshAccess &access, const QString &host,
-                                                const QString &user)
+std::optional<TransportError> refusalOfInvalidValue(const SshAccess &access, const QString &host,
+                                                    const QString &user)
 {
     SshPlan settings;
     settings.user = user;
@@ -215,8 +215,8 @@ std::optional<SshRefusal> refusalOfInvalidValue(const SshAccess &access, const Q
     const QList<InvalidSshValue> invalidValues = findInvalidSshValues(settings, {host});
     if (invalidValues.isEmpty())
         return std::nullopt;
-    return SshRefusal{.cause = invalidValues.first().message,
-                      .remedy = invalidValues.first().remedy};
+    return TransportError{.cause = invalidValues.first().message,
+                          .remedy = invalidValues.first().remedy};
 }
 
 } // namespace
@@ -235,7 +235,7 @@ QString passwordQuestion(PasswordKind kind, const QString &host)
 struct SshTransport::Job {
     HostCommand command;
     QString questionFile; ///< The file in which the askpass script records an open question.
-    HostResult result = tl::unexpected(SshRefusal());
+    HostResult result = tl::unexpected(TransportError());
     bool isPending = true;
     bool usesSharedConnection = true;
     bool wasSshPasswordAvailable = false;
@@ -243,9 +243,12 @@ struct SshTransport::Job {
     HostShellOptions options = {};
     OpenQuestion question = {};
 
-    bool wasRefused(SshRefusal::Kind kind) const { return !result && result.error().kind == kind; }
+    bool wasRefused(TransportError::Kind kind) const
+    {
+        return !result && result.error().kind == kind;
+    }
     /// Ends the job without running it, and without a question about a password.
-    void refuse(const SshRefusal &refusal)
+    void refuse(const TransportError &refusal)
     {
         result = tl::unexpected(refusal);
         question = {};
@@ -294,7 +297,7 @@ QList<HostResult> SshTransport::run(const QList<HostCommand> &commands,
     QList<Job> jobs;
     for (const HostCommand &command : commands) {
         jobs.append({command, m_folder.filePath(u"question-%1"_s.arg(jobs.size()))});
-        std::optional<SshRefusal> refusal =
+        std::optional<TransportError> refusal =
             refusalOfInvalidValue(m_sshAccess, command.host, userFor(command));
         if (!refusal)
             refusal = loginFor(command).signInRefusal;
@@ -314,7 +317,8 @@ QList<HostResult> SshTransport::run(const QList<HostCommand> &commands,
     QList<HostResult> results;
     for (const Job &job : std::as_const(jobs)) {
         if (job.isPending && !m_folderWriteResult)
-            results.append(tl::unexpected(SshRefusal{.cause = m_folderWriteResult.error().text()}));
+            results.append(
+                tl::unexpected(TransportError{.cause = m_folderWriteResult.error().text()}));
         else
             results.append(job.result);
         // Remember a denied SSH sign-in, so that it is not tried again. A denial by sudo is not
@@ -369,7 +373,7 @@ SshTransport::Connection SshTransport::connectToJumpHosts(const QStringList &rou
         known != m_jumpConnections.cend() && (!*known || QFile::exists(**known)))
         return *known;
     m_jumpConnections.insert(
-        key, tl::unexpected(SshRefusal{
+        key, tl::unexpected(TransportError{
                  .cause = Text::tr("The jump hosts of your SSH configuration form a loop")}));
     QStringList earlierHosts = route.first(route.size() - 1);
     if (earlierHosts.isEmpty())
@@ -380,7 +384,7 @@ SshTransport::Connection SshTransport::connectToJumpHosts(const QStringList &rou
     Connection connection =
         connectToJumpHosts(earlierHosts, isCancelled).and_then([&](const QString &proxy) {
             return signInToJumpHost(route.last(), proxy, isCancelled)
-                .map_error([&route](SshRefusal refusal) {
+                .map_error([&route](TransportError refusal) {
                     refusal.cause = Text::tr("Jump host %1: %2").arg(route.last(), refusal.cause);
                     return refusal;
                 });
@@ -395,7 +399,7 @@ SshTransport::Connection SshTransport::signInToJumpHost(const QString &jumpHost,
 {
     const QString controlPath = newControlPath();
     const QString questionFile = m_folder.filePath(kJumpQuestionFile);
-    SshRefusal refusal;
+    TransportError refusal;
     for (int attempt = 0; attempt < kMaxSignInAttempts; ++attempt) {
         const QString password =
             m_sshAccess.jumpHostPasswords.value(jumpHost, m_sshAccess.password);
@@ -419,7 +423,7 @@ SshTransport::Connection SshTransport::signInToJumpHost(const QString &jumpHost,
                 .value_or(OpenQuestion{explainSshError(
                     QString::fromUtf8(takeProxyErrors(controlPath) + exit.errors), {})});
         refusal = question.refusal;
-        if (refusal.kind == SshRefusal::Kind::NeedsSshPassword
+        if (refusal.kind == TransportError::Kind::NeedsSshPassword
                 ? !obtainJumpHostPassword(jumpHost)
                 : question.fingerprint.isEmpty() ||
                       !trust({{jumpHost, question.fingerprint, true}}))
@@ -569,10 +573,10 @@ void SshTransport::handleSshResult(Job &job, const ProcessCall &call, ProcessCal
     const bool wasSudoPasswordSent = !job.options.sudoPassword.isEmpty();
     if (job.result) {
         login.isSudoPasswordAccepted |= wasSudoPasswordSent && reply.state == RanWithSudo;
-    } else if (reply.state == SudoRefused && job.wasRefused(SshRefusal::Kind::NeedsTerminal)) {
+    } else if (reply.state == SudoRefused && job.wasRefused(TransportError::Kind::NeedsTerminal)) {
         login.sudoNeedsTerminal = true;
         job.isPending = !job.options.usesTerminal;
-    } else if (job.wasRefused(SshRefusal::Kind::NoTemporarySpace)) {
+    } else if (job.wasRefused(TransportError::Kind::NoTemporarySpace)) {
         return; // sudo was not run.
     } else if (reply.state == SudoRefused && wasSudoPasswordSent) {
         login.sudoRefusal = job.result.error();
@@ -602,10 +606,10 @@ bool SshTransport::prepareRetries(QList<Job> &jobs)
             if (obtainJumpHostPassword(asker))
                 answeredJumpHosts.insert(asker);
             job.isPending = answeredJumpHosts.contains(asker);
-        } else if (job.wasRefused(SshRefusal::Kind::NeedsSshPassword) &&
+        } else if (job.wasRefused(TransportError::Kind::NeedsSshPassword) &&
                    !job.wasSshPasswordAvailable) {
             job.isPending = obtainPassword(PasswordKind::Ssh, job.command.host);
-        } else if (job.wasRefused(SshRefusal::Kind::NeedsSudoPassword) &&
+        } else if (job.wasRefused(TransportError::Kind::NeedsSudoPassword) &&
                    job.options.sudoPassword.isEmpty() && !loginFor(job.command).sudoRefusal) {
             job.isPending = obtainPassword(PasswordKind::Sudo, job.command.host);
             loginFor(job.command).sudoNeedsPassword = job.isPending;

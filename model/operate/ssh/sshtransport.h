@@ -105,14 +105,14 @@ private:
         bool isSudoPasswordAccepted = false;
         /// The error with which sudo refused a command after the password was sent. Once this is
         /// set, the password is not sent again.
-        std::optional<SshRefusal> sudoRefusal = {};
+        std::optional<TransportError> sudoRefusal = {};
         /// Set if the host has denied access. The session does not try again, because repeated
         /// failures can lock the user out.
-        std::optional<SshRefusal> signInRefusal = {};
+        std::optional<TransportError> signInRefusal = {};
     };
 
     /// The control socket of a connection, or the reason why there is none.
-    using Connection = tl::expected<QString, SshRefusal>;
+    using Connection = tl::expected<QString, TransportError>;
 
     void findJumpHosts(const QList<Job> &jobs, const CancelCheck &isCancelled);
     /// Returns the connection to the last of `route`, after signing in to each jump host that is

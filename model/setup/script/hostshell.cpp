@@ -1,6 +1,7 @@
 #include "setup/script/hostshell.h"
 
 #include "base/support/fileio.h"
+#include "base/support/oneline.h"
 #include "base/support/shellquote.h"
 #include "base/support/text.h"
 
@@ -213,9 +214,9 @@ HostShellReply parseHostShellReply(ProcessCallResult exit, const QByteArray &mar
     return reply;
 }
 
-SshRefusal explainAbortedCall(const ProcessCallResult &exit, const ProcessCall &call)
+TransportError explainAbortedCall(const ProcessCallResult &exit, const ProcessCall &call)
 {
-    using enum SshRefusal::Kind;
+    using enum TransportError::Kind;
     switch (exit.reason) {
     case ProcessCallResult::Reason::NotStarted:
         if (call.program == "ssh"_L1 && QStandardPaths::findExecutable(call.program).isEmpty())
@@ -237,6 +238,13 @@ SshRefusal explainAbortedCall(const ProcessCallResult &exit, const ProcessCall &
         break;
     }
     return {Cancelled, Text::tr("The command was cancelled")};
+}
+
+QString lastErrorLine(const QString &errorOutput)
+{
+    constexpr qsizetype kMaxErrorLineLength = 300;
+    const QString line = oneLine(errorOutput.trimmed().section(u'\n', -1)).trimmed();
+    return line.size() > kMaxErrorLineLength ? line.first(kMaxErrorLineLength) + u"..."_s : line;
 }
 
 } // namespace das

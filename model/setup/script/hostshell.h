@@ -40,6 +40,9 @@ struct HostShellReply {
 HostShellReply parseHostShellReply(ProcessCallResult exit, const QByteArray &marker);
 
 /// Explains why `call` did not exit by itself, for example because it timed out.
-SshRefusal explainAbortedCall(const ProcessCallResult &exit, const ProcessCall &call);
+TransportError explainAbortedCall(const ProcessCallResult &exit, const ProcessCall &call);
+
+/// Returns the last line of `errorOutput`, shortened and without control characters.
+QString lastErrorLine(const QString &errorOutput);
 
 } // namespace das

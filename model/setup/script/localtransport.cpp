@@ -22,7 +22,7 @@ QList<HostResult> LocalTransport::run(const QList<HostCommand> &commands,
                    reply.state == HostShellReply::State::RanAsSshUser) {
             results.append(reply.result);
         } else {
-            results.append(tl::unexpected(SshRefusal{
+            results.append(tl::unexpected(TransportError{
                 .cause =
                     Text::tr("node.sh has ended unexpectedly, with exit code %1").arg(exit.code),
                 .remedy = lastErrorLine(reply.result.errors)}));

@@ -21,8 +21,8 @@ constexpr qsizetype kMaxFailureCauseLength = 600;
 NodeOutput toNodeOutput(const HostResult &hostResult)
 {
     if (!hostResult) {
-        using enum SshRefusal::Kind;
-        const SshRefusal &refusal = hostResult.error();
+        using enum TransportError::Kind;
+        const TransportError &refusal = hostResult.error();
         return {.failure = NodeFailure{.cause = refusal.cause,
                                        .remedy = refusal.remedy,
                                        .isUnreachable = true,

@@ -1,12 +1,12 @@
 #pragma once
 
 /// \file
-/// Declares the only way to reach a node. SshTransport runs commands on the node's host, and
-/// LocalTransport runs them on this computer.
+/// Declares the only way to reach a node. LocalTransport runs commands on this computer, and
+/// another transport can run them on the node's host.
 
 #include "base/support/inputstream.h"
+#include "base/support/literals.h"
 #include "base/support/progresscallbacks.h"
-#include "setup/script/sshrefusal.h"
 
 #include <QStringList>
 
@@ -46,7 +46,30 @@ struct HostOutput {
     QString inputError = {};
 };
 
-using HostResult = tl::expected<HostOutput, SshRefusal>;
+/// Explains why a command could not be run on a host, or why its result is unknown.
+struct TransportError {
+    enum class Kind : quint8 {
+        Unreachable,    ///< No connection could be made.
+        ConnectionLost, ///< The connection ended after the command had started.
+        UnknownHostKey,
+        AccessDenied,
+        NeedsSshPassword,
+        NeedsSudoPassword,
+        NeedsTerminal,    ///< The sudo configuration has the option requiretty.
+        NoTemporarySpace, ///< The host cannot store the files that are sent through a terminal.
+        Cancelled,
+        Other,
+    };
+
+    Kind kind = Kind::Other;
+    QString cause;       ///< One translated sentence without a final period.
+    QString remedy = {}; ///< Advice on how to solve the problem. It may be empty.
+
+    /// Returns the cause and the advice as one line of text.
+    QString text() const { return remedy.isEmpty() ? cause : cause + u". "_s + remedy; }
+};
+
+using HostResult = tl::expected<HostOutput, TransportError>;
 
 /// Runs shell scripts on hosts. Use an object from one thread only; run() blocks.
 class Transport {

@@ -1,7 +1,6 @@
 #include "base/support/fileio.h"
 #include "operate/ssh/sshconfig.h"
 #include "operate/ssh/ssherrors.h"
-#include "setup/script/sshrefusal.h"
 #include "support/testmain.h"
 
 #include <QTemporaryDir>
@@ -24,11 +23,11 @@ class TestSshSettings : public QObject {
 private slots:
     void ssh_error_output_is_turned_into_an_explanation_data()
     {
-        using enum SshRefusal::Kind;
+        using enum TransportError::Kind;
         QTest::addColumn<QString>("output");
         QTest::addColumn<int>("kind");
         QTest::addColumn<QString>("expectedText");
-        const auto addRow = [](const char *output, SshRefusal::Kind kind, const char *text) {
+        const auto addRow = [](const char *output, TransportError::Kind kind, const char *text) {
             QTest::newRow(output) << QString::fromUtf8(output) << int(kind)
                                   << QString::fromUtf8(text);
         };
@@ -59,7 +58,7 @@ private slots:
         QFETCH(QString, output);
         QFETCH(int, kind);
         QFETCH(QString, expectedText);
-        const SshRefusal refusal = explainSshError(output, u"admin"_s);
+        const TransportError refusal = explainSshError(output, u"admin"_s);
         QCOMPARE(int(refusal.kind), kind);
         QVERIFY2(refusal.text().contains(expectedText), qPrintable(refusal.text()));
     }

@@ -66,7 +66,7 @@ private slots:
         const HostResult result =
             session.run({remoteCommand("true"), remoteCommand("true")}, {}).first();
         QVERIFY(!result);
-        QCOMPARE(result.error().kind, SshRefusal::Kind::UnknownHostKey);
+        QCOMPARE(result.error().kind, TransportError::Kind::UnknownHostKey);
         QCOMPARE(m_promptedHostKeys.size(), 1);
         QCOMPARE(m_promptedHostKeys.first().fingerprint.size(), 50);
         QCOMPARE(signInCount(), signInCountBefore);
@@ -219,7 +219,7 @@ private slots:
             session.run({endlessCommand}, [&marker] { return QFile::exists(marker); }).first();
         QVERIFY(QFile::remove(marker));
         QVERIFY(!result);
-        QCOMPARE(result.error().kind, SshRefusal::Kind::Cancelled);
+        QCOMPARE(result.error().kind, TransportError::Kind::Cancelled);
     }
 
     void user_is_never_asked_to_trust_a_changed_host_key()
