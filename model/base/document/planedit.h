@@ -4,8 +4,8 @@
 /// Edits XML, JSON, Java properties files and shell scripts while preserving every other byte.
 ///
 /// decodeDocument() turns bytes into a SourceText, planEdit() translates an EditOp into text
-/// replacements, and SourceText::withEdits() applies them. model/change uses these functions to
-/// configure a node, and model/pack uses them to read the current settings.
+/// replacements, and SourceText::withEdits() applies them. setup/change/ uses these functions to
+/// configure a node, and base/pack/ uses them to read the current settings.
 #include "base/document/sourcetext.h"
 #include "base/support/result.h"
 

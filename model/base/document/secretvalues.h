@@ -1,7 +1,7 @@
 #pragma once
 
 /// \file
-/// Detects and masks passwords in configuration text. model/change uses these functions to keep
+/// Detects and masks passwords in configuration text. setup/change/ uses these functions to keep
 /// passwords out of diffs and to find the files that contain passwords.
 #include "base/support/literals.h"
 

@@ -3,8 +3,8 @@
 /// \file
 /// Reads the datasources, registry mounts and cluster settings of an installation folder.
 ///
-/// A deployment (model/change) uses the result to preserve existing names, such as datasource
-/// names. The import of a cluster (model/import, model/transport) builds a plan from the result.
+/// A deployment (setup/change/) uses the result to preserve existing names, such as datasource
+/// names. The import of a cluster builds a plan from the result.
 #include "base/pack/packfiles.h"
 
 namespace das {

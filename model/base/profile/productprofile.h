@@ -3,8 +3,8 @@
 /// \file
 /// A product profile describes one supported product version: its folders, its ports, and the rules
 /// for editing its configuration files so that it becomes a cluster node. Profiles are read from
-/// resources/profiles/. The code in model/setup/change/ applies the rules. The code in
-/// model/base/pack/ and model/operate/import/ uses the rules to read existing settings.
+/// resources/profiles/. The code in setup/change/ applies the rules, and that in base/pack/
+/// uses them to read existing settings.
 #include "base/document/planedit.h"
 #include "base/plan/clusterplan.h"
 

@@ -2,8 +2,7 @@
 
 /// \file
 /// Computes the template variables of a node. The rules for editing configuration files use these
-/// variables in ${name} placeholders and when="..." conditions. The code in model/setup/change/ and
-/// model/operate/import/ evaluates those rules.
+/// variables in ${name} placeholders and when="..." conditions.
 #include "base/plan/secrets.h"
 #include "base/profile/installedsettings.h"
 

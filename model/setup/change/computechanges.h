@@ -3,7 +3,7 @@
 /// \file
 /// Computes how the files of a WSO2 installation must change to configure it as a cluster node.
 ///
-/// This component writes no files. model/bundle and model/deploy deploy the changes, and the
+/// This component writes no files. setup/output/ and setup/run/ write the changes, and the
 /// `diff` command and the review page display them.
 #include "base/pack/packsource.h"
 #include "base/plan/secrets.h"

@@ -2,7 +2,7 @@
 
 /// \file
 /// Reads das-setup/node.txt, the record of the bundle that is installed in a folder.
-/// bundle/recordtext.cpp writes it, and resources/node/README.md describes its lines.
+/// output/recordtext.cpp writes it, and resources/node/README.md describes its lines.
 
 #include "base/plan/clusterplan.h"
 

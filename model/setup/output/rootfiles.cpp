@@ -35,8 +35,7 @@ QByteArray systemdUnit(const ProductProfile &profile, const NodePlan &node,
          {u"sparkAddress"_s, sparkBindAddress(profile, node)}});
 }
 
-/// Returns `lines` between the markers by which resources/node/operate/hosts.sh finds a node's
-/// lines.
+/// Returns `lines` between the markers by which a later deployment finds a node's lines.
 QByteArray hostsFileBlock(const QString &lines, const NodePlan &node)
 {
     if (lines.isEmpty())
