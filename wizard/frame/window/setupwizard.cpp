@@ -60,7 +60,6 @@ SetupWizard::SetupWizard(PlanSession &session, const WindowContents &contents)
     addSidePanel();
     arrangeWidgets();
     connectPages();
-    connectStartPage();
     addWizardActions(*this, *m_pages);
     connectSession();
     restoreWizardGeometry(*this);
@@ -163,15 +162,6 @@ void SetupWizard::setStartPageShown(bool isShown)
     m_startPage->setVisible(isShown);
     refreshFooter();
     refreshTitle();
-}
-
-void SetupWizard::connectStartPage()
-{
-    m_startPage->setLanguageMenu(createLanguageMenu(*this));
-    connect(m_startPage, &StartPage::newPlanRequested, this, &SetupWizard::newPlan);
-    connect(m_startPage, &StartPage::openPlanRequested, m_planFiles, &PlanFiles::open);
-    connect(m_startPage, &StartPage::returnRequested, this, [this] { goToStep(currentStepId()); });
-    connect(m_startPage, &StartPage::helpRequested, this, &SetupWizard::showHelp);
 }
 
 void SetupWizard::setDialogs(Dialogs &dialogs)

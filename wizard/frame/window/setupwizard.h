@@ -106,7 +106,6 @@ private:
     void connectPages();
     void connectPage(PlanPage &page);
     void addSidePanel();
-    void connectStartPage();
     void setStartPageShown(bool isShown);
     void arrangeWidgets();
     void connectSession();

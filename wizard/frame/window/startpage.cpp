@@ -6,8 +6,10 @@
 #include "frame/widgets/controls.h"
 #include "frame/widgets/pagebody.h"
 #include "frame/widgets/secondarylabel.h"
+#include "frame/window/planfiles.h"
 #include "frame/window/setupwizard.h"
 #include "frame/window/startbuttons.h"
+#include "frame/window/wizardactions.h"
 
 #include <QBoxLayout>
 #include <QDir>
@@ -39,6 +41,7 @@ QVBoxLayout *addCentredSection(QVBoxLayout &page, QPalette::ColorRole background
 
 StartPage::StartPage(SetupWizard &window, const QList<StartCardFactory> &moreCards)
     : QWidget(&window),
+      m_window(window),
       m_session(window.session())
 {
     setObjectName(u"startPage"_s);
@@ -49,15 +52,9 @@ StartPage::StartPage(SetupWizard &window, const QList<StartCardFactory> &moreCar
     content->setSpacing(0);
     QVBoxLayout *top = addCentredSection(*content, QPalette::AlternateBase);
     top->addLayout(createTitle());
-    top->addLayout(createCards(window, moreCards));
+    top->addLayout(createCards(moreCards));
     m_listSection = addCentredSection(*content, QPalette::Window);
     content->addStretch(1);
-}
-
-void StartPage::setLanguageMenu(QMenu *menu)
-{
-    m_languageButton->setText(withoutMnemonic(menu->title()));
-    m_languageButton->setMenu(menu);
 }
 
 void StartPage::showEvent(QShowEvent *event)
@@ -83,26 +80,29 @@ QLayout *StartPage::createTitle()
         tr("Set up a WSO2 analytics cluster, change it safely, and see that it works."));
     purpose->setFontScale(1.2);
     QPushButton *help = newLinkButton(tr("Help"), u"startHelpButton"_s);
-    connect(help, &QPushButton::clicked, this, &StartPage::helpRequested);
+    connect(help, &QPushButton::clicked, &m_window, &SetupWizard::showHelp);
     auto *cells = newLayout<QGridLayout>(nullptr, 1);
     cells->setVerticalSpacing(0);
     cells->setColumnStretch(1, 1);
     cells->addWidget(new AppLogo(Grid(this).lines(3.6)), 0, 0, 2, 1);
     cells->addWidget(newHeading(u"DAS Setup"_s, 2.1), 0, 1, Qt::AlignLeft);
-    m_languageButton = newLinkButton({}, u"languageButton"_s);
-    cells->addWidget(m_languageButton, 0, 2);
+    QMenu *languageMenu = createLanguageMenu(m_window);
+    QPushButton *language =
+        newLinkButton(withoutMnemonic(languageMenu->title()), u"languageButton"_s);
+    language->setMenu(languageMenu);
+    cells->addWidget(language, 0, 2);
     cells->addWidget(help, 0, 3);
     cells->addWidget(purpose, 1, 1, 1, 3);
     return cells;
 }
 
-QLayout *StartPage::createCards(SetupWizard &window, const QList<StartCardFactory> &moreCards)
+QLayout *StartPage::createCards(const QList<StartCardFactory> &moreCards)
 {
     auto *create = new StartCard(u"newcluster"_s, tr("&New cluster"),
                                  tr("Enter the hosts and databases, test them, and deploy."),
                                  u"newClusterButton"_s);
     create->makeMain();
-    connect(create, &StartCard::clicked, this, &StartPage::newPlanRequested);
+    connect(create, &StartCard::clicked, &m_window, &SetupWizard::newPlan);
     auto *sandbox =
         new StartCard(u"thiscomputer"_s, tr("&Try it on this computer"),
                       tr("Explore a sample cluster. No other host is needed."), u"sandboxButton"_s);
@@ -111,7 +111,7 @@ QLayout *StartPage::createCards(SetupWizard &window, const QList<StartCardFactor
     auto *row = newLayout<QHBoxLayout>(nullptr, 1);
     row->addWidget(create, 1);
     for (const StartCardFactory &createCard : moreCards)
-        row->addWidget(createCard(window, *this), 1);
+        row->addWidget(createCard(m_window, *this), 1);
     row->addWidget(sandbox, 1);
     return row;
 }
@@ -132,25 +132,30 @@ void StartPage::listClusters()
                                        : !paths.contains(m_session.filePath())) {
         QPushButton *back =
             newLinkButton(tr("&Return to the open cluster"), u"returnToPlanButton"_s);
-        connect(back, &QPushButton::clicked, this, &StartPage::returnRequested);
+        connect(back, &QPushButton::clicked, this, &StartPage::returnToOpenPlan);
         heading->addWidget(back);
     }
     QPushButton *open = newLinkButton(tr("&Open a saved cluster..."), u"openPlanButton"_s);
-    connect(open, &QPushButton::clicked, this, [this] { emit openPlanRequested({}); });
+    connect(open, &QPushButton::clicked, this, [this] { m_window.files().open(); });
     heading->addWidget(open);
     for (const QString &path : paths) {
         auto *row = new RecentPlanButton(describeRecentPlan(path, QDateTime::currentDateTime()));
         connect(row, &QPushButton::clicked, this, [this, path] {
             // Opening the same plan again would discard its passwords and its undo steps.
             if (path == m_session.filePath() && !m_session.hasFileChangedOnDisk())
-                emit returnRequested();
+                returnToOpenPlan();
             else
-                emit openPlanRequested(path);
+                m_window.files().open(path);
         });
         rows->addWidget(row);
     }
     m_listSection->addWidget(m_list);
     m_list->show();
+}
+
+void StartPage::returnToOpenPlan()
+{
+    m_window.goToStep(m_window.currentStepId());
 }
 
 void StartPage::startSandbox()

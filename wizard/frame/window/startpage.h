@@ -4,8 +4,6 @@
 
 #include <QWidget>
 
-class QMenu;
-class QPushButton;
 class QVBoxLayout;
 
 namespace das {
@@ -19,29 +17,19 @@ class StartPage : public QWidget {
 public:
     StartPage(SetupWizard &window, const QList<StartCardFactory> &moreCards);
 
-    /// Offers `menu` at the top of the page. Does not take ownership.
-    void setLanguageMenu(QMenu *menu);
-
-signals:
-    void newPlanRequested();
-    /// Asks the window to open the plan file at `path`. If that is empty, the user chooses a file.
-    void openPlanRequested(const QString &path);
-    /// Asks the window to show the plan that is open already.
-    void returnRequested();
-    void helpRequested();
-
 protected:
     void showEvent(QShowEvent *event) override;
     void keyPressEvent(QKeyEvent *event) override;
 
 private:
     QLayout *createTitle();
-    QLayout *createCards(SetupWizard &window, const QList<StartCardFactory> &moreCards);
+    QLayout *createCards(const QList<StartCardFactory> &moreCards);
     void listClusters();
+    void returnToOpenPlan();
     void startSandbox();
 
+    SetupWizard &m_window;
     PlanSession &m_session;
-    QPushButton *m_languageButton = nullptr;
     QWidget *m_newCard = nullptr;
     QVBoxLayout *m_listSection = nullptr;
     QWidget *m_list = nullptr;
