@@ -63,9 +63,6 @@ public:
     void openInBrowser(const QString &path);
     virtual void showError(const QString &text, const Error &error);
 
-protected:
-    QWidget *window() const { return m_window; }
-
 private:
     QPointer<QWidget> m_window;
 };

@@ -14,9 +14,7 @@ using namespace std::chrono_literals;
 
 namespace das {
 
-FolderScanner::FolderScanner(PlanSession &session, QObject *parent)
-    : QObject(parent),
-      m_session(session)
+FolderScanner::FolderScanner(PlanSession &session) : m_session(session)
 {
     m_scanDelayTimer.setSingleShot(true);
     m_scanDelayTimer.setInterval(500ms);

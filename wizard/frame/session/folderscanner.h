@@ -22,7 +22,7 @@ class FolderScanner : public QObject {
     Q_OBJECT
 
 public:
-    explicit FolderScanner(PlanSession &session, QObject *parent = nullptr);
+    explicit FolderScanner(PlanSession &session);
 
     /// Scans now, even if the plan has not changed.
     void startFolderAndJarScan();

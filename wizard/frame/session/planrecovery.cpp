@@ -34,9 +34,8 @@ std::optional<RecoveredPlan> readRecoveryFile(const QString &path)
 
 } // namespace
 
-PlanRecovery::PlanRecovery(PlanSession &session, const QString &folder, QObject *parent)
-    : QObject(parent),
-      m_session(session),
+PlanRecovery::PlanRecovery(PlanSession &session, const QString &folder)
+    : m_session(session),
       m_recoveryFolder(folder.isEmpty()
                            ? QStandardPaths::writableLocation(QStandardPaths::AppDataLocation)
                            : folder),

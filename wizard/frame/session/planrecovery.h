@@ -30,8 +30,7 @@ class PlanRecovery : public QObject {
 
 public:
     /// Keeps recovery files in `folder`, or in the application's data folder if `folder` is empty.
-    explicit PlanRecovery(PlanSession &session, const QString &folder = {},
-                          QObject *parent = nullptr);
+    explicit PlanRecovery(PlanSession &session, const QString &folder = {});
     ~PlanRecovery() override;
 
     /// Returns the newest readable plan that a crashed program left behind, or nothing if none

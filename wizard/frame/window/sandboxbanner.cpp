@@ -1,6 +1,5 @@
 #include "frame/window/sandboxbanner.h"
 
-#include "frame/page/planpage.h"
 #include "frame/session/connectiontests.h"
 #include "frame/session/sandboxrun.h"
 #include "frame/widgets/controls.h"
@@ -15,11 +14,10 @@
 
 namespace das {
 
-SandboxBanner::SandboxBanner(SetupWizard &wizard, PlanSession &session)
+SandboxBanner::SandboxBanner(SetupWizard &wizard)
     : QWidget(&wizard),
       m_wizard(wizard),
-      m_session(session),
-      m_sandbox(session.sandbox()),
+      m_sandbox(wizard.session().sandbox()),
       m_text(new QLabel),
       m_button(newButton({}, u"sandboxBannerButton"_s))
 {
@@ -54,7 +52,7 @@ void SandboxBanner::openSandboxPlan()
         if (m_sandbox.state() != SandboxRun::State::Open)
             return;
         m_wizard.showOpenedPlan();
-        m_session.connectionTests().start();
+        m_wizard.session().connectionTests().start();
     });
 }
 

@@ -7,7 +7,6 @@ class QPushButton;
 
 namespace das {
 
-class PlanSession;
 class SandboxRun;
 class SetupWizard;
 
@@ -17,7 +16,7 @@ class SandboxBanner : public QWidget {
     Q_OBJECT
 
 public:
-    SandboxBanner(SetupWizard &wizard, PlanSession &session);
+    explicit SandboxBanner(SetupWizard &wizard);
 
 private:
     void openSandboxPlan();
@@ -25,7 +24,6 @@ private:
     void refresh();
 
     SetupWizard &m_wizard;
-    PlanSession &m_session;
     SandboxRun &m_sandbox;
     QLabel *m_text;
     QPushButton *m_button;

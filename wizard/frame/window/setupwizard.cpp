@@ -301,7 +301,7 @@ void SetupWizard::connectPage(PlanPage &page)
 void SetupWizard::addSidePanel()
 {
     m_undoGroup.addStack(&m_session.undoStack());
-    auto *menu = createPlanMenu(*this, *m_pages, *m_planFiles, m_undoGroup);
+    auto *menu = createPlanMenu(*this, *m_pages, m_undoGroup);
     m_sidePanel = new SidePanel(*m_stepModel, menu, this);
     connect(m_sidePanel, &SidePanel::stepChosen, this, &SetupWizard::goToStep);
     connect(m_sidePanel, &SidePanel::startPageRequested, this, &SetupWizard::showStartPage);
@@ -312,7 +312,7 @@ void SetupWizard::arrangeWidgets()
 {
     auto *cells = newLayout<QGridLayout>(this, 0);
     cells->addWidget(m_sidePanel, 0, 0, 3, 1);
-    cells->addWidget(new SandboxBanner(*this, m_session), 0, 1);
+    cells->addWidget(new SandboxBanner(*this), 0, 1);
     cells->addWidget(m_pages, 1, 1);
     cells->addWidget(m_startPage, 1, 1);
     m_startPage->hide();

@@ -117,7 +117,7 @@ void addWizardActions(SetupWizard &wizard, QWidget &pages)
     addShortcut(QKeyCombination(Qt::SHIFT, Qt::Key_F8),
                 [&wizard] { wizard.goToAdjacentIssue(false); });
     addShortcut(QKeyCombination(Qt::CTRL, Qt::Key_T), [&wizard] {
-        if (PlanPage *page = wizard.page(wizard.currentStepId()))
+        if (PlanPage *page = wizard.currentPage())
             page->testConnections();
     });
 }
@@ -129,9 +129,9 @@ QMenu *createLanguageMenu(SetupWizard &wizard)
     return menu;
 }
 
-QMenu *createPlanMenu(SetupWizard &wizard, WizardPages &pages, PlanFiles &files,
-                      QUndoGroup &undoGroup)
+QMenu *createPlanMenu(SetupWizard &wizard, WizardPages &pages, QUndoGroup &undoGroup)
 {
+    PlanFiles &files = wizard.files();
     auto *menu = new QMenu(&wizard);
     const auto addMenuAction = [menu, &wizard](const QString &text, const QKeySequence &keys,
                                                auto function) {

@@ -6,7 +6,6 @@ class QWidget;
 
 namespace das {
 
-class PlanFiles;
 class SetupWizard;
 class WizardPages;
 
@@ -18,7 +17,6 @@ QMenu *createLanguageMenu(SetupWizard &wizard);
 
 /// Creates the menu that opens when the user clicks the plan's name. The window has this menu
 /// instead of a menu bar. The caller must not delete the menu, because `wizard` owns it.
-QMenu *createPlanMenu(SetupWizard &wizard, WizardPages &pages, PlanFiles &files,
-                      QUndoGroup &undoGroup);
+QMenu *createPlanMenu(SetupWizard &wizard, WizardPages &pages, QUndoGroup &undoGroup);
 
 } // namespace das

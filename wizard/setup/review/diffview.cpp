@@ -26,7 +26,7 @@ QString withPasswordBullets(QString text)
 
 } // namespace
 
-DiffView::DiffView(QWidget *parent) : QPlainTextEdit(parent), m_gutter(new QWidget(this))
+DiffView::DiffView() : m_gutter(new QWidget(this))
 {
     m_gutter->installEventFilter(this);
     setReadOnly(true);

@@ -12,7 +12,7 @@ class DiffView : public QPlainTextEdit {
     Q_OBJECT
 
 public:
-    explicit DiffView(QWidget *parent = nullptr);
+    DiffView();
 
     void show(const FileDiff &diff);
     /// Shows `text` instead of a diff, for example to describe a binary file.
