@@ -56,11 +56,7 @@ PlanPage::PlanPage(PlanSession &session, QString heading, QString subtitle,
 
 QList<Issue> PlanPage::pageIssues() const
 {
-    QList<Issue> issues = m_session.allIssues();
-    issues.removeIf([this](const Issue &issue) {
-        return !matchesAnySettingPrefix(issue.where, m_settingPathPrefixes);
-    });
-    return issues;
+    return issuesOfSettings(m_session.allIssues(), m_settingPathPrefixes);
 }
 
 int PlanPage::blockingErrorCount() const
@@ -70,11 +66,7 @@ int PlanPage::blockingErrorCount() const
 
 QList<Issue> PlanPage::missingValueIssues() const
 {
-    QList<Issue> issues = m_session.missingValueIssues();
-    issues.removeIf([this](const Issue &issue) {
-        return !matchesAnySettingPrefix(issue.where, m_settingPathPrefixes);
-    });
-    return issues;
+    return issuesOfSettings(m_session.missingValueIssues(), m_settingPathPrefixes);
 }
 
 bool PlanPage::isComplete() const

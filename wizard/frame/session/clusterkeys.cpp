@@ -45,11 +45,8 @@ void ClusterKeys::createKeyPairIfMissing()
     if (m_session.plan().security.keystore != kNewKeystorePathPlaceholder || m_isBusy ||
         !m_errorText.isEmpty())
         return;
-    const QList<Issue> issues = m_session.issues() + m_session.missingValueIssues();
-    const auto isNodeOrPublicNameError = [](const Issue &issue) {
-        return issue.severity == Severity::Error &&
-               matchesAnySettingPrefix(issue.where, {u"nodes"_s, u"cluster/publicName"_s});
-    };
+    const QList<Issue> nameIssues = issuesOfSettings(
+        m_session.issues() + m_session.missingValueIssues(), {u"nodes"_s, u"cluster/publicName"_s});
     const QString password = m_session.secrets().value(kKeystorePasswordName);
     if (!m_createdKeystorePath.isEmpty() &&
         isJksPasswordCorrect(readRegularFile(m_createdKeystorePath).value_or(QByteArray()),
@@ -58,7 +55,7 @@ void ClusterKeys::createKeyPairIfMissing()
         // plan, for example with Undo. Reuse the file instead of creating another.
         storeKeystorePathInPlan(m_createdKeystorePath);
     else if (!m_session.filePath().isEmpty() &&
-             std::ranges::none_of(issues, isNodeOrPublicNameError))
+             std::ranges::count(nameIssues, Severity::Error, &Issue::severity) == 0)
         createOrRenewKeystore(CertificateRenewal::Keep);
 }
 

@@ -243,8 +243,7 @@ const QList<Issue> &PlanSession::issues() const
 QList<Issue> PlanSession::allIssues() const
 {
     QList<Issue> combinedIssues = issues() + importIssues() + m_connectionTestIssues;
-    std::stable_sort(combinedIssues.begin(), combinedIssues.end(),
-                     [](const Issue &a, const Issue &b) { return a.severity > b.severity; });
+    std::ranges::stable_sort(combinedIssues, std::ranges::greater{}, &Issue::severity);
     return combinedIssues;
 }
 
@@ -305,12 +304,7 @@ void PlanSession::resumeValidation()
 
 QList<Issue> PlanSession::issuesForSettings(const QStringList &settingPrefixes) const
 {
-    QList<Issue> matchingIssues;
-    for (const Issue &issue : issues()) {
-        if (matchesAnySettingPrefix(issue.where, settingPrefixes))
-            matchingIssues.append(issue);
-    }
-    return matchingIssues;
+    return issuesOfSettings(issues(), settingPrefixes);
 }
 
 void PlanSession::applyFix(const Issue &issue)
@@ -608,6 +602,16 @@ bool matchesAnySettingPrefix(const QString &settingPath, const QStringList &sett
     return std::ranges::any_of(settingPrefixes, [&](const QString &prefix) {
         return matchesSettingPrefix(settingPath, prefix);
     });
+}
+
+QList<Issue> issuesOfSettings(const QList<Issue> &issues, const QStringList &settingPrefixes)
+{
+    QList<Issue> matchingIssues;
+    for (const Issue &issue : issues) {
+        if (matchesAnySettingPrefix(issue.where, settingPrefixes))
+            matchingIssues.append(issue);
+    }
+    return matchingIssues;
 }
 
 } // namespace das

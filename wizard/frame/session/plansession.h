@@ -257,5 +257,7 @@ private:
 /// `settingPrefixes` or is below one. In a prefix, "*" matches any one segment, as in
 /// "nodes/*/database".
 bool matchesAnySettingPrefix(const QString &settingPath, const QStringList &settingPrefixes);
+/// Returns those of `issues` whose setting matches one of `settingPrefixes`.
+QList<Issue> issuesOfSettings(const QList<Issue> &issues, const QStringList &settingPrefixes);
 
 } // namespace das
