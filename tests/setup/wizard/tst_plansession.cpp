@@ -242,8 +242,10 @@ private slots:
                                     .version = QVersionNumber(5, 1, 49),
                                     .wasManifestRead = true};
         session.setFolderAndJarScanResults(
-            {}, {.jarInfoByPathInPlan = {{driverJarInfo.path, driverJarInfo}},
-                 .discoveredJars = {driverJarInfo}});
+            {{},
+             {},
+             {.jarInfoByPathInPlan = {{driverJarInfo.path, driverJarInfo}},
+              .discoveredJars = {driverJarInfo}}});
         QCOMPARE(session.plan().connection().driverJar, driverJarInfo.path);
         QVERIFY(!session.isModified());
         QVERIFY(isUneditedInitialPlan(session.plan()));
@@ -261,12 +263,12 @@ private slots:
                             .version = QVersionNumber(5, 1, 49),
                             .wasManifestRead = true};
         const JarInventory jars{{{found.path, found}}, {found}};
-        session.setFolderAndJarScanResults({}, jars);
+        session.setFolderAndJarScanResults({{}, {}, jars});
         QCOMPARE(session.plan().connection().driverJar, found.path);
 
         PackInspectionResult folder;
         folder.driverPaths = {u"repository/components/lib/mysql-connector-java-5.1.40.jar"_s};
-        session.setFolderAndJarScanResults({{u"/opt/das"_s, folder}}, jars);
+        session.setFolderAndJarScanResults({{}, {{u"/opt/das"_s, folder}}, jars});
         QCOMPARE(session.plan().connection().driverJar, QString());
 
         session.update(u"x"_s,
@@ -281,7 +283,7 @@ private slots:
         session.start(plan, true);
         const QSignalSpy changes(&session, &PlanSession::planChanged);
         const QString name = plan.connection().type->recommendedDriver.name;
-        session.setFolderAndJarScanResults({}, {{}, {}, {name}});
+        session.setFolderAndJarScanResults({{}, {}, {{}, {}, {name}}});
         QCOMPARE(deploymentInputFromSession(session).plan.connection().driverJar,
                  jarDownloadFolder() + u'/' + name);
         QCOMPARE(changes.size(), 1);
@@ -298,7 +300,7 @@ private slots:
         session.update(u"x"_s,
                        [&jar](ClusterPlan &plan) { plan.connection().driverJar = jar.path; });
         session.setFolderAndJarScanResults(
-            {}, {.jarInfoByPathInPlan = {{jar.path, jar}}, .discoveredJars = {}});
+            {{}, {}, {.jarInfoByPathInPlan = {{jar.path, jar}}, .discoveredJars = {}}});
         const QList<Issue> issues = session.issuesForSettings(driverKey);
         QCOMPARE(issues.size(), 1);
         QCOMPARE(issues.first().id, u"jar.unreadable"_s);

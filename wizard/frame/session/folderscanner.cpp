@@ -21,9 +21,7 @@ FolderScanner::FolderScanner(PlanSession &session) : m_session(session)
     connect(&m_scanDelayTimer, &QTimer::timeout, this, &FolderScanner::startFolderAndJarScan);
     connect(&m_scanWatcher, &QFutureWatcherBase::finished, this, [this] {
         if (!m_scanWatcher.isCanceled())
-            m_session.setFolderAndJarScanResults(
-                m_scanWatcher.result().homes, m_scanWatcher.result().jars,
-                m_scanWatcher.result().realPathByFolder, m_scanWatcher.result().peers);
+            m_session.setFolderAndJarScanResults(m_scanWatcher.result());
     });
     connect(&session, &PlanSession::planReplaced, this, [this] { m_lastScannedPaths.reset(); });
     connect(&session, &PlanSession::planChanged, this, &FolderScanner::scheduleFolderScanIfNeeded);

@@ -327,12 +327,11 @@ void PlanSession::setProductPackInspection(const std::optional<PackInspectionRes
     setPackInspectionResults(packs);
 }
 
-void PlanSession::setFolderAndJarScanResults(
-    const QHash<QString, PackInspectionResult> &inspectionsByHomePath, const JarInventory &jars,
-    const QHash<QString, QString> &realPathByFolder, const QHash<QString, CopiedPeer> &peers)
+void PlanSession::setFolderAndJarScanResults(PackInspectionResults results)
 {
-    setPackInspectionResults({m_packInspectionResults.source, inspectionsByHomePath, jars,
-                              m_packInspectionResults.keystore, realPathByFolder, peers});
+    results.source = m_packInspectionResults.source;
+    results.keystore = m_packInspectionResults.keystore;
+    setPackInspectionResults(results);
 }
 
 void PlanSession::setKeystoreInspection(const std::optional<KeystoreInspectionResult> &inspection)

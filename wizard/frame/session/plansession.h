@@ -67,13 +67,9 @@ public:
     /// Returns the latest results of inspecting the product pack, installation folders and jars.
     const PackInspectionResults &packs() const { return m_packInspectionResults; }
     void setProductPackInspection(const std::optional<PackInspectionResult> &inspection);
-    /// Stores the results of inspecting the installation folders (keyed by path) and the jars,
-    /// the folders' paths without symbolic links, and the peers that new nodes copy.
-    void
-    setFolderAndJarScanResults(const QHash<QString, PackInspectionResult> &inspectionsByHomePath,
-                               const JarInventory &jars,
-                               const QHash<QString, QString> &realPathByFolder = {},
-                               const QHash<QString, CopiedPeer> &peers = {});
+    /// Stores the results of inspecting the installation folders and the jars. The results for the
+    /// product pack and the keystore stay as they are.
+    void setFolderAndJarScanResults(PackInspectionResults results);
     /// Stores the result of inspecting the plan's keystore.
     void setKeystoreInspection(const std::optional<KeystoreInspectionResult> &inspection);
 
