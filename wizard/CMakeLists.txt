@@ -145,7 +145,6 @@ add_library(das_wizard_setup STATIC
     setup/product/patternpicture.cpp
     setup/product/productchoice.cpp
     setup/product/productpage.cpp
-    setup/review/changelist.cpp
     setup/review/changesview.cpp
     setup/review/changetexts.cpp
     setup/review/changetree.cpp
@@ -182,7 +181,6 @@ add_library(das_wizard_operate STATIC
     operate/import/importissues.cpp
     operate/import/importpanel.cpp
     operate/import/readclusterpopover.cpp
-    operate/ssh/accesspanel.cpp
     operate/ssh/checkednodespage.cpp
     operate/ssh/hostaccess.cpp
     operate/ssh/hostcheckrows.cpp
