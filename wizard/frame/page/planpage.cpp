@@ -1,7 +1,6 @@
 #include "frame/page/planpage.h"
 
 #include "frame/connections/connectionpanel.h"
-#include "frame/steps/stepnames.h"
 #include "frame/widgets/controls.h"
 #include "frame/widgets/form.h"
 #include "frame/widgets/pagebody.h"

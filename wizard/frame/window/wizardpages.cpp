@@ -208,9 +208,8 @@ QString WizardPages::adjacentIssueKey(bool forward)
 
 void WizardPages::createFirstMissingPage()
 {
-    const auto next = std::ranges::find(m_pages, nullptr);
-    if (next != m_pages.end()) {
-        ensurePage(static_cast<int>(std::distance(m_pages.begin(), next)));
+    if (const qsizetype id = m_pages.indexOf(nullptr); id >= 0) {
+        ensurePage(int(id));
         return;
     }
     m_pageCreationTimer.stop();

@@ -160,9 +160,7 @@ QWidget *ChangesView::createDiffPane()
     fileHeaderLayout->addWidget(m_fileLabel);
     fileHeaderLayout->addWidget(m_nodeLabel);
     fileHeaderLayout->addStretch();
-    for (QWidget *widget :
-         {static_cast<QWidget *>(m_hunkPositionLabel), static_cast<QWidget *>(previousButton),
-          static_cast<QWidget *>(nextButton), static_cast<QWidget *>(copyButton)})
+    for (QWidget *widget : QWidgetList{m_hunkPositionLabel, previousButton, nextButton, copyButton})
         fileHeaderLayout->addWidget(widget);
     layout->addLayout(fileHeaderLayout);
 
