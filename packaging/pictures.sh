@@ -28,7 +28,7 @@ take_screenshots() (
 (export DAS_SETUP_EXHAUSTIVE=1 && take_screenshots operate_tests tst_clusterpage page_follows_a_running_cluster)
 cp "$work/screenshots/cluster-page.png" "$folder/cluster.png"
 
-take_screenshots wizard_tests tst_sandboxwindow new_user_reaches_passed_tests_and_written_folders_within_three_clicks
+take_screenshots operate_tests tst_sandboxwindow new_user_reaches_passed_tests_and_written_folders_within_three_clicks
 cp "$work/screenshots/sandbox-start.png" "$folder/start.png"
 cp "$work/screenshots/sandbox-tested.png" "$folder/topology.png"
 /usr/bin/python3 - "$work/screenshots" "$folder/first-minute.gif" <<'END'

@@ -169,4 +169,10 @@ QList<WindowText> duplicateMnemonics(QWidget &window)
     return textsWithReusedMnemonic;
 }
 
+bool isWhollyInSight(const QWidget *widget)
+{
+    return widget->isVisible() && widget->visibleRegion().boundingRect() == widget->rect() &&
+           widget->height() >= widget->heightForWidth(widget->width());
+}
+
 } // namespace das::test

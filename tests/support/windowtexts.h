@@ -24,4 +24,7 @@ QList<WindowText> truncatedTexts(QWidget &window);
 /// Returns the texts whose mnemonic (Alt and a letter) is already used by another visible control.
 QList<WindowText> duplicateMnemonics(QWidget &window);
 
+/// Returns true if `widget` is neither covered, nor scrolled away, nor too low for its content.
+bool isWhollyInSight(const QWidget *widget);
+
 } // namespace das::test

@@ -8,7 +8,6 @@
 #include "support/simulateduser.h"
 #include "support/testmain.h"
 #include "support/wizarddriver.h"
-#include "support/wizardwithfakenodes.h"
 
 #include <QApplication>
 #include <QCheckBox>
@@ -62,19 +61,6 @@ public:
     QString plan;
     WizardDriver driver;
 };
-
-/// Tests the connections with a Subversion server that refuses every password.
-void refuseSubversionPassword(WizardDriver &driver)
-{
-    ConnectionTests &tests = driver.session().connectionTests();
-    tests.setTaskFactory([](const ProbeInput &) {
-        return QList{
-            test::fakeConnectionTest(u"svn"_s, u"svn"_s, u"deploymentSync/url"_s,
-                                     {{u"Sign-in"_s, ProbeStatus::Failed, u"Access denied"_s}})};
-    });
-    tests.start();
-    driver.waitForDetail(u"Error: Subversion: Access denied"_s);
-}
 
 } // namespace
 
@@ -204,70 +190,6 @@ private slots:
         QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"7 bundles are ready to hand over"_s,
                                   test::kBackgroundWorkTimeoutMs);
         QVERIFY(QFileInfo::exists(fixture.path(u"receiver1.zip~"_s)));
-    }
-
-    void failed_test_is_asked_about_data()
-    {
-        QTest::addColumn<QString>("radioButton");
-        QTest::addColumn<QString>("finalHeadline");
-        const QString written = u"The files were written, but 1 error remains"_s;
-        QTest::newRow("bundles") << u"bundlesTargetRadio"_s << written;
-        QTest::newRow("folders") << u"homesTargetRadio"_s << written;
-        QTest::newRow("SSH") << u"rolloutTargetRadio"_s << test::kDeployedHeadline;
-    }
-
-    void failed_test_is_asked_about()
-    {
-        QFETCH(const QString, radioButton);
-        QFETCH(const QString, finalHeadline);
-        test::WizardWithFakeNodes window(false);
-        WizardDriver &driver = window.driver;
-        if (radioButton == "homesTargetRadio"_L1)
-            driver.session().update({}, [&window](ClusterPlan &plan) {
-                plan.nodes.first().localFolder = window.path(u"folder"_s);
-            });
-        driver.click(radioButton);
-        window.enterPasswords();
-        const auto *button = driver.find<QAbstractButton>(u"nextButton"_s);
-        QVERIFY(button->font().bold() && !button->text().contains("anyway"_L1));
-
-        refuseSubversionPassword(driver);
-        QTRY_VERIFY_WITH_TIMEOUT(button->isEnabled(), test::kBackgroundWorkTimeoutMs);
-        QVERIFY(!button->font().bold() && button->text().endsWith(" anyway"_L1));
-        QVERIFY(window.page()->status().summary.startsWith(u"1 error"_s));
-        driver.saveScreenshot(u"review-anyway"_s);
-        driver.dialogs().shouldAcceptQuestions = false;
-        driver.next();
-        QVERIFY(!window.page()->blocksNavigation());
-        window.deployAndExpectHeadline(finalHeadline);
-        QCOMPARE(driver.dialogs().confirmationQuestions,
-                 QStringList(2, u"Continue although a test has failed?"_s));
-    }
-
-    void earlier_host_check_is_not_shown_as_ready()
-    {
-        test::WizardWithFakeNodes window;
-        window.waitUntilNodesAreReady();
-        for (const QString &radioButton : {u"bundlesTargetRadio"_s, u"homesTargetRadio"_s}) {
-            window.driver.click(radioButton);
-            QVERIFY(window.detail().contains(u"The hosts were last checked at"_s));
-            QVERIFY(!window.detail().contains(u"are ready"_s));
-        }
-    }
-
-    void error_that_disables_the_button_comes_first()
-    {
-        test::WizardWithFakeNodes window(false);
-        window.enterPasswords();
-        window.nodes.setSshError(window.nodeAddress(u"indexer1"_s), "Connection refused");
-        refuseSubversionPassword(window.driver);
-        const CheckList *list = window.page()->findChild<ReadinessPanel *>()->list();
-        window.chooseSsh();
-        QTRY_COMPARE_WITH_TIMEOUT(list->rows().first().title, u"indexer1: Cannot sign in"_s,
-                                  test::kBackgroundWorkTimeoutMs);
-        QVERIFY(QFile::remove(window.path(window.plan().source)));
-        window.driver.click(u"bundlesTargetRadio"_s);
-        QCOMPARE(list->rows().first().title, u"Choose a product pack"_s);
     }
 
     void missing_passwords_are_requested()

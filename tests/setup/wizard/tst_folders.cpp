@@ -3,7 +3,6 @@
 #include "support/localdeploymentfixture.h"
 #include "support/testmain.h"
 #include "support/windowtexts.h"
-#include "support/wizardwithfakenodes.h"
 
 #include <QApplication>
 #include <QLineEdit>
@@ -53,12 +52,6 @@ public:
 class TestFolders : public QObject {
     Q_OBJECT
 
-    static bool isWhollyInSight(const QWidget *widget)
-    {
-        return widget->isVisible() && widget->visibleRegion().boundingRect() == widget->rect() &&
-               widget->height() >= widget->heightForWidth(widget->width());
-    }
-
 private slots:
     void packs_are_found_whatever_their_names_data()
     {
@@ -95,7 +88,7 @@ private slots:
         test::WizardDriver &driver = fixture.driver;
         const QStringList places{u"c"_s, u"a"_s, u"b"_s};
         const QString parent = fixture.movePacksTo(places);
-        QTRY_VERIFY(isWhollyInSight(driver.find(u"nodeFolderEdit2"_s)));
+        QTRY_VERIFY(test::isWhollyInSight(driver.find(u"nodeFolderEdit2"_s)));
         driver.find(u"nodeFolderEdit0"_s)->setFocus();
         for (qsizetype i = 0; i < places.size(); ++i) {
             QTest::keyClicks(QApplication::focusWidget(), parent + u'/' + places[i]);
@@ -121,7 +114,7 @@ private slots:
         for (const QSize &size : {QSize(1366, 768), QSize(1024, 700)}) {
             driver.wizard().resize(size);
             for (const QString &name : {u"reviewChanges"_s, u"lossText"_s, u"nodeFolderEdit0"_s})
-                QTRY_VERIFY2(isWhollyInSight(driver.find(name)), qPrintable(name));
+                QTRY_VERIFY2(test::isWhollyInSight(driver.find(name)), qPrintable(name));
             driver.saveScreenshot(u"folders-change-%1"_s.arg(size.width()));
         }
         QVERIFY(fixture.detail().contains(u"runs in a copy, create node bundles"_s));
@@ -211,30 +204,6 @@ private slots:
         QVERIFY(QDir().mkdir(fixture.home(u"indexer1"_s)));
         driver.click(u"testAllButton"_s);
         QTRY_VERIFY(!hasWarning());
-    }
-
-    void loss_of_a_new_plan_is_in_sight_in_every_way_and_view()
-    {
-        test::WizardWithFakeNodes fixture(false);
-        test::WizardDriver &driver = fixture.driver;
-        driver.wizard().resize(1024, 700);
-        driver.session().update({}, [&fixture](ClusterPlan &plan) {
-            plan.eventStore.eventRetentionDays = 3;
-            for (NodePlan &node : plan.nodes)
-                node.localFolder = fixture.path(node.id);
-        });
-        for (const QString &way : {u"rollout"_s, u"homes"_s, u"bundles"_s}) {
-            driver.click(way + u"TargetRadio"_s);
-            fixture.enterPasswords();
-            for (const QString &view : {u"drawing"_s, u"diff"_s}) {
-                QVERIFY2(driver.detail().contains(u"Events older than 3 days"_s),
-                         qPrintable(way + view));
-                QTRY_VERIFY2(isWhollyInSight(driver.find(u"lossText"_s)), qPrintable(way + view));
-                QVERIFY(test::duplicateMnemonics(driver.wizard()).isEmpty());
-                driver.saveScreenshot(u"loss-%1-%2"_s.arg(way, view));
-                driver.click(u"showChangesButton"_s);
-            }
-        }
     }
 };
 

@@ -32,41 +32,6 @@ class TestLocalDeployTarget : public QObject {
     Q_OBJECT
 
 private slots:
-    void unpacked_pack_fills_a_missing_folder_unless_a_server_has_run_in_it()
-    {
-        LocalDeploymentFixture fixture;
-        const QString pack = fixture.m_folder.filePath(u"pack"_s);
-        const QString home = fixture.home(u"receiver1"_s);
-        QVERIFY(QDir().rename(home, pack));
-        QVERIFY_OK(writeFile(pack + u"/wso2carbon.pid"_s, {}, kPublicFileMode));
-        fixture.driver.session().update(u"pack"_s, [&](ClusterPlan &plan) {
-            plan.source = pack;
-            plan.nodes[0].localFolder = home;
-        });
-        QTRY_VERIFY2_WITH_TIMEOUT(fixture.detail().contains(u"A server has run in "_s + pack),
-                                  qPrintable(fixture.detail()), test::kBackgroundWorkTimeoutMs);
-        fixture.driver.saveScreenshot(u"homes-used-pack"_s);
-
-        QVERIFY(QFile::remove(pack + u"/wso2carbon.pid"_s));
-        fixture.driver.click(u"testAllButton"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(fixture.nodeStateText(0),
-                                  u"The pack is unpacked and configured"_s,
-                                  test::kBackgroundWorkTimeoutMs);
-        fixture.enterPasswords();
-        fixture.driver.saveScreenshot(u"homes-unpacked-pack"_s);
-        fixture.deployAndWait();
-        QVERIFY(
-            readFile(home + u"/repository/conf/carbon.xml"_s)->contains("receiver1.example.com"));
-
-        fixture.clickUndo();
-        QVERIFY(test::consentToRemoval(fixture.driver));
-        QVERIFY(test::answerReview(fixture.driver, true)
-                    .contains(u"created are deleted, or renamed"_s));
-        fixture.waitForEndOfRun();
-        fixture.driver.saveScreenshot(u"history-removed-folder"_s);
-        QVERIFY2(!QFileInfo::exists(home), qPrintable(fixture.detail()));
-    }
-
     void plan_that_is_behind_takes_over_the_change_and_keeps_its_own()
     {
         LocalDeploymentFixture fixture;
@@ -92,23 +57,6 @@ private slots:
                                   test::kBackgroundWorkTimeoutMs);
     }
 
-    void deployment_without_backups_can_only_be_undone_as_a_whole()
-    {
-        LocalDeploymentFixture fixture;
-        fixture.enterPasswords();
-        fixture.deployAndWait();
-        for (const NodePlan &node : fixture.driver.session().plan().nodes)
-            QVERIFY(QDir(node.home + u"/das-setup-backup"_s).removeRecursively());
-        QVERIFY(fixture.driver.wizard().goToStep(u"history"_s));
-        QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"The last deployment has no backup"_s,
-                                  test::kBackgroundWorkTimeoutMs);
-        QVERIFY(fixture.driver.find(u"pastDeployment"_s)->isVisible());
-        fixture.driver.saveScreenshot(u"history-without-backup"_s);
-        fixture.undo(true);
-        QVERIFY(fixture.headline().startsWith(u"3 nodes restored"_s));
-        QVERIFY(!QFile::exists(fixture.home(u"indexer1"_s) + u"/das-setup"_s));
-    }
-
     void changed_installation_folder_is_listed_as_a_possible_loss()
     {
         LocalDeploymentFixture fixture;
@@ -128,63 +76,6 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(losses->isVisible() &&
                                      losses->text().contains(u"was installed in "_s + oldHome),
                                  test::kBackgroundWorkTimeoutMs);
-    }
-
-    void edited_file_is_reported_before_a_restore()
-    {
-        LocalDeploymentFixture fixture;
-        fixture.enterPasswords();
-        fixture.deployAndWait();
-        const QString carbonXmlPath =
-            fixture.home(u"receiver1"_s) + u"/repository/conf/carbon.xml"_s;
-        const QByteArray editedContent = readFile(carbonXmlPath).value() + "<!-- by hand -->\n";
-        QVERIFY_OK(writeFile(carbonXmlPath, editedContent, kPublicFileMode));
-        fixture.clickUndo();
-        QVERIFY(test::consentToRemoval(fixture.driver));
-        QVERIFY2(fixture.detail().contains(u"carbon.xml"_s) &&
-                     fixture.detail().contains(u"replaces files that were edited on receiver1"_s),
-                 qPrintable(fixture.detail()));
-        fixture.driver.saveScreenshot(u"undo-edited"_s);
-        QCOMPARE(readFile(carbonXmlPath).value(), editedContent);
-        QVERIFY(test::giveConsent(fixture.driver, u"consentCheck"_s));
-        QVERIFY(test::answerReview(fixture.driver, true).contains(u"Edited on receiver1"_s));
-        fixture.waitForEndOfRun();
-        QCOMPARE(fixture.firstChangeSinceSnapshot(), QString());
-    }
-
-    void undo_keeps_a_file_that_is_edited_during_its_review()
-    {
-        LocalDeploymentFixture fixture;
-        fixture.enterPasswords();
-        fixture.deployAndWait();
-        fixture.clickUndo();
-        QVERIFY(test::consentToRemoval(fixture.driver));
-        const QString path = fixture.home(u"receiver1"_s) + u"/repository/conf/carbon.xml"_s;
-        const QByteArray edited = readFile(path).value() + "<!-- by hand -->\n";
-        QVERIFY_OK(writeFile(path, edited, kPublicFileMode));
-        fixture.driver.next();
-        fixture.waitForEndOfRun();
-        QCOMPARE(fixture.headline(), u"Failed on receiver1"_s);
-        QCOMPARE(readFile(path).value(), edited);
-    }
-
-    void restore_preview_shows_every_file_without_passwords()
-    {
-        LocalDeploymentFixture fixture;
-        fixture.enterPasswords();
-        fixture.deployAndWait();
-        fixture.clickUndo();
-        QVERIFY(!test::waitForReview(fixture.driver).isEmpty());
-        fixture.driver.click(u"showChangesButton"_s);
-        QString allDiffs;
-        constexpr int kMoreThanTheChangesOfOneNode = 100;
-        for (int i = 0; i < kMoreThanTheChangesOfOneNode; ++i) {
-            fixture.page()->findChild<ChangesView *>()->goToNextChange(true);
-            allDiffs += fixture.page()->findChild<DiffView *>()->toPlainText();
-        }
-        QVERIFY(allDiffs.contains(u"jdbc:mysql://"_s));
-        QVERIFY(!allDiffs.contains(u"mysql-pass"_s));
-        QVERIFY(!allDiffs.contains(u"svn-pass"_s));
     }
 
     void edited_value_is_overwritten_only_after_a_question()
@@ -275,16 +166,6 @@ private slots:
         QCOMPARE(fixture.nodeStateText(0), u"Not compared"_s);
         fixture.driver.saveScreenshot(u"folders-wrong"_s);
         QVERIFY(!fixture.page()->isComplete());
-    }
-
-    void interrupted_deployment_can_be_restored()
-    {
-        LocalDeploymentFixture fixture;
-        fixture.enterPasswords();
-        fixture.deployAndWait();
-        fixture.simulateInterruptedDeployment();
-        fixture.undo(true);
-        QCOMPARE(fixture.firstChangeSinceSnapshot(), QString());
     }
 
     void deployment_in_progress_is_recorded_in_the_settings()

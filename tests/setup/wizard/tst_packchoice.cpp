@@ -301,7 +301,7 @@ void TestPackChoice::traces_of_an_earlier_server_run_are_reported()
     QCOMPARE(pageIssues.first().message, noticeTitles.first());
 
     // From another page, F8 leads to the warning about the product pack.
-    QVERIFY(driver.wizard().goToStep(u"history"_s));
+    QVERIFY(driver.wizard().goToStep(u"review"_s));
     driver.wizard().goToAdjacentIssue(true);
     QCOMPARE(driver.wizard().currentStepId(), u"product"_s);
 }

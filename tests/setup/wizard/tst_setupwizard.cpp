@@ -7,12 +7,10 @@
 #include "frame/page/planpage.h"
 #include "frame/session/deploymentstate.h"
 #include "frame/session/recentplans.h"
-#include "frame/session/rememberedpasswords.h"
 #include "frame/steps/stepmodel.h"
 #include "frame/widgets/form.h"
 #include "frame/widgets/steplist.h"
 #include "frame/window/planfiles.h"
-#include "support/fakekeyring.h"
 #include "support/resultmacros.h"
 #include "support/testmain.h"
 #include "support/wizarddriver.h"
@@ -108,24 +106,6 @@ struct FivePageWizardDriver : test::WizardDriver {
     }
 };
 
-/// Records the class names of all top-level windows that are shown during its lifetime.
-class ShownWindowRecorder : public QObject {
-    Q_OBJECT
-
-public:
-    ShownWindowRecorder() { qApp->installEventFilter(this); }
-
-    bool eventFilter(QObject *watched, QEvent *event) override
-    {
-        const auto *widget = qobject_cast<const QWidget *>(watched);
-        if (event->type() == QEvent::Show && widget != nullptr && widget->isWindow())
-            windowClassNames.append(QLatin1String(widget->metaObject()->className()));
-        return QObject::eventFilter(watched, event);
-    }
-
-    QStringList windowClassNames;
-};
-
 } // namespace
 
 class TestSetupWizard : public QObject {
@@ -147,22 +127,13 @@ private slots:
         QVERIFY(driver.session().isStepVisited(u"event-store"_s));
     }
 
-    void side_list_has_cluster_and_history_only_after_a_deployment()
+    void deployed_plan_keeps_its_steps_in_a_window_without_pages_for_the_operation()
     {
         test::WizardDriver driver(validPlan());
-        const auto *steps = driver.wizard().findChild<StepModel *>();
-        QCOMPARE(steps->rowCount(), 7);
-        QVERIFY(!steps->indexOfStep(u"cluster"_s).isValid());
-
-        ClusterPlan deployed = validPlan();
-        deployed.connection().port = 3307;
-        QVERIFY(driver.wizard().goToStep(u"security"_s));
-        driver.session().deploymentState().setStoredPlans({deployed});
-        QCOMPARE(steps->indexOfStep(u"history"_s).row(), 1);
-        QVERIFY(!steps->indexOfStep(u"review"_s).isValid());
-        QCOMPARE(steps->index(2).data(StepModel::HeadingRole).toString(), u"Settings"_s);
-        QTRY_VERIFY(steps->indexOfStep(u"databases"_s).data(StepModel::PendingRole).toBool());
-        driver.saveScreenshot(u"side-list-deployed"_s);
+        driver.session().deploymentState().markAsDeployed();
+        driver.wizard().showOpenedPlan();
+        QCOMPARE(driver.wizard().findChild<StepModel *>()->rowCount(), 7);
+        QCOMPARE(driver.wizard().stepIds().last(), u"review"_s);
     }
 
     void side_list_counts_the_same_errors_as_the_footer()
@@ -464,24 +435,6 @@ private slots:
         QCOMPARE(nextButton->mapTo(&driver.wizard(), nextButton->rect().topRight()).x(),
                  list->mapTo(&driver.wizard(), list->rect().topRight()).x());
         driver.saveScreenshot(u"setupwizard"_s);
-    }
-
-    void creating_a_page_shows_no_stray_window()
-    {
-        test::FakeKeyring keyring; // The keyring must outlive the session.
-        PlanSession session;
-        ClusterPlan plan = validPlan();
-        // Cause a validation error, so that the pages also show their lists of issues.
-        plan.nodes.first().ip.clear();
-        session.start(plan);
-        session.rememberedPasswords().setKeyring(keyring);
-        const auto contents = test::testedWindowContents(session);
-        const ShownWindowRecorder windowRecorder;
-        const SetupWizard wizard(session, *contents);
-        for (const QString &id : wizard.stepIds()) {
-            QVERIFY(wizard.page(id) != nullptr);
-            QCOMPARE(windowRecorder.windowClassNames, QStringList());
-        }
     }
 
     void remaining_pages_are_created_after_the_first_paint()

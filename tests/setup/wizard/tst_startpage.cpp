@@ -37,9 +37,9 @@ private slots:
         test::WizardDriver driver;
         addRecentPlan(savePair(driver, u"Orders"_s));
         driver.wizard().showStartPage();
-        for (const QString &name : {u"readClusterButton"_s, u"sandboxButton"_s, u"openPlanButton"_s,
-                                    u"recentPlanButton"_s, u"languageButton"_s,
-                                    u"startHelpButton"_s, u"newClusterButton"_s}) {
+        for (const QString &name :
+             {u"sandboxButton"_s, u"openPlanButton"_s, u"recentPlanButton"_s, u"languageButton"_s,
+              u"startHelpButton"_s, u"newClusterButton"_s}) {
             QTest::keyClick(QApplication::focusWidget(), Qt::Key_Tab);
             QCOMPARE(QApplication::focusWidget()->objectName(), name);
         }
@@ -147,18 +147,6 @@ private slots:
         leaveAndReopen(createDefaultPlan(), ids.indexOf(u"databases"_s));
         QCOMPARE(driver.step(), u"nodes"_s); // The addresses are missing.
         QCOMPARE(countIssues(driver.session().issues()).errors, 0);
-    }
-
-    void import_leaves_the_title_in_sight()
-    {
-        test::WizardDriver driver;
-        driver.wizard().resize(1024, 640);
-        driver.wizard().showStartPage();
-        test::settleLayouts();
-        driver.click(u"readClusterButton"_s);
-        driver.saveScreenshot(u"start-import"_s);
-        QCOMPARE_GE(driver.find(u"readClusterPopover"_s)->mapToGlobal(QPoint()).y(),
-                    driver.find(u"readClusterButton"_s)->mapToGlobal(QPoint()).y());
     }
 };
 

@@ -14,6 +14,7 @@ class CheckedNodesPage : public NodesPage {
 public:
     CheckedNodesPage(PlanSession &session, NodeCheck &hostCheck);
 
+    const NodeCheck &hostCheck() const { return m_hostCheck; }
     StepStatus status() const override;
     QString helpText() const override;
     void testConnections() override;
