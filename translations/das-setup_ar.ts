@@ -13870,25 +13870,6 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::ClusterRun</name>
-    <message>
-        <source>Stopping after the current step</source>
-        <translation>سيتم التوقف بعد الخطوة الحالية</translation>
-    </message>
-    <message>
-        <source>Changing %1: %2 of %3</source>
-        <translation>جارٍ تغيير %1: %2 من %3</translation>
-    </message>
-    <message>
-        <source>Starting the servers</source>
-        <translation>جارٍ تشغيل الخوادم</translation>
-    </message>
-    <message>
-        <source>Starting group %1 of %2</source>
-        <translation>جارٍ تشغيل المجموعة %1 من %2</translation>
-    </message>
-</context>
-<context>
     <name>das::ConnectionPanel</name>
     <message>
         <source>Test connect&amp;ion</source>
@@ -16853,6 +16834,25 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>Show drawing</source>
         <translation>عرض الرسم</translation>
+    </message>
+</context>
+<context>
+    <name>das::RunTarget</name>
+    <message>
+        <source>Stopping after the current step</source>
+        <translation>سيتم التوقف بعد الخطوة الحالية</translation>
+    </message>
+    <message>
+        <source>Changing %1: %2 of %3</source>
+        <translation>جارٍ تغيير %1: %2 من %3</translation>
+    </message>
+    <message>
+        <source>Starting the servers</source>
+        <translation>جارٍ تشغيل الخوادم</translation>
+    </message>
+    <message>
+        <source>Starting group %1 of %2</source>
+        <translation>جارٍ تشغيل المجموعة %1 من %2</translation>
     </message>
 </context>
 <context>

@@ -13638,25 +13638,6 @@ vorher: %2</translation>
     </message>
 </context>
 <context>
-    <name>das::ClusterRun</name>
-    <message>
-        <source>Stopping after the current step</source>
-        <translation>Wird nach dem aktuellen Schritt angehalten</translation>
-    </message>
-    <message>
-        <source>Changing %1: %2 of %3</source>
-        <translation>%1 wird geändert: %2 von %3</translation>
-    </message>
-    <message>
-        <source>Starting the servers</source>
-        <translation>Server werden gestartet</translation>
-    </message>
-    <message>
-        <source>Starting group %1 of %2</source>
-        <translation>Gruppe %1 von %2 wird gestartet</translation>
-    </message>
-</context>
-<context>
     <name>das::ConnectionPanel</name>
     <message>
         <source>Test connect&amp;ion</source>
@@ -16421,6 +16402,25 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
     <message>
         <source>Show drawing</source>
         <translation>Diagramm anzeigen</translation>
+    </message>
+</context>
+<context>
+    <name>das::RunTarget</name>
+    <message>
+        <source>Stopping after the current step</source>
+        <translation>Wird nach dem aktuellen Schritt angehalten</translation>
+    </message>
+    <message>
+        <source>Changing %1: %2 of %3</source>
+        <translation>%1 wird geändert: %2 von %3</translation>
+    </message>
+    <message>
+        <source>Starting the servers</source>
+        <translation>Server werden gestartet</translation>
+    </message>
+    <message>
+        <source>Starting group %1 of %2</source>
+        <translation>Gruppe %1 von %2 wird gestartet</translation>
     </message>
 </context>
 <context>

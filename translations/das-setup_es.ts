@@ -13638,25 +13638,6 @@ antes: %2</translation>
     </message>
 </context>
 <context>
-    <name>das::ClusterRun</name>
-    <message>
-        <source>Stopping after the current step</source>
-        <translation>Se detendrá tras el paso actual</translation>
-    </message>
-    <message>
-        <source>Changing %1: %2 of %3</source>
-        <translation>Cambiando %1: %2 de %3</translation>
-    </message>
-    <message>
-        <source>Starting the servers</source>
-        <translation>Iniciando los servidores</translation>
-    </message>
-    <message>
-        <source>Starting group %1 of %2</source>
-        <translation>Iniciando el grupo %1 de %2</translation>
-    </message>
-</context>
-<context>
     <name>das::ConnectionPanel</name>
     <message>
         <source>Test connect&amp;ion</source>
@@ -16421,6 +16402,25 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
     <message>
         <source>Show drawing</source>
         <translation>Mostrar diagrama</translation>
+    </message>
+</context>
+<context>
+    <name>das::RunTarget</name>
+    <message>
+        <source>Stopping after the current step</source>
+        <translation>Se detendrá tras el paso actual</translation>
+    </message>
+    <message>
+        <source>Changing %1: %2 of %3</source>
+        <translation>Cambiando %1: %2 de %3</translation>
+    </message>
+    <message>
+        <source>Starting the servers</source>
+        <translation>Iniciando los servidores</translation>
+    </message>
+    <message>
+        <source>Starting group %1 of %2</source>
+        <translation>Iniciando el grupo %1 de %2</translation>
     </message>
 </context>
 <context>

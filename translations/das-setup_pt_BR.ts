@@ -13638,25 +13638,6 @@ antes: %2</translation>
     </message>
 </context>
 <context>
-    <name>das::ClusterRun</name>
-    <message>
-        <source>Stopping after the current step</source>
-        <translation>Parando após a etapa atual</translation>
-    </message>
-    <message>
-        <source>Changing %1: %2 of %3</source>
-        <translation>Alterando %1: %2 de %3</translation>
-    </message>
-    <message>
-        <source>Starting the servers</source>
-        <translation>Iniciando os servidores</translation>
-    </message>
-    <message>
-        <source>Starting group %1 of %2</source>
-        <translation>Iniciando o grupo %1 de %2</translation>
-    </message>
-</context>
-<context>
     <name>das::ConnectionPanel</name>
     <message>
         <source>Test connect&amp;ion</source>
@@ -16421,6 +16402,25 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
     <message>
         <source>Show drawing</source>
         <translation>Mostrar diagrama</translation>
+    </message>
+</context>
+<context>
+    <name>das::RunTarget</name>
+    <message>
+        <source>Stopping after the current step</source>
+        <translation>Parando após a etapa atual</translation>
+    </message>
+    <message>
+        <source>Changing %1: %2 of %3</source>
+        <translation>Alterando %1: %2 de %3</translation>
+    </message>
+    <message>
+        <source>Starting the servers</source>
+        <translation>Iniciando os servidores</translation>
+    </message>
+    <message>
+        <source>Starting group %1 of %2</source>
+        <translation>Iniciando o grupo %1 de %2</translation>
     </message>
 </context>
 <context>

@@ -13580,25 +13580,6 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::ClusterRun</name>
-    <message>
-        <source>Stopping after the current step</source>
-        <translation>将在当前步骤完成后停止</translation>
-    </message>
-    <message>
-        <source>Changing %1: %2 of %3</source>
-        <translation>正在更改 %1：%2/%3</translation>
-    </message>
-    <message>
-        <source>Starting the servers</source>
-        <translation>正在启动服务器</translation>
-    </message>
-    <message>
-        <source>Starting group %1 of %2</source>
-        <translation>正在启动第 %1 组，共 %2 组</translation>
-    </message>
-</context>
-<context>
     <name>das::ConnectionPanel</name>
     <message>
         <source>Test connect&amp;ion</source>
@@ -16313,6 +16294,25 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>Show drawing</source>
         <translation>显示拓扑图</translation>
+    </message>
+</context>
+<context>
+    <name>das::RunTarget</name>
+    <message>
+        <source>Stopping after the current step</source>
+        <translation>将在当前步骤完成后停止</translation>
+    </message>
+    <message>
+        <source>Changing %1: %2 of %3</source>
+        <translation>正在更改 %1：%2/%3</translation>
+    </message>
+    <message>
+        <source>Starting the servers</source>
+        <translation>正在启动服务器</translation>
+    </message>
+    <message>
+        <source>Starting group %1 of %2</source>
+        <translation>正在启动第 %1 组，共 %2 组</translation>
     </message>
 </context>
 <context>

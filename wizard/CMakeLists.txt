@@ -107,7 +107,6 @@ add_library(das_wizard_setup STATIC
     setup/databases/serverrows.cpp
     setup/databases/sqlview.cpp
     setup/deploy/bundlestarget.cpp
-    setup/deploy/clusterrun.cpp
     setup/deploy/deploypage.cpp
     setup/deploy/deploypanel.cpp
     setup/deploy/deployrisks.cpp
@@ -118,6 +117,7 @@ add_library(das_wizard_setup STATIC
     setup/deploy/localdeploytarget.cpp
     setup/deploy/readinesspanel.cpp
     setup/deploy/resultview.cpp
+    setup/deploy/runtarget.cpp
     setup/deploy/servicerows.cpp
     setup/deploymentsync/deploymentsyncpage.cpp
     setup/diagram/accessiblediagram.cpp

@@ -10,7 +10,6 @@
 
 namespace das {
 
-struct ClusterPlan;
 class PlanSession;
 
 /// Loads and stores the session's passwords in the desktop's keyring, asynchronously.

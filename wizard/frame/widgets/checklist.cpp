@@ -1,6 +1,5 @@
 #include "frame/widgets/checklist.h"
 
-#include "base/support/text.h"
 #include "frame/look/colours.h"
 #include "frame/look/icons.h"
 #include "frame/steps/stepstatus.h"

@@ -1,29 +1,15 @@
 #include "operate/history/undotarget.h"
 
 #include "operate/ssh/hostaccess.h"
-#include "setup/deploy/clusterrun.h"
-#include "setup/deploy/deploypage.h"
 
 #include <algorithm>
 
 namespace das {
 
 UndoTarget::UndoTarget(DeployPage &page, PlanSession &session, HostAccess &access)
-    : DeployTarget(page, session, {u"undo"_s, PlanOutput::Undo, tr("Undo the last deployment")}),
-      m_access(access),
-      m_run(new ClusterRun(session, page))
+    : RunTarget(page, session, {u"undo"_s, PlanOutput::Undo, tr("Undo the last deployment")}),
+      m_access(access)
 {
-    connect(m_run, &ClusterRun::questionAsked, this, &DeployTarget::questionAsked);
-    connect(m_run, &ClusterRun::progressChanged, this, [this] {
-        emit progressChanged(
-            int(std::ranges::count(m_run->nodes(), DeploymentStep::Restored, &NodeProgress::step)));
-    });
-    connect(m_run, &ClusterRun::finished, this, [this](const DeploymentResult &undo) {
-        m_access.forgetPasswordsIfUnreachable(undo);
-        const DeployResult result = resultForOutcome(undo.outcome);
-        const DeployPhase earlyEnd = result.hasFailed ? DeployPhase::Failed : DeployPhase::Stopped;
-        emit finished(undo.outcome.isComplete() ? DeployPhase::Written : earlyEnd, result);
-    });
 }
 
 void UndoTarget::setRequest(const RunRequest &request, bool isInFolders)
@@ -44,17 +30,21 @@ QString UndoTarget::nextButtonText(bool /*hasFailedTests*/) const
 
 void UndoTarget::start()
 {
-    m_run->start(m_isInFolders ? runInFolders(m_request) : m_access.runOnHosts(m_request));
+    startRun(m_isInFolders ? runInFolders(m_request) : m_access.runOnHosts(m_request));
 }
 
-void UndoTarget::stop()
+void UndoTarget::reportProgress()
 {
-    m_run->stop();
+    emit progressChanged(
+        int(std::ranges::count(nodes(), DeploymentStep::Restored, &NodeProgress::step)));
 }
 
-QString UndoTarget::progressHeadline(int /*completedCount*/) const
+void UndoTarget::finish(const DeploymentResult &undo)
 {
-    return m_run->headline();
+    m_access.forgetPasswordsIfUnreachable(undo);
+    const DeployResult result = resultForOutcome(undo.outcome);
+    const DeployPhase earlyEnd = result.hasFailed ? DeployPhase::Failed : DeployPhase::Stopped;
+    emit finished(undo.outcome.isComplete() ? DeployPhase::Written : earlyEnd, result);
 }
 
 int UndoTarget::count() const

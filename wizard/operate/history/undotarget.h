@@ -1,16 +1,14 @@
 #pragma once
 
-#include "setup/deploy/deploytarget.h"
-#include "setup/run/deployment.h"
+#include "setup/deploy/runtarget.h"
 
 namespace das {
 
-class ClusterRun;
 class HostAccess;
 
 /// Undoes the last deployment on the Review page, as `das-setup undo` does. It is not among the
 /// ways that the user can choose there: the History page starts it, and its run always asks.
-class UndoTarget : public DeployTarget {
+class UndoTarget : public RunTarget {
     Q_OBJECT
 
 public:
@@ -22,13 +20,13 @@ public:
     QString title(bool describesChange) const override;
     QString nextButtonText(bool hasFailedTests) const override;
     void start() override;
-    void stop() override;
-    QString progressHeadline(int completedCount) const override;
     int count() const override;
 
 private:
+    void reportProgress() override;
+    void finish(const DeploymentResult &undo) override;
+
     HostAccess &m_access;
-    ClusterRun *m_run;
     RunRequest m_request;
     bool m_isInFolders = false;
 };

@@ -12,10 +12,8 @@
 #include "operate/ssh/hostcheckrows.h"
 #include "operate/ssh/nodecheck.h"
 #include "operate/status/diagnosismarks.h"
-#include "setup/deploy/clusterrun.h"
 #include "setup/deploy/deploypage.h"
 #include "setup/diagram/diagramview.h"
-#include "setup/review/interactiverun.h"
 #include "setup/review/reviewview.h"
 #include "setup/services/probecatalog.h"
 
@@ -42,12 +40,11 @@ void openLogOfFailure(const NodeProgress &node, QWidget *window)
 
 SshDeployTarget::SshDeployTarget(DeployPage &page, PlanSession &session, HostAccess &access,
                                  NodeCheck &nodeCheck)
-    : DeployTarget(
+    : RunTarget(
           page, session,
           {u"rollout"_s, PlanOutput::Ssh, tr("Over SSH"), tr("Configure and start the nodes.")}),
       m_access(access),
       m_nodeCheck(nodeCheck),
-      m_run(new ClusterRun(session, page)),
       m_fields(new QWidget),
       m_progressDiagram(new DiagramView)
 {
@@ -60,9 +57,6 @@ SshDeployTarget::SshDeployTarget(DeployPage &page, PlanSession &session, HostAcc
         m_skippedNodeIds.clear();
         m_skipsHostChecks = false;
     });
-    connect(m_run, &ClusterRun::progressChanged, this, &SshDeployTarget::showNodeProgress);
-    connect(m_run, &ClusterRun::questionAsked, this, &DeployTarget::questionAsked);
-    connect(m_run, &ClusterRun::finished, this, &SshDeployTarget::finish);
 }
 
 void SshDeployTarget::addFields()
@@ -310,17 +304,7 @@ void SshDeployTarget::start()
             task.postToGuiThread([this, diagnosis = result.diagnosis] { m_diagnosis = diagnosis; });
             return result;
         };
-    m_run->start(deploy, m_confirmedReview);
-}
-
-void SshDeployTarget::stop()
-{
-    m_run->stop();
-}
-
-QString SshDeployTarget::progressHeadline(int /*completedCount*/) const
-{
-    return m_run->headline();
+    startRun(deploy, m_confirmedReview);
 }
 
 QString SshDeployTarget::stopButtonToolTip() const
@@ -333,11 +317,11 @@ QString SshDeployTarget::progressDetail() const
     // One server needs a minute, but those of a group do not all start at once.
     constexpr int kMinutesPerGroup = 3;
     QSet<int> groups;
-    for (const NodeProgress &node : m_run->nodes()) {
+    for (const NodeProgress &node : nodes()) {
         if (node.group > 0 && node.step < DeploymentStep::Joined)
             groups.insert(node.group);
     }
-    return groups.isEmpty() || m_run->isStopping()
+    return groups.isEmpty() || isStopping()
                ? QString()
                : tr("About %n minutes left.", nullptr, int(groups.size()) * kMinutesPerGroup);
 }
@@ -347,12 +331,12 @@ int SshDeployTarget::count() const
     return int(plan().nodes.size() - m_skippedNodeIds.size());
 }
 
-void SshDeployTarget::showNodeProgress()
+void SshDeployTarget::reportProgress()
 {
     m_progressDiagram->setCluster(plan(), session().profile(),
-                                  topologyStateForProgress(plan(), m_run->nodes()));
+                                  topologyStateForProgress(plan(), nodes()));
     emit progressChanged(
-        int(std::ranges::count(m_run->nodes(), DeploymentStep::Joined, &NodeProgress::step)));
+        int(std::ranges::count(nodes(), DeploymentStep::Joined, &NodeProgress::step)));
 }
 
 void SshDeployTarget::finish(const DeploymentResult &deployment)

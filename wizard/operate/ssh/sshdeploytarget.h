@@ -1,11 +1,10 @@
 #pragma once
 
 #include "operate/rollout/deployonhosts.h"
-#include "setup/deploy/deploytarget.h"
+#include "setup/deploy/runtarget.h"
 
 namespace das {
 
-class ClusterRun;
 class DiagramView;
 class HostAccess;
 class NodeCheck;
@@ -13,7 +12,7 @@ class NodeCheck;
 /// Deploys to the nodes over SSH, as the command line does. As soon as the page shows this method,
 /// a dry run checks the hosts and compares them with the plan. The deployment asks again only if it
 /// finds something that the dry run has not shown.
-class SshDeployTarget : public DeployTarget {
+class SshDeployTarget : public RunTarget {
     Q_OBJECT
 
 public:
@@ -42,8 +41,6 @@ public:
     bool canResume() const override { return !m_resumeAtNodeId.isEmpty(); }
     QString nextButtonText(bool hasFailedTests) const override;
     void start() override;
-    void stop() override;
-    QString progressHeadline(int completedCount) const override;
     QString stopButtonToolTip() const override;
     QString progressDetail() const override;
     int count() const override;
@@ -52,16 +49,15 @@ private:
     void addFields();
     RunRequest createRequest(DeploymentKind kind) const;
     RolloutOptions createOptions() const;
-    void showNodeProgress();
     QString reasonImpossible() const;
     std::optional<CheckAction> skipAction();
     QList<CheckRow> rowsForChangesToHosts() const;
-    void finish(const DeploymentResult &deployment);
+    void reportProgress() override;
+    void finish(const DeploymentResult &deployment) override;
     void finishCompleted(const DeploymentResult &deployment);
 
     HostAccess &m_access;
     NodeCheck &m_nodeCheck;
-    ClusterRun *m_run;
     QWidget *m_fields;
     QCheckBox *m_createDatabasesCheckBox = nullptr;
     QCheckBox *m_giveUpCheckBox = nullptr;

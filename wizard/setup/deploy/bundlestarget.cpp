@@ -13,11 +13,12 @@
 #include <QCheckBox>
 #include <QDateTime>
 #include <QDir>
-#include <QFileInfo>
 #include <QLineEdit>
 #include <QLocale>
 #include <QPushButton>
 
+#include <QHBoxLayout>
+#include <QtConcurrentRun>
 #include <algorithm>
 
 namespace das {
@@ -37,6 +38,10 @@ BundlesTarget::BundlesTarget(DeployPage &page, PlanSession &session)
                     tr("One zip for each administrator.")})
 {
     addFields();
+    connect(&m_writeWatcher, &QFutureWatcherBase::progressValueChanged, this,
+            &DeployTarget::progressChanged);
+    connect(&m_writeWatcher, &QFutureWatcherBase::finished, this,
+            [this] { finishWriting(m_writeWatcher.result()); });
 }
 
 QCheckBox *BundlesTarget::rareOption()
@@ -165,17 +170,25 @@ void BundlesTarget::start()
         m_prefilledOutputFolder = m_folder->text();
         rememberBundleFolder(session().filePath(), m_prefilledOutputFolder);
     }
-    const bool includesProductFiles =
-        m_includeProductCheckBox->isChecked() && m_includeProductCheckBox->isEnabled();
+    const BundleKind kind =
+        m_includeProductCheckBox->isChecked() && m_includeProductCheckBox->isEnabled()
+            ? BundleKind::WholePack
+            : BundleKind::ChangedFiles;
     m_secretWarnings = rowsForSecretWarnings();
     m_runbookDetails = {.readiness = session().connectionTests().readiness(packs()),
                         .earlier = changes().details().earlier};
-    startWriting([input = deploymentInputFromSession(session()), path = folder(),
-                  details = m_runbookDetails, foreignExportPolicy = m_foreignFileOverwritePolicy,
-                  kind = includesProductFiles ? BundleKind::WholePack : BundleKind::ChangedFiles](
-                     const ProgressCallback &progress) {
-        return writeBundles(input, path, progress, kind, foreignExportPolicy, details);
-    });
+    *m_isStopRequested = false;
+    m_writeWatcher.setFuture(QtConcurrent::run(
+        [input = deploymentInputFromSession(session()), path = folder(), kind,
+         details = m_runbookDetails, policy = m_foreignFileOverwritePolicy,
+         isStopRequested = m_isStopRequested](QPromise<Result<QStringList>> &promise) {
+            promise.setProgressRange(0, int(input.plan.nodes.size()));
+            const auto progress = [&](int completedCount) {
+                promise.setProgressValue(completedCount);
+                return !*isStopRequested;
+            };
+            promise.addResult(writeBundles(input, path, progress, kind, policy, details));
+        }));
 }
 
 QString BundlesTarget::progressHeadline(int completedCount) const
@@ -209,7 +222,12 @@ void BundlesTarget::addFields()
         tr("Each bundle contains the complete server, for hosts without a product pack."));
     connect(m_includeProductCheckBox, &QCheckBox::toggled, this,
             &DeployTarget::deploymentResultOutdated);
-    m_fields = newFolderFieldRow(tr("Folder for the bundles"), m_folder, chooseButton);
+    m_folder->setAccessibleName(tr("Folder for the bundles"));
+    m_folder->setPlaceholderText(m_folder->accessibleName());
+    m_folder->setMinimumWidth(Grid(m_folder).chars(22));
+    auto *row = newLayout<QHBoxLayout>(m_fields);
+    row->addWidget(m_folder, 1);
+    row->addWidget(chooseButton);
 }
 
 void BundlesTarget::prefillOutputFolder()
@@ -250,7 +268,7 @@ void BundlesTarget::finishWriting(const Result<QStringList> &paths)
 {
     if (paths)
         return emit finished(DeployPhase::Written, resultForBundles(*paths));
-    if (isStopRequested())
+    if (*m_isStopRequested)
         return emit finished(DeployPhase::Stopped, {tr("Stopped. Nothing was created"),
                                                     tr("The folder has not changed.")});
     emit finished(DeployPhase::Failed,

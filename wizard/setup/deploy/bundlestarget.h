@@ -5,6 +5,11 @@
 #include "setup/output/stagedfolder.h"
 
 #include <QFileInfo>
+#include <QFutureWatcher>
+
+#include <atomic>
+
+class QLineEdit;
 
 namespace das {
 
@@ -17,6 +22,7 @@ class BundlesTarget : public DeployTarget {
 
 public:
     BundlesTarget(DeployPage &page, PlanSession &session);
+    ~BundlesTarget() override { *m_isStopRequested = true; }
 
     QWidget *fields() override { return m_fields; }
     QCheckBox *rareOption() override;
@@ -31,6 +37,7 @@ public:
     QString nextButtonText(bool hasFailedTests) const override;
     void confirm(const std::function<void(bool)> &answer) override;
     void start() override;
+    void stop() override { *m_isStopRequested = true; }
     QString progressHeadline(int completedCount) const override;
     int count() const override { return int(plan().nodes.size()); }
     QString folder() const override;
@@ -42,10 +49,13 @@ private:
     QFileInfoList existingBundles() const;
     QList<CheckRow> rowsForSecretWarnings() const;
     bool isProductPackMissing() const;
-    void finishWriting(const Result<QStringList> &paths) override;
+    void finishWriting(const Result<QStringList> &paths);
     DeployResult resultForBundles(const QStringList &paths) const;
 
-    QWidget *m_fields = nullptr;
+    QFutureWatcher<Result<QStringList>> m_writeWatcher;
+    /// The worker thread shares this flag, because it can outlive this object.
+    std::shared_ptr<std::atomic_bool> m_isStopRequested = std::make_shared<std::atomic_bool>();
+    QWidget *m_fields = new QWidget;
     QLineEdit *m_folder = nullptr;
     WrappingCheckBox *m_includeProductCheckBox = nullptr;
     /// The warnings about the last bundles, and what their runbook was told.

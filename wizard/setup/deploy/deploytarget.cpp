@@ -1,7 +1,6 @@
 #include "setup/deploy/deploytarget.h"
 
 #include "base/pack/jardownloads.h"
-#include "frame/widgets/controls.h"
 #include "setup/deploy/deploypage.h"
 #include "setup/review/changetexts.h"
 #include "setup/review/interactiverun.h"
@@ -11,9 +10,6 @@
 
 #include <QDir>
 #include <QFileInfo>
-#include <QHBoxLayout>
-#include <QLineEdit>
-#include <QtConcurrentRun>
 
 namespace das {
 
@@ -27,18 +23,6 @@ DeployResult resultForOutcome(const Outcome &outcome)
     return result;
 }
 
-QWidget *newFolderFieldRow(const QString &name, QLineEdit *field, QWidget *chooseButton)
-{
-    field->setAccessibleName(name);
-    field->setPlaceholderText(name);
-    field->setMinimumWidth(Grid(field).chars(22));
-    auto *widget = new QWidget;
-    auto *row = newLayout<QHBoxLayout>(widget);
-    row->addWidget(field, 1);
-    row->addWidget(chooseButton);
-    return widget;
-}
-
 DeployTarget::DeployTarget(DeployPage &page, PlanSession &session,
                            DeployMethodDescription methodDescription)
     : QObject(&page),
@@ -46,34 +30,6 @@ DeployTarget::DeployTarget(DeployPage &page, PlanSession &session,
       m_session(session),
       m_methodDescription(std::move(methodDescription))
 {
-    connect(&m_writeWatcher, &QFutureWatcherBase::progressValueChanged, this,
-            &DeployTarget::progressChanged);
-    connect(&m_writeWatcher, &QFutureWatcherBase::finished, this,
-            [this] { finishWriting(m_writeWatcher.result()); });
-}
-
-DeployTarget::~DeployTarget()
-{
-    *m_isStopRequested = true;
-}
-
-void DeployTarget::startWriting(const WriteFunction &work)
-{
-    m_writeWatcher.setFuture(
-        QtConcurrent::run([total = count(), work, isStopped = resetStopAndCreateCancelCheck()](
-                              QPromise<Result<QStringList>> &promise) {
-            promise.setProgressRange(0, total);
-            promise.addResult(work([&](int completedCount) {
-                promise.setProgressValue(completedCount);
-                return !isStopped();
-            }));
-        }));
-}
-
-CancelCheck DeployTarget::resetStopAndCreateCancelCheck()
-{
-    m_isStopRequested = std::make_shared<std::atomic_bool>(false);
-    return [isRequested = m_isStopRequested] { return isRequested->load(); };
 }
 
 PlanPage &DeployTarget::page() const

@@ -1,24 +1,13 @@
 #pragma once
 
-#include "base/support/progresscallbacks.h"
 #include "frame/page/planpage.h"
-#include "frame/session/plansession.h"
 #include "frame/session/recentplans.h"
-#include "frame/widgets/checklist.h"
 #include "setup/output/handover.h"
 #include "setup/review/review.h"
 #include "setup/review/risk.h"
 #include "setup/review/runquestion.h"
 
-#include <QFutureWatcher>
-#include <QObject>
-#include <QStringList>
-
-#include <atomic>
-#include <memory>
-
 class QCheckBox;
-class QLineEdit;
 
 namespace das {
 
@@ -43,10 +32,6 @@ struct DeployResult {
 
 /// Returns the result that shows `outcome`. It has no steps and no button.
 DeployResult resultForOutcome(const Outcome &outcome);
-
-/// Returns a widget with the `field` for a folder and its button. `name` is the field's placeholder
-/// and its name for screen readers.
-QWidget *newFolderFieldRow(const QString &name, QLineEdit *field, QWidget *chooseButton);
 
 /// Describes the button with which the user chooses a deployment method.
 struct DeployMethodDescription {
@@ -82,7 +67,6 @@ class DeployTarget : public QObject {
 
 public:
     DeployTarget(DeployPage &page, PlanSession &session, DeployMethodDescription methodDescription);
-    ~DeployTarget() override;
 
     const DeployMethodDescription &methodDescription() const { return m_methodDescription; }
 
@@ -149,7 +133,7 @@ public:
     virtual void confirm(const std::function<void(bool)> &answer) { answer(true); }
     virtual void start() = 0;
     /// Stops the deployment before the next node.
-    virtual void stop() { *m_isStopRequested = true; }
+    virtual void stop() = 0;
     /// Returns the headline above the progress bar, after `completedCount` nodes or bundles.
     virtual QString progressHeadline(int completedCount) const = 0;
     /// Returns the tool tip of the Stop button, which explains what stopping does.
@@ -172,18 +156,6 @@ signals:
     void finished(das::DeployPhase end, const das::DeployResult &result);
 
 protected:
-    /// A function that writes files and returns their paths. It runs in a worker thread, so it must
-    /// capture everything by value.
-    using WriteFunction = std::function<Result<QStringList>(const ProgressCallback &progress)>;
-
-    /// Runs `work` in a worker thread, and then calls finishWriting() with its result.
-    void startWriting(const WriteFunction &work);
-    virtual void finishWriting(const Result<QStringList> & /*paths*/) {}
-    /// Resets the stop request, and returns a thread-safe function that returns true once stop()
-    /// has been called.
-    CancelCheck resetStopAndCreateCancelCheck();
-    bool isStopRequested() const { return *m_isStopRequested; }
-
     /// Returns true if this method has written the last output of the plan.
     bool wasLastUsed() const;
     /// Returns `question`, unless the comparison has found that the nodes are up to date.
@@ -207,8 +179,6 @@ private:
     DeployPage &m_page;
     PlanSession &m_session;
     DeployMethodDescription m_methodDescription;
-    QFutureWatcher<Result<QStringList>> m_writeWatcher;
-    std::shared_ptr<std::atomic_bool> m_isStopRequested = std::make_shared<std::atomic_bool>(false);
 };
 
 } // namespace das

@@ -11,9 +11,6 @@
 #include "frame/widgets/controls.h"
 #include "frame/widgets/secondarylabel.h"
 #include "setup/change/findfolders.h"
-#include "setup/deploy/clusterrun.h"
-#include "setup/deploy/deploypage.h"
-#include "setup/review/interactiverun.h"
 #include "setup/review/plannedchanges.h"
 #include "setup/review/reviewview.h"
 
@@ -108,10 +105,9 @@ bool runsInOtherFolder(const NodePlan &node)
 } // namespace
 
 LocalDeployTarget::LocalDeployTarget(DeployPage &page, PlanSession &session)
-    : DeployTarget(page, session,
-                   {u"homes"_s, PlanOutput::Folders, tr("&Into DAS_HOME folders"),
-                    tr("Write to folders on this computer.")}),
-      m_run(new ClusterRun(session, page)),
+    : RunTarget(page, session,
+                {u"homes"_s, PlanOutput::Folders, tr("&Into DAS_HOME folders"),
+                 tr("Write to folders on this computer.")}),
       m_table(new FolderTable),
       m_section(new QWidget),
       m_otherFoldersNote(new QWidget)
@@ -120,14 +116,6 @@ LocalDeployTarget::LocalDeployTarget(DeployPage &page, PlanSession &session)
     connect(m_table, &FolderTable::pathEdited, this, &LocalDeployTarget::setFolder);
     connect(m_table, &FolderTable::editingFinished, &session, &PlanSession::endUndoMerging);
     connect(m_table, &FolderTable::chooseRequested, this, &LocalDeployTarget::chooseFolder);
-    connect(m_run, &ClusterRun::progressChanged, this, [this] {
-        emit progressChanged(int(std::ranges::count_if(
-            m_run->nodes(), [changing = nodesIn(FolderState::Changed)](const NodeProgress &node) {
-                return node.step == DeploymentStep::Configured && changing.contains(node.node);
-            })));
-    });
-    connect(m_run, &ClusterRun::questionAsked, this, &DeployTarget::questionAsked);
-    connect(m_run, &ClusterRun::finished, this, &LocalDeployTarget::finish);
 }
 
 void LocalDeployTarget::arrangeSection()
@@ -346,16 +334,10 @@ Review LocalDeployTarget::review() const
 
 void LocalDeployTarget::start()
 {
-    m_run->start(
-        runInFolders({.writesInPortions = true,
-                      .skippedNodes = nodesIn(FolderState::NotChosen),
-                      .readiness = session().connectionTests().readiness(session().packs())}),
-        review());
-}
-
-void LocalDeployTarget::stop()
-{
-    m_run->stop();
+    startRun(runInFolders({.writesInPortions = true,
+                           .skippedNodes = nodesIn(FolderState::NotChosen),
+                           .readiness = session().connectionTests().readiness(session().packs())}),
+             review());
 }
 
 QString LocalDeployTarget::progressHeadline(int completedCount) const
@@ -365,7 +347,7 @@ QString LocalDeployTarget::progressHeadline(int completedCount) const
 
 QString LocalDeployTarget::progressDetail() const
 {
-    return m_run->headline();
+    return RunTarget::progressHeadline(0);
 }
 
 void LocalDeployTarget::setFolder(qsizetype row, const QString &path)
@@ -431,6 +413,14 @@ QString LocalDeployTarget::folder() const
             common = QFileInfo(common).path();
     }
     return common;
+}
+
+void LocalDeployTarget::reportProgress()
+{
+    emit progressChanged(int(std::ranges::count_if(
+        nodes(), [changing = nodesIn(FolderState::Changed)](const NodeProgress &node) {
+            return node.step == DeploymentStep::Configured && changing.contains(node.node);
+        })));
 }
 
 void LocalDeployTarget::finish(const DeploymentResult &deployment)

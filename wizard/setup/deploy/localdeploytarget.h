@@ -1,17 +1,14 @@
 #pragma once
 
-#include "setup/deploy/deploytarget.h"
 #include "setup/deploy/foldertable.h"
+#include "setup/deploy/runtarget.h"
 
 namespace das {
-
-class ClusterRun;
-struct DeploymentResult;
 
 /// The deployment method that writes the reviewed changes into installation folders on this
 /// computer, as `das-setup deploy --local` does. The run asks again if a file was edited after
 /// the user reviewed it.
-class LocalDeployTarget : public DeployTarget {
+class LocalDeployTarget : public RunTarget {
     Q_OBJECT
 
 public:
@@ -36,7 +33,6 @@ public:
     QString nextButtonText(bool hasFailedTests) const override;
     Review review() const override;
     void start() override;
-    void stop() override;
     QString progressHeadline(int completedCount) const override;
     QString progressDetail() const override;
     int count() const override;
@@ -55,10 +51,10 @@ private:
     QStringList nodesIn(FolderRow::State state) const;
     QList<CheckRow> rowsForRefusedFolders();
     CheckAction goToFolderAction(const QString &node);
-    void finish(const DeploymentResult &deployment);
+    void reportProgress() override;
+    void finish(const DeploymentResult &deployment) override;
     void addNextSteps(DeployResult &result, const DeploymentResult &deployment);
 
-    ClusterRun *m_run;
     FolderTable *m_table;
     QWidget *m_section;
     QWidget *m_otherFoldersNote; ///< Says that the nodes run in other folders than the chosen ones.

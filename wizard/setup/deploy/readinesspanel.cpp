@@ -11,7 +11,6 @@
 #include "setup/deploy/servicerows.h"
 #include "setup/drawing/deviations.h"
 #include "setup/product/missingjars.h"
-#include "setup/review/changetexts.h"
 #include "setup/review/interactiverun.h"
 #include "setup/review/passwordchange.h"
 #include "setup/services/probecatalog.h"

@@ -18,7 +18,6 @@
 #include <QKeyEvent>
 #include <QLineEdit>
 #include <QShortcut>
-#include <QSplitter>
 #include <QToolButton>
 
 namespace das {

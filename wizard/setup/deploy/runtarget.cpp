@@ -1,8 +1,8 @@
-#include "setup/deploy/clusterrun.h"
+#include "setup/deploy/runtarget.h"
 #include "base/support/text.h"
-#include "frame/page/planpage.h"
 #include "frame/session/deploymentstate.h"
 #include "frame/session/sessioninput.h"
+#include "setup/deploy/deploypage.h"
 
 namespace das {
 
@@ -22,19 +22,20 @@ bool needsConfirmation(const Review &review, const Review &confirmed)
 
 } // namespace
 
-ClusterRun::ClusterRun(PlanSession &session, PlanPage &page)
-    : QObject(&page),
+RunTarget::RunTarget(DeployPage &page, PlanSession &session,
+                     DeployMethodDescription methodDescription)
+    : DeployTarget(page, session, std::move(methodDescription)),
       m_tasks(session, &page)
 {
 }
 
-void ClusterRun::start(const InteractiveRun &run, const Review &confirmedReview)
+void RunTarget::startRun(const InteractiveRun &run, const Review &confirmedReview)
 {
     m_nodes.clear();
     m_phaseTitle = Text::tr("Inspecting the nodes");
     m_isStopping = false;
-    m_interruptionMarker.begin(m_tasks.session().filePath());
-    m_tasks.start([=, this, input = deploymentInputFromSession(m_tasks.session())](
+    m_interruptionMarker.begin(session().filePath());
+    m_tasks.start([=, this, input = deploymentInputFromSession(session())](
                       ClusterTask &task, const DeploymentInput & /*inputWithoutPasswords*/) {
         RunCallbacks callbacks;
         callbacks.stopRequest = [this, &task] {
@@ -48,20 +49,20 @@ void ClusterRun::start(const InteractiveRun &run, const Review &confirmedReview)
         reportProgressTo(task, callbacks);
         task.postToGuiThread([this, result = run(task, input, callbacks)] {
             m_interruptionMarker.end();
-            emit m_tasks.session().deploymentState().nodesChanged();
-            emit finished(result);
+            emit session().deploymentState().nodesChanged();
+            finish(result);
         });
     });
-    emit progressChanged();
+    reportProgress();
 }
 
-void ClusterRun::stop()
+void RunTarget::stop()
 {
     m_isStopping = true;
-    emit progressChanged();
+    reportProgress();
 }
 
-QString ClusterRun::headline() const
+QString RunTarget::progressHeadline(int /*completedCount*/) const
 {
     if (m_isStopping)
         return tr("Stopping after the current step");
@@ -82,7 +83,7 @@ QString ClusterRun::headline() const
 
 /// Blocks the worker thread until the user has answered. No node is locked or half changed
 /// meanwhile.
-bool ClusterRun::askToConfirm(ClusterTask &task, const Review &review)
+bool RunTarget::askToConfirm(ClusterTask &task, const Review &review)
 {
     return task.ask<bool>(
         [this, review, diffs = diffsOfReview(review)](const std::function<void(bool)> &answer) {
@@ -91,7 +92,7 @@ bool ClusterRun::askToConfirm(ClusterTask &task, const Review &review)
             m_interruptionMarker.end();
             emit questionAsked({review, diffs, [this, answer](bool isConfirmed) {
                                     if (isConfirmed)
-                                        m_interruptionMarker.begin(m_tasks.session().filePath());
+                                        m_interruptionMarker.begin(session().filePath());
                                     else
                                         m_tasks.cancelAll();
                                     answer(isConfirmed);
@@ -99,18 +100,18 @@ bool ClusterRun::askToConfirm(ClusterTask &task, const Review &review)
         });
 }
 
-void ClusterRun::reportProgressTo(ClusterTask &task, RunCallbacks &callbacks)
+void RunTarget::reportProgressTo(ClusterTask &task, RunCallbacks &callbacks)
 {
     callbacks.reportProgress = [this, &task](const QList<NodeProgress> &nodes) {
         task.postToGuiThread([this, nodes] {
             m_nodes = nodes;
-            emit progressChanged();
+            reportProgress();
         });
     };
     callbacks.reportPhase = [this, &task](const QString &title) {
         task.postToGuiThread([this, title] {
             m_phaseTitle = title;
-            emit progressChanged();
+            reportProgress();
         });
     };
 }
