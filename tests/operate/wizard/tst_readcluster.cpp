@@ -224,7 +224,7 @@ private slots:
         QTRY_COMPARE_WITH_TIMEOUT(driver.dialogs().shownDialogTexts.size(), 1,
                                   kBackgroundWorkTimeoutMs);
         QCOMPARE(driver.session().plan(), planBefore);
-        QVERIFY(!driver.find(u"reading"_s)->isVisible());
+        QVERIFY(driver.wizard().findChild<QWidget *>(u"reading"_s) == nullptr);
     }
 
     void fix_button_applies_the_fix()
