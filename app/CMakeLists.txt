@@ -38,7 +38,6 @@ add_library(das_cli_operate STATIC
     cli/operate/commands.cpp
     cli/operate/explanations.cpp
     cli/operate/importcommand.cpp
-    cli/operate/keysfromnodes.cpp
     cli/operate/runonhosts.cpp
     cli/operate/servercommands.cpp
     cli/operate/signin.cpp

@@ -15,11 +15,8 @@ Command restartCommand();
 Command reindexCommand();
 Command importCommand();
 
-// Each of the following functions adds options or a way to run to one of setupCommands().
-void extendKeysCommand(Command &command);
-void extendDiffCommand(Command &command);
-void extendDeployCommand(Command &command);
-void extendUndoCommand(Command &command);
+/// Adds the options for SSH, and the ways to run that use it, to the result of setupCommands().
+void addSshWays(QList<Command> &commands);
 
 /// Returns the explanations of the rules, of the known errors of the logs, and of the issues in
 /// resources/explanations/issues.md.
