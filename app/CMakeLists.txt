@@ -43,7 +43,6 @@ add_library(das_cli_operate STATIC
     cli/operate/signin.cpp
     cli/operate/sshways.cpp
     cli/operate/statuscommand.cpp
-    cli/operate/statusevent.cpp
     cli/operate/statusreport.cpp
 )
 target_link_libraries(das_cli_operate PUBLIC das_cli_setup das_model_operate PRIVATE das_options das_resources)

@@ -1,13 +1,15 @@
 #include "cli/operate/commands.h"
 
+#include "base/support/oneline.h"
 #include "base/support/text.h"
 #include "cli/frame/interruption.h"
+#include "cli/frame/waitreporter.h"
 #include "cli/operate/signin.h"
-#include "cli/operate/statusevent.h"
 #include "cli/operate/statusreport.h"
 #include "cli/setup/secretsource.h"
 #include "operate/logs/nodelog.h"
 #include "operate/status/clustermonitor.h"
+#include "operate/status/testevent.h"
 #include "operate/status/verdicts.h"
 
 #include <QDeadlineTimer>
@@ -24,6 +26,8 @@ namespace {
 using FilesByNode = QHash<QString, QStringList>;
 
 constexpr unsigned long kInterruptionPollMilliseconds = 100;
+constexpr int kEventStepColumnWidth = 15;
+constexpr int kDurationColumnWidth = 5;
 
 /// Parses the NODE=FILE values of the --logs option, and returns the log files by node ID. Older,
 /// rotated versions of a log are included before it. Fails if a value is malformed or its node is
@@ -142,6 +146,80 @@ void printStatusFromLogFiles(const DeploymentInput &input, CommandContext &conte
     printStatus(diagnosis, context);
     if (context.exitCode == ExitDone && diagnosis.count(Severity::Error) > 0)
         context.exitCode = ExitIssuesFound;
+}
+
+/// Formats one step of the test event as a table row with its outcome, title, node, duration and
+/// message.
+Row rowOfEventStep(const TestEventStep &eventStep, qsizetype nodeColumnWidth)
+{
+    const QString subject = u"%1%2 %3 s"_s.arg(
+        (eventStepTitle(eventStep.kind) + u' ').leftJustified(kEventStepColumnWidth),
+        eventStep.node.leftJustified(nodeColumnWidth),
+        QString::number(double(eventStep.milliseconds) / 1000, 'f', 1)
+            .rightJustified(kDurationColumnWidth));
+    return {
+        eventStepOutcomeName(eventStep.outcome), subject, eventStep.message, {eventStep.remedy}};
+}
+
+std::function<void(const TestEventStep &)> eventStepPrinter(const ClusterPlan &plan,
+                                                            const CommandContext &context)
+{
+    qsizetype nodeColumnWidth = 0;
+    for (const NodePlan &node : plan.nodes)
+        nodeColumnWidth = std::max(nodeColumnWidth, node.id.size());
+    return [&context, nodeColumnWidth](const TestEventStep &eventStep) {
+        if (eventStep.outcome != TestEventStepOutcome::Running && !context.wantsJson())
+            context.printRows({rowOfEventStep(eventStep, nodeColumnWidth)});
+        context.streams.out.flush();
+    };
+}
+
+bool confirmDeployingTestStream(const QString &question, const CommandContext &context)
+{
+    if (!context.hasFlag(u"--yes"_s) && !context.askYesNo(question)) {
+        context.printMessage(Text::tr("No event was sent. Use --yes to deploy the test stream"));
+        return false;
+    }
+    if (context.isInteractive())
+        context.printMessage(Text::tr("Waiting for the servers to deploy the test stream, and "
+                                      "later to remove it. Each can take a minute"));
+    return true;
+}
+
+/// Sends a test event through the cluster for `das-setup status --event`. Prompts on the terminal
+/// for a confirmation or password if needed. Unless --json was given, prints the result of each
+/// step and a summary.
+TestEventResult runTestEvent(ClusterMonitor &monitor, const CancelCheck &isCancelled,
+                             const CommandContext &context)
+{
+    const ClusterPlan &plan = monitor.input().plan;
+    const auto askPassword = [&context](const QString &user) {
+        return promptForPassword(Text::tr("Password of the administrator %1").arg(oneLine(user)),
+                                 context);
+    };
+    WaitReporter waitReporter(context);
+    const auto reportStep = [&,
+                             print = eventStepPrinter(plan, context)](const TestEventStep &step) {
+        print(step);
+        waitReporter.setActivity(step.outcome == TestEventStepOutcome::Running
+                                     ? Text::tr("%1: %2").arg(step.node, step.message)
+                                     : Text::tr("Waiting for the servers"));
+    };
+    const auto pollAndCheckCancelled = [&] {
+        waitReporter.poll();
+        return isCancelled();
+    };
+    const TestEventResult result =
+        sendTestEvent(monitor, {.askPassword = askPassword,
+                                .confirmDeployment =
+                                    [&context](const QString &question) {
+                                        return confirmDeployingTestStream(question, context);
+                                    },
+                                .reportStep = reportStep,
+                                .isCancelled = pollAndCheckCancelled});
+    if (!context.wantsJson())
+        context.print(result.summary);
+    return result;
 }
 
 /// Implements `das-setup status --event`. The status comes last, because a failed step of the test

@@ -2,7 +2,6 @@
 
 #include "base/support/text.h"
 #include "cli/frame/commandcontext.h"
-#include "cli/operate/statusevent.h"
 
 namespace das {
 
@@ -156,6 +155,22 @@ QJsonArray causesToJson(const QList<ClusterIssue> &causes)
         objects.append(object);
     }
     return objects;
+}
+
+/// Returns the steps of the test event that ran on `node`, for the output of --json.
+QJsonArray testEventStepsToJson(const TestEventResult &result, const QString &node)
+{
+    QJsonArray eventSteps;
+    for (const TestEventStep &eventStep : result.eventSteps) {
+        if (eventStep.node == node)
+            eventSteps.append(QJsonObject{{u"step"_s, eventStepKindName(eventStep.kind)},
+                                          {u"receiver"_s, eventStep.receiver},
+                                          {u"outcome"_s, eventStepOutcomeName(eventStep.outcome)},
+                                          {u"milliseconds"_s, eventStep.milliseconds},
+                                          {u"message"_s, eventStep.message},
+                                          {u"remedy"_s, eventStep.remedy}});
+    }
+    return eventSteps;
 }
 
 QJsonObject nodeToJson(const NodeDiagnosis &node, const TestEventResult *event)
