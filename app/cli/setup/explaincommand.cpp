@@ -1,8 +1,7 @@
-#include "cli/setup/explaincommand.h"
+#include "cli/setup/commands.h"
 
 #include "base/plan/closestword.h"
 #include "base/support/text.h"
-#include "cli/frame/commonoptions.h"
 #include "setup/rules/validate.h"
 
 #include <QRegularExpression>
