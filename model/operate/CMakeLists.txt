@@ -104,7 +104,6 @@ das_add_model_library(rollout
     serverschedule.cpp
     serversteps.cpp
     servicephases.cpp
-    signinphase.cpp
     undoschedule.cpp
 )
 target_link_libraries(das_rollout

@@ -46,17 +46,15 @@ Result<> checkTimeZones(Rollout &run);
 /// others get a warning.
 Result<> checkFirewalls(Rollout &run);
 
-// The phase of signinphase.cpp.
+// The phases of servicephases.cpp.
 
 /// Signs in to each database server from the checked hosts, with the node's driver and its
 /// Java, so that the node's address and time zone count (facts: databases, time zone). A server
 /// whose password or driver is not at hand is left out.
 Result<> signInToDatabases(Rollout &run);
-
-// The phase of servicephases.cpp. It follows the review, so that its question cannot outdate it.
-
 /// Asks the services from the hosts of the nodes if running servers are about to restart. That
 /// needs no password. The user must accept each failure; a service that cannot be asked is none.
+/// This phase follows the review, so that its question cannot outdate it.
 Result<> testServices(Rollout &run);
 
 // The phase of batches.cpp.

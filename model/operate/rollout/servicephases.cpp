@@ -1,6 +1,9 @@
 #include "operate/rollout/rolloutphases.h"
 
+#include "base/pack/drivers.h"
 #include "operate/status/servicechecks.h"
+#include "setup/services/databases/databasehosts.h"
+#include "setup/services/jdbc/jdbcclient.h"
 #include "setup/services/preparedatabases.h"
 #include "setup/services/trypasswords.h"
 
@@ -36,7 +39,94 @@ QStringList refusalsOfKeptPassword(const Rollout &run)
     return refusedDatabaseSignIns(input, [&run] { return run.stopRequest() != StopRequest::None; });
 }
 
+/// Returns the nodes that can sign in with the password at hand. In a deployment, these are
+/// only the nodes that get that password, because the others keep their own.
+QStringList nodesToSignInFrom(Rollout &run)
+{
+    QStringList nodes = run.nodeIds();
+    nodes.removeIf([&run](const QString &node) {
+        const NodeProgress &progress = run.progressForNode(node);
+        const ChangeSet changes = run.comparison.pending.value(node).changes;
+        return progress.hasFailed ||
+               (!run.isCheckOnly() && (!changes.isNew || !changes.peerId.isEmpty()));
+    });
+    return nodes;
+}
+
+/// Returns the command that signs in to `server` with the driver that its node will load, for each
+/// of `nodes` for which that is possible.
+QList<NodeCommandLine> signInCommands(const Rollout &run, const ProbeInput &server,
+                                      const QStringList &nodes)
+{
+    QList<NodeCommandLine> commands;
+    QHash<QString, QByteArray> inputByDriver;
+    for (const QString &node : nodes) {
+        const QStringList &jars = run.installed.find(node)->jarPaths;
+        const QString driver =
+            loadedDrivers(run.input.plan, *server.plan.connection().type, jars).value(0);
+        // Java cannot load the classes of a generated bundle without OSGi.
+        if (!inputByDriver.contains(driver) && !isGeneratedBundle(driver))
+            inputByDriver.insert(driver, nodeSignInInput(server, driver, jars.contains(driver)));
+        if (const QByteArray input = inputByDriver.value(driver); !input.isEmpty())
+            commands.append({.node = node, .arguments = {u"signin"_s}, .input = input});
+    }
+    return commands;
+}
+
+/// Runs the sign-in `commands`, and removes the nodes that succeed from `unproved`. Returns false
+/// if one of them is refused.
+bool signInFromNodes(Rollout &run, const ProbeInput &server, const QList<NodeCommandLine> &commands,
+                     QSet<QString> &unproved)
+{
+    const QList<NodeOutput> outputs = run.hosts.run(commands);
+    bool isAccepted = true;
+    for (qsizetype i = 0; i < commands.size(); ++i) {
+        const CheckResult result = nodeSignInResult(server, outputs[i].output);
+        NodeProgress &progress = run.progressForNode(commands[i].node);
+        if (result.status == ProbeStatus::Passed)
+            unproved.remove(commands[i].node);
+        if (result.status == ProbeStatus::Warned) {
+            progress.warnings.append(result.summary);
+            run.hostChecks[commands[i].node].messages.append({.text = result.summary});
+        } else if (result.status == ProbeStatus::Failed) {
+            run.fail(commands[i].node, {result.summary, result.hint});
+            isAccepted = false;
+        }
+    }
+    return isAccepted;
+}
+
+/// Signs in to `server` from `nodes`, and returns those that have not proved that they can.
+QSet<QString> signInToServer(Rollout &run, const ProbeInput &server, const QStringList &nodes)
+{
+    QSet<QString> unproved(nodes.begin(), nodes.end());
+    const QList<NodeCommandLine> commands = signInCommands(run, server, nodes);
+    // One node goes first, so that a wrong password does not get the database user locked.
+    if (!commands.isEmpty() && signInFromNodes(run, server, commands.mid(0, 1), unproved))
+        signInFromNodes(run, server, commands.mid(1), unproved);
+    return unproved;
+}
+
 } // namespace
+
+Result<> signInToDatabases(Rollout &run)
+{
+    const QStringList nodes = nodesToSignInFrom(run);
+    const QList<ProbeInput> servers =
+        splitInputByServer({run.input.plan, run.input.profile, run.input.secrets});
+    if (nodes.isEmpty() || servers.isEmpty() || run.options.skipsHostChecks)
+        return {};
+    QSet<QString> unproved;
+    for (const ProbeInput &server : servers)
+        unproved += signInToServer(run, server, nodes);
+    for (const QString &node : run.isCheckOnly() ? nodes : QStringList()) {
+        if (NodeProgress &progress = run.progressForNode(node); !progress.hasFailed)
+            progress.message +=
+                u", "_s + (unproved.contains(node) ? Text::tr("sign-in to the database not tested")
+                                                   : Text::tr("signs in to the database"));
+    }
+    return {};
+}
 
 Result<> testServices(Rollout &run)
 {
