@@ -95,7 +95,6 @@ das_add_model_library(rollout
     progressmarks.cpp
     repairphases.cpp
     rollout.cpp
-    rolloutoutcome.cpp
     rolloutreview.cpp
     schedule.cpp
     schedulebuilder.cpp

@@ -306,6 +306,15 @@ bool areFormerNodesUnlocked(Rollout &run, const StepBatch &batch)
     return run.canContinue();
 }
 
+/// Returns true if `action` ends only when its server has completed a start.
+bool completesServerStart(const NodeAction &action)
+{
+    if (const auto *start = std::get_if<StartServer>(&action))
+        return !start->isFirstClusterMember;
+    return std::holds_alternative<RestartServer>(action) ||
+           std::holds_alternative<RejoinIndexer>(action);
+}
+
 /// Returns the ID of an indexer node that is running but has dropped out of the cluster's group of
 /// indexers. Returns an empty string if there is none.
 ///

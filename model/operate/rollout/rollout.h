@@ -102,7 +102,4 @@ void addRepairsToReview(Review &review, const Rollout &run);
 /// Runs one batch of parallel steps, and checks the cluster after it.
 void runBatch(Rollout &run, const StepBatch &batch);
 
-/// Returns the outcome of a run that has ended.
-Outcome outcomeOfRollout(const Rollout &run);
-
 } // namespace das

@@ -108,14 +108,6 @@ StepCommand commandOfStep(const Rollout &run, const NodeStep &step)
     return std::visit(StepCommandVisitor{run, step.node}, step.action);
 }
 
-bool completesServerStart(const NodeAction &action)
-{
-    if (const auto *start = std::get_if<StartServer>(&action))
-        return !start->isFirstClusterMember;
-    return std::holds_alternative<RestartServer>(action) ||
-           std::holds_alternative<RejoinIndexer>(action);
-}
-
 QStringList nodesOfBatch(const StepBatch &batch)
 {
     QStringList nodes;

@@ -12,9 +12,6 @@ namespace das {
 /// Returns the arguments for the script and the progress texts for `step`.
 StepCommand commandOfStep(const Rollout &run, const NodeStep &step);
 
-/// Returns true if `action` ends only when its server has completed a start.
-bool completesServerStart(const NodeAction &action);
-
 /// Returns the node ID of each step of `batch`, in the order of the steps.
 QStringList nodesOfBatch(const StepBatch &batch);
 
