@@ -162,8 +162,7 @@ Result<> diagnoseRestoredServers(Rollout &run)
 {
     QStringList nodes = run.nodeIds();
     nodes.removeIf([&run](const QString &node) { return !shouldRunAfterUndo(run, node); });
-    for (const NodeState &state : run.hosts.inspect(nodes))
-        run.record(state);
+    run.refresh(nodes);
     observeSettledSpark(run);
     const auto mayDependOnPlan = [](const ClusterIssue &issue) {
         return !issue.concernsServerItself() && issue.id != kLostApplicationIssueId &&

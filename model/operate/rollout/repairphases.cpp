@@ -18,13 +18,6 @@ namespace das {
 
 namespace {
 
-bool hasStep(const Schedule &schedule, const auto &condition)
-{
-    return std::ranges::any_of(schedule.batches, [&condition](const StepBatch &batch) {
-        return std::ranges::any_of(batch, condition);
-    });
-}
-
 QList<TimeSpan> findIndexGaps(const Rollout &run, const ClusterState &state)
 {
     return diagnose(*run.input.profile, run.input.plan, state).indexGaps;
@@ -54,15 +47,8 @@ bool reindexesAtEnd(const Rollout &run)
         return startsOrStopsServer(step.action);
     };
     return canReindex(*run.input.profile) && run.request.kind != DeploymentKind::Stop &&
-           hasStep(run.schedule, changesMembers) && leavesCluster(run) &&
+           run.schedule.hasStep(changesMembers) && leavesCluster(run) &&
            (wasReceiverRunning(run) || !findIndexGaps(run, run.stateWhenScheduled).isEmpty());
-}
-
-/// Reads the state of the nodes again. Those that do not respond do not fail the run.
-void refreshState(Rollout &run)
-{
-    for (const NodeState &state : run.hosts.inspect(run.nodeIds()))
-        run.record(state);
 }
 
 NodeResult<> requireRunningIndexers(const Rollout &run)
@@ -156,7 +142,7 @@ bool mayRestartSparkLeader(const Rollout &run)
                run.input.plan.nodesWith(Role::Analyzer).size() > (node != nullptr ? 1 : 0);
     };
     return run.request.kind != DeploymentKind::Start && !run.schedule.stopsAllServers &&
-           leavesCluster(run) && hasStep(run.schedule, stopsAnalyzer);
+           leavesCluster(run) && run.schedule.hasStep(stopsAnalyzer);
 }
 
 /// Returns the ID of the running analyzer whose Spark application has ended, or an empty string. If
@@ -228,7 +214,7 @@ Result<> repairSpark(Rollout &run)
     if (!mayRestartSparkLeader(run))
         return {};
     for (int restartCount = 0; run.canContinue(); ++restartCount) {
-        refreshState(run);
+        run.refresh(run.nodeIds());
         observeSettledSpark(run);
         const QString leader =
             findLeaderWithoutApplication(diagnose(*run.input.profile, run.input.plan, run.state()));
@@ -253,7 +239,7 @@ Result<> repairIndex(Rollout &run)
     rejoinDroppedIndexers(run, run.nodeIds());
     if (!run.canContinue())
         return {};
-    refreshState(run);
+    run.refresh(run.nodeIds());
     run.hasOpenIndexGap = false;
     if (const QList<TimeSpan> gaps = findIndexGaps(run, run.state()); !gaps.isEmpty())
         repairGaps(run, gaps);

@@ -61,6 +61,12 @@ void Rollout::inspect(const QStringList &nodes)
     }
 }
 
+void Rollout::refresh(const QStringList &nodes)
+{
+    for (const NodeState &node : hosts.inspect(nodes))
+        record(node);
+}
+
 void Rollout::identifyOrCreateCluster()
 {
     identifyCluster(NodePlace::Hosts);

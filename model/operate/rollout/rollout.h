@@ -49,23 +49,14 @@ struct Rollout final : DeploymentRun {
     {
         return options.closesEventPorts || input.plan.cluster.closesEventPorts;
     }
-    /// Returns true if the schedule has an `Action`, such as RestartServer, for a receiver.
-    template <typename Action>
-    bool isReceiverScheduledFor() const
-    {
-        return std::ranges::any_of(schedule.batches, [this](const StepBatch &batch) {
-            return std::ranges::any_of(batch, [this](const NodeStep &step) {
-                return std::holds_alternative<Action>(step.action) &&
-                       hosts.node(step.node).roles.testFlag(Role::Receiver);
-            });
-        });
-    }
 
     /// Returns the latest installation and observation of each node.
     ClusterState state() const;
     void record(const NodeState &node);
     /// Inspects and records `nodes`. A node that cannot be inspected is marked as failed.
     void inspect(const QStringList &nodes);
+    /// Inspects and records `nodes`. Those that do not respond do not fail the run.
+    void refresh(const QStringList &nodes);
     /// Identifies the cluster of the inspected nodes, and gives it an ID if it has none.
     void identifyOrCreateCluster();
     void setSchedule(const Schedule &scheduled);

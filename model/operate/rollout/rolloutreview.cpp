@@ -48,7 +48,11 @@ QString eventLossWarning(const Rollout &run)
         sentences.append(Text::tr("A temporary firewall rule keeps Thrift and binary clients away "
                                   "from each starting receiver. Events can still be lost if a "
                                   "client's queue fills up, or if they arrive in another way."));
-    if (run.schedule.stopsServers && run.isReceiverScheduledFor<StopServer>())
+    const auto stopsReceiver = [&run](const NodeStep &step) {
+        return std::holds_alternative<StopServer>(step.action) &&
+               run.hosts.node(step.node).roles.testFlag(Role::Receiver);
+    };
+    if (run.schedule.stopsServers && run.schedule.hasStep(stopsReceiver))
         sentences.append(Text::tr("Events can be lost until the receivers run again. Stop the "
                                   "clients first if every event counts."));
     if (run.schedule.stopsServers && !canReindex(*run.input.profile))

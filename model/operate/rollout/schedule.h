@@ -95,6 +95,13 @@ struct Schedule : ScheduleOutline {
     /// True if a server starts with another database password while others still run with theirs.
     /// The running servers can then block that start (facts: databases, a changed password).
     bool mixesDatabasePasswords = false;
+
+    bool hasStep(const auto &condition) const
+    {
+        return std::ranges::any_of(batches, [&condition](const StepBatch &batch) {
+            return std::ranges::any_of(batch, condition);
+        });
+    }
 };
 
 /// The input of schedule(), besides the plan and the cluster's state.

@@ -88,8 +88,7 @@ Result<> inspectFormerNodes(Rollout &run)
         else if (run.request.kind == DeploymentKind::Deploy)
             run.result.status = DeploymentResult::Status::Declined;
     }
-    for (const NodeState &state : run.hosts.inspect(names))
-        run.record(state);
+    run.refresh(names);
     addFormerMembersToAgreement(run);
     return {};
 }
