@@ -128,8 +128,6 @@ das_add_model_library(review
     reviewtexts.cpp
     risk.cpp
     secretdifferences.cpp
-    startcommand.cpp
-    timezonechange.cpp
 )
 target_link_libraries(das_review PUBLIC das_plan das_profile das_change das_output das_script PRIVATE das_support das_pack das_rules)
 

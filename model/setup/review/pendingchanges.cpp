@@ -1,5 +1,9 @@
 #include "setup/review/pendingchanges.h"
 
+#include "base/plan/timezones.h"
+#include "base/profile/startline.h"
+#include "base/support/oneline.h"
+
 #include <algorithm>
 
 namespace das {
@@ -50,11 +54,57 @@ QStringList findUnconfirmedPaths(const NodeInstallation &node, const Installatio
     return paths;
 }
 
+/// Returns true if a process in `observedZone` gets another zone through `change`, or if that is
+/// unknown.
+bool movesClock(const TimeZoneChange &change, const QString &observedZone,
+                const NodeInstallation &state)
+{
+    const QString before = observedZone.isEmpty() ? change.before : observedZone;
+    return !isSameTimeZone(before.isEmpty() ? state.hostTimeZone : before,
+                           change.after.isEmpty() ? state.hostTimeZone : change.after);
+}
+
+/// Returns the change of the start command that `node` gets together with `changes`, if any.
+///
+/// `recorded` is the command of the node's last deployment, or an empty string. If it is empty and
+/// the node `isConfigured` nevertheless, a command that turns a role off counts as a change.
+std::optional<StartCommandChange> findStartCommandChange(const ProductProfile &profile,
+                                                         const NodePlan &node,
+                                                         const ChangeSet &changes,
+                                                         const QString &recorded, bool isConfigured)
+{
+    const QString planned = startCommandLine(profile, node, changes.areRolesSetInStartScript);
+    const bool limitsRoles =
+        !launcherOptions(profile, node, changes.areRolesSetInStartScript).isEmpty();
+    if (recorded.isEmpty() ? !(isConfigured && limitsRoles) : recorded == planned)
+        return std::nullopt;
+    return StartCommandChange{oneLine(recorded), planned};
+}
+
 } // namespace
 
 bool PendingChanges::hasEffect(EditEffect effect) const
 {
     return std::ranges::find(files, effect, &PendingFileChange::effect) != files.end();
+}
+
+std::optional<TimeZoneChange> findTimeZoneChange(const ProductProfile &profile,
+                                                 const QList<FileChange> &files,
+                                                 const NodeInstallation &state,
+                                                 const std::optional<ClusterPlan> &nextPlan)
+{
+    std::optional<TimeZoneChange> change =
+        findChangedTimeZoneSetting(profile, files, kServerTimeZoneEditId);
+    if (change && movesClock(*change, state.serverTimeZone, state))
+        return change;
+    change = findChangedTimeZoneSetting(profile, files, kExecutorTimeZoneEditId);
+    if (!change || !movesClock(*change, state.executorTimeZone, state))
+        return std::nullopt;
+    // The executors' setting also comes and goes with the role of an analyzer.
+    const std::optional<ClusterPlan> stored = state.history.storedPlan();
+    return stored && nextPlan && stored->cluster.timeZone == nextPlan->cluster.timeZone
+               ? std::nullopt
+               : change;
 }
 
 PendingChanges pendingChangesOf(const DeploymentInput &input, const Baseline &baseline,

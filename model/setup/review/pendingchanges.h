@@ -5,9 +5,9 @@
 /// use this comparison, and differ only in their baselines.
 
 #include "setup/change/changecalculator.h"
+#include "setup/change/timezonesettings.h"
 #include "setup/review/clones.h"
-#include "setup/review/startcommand.h"
-#include "setup/review/timezonechange.h"
+#include "setup/review/review.h"
 #include "setup/script/nodeinstallation.h"
 
 namespace das {
@@ -40,6 +40,15 @@ struct PendingChanges {
     /// Returns true if a file, the start command or an ID changes.
     bool changesNode() const { return !files.isEmpty() || changesStartCommand() || cloneOrigin; }
 };
+
+/// Returns how `files` change the time zone of the node that has `state`. `nextPlan` is the plan
+/// that the node has afterwards, if it is known. Returns std::nullopt if the zone stays, which
+/// includes a new setting for the zone that the node is known to have already. A change needs a
+/// warning, and all servers must stop together (facts: time zones, daily sums).
+std::optional<TimeZoneChange> findTimeZoneChange(const ProductProfile &profile,
+                                                 const QList<FileChange> &files,
+                                                 const NodeInstallation &state,
+                                                 const std::optional<ClusterPlan> &nextPlan);
 
 /// Returns what `changes` mean for the node of `baseline`, which is in `state`.
 PendingChanges pendingChangesOf(const DeploymentInput &input, const Baseline &baseline,

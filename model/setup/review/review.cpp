@@ -183,6 +183,23 @@ QString changedHomeWarning(QStringList sentences)
     return sentences.join(u' ');
 }
 
+/// Returns translated sentences about what may be lost through `change`. If `isFilesOnly` is true,
+/// the sentences also say how the user must restart the servers.
+QString describeTimeZoneChange(const TimeZoneChange &change, bool isFilesOnly)
+{
+    QStringList sentences{
+        change.after.isEmpty()
+            ? Text::tr("The time zone changes from %1 to that of each host.").arg(change.before)
+        : change.before.isEmpty()
+            ? Text::tr("The time zone changes from that of each host to %1.").arg(change.after)
+            : Text::tr("The time zone changes from %1 to %2.").arg(change.before, change.after),
+        Text::tr("The days then begin at another hour, so Spark can overwrite the latest daily and "
+                 "monthly sums with wrong ones. An undo does not repair them.")};
+    if (isFilesOnly)
+        sentences.append(Text::tr("Stop the servers of all nodes before you start any of them."));
+    return sentences.join(u' ');
+}
+
 void noteWhatIsPurged(Review &review, const ProductProfile &profile)
 {
     review.purgesSparkResults = plannedPurgedTables(profile) == kPurgeAllTablesPatterns;

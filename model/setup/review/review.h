@@ -11,11 +11,22 @@
 #include "setup/review/deploymentkind.h"
 #include "setup/review/nodeprogress.h"
 #include "setup/review/risk.h"
-#include "setup/review/startcommand.h"
 
 namespace das {
 
 struct Comparison;
+
+/// A change of the command that starts a server. That command selects the node's roles, and appears
+/// in no diff, so every review names its change.
+struct StartCommandChange {
+    QString before; ///< Empty if the node was set up by hand, so that its command is unknown.
+    QString after;
+
+    /// Returns true if the command is known to differ from the present one.
+    bool isCertain() const { return !before.isEmpty(); }
+    /// Returns a translated sentence about the change on `node`.
+    QString describe(const QString &node) const;
+};
 
 /// Describes the changes that a deployment or an undo makes to the files of one node.
 struct NodeReview {

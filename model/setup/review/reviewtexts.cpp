@@ -187,6 +187,15 @@ bool changesFilesAsShown(const Review &review, const Review &shown)
 
 } // namespace
 
+QString StartCommandChange::describe(const QString &node) const
+{
+    return isCertain() ? Text::tr(R"(The start command of %1 changes from "%2" to "%3".)")
+                             .arg(node, before, after)
+                       : Text::tr("%1 gets the start command \"%2\", which limits its roles. Its "
+                                  "present command is unknown.")
+                             .arg(node, after);
+}
+
 bool Review::hasChanges() const
 {
     const auto changesOtherwise = [](const NodeReview &node) {
