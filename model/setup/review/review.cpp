@@ -315,9 +315,8 @@ void addRestoredNode(Review &review, const ProductProfile &profile, const NodeIn
     node.files = files;
     node.editedPaths = state.editedPaths();
     addEffects(review, effectsOfRestoring(node.files, profile));
-    node.restoredBackup = state.history.lastBackupName();
     for (const PastDeployment &deployment : history) {
-        if (deployment.backups.value(state.node) == node.restoredBackup)
+        if (deployment.backups.value(state.node) == state.history.lastBackupName())
             review.lastDeployment = deployment;
     }
     const auto kept = std::ranges::find(state.history.bundles, restoreTo, &InstalledBundle::name);

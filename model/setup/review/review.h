@@ -40,8 +40,6 @@ struct NodeReview {
     std::optional<StartCommandChange> startCommand = {};
     /// True if the node gets its whole configuration, because it has none so far.
     bool isNew = false;
-    /// For an undo, the name of the newest backup that is restored.
-    QString restoredBackup = {};
     BaselineKind baseline = BaselineKind::Node; ///< The files with which the plan was compared.
     QString peerId = {};                        ///< The node whose files a new node copies.
     QStringList notes = {};                     ///< Translated remarks on the node.
