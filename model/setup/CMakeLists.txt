@@ -6,7 +6,6 @@ das_add_model_library(change
     computechanges.cpp
     driverchanges.cpp
     fileeditor.cpp
-    fileedits.cpp
     findfolders.cpp
     guardedsettings.cpp
     keypair.cpp

@@ -12,7 +12,6 @@
 #include "setup/change/changeset.h"
 #include "setup/change/clusterkey.h"
 #include "setup/change/fileeditor.h"
-#include "setup/change/fileedits.h"
 #include "setup/change/settingeffects.h"
 
 #include <QMap>

@@ -2,7 +2,6 @@
 
 #include "base/document/secretvalues.h"
 #include "base/profile/productprofile.h"
-#include "base/support/text.h"
 
 #include <algorithm>
 
@@ -56,6 +55,23 @@ qsizetype offsetAfterEdits(qsizetype offset, const QList<TextEdit> &edits)
 }
 
 } // namespace
+
+QList<FileEdits> collectEditsPerFile(const ProductProfile &profile,
+                                     const TemplateVariables &templateVariables)
+{
+    QList<FileEdits> files;
+    for (const FileEditRules &file : profile.files) {
+        if (!templateVariables.satisfies(file.condition))
+            continue;
+        const auto editsForSameFile = std::ranges::find(files, file.path, &FileEdits::path);
+        if (editsForSameFile == files.end())
+            files.append({file.path, file.kind, file.optional,
+                          expandEditRules(file, templateVariables), file.isCreatedIfMissing});
+        else
+            editsForSameFile->ops.append(expandEditRules(file, templateVariables));
+    }
+    return files;
+}
 
 EditOp withoutValue(EditOp op)
 {

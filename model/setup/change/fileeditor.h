@@ -1,12 +1,30 @@
 #pragma once
 
+/// \file
+/// Lists the edits that a plan asks for in each configuration file of a node, and applies them.
+
 #include "base/document/planedit.h"
+#include "base/profile/templatevariables.h"
 #include "setup/change/changeset.h"
 
 #include <optional>
 #include <vector>
 
 namespace das {
+
+/// A configuration file and all edit operations to apply to it.
+struct FileEdits {
+    QString path;
+    DocumentKind kind = DocumentKind::Xml;
+    bool optional = false;
+    QList<EditOp> ops;
+    bool isCreatedIfMissing = false;
+};
+
+/// Returns the edits of `profile` for the node that `templateVariables` describes, with one entry
+/// for each file. No file is read.
+QList<FileEdits> collectEditsPerFile(const ProductProfile &profile,
+                                     const TemplateVariables &templateVariables);
 
 /// The result of applying a list of edits to a file.
 struct FileEditResult {

@@ -6,8 +6,6 @@
 #include "base/plan/storedplan.h"
 #include "base/support/sha256.h"
 #include "base/support/text.h"
-#include "setup/change/fileeditor.h"
-#include "setup/change/fileedits.h"
 #include "setup/change/settingeffects.h"
 
 #include <algorithm>

@@ -7,7 +7,7 @@
 
 #include "base/profile/productprofile.h"
 #include "setup/change/changeset.h"
-#include "setup/change/fileedits.h"
+#include "setup/change/fileeditor.h"
 #include "setup/change/nodefiles.h"
 
 namespace das {
