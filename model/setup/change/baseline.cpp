@@ -1,6 +1,5 @@
 #include "setup/change/baseline.h"
 
-#include "base/pack/packfiles.h"
 #include "base/pack/packproduct.h"
 #include "base/pack/partialhome.h"
 #include "base/support/remedy.h"
@@ -38,6 +37,21 @@ Result<std::unique_ptr<PackSource>> openFolderOfNode(const Baseline &baseline,
             openPack(baseline.path) ? nullptr : PartialHome::open(baseline.path, profile))
         return part;
     return openPackOfProduct(profile, baseline.path);
+}
+
+/// Returns true if `folder` does not exist or contains no complete product and no files of the
+/// user.
+bool isMissingOrEmpty(const QString &folder)
+{
+    // These are the rules of is_home_empty in resources/node/run/home.sh.
+    static const QRegularExpression ignoredName(uR"(\A(\.?das-setup-.*|lost\+found)\z)"_s);
+    const QString state = folder + u'/' + kStateFolderName;
+    const QFileInfo info(folder);
+    const QStringList names =
+        QDir(folder).entryList(QDir::AllEntries | QDir::Hidden | QDir::NoDotAndDotDot);
+    return !info.exists() || QFileInfo::exists(state + u"/pack.ready"_s) ||
+           QFileInfo::exists(state + u"/deleting"_s) ||
+           (info.isDir() && names.filter(ignoredName).size() == names.size());
 }
 
 } // namespace
@@ -156,25 +170,6 @@ Result<std::unique_ptr<PackSource>> openPackOfProduct(const ProductProfile &prof
     if (*mismatchError)
         return tl::unexpected(**mismatchError);
     return pack;
-}
-
-bool wasSetUpFromPack(const NodeFiles &files, const ProductProfile &profile)
-{
-    const OverlayPack original = files.original();
-    return PackFiles(original, profile).editedFiles().isEmpty();
-}
-
-bool isMissingOrEmpty(const QString &folder)
-{
-    // These are the rules of is_home_empty in resources/node/run/home.sh.
-    static const QRegularExpression ignoredName(uR"(\A(\.?das-setup-.*|lost\+found)\z)"_s);
-    const QString state = folder + u'/' + kStateFolderName;
-    const QFileInfo info(folder);
-    const QStringList names =
-        QDir(folder).entryList(QDir::AllEntries | QDir::Hidden | QDir::NoDotAndDotDot);
-    return !info.exists() || QFileInfo::exists(state + u"/pack.ready"_s) ||
-           QFileInfo::exists(state + u"/deleting"_s) ||
-           (info.isDir() && names.filter(ignoredName).size() == names.size());
 }
 
 bool needsUnpacking(const NodePlan &node)

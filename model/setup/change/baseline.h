@@ -76,14 +76,6 @@ Result<std::optional<Error>> findProductMismatch(const PackSource &pack,
 Result<std::unique_ptr<PackSource>> openPackOfProduct(const ProductProfile &profile,
                                                       const QString &path);
 
-/// Returns true if a node had the settings of the product pack until its first deployment, or
-/// still has them. Otherwise it was configured by hand.
-bool wasSetUpFromPack(const NodeFiles &files, const ProductProfile &profile);
-
-/// Returns true if `folder` does not exist or contains no complete product and no files of the
-/// user.
-bool isMissingOrEmpty(const QString &folder);
-
 /// Returns true if `node.localFolder` names a missing or empty folder. A deployment must then
 /// unpack the product pack into that folder.
 bool needsUnpacking(const NodePlan &node);

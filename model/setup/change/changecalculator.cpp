@@ -126,8 +126,8 @@ const QList<ChangeCalculator::Member> &ChangeCalculator::members()
             std::ranges::count(m_input.plan.nodes, baseline.node.id, &NodePlan::templateNodeId) > 0;
         const bool isConfigured = isMember && !settings.editedFiles().isEmpty();
         if (isConfigured || isNamed)
-            m_members->append(
-                {baseline, *files, isConfigured, wasSetUpFromPack(*files, m_profile)});
+            m_members->append({baseline, *files, isConfigured,
+                               hasOriginalSettings(files->original(), m_profile)});
     }
     QMap<QString, NodeHistory> histories;
     for (const Member &member : std::as_const(*m_members)) {

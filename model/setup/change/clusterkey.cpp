@@ -6,9 +6,9 @@
 #include "base/support/remedy.h"
 #include "base/support/text.h"
 
-#include <algorithm>
-
 #include <QFileInfo>
+
+#include <algorithm>
 
 namespace das {
 
@@ -211,8 +211,7 @@ Result<> addKeystoreFiles(const ProductProfile &profile, const PackSource &pack,
         if (!files.value(u"keystore.password"_s).alias.isEmpty())
             changes.notes.append(Text::tr("The keystore password is in Secure Vault, and is not "
                                           "changed; make sure that it is the new keystore's"));
-        constexpr int kPrivateKeyMode = 0600;
-        changes.files.append(binaryFileChange(path, *installed, key.bytes, kPrivateKeyMode,
+        changes.files.append(binaryFileChange(path, *installed, key.bytes, kOwnerOnlyMode,
                                               Text::tr("The cluster's key pair")));
     }
     return addCertificateToTruststore(profile, pack, files, *key.inspection.certificate, changes);

@@ -93,8 +93,7 @@ Result<QList<FileChange>> jarsToCopy(const ProductProfile &profile,
                                        0,
                                        {},
                                        jarVariables[u"item.fileName"_s],
-                                       translateProfileText(copyRule.reason),
-                                       false};
+                                       translateProfileText(copyRule.reason)};
             files.append({path,
                           jarOnNode->value_or(PackFile()).bytes,
                           *bytes,

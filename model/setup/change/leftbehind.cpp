@@ -77,11 +77,8 @@ QStringList filesStillContainingAddress(const QString &address, QStringList path
     const QRegularExpression addressRegex(addressPattern(address));
     paths.removeDuplicates();
     paths.removeIf([&](const QString &path) {
-        const auto fileChange = std::ranges::find(changes.files, path, &FileChange::path);
-        const QByteArray bytes =
-            fileChange != changes.files.end()
-                ? fileChange->after
-                : pack.read(path).value_or(std::nullopt).value_or(PackFile()).bytes;
+        const FileChange *file = changes.findFile(path);
+        const QByteArray bytes = file != nullptr ? file->after : bytesOrEmpty(pack, path);
         return !QString::fromLatin1(bytes).contains(addressRegex);
     });
     return paths;

@@ -239,12 +239,8 @@ Result<> recordCopiedFile(const QString &path, const QByteArray &bytes,
                                  (!file->isBinary && !secretNamesIn(file->after).isEmpty());
     file->mode =
         containsSecrets ? fileBeforeCopy.mode & 0700 : fileBeforeCopy.mode & (file->mode | 0111);
-    file->changes.prepend({u"node.like"_s,
-                           0,
-                           {},
-                           path.section(u'/', -1),
-                           Text::tr("As on %1").arg(templateNodeId),
-                           false});
+    file->changes.prepend(
+        {u"node.like"_s, 0, {}, path.section(u'/', -1), Text::tr("As on %1").arg(templateNodeId)});
     if (file->after == file->before)
         changes.files.erase(file);
     return {};
