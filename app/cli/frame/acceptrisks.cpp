@@ -1,7 +1,6 @@
 #include "cli/frame/acceptrisks.h"
 
 #include "base/support/text.h"
-#include "setup/change/changecalculator.h"
 
 namespace das {
 

@@ -11,7 +11,6 @@
 #include "setup/change/keypair.h"
 #include "setup/change/knownfiles.h"
 #include "setup/change/planpaths.h"
-#include "setup/rules/validate.h"
 
 #include <QFileInfo>
 #include <QJsonDocument>

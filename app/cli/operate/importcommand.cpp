@@ -9,8 +9,6 @@
 #include <QFileInfo>
 #include <QJsonObject>
 
-#include <algorithm>
-
 namespace das {
 
 namespace {

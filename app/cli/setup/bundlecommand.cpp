@@ -7,7 +7,6 @@
 #include "cli/setup/fetchjars.h"
 #include "cli/setup/printreadiness.h"
 #include "cli/setup/secretsource.h"
-#include "setup/change/computechanges.h"
 #include "setup/output/bundle.h"
 #include "setup/output/wholepack.h"
 #include "setup/review/bundlereview.h"

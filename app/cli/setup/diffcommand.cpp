@@ -4,7 +4,6 @@
 #include "cli/setup/rundeployment.h"
 #include "cli/setup/secretsource.h"
 #include "cli/setup/sharedsteps.h"
-#include "setup/change/computechanges.h"
 #include "setup/change/linediff.h"
 #include "setup/review/offlinereview.h"
 

@@ -1,7 +1,6 @@
 #include "cli/setup/printreadiness.h"
 
 #include "base/support/text.h"
-#include "setup/output/bundle.h"
 #include "setup/services/assessreadiness.h"
 
 namespace das {

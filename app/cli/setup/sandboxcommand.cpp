@@ -1,6 +1,5 @@
 #include "cli/setup/commands.h"
 
-#include "base/plan/databases.h"
 #include "base/support/shellquote.h"
 #include "base/support/text.h"
 #include "cli/frame/interruption.h"

@@ -1,7 +1,6 @@
 #include "operate/rollout/rolloutphases.h"
 
 #include "base/pack/drivers.h"
-#include "base/plan/timezones.h"
 #include "operate/logs/clusterremedy.h"
 #include "operate/status/timezonechecks.h"
 

@@ -5,7 +5,6 @@
 #include "setup/services/databases/databasehosts.h"
 #include "setup/services/jdbc/jdbcclient.h"
 #include "setup/services/preparedatabases.h"
-#include "setup/services/trypasswords.h"
 
 #include <algorithm>
 

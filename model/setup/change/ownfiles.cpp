@@ -3,7 +3,6 @@
 #include "base/pack/home.h"
 #include "base/pack/partialhome.h"
 #include "base/plan/databases.h"
-#include "base/plan/storedplan.h"
 #include "base/support/text.h"
 #include "setup/change/adminpassword.h"
 #include "setup/change/secretchoice.h"

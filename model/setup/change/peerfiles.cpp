@@ -5,7 +5,6 @@
 #include "base/pack/drivers.h"
 #include "base/pack/homeinmemory.h"
 #include "base/pack/packfiles.h"
-#include "base/support/fileio.h"
 #include "base/support/text.h"
 
 #include <QDir>

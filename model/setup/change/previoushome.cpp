@@ -2,7 +2,7 @@
 
 #include "base/pack/packfiles.h"
 #include "base/pack/packproduct.h"
-#include "setup/change/nodefiles.h"
+#include "setup/change/noderecord.h"
 
 #include <QDir>
 #include <QFileInfo>

@@ -1,7 +1,6 @@
 #include "setup/change/settingeffects.h"
 
 #include "base/pack/home.h"
-#include "base/plan/databases.h"
 
 namespace das {
 

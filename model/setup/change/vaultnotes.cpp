@@ -4,7 +4,6 @@
 #include "base/pack/vaultinspection.h"
 #include "base/support/remedy.h"
 #include "base/support/text.h"
-#include "setup/change/nodefiles.h"
 #include "setup/change/settingeffects.h"
 
 #include <algorithm>

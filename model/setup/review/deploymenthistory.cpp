@@ -2,8 +2,6 @@
 
 #include "base/support/text.h"
 
-#include <algorithm>
-
 namespace das {
 
 namespace {

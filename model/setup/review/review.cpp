@@ -8,7 +8,6 @@
 #include "base/support/remedy.h"
 #include "base/support/text.h"
 #include "setup/change/clusterkey.h"
-#include "setup/change/previoushome.h"
 #include "setup/review/pendingchanges.h"
 
 #include <QDir>
