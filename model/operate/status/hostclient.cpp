@@ -70,8 +70,9 @@ HostClient::HostClient(const DeploymentInput &input, NodeAccess access)
       m_needs(*input.profile, input.plan),
       m_serviceObserver(input.plan, m_access.isCancelled)
 {
-    for (const ChangeSet &changes : predictStartScriptChanges(*input.profile, input.plan))
-        m_areRolesSetInStartScriptByNode.insert(changes.nodeId, changes.areRolesSetInStartScript);
+    for (const NodePlan &node : input.plan.nodes)
+        m_areRolesSetInStartScriptByNode.insert(
+            node.id, setsRolesInStartScript(*input.profile, input.plan, node));
 }
 
 void HostClient::addFormerNode(const KnownNode &node)

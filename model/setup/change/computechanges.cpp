@@ -539,23 +539,17 @@ Result<ChangeSet> computeChanges(const ProductProfile &profile, const ClusterPla
     return NodeChangeCalculator(profile, plan, pack, origin).changesFor(node, passwords);
 }
 
-QList<ChangeSet> predictStartScriptChanges(const ProductProfile &profile, const ClusterPlan &plan)
+bool setsRolesInStartScript(const ProductProfile &profile, const ClusterPlan &plan,
+                            const NodePlan &node)
 {
-    QList<ChangeSet> changesPerNode;
-    for (const NodePlan &node : plan.nodes) {
-        const QStringList roleSystemProperties = javaPropertiesForRoles(profile, node.roles);
-        ChangeSet &changes = changesPerNode.emplaceBack();
-        changes.nodeId = node.id;
-        if (roleSystemProperties.isEmpty())
-            continue;
-        const QList<FileEdits> files =
-            collectEditsPerFile(profile, templateVariablesFor(profile, plan, node));
-        changes.areRolesSetInStartScript =
-            std::ranges::any_of(files, [&roleSystemProperties](const FileEdits &file) {
-                return setsRoleSystemProperties(file, roleSystemProperties);
-            });
-    }
-    return changesPerNode;
+    const QStringList roleSystemProperties = javaPropertiesForRoles(profile, node.roles);
+    if (roleSystemProperties.isEmpty())
+        return false;
+    const QList<FileEdits> files =
+        collectEditsPerFile(profile, templateVariablesFor(profile, plan, node));
+    return std::ranges::any_of(files, [&roleSystemProperties](const FileEdits &file) {
+        return setsRoleSystemProperties(file, roleSystemProperties);
+    });
 }
 
 QStringList missingRequiredPasswordNames(const ClusterPlan &plan, const Secrets &secrets)

@@ -105,10 +105,9 @@ Result<ChangeSet> computeChanges(const ProductProfile &profile, const ClusterPla
                                  const NodePlan &node, const Secrets &secrets,
                                  const PackSource &pack, const FileOrigin &origin = {});
 
-/// Predicts for each node whether a deployment will write its roles into its start script, without
-/// reading any file. Each returned ChangeSet has only its members `nodeId` and
-/// `areRolesSetInStartScript` set.
-QList<ChangeSet> predictStartScriptChanges(const ProductProfile &profile, const ClusterPlan &plan);
+/// Predicts ChangeSet::areRolesSetInStartScript for `node`, without reading any file.
+bool setsRolesInStartScript(const ProductProfile &profile, const ClusterPlan &plan,
+                            const NodePlan &node);
 
 /// Returns the names of the mandatory passwords that are missing from `secrets`. The names are
 /// defined in plan/secrets.h. NodeChangeCalculator::changesFor() may require more passwords,
