@@ -23,12 +23,12 @@ QList<HostCheckMessage> parseHostCheckMessages(const QByteArray &output);
 
 /// What a run has found out about the host of one node.
 struct HostCheck {
-    bool isComplete =
-        false; ///< True if the whole host was checked, and not only Java and the folder.
+    /// True if the whole host was checked, and not only Java and the folder.
+    bool isComplete = false;
     QList<HostCheckMessage> messages = {};
     QString suitableJava = {}; ///< A JDK that is proposed in place of an unsuitable one.
-    HostKey newHostKey =
-        {}; ///< The key of the host or its jump host, if the user has not trusted it.
+    /// The key of the host or its jump host, if the user has not trusted it.
+    HostKey newHostKey = {};
 
     bool hasNewHostKey() const { return !newHostKey.fingerprint.isEmpty(); }
 };

@@ -48,8 +48,8 @@ struct NodesByAction {
     QHash<QString, PendingChanges> pending;
     QStringList nodesToStart = {};
     QStringList nodesToRestart = {};
-    QStringList nodesToUpdateWithoutRestart =
-        {}; ///< These nodes get files or host settings, and keep running.
+    /// These nodes get files or host settings, and keep running.
+    QStringList nodesToUpdateWithoutRestart = {};
     bool replacesPassword = false;
     bool splitsCluster = false; ///< True if a restarted server must not meet the running ones.
 };

@@ -54,8 +54,8 @@ struct RestoreFiles {
 /// removes the system service.
 struct RemoveNode {
     QString restoreTo;
-    bool keepsInstallationFolder =
-        false; ///< If false, a folder unpacked by a deployment is deleted.
+    /// If false, a folder unpacked by a deployment is deleted.
+    bool keepsInstallationFolder = false;
     /// True to start the server once more before the removal, so that it can hand its part of the
     /// search index to the other nodes.
     bool handsOverIndexShards = false;
@@ -86,8 +86,8 @@ struct NodeStep {
 using StepBatch = QList<NodeStep>;
 
 struct Schedule : ScheduleOutline {
-    QList<StepBatch> batches =
-        {}; ///< The batches in order. The list is empty if there is nothing to do.
+    /// The batches in order. The list is empty if there is nothing to do.
+    QList<StepBatch> batches = {};
     QList<KnownNode> removedNodes = {};           ///< The nodes that leave the cluster's records.
     QList<KnownNode> unreachableFormerNodes = {}; ///< The nodes that could not be removed.
     bool stopsServers = false;    ///< True if a running server stops, even for a restart.

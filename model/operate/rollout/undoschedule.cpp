@@ -33,8 +33,8 @@ struct NodesByUndoAction {
     QStringList nodesToRestart = {};
     /// The nodes whose files an interrupted undo has restored, and whose start is not complete.
     QStringList nodesToStart = {};
-    QStringList nodesToRestoreWithoutRestart =
-        {}; ///< These nodes get their previous files, and keep running.
+    /// These nodes get their previous files, and keep running.
+    QStringList nodesToRestoreWithoutRestart = {};
     bool restoresDatabasePassword = false;
     bool splitsCluster = false; ///< True if a restarted server must not meet the running ones.
 };
