@@ -26,9 +26,10 @@ trap 'rm -f "$data"' EXIT
     echo '};'
 } >"$data"
 
+# Without the include paths, lupdate misses the headers of deep folders, and files their texts under a context that no program uses.
 for file in "$folder"/das-setup_*.ts; do
     plural=
     case $file in *_en.ts) plural=-pluralonly ;; esac
     "$lupdate" -silent -locations none -no-obsolete -source-language en $plural \
-        app model wizard "$data" -ts "$file"
+        -I app -I model -I wizard app model wizard "$data" -ts "$file"
 done

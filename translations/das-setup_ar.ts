@@ -2,53 +2,6 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="ar" sourcelanguage="en">
 <context>
-    <name>Text</name>
-    <message>
-        <source>%1 is not a NameNode: %2</source>
-        <translation>%1 ليس NameNode: %2</translation>
-    </message>
-    <message>
-        <source>it is an HBase server</source>
-        <translation>إنه خادم HBase</translation>
-    </message>
-    <message>
-        <source>Check the port. It is in fs.defaultFS of the NameNode&apos;s core-site.xml, usually 8020 or 9000, not the web port</source>
-        <translation>تحقق من المنفذ. تجده في fs.defaultFS في ملف core-site.xml لـ NameNode، وهو عادةً 8020 أو 9000، وليس منفذ الويب</translation>
-    </message>
-    <message>
-        <source>%1 uses version %2 of Hadoop&apos;s IPC, so it is older than Hadoop 2.1</source>
-        <translation>يستخدم %1 الإصدار %2 من بروتوكول IPC في Hadoop، فهو أقدم من Hadoop 2.1</translation>
-    </message>
-    <message>
-        <source>DAS needs Hadoop 2.6.0 or later</source>
-        <translation>يحتاج DAS إلى Hadoop 2.6.0 أو أحدث</translation>
-    </message>
-    <message>
-        <source>%1 is not a valid ZooKeeper address</source>
-        <translation>%1 ليس عنوان ZooKeeper صالحًا</translation>
-    </message>
-    <message>
-        <source>%1 does not open a session within %2</source>
-        <translation>لا يفتح %1 جلسة خلال %2</translation>
-    </message>
-    <message>
-        <source>ZooKeeper did not respond for %1 within %2</source>
-        <translation>لم يستجب ZooKeeper بشأن %1 خلال %2</translation>
-    </message>
-    <message>
-        <source>ZooKeeper denies access to %1</source>
-        <translation>يرفض ZooKeeper الوصول إلى %1</translation>
-    </message>
-    <message>
-        <source>ZooKeeper cannot read %1: %2</source>
-        <translation>يتعذر على ZooKeeper قراءة %1: %2</translation>
-    </message>
-    <message>
-        <source>the server no longer offers it</source>
-        <translation>لم يعد الخادم يوفره</translation>
-    </message>
-</context>
-<context>
     <name>das</name>
     <message>
         <source>the installation folder of %1 is missing; add its &quot;home&quot; to the plan, or create bundles</source>
@@ -13207,6 +13160,46 @@
     <message>
         <source>On the Nodes page, let each new node take the settings of a running node</source>
         <translation>في صفحة العقد، اجعل كل عقدة جديدة تأخذ إعدادات عقدة عاملة</translation>
+    </message>
+    <message>
+        <source>%1 is not a NameNode: %2</source>
+        <translation>%1 ليس NameNode: %2</translation>
+    </message>
+    <message>
+        <source>it is an HBase server</source>
+        <translation>إنه خادم HBase</translation>
+    </message>
+    <message>
+        <source>Check the port. It is in fs.defaultFS of the NameNode&apos;s core-site.xml, usually 8020 or 9000, not the web port</source>
+        <translation>تحقق من المنفذ. تجده في fs.defaultFS في ملف core-site.xml لـ NameNode، وهو عادةً 8020 أو 9000، وليس منفذ الويب</translation>
+    </message>
+    <message>
+        <source>%1 uses version %2 of Hadoop&apos;s IPC, so it is older than Hadoop 2.1</source>
+        <translation>يستخدم %1 الإصدار %2 من بروتوكول IPC في Hadoop، فهو أقدم من Hadoop 2.1</translation>
+    </message>
+    <message>
+        <source>%1 is not a valid ZooKeeper address</source>
+        <translation>%1 ليس عنوان ZooKeeper صالحًا</translation>
+    </message>
+    <message>
+        <source>%1 does not open a session within %2</source>
+        <translation>لا يفتح %1 جلسة خلال %2</translation>
+    </message>
+    <message>
+        <source>ZooKeeper did not respond for %1 within %2</source>
+        <translation>لم يستجب ZooKeeper بشأن %1 خلال %2</translation>
+    </message>
+    <message>
+        <source>ZooKeeper denies access to %1</source>
+        <translation>يرفض ZooKeeper الوصول إلى %1</translation>
+    </message>
+    <message>
+        <source>ZooKeeper cannot read %1: %2</source>
+        <translation>يتعذر على ZooKeeper قراءة %1: %2</translation>
+    </message>
+    <message>
+        <source>the server no longer offers it</source>
+        <translation>لم يعد الخادم يوفره</translation>
     </message>
 </context>
 <context>

@@ -2,53 +2,6 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="de" sourcelanguage="en">
 <context>
-    <name>Text</name>
-    <message>
-        <source>%1 is not a NameNode: %2</source>
-        <translation>%1 ist kein NameNode: %2</translation>
-    </message>
-    <message>
-        <source>it is an HBase server</source>
-        <translation>es ist ein HBase-Server</translation>
-    </message>
-    <message>
-        <source>Check the port. It is in fs.defaultFS of the NameNode&apos;s core-site.xml, usually 8020 or 9000, not the web port</source>
-        <translation>Prüfen Sie den Port. Er steht unter fs.defaultFS in der core-site.xml des NameNode und ist meist 8020 oder 9000, nicht der Web-Port</translation>
-    </message>
-    <message>
-        <source>%1 uses version %2 of Hadoop&apos;s IPC, so it is older than Hadoop 2.1</source>
-        <translation>%1 verwendet Version %2 von Hadoop-IPC und ist somit älter als Hadoop 2.1</translation>
-    </message>
-    <message>
-        <source>DAS needs Hadoop 2.6.0 or later</source>
-        <translation>DAS benötigt Hadoop 2.6.0 oder neuer</translation>
-    </message>
-    <message>
-        <source>%1 is not a valid ZooKeeper address</source>
-        <translation>%1 ist keine gültige ZooKeeper-Adresse</translation>
-    </message>
-    <message>
-        <source>%1 does not open a session within %2</source>
-        <translation>%1 öffnet innerhalb von %2 keine Sitzung</translation>
-    </message>
-    <message>
-        <source>ZooKeeper did not respond for %1 within %2</source>
-        <translation>ZooKeeper hat für %1 nicht innerhalb von %2 geantwortet</translation>
-    </message>
-    <message>
-        <source>ZooKeeper denies access to %1</source>
-        <translation>ZooKeeper verweigert den Zugriff auf %1</translation>
-    </message>
-    <message>
-        <source>ZooKeeper cannot read %1: %2</source>
-        <translation>ZooKeeper kann %1 nicht lesen: %2</translation>
-    </message>
-    <message>
-        <source>the server no longer offers it</source>
-        <translation>der Server bietet sie nicht mehr an</translation>
-    </message>
-</context>
-<context>
     <name>das</name>
     <message>
         <source>the installation folder of %1 is missing; add its &quot;home&quot; to the plan, or create bundles</source>
@@ -13023,6 +12976,46 @@
     <message>
         <source>On the Nodes page, let each new node take the settings of a running node</source>
         <translation>Lassen Sie auf der Seite „Knoten“ jeden neuen Knoten die Einstellungen eines laufenden Knotens übernehmen</translation>
+    </message>
+    <message>
+        <source>%1 is not a NameNode: %2</source>
+        <translation>%1 ist kein NameNode: %2</translation>
+    </message>
+    <message>
+        <source>it is an HBase server</source>
+        <translation>es ist ein HBase-Server</translation>
+    </message>
+    <message>
+        <source>Check the port. It is in fs.defaultFS of the NameNode&apos;s core-site.xml, usually 8020 or 9000, not the web port</source>
+        <translation>Prüfen Sie den Port. Er steht unter fs.defaultFS in der core-site.xml des NameNode und ist meist 8020 oder 9000, nicht der Web-Port</translation>
+    </message>
+    <message>
+        <source>%1 uses version %2 of Hadoop&apos;s IPC, so it is older than Hadoop 2.1</source>
+        <translation>%1 verwendet Version %2 von Hadoop-IPC und ist somit älter als Hadoop 2.1</translation>
+    </message>
+    <message>
+        <source>%1 is not a valid ZooKeeper address</source>
+        <translation>%1 ist keine gültige ZooKeeper-Adresse</translation>
+    </message>
+    <message>
+        <source>%1 does not open a session within %2</source>
+        <translation>%1 öffnet innerhalb von %2 keine Sitzung</translation>
+    </message>
+    <message>
+        <source>ZooKeeper did not respond for %1 within %2</source>
+        <translation>ZooKeeper hat für %1 nicht innerhalb von %2 geantwortet</translation>
+    </message>
+    <message>
+        <source>ZooKeeper denies access to %1</source>
+        <translation>ZooKeeper verweigert den Zugriff auf %1</translation>
+    </message>
+    <message>
+        <source>ZooKeeper cannot read %1: %2</source>
+        <translation>ZooKeeper kann %1 nicht lesen: %2</translation>
+    </message>
+    <message>
+        <source>the server no longer offers it</source>
+        <translation>der Server bietet sie nicht mehr an</translation>
     </message>
 </context>
 <context>

@@ -2,53 +2,6 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="es" sourcelanguage="en">
 <context>
-    <name>Text</name>
-    <message>
-        <source>%1 is not a NameNode: %2</source>
-        <translation>%1 no es un NameNode: %2</translation>
-    </message>
-    <message>
-        <source>it is an HBase server</source>
-        <translation>es un servidor HBase</translation>
-    </message>
-    <message>
-        <source>Check the port. It is in fs.defaultFS of the NameNode&apos;s core-site.xml, usually 8020 or 9000, not the web port</source>
-        <translation>Compruebe el puerto. Figura en fs.defaultFS de core-site.xml del NameNode y suele ser 8020 o 9000, no el puerto web</translation>
-    </message>
-    <message>
-        <source>%1 uses version %2 of Hadoop&apos;s IPC, so it is older than Hadoop 2.1</source>
-        <translation>%1 usa la versión %2 del IPC de Hadoop, así que es anterior a Hadoop 2.1</translation>
-    </message>
-    <message>
-        <source>DAS needs Hadoop 2.6.0 or later</source>
-        <translation>DAS necesita Hadoop 2.6.0 o posterior</translation>
-    </message>
-    <message>
-        <source>%1 is not a valid ZooKeeper address</source>
-        <translation>%1 no es una dirección de ZooKeeper válida</translation>
-    </message>
-    <message>
-        <source>%1 does not open a session within %2</source>
-        <translation>%1 no abre una sesión en %2</translation>
-    </message>
-    <message>
-        <source>ZooKeeper did not respond for %1 within %2</source>
-        <translation>ZooKeeper no respondió sobre %1 en %2</translation>
-    </message>
-    <message>
-        <source>ZooKeeper denies access to %1</source>
-        <translation>ZooKeeper deniega el acceso a %1</translation>
-    </message>
-    <message>
-        <source>ZooKeeper cannot read %1: %2</source>
-        <translation>ZooKeeper no puede leer %1: %2</translation>
-    </message>
-    <message>
-        <source>the server no longer offers it</source>
-        <translation>el servidor ya no lo ofrece</translation>
-    </message>
-</context>
-<context>
     <name>das</name>
     <message>
         <source>the installation folder of %1 is missing; add its &quot;home&quot; to the plan, or create bundles</source>
@@ -13023,6 +12976,46 @@
     <message>
         <source>On the Nodes page, let each new node take the settings of a running node</source>
         <translation>En la página Nodos, haga que cada nodo nuevo tome la configuración de un nodo en ejecución</translation>
+    </message>
+    <message>
+        <source>%1 is not a NameNode: %2</source>
+        <translation>%1 no es un NameNode: %2</translation>
+    </message>
+    <message>
+        <source>it is an HBase server</source>
+        <translation>es un servidor HBase</translation>
+    </message>
+    <message>
+        <source>Check the port. It is in fs.defaultFS of the NameNode&apos;s core-site.xml, usually 8020 or 9000, not the web port</source>
+        <translation>Compruebe el puerto. Figura en fs.defaultFS de core-site.xml del NameNode y suele ser 8020 o 9000, no el puerto web</translation>
+    </message>
+    <message>
+        <source>%1 uses version %2 of Hadoop&apos;s IPC, so it is older than Hadoop 2.1</source>
+        <translation>%1 usa la versión %2 del IPC de Hadoop, así que es anterior a Hadoop 2.1</translation>
+    </message>
+    <message>
+        <source>%1 is not a valid ZooKeeper address</source>
+        <translation>%1 no es una dirección de ZooKeeper válida</translation>
+    </message>
+    <message>
+        <source>%1 does not open a session within %2</source>
+        <translation>%1 no abre una sesión en %2</translation>
+    </message>
+    <message>
+        <source>ZooKeeper did not respond for %1 within %2</source>
+        <translation>ZooKeeper no respondió sobre %1 en %2</translation>
+    </message>
+    <message>
+        <source>ZooKeeper denies access to %1</source>
+        <translation>ZooKeeper deniega el acceso a %1</translation>
+    </message>
+    <message>
+        <source>ZooKeeper cannot read %1: %2</source>
+        <translation>ZooKeeper no puede leer %1: %2</translation>
+    </message>
+    <message>
+        <source>the server no longer offers it</source>
+        <translation>el servidor ya no lo ofrece</translation>
     </message>
 </context>
 <context>

@@ -2,53 +2,6 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="pt_BR" sourcelanguage="en">
 <context>
-    <name>Text</name>
-    <message>
-        <source>%1 is not a NameNode: %2</source>
-        <translation>%1 não é um NameNode: %2</translation>
-    </message>
-    <message>
-        <source>it is an HBase server</source>
-        <translation>é um servidor HBase</translation>
-    </message>
-    <message>
-        <source>Check the port. It is in fs.defaultFS of the NameNode&apos;s core-site.xml, usually 8020 or 9000, not the web port</source>
-        <translation>Verifique a porta. Ela consta em fs.defaultFS no core-site.xml do NameNode e geralmente é 8020 ou 9000, não a porta web</translation>
-    </message>
-    <message>
-        <source>%1 uses version %2 of Hadoop&apos;s IPC, so it is older than Hadoop 2.1</source>
-        <translation>%1 usa a versão %2 do IPC do Hadoop, portanto é anterior ao Hadoop 2.1</translation>
-    </message>
-    <message>
-        <source>DAS needs Hadoop 2.6.0 or later</source>
-        <translation>O DAS requer o Hadoop 2.6.0 ou posterior</translation>
-    </message>
-    <message>
-        <source>%1 is not a valid ZooKeeper address</source>
-        <translation>%1 não é um endereço válido do ZooKeeper</translation>
-    </message>
-    <message>
-        <source>%1 does not open a session within %2</source>
-        <translation>%1 não abre uma sessão em %2</translation>
-    </message>
-    <message>
-        <source>ZooKeeper did not respond for %1 within %2</source>
-        <translation>O ZooKeeper não respondeu à consulta de %1 em %2</translation>
-    </message>
-    <message>
-        <source>ZooKeeper denies access to %1</source>
-        <translation>O ZooKeeper nega o acesso a %1</translation>
-    </message>
-    <message>
-        <source>ZooKeeper cannot read %1: %2</source>
-        <translation>O ZooKeeper não consegue ler %1: %2</translation>
-    </message>
-    <message>
-        <source>the server no longer offers it</source>
-        <translation>o servidor não a oferece mais</translation>
-    </message>
-</context>
-<context>
     <name>das</name>
     <message>
         <source>the installation folder of %1 is missing; add its &quot;home&quot; to the plan, or create bundles</source>
@@ -13023,6 +12976,46 @@
     <message>
         <source>On the Nodes page, let each new node take the settings of a running node</source>
         <translation>Na página Nós, faça cada novo nó receber as configurações de um nó em execução</translation>
+    </message>
+    <message>
+        <source>%1 is not a NameNode: %2</source>
+        <translation>%1 não é um NameNode: %2</translation>
+    </message>
+    <message>
+        <source>it is an HBase server</source>
+        <translation>é um servidor HBase</translation>
+    </message>
+    <message>
+        <source>Check the port. It is in fs.defaultFS of the NameNode&apos;s core-site.xml, usually 8020 or 9000, not the web port</source>
+        <translation>Verifique a porta. Ela consta em fs.defaultFS no core-site.xml do NameNode e geralmente é 8020 ou 9000, não a porta web</translation>
+    </message>
+    <message>
+        <source>%1 uses version %2 of Hadoop&apos;s IPC, so it is older than Hadoop 2.1</source>
+        <translation>%1 usa a versão %2 do IPC do Hadoop, portanto é anterior ao Hadoop 2.1</translation>
+    </message>
+    <message>
+        <source>%1 is not a valid ZooKeeper address</source>
+        <translation>%1 não é um endereço válido do ZooKeeper</translation>
+    </message>
+    <message>
+        <source>%1 does not open a session within %2</source>
+        <translation>%1 não abre uma sessão em %2</translation>
+    </message>
+    <message>
+        <source>ZooKeeper did not respond for %1 within %2</source>
+        <translation>O ZooKeeper não respondeu à consulta de %1 em %2</translation>
+    </message>
+    <message>
+        <source>ZooKeeper denies access to %1</source>
+        <translation>O ZooKeeper nega o acesso a %1</translation>
+    </message>
+    <message>
+        <source>ZooKeeper cannot read %1: %2</source>
+        <translation>O ZooKeeper não consegue ler %1: %2</translation>
+    </message>
+    <message>
+        <source>the server no longer offers it</source>
+        <translation>o servidor não a oferece mais</translation>
     </message>
 </context>
 <context>

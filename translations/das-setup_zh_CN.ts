@@ -2,53 +2,6 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="zh_CN" sourcelanguage="en">
 <context>
-    <name>Text</name>
-    <message>
-        <source>%1 is not a NameNode: %2</source>
-        <translation>%1 不是 NameNode：%2</translation>
-    </message>
-    <message>
-        <source>it is an HBase server</source>
-        <translation>它是 HBase 服务器</translation>
-    </message>
-    <message>
-        <source>Check the port. It is in fs.defaultFS of the NameNode&apos;s core-site.xml, usually 8020 or 9000, not the web port</source>
-        <translation>请检查端口。端口见 NameNode 的 core-site.xml 中的 fs.defaultFS，通常为 8020 或 9000，不是 Web 端口</translation>
-    </message>
-    <message>
-        <source>%1 uses version %2 of Hadoop&apos;s IPC, so it is older than Hadoop 2.1</source>
-        <translation>%1 使用第 %2 版 Hadoop IPC，因此其版本低于 Hadoop 2.1</translation>
-    </message>
-    <message>
-        <source>DAS needs Hadoop 2.6.0 or later</source>
-        <translation>DAS 需要 Hadoop 2.6.0 或更高版本</translation>
-    </message>
-    <message>
-        <source>%1 is not a valid ZooKeeper address</source>
-        <translation>%1 不是有效的 ZooKeeper 地址</translation>
-    </message>
-    <message>
-        <source>%1 does not open a session within %2</source>
-        <translation>%1 未在 %2内建立会话</translation>
-    </message>
-    <message>
-        <source>ZooKeeper did not respond for %1 within %2</source>
-        <translation>ZooKeeper 未在 %2内响应对 %1 的请求</translation>
-    </message>
-    <message>
-        <source>ZooKeeper denies access to %1</source>
-        <translation>ZooKeeper 拒绝访问 %1</translation>
-    </message>
-    <message>
-        <source>ZooKeeper cannot read %1: %2</source>
-        <translation>ZooKeeper 无法读取 %1：%2</translation>
-    </message>
-    <message>
-        <source>the server no longer offers it</source>
-        <translation>服务器已不再提供它</translation>
-    </message>
-</context>
-<context>
     <name>das</name>
     <message>
         <source>the installation folder of %1 is missing; add its &quot;home&quot; to the plan, or create bundles</source>
@@ -12977,6 +12930,46 @@
     <message>
         <source>On the Nodes page, let each new node take the settings of a running node</source>
         <translation>请在“节点”页面让每个新节点沿用某个运行中节点的设置</translation>
+    </message>
+    <message>
+        <source>%1 is not a NameNode: %2</source>
+        <translation>%1 不是 NameNode：%2</translation>
+    </message>
+    <message>
+        <source>it is an HBase server</source>
+        <translation>它是 HBase 服务器</translation>
+    </message>
+    <message>
+        <source>Check the port. It is in fs.defaultFS of the NameNode&apos;s core-site.xml, usually 8020 or 9000, not the web port</source>
+        <translation>请检查端口。端口见 NameNode 的 core-site.xml 中的 fs.defaultFS，通常为 8020 或 9000，不是 Web 端口</translation>
+    </message>
+    <message>
+        <source>%1 uses version %2 of Hadoop&apos;s IPC, so it is older than Hadoop 2.1</source>
+        <translation>%1 使用第 %2 版 Hadoop IPC，因此其版本低于 Hadoop 2.1</translation>
+    </message>
+    <message>
+        <source>%1 is not a valid ZooKeeper address</source>
+        <translation>%1 不是有效的 ZooKeeper 地址</translation>
+    </message>
+    <message>
+        <source>%1 does not open a session within %2</source>
+        <translation>%1 未在 %2内建立会话</translation>
+    </message>
+    <message>
+        <source>ZooKeeper did not respond for %1 within %2</source>
+        <translation>ZooKeeper 未在 %2内响应对 %1 的请求</translation>
+    </message>
+    <message>
+        <source>ZooKeeper denies access to %1</source>
+        <translation>ZooKeeper 拒绝访问 %1</translation>
+    </message>
+    <message>
+        <source>ZooKeeper cannot read %1: %2</source>
+        <translation>ZooKeeper 无法读取 %1：%2</translation>
+    </message>
+    <message>
+        <source>the server no longer offers it</source>
+        <translation>服务器已不再提供它</translation>
     </message>
 </context>
 <context>

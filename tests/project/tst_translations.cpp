@@ -134,6 +134,16 @@ private slots:
         QVERIFY2(inconsistencies.isEmpty(), qPrintable(inconsistencies.join(u'\n')));
     }
 
+    void each_text_has_a_context_that_the_programs_use()
+    {
+        // If lupdate cannot find a header, it names a context without its namespace.
+        const QStringList contextsWithoutClass{u"das"_s, u"node.sh"_s, u"profile"_s};
+        for (const TranslationEntry &message : readMessages(u"de"_s))
+            QVERIFY2(message.context.startsWith("das::"_L1) ||
+                         contextsWithoutClass.contains(message.context),
+                     qPrintable(message.context + u": "_s + message.source));
+    }
+
     void plural_form_count_matches_the_language_data()
     {
         QTest::addColumn<QString>("code");
