@@ -140,8 +140,7 @@ private slots:
             uR"((\bid|[a-z]Id|\bproduct)\.(startsWith|endsWith|section)\()"_s);
         const QStringList exemptFiles{
             u"bundle.cpp"_s, // It checks that the name of a node can be that of a file.
-            u"sampleplan.cpp"_s,  u"changetreemodel.cpp"_s, // They make a name from an ID.
-            u"differences.cpp"_s, u"importedhome.cpp"_s,    // They follow the path of a setting.
+            u"sampleplan.cpp"_s, u"changetreemodel.cpp"_s, // They make a name from an ID.
         };
         QStringList violations;
         for (const char *folder : {"app", "model", "wizard"}) {

@@ -14,6 +14,9 @@
 
 namespace das {
 
+/// A part of the product that a node can lack or have turned off.
+enum class Feature : quint8 { None, Clustering, HaMode, RecordStore, Spark, Synchronizer };
+
 /// A profile's rule for changing, or only reading, one setting in a configuration file. The rule's
 /// texts may contain ${name} placeholders.
 struct EditRule {
@@ -43,6 +46,10 @@ struct EditRule {
     /// The ID of the issue to report, such as "import.ha.host", if an imported node has an
     /// unexpected value for this setting.
     QString issueId;
+    /// The feature without which a node ignores the setting.
+    Feature feature = Feature::None;
+    /// The ID of the setting that contains this one, such as a datasource, or an empty string.
+    QString parentId;
     /// The name of the setting in messages about imported nodes, such as "the cluster domain".
     QString displayName;
 };

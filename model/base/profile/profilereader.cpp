@@ -29,9 +29,15 @@ constexpr std::array kEditSubjectKeywords{
     Keyword{EditSubject::Key, "key"_L1}, Keyword{EditSubject::AdminPassword, "admin-password"_L1},
     Keyword{EditSubject::PlannedPoolSetting, "planned-pool-setting"_L1}};
 
+constexpr std::array kFeatureKeywords{
+    Keyword{Feature::Clustering, "clustering"_L1}, Keyword{Feature::HaMode, "ha-mode"_L1},
+    Keyword{Feature::RecordStore, "record-store"_L1}, Keyword{Feature::Spark, "spark"_L1},
+    Keyword{Feature::Synchronizer, "synchronizer"_L1}};
+
 /// The optional XML attributes that every rule accepts, whether it edits or only reads a setting.
-const QStringList kOptionalRuleAttributeNames{u"secret"_s, u"default"_s, u"trimmed"_s,
-                                              u"stock"_s,  u"issue"_s,   u"what"_s};
+const QStringList kOptionalRuleAttributeNames{u"secret"_s,  u"default"_s, u"trimmed"_s,
+                                              u"stock"_s,   u"issue"_s,   u"what"_s,
+                                              u"feature"_s, u"part-of"_s};
 
 /// Maps the boolean attributes of <traits> to the members of ProductTraits.
 constexpr std::array kBooleanTraitAttributes{
@@ -225,6 +231,8 @@ private:
         setting.ignoresSurroundingWhitespace = m_xml.readBoolAttribute(element, u"trimmed"_s);
         setting.originalValuePattern = optionalAttribute(element, u"stock"_s);
         setting.issueId = element.attribute(u"issue"_s);
+        setting.feature = readKeyword(element, u"feature"_s, kFeatureKeywords);
+        setting.parentId = element.attribute(u"part-of"_s);
         setting.displayName = element.attribute(u"what"_s);
         return setting;
     }

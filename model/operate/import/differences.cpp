@@ -91,11 +91,13 @@ bool ImportState::hasIssueAt(const FileLocation &place) const
 
 NodeValues ImportState::collectNodeValues(const QString &settingId) const
 {
+    const auto rule = std::ranges::find(profile.settingRules, settingId,
+                                        [](const EditRule &candidate) { return candidate.op.id; });
     NodeValues nodeValues;
     for (const ImportedInstallation &home : homes) {
         ConfigValue value = home.settingValue(settingId);
         value.text = withoutUrlPassword(value.text);
-        if (!home.isSettingUnused(settingId))
+        if (rule == profile.settingRules.end() || !home.isSettingUnused(*rule))
             nodeValues.append({&home, value});
     }
     return nodeValues;
@@ -164,13 +166,11 @@ void reportPlannedChanges(ImportState &state)
             TemplateVariableBuilder(state.profile, state.plan, {}, home.names)
                 .forNode(state.plan.nodes[home.nodeIndex]);
         for (const EditRule &editRule : state.profile.settingRules) {
-            const QString &id = editRule.op.id;
-            const ConfigValue value = home.settingValue(id);
-            const bool isUnusedClusterSetting = !home.isClustered &&
-                                                id.startsWith("clustering."_L1) &&
-                                                id != "clustering.enable"_L1;
+            const ConfigValue value = home.settingValue(editRule.op.id);
+            const bool isUnusedClusterSetting =
+                !home.isClustered && editRule.feature == Feature::Clustering;
             if (editRule.op.reason.isEmpty() || value.place.line == 0 || !value.alias.isEmpty() ||
-                isUnusedClusterSetting || home.isSettingUnused(id) ||
+                isUnusedClusterSetting || home.isSettingUnused(editRule) ||
                 !templateVariables.satisfies(editRule.condition))
                 continue;
             const QString plannedValue = fillPlaceholders(editRule.op.value, templateVariables);

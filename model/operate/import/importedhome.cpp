@@ -69,20 +69,25 @@ QString ImportedInstallation::origin() const
     return isCopy ? stored.ip + u':' + stored.home : path;
 }
 
-bool ImportedInstallation::isSettingUnused(const QString &settingId) const
+bool ImportedInstallation::isSettingUnused(const EditRule &rule) const
 {
-    const QString settingIdPrefix = settingId.section(u'.', 0, 0);
-    if (settingIdPrefix == "sync"_L1)
-        return settingId != "sync.enabled"_L1 && settingValue(u"sync.enabled"_s).text != "true"_L1;
-    if (const auto parentSettingValue = values.constFind(settingId.section(u'.', 0, -2));
-        parentSettingValue != values.cend())
-        return !parentSettingValue->exists;
-    // The port offset in the configuration file is unused if a Java option overrides it. Spark
-    // settings are unused on nodes that are not analyzers (facts: spark, settings).
-    return (settingId == "server.offset"_L1 && names.launcherSetsPortOffset) ||
-           (settingIdPrefix == "store"_L1 && !settingValue(settingId).exists) ||
-           (settingIdPrefix == "ha"_L1 && !isHaWorker) ||
-           (settingIdPrefix == "spark"_L1 && !roles.testFlag(Role::Analyzer));
+    if (const auto parent = values.constFind(rule.parentId); parent != values.cend())
+        return !parent->exists;
+    switch (rule.feature) {
+    case Feature::Synchronizer:
+        return settingValue(u"sync.enabled"_s).text != "true"_L1;
+    case Feature::RecordStore:
+        return !settingValue(rule.op.id).exists;
+    case Feature::HaMode:
+        return !isHaWorker;
+    case Feature::Spark: // Only analyzers use these settings (facts: spark, settings).
+        return !roles.testFlag(Role::Analyzer);
+    case Feature::Clustering: // These settings describe the node even while clustering is off.
+    case Feature::None:
+        break;
+    }
+    // A Java option overrides the port offset in the configuration file.
+    return rule.op.id == "server.offset"_L1 && names.launcherSetsPortOffset;
 }
 
 const InstalledDatasource *ImportedInstallation::unusedUserDatasource() const

@@ -57,7 +57,7 @@ struct ImportedInstallation : Home {
     /// datasource. Returns nullptr if there is no such datasource, or more than one.
     const InstalledDatasource *unusedUserDatasource() const;
     /// Returns true if the node ignores this setting because its feature is disabled or missing.
-    bool isSettingUnused(const QString &settingId) const;
+    bool isSettingUnused(const EditRule &rule) const;
 };
 
 /// The value that one installation folder has for a setting.

@@ -26,12 +26,12 @@
 </datasource>
 ]]>
         </ensure>
-        <uncomment id="hdfsFs.url" at="/datasources-configuration/datasources/datasource[name='${hdfs.source}']/definition/configuration/property[name='fs.default.name']/value"
+        <uncomment id="hdfsFs.url" part-of="hdfsFs" at="/datasources-configuration/datasources/datasource[name='${hdfs.source}']/definition/configuration/property[name='fs.default.name']/value"
                    value="${eventStore.hdfs}" when="eventStore.isHBase fileSystem.isOpen" why="The NameNode of HDFS"
                    trimmed="true" issue="import.hdfs.url" what="the HDFS address"/>
-        <uncomment id="hdfsFs.nameNodes" for-each="hdfs.nameNodeProperties" at="/datasources-configuration/datasources/datasource[name='${hdfs.source}']/definition/configuration/property[name='${item.name}']/value"
+        <uncomment id="hdfsFs.nameNodes" part-of="hdfsFs" for-each="hdfs.nameNodeProperties" at="/datasources-configuration/datasources/datasource[name='${hdfs.source}']/definition/configuration/property[name='${item.name}']/value"
              value="${item.value}" when="eventStore.isHBase fileSystem.isOpen" why="The nodes follow a failover of the NameNode"/>
-        <uncomment id="hdfsFs.dataDir" at="/datasources-configuration/datasources/datasource[name='${hdfs.source}']/definition/configuration/property[name='dfs.data.dir']/value"
+        <uncomment id="hdfsFs.dataDir" part-of="hdfsFs" at="/datasources-configuration/datasources/datasource[name='${hdfs.source}']/definition/configuration/property[name='dfs.data.dir']/value"
                    value="${eventStore.dfsDataDir}" when="eventStore.isHBase fileSystem.isOpen eventStore.dfsDataDir" why="The data folder"
                    trimmed="true" issue="import.hdfs.folder" what="the HDFS data folder"/>
         <set id="fileSystemDb.url" at="/datasources-configuration/datasources/datasource[name='WSO2_ANALYTICS_FS_DB']/definition/configuration/url"
@@ -51,12 +51,12 @@
         <set id="fileSystem.hdfs" at="/analytics-dataservice-configuration/analytics-file-system/implementation"
              value="org.wso2.carbon.analytics.datasource.hbase.HDFSAnalyticsFileSystem" when="eventStore.isHBase fileSystem.isOpen"
              why="The index data is in HDFS" issue="import.store.kind" what="the kind of store"/>
-        <set id="fileSystem.hdfs.dataSource" at="/analytics-dataservice-configuration/analytics-file-system/properties/property[@name='datasource']"
+        <set id="fileSystem.hdfs.dataSource" part-of="fileSystem.hdfs" at="/analytics-dataservice-configuration/analytics-file-system/properties/property[@name='datasource']"
              value="${hdfs.source}" when="eventStore.isHBase fileSystem.isOpen" why="The HDFS datasource"/>
         <set id="fileSystem.mysql" at="/analytics-dataservice-configuration/analytics-file-system/implementation"
              value="org.wso2.carbon.analytics.datasource.rdbms.RDBMSAnalyticsFileSystem" when="eventStore.isDatabase eventStore.isPlanned fileSystem.isOpen"
              why="The index data is in a database"/>
-        <set id="fileSystem.mysql.dataSource" at="/analytics-dataservice-configuration/analytics-file-system/properties/property[@name='datasource']"
+        <set id="fileSystem.mysql.dataSource" part-of="fileSystem.mysql" at="/analytics-dataservice-configuration/analytics-file-system/properties/property[@name='datasource']"
              value="WSO2_ANALYTICS_FS_DB" when="eventStore.isDatabase eventStore.isPlanned fileSystem.isOpen" why="The index data's datasource"/>
         <set id="fileSystem.innoDb" unset="large_dataset_optimized"
              at="/analytics-dataservice-configuration/analytics-file-system/properties/property[@name='category']"

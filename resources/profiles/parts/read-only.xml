@@ -8,7 +8,7 @@
     <read id="storm.enabled" file="event-processor.xml" at="/eventProcessorConfiguration/mode[@name='Distributed']/@enable"
           default="false" what="the use of Storm"/>
     <read id="metrics.dataSource" file="metrics.xml" at="/Metrics/Reporting/JDBC/DataSourceName" default="jdbc/WSO2MetricsDB"/>
-    <read id="store.processed.dataSource" file="analytics/analytics-config.xml"
+    <read id="store.processed.dataSource" feature="record-store" file="analytics/analytics-config.xml"
           at="/analytics-dataservice-configuration/analytics-record-store[@name='PROCESSED_DATA_STORE']/properties/property[@name='datasource']"/>
     <read id="quorum.enabled" file="analytics/analytics-config.xml" at="/analytics-dataservice-configuration/static-quorum/@enabled"/>
     <read id="index.shardCount" file="analytics/analytics-config.xml" at="/analytics-dataservice-configuration/shardCount"
@@ -17,7 +17,7 @@
           trimmed="true" issue="import.index" default="1" what="the number of replicas"/>
     <read id="registry.own" file="registry.xml" at="/wso2registry/currentDBConfig"/>
     <read id="registry.governance.instance" file="registry.xml" at="/wso2registry/mount[@path='/_system/governance']/instanceId"/>
-    <read id="registry.mount.governance.target" file="registry.xml" at="/wso2registry/mount[@path='/_system/governance']/targetPath"
+    <read id="registry.mount.governance.target" part-of="registry.mount.governance" file="registry.xml" at="/wso2registry/mount[@path='/_system/governance']/targetPath"
           default="/_system/governance" issue="import.mount.target" what="the target of the mount"/>
     <read id="registry.config.instance" file="registry.xml" at="/wso2registry/mount[@path='/_system/config']/instanceId"/>
     <read id="users.store" file="user-mgt.xml" at="/UserManager/Realm/UserStoreManager/@class"

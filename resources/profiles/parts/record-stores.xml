@@ -57,70 +57,70 @@
 </datasource>
 ]]>
         </ensure>
-        <uncomment id="hbaseDb.master" at="/datasources-configuration/datasources/datasource[name='${hbase.source}']/definition/configuration/property[name='hbase.master']/value"
+        <uncomment id="hbaseDb.master" part-of="hbaseDb" at="/datasources-configuration/datasources/datasource[name='${hbase.source}']/definition/configuration/property[name='hbase.master']/value"
                    value="${eventStore.hbaseMaster}" when="eventStore.isHBase eventStore.hbaseMaster" why="The HBase master"
                    trimmed="true" issue="import.hbase.master" what="the HBase master"/>
-        <uncomment id="hbaseDb.quorum" at="/datasources-configuration/datasources/datasource[name='${hbase.source}']/definition/configuration/property[name='hbase.zookeeper.quorum']/value"
+        <uncomment id="hbaseDb.quorum" part-of="hbaseDb" at="/datasources-configuration/datasources/datasource[name='${hbase.source}']/definition/configuration/property[name='hbase.zookeeper.quorum']/value"
                    value="${eventStore.zookeeperQuorum}" default="localhost" when="eventStore.isHBase" why="The ZooKeeper quorum of HBase"
                    trimmed="true" issue="import.hbase.quorum" what="the ZooKeeper quorum"/>
-        <uncomment id="hbaseDb.clientPort" at="/datasources-configuration/datasources/datasource[name='${hbase.source}']/definition/configuration/property[name='hbase.zookeeper.property.clientPort']/value"
+        <uncomment id="hbaseDb.clientPort" part-of="hbaseDb" at="/datasources-configuration/datasources/datasource[name='${hbase.source}']/definition/configuration/property[name='hbase.zookeeper.property.clientPort']/value"
                    value="${eventStore.zookeeperPort}" default="2181" when="eventStore.isHBase" why="The port of the ZooKeeper quorum"
                    trimmed="true" issue="import.hbase.port" what="the ZooKeeper port"/>
-        <uncomment id="hbaseDb.znodeParent" at="/datasources-configuration/datasources/datasource[name='${hbase.source}']/definition/configuration/property[name='zookeeper.znode.parent']/value"
+        <uncomment id="hbaseDb.znodeParent" part-of="hbaseDb" at="/datasources-configuration/datasources/datasource[name='${hbase.source}']/definition/configuration/property[name='zookeeper.znode.parent']/value"
                    value="${eventStore.znodeParent}" default="/hbase" when="eventStore.isHBase" why="HBase's znode in ZooKeeper"
                    trimmed="true" issue="import.hbase.znode" what="the ZooKeeper node of HBase"/>
     </file>
     <file path="${product.configuration}/analytics/analytics-config.xml" kind="xml">
-        <set id="store.events.hbase" at="/analytics-dataservice-configuration/analytics-record-store[@name='EVENT_STORE']/implementation"
+        <set id="store.events.hbase" feature="record-store" at="/analytics-dataservice-configuration/analytics-record-store[@name='EVENT_STORE']/implementation"
              value="org.wso2.carbon.analytics.datasource.hbase.HBaseAnalyticsRecordStore"
              when="eventStore.isHBase" why="EVENT_STORE is in HBase"
              stock="org.wso2.carbon.analytics.datasource.rdbms.RDBMSAnalyticsRecordStore"
              issue="import.store.kind" what="the kind of store"/>
-        <set id="store.events.hbase.dataSource"
+        <set id="store.events.hbase.dataSource" part-of="store.events.hbase"
              at="/analytics-dataservice-configuration/analytics-record-store[@name='EVENT_STORE']/properties/property[@name='datasource']"
              value="${hbase.source}" when="eventStore.isHBase" why="The HBase datasource"/>
-        <set id="store.events.mysql" at="/analytics-dataservice-configuration/analytics-record-store[@name='EVENT_STORE']/implementation"
+        <set id="store.events.mysql" feature="record-store" at="/analytics-dataservice-configuration/analytics-record-store[@name='EVENT_STORE']/implementation"
              value="org.wso2.carbon.analytics.datasource.rdbms.RDBMSAnalyticsRecordStore"
              when="eventStore.isDatabase" why="EVENT_STORE is in a database"/>
-        <set id="store.events.mysql.dataSource"
+        <set id="store.events.mysql.dataSource" part-of="store.events.mysql"
              at="/analytics-dataservice-configuration/analytics-record-store[@name='EVENT_STORE']/properties/property[@name='datasource']"
              value="${eventStore.source}" when="eventStore.isDatabase" why="The event store's datasource"/>
-        <set id="store.eventsWo.hbase" at="/analytics-dataservice-configuration/analytics-record-store[@name='EVENT_STORE_WO']/implementation"
+        <set id="store.eventsWo.hbase" feature="record-store" at="/analytics-dataservice-configuration/analytics-record-store[@name='EVENT_STORE_WO']/implementation"
              value="org.wso2.carbon.analytics.datasource.hbase.HBaseAnalyticsRecordStore"
              when="eventsWo.isOpen eventStore.isHBase product.hasWriteOptimizedStore" why="EVENT_STORE_WO is in HBase"
              issue="import.store.kind" what="the kind of store"/>
-        <set id="store.eventsWo.hbase.dataSource"
+        <set id="store.eventsWo.hbase.dataSource" part-of="store.eventsWo.hbase"
              at="/analytics-dataservice-configuration/analytics-record-store[@name='EVENT_STORE_WO']/properties/property[@name='datasource']"
              value="${hbase.source}" when="eventsWo.isOpen eventStore.isHBase product.hasWriteOptimizedStore" why="The HBase datasource"/>
-        <set id="store.eventsWo.mysql" at="/analytics-dataservice-configuration/analytics-record-store[@name='EVENT_STORE_WO']/implementation"
+        <set id="store.eventsWo.mysql" feature="record-store" at="/analytics-dataservice-configuration/analytics-record-store[@name='EVENT_STORE_WO']/implementation"
              value="org.wso2.carbon.analytics.datasource.rdbms.RDBMSAnalyticsRecordStore"
              when="eventsWo.isOpen eventStore.isDatabase product.hasWriteOptimizedStore" why="EVENT_STORE_WO is in a database"/>
-        <set id="store.eventsWo.mysql.dataSource"
+        <set id="store.eventsWo.mysql.dataSource" part-of="store.eventsWo.mysql"
              at="/analytics-dataservice-configuration/analytics-record-store[@name='EVENT_STORE_WO']/properties/property[@name='datasource']"
              value="${eventStore.source}" when="eventsWo.isOpen eventStore.isDatabase product.hasWriteOptimizedStore" why="The event store's datasource"/>
-        <set id="store.indexStaging.hbase" at="/analytics-dataservice-configuration/analytics-record-store[@name='INDEX_STAGING_STORE']/implementation"
+        <set id="store.indexStaging.hbase" feature="record-store" at="/analytics-dataservice-configuration/analytics-record-store[@name='INDEX_STAGING_STORE']/implementation"
              value="org.wso2.carbon.analytics.datasource.hbase.HBaseAnalyticsRecordStore"
              when="indexStaging.isOpen eventStore.isHBase product.hasFileSystem" why="INDEX_STAGING_STORE is in HBase"
              issue="import.store.kind" what="the kind of store"/>
-        <set id="store.indexStaging.hbase.dataSource"
+        <set id="store.indexStaging.hbase.dataSource" part-of="store.indexStaging.hbase"
              at="/analytics-dataservice-configuration/analytics-record-store[@name='INDEX_STAGING_STORE']/properties/property[@name='datasource']"
              value="${hbase.source}" when="indexStaging.isOpen eventStore.isHBase product.hasFileSystem" why="The HBase datasource"/>
-        <set id="store.indexStaging.mysql" at="/analytics-dataservice-configuration/analytics-record-store[@name='INDEX_STAGING_STORE']/implementation"
+        <set id="store.indexStaging.mysql" feature="record-store" at="/analytics-dataservice-configuration/analytics-record-store[@name='INDEX_STAGING_STORE']/implementation"
              value="org.wso2.carbon.analytics.datasource.rdbms.RDBMSAnalyticsRecordStore"
              when="indexStaging.isOpen eventStore.isDatabase product.hasFileSystem" why="INDEX_STAGING_STORE is in a database"/>
-        <set id="store.indexStaging.mysql.dataSource"
+        <set id="store.indexStaging.mysql.dataSource" part-of="store.indexStaging.mysql"
              at="/analytics-dataservice-configuration/analytics-record-store[@name='INDEX_STAGING_STORE']/properties/property[@name='datasource']"
              value="${eventStore.source}" when="indexStaging.isOpen eventStore.isDatabase product.hasFileSystem" why="The event store's datasource"/>
         <!-- Makes the record stores create InnoDB tables on MySQL. A store's `category` property
              selects the SQL statements with which it creates tables
              (facts: databases, kinds of table). -->
-        <set id="store.eventsWo.innoDb" unset="write_optimized"
+        <set id="store.eventsWo.innoDb" feature="record-store" unset="write_optimized"
              at="/analytics-dataservice-configuration/analytics-record-store[@name='EVENT_STORE_WO']/properties/property[@name='category']"
              value="read_write_optimized" when="eventStore.innoDb eventsWo.isOpen eventStore.isDatabase product.hasWriteOptimizedStore" why="The store creates InnoDB tables"/>
-        <set id="store.events.innoDb" unset="large_dataset_optimized"
+        <set id="store.events.innoDb" feature="record-store" unset="large_dataset_optimized"
              at="/analytics-dataservice-configuration/analytics-record-store[@name='EVENT_STORE']/properties/property[@name='category']"
              value="limited_dataset_optimized" when="eventStore.innoDb eventStore.isDatabase !product.hasWriteOptimizedStore" why="The store creates InnoDB tables"/>
-        <set id="store.processed.innoDb" unset="large_dataset_optimized"
+        <set id="store.processed.innoDb" feature="record-store" unset="large_dataset_optimized"
              at="/analytics-dataservice-configuration/analytics-record-store[@name='PROCESSED_DATA_STORE']/properties/property[@name='category']"
              value="limited_dataset_optimized" when="eventStore.innoDb !product.hasWriteOptimizedStore" why="The store creates InnoDB tables"/>
     </file>

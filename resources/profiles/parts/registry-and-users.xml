@@ -40,19 +40,19 @@
 </datasource>
 ]]>
         </ensure>
-        <set id="userDb.url" at="/datasources-configuration/datasources/datasource[name='${users.source}']/definition/configuration/url"
+        <set id="userDb.url" part-of="userDb" at="/datasources-configuration/datasources/datasource[name='${users.source}']/definition/configuration/url"
              value="${users.url}" when="users.isPlanned" why="The JDBC URL" stock=""/>
-        <set id="userDb.user" at="/datasources-configuration/datasources/datasource[name='${users.source}']/definition/configuration/username"
+        <set id="userDb.user" part-of="userDb" at="/datasources-configuration/datasources/datasource[name='${users.source}']/definition/configuration/username"
              value="${users.user}" when="users.isPlanned" why="The user of the database"/>
-        <set id="userDb.password" at="/datasources-configuration/datasources/datasource[name='${users.source}']/definition/configuration/password"
+        <set id="userDb.password" part-of="userDb" at="/datasources-configuration/datasources/datasource[name='${users.source}']/definition/configuration/password"
              value="${users.password}" secret="true" when="users.hasPassword users.isPlanned" why="The password of the database"/>
-        <set id="userDb.driver" at="/datasources-configuration/datasources/datasource[name='${users.source}']/definition/configuration/driverClassName"
+        <set id="userDb.driver" part-of="userDb" at="/datasources-configuration/datasources/datasource[name='${users.source}']/definition/configuration/driverClassName"
              value="${users.driverClass}" when="users.isPlanned" why="The class of the JDBC driver"/>
-        <set id="userDb.validationQuery" at="/datasources-configuration/datasources/datasource[name='${users.source}']/definition/configuration/validationQuery"
+        <set id="userDb.validationQuery" part-of="userDb" at="/datasources-configuration/datasources/datasource[name='${users.source}']/definition/configuration/validationQuery"
              value="${users.validationQuery}" when="users.needsQuery users.isPlanned" why="Test query for this type of database"/>
-        <uncomment id="userDb.pool" for-each="users.poolSettings" at="/datasources-configuration/datasources/datasource[name='${users.source}']/definition/configuration/${item.name}"
+        <uncomment id="userDb.pool" part-of="userDb" for-each="users.poolSettings" at="/datasources-configuration/datasources/datasource[name='${users.source}']/definition/configuration/${item.name}"
              value="${item.value}" when="!users.isImported users.isPlanned" why="The pool replaces connections that a failure of the database has broken"/>
-        <uncomment id="userDb.plannedPool" for-each="users.plannedPoolSettings" at="/datasources-configuration/datasources/datasource[name='${users.source}']/definition/configuration/${item.name}"
+        <uncomment id="userDb.plannedPool" part-of="userDb" for-each="users.plannedPoolSettings" at="/datasources-configuration/datasources/datasource[name='${users.source}']/definition/configuration/${item.name}"
              value="${item.value}" when="users.isPlanned" subject="planned-pool-setting" why="A setting of the connection pool"/>
         <ensure id="registryDb" at="/datasources-configuration/datasources/datasource[name='${registry.source}']"
                 after="/datasources-configuration/datasources/datasource[name='${users.source}']" secret="true" once="true"
@@ -79,19 +79,19 @@
 </datasource>
 ]]>
         </ensure>
-        <set id="registryDb.url" at="/datasources-configuration/datasources/datasource[name='${registry.source}']/definition/configuration/url"
+        <set id="registryDb.url" part-of="registryDb" at="/datasources-configuration/datasources/datasource[name='${registry.source}']/definition/configuration/url"
              value="${registry.url}" when="registry.isPlanned" why="The JDBC URL"/>
-        <set id="registryDb.user" at="/datasources-configuration/datasources/datasource[name='${registry.source}']/definition/configuration/username"
+        <set id="registryDb.user" part-of="registryDb" at="/datasources-configuration/datasources/datasource[name='${registry.source}']/definition/configuration/username"
              value="${registry.user}" when="registry.isPlanned" why="The user of the database"/>
-        <set id="registryDb.password" at="/datasources-configuration/datasources/datasource[name='${registry.source}']/definition/configuration/password"
+        <set id="registryDb.password" part-of="registryDb" at="/datasources-configuration/datasources/datasource[name='${registry.source}']/definition/configuration/password"
              value="${registry.password}" secret="true" when="registry.hasPassword registry.isPlanned" why="The password of the database"/>
-        <set id="registryDb.driver" at="/datasources-configuration/datasources/datasource[name='${registry.source}']/definition/configuration/driverClassName"
+        <set id="registryDb.driver" part-of="registryDb" at="/datasources-configuration/datasources/datasource[name='${registry.source}']/definition/configuration/driverClassName"
              value="${registry.driverClass}" when="registry.isPlanned" why="The class of the JDBC driver"/>
-        <set id="registryDb.validationQuery" at="/datasources-configuration/datasources/datasource[name='${registry.source}']/definition/configuration/validationQuery"
+        <set id="registryDb.validationQuery" part-of="registryDb" at="/datasources-configuration/datasources/datasource[name='${registry.source}']/definition/configuration/validationQuery"
              value="${registry.validationQuery}" when="registry.needsQuery registry.isPlanned" why="Test query for this type of database"/>
-        <uncomment id="registryDb.pool" for-each="registry.poolSettings" at="/datasources-configuration/datasources/datasource[name='${registry.source}']/definition/configuration/${item.name}"
+        <uncomment id="registryDb.pool" part-of="registryDb" for-each="registry.poolSettings" at="/datasources-configuration/datasources/datasource[name='${registry.source}']/definition/configuration/${item.name}"
              value="${item.value}" when="!registry.isImported registry.isPlanned" why="The pool replaces connections that a failure of the database has broken"/>
-        <uncomment id="registryDb.plannedPool" for-each="registry.plannedPoolSettings" at="/datasources-configuration/datasources/datasource[name='${registry.source}']/definition/configuration/${item.name}"
+        <uncomment id="registryDb.plannedPool" part-of="registryDb" for-each="registry.plannedPoolSettings" at="/datasources-configuration/datasources/datasource[name='${registry.source}']/definition/configuration/${item.name}"
              value="${item.value}" when="registry.isPlanned" subject="planned-pool-setting" why="A setting of the connection pool"/>
         <ensure id="configRegistryDb" at="/datasources-configuration/datasources/datasource[name='${configRegistry.source}']"
                 after="/datasources-configuration/datasources/datasource[name='${registry.source}']" secret="true" once="true"
@@ -118,19 +118,19 @@
 </datasource>
 ]]>
         </ensure>
-        <set id="configRegistryDb.url" at="/datasources-configuration/datasources/datasource[name='${configRegistry.source}']/definition/configuration/url"
+        <set id="configRegistryDb.url" part-of="configRegistryDb" at="/datasources-configuration/datasources/datasource[name='${configRegistry.source}']/definition/configuration/url"
              value="${configRegistry.url}" when="configRegistry.isPlanned" why="The JDBC URL"/>
-        <set id="configRegistryDb.user" at="/datasources-configuration/datasources/datasource[name='${configRegistry.source}']/definition/configuration/username"
+        <set id="configRegistryDb.user" part-of="configRegistryDb" at="/datasources-configuration/datasources/datasource[name='${configRegistry.source}']/definition/configuration/username"
              value="${configRegistry.user}" when="configRegistry.isPlanned" why="The user of the database"/>
-        <set id="configRegistryDb.password" at="/datasources-configuration/datasources/datasource[name='${configRegistry.source}']/definition/configuration/password"
+        <set id="configRegistryDb.password" part-of="configRegistryDb" at="/datasources-configuration/datasources/datasource[name='${configRegistry.source}']/definition/configuration/password"
              value="${configRegistry.password}" secret="true" when="configRegistry.hasPassword configRegistry.isPlanned" why="The password of the database"/>
-        <set id="configRegistryDb.driver" at="/datasources-configuration/datasources/datasource[name='${configRegistry.source}']/definition/configuration/driverClassName"
+        <set id="configRegistryDb.driver" part-of="configRegistryDb" at="/datasources-configuration/datasources/datasource[name='${configRegistry.source}']/definition/configuration/driverClassName"
              value="${configRegistry.driverClass}" when="configRegistry.isPlanned" why="The class of the JDBC driver"/>
-        <set id="configRegistryDb.validationQuery" at="/datasources-configuration/datasources/datasource[name='${configRegistry.source}']/definition/configuration/validationQuery"
+        <set id="configRegistryDb.validationQuery" part-of="configRegistryDb" at="/datasources-configuration/datasources/datasource[name='${configRegistry.source}']/definition/configuration/validationQuery"
              value="${configRegistry.validationQuery}" when="configRegistry.needsQuery configRegistry.isPlanned" why="Test query for this type of database"/>
-        <uncomment id="configRegistryDb.pool" for-each="configRegistry.poolSettings" at="/datasources-configuration/datasources/datasource[name='${configRegistry.source}']/definition/configuration/${item.name}"
+        <uncomment id="configRegistryDb.pool" part-of="configRegistryDb" for-each="configRegistry.poolSettings" at="/datasources-configuration/datasources/datasource[name='${configRegistry.source}']/definition/configuration/${item.name}"
              value="${item.value}" when="!configRegistry.isImported configRegistry.isPlanned" why="The pool replaces connections that a failure of the database has broken"/>
-        <uncomment id="configRegistryDb.plannedPool" for-each="configRegistry.plannedPoolSettings" at="/datasources-configuration/datasources/datasource[name='${configRegistry.source}']/definition/configuration/${item.name}"
+        <uncomment id="configRegistryDb.plannedPool" part-of="configRegistryDb" for-each="configRegistry.plannedPoolSettings" at="/datasources-configuration/datasources/datasource[name='${configRegistry.source}']/definition/configuration/${item.name}"
              value="${item.value}" when="configRegistry.isPlanned" subject="planned-pool-setting" why="A setting of the connection pool"/>
         <set id="carbonDb.url" at="/datasources-configuration/datasources/datasource[name='${local.source}']/definition/configuration/url"
              value="${local.url}" when="local.isPlanned" why="The JDBC URL" stock="jdbc:h2:*"/>
@@ -212,7 +212,7 @@
 </mount>
 ]]>
         </ensure>
-        <set id="registry.mount.governance.kind" unset="virtual" at="/wso2registry/mount[@path='/_system/governance']/@overwrite"
+        <set id="registry.mount.governance.kind" part-of="registry.mount.governance" unset="virtual" at="/wso2registry/mount[@path='/_system/governance']/@overwrite"
              value="${mount.overwrite}" when="registry.isPlanned registry.hasMountKind" why="How the local governance registry is replaced"
              stock="" effect="next-start"/>
         <ensure id="registry.mount.config" at="/wso2registry/mount[@path='/_system/config']"
@@ -225,12 +225,12 @@
 </mount>
 ]]>
         </ensure>
-        <set id="registry.mount.config.instance" at="/wso2registry/mount[@path='/_system/config']/instanceId"
+        <set id="registry.mount.config.instance" part-of="registry.mount.config" at="/wso2registry/mount[@path='/_system/config']/instanceId"
              value="${configMount.instance}" when="registry.isPlanned" why="The database of the config registry"/>
-        <set id="registry.mount.config.target" unset="/_system/config" at="/wso2registry/mount[@path='/_system/config']/targetPath"
+        <set id="registry.mount.config.target" part-of="registry.mount.config" unset="/_system/config" at="/wso2registry/mount[@path='/_system/config']/targetPath"
              value="${configMount.target}" when="registry.isPlanned registry.hasConfigPath" why="The path of the config registry"
              issue="import.mount.target" what="the target of the mount"/>
-        <set id="registry.mount.config.kind" unset="virtual" at="/wso2registry/mount[@path='/_system/config']/@overwrite"
+        <set id="registry.mount.config.kind" part-of="registry.mount.config" unset="virtual" at="/wso2registry/mount[@path='/_system/config']/@overwrite"
              value="${mount.overwrite}" when="registry.isPlanned registry.hasMountKind" why="How the local config registry is replaced"
              stock="" effect="next-start"/>
     </file>

@@ -9,19 +9,19 @@
         <uncomment id="sync.enabled" at="/Server/DeploymentSynchronizer/Enabled" value="${sync.enabled}" default="false"
              why="Turns the deployment synchronizer on or off" stock="false"
                    issue="import.sync" what="the use of the deployment synchronizer"/>
-        <uncomment id="sync.autoCommit" at="/Server/DeploymentSynchronizer/AutoCommit" value="${sync.autoCommit}" default="false" when="sync.isSvn"
+        <uncomment id="sync.autoCommit" feature="synchronizer" at="/Server/DeploymentSynchronizer/AutoCommit" value="${sync.autoCommit}" default="false" when="sync.isSvn"
              why="Only one node commits"/>
-        <uncomment id="sync.autoCheckout" at="/Server/DeploymentSynchronizer/AutoCheckout" value="true" when="sync.isSvn"
+        <uncomment id="sync.autoCheckout" feature="synchronizer" at="/Server/DeploymentSynchronizer/AutoCheckout" value="true" when="sync.isSvn"
              why="Every node checks out the artifacts" issue="import.sync.checkout"/>
-        <uncomment id="sync.type" at="/Server/DeploymentSynchronizer/RepositoryType" value="svn" when="sync.isSvn"
+        <uncomment id="sync.type" feature="synchronizer" at="/Server/DeploymentSynchronizer/RepositoryType" value="svn" when="sync.isSvn"
              why="Artifacts are in Subversion" issue="import.sync.type"/>
-        <uncomment id="sync.url" at="/Server/DeploymentSynchronizer/SvnUrl" value="${deploymentSync.url}" when="sync.isSvn"
+        <uncomment id="sync.url" feature="synchronizer" at="/Server/DeploymentSynchronizer/SvnUrl" value="${deploymentSync.url}" when="sync.isSvn"
              why="The Subversion repository of the artifacts" issue="import.sync.url" what="the Subversion repository"/>
-        <uncomment id="sync.user" at="/Server/DeploymentSynchronizer/SvnUser" value="${deploymentSync.user}" when="sync.isSvn"
+        <uncomment id="sync.user" feature="synchronizer" at="/Server/DeploymentSynchronizer/SvnUser" value="${deploymentSync.user}" when="sync.isSvn"
              why="The Subversion user" issue="import.sync.user" what="the Subversion user"/>
-        <uncomment id="sync.password" at="/Server/DeploymentSynchronizer/SvnPassword" value="${svn.password}" when="sync.isSvn svn.hasPassword"
+        <uncomment id="sync.password" feature="synchronizer" at="/Server/DeploymentSynchronizer/SvnPassword" value="${svn.password}" when="sync.isSvn svn.hasPassword"
              secret="true" why="The Subversion password"/>
-        <uncomment id="sync.appendTenantId" at="/Server/DeploymentSynchronizer/SvnUrlAppendTenantId"
+        <uncomment id="sync.appendTenantId" feature="synchronizer" at="/Server/DeploymentSynchronizer/SvnUrlAppendTenantId"
              value="${deploymentSync.appendTenantId}" default="true" when="sync.isSvn" why="Separate folder for each tenant"
                    issue="import.sync.tenant" what="the use of a folder for each tenant"/>
         <uncomment id="server.hostName" unset="" at="/Server/HostName" value="${node.hostName}" when="node.hostName"

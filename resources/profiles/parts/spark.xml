@@ -1,12 +1,12 @@
 <!-- Configures spark-defaults.conf, which only analyzer nodes read (facts: spark, settings). -->
 <part>
     <file path="${product.configuration}/analytics/spark/spark-defaults.conf" kind="properties" when="node.runsSpark !cluster.isStandalone">
-        <set id="spark.master" at="carbon.spark.master" value="${spark.effectiveMaster}"
+        <set id="spark.master" feature="spark" at="carbon.spark.master" value="${spark.effectiveMaster}"
              why="The analyzers create their own Spark cluster" trimmed="true" stock="local" issue="import.spark.master"/>
-        <set id="spark.masterCount" at="carbon.spark.master.count" value="${spark.masterCount}" default="2"
+        <set id="spark.masterCount" feature="spark" at="carbon.spark.master.count" value="${spark.masterCount}" default="2"
              why="Spark starts when this many masters are running"
              trimmed="true" issue="import.spark.master-count" what="the number of Spark masters"/>
-        <uncomment id="spark.symbolicLink" unset="" at="carbon.das.symbolic.link" value="${spark.symbolicLink}"
+        <uncomment id="spark.symbolicLink" feature="spark" unset="" at="carbon.das.symbolic.link" value="${spark.symbolicLink}"
                    when="spark.symbolicLink" why="Same path to the installation folder on every node"
                    stock="" issue="import.spark.link" what="the symbolic link"/>
     </file>

@@ -27,19 +27,19 @@
 </datasource>
 ]]>
         </ensure>
-        <set id="statisticsDb.url" at="/datasources-configuration/datasources/datasource[name='${statistics.source}']/definition/configuration/url"
+        <set id="statisticsDb.url" part-of="statisticsDb" at="/datasources-configuration/datasources/datasource[name='${statistics.source}']/definition/configuration/url"
              value="${statistics.url}" why="The JDBC URL"/>
-        <set id="statisticsDb.user" at="/datasources-configuration/datasources/datasource[name='${statistics.source}']/definition/configuration/username"
+        <set id="statisticsDb.user" part-of="statisticsDb" at="/datasources-configuration/datasources/datasource[name='${statistics.source}']/definition/configuration/username"
              value="${statistics.user}" why="The user of the database"/>
-        <set id="statisticsDb.password" at="/datasources-configuration/datasources/datasource[name='${statistics.source}']/definition/configuration/password"
+        <set id="statisticsDb.password" part-of="statisticsDb" at="/datasources-configuration/datasources/datasource[name='${statistics.source}']/definition/configuration/password"
              value="${statistics.password}" secret="true" when="statistics.hasPassword" why="The password of the database"/>
-        <set id="statisticsDb.driver" at="/datasources-configuration/datasources/datasource[name='${statistics.source}']/definition/configuration/driverClassName"
+        <set id="statisticsDb.driver" part-of="statisticsDb" at="/datasources-configuration/datasources/datasource[name='${statistics.source}']/definition/configuration/driverClassName"
              value="${statistics.driverClass}" why="The class of the JDBC driver"/>
-        <set id="statisticsDb.validationQuery" at="/datasources-configuration/datasources/datasource[name='${statistics.source}']/definition/configuration/validationQuery"
+        <set id="statisticsDb.validationQuery" part-of="statisticsDb" at="/datasources-configuration/datasources/datasource[name='${statistics.source}']/definition/configuration/validationQuery"
              value="${statistics.validationQuery}" when="statistics.needsQuery" why="Test query for this type of database"/>
-        <uncomment id="statisticsDb.pool" for-each="statistics.poolSettings" at="/datasources-configuration/datasources/datasource[name='${statistics.source}']/definition/configuration/${item.name}"
+        <uncomment id="statisticsDb.pool" part-of="statisticsDb" for-each="statistics.poolSettings" at="/datasources-configuration/datasources/datasource[name='${statistics.source}']/definition/configuration/${item.name}"
              value="${item.value}" when="!statistics.isImported" why="The pool replaces connections that a failure of the database has broken"/>
-        <uncomment id="statisticsDb.plannedPool" for-each="statistics.plannedPoolSettings" at="/datasources-configuration/datasources/datasource[name='${statistics.source}']/definition/configuration/${item.name}"
+        <uncomment id="statisticsDb.plannedPool" part-of="statisticsDb" for-each="statistics.plannedPoolSettings" at="/datasources-configuration/datasources/datasource[name='${statistics.source}']/definition/configuration/${item.name}"
              value="${item.value}" subject="planned-pool-setting" why="A setting of the connection pool"/>
     </file>
 </part>

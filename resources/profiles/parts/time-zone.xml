@@ -6,7 +6,7 @@
                      why="All nodes must have one time zone"/>
     </file>
     <file path="${product.configuration}/analytics/spark/spark-defaults.conf" kind="properties" when="node.runsSpark cluster.timeZone">
-        <uncomment id="spark.timeZone" unset="" at="spark.executorEnv.TZ" value="${cluster.timeZone}"
+        <uncomment id="spark.timeZone" feature="spark" unset="" at="spark.executorEnv.TZ" value="${cluster.timeZone}"
                    trimmed="true" why="Spark's executors must have the time zone of the servers"/>
     </file>
 </part>
