@@ -298,7 +298,8 @@ Result<> installInFolders(FolderRun &run)
         return run.result.status == DeploymentResult::Status::Done;
     };
     prepareFolderDocuments(run);
-    lockFolders(run);
+    if (run.outline.hasSteps && run.canContinue())
+        lockFolders(run);
     if (!run.nodesToInstall.isEmpty() && run.canContinue())
         installBundles(run);
     if (hasSucceeded())
