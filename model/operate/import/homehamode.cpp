@@ -49,7 +49,7 @@ QStringList ownHaPorts(const ImportState &state, const ImportedInstallation &hom
     for (const PortTemplate &original : state.profile.ports) {
         const EffectivePort port{original.id, original.number, {}, {}};
         const int number = home.settingValue(port.settingId()).text.toInt();
-        if (home.isHaWorker && port.isMovable && isValidPortNumber(number) &&
+        if (home.isHaWorker && original.isMovable && isValidPortNumber(number) &&
             number != original.number)
             settings.append(port.settingId() + u'=' + QString::number(number));
     }
