@@ -69,6 +69,7 @@ public:
     explicit WizardDriver(const ClusterPlan &plan = {}, const QList<PageEntry> &pages = {});
 
     PlanSession &session() { return m_session; }
+    const WindowContents &contents() const { return *m_contents; }
     SetupWizard &wizard() { return m_wizard; }
     FakeDialogs &dialogs() { return m_dialogs; }
     /// Returns the comparison of the Review page.

@@ -20,6 +20,7 @@
 #include "support/standinjava.h"
 #include "support/testmain.h"
 #include "support/treesnapshot.h"
+#include "support/wholewindow.h"
 
 #include <QApplication>
 #include <QCheckBox>
@@ -105,7 +106,10 @@ class TestWindowDeployment : public QObject {
         return files;
     }
 
-    const NodeCheck &comparison() { return *driver().session().findChild<NodeCheck *>(); }
+    const NodeCheck &comparison()
+    {
+        return static_cast<const test::WholeWindow &>(driver().contents()).operations.nodeCheck();
+    }
 
     void waitForComparisonWithNodes()
     {

@@ -14,6 +14,7 @@ public:
     /// Returns `contents` with the import, the host check, the deployment over SSH, and the pages
     /// Cluster and History.
     WindowContents addedTo(WindowContents contents);
+    const NodeCheck &nodeCheck() const { return m_nodeCheck; }
 
 private:
     PlanPage *createReviewPage();
