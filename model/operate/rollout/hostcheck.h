@@ -21,7 +21,7 @@ struct HostCheckMessage {
 /// Returns the failures and warnings in the `output` of `check --message-keys`.
 QList<HostCheckMessage> parseHostCheckMessages(const QByteArray &output);
 
-/// What a run has found out about the host of one node.
+/// The results of checking the host of one node during a run.
 struct HostCheck {
     /// True if the whole host was checked, and not only Java and the folder.
     bool isComplete = false;

@@ -28,7 +28,7 @@ struct JavaCrash {
     qint64 ageSeconds = 0;
 };
 
-/// What is seen on the host of a node: its server, the server's log, and the host itself.
+/// The observed state of a node's server, of the server's log, and of its host.
 struct NodeObservation {
     bool hasPortal = false; ///< True if the installation has the web application for dashboards.
     /// True if the hosts file, the symbolic links and the service are as the plan needs them.

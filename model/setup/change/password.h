@@ -8,8 +8,8 @@
 
 namespace das {
 
-/// What the changes of one node do with one password. choosePasswords() decides that. Only the
-/// state and the presence of a value have a meaning, and never the text of the value.
+/// One password in the changes of one node, as choosePasswords() has chosen it. Only the state and
+/// the presence of a value have a meaning, and never the text of the value.
 struct Password {
     enum class State : quint8 {
         Kept,      ///< The password stays as the node has it.

@@ -16,7 +16,7 @@ struct Restore {
     bool removesNode = false; ///< True if the node's server stops for good.
 };
 
-/// What a run is going to do, as far as the review and the records of the nodes need to know.
+/// A summary of the planned steps of a run, for the review and for the records of the nodes.
 struct ScheduleOutline {
     bool hasSteps = false; ///< False if there is nothing to do.
     QList<Restore> restores = {};

@@ -33,7 +33,8 @@ struct RecentPlan {
 void rememberClusterState(const QString &path, const ClusterPlan &plan, StatusMark mark,
                           const QDateTime &observedAt);
 
-/// What the window has written for a plan. The numbers are stored in the settings.
+/// The kind of output that the window has written for a plan. The numbers are stored in the
+/// settings.
 enum class PlanOutput : quint8 { None, Bundles, Folders, Ssh, Undo };
 /// Remembers for the list of recent plans that `output` has just been written for the plan file
 /// `path`. It replaces the previous record.

@@ -29,7 +29,7 @@ protected:
     void hideEvent(QHideEvent *event) override;
 
 private:
-    /// What was read from each place. A place that was not asked has no value.
+    /// The deployments that were read from each place. A place that was not asked has no value.
     struct Histories {
         std::optional<DeploymentResult> ofNodes;
         std::optional<DeploymentResult> ofFolders;
