@@ -31,13 +31,13 @@ bool canInspectFolders(const DeploymentInput &input)
            findPlanErrors(input).isEmpty();
 }
 
-QString commandThatDeploys(const QList<Baseline> &baselines)
+/// Returns the command that suits the nodes. SSH is proposed only for a plan with settings for it.
+QString commandThatDeploys(const ClusterPlan &plan, const QList<Baseline> &baselines)
 {
-    if (std::ranges::count(baselines, BaselineKind::Copy, &Baseline::kind) > 0)
-        return u"bundle --out bundles"_s;
-    return std::ranges::count(baselines, BaselineKind::Folder, &Baseline::kind) == baselines.size()
-               ? u"deploy --local"_s
-               : u"deploy"_s;
+    if (std::ranges::count(baselines, BaselineKind::Folder, &Baseline::kind) == baselines.size())
+        return u"deploy --local"_s;
+    const bool hasCopies = std::ranges::count(baselines, BaselineKind::Copy, &Baseline::kind) > 0;
+    return hasCopies || plan.ssh == SshPlan() ? u"bundle --out bundles"_s : u"deploy"_s;
 }
 
 void compareWithFolders(const DeploymentInput &input, CommandContext &context)
@@ -72,7 +72,7 @@ std::optional<DeploymentInput> loadPlanToCompare(CommandContext &context)
 void compareOnThisComputer(const DeploymentInput &input, CommandContext &context)
 {
     QList<Baseline> baselines = knownBaselines(input);
-    const QString nextCommand = commandThatDeploys(baselines);
+    const QString nextCommand = commandThatDeploys(input.plan, baselines);
     baselines.removeIf(
         [&](const Baseline &baseline) { return !context.selectsNode(baseline.node.id); });
     const std::optional<PackInspectionResults> packs = inspectBaselines(baselines, input, context);

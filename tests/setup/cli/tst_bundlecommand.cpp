@@ -170,6 +170,17 @@ private slots:
         QCOMPARE(diffAfter.out, QByteArray());
     }
 
+    void diff_proposes_ssh_only_for_a_plan_with_ssh_settings()
+    {
+        const CliRun withoutSsh = runCliCommand({u"diff"_s, writeSample()});
+        QVERIFY2(withoutSsh.err.contains("Next: das-setup bundle "), withoutSsh.err.constData());
+        ClusterPlan plan = samplePlan(Pattern::FullyDistributed, kProduct);
+        plan.source = u"wso2das-3.0.0-sample.zip"_s;
+        plan.ssh.user = u"admin"_s;
+        const CliRun withSsh = runCliCommand({u"diff"_s, savePlan(plan), u"--offline"_s});
+        QVERIFY2(withSsh.err.contains("Next: das-setup deploy "), withSsh.err.constData());
+    }
+
     void passwords_appear_only_in_the_files_that_need_them()
     {
         const CliRun run = runCliCommand({u"bundle"_s, writeSample(), u"--out"_s, path(u"out"_s)});
