@@ -7821,10 +7821,6 @@
         <translation>لم يُختبر تسجيل الدخول، لأن أحد الملحقات مفقود على هذا الحاسوب</translation>
     </message>
     <message>
-        <source>Reinstall MariaDB Connector/C, or the portable download of DAS Setup. Details: %1</source>
-        <translation>أعد تثبيت MariaDB Connector/C، أو النسخة المحمولة من DAS Setup. التفاصيل: %1</translation>
-    </message>
-    <message>
         <source>Group replication refuses writes to the MyISAM tables of the stores</source>
         <translation>يرفض النسخ المتماثل الجماعي الكتابة في جداول MyISAM الخاصة بالمخازن</translation>
     </message>
@@ -8259,10 +8255,6 @@
     <message>
         <source>The database server refuses the MyISAM tables of a record store</source>
         <translation>يرفض خادم قاعدة البيانات جداول MyISAM لأحد مخازن سجلات البيانات</translation>
-    </message>
-    <message>
-        <source>deploys over SSH and starts the nodes</source>
-        <translation>ينشر عبر SSH ويشغّل العقد</translation>
     </message>
     <message>
         <source>shows whether the cluster works</source>
@@ -10635,10 +10627,6 @@
     <message>
         <source>To create them, run: %1</source>
         <translation>لإنشائها، شغّل: %1</translation>
-    </message>
-    <message>
-        <source>Add these jars to the plan, and repeat this command. Otherwise, each node&apos;s administrator must add them, as START-HERE.txt describes.</source>
-        <translation>أضف ملفات jar هذه إلى الخطة وكرّر هذا الأمر. وإلا فعلى مسؤول كل عقدة أن يضيفها كما يشرح START-HERE.txt.</translation>
     </message>
     <message>
         <source>Each node&apos;s administrator checks the host, as START-HERE.txt describes.</source>
@@ -13200,6 +13188,22 @@
     <message>
         <source>the server no longer offers it</source>
         <translation>لم يعد الخادم يوفره</translation>
+    </message>
+    <message>
+        <source>creates a zip for each node</source>
+        <translation>ينشئ ملف zip لكل عقدة</translation>
+    </message>
+    <message>
+        <source>or deploys over SSH</source>
+        <translation>أو ينشر عبر SSH</translation>
+    </message>
+    <message>
+        <source>Add these jars to the plan, and repeat this command. For bundles, --fetch-jars downloads them. Otherwise, each node&apos;s administrator must add them, as START-HERE.txt describes.</source>
+        <translation>أضف ملفات jar هذه إلى الخطة وكرّر هذا الأمر. أما للرزم فإن --fetch-jars ينزّلها. وإلا فعلى مسؤول كل عقدة أن يضيفها كما يشرح START-HERE.txt.</translation>
+    </message>
+    <message>
+        <source>Reinstall MariaDB Connector/C, or the portable archive of DAS Setup. Details: %1</source>
+        <translation>أعد تثبيت MariaDB Connector/C، أو النسخة المحمولة من DAS Setup. التفاصيل: %1</translation>
     </message>
 </context>
 <context>

@@ -7757,10 +7757,6 @@
         <translation>Die Anmeldung wurde nicht getestet, da auf diesem Computer ein Plugin fehlt</translation>
     </message>
     <message>
-        <source>Reinstall MariaDB Connector/C, or the portable download of DAS Setup. Details: %1</source>
-        <translation>Installieren Sie MariaDB Connector/C oder die portable Version von DAS Setup neu. Details: %1</translation>
-    </message>
-    <message>
         <source>Group replication refuses writes to the MyISAM tables of the stores</source>
         <translation>Group Replication lehnt Schreibzugriffe auf die MyISAM-Tabellen der Speicher ab</translation>
     </message>
@@ -8195,10 +8191,6 @@
     <message>
         <source>The database server refuses the MyISAM tables of a record store</source>
         <translation>Der Datenbankserver lehnt die MyISAM-Tabellen eines Datensatzspeichers ab</translation>
-    </message>
-    <message>
-        <source>deploys over SSH and starts the nodes</source>
-        <translation>stellt über SSH bereit und startet die Knoten</translation>
     </message>
     <message>
         <source>shows whether the cluster works</source>
@@ -10511,10 +10503,6 @@
     <message>
         <source>To create them, run: %1</source>
         <translation>Um sie zu erstellen, führen Sie aus: %1</translation>
-    </message>
-    <message>
-        <source>Add these jars to the plan, and repeat this command. Otherwise, each node&apos;s administrator must add them, as START-HERE.txt describes.</source>
-        <translation>Fügen Sie diese JAR-Dateien dem Plan hinzu, und wiederholen Sie diesen Befehl. Sonst muss der Administrator jedes Knotens sie hinzufügen, wie in START-HERE.txt beschrieben.</translation>
     </message>
     <message>
         <source>Each node&apos;s administrator checks the host, as START-HERE.txt describes.</source>
@@ -13016,6 +13004,22 @@
     <message>
         <source>the server no longer offers it</source>
         <translation>der Server bietet sie nicht mehr an</translation>
+    </message>
+    <message>
+        <source>creates a zip for each node</source>
+        <translation>erstellt eine ZIP-Datei je Knoten</translation>
+    </message>
+    <message>
+        <source>or deploys over SSH</source>
+        <translation>oder stellt über SSH bereit</translation>
+    </message>
+    <message>
+        <source>Add these jars to the plan, and repeat this command. For bundles, --fetch-jars downloads them. Otherwise, each node&apos;s administrator must add them, as START-HERE.txt describes.</source>
+        <translation>Fügen Sie diese JAR-Dateien dem Plan hinzu, und wiederholen Sie diesen Befehl. Für Bundles lädt --fetch-jars sie herunter. Sonst muss der Administrator jedes Knotens sie hinzufügen, wie in START-HERE.txt beschrieben.</translation>
+    </message>
+    <message>
+        <source>Reinstall MariaDB Connector/C, or the portable archive of DAS Setup. Details: %1</source>
+        <translation>Installieren Sie MariaDB Connector/C oder die portable Version von DAS Setup neu. Details: %1</translation>
     </message>
 </context>
 <context>

@@ -7757,10 +7757,6 @@
         <translation>No se probó el inicio de sesión porque falta un complemento en este equipo</translation>
     </message>
     <message>
-        <source>Reinstall MariaDB Connector/C, or the portable download of DAS Setup. Details: %1</source>
-        <translation>Reinstale MariaDB Connector/C o la versión portátil de DAS Setup. Detalles: %1</translation>
-    </message>
-    <message>
         <source>Group replication refuses writes to the MyISAM tables of the stores</source>
         <translation>La replicación de grupo rechaza las escrituras en las tablas MyISAM de los almacenes</translation>
     </message>
@@ -8195,10 +8191,6 @@
     <message>
         <source>The database server refuses the MyISAM tables of a record store</source>
         <translation>El servidor de base de datos rechaza las tablas MyISAM de un almacén de registros</translation>
-    </message>
-    <message>
-        <source>deploys over SSH and starts the nodes</source>
-        <translation>despliega por SSH e inicia los nodos</translation>
     </message>
     <message>
         <source>shows whether the cluster works</source>
@@ -10511,10 +10503,6 @@
     <message>
         <source>To create them, run: %1</source>
         <translation>Para crearlas, ejecute: %1</translation>
-    </message>
-    <message>
-        <source>Add these jars to the plan, and repeat this command. Otherwise, each node&apos;s administrator must add them, as START-HERE.txt describes.</source>
-        <translation>Añada estos jars al plan y repita este comando. Si no, el administrador de cada nodo debe añadirlos, como describe START-HERE.txt.</translation>
     </message>
     <message>
         <source>Each node&apos;s administrator checks the host, as START-HERE.txt describes.</source>
@@ -13016,6 +13004,22 @@
     <message>
         <source>the server no longer offers it</source>
         <translation>el servidor ya no lo ofrece</translation>
+    </message>
+    <message>
+        <source>creates a zip for each node</source>
+        <translation>crea un zip para cada nodo</translation>
+    </message>
+    <message>
+        <source>or deploys over SSH</source>
+        <translation>o despliega por SSH</translation>
+    </message>
+    <message>
+        <source>Add these jars to the plan, and repeat this command. For bundles, --fetch-jars downloads them. Otherwise, each node&apos;s administrator must add them, as START-HERE.txt describes.</source>
+        <translation>Añada estos jars al plan y repita este comando. Para los paquetes, --fetch-jars los descarga. Si no, el administrador de cada nodo debe añadirlos, como describe START-HERE.txt.</translation>
+    </message>
+    <message>
+        <source>Reinstall MariaDB Connector/C, or the portable archive of DAS Setup. Details: %1</source>
+        <translation>Reinstale MariaDB Connector/C o la versión portátil de DAS Setup. Detalles: %1</translation>
     </message>
 </context>
 <context>

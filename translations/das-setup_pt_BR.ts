@@ -7757,10 +7757,6 @@
         <translation>O login não foi testado, porque falta um plugin neste computador</translation>
     </message>
     <message>
-        <source>Reinstall MariaDB Connector/C, or the portable download of DAS Setup. Details: %1</source>
-        <translation>Reinstale o MariaDB Connector/C ou a versão portátil do DAS Setup. Detalhes: %1</translation>
-    </message>
-    <message>
         <source>Group replication refuses writes to the MyISAM tables of the stores</source>
         <translation>A replicação em grupo recusa gravações nas tabelas MyISAM dos armazenamentos</translation>
     </message>
@@ -8195,10 +8191,6 @@
     <message>
         <source>The database server refuses the MyISAM tables of a record store</source>
         <translation>O servidor de banco de dados recusa as tabelas MyISAM de um armazenamento de registros</translation>
-    </message>
-    <message>
-        <source>deploys over SSH and starts the nodes</source>
-        <translation>implanta via SSH e inicia os nós</translation>
     </message>
     <message>
         <source>shows whether the cluster works</source>
@@ -10511,10 +10503,6 @@
     <message>
         <source>To create them, run: %1</source>
         <translation>Para criá-los, execute: %1</translation>
-    </message>
-    <message>
-        <source>Add these jars to the plan, and repeat this command. Otherwise, each node&apos;s administrator must add them, as START-HERE.txt describes.</source>
-        <translation>Adicione estes jars ao plano e repita este comando. Caso contrário, o administrador de cada nó deve adicioná-los, como descreve o START-HERE.txt.</translation>
     </message>
     <message>
         <source>Each node&apos;s administrator checks the host, as START-HERE.txt describes.</source>
@@ -13016,6 +13004,22 @@
     <message>
         <source>the server no longer offers it</source>
         <translation>o servidor não a oferece mais</translation>
+    </message>
+    <message>
+        <source>creates a zip for each node</source>
+        <translation>cria um zip para cada nó</translation>
+    </message>
+    <message>
+        <source>or deploys over SSH</source>
+        <translation>ou implanta via SSH</translation>
+    </message>
+    <message>
+        <source>Add these jars to the plan, and repeat this command. For bundles, --fetch-jars downloads them. Otherwise, each node&apos;s administrator must add them, as START-HERE.txt describes.</source>
+        <translation>Adicione estes jars ao plano e repita este comando. Para os bundles, --fetch-jars os baixa. Caso contrário, o administrador de cada nó deve adicioná-los, como descreve o START-HERE.txt.</translation>
+    </message>
+    <message>
+        <source>Reinstall MariaDB Connector/C, or the portable archive of DAS Setup. Details: %1</source>
+        <translation>Reinstale o MariaDB Connector/C ou a versão portátil do DAS Setup. Detalhes: %1</translation>
     </message>
 </context>
 <context>

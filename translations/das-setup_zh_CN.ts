@@ -7741,10 +7741,6 @@
         <translation>本机缺少插件，因此未测试登录</translation>
     </message>
     <message>
-        <source>Reinstall MariaDB Connector/C, or the portable download of DAS Setup. Details: %1</source>
-        <translation>请重新安装 MariaDB Connector/C 或 DAS Setup 便携版。详细信息：%1</translation>
-    </message>
-    <message>
         <source>Group replication refuses writes to the MyISAM tables of the stores</source>
         <translation>组复制拒绝写入各存储的 MyISAM 表</translation>
     </message>
@@ -8179,10 +8175,6 @@
     <message>
         <source>The database server refuses the MyISAM tables of a record store</source>
         <translation>数据库服务器不接受记录存储的 MyISAM 表</translation>
-    </message>
-    <message>
-        <source>deploys over SSH and starts the nodes</source>
-        <translation>通过 SSH 部署并启动节点</translation>
     </message>
     <message>
         <source>shows whether the cluster works</source>
@@ -10480,10 +10472,6 @@
     <message>
         <source>To create them, run: %1</source>
         <translation>要创建它们，请运行：%1</translation>
-    </message>
-    <message>
-        <source>Add these jars to the plan, and repeat this command. Otherwise, each node&apos;s administrator must add them, as START-HERE.txt describes.</source>
-        <translation>请将这些 jar 添加到计划中并重复本命令。否则，每个节点的管理员必须按 START-HERE.txt 的说明添加它们。</translation>
     </message>
     <message>
         <source>Each node&apos;s administrator checks the host, as START-HERE.txt describes.</source>
@@ -12970,6 +12958,22 @@
     <message>
         <source>the server no longer offers it</source>
         <translation>服务器已不再提供它</translation>
+    </message>
+    <message>
+        <source>creates a zip for each node</source>
+        <translation>为每个节点创建一个 zip</translation>
+    </message>
+    <message>
+        <source>or deploys over SSH</source>
+        <translation>或通过 SSH 部署</translation>
+    </message>
+    <message>
+        <source>Add these jars to the plan, and repeat this command. For bundles, --fetch-jars downloads them. Otherwise, each node&apos;s administrator must add them, as START-HERE.txt describes.</source>
+        <translation>请将这些 jar 添加到计划中并重复本命令。对于节点包，--fetch-jars 会下载它们。否则，每个节点的管理员必须按 START-HERE.txt 的说明添加它们。</translation>
+    </message>
+    <message>
+        <source>Reinstall MariaDB Connector/C, or the portable archive of DAS Setup. Details: %1</source>
+        <translation>请重新安装 MariaDB Connector/C 或 DAS Setup 便携版。详细信息：%1</translation>
     </message>
 </context>
 <context>

@@ -65,7 +65,8 @@ QList<HelpRow> gettingStartedRows()
         {u"das-setup check orders.dasplan"_s, Text::tr("lists its issues")},
         {u"das-setup test orders.dasplan"_s, Text::tr("tests the connections")},
         {u"das-setup diff orders.dasplan"_s, Text::tr("shows every line that will change")},
-        {u"das-setup deploy orders.dasplan"_s, Text::tr("deploys over SSH and starts the nodes")},
+        {u"das-setup bundle orders.dasplan --out zips"_s, Text::tr("creates a zip for each node")},
+        {u"das-setup deploy orders.dasplan"_s, Text::tr("or deploys over SSH")},
         {u"das-setup status orders.dasplan"_s, Text::tr("shows whether the cluster works")}};
 }
 

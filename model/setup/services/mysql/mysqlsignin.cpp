@@ -231,7 +231,7 @@ ProbeError describeMySqlError(unsigned code, const QString &serverMessage,
         return {
             Text::tr("The sign-in was not tested, because a plugin is missing on this computer"),
             Text::tr(
-                "Reinstall MariaDB Connector/C, or the portable download of DAS Setup. Details: %1")
+                "Reinstall MariaDB Connector/C, or the portable archive of DAS Setup. Details: %1")
                 .arg(serverMessage)};
     if (code == 1045 && !signInContext.wasPasswordGiven)
         return {formatDatabaseErrorText(QT_TRANSLATE_NOOP("das", "%1 needs a password on %2"),
