@@ -82,10 +82,12 @@ QList<HandoverStep> stepsForServices(const ClusterPlan &plan, const RemainingWor
         {work.needsHBase ? Text::tr("Starts HBase.") : QString(),
          work.needsHdfsFolder ? Text::tr("Creates the index folder in HDFS.") : QString()},
         {ZooKeeper, HBase, Hdfs}, work.readiness);
-    addServiceStep(
-        steps, {u"subversion"_s, Text::tr("Subversion administrator"), {}},
-        {work.needsSubversion ? Text::tr("Provides an empty folder in a repository.") : QString()},
-        {Subversion}, work.readiness);
+    // The test warns of files in the repository. Nobody may remove those of a running cluster.
+    if (work.isNewCluster || work.needsSubversion)
+        addServiceStep(steps, {u"subversion"_s, Text::tr("Subversion administrator"), {}},
+                       {work.needsSubversion ? Text::tr("Provides an empty folder in a repository.")
+                                             : QString()},
+                       {Subversion}, work.readiness);
     return steps;
 }
 

@@ -167,6 +167,23 @@ private slots:
         QCOMPARE(stepsOf(htmlOf(plan)), u"firewall databases restart start clients"_s.split(u' '));
     }
 
+    void only_a_new_cluster_has_a_task_for_a_filled_repository()
+    {
+        const Readiness readiness{
+            {{ReadinessRow::Subject::Subversion, ReadinessRow::Observation::ReadyWithWarnings}}};
+        const auto hasTask = [&readiness](const ClusterPlan &plan,
+                                          const std::optional<EarlierHandover> &earlier) {
+            return std::ranges::count(handoverSteps(plan, workForBundles(*profileById(plan.product),
+                                                                         plan, readiness, earlier)),
+                                      u"Subversion administrator"_s, &HandoverStep::recipient) > 0;
+        };
+        QVERIFY(hasTask(m_plan, {}));
+        QVERIFY(!hasTask(m_plan, EarlierHandover{m_plan, {}}));
+        ClusterPlan imported = m_plan;
+        imported.nodes.first().importedFrom = u"/nowhere"_s;
+        QVERIFY(!hasTask(imported, {}));
+    }
+
     void every_connection_pool_is_counted_data()
     {
         QTest::addColumn<QString>("product");
