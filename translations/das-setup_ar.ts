@@ -4059,10 +4059,6 @@
         <translation>يحتوي المستودع على ملفات بالفعل. ستحل محل المجلدات التي لها الأسماء نفسها على أي عقدة جديدة</translation>
     </message>
     <message>
-        <source>Use an empty folder for a new cluster</source>
-        <translation>استخدم مجلدًا فارغًا للعنقود الجديد</translation>
-    </message>
-    <message>
         <source>, or create the missing folder: svn mkdir --parents %1</source>
         <translation>، أو أنشئ المجلد المفقود: svn mkdir --parents %1</translation>
     </message>
@@ -6135,10 +6131,6 @@
     <message>
         <source>The command was cancelled</source>
         <translation>أُلغي الأمر</translation>
-    </message>
-    <message>
-        <source>Spark uses the leading analyzer&apos;s folder on all analyzers. A deployment over SSH and the bundles create such links.</source>
-        <translation>يستخدم Spark مجلد المحلل القائد على كل المحللات. ينشئ النشر عبر SSH والرزم مثل هذه الروابط.</translation>
     </message>
     <message>
         <source>%1 is not a valid SSH port</source>
@@ -13204,6 +13196,14 @@
     <message>
         <source>Reinstall MariaDB Connector/C, or the portable archive of DAS Setup. Details: %1</source>
         <translation>أعد تثبيت MariaDB Connector/C، أو النسخة المحمولة من DAS Setup. التفاصيل: %1</translation>
+    </message>
+    <message>
+        <source>Spark uses the leading analyzer&apos;s folder on all analyzers. A deployment over SSH creates such links, and START-HERE.txt has the command.</source>
+        <translation>يستخدم Spark مجلد المحلل القائد على كل المحللات. ينشئ النشر عبر SSH مثل هذه الروابط، ويحتوي START-HERE.txt على الأمر.</translation>
+    </message>
+    <message>
+        <source>Keep them if your cluster already uses this folder. A new cluster needs an empty one</source>
+        <translation>أبقِها إذا كان عنقودك يستخدم هذا المجلد بالفعل. يحتاج العنقود الجديد إلى مجلد فارغ</translation>
     </message>
 </context>
 <context>

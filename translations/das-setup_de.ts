@@ -4055,10 +4055,6 @@
         <translation>Das Repository enthält bereits Dateien. Sie ersetzen auf einem neuen Knoten gleichnamige Ordner</translation>
     </message>
     <message>
-        <source>Use an empty folder for a new cluster</source>
-        <translation>Verwenden Sie für einen neuen Cluster einen leeren Ordner</translation>
-    </message>
-    <message>
         <source>, or create the missing folder: svn mkdir --parents %1</source>
         <translation>, oder erstellen Sie den fehlenden Ordner: svn mkdir --parents %1</translation>
     </message>
@@ -6107,10 +6103,6 @@
     <message>
         <source>The command was cancelled</source>
         <translation>Der Befehl wurde abgebrochen</translation>
-    </message>
-    <message>
-        <source>Spark uses the leading analyzer&apos;s folder on all analyzers. A deployment over SSH and the bundles create such links.</source>
-        <translation>Spark verwendet auf allen Analyzern den Ordner des führenden Analyzers. Eine Bereitstellung über SSH und die Bundles erstellen solche Links.</translation>
     </message>
     <message>
         <source>%1 is not a valid SSH port</source>
@@ -13020,6 +13012,14 @@
     <message>
         <source>Reinstall MariaDB Connector/C, or the portable archive of DAS Setup. Details: %1</source>
         <translation>Installieren Sie MariaDB Connector/C oder die portable Version von DAS Setup neu. Details: %1</translation>
+    </message>
+    <message>
+        <source>Spark uses the leading analyzer&apos;s folder on all analyzers. A deployment over SSH creates such links, and START-HERE.txt has the command.</source>
+        <translation>Spark verwendet auf allen Analyzern den Ordner des führenden Analyzers. Eine Bereitstellung über SSH erstellt solche Links, und START-HERE.txt enthält den Befehl.</translation>
+    </message>
+    <message>
+        <source>Keep them if your cluster already uses this folder. A new cluster needs an empty one</source>
+        <translation>Behalten Sie sie, wenn Ihr Cluster diesen Ordner bereits verwendet. Ein neuer Cluster braucht einen leeren Ordner</translation>
     </message>
 </context>
 <context>

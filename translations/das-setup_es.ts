@@ -4055,10 +4055,6 @@
         <translation>El repositorio ya contiene archivos. Reemplazarán las carpetas del mismo nombre en un nodo nuevo</translation>
     </message>
     <message>
-        <source>Use an empty folder for a new cluster</source>
-        <translation>Use una carpeta vacía para un clúster nuevo</translation>
-    </message>
-    <message>
         <source>, or create the missing folder: svn mkdir --parents %1</source>
         <translation>, o cree la carpeta que falta: svn mkdir --parents %1</translation>
     </message>
@@ -6107,10 +6103,6 @@
     <message>
         <source>The command was cancelled</source>
         <translation>Se canceló el comando</translation>
-    </message>
-    <message>
-        <source>Spark uses the leading analyzer&apos;s folder on all analyzers. A deployment over SSH and the bundles create such links.</source>
-        <translation>Spark usa la carpeta del analizador líder en todos los analizadores. Un despliegue por SSH y los paquetes crean esos enlaces.</translation>
     </message>
     <message>
         <source>%1 is not a valid SSH port</source>
@@ -13020,6 +13012,14 @@
     <message>
         <source>Reinstall MariaDB Connector/C, or the portable archive of DAS Setup. Details: %1</source>
         <translation>Reinstale MariaDB Connector/C o la versión portátil de DAS Setup. Detalles: %1</translation>
+    </message>
+    <message>
+        <source>Spark uses the leading analyzer&apos;s folder on all analyzers. A deployment over SSH creates such links, and START-HERE.txt has the command.</source>
+        <translation>Spark usa la carpeta del analizador líder en todos los analizadores. Un despliegue por SSH crea esos enlaces, y START-HERE.txt contiene el comando.</translation>
+    </message>
+    <message>
+        <source>Keep them if your cluster already uses this folder. A new cluster needs an empty one</source>
+        <translation>Consérvelos si su clúster ya usa esta carpeta. Un clúster nuevo necesita una carpeta vacía</translation>
     </message>
 </context>
 <context>

@@ -4055,10 +4055,6 @@
         <translation>O repositório já contém arquivos. Eles substituem as pastas de mesmo nome em um novo nó</translation>
     </message>
     <message>
-        <source>Use an empty folder for a new cluster</source>
-        <translation>Use uma pasta vazia para um novo cluster</translation>
-    </message>
-    <message>
         <source>, or create the missing folder: svn mkdir --parents %1</source>
         <translation>, ou crie a pasta que falta: svn mkdir --parents %1</translation>
     </message>
@@ -6107,10 +6103,6 @@
     <message>
         <source>The command was cancelled</source>
         <translation>O comando foi cancelado</translation>
-    </message>
-    <message>
-        <source>Spark uses the leading analyzer&apos;s folder on all analyzers. A deployment over SSH and the bundles create such links.</source>
-        <translation>O Spark usa a pasta do analisador líder em todos os analisadores. A implantação via SSH e os bundles criam esses links.</translation>
     </message>
     <message>
         <source>%1 is not a valid SSH port</source>
@@ -13020,6 +13012,14 @@
     <message>
         <source>Reinstall MariaDB Connector/C, or the portable archive of DAS Setup. Details: %1</source>
         <translation>Reinstale o MariaDB Connector/C ou a versão portátil do DAS Setup. Detalhes: %1</translation>
+    </message>
+    <message>
+        <source>Spark uses the leading analyzer&apos;s folder on all analyzers. A deployment over SSH creates such links, and START-HERE.txt has the command.</source>
+        <translation>O Spark usa a pasta do analisador líder em todos os analisadores. A implantação via SSH cria esses links, e o START-HERE.txt contém o comando.</translation>
+    </message>
+    <message>
+        <source>Keep them if your cluster already uses this folder. A new cluster needs an empty one</source>
+        <translation>Mantenha-os se o seu cluster já usa esta pasta. Um novo cluster precisa de uma pasta vazia</translation>
     </message>
 </context>
 <context>

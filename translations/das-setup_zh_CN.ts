@@ -4054,10 +4054,6 @@
         <translation>仓库中已有文件。它们会替换新节点上的同名目录</translation>
     </message>
     <message>
-        <source>Use an empty folder for a new cluster</source>
-        <translation>请为新集群使用空目录</translation>
-    </message>
-    <message>
         <source>, or create the missing folder: svn mkdir --parents %1</source>
         <translation>，或创建缺少的目录：svn mkdir --parents %1</translation>
     </message>
@@ -6100,10 +6096,6 @@
     <message>
         <source>The command was cancelled</source>
         <translation>命令已取消</translation>
-    </message>
-    <message>
-        <source>Spark uses the leading analyzer&apos;s folder on all analyzers. A deployment over SSH and the bundles create such links.</source>
-        <translation>Spark 在所有分析器上都使用 Leader 分析器的目录。通过 SSH 部署和使用节点包都会创建此类链接。</translation>
     </message>
     <message>
         <source>%1 is not a valid SSH port</source>
@@ -12974,6 +12966,14 @@
     <message>
         <source>Reinstall MariaDB Connector/C, or the portable archive of DAS Setup. Details: %1</source>
         <translation>请重新安装 MariaDB Connector/C 或 DAS Setup 便携版。详细信息：%1</translation>
+    </message>
+    <message>
+        <source>Spark uses the leading analyzer&apos;s folder on all analyzers. A deployment over SSH creates such links, and START-HERE.txt has the command.</source>
+        <translation>Spark 在所有分析器上都使用 Leader 分析器的目录。通过 SSH 部署会创建此类链接，START-HERE.txt 中也有相应的命令。</translation>
+    </message>
+    <message>
+        <source>Keep them if your cluster already uses this folder. A new cluster needs an empty one</source>
+        <translation>如果您的集群已在使用此目录，请保留这些文件。新集群需要空目录</translation>
     </message>
 </context>
 <context>

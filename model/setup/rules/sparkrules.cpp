@@ -91,7 +91,7 @@ void checkAnalyzersNeedExtraSymlinks(const RuleInput &input, Issues &issues)
             Text::tr("%1 needs %2 as a link to its installation folder")
                 .arg(node.id, linkPaths.first()),
             Text::tr("Spark uses the leading analyzer's folder on all analyzers. A deployment over "
-                     "SSH and the bundles create such links."),
+                     "SSH creates such links, and START-HERE.txt has the command."),
             manualFix(
                 Text::tr("To need no link, give all analyzers the same installation folder")));
         return;

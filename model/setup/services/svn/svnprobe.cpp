@@ -167,7 +167,9 @@ bool SvnConnectionTest::checkReadAccess()
         m_run.report(kReadAccessCheckId, ProbeStatus::Warned,
                      Text::tr("The repository already contains files. They replace folders of the "
                               "same names on a new node"),
-                     Text::tr("Use an empty folder for a new cluster"), facts);
+                     Text::tr("Keep them if your cluster already uses this folder. A new cluster "
+                              "needs an empty one"),
+                     facts);
     else
         m_run.report(
             kReadAccessCheckId, ProbeStatus::Passed,
