@@ -138,11 +138,16 @@ void checkProductIsInstalled(const RuleInput &input, Issues &issues)
             : differsFromPlannedProduct
                 ? Text::tr("It contains %1.").arg(displayNameForProductId(home->productId))
                 : Text::tr("%1 is missing.").arg(joinFirstFewNames(home->missingFiles));
+        // Unpacking would overwrite the files that were imported.
+        const QString remedy =
+            input.plan.nodes[i].wasImported()
+                ? Text::tr("Before you deploy, enter the node's installation folder in the plan")
+                : Text::tr("Unpack the product pack there");
         issues.add(nodePlanKey(i, input.plan.nodes[i].localFolder.isEmpty() ? "home"_L1
                                                                             : "localFolder"_L1),
                    Text::tr("The installation folder of %1 does not contain %2")
                        .arg(nodeLabel(input.plan, i), displayNameForProductId(input.plan.product)),
-                   reason, manualFix(Text::tr("Unpack the product pack there")));
+                   reason, manualFix(remedy));
     }
 }
 

@@ -230,6 +230,12 @@ private slots:
         QVERIFY2(result.err.contains("import.home.partial") &&
                      result.err.contains("metrics-datasources.xml"),
                  result.err.constData());
+
+        QVERIFY(QDir(path(u"home/bin"_s)).removeRecursively());
+        QVERIFY(writeFile(path(u"found.dasplan"_s), result.out, kPublicFileMode));
+        const CliRun check = runCliCommand({u"check"_s, path(u"found.dasplan"_s)});
+        QVERIFY2(check.out.contains("pack.home") && !check.out.contains("Unpack the product"),
+                 (check.out + check.err).constData());
     }
 };
 
