@@ -56,7 +56,7 @@ QStringList describeHandover(const ClusterPlan &plan, const RemainingWork &work)
         if (!files.isEmpty())
             lines.append(u"   "_s + files.join(u", "_s));
     }
-    return lines;
+    return number > 0 ? lines : QStringList();
 }
 
 void printOpenRows(const Readiness &readiness, const CommandContext &context)

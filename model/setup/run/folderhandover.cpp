@@ -57,7 +57,8 @@ void describeFolderHandover(DeploymentRun &run)
     work.needsFirewall = !work.startGroups.isEmpty();
     work.needsPublishers &= std::ranges::any_of(run.comparison.pending, mayConcernPublishers);
     work.existingNodes.removeIf([&run](const QString &node) {
-        return run.progressForNode(node).step != DeploymentStep::Configured;
+        return run.progressForNode(node).step != DeploymentStep::Configured ||
+               !run.comparison.pending.value(node).changesNode();
     });
     // Only a folder that this run has changed has the newest runbook.
     for (const NodeProgress &node : std::as_const(run.result.nodes)) {

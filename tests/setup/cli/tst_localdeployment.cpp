@@ -115,6 +115,23 @@ private slots:
         QCOMPARE(backupFolders(u"receiver1"_s).size(), 1);
     }
 
+    void only_a_node_whose_files_change_is_told_to_restart()
+    {
+        m_deployedFolders->restore();
+        m_plan.name = u"Renamed"_s;
+        QVERIFY(writeFile(planFile(), planToJson(m_plan), kPublicFileMode));
+        const CliRun renaming = runDeploy();
+        QVERIFY2(renaming.exitCode == ExitDone && !renaming.out.contains("Who gets what"),
+                 renaming.out.constData());
+        m_plan.nodes.last().heapSize = u"3g"_s;
+        QVERIFY(writeFile(planFile(), planToJson(m_plan), kPublicFileMode));
+        const QByteArray output = runDeploy().out;
+        const QByteArray steps = output.mid(output.indexOf("Who gets what"));
+        QVERIFY2(steps.contains(m_plan.nodes.last().home.toUtf8()) &&
+                     !steps.contains(m_plan.nodes.first().home.toUtf8()),
+                 output.constData());
+    }
+
     void node_option_leaves_the_other_nodes_unchanged()
     {
         QCOMPARE(runCliCommand({u"deploy"_s, u"--local"_s, planFile(), u"--node"_s, u"dashboard"_s})
