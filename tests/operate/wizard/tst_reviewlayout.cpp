@@ -341,6 +341,7 @@ private slots:
         tests.setTaskFactory(connectionTestsWithHBase(ProbeStatus::Warned));
         review.driver.click(u"testAllButton"_s);
         QTRY_COMPARE(review.heading(), u"1 warning"_s);
+        QTRY_COMPARE(review.rows()[1].title, u"5 services respond"_s);
 
         tests.setTaskFactory(connectionTestsWithHBase(ProbeStatus::Failed));
         review.driver.click(u"testAllButton"_s);

@@ -145,8 +145,7 @@ QList<CheckRow> rowsForService(PlanSession &session, PlanPage &page, const Readi
     if (rows.isEmpty() || rows.first().state != CheckRow::State::Error)
         rows.prepend(rowForObservation(service, name));
     rows.first().id = id;
-    for (CheckRow &row : rows)
-        row.isOfService = true;
+    rows.first().isOfService = true;
     if (lacksDatabases) {
         rows.append(rowForMissingDatabases(page, int(service.names.size()), createsDatabases));
         rows.last().id = u"databases:"_s + service.address;
