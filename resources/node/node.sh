@@ -985,6 +985,7 @@ while [ $# -gt 0 ]; do
     --accept:value) accepted="$accepted $2" && shift ;;
     --check:*) is_check_only=yes ;;
     --yes:* | --no-host-check:*) ;; # Version 3.1 needed these options. "install" neither asks nor checks the host.
+    --from:*) refuse usage 'This option was removed. The page "Update the product pack" of the guide shows what to copy.' ;;
     -*) refuse usage "\"$1\" is not an option, or its value is missing. See: sh $0 help" ;;
     *) if [ "$command" = undo ] && [ ! -d "$1/bin" ]; then undo_target=$1; else home=$1; fi ;;
     esac

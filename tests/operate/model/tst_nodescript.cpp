@@ -397,6 +397,7 @@ private slots:
             VERIFY_EXIT(2, command);
         for (const QString &command : {u"restart"_s, u"service"_s})
             VERIFY_RUN(run(command), 2, "START-HERE.txt has the steps that replace it");
+        VERIFY_RUN(run(u"install"_s, u"--from old"_s), 2, "Update the product pack");
     }
 
     void change_that_is_cut_off_is_refused()
