@@ -902,6 +902,11 @@ wait_for_subversion() { # commit|checkout
     done
 }
 
+# The log can be silent for a minute while the server deploys an application.
+is_deploying_application() {
+    print_new_log | grep -a -i -E 'Carbon Application|in cApp|WSO2 Carbon started' | tail -n 1 | grep -a -q ' Deploying '
+}
+
 start_server() {
     find_unit
     [ -z "$unit" ] || refuse service "This server is a service. Root must run: systemctl start $unit"
@@ -931,7 +936,7 @@ run_start() {
     rename_applications .car.das-setup-held .car
     [ "$start_code" = 0 ] || exit "$start_code"
     # The server deploys its event stores only after it has logged its start.
-    until [ "$idle" -ge "$pause" ]; do
+    until [ "$idle" -ge "$timeout" ] || { [ "$idle" -ge "$pause" ] && ! is_deploying_application; }; do
         keep_waiting "$(print_new_log | grep -a -c -E 'Deploy(ing|ed) ')" "it has deployed its artifacts"
     done
     report_server

@@ -162,6 +162,17 @@ private slots:
         QCOMPARE(ownFile(u"starts"_s).count('\n'), 1);
     }
 
+    void start_ends_only_after_a_slow_application()
+    {
+        m_fixture->plan.ssh.timeoutSeconds = 60;
+        QCOMPARE(installNewBundle().exitCode, 0);
+        setServerBehavior(kStarted +
+                          "echo 'INFO -  Deploying Carbon Application : orders.car...'; sleep 14\n"
+                          "echo 'INFO -  Successfully Deployed Carbon Application : orders'\n");
+        VERIFY_RUN(start(), 0, "is running");
+        QVERIFY(ownFile(u"repository/logs/wso2carbon.log"_s).contains("Successfully Deployed"));
+    }
+
     void stalled_start_is_left_running_and_is_not_repeated()
     {
         setServerBehavior("while [ -e blocked ]; do sleep 1; done\n" + kStarted);
