@@ -473,7 +473,8 @@ private slots:
         const QList<ProbeReport> reports = runProbe();
         QVERIFY2(checksWithStatus(reports, ProbeStatus::Failed).isEmpty(),
                  qPrintable(test::formatReports(reports)));
-        QCOMPARE(reportForCheck(reports, u"databases"_s).facts[u"missing"_s], QJsonArray());
+        QCOMPARE(reportForCheck(reports, u"databases"_s).facts.value(u"missing"_s),
+                 QJsonValue(QJsonArray()));
         QVERIFY(m_server.execute({u"DROP DATABASE "_s + quoteSqlName(nameWithSpecialCharacters)}));
     }
 

@@ -545,8 +545,8 @@ private slots:
                  QStringList{u"sign-in"_s});
         QVERIFY(reportForCheck(wrongPasswordReports, u"sign-in"_s)
                     .summary.contains(u"Access denied for reg"_s));
-        QCOMPARE(reportForCheck(wrongPasswordReports, u"databases"_s).facts[u"missing"_s],
-                 QJsonArray());
+        QCOMPARE(reportForCheck(wrongPasswordReports, u"databases"_s).facts.value(u"missing"_s),
+                 QJsonValue(QJsonArray()));
     }
 
     void names_with_special_characters_are_quoted()
