@@ -169,8 +169,9 @@ def read_diff(path):
 
 
 def read_unit(path):
-    """Returns the lines of a systemd unit, without the escapes of its values."""
-    return [re.sub(r'%(%)|\$(\$)|\\(["\\])', lambda match: match[match.lastindex], line) for line in read_lines(path)]
+    """Returns the lines of a systemd unit, without the escapes of its values. The path of an assertion has only specifiers."""
+    return [re.sub("%(%)" if line.startswith("Assert") else r'%(%)|\$(\$)|\\(["\\])', lambda match: match[match.lastindex], line)
+            for line in read_lines(path)]
 
 
 READERS = ((".xml", read_xml), (".svg", read_svg), (".conf", read_properties), (".csv", read_csv),

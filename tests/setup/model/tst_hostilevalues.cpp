@@ -41,6 +41,7 @@ Result<> createFile(const QString &path, const QByteArray &bytes)
 Result<> writeGeneratedFiles(const ClusterPlan &plan, const Secrets &secrets, const QString &folder)
 {
     const ProductProfile &profile = *profileById(kSamplePackProductId);
+    static const BundleStamp stamp = newBundleStamp(); // The outputs are compared with each other.
     QList<ChangeSet> changes;
     for (const Role role : {Role::Receiver, Role::Analyzer}) {
         const NodePlan node = plan.nodesWith(role).first();
@@ -50,7 +51,7 @@ Result<> writeGeneratedFiles(const ClusterPlan &plan, const Secrets &secrets, co
         if (!nodeChanges)
             return tl::unexpected(nodeChanges.error());
         QList<BundleFile> files =
-            NodeBundles(profile, plan).filesForNode(node, *nodeChanges, newBundleStamp());
+            NodeBundles(profile, plan).filesForNode(node, *nodeChanges, stamp);
         for (const FileChange &file : nodeChanges->files)
             files.append({file.path, file.after});
         for (const BundleFile &file : std::as_const(files)) {
