@@ -83,8 +83,13 @@ class TestPlanLaw : public QObject, private test::PlanLawFixture {
         else
             QVERIFY2(deployment.exitCode == ExitDone,
                      (deployment.err + deployment.out).constData());
+        // No record has a password, so one that leaves an edited file counts as edited.
+        const bool mayRemoveEditedPassword =
+            setting.needsPassword && std::ranges::any_of(m_edits, [](const auto &edit) {
+                return edit.first.endsWith("master-datasources.xml"_L1);
+            });
         QVERIFY2(!deployment.err.contains("password changes") &&
-                     !deployment.err.contains("overwrites"),
+                     (mayRemoveEditedPassword || !deployment.err.contains("overwrites")),
                  deployment.err.constData());
         const test::CliRun diff =
             run(person == Person::Author ? Person::Colleague : Person::Author, u"diff"_s);
