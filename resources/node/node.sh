@@ -49,9 +49,7 @@ HELP
 
 # ---- Messages and records --------------------------------------------------------------------------------------------
 
-say() {
-    printf '%s\n' "$*"
-}
+say() { printf '%s\n' "$*"; }
 
 # Ends the command. Each message ends with its ID in brackets, for programs and for --accept.
 end_with() { # EXIT_CODE ID MESSAGE...
@@ -209,9 +207,7 @@ take_lock() {
     [ ! -e "$work" ] || remove_leftovers
 }
 
-flush() {
-    sync -f . 2>/dev/null || sync
-}
+flush() { sync -f . 2>/dev/null || sync; }
 
 copy_files() { # FROM TO PATH...
     from=$1 to=$home/$2
@@ -902,9 +898,8 @@ wait_for_subversion() { # commit|checkout
     done
 }
 
-# The log can be silent for a minute while the server deploys an application.
 is_deploying_application() {
-    print_new_log | grep -a -i -E 'Carbon Application|in cApp|WSO2 Carbon started' | tail -n 1 | grep -a -q ' Deploying '
+    print_new_log | grep -a -i -E 'Carbon Application|in cApp|WSO2 Carbon started' | tail -n 1 | grep -q ' Deploying '
 }
 
 start_server() {
@@ -935,7 +930,7 @@ run_start() {
     start_code=$?
     rename_applications .car.das-setup-held .car
     [ "$start_code" = 0 ] || exit "$start_code"
-    # The server deploys its event stores only after it has logged its start.
+    # The server deploys its event stores only after it has logged its start, and can be silent for a minute meanwhile.
     until [ "$idle" -ge "$timeout" ] || { [ "$idle" -ge "$pause" ] && ! is_deploying_application; }; do
         keep_waiting "$(print_new_log | grep -a -c -E 'Deploy(ing|ed) ')" "it has deployed its artifacts"
     done
@@ -990,7 +985,7 @@ while [ $# -gt 0 ]; do
     --accept:value) accepted="$accepted $2" && shift ;;
     --check:*) is_check_only=yes ;;
     --yes:* | --no-host-check:*) ;; # Version 3.1 needed these options. "install" neither asks nor checks the host.
-    --from:*) refuse usage 'This option was removed. The page "Update the product pack" of the guide shows what to copy.' ;;
+    --from:*) refuse usage "This option was removed. The guide shows what to copy, in: Update the product pack" ;;
     -*) refuse usage "\"$1\" is not an option, or its value is missing. See: sh $0 help" ;;
     *) if [ "$command" = undo ] && [ ! -d "$1/bin" ]; then undo_target=$1; else home=$1; fi ;;
     esac
