@@ -76,10 +76,12 @@ private slots:
         m_fixture = std::make_unique<BundleScriptFixture>();
         test::useHostScript(*m_fixture);
         qputenv("PATH", m_fixture->folder.filePath(u"tools:"_s).toLocal8Bit() + m_originalPath);
-        // The tests must also pass on a computer that cannot resolve its own name.
-        replaceProgram(u"getent"_s, "[ \"$2\" != '" + QSysInfo::machineHostName().toLocal8Bit() +
-                                        "' ] || set -- \"$1\" localhost\n"
-                                        "exec /usr/bin/getent \"$@\"");
+        // The tests must also pass on a computer that has no /etc/hosts, as a minimal Debian does.
+        // It can resolve neither its own name nor localhost.
+        replaceProgram(u"getent"_s, "case $2 in localhost | '" +
+                                        QSysInfo::machineHostName().toLocal8Bit() +
+                                        "') echo 127.0.0.1 localhost ;;\n"
+                                        "*) exec /usr/bin/getent \"$@\" ;; esac");
         // The listener accepts no connection, so those of earlier functions would fill its backlog.
         m_dummyTcpListener.close();
         QVERIFY(m_dummyTcpListener.listen(QHostAddress::LocalHost));
