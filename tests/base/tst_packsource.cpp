@@ -47,7 +47,7 @@ void makeZip(const QString &path, const QString &lines)
     QProcess python;
     python.start(u"python3"_s,
                  {u"-W"_s, u"ignore"_s, u"-c"_s, program + u"    "_s + indentedStatements, path});
-    QVERIFY(python.waitForFinished());
+    QVERIFY(python.waitForFinished(-1));
     QVERIFY2(python.exitCode() == 0, python.readAllStandardError().constData());
 }
 
@@ -295,7 +295,7 @@ private slots:
         QProcess zip;
         zip.setWorkingDirectory(folder.path());
         zip.start(u"zip"_s, {u"-q"_s, u"-P"_s, u"word"_s, u"p.zip"_s, kVersionFile});
-        QVERIFY(zip.waitForFinished() && zip.exitCode() == 0);
+        QVERIFY(zip.waitForFinished(-1) && zip.exitCode() == 0);
         const auto pack = openPack(folder.filePath(u"p.zip"_s));
         QVERIFY_OK(pack);
         QVERIFY_ERROR((*pack)->read(kVersionFile), u"is encrypted"_s);

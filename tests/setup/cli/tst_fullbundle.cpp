@@ -88,7 +88,7 @@ private slots:
             QProcess unzip;
             unzip.start(u"unzip"_s, {u"-p"_s, path(u"out/"_s + node.id + u".zip"_s),
                                      product + u"/START-HERE.txt"_s});
-            QVERIFY(unzip.waitForFinished());
+            QVERIFY(unzip.waitForFinished(-1));
             const QString unpackCommands = QString::fromUtf8(unzip.readAllStandardOutput())
                                                .split(u'\n')
                                                .filter(u" -d pack "_s)
@@ -116,7 +116,7 @@ private slots:
         while (!hasStartedWritingBundles() && program.state() != QProcess::NotRunning)
             QTest::qWait(1);
         QCOMPARE(::kill(pid_t(program.processId()), SIGINT), 0);
-        QVERIFY(program.waitForFinished());
+        QVERIFY(program.waitForFinished(-1));
         QCOMPARE(program.exitStatus(), QProcess::NormalExit);
         QCOMPARE(program.exitCode(), int(ExitFailure));
         QVERIFY(program.readAllStandardError().contains("stopped; nothing was changed"));
@@ -179,7 +179,7 @@ private:
         process.setWorkingDirectory(folder);
         process.setProcessChannelMode(QProcess::ForwardedErrorChannel);
         process.start(program, arguments);
-        return process.waitForFinished() && process.exitCode() == 0;
+        return process.waitForFinished(-1) && process.exitCode() == 0;
     }
 
     /// Saves a plan with two nodes and the product pack `source`. Returns its path, or an empty

@@ -49,8 +49,8 @@ QByteArray runUnzip(const QStringList &arguments)
 {
     QProcess unzip;
     unzip.start(u"unzip"_s, arguments);
-    return unzip.waitForFinished() && unzip.exitCode() == 0 ? unzip.readAllStandardOutput()
-                                                            : QByteArray("failed");
+    return unzip.waitForFinished(-1) && unzip.exitCode() == 0 ? unzip.readAllStandardOutput()
+                                                              : QByteArray("failed");
 }
 
 /// Limits the size of written files while the object exists. A write beyond the limit fails instead

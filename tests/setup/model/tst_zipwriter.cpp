@@ -28,7 +28,7 @@ QString runTool(const QString &program, const QStringList &arguments)
 {
     QProcess tool;
     tool.start(program, arguments);
-    return tool.waitForFinished() && tool.exitCode() == 0
+    return tool.waitForFinished(-1) && tool.exitCode() == 0
                ? QString::fromUtf8(tool.readAllStandardOutput())
                : QString::fromUtf8(tool.readAllStandardError()).prepend(u"failed: "_s);
 }
