@@ -378,7 +378,8 @@ class ImportedPair(SmallCluster):
         expect('each server runs as the same user as before', users == {SERVER_USER}, users)
 
     def undo_password_change(self):
-        self.expect_password_change('new password', 'old password', command='undo')
+        """The change was the first deployment to these nodes, so its undo needs a confirmation."""
+        self.expect_password_change('new password', 'old password', '--accept', 'remove-cluster', command='undo')
 
     def copy_nodes_from_peer(self):
         """Rebuilds a node that has lost all its files, and adds a new node. Both get their custom files from node1."""
@@ -430,12 +431,12 @@ class ImportedPair(SmallCluster):
             host.run(f'chown -R {SERVER_USER}: {home} && chmod 700 {home} && ln -sfn {home} {SPARK_LINK}')
             host.start_server_by_hand()
 
-    def expect_password_change(self, old, new, command='deploy'):
+    def expect_password_change(self, old, new, *options, command='deploy'):
         expected = [{path: content.replace(old.encode(), new.encode()) for path, content in files.items()} for files in self.configurations()]
         self.database.execute(f"ALTER USER theirs IDENTIFIED BY '{new}'")
         self.password = new
         with self.record_restarts() as restarts:
-            self.deploy(command=command)
+            self.deploy(*options, command=command)
         expect('both servers stopped before one started', restarts.restarted_together(), restarts)
         expect('only the password has changed in the files', self.configurations() == expected)
         self.expect_running(*PAIR)
