@@ -48,7 +48,7 @@ class PairStates(ClusterStates, EventPair):
             self.deploy('--close-event-ports', '--node', 'node2', command='restart')
             self.expect_status('the gap is a warning, and nothing was measured',
                                lambda status: status.exit_code == 0 and status.severities('index.gap') == {'warning'}
-                               and status.verdicts['searching'] == 'unknown' and 'not measured' in status.document['evidence']['storing'])
+                               and status.verdicts['searching'] == 'unknown' and not status.document['tables'])
             hidden.rename(secrets)
         self.deploy(command='reindex')
         self.expect_whole_index()
