@@ -59,7 +59,7 @@ class Server:
 
     def __init__(self, name, command, host, port, environment=None, timeout=90):
         self.log = FOLDER / f'{name}.log'
-        with self.log.open('ab') as log:
+        with self.log.open('wb') as log:  # wait_for_line() must not find the lines of an earlier server with this name.
             self.process = subprocess.Popen([str(word) for word in command], stdout=log, stderr=log,
                                             stdin=subprocess.DEVNULL, env={**os.environ, **(environment or {})})
         wait_for(lambda: accepts_connections(host, port) or self.process.poll() is not None, timeout, f'{name} on {host}:{port}')
