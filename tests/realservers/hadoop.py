@@ -67,19 +67,21 @@ class Hdfs:
         self.name_node.stop(signal.SIGKILL)
 
 
-def compare_hdfs(title, state, user):
+def compare_hdfs(title, state, user, works=False):
     """Compares the HDFS connection test with a client that writes a file, both as `user`."""
     plan = world.write_plan('hadoop')
     environment = {'HADOOP_USER_NAME': user}
     world.print_row(title, state, world.test_connection(plan, 'hdfs', environment),
-                    world.run_client(world.java_command('hadoop-2.7.2', 'Files', world.datasource_folder(plan)), environment))
+                    world.run_client(world.java_command('hadoop-2.7.2', 'Files', world.datasource_folder(plan)), environment),
+                    works=works)
 
 
-def compare_hbase(state, timeout=25):
+def compare_hbase(state, works=False):
     """Compares the HBase connection test with a client that creates a table and writes a row."""
     plan = world.write_plan('hadoop')
-    world.print_row('HBase 1.2.0', state, world.test_connection(plan, 'hbase'),
-                    world.run_client(world.java_command('hadoop-2.7.2', 'Tables', world.datasource_folder(plan)), timeout=timeout))
+    client = world.java_command('hadoop-2.7.2', 'Tables', world.datasource_folder(plan))
+    world.print_row('HBase 1.2.0', state, world.test_connection(plan, 'hbase'), world.run_client(client, timeout=60 if works else 25),
+                    works=works)
 
 
 class HBase:
@@ -135,8 +137,8 @@ def run_failover():
         plan = world.write_plan('namenodes', eventStore__nameNodes=list(addresses.values()))
         result = world.test_connection(plan, 'hdfs', {'HADOOP_USER_NAME': 'root'})
         client_result = world.run_client(world.java_command('hadoop-2.7.2', 'Files', world.datasource_folder(plan)), timeout=30)
-        world.print_row('HDFS with two NameNodes', state, result, client_result)
-        world.rows[-1] = result[0] == expected_status and client_result.startswith('ok') == (expected_status != 'failed')
+        world.print_row('HDFS with two NameNodes', state, result, client_result,
+                        works=expected_status != 'failed', expected_status=expected_status)
 
     world.run_client(command('a', namenode, '-format', '-nonInteractive'))
     shutil.copytree(data / 'a', data / 'b')
@@ -171,8 +173,8 @@ def run_access_control():
     def compare(state, expected_status):
         result = world.test_connection(plan, 'hbase')
         client_result = world.run_client(world.java_command('hadoop-2.7.2', 'Tables', datasources), {'HADOOP_USER_NAME': 'wso2'})
-        world.print_row('HBase with access control', state, result, client_result)
-        world.rows[-1] = result[0] == expected_status and client_result.startswith('ok') == (expected_status == 'passed')
+        world.print_row('HBase with access control', state, result, client_result,
+                        works=expected_status == 'passed', expected_status=expected_status)
 
     def grant(user):
         world.wait_for(lambda: world.run_client(world.java_command('hadoop-2.7.2', 'Grant', datasources, user)) == 'ok', 90, 'the grant')
@@ -199,7 +201,7 @@ def run():
     hdfs.admin('take', 'wso2')
     compare_hdfs('HDFS 2.7.2', 'a root folder of another user', 'wso2')
     hdfs.admin('give', 'wso2')
-    compare_hdfs('HDFS 2.7.2', '/_data of the user', 'wso2')
+    compare_hdfs('HDFS 2.7.2', '/_data of the user', 'wso2', works=True)
     compare_hdfs('HDFS 2.7.2', '/_data of another user', 'indexer')
     hdfs.admin('enter')
     compare_hdfs('HDFS 2.7.2', 'safe mode', 'wso2')
@@ -209,7 +211,7 @@ def run():
     compare_hbase('never started')
     hbase.start()
     hbase.wait_until_ready()
-    compare_hbase('all servers run', timeout=60)
+    compare_hbase('all servers run', works=True)
     hbase.region.process.send_signal(signal.SIGSTOP)
     compare_hbase('a region server that is frozen')
     hbase.region.process.send_signal(signal.SIGCONT)
@@ -230,5 +232,5 @@ def run():
     hdfs = Hdfs('3.3.6', 9870)
     hdfs.start_data_node('namenode')
     hdfs.admin('give', 'wso2')
-    compare_hdfs('HDFS 3.3.6', '/_data of the user', 'wso2')
+    compare_hdfs('HDFS 3.3.6', '/_data of the user', 'wso2', works=True)
     hdfs.stop()

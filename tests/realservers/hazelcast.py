@@ -11,4 +11,4 @@ def run():
     errors = [issue['message'] for issue in json.loads(world.run_das_setup('check', plan, '--json', exit_codes=(0, 1)))
               if issue['severity'] == 'error']
     world.print_row('Hazelcast 3.5.4', 'the members that axis2.xml names',
-                    ('failed', errors[0]) if errors else ('passed', ''), client_result)
+                    ('failed', errors[0]) if errors else ('passed', ''), client_result, works=True)

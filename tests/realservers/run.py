@@ -1,4 +1,4 @@
-"""Runs the sets of comparisons, and exits with code 1 if a connection test and a real client disagree.
+"""Runs the sets of comparisons, and exits with code 1 if a row is wrong.
 
 Usage: run.py DAS-SETUP STORE [SET...]. run.sh downloads the packages into STORE, and starts this script in its own namespaces.
 """
@@ -24,6 +24,6 @@ for name in sys.argv[3:] or SETS:
     start_time = time.monotonic()
     SETS[name]()
     print(f'  {name}: {time.monotonic() - start_time:.0f} s', flush=True)
-disagreement_count = world.rows.count(False)
-print(f'{len(world.rows)} rows, {disagreement_count} in which the connection test and the client disagree')
-sys.exit(disagreement_count != 0 or not world.rows)
+wrong_count = world.rows.count(False)
+print(f'{len(world.rows)} rows, of which {wrong_count} are wrong and marked with "!"')
+sys.exit(wrong_count != 0 or not world.rows)

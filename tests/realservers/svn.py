@@ -76,12 +76,16 @@ SSLCertificateKeyFile {folder}/key.pem
 
 def run():
     start_servers()
-    cases = [('a new repository', 'new', 'writer'), ('missing folders', 'deep/das/cluster', 'writer'),
-             ('a user with access to /-1234 only', 'made', 'deep'), ('a user who may only read', 'reader', 'reader'),
-             ('files of another cluster', 'filled', 'writer'), ('no repository', 'nothing', 'writer'),
-             ('an unknown user', 'new', 'ghost'), ('may write in /-1234, which is missing', 'rooter', 'rooter')]
+    cases = [('a new repository', 'new', 'writer', True),
+             ('missing folders', 'deep/das/cluster', 'writer', True),
+             ('a user with access to /-1234 only', 'made', 'deep', True),
+             ('files of another cluster', 'filled', 'writer', True),
+             ('a user who may only read', 'reader', 'reader', False),
+             ('no repository', 'nothing', 'writer', False),
+             ('an unknown user', 'new', 'ghost', False),
+             ('may write in /-1234, which is missing', 'rooter', 'rooter', False)]
     for scheme, base in (('http', f'http://{HOST}/svn/'), ('svn', f'svn://{HOST}/'), ('https', f'https://{HOST}/svn/')):
-        for state, path, user in cases[:1] if scheme == 'https' else cases:
+        for state, path, user, works in cases[:1] if scheme == 'https' else cases:
             number = len(world.rows)
             repository, *subfolders = path.split('/')
             url = '/'.join([base + repository + scheme, *subfolders])
@@ -92,4 +96,4 @@ def run():
             work = world.FOLDER / f'work{number}'
             work.mkdir()
             client_result = world.run_client(world.java_command('svnkit', 'Synchronize', url, user, world.PASSWORD, work))
-            world.print_row(f'Subversion, {scheme}', state, test_result, client_result)
+            world.print_row(f'Subversion, {scheme}', state, test_result, client_result, works=works)

@@ -29,7 +29,7 @@ OPENS = [f'--add-opens=java.base/{package}=ALL-UNNAMED' for package in
          ('java.lang', 'java.lang.reflect', 'java.nio', 'java.net', 'java.io', 'java.util', 'java.util.concurrent',
           'java.math', 'java.text', 'java.security', 'sun.nio.ch', 'sun.security.action', 'jdk.internal.ref')]
 
-rows = []  # For each printed row, whether the connection test and the client agree.
+rows = []  # For each printed row, whether its results are right.
 
 
 def set_up():
@@ -171,10 +171,15 @@ def run_client(command, environment=None, timeout=60):
     return result_lines[-1] if result_lines else 'failed without output'
 
 
-def print_row(service, state, test_result, client_result):
-    """Prints a row of the table. The status "warned" means that something was not tested, so it agrees with any client result."""
+def print_row(service, state, test_result, client_result, *, works, expected_status=None):
+    """Prints a row of the table, which is right if the connection test agrees with the client, and both are as expected.
+
+    `works` says whether the client must succeed in this state. It is None if only the agreement matters. The status "warned"
+    means that something was not tested, so it agrees with any client result."""
     status, summary = test_result
-    agrees = status == 'warned' or (status == 'passed') == client_result.startswith('ok')
-    rows.append(agrees)
-    print(f'{"  " if agrees else "! "}{service:24} {state:52} {status:7} {client_result.split(" ")[0]:7}'
+    has_worked = client_result.startswith('ok')
+    agrees = status == 'warned' or (status == 'passed') == has_worked
+    is_right = agrees and works in (None, has_worked) and expected_status in (None, status)
+    rows.append(is_right)
+    print(f'{"  " if is_right else "! "}{service:24} {state:52} {status:7} {client_result.split(" ")[0]:7}'
           f'{summary[:110]}{" | " if summary else ""}{client_result[7:117] if client_result.startswith("failed") else ""}', flush=True)

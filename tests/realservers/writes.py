@@ -81,9 +81,8 @@ class Trial:
     def compare(self, state, expected, inno_db=False):
         plan = self.plan(inno_db)
         report = self.check(plan)
-        world.print_row(self.server.title, state, (report['status'], report['summary']), self.write(plan))
-        if report['status'] != expected:
-            world.rows[-1] = False
+        world.print_row(self.server.title, state, (report['status'], report['summary']), self.write(plan),
+                        works=expected == 'passed', expected_status=expected)
         return report
 
     def stop(self):
