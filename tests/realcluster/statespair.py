@@ -94,7 +94,7 @@ class PairStates(ClusterStates, EventPair):
         self.deploy('--node', 'node2', command='stop')
         self.plan['ssh'] = {'timeoutSeconds': 10}
         output = self.deploy(command='start', exit_code=1)
-        expect('the time limit is the cause', 'within 10 s' in output and 'ssh/timeoutSeconds in the plan file' in output, output)
+        expect('the time limit is the cause', 'has not logged' in output and 'ssh/timeoutSeconds in the plan file' in output, output)
         del self.plan['ssh']
         self.save_plan()
         self.expect_healthy()
