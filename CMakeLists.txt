@@ -33,7 +33,7 @@ add_link_options($<${DAS_HARDENED}:LINKER:-z,relro,-z,now>)
 # Keep the path of the source folder out of the released programs, so that builds are reproducible.
 add_compile_options($<${DAS_HARDENED}:-ffile-prefix-map=${PROJECT_SOURCE_DIR}=.>)
 
-include(dependencies.cmake)
+include(packaging/dependencies.cmake)
 include(GNUInstallDirs)
 qt_standard_project_setup()
 set(CMAKE_AUTOMOC OFF) # It is slow; see wizard/CMakeLists.txt.
