@@ -1,5 +1,7 @@
 #include "docs/manpage.h"
 
+#include "base/support/literals.h"
+
 #include <QRegularExpression>
 
 #include <utility>

@@ -12,6 +12,7 @@
 #include "setup/change/knownfiles.h"
 #include "setup/change/planpaths.h"
 
+#include <QDir>
 #include <QFileInfo>
 #include <QJsonDocument>
 #include <QRegularExpression>

@@ -3,6 +3,7 @@
 #include "base/pack/applications.h"
 #include "base/pack/jars.h"
 #include "base/plan/databaseservers.h"
+#include "base/plan/sparklinks.h"
 #include "base/profile/hostneeds.h"
 #include "base/profile/startline.h"
 #include "base/support/languages.h"

@@ -1,3 +1,4 @@
+#include "base/profile/startline.h"
 #include "support/bundlescriptfixture.h"
 #include "support/exhaustive.h"
 #include "support/testmain.h"

@@ -1,3 +1,4 @@
+#include "base/pack/packsource.h"
 #include "base/plan/planjson.h"
 #include "base/plan/sampleplan.h"
 #include "base/profile/profilecatalog.h"

@@ -1,5 +1,6 @@
 #include "frame/widgets/pathlist.h"
 
+#include "base/support/literals.h"
 #include "frame/widgets/controls.h"
 #include "frame/widgets/fieldhelp.h"
 

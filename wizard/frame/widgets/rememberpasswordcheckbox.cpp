@@ -1,5 +1,6 @@
 #include "frame/widgets/rememberpasswordcheckbox.h"
 
+#include "frame/session/plansession.h"
 #include "frame/widgets/fieldhelp.h"
 #include "frame/widgets/formrow.h"
 
