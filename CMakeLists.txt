@@ -29,7 +29,9 @@ set(CMAKE_POSITION_INDEPENDENT_CODE ON)
 set(DAS_HARDENED $<CONFIG:Release,RelWithDebInfo>)
 add_compile_options($<${DAS_HARDENED}:-U_FORTIFY_SOURCE> $<${DAS_HARDENED}:-D_FORTIFY_SOURCE=3>
                     $<${DAS_HARDENED}:-fstack-protector-strong> $<${DAS_HARDENED}:-fstack-clash-protection>)
-add_link_options($<${DAS_HARDENED}:LINKER:-z,relro,-z,now>)
+# Every build type binds its symbols at the start. Qt 6.4 runs the function of QProcess::setChildProcessModifier() on a very small
+# stack, which has no room for the dynamic linker.
+add_link_options(LINKER:-z,relro,-z,now)
 # Keep the path of the source folder out of the released programs, so that builds are reproducible.
 add_compile_options($<${DAS_HARDENED}:-ffile-prefix-map=${PROJECT_SOURCE_DIR}=.>)
 
