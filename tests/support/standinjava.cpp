@@ -37,7 +37,15 @@ StandInJava::StandInJava()
 StandInJava::~StandInJava()
 {
     for (const QString &pid : QDir(m_folder.filePath(u"members"_s)).entryList(QDir::Files))
-        ::kill(pid.toInt(), SIGKILL); // A failed test may have left servers running.
+        killServer(pid.toInt()); // A failed test may have left servers running.
+}
+
+void StandInJava::killServer(int processId) const
+{
+    QFile arguments(u"/proc/%1/cmdline"_s.arg(processId));
+    if (arguments.open(QIODevice::ReadOnly) &&
+        arguments.readAll().contains(QFile::encodeName(home())))
+        ::kill(processId, SIGKILL);
 }
 
 QStringList StandInJava::startedServerFolders() const

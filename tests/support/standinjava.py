@@ -114,10 +114,24 @@ def start_spark(home, properties):
     log(home, logger, 'Started Spark CLIENT in the cluster pointing to MASTERS ' + url)
 
 
+def is_server(pid):
+    """Returns whether the process `pid` is a server of this JDK. A killed server leaves its files, and another process can get its ID."""
+    try:
+        return os.fsencode(JDK) in pathlib.Path('/proc', pid, 'cmdline').read_bytes()
+    except OSError:
+        return False
+
+
+def running_members():
+    """Returns the installation folders of the running servers, by process ID."""
+    homes = {pid: pathlib.Path(MEMBERS, pid).read_text(encoding='utf-8') for pid in os.listdir(MEMBERS) if is_server(pid)}
+    return {int(pid): home for pid, home in homes.items() if home} # The file is empty while its server is writing it.
+
+
 def running_receivers():
     """Returns the files that stand for the running receivers, oldest first. The first receiver is the active one."""
     files = glob.glob(os.path.join(glob.escape(os.path.dirname(MEMBERS)), 'receiver-*'))
-    return [path for path in sorted(files) if os.path.exists('/proc/%s/root' % path.rpartition('-')[2])]
+    return [path for path in sorted(files) if is_server(path.rpartition('-')[2])]
 
 
 def join_receivers(home, properties):
@@ -143,17 +157,13 @@ def leave_receivers():
 
 
 def log_on_other_members(text):
-    for pid in os.listdir(MEMBERS):
-        with open(os.path.join(MEMBERS, pid), encoding='utf-8') as source:
-            other = source.read()
-        if other and os.path.exists('/proc/' + pid): # The file is empty while the other server is writing it.
-            log('/proc/%s/root%s' % (pid, other), WKA, text) # The other server may use another mount namespace.
+    for pid, home in running_members().items():
+        log('/proc/%d/root%s' % (pid, home), WKA, text) # The other server may use another mount namespace.
 
 
 def members_with_fault(name):
     """Returns the installation folders of the running servers that have the fault `name`, by process ID."""
-    homes = {int(path.name): path.read_text() for path in pathlib.Path(MEMBERS).iterdir() if os.path.exists('/proc/%s/root' % path.name)}
-    return {pid: home for pid, home in homes.items() if home and has_fault(home, name)}
+    return {pid: home for pid, home in running_members().items() if has_fault(home, name)}
 
 
 def end_partner(home):

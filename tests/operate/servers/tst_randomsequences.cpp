@@ -272,9 +272,7 @@ class TestRandomSequences : public QObject {
 
     void emptyFolder(size_t index)
     {
-        if (test::StandInJava::serverProcessId(node(index).home) != 0)
-            runShell(u"kill -9 $1"_s,
-                     {QString::number(test::StandInJava::serverProcessId(node(index).home))});
+        m_cluster.java.killServer(test::StandInJava::serverProcessId(node(index).home));
         QCOMPARE(runShell(u"rm -rf \"$1\"; cp -a pack \"$1\""_s, {node(index).home}).exitCode, 0);
         m_histories[index].clear();
     }
