@@ -418,10 +418,14 @@ class TestRandomSequences : public QObject {
         }
         runWithRisks(command, risks, [&] {
             QVERIFY(!QFile::exists(secretsFilePathForPlan(m_cluster.path(kBob))));
-            // A run with nothing to do records nothing, but the nodes must then have the same ID.
-            const QString id = readInstalledId(node(0).home);
-            for (const size_t index : {0U, 1U})
-                recordInstallation(index, id, values[index]);
+            const bool doPasswordsDiffer = values[0].password != values[1].password;
+            QCOMPARE(m_output.contains("different values for admin.password"), doPasswordsDiffer);
+            // A run with nothing to do records nothing. The nodes must then have the same ID,
+            // unless they have bundles with different passwords.
+            for (const size_t index : {0U, 1U}) {
+                recordInstallation(index, readInstalledId(node(doPasswordsDiffer ? index : 0).home),
+                                   values[index]);
+            }
         });
     }
 
