@@ -420,12 +420,12 @@ class TestRandomSequences : public QObject {
             QVERIFY(!QFile::exists(secretsFilePathForPlan(m_cluster.path(kBob))));
             const bool doPasswordsDiffer = values[0].password != values[1].password;
             QCOMPARE(m_output.contains("different values for admin.password"), doPasswordsDiffer);
-            // A run with nothing to do records nothing. The nodes must then have the same ID,
-            // unless they have bundles with different passwords.
-            for (const size_t index : {0U, 1U}) {
-                recordInstallation(index, readInstalledId(node(doPasswordsDiffer ? index : 0).home),
-                                   values[index]);
-            }
+            // Both nodes must have the same ID now. The only exception is a run that has recorded
+            // nothing, because their bundles differ only in the password.
+            const QString id = readInstalledId(node(0).home);
+            const bool keepsBundles = doPasswordsDiffer && id == current(0).id;
+            for (const size_t index : {0U, 1U})
+                recordInstallation(index, keepsBundles ? current(index).id : id, values[index]);
         });
     }
 
