@@ -46,6 +46,10 @@ void StandInJava::killServer(int processId) const
     if (arguments.open(QIODevice::ReadOnly) &&
         arguments.readAll().contains(QFile::encodeName(home())))
         ::kill(processId, SIGKILL);
+    QDir folder(home());
+    folder.remove(u"members/%1"_s.arg(processId));
+    for (const QString &receiver : folder.entryList({u"receiver-*-%1"_s.arg(processId)}))
+        folder.remove(receiver);
 }
 
 QStringList StandInJava::startedServerFolders() const

@@ -28,8 +28,8 @@ public:
     /// Returns the process ID from wso2carbon.pid in the installation folder `home`, or 0 if there
     /// is none.
     static int serverProcessId(const QString &home);
-    /// Kills the process `processId` if it is a server of this JDK. The ID of a server that has
-    /// ended stays in its files, and may belong to any other process by now.
+    /// Kills the process `processId` if it is a server of this JDK, and removes it from the fake
+    /// cluster. The ID of a server that has ended may belong to any other process by now.
     void killServer(int processId) const;
     /// Returns the number of running servers.
     int runningServerCount() const;
