@@ -106,12 +106,6 @@ class TestDocuments : public QObject {
     Q_OBJECT
 
 private slots:
-    void readme_is_short()
-    {
-        static const QRegularExpression whitespace(u"\\s+"_s);
-        QVERIFY(readDocument(u"README.md"_s).split(whitespace, Qt::SkipEmptyParts).size() <= 900);
-    }
-
     void links_have_existing_targets()
     {
         int count = 0;

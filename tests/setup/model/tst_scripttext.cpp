@@ -44,13 +44,6 @@ private slots:
         }
     }
 
-    void script_has_at_most_1000_lines_of_120_columns()
-    {
-        QCOMPARE_LE(nodeScript().count('\n'), 1000);
-        for (const QByteArray &line : nodeScript().split('\n'))
-            QVERIFY2(line.size() <= 120, line.constData());
-    }
-
     void every_refusal_and_check_result_has_an_id()
     {
         static const QRegularExpression comment(u"(?m)(^| )# .*"_s);

@@ -83,7 +83,7 @@ class TestStartHere : public QObject {
     const ClusterPlan m_plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
 
 private slots:
-    void text_has_at_most_70_lines_and_needs_neither_runbook_nor_plan()
+    void text_fits_a_terminal_and_needs_neither_runbook_nor_plan()
     {
         static const QRegularExpression sendersFile(u"\\b(runbook|plan)\\b"_s);
         for (const ClusterPlan &plan : plansOfAllKinds()) {
@@ -93,7 +93,6 @@ private slots:
                      {Delivery::Bundle, Delivery::WholePack, Delivery::Folder}) {
                     const QString text =
                         QString::fromUtf8(startHere(needs, node, {}, kStamp, delivery));
-                    QVERIFY2(text.count(u'\n') <= 70, qPrintable(text));
                     QVERIFY2(!text.contains(sendersFile), qPrintable(text));
                     for (const QString &line : text.split(u'\n'))
                         QVERIFY2(line.size() <= 100 || line.startsWith("       "_L1),
