@@ -1,5 +1,6 @@
 #include "sandbox/localserver.h"
 
+#include "base/network/directsocket.h"
 #include "base/support/fileio.h"
 #include "base/support/text.h"
 
@@ -44,7 +45,7 @@ QString lastOutputLines(const QByteArray &output)
 bool isServerReady(const LocalServerCommand &command)
 {
     constexpr int kResponseTimeoutMs = 1000;
-    QTcpSocket socket;
+    Direct<QTcpSocket> socket;
     socket.connectToHost(QHostAddress::LocalHost, quint16(command.port));
     return socket.waitForConnected(kResponseTimeoutMs) &&
            (!command.sendsGreetingOnConnect || socket.waitForReadyRead(kResponseTimeoutMs));

@@ -1,5 +1,6 @@
 #include "sandbox/sandboxplan.h"
 
+#include "base/network/directsocket.h"
 #include "base/pack/jardownloads.h"
 #include "base/plan/sampleplan.h"
 #include "base/plan/timezones.h"
@@ -116,10 +117,10 @@ bool isSandboxPlan(const ClusterPlan &plan, const QString &folder)
 
 void useFreePorts(ClusterPlan &plan, const ProductProfile &profile)
 {
-    QTcpServer databasePortReservation;
+    Direct<QTcpServer> databasePortReservation;
     plan.connection().port =
         reservePreferredOrFreePort(plan.connection().port, databasePortReservation);
-    QTcpServer svnPortReservation;
+    Direct<QTcpServer> svnPortReservation;
     QUrl svnUrl(plan.deploymentSync.url);
     svnUrl.setPort(reservePreferredOrFreePort(svnUrl.port(), svnPortReservation));
     plan.deploymentSync.url = svnUrl.toString();

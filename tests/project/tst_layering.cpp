@@ -64,17 +64,19 @@ QStringList sourcesBelow(const QString &folder)
     return files;
 }
 
+QString textOfSource(const QString &path)
+{
+    QFile file(path);
+    return file.open(QIODevice::ReadOnly) ? QString::fromUtf8(file.readAll()) : QString();
+}
+
 /// Returns the header names in the #include lines of a file.
 QStringList includedHeaders(const QString &path)
 {
-    QFile file(path);
-    if (!file.open(QIODevice::ReadOnly))
-        return {};
     static const QRegularExpression includePattern(u"^#include [<\"]([^>\"]+)[>\"]"_s,
                                                    QRegularExpression::MultilineOption);
     QStringList names;
-    for (const QRegularExpressionMatch &match :
-         includePattern.globalMatch(QString::fromUtf8(file.readAll())))
+    for (const QRegularExpressionMatch &match : includePattern.globalMatch(textOfSource(path)))
         names.append(match.captured(1));
     return names;
 }
@@ -146,6 +148,28 @@ private slots:
                          qPrintable(u"%1 must link %2 if and only if it includes its headers"_s.arg(
                              folder, other)));
             }
+        }
+    }
+
+    void unsafe_defaults_of_qt_are_not_used_data()
+    {
+        QTest::addColumn<QString>("pattern");
+        QTest::addColumn<QStringList>("examples");
+        QTest::newRow("a socket without Direct<> takes a proxy from the environment")
+            << uR"((new |make_\w+<|optional<)Q\w+(Socket|Server)\b|\bQ\w+(Socket|Server) \w+[;({]|QNetworkAccessManager[ >]+\w*[;({])"_s
+            << QStringList{u"QTcpServer server;"_s, u"new QTcpSocket(client)"_s,
+                           u"std::make_unique<QSslSocket>()"_s, u"QNetworkAccessManager m_web;"_s};
+    }
+    void unsafe_defaults_of_qt_are_not_used()
+    {
+        QFETCH(const QString, pattern);
+        QFETCH(const QStringList, examples);
+        const QRegularExpression unsafeCode(pattern);
+        QCOMPARE(examples.filter(unsafeCode), examples);
+        for (const QString &path :
+             sourcesBelow(u"model"_s) + sourcesBelow(u"wizard"_s) + sourcesBelow(u"app"_s)) {
+            const QRegularExpressionMatch match = unsafeCode.match(textOfSource(path));
+            QVERIFY2(!match.hasMatch(), qPrintable(path + u" has "_s + match.captured()));
         }
     }
 

@@ -5,6 +5,7 @@
 #include "support/testmain.h"
 
 #include <QProcess>
+#include <QTcpServer>
 #include <QTemporaryDir>
 #include <QTest>
 
@@ -71,6 +72,25 @@ private slots:
         process.write("{\"driver\": \"QNONE\"}\n");
         QVERIFY(process.waitForFinished());
         QCOMPARE(process.readAllStandardOutput(), "{\"noDriver\":true}\n");
+    }
+
+    void port_in_use_is_found_behind_a_proxy()
+    {
+        const QHostAddress address(u"127.0.0.2"_s);
+        QTcpServer otherProgram;
+        QVERIFY(otherProgram.listen(address));
+        ClusterPlan plan = samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s);
+        plan.nodes.resize(1);
+        plan.nodes[0].ip = address.toString();
+        plan.nodes[0].port = otherProgram.serverPort();
+        const QTemporaryDir folder;
+        const QString planFile = folder.filePath(u"port.dasplan"_s);
+        QVERIFY(writeFile(planFile, planToJson(plan), kPublicFileMode));
+        const ProcessOutput output = run(u"env"_s, {u"http_proxy=http://127.0.0.1:9"_s, kProgram,
+                                                    u"test"_s, planFile, u"--only"_s, u"hosts"_s});
+        QVERIFY2(output.exitCode == 1 &&
+                     output.out.contains(QByteArray::number(plan.nodes[0].port)),
+                 (output.out + output.err).constData());
     }
 
     void version_and_help_go_to_standard_output()

@@ -1,6 +1,7 @@
 #include "base/network/blockingsocket.h"
 
-#include <QNetworkProxy>
+#include "base/network/directsocket.h"
+
 #include <QSslCipher>
 #include <QSslConfiguration>
 #include <QSslSocket>
@@ -39,9 +40,9 @@ BlockingSocket::BlockingSocket(std::chrono::milliseconds timeLimit, CancelCheck 
                                bool willUseTls)
     : m_deadline(timeLimit, Qt::PreciseTimer),
       m_isCancelled(std::move(isCancelled)),
-      m_socket(willUseTls ? std::make_unique<QSslSocket>() : std::make_unique<QTcpSocket>())
+      m_socket(willUseTls ? std::unique_ptr<QTcpSocket>(std::make_unique<Direct<QSslSocket>>())
+                          : std::make_unique<Direct<QTcpSocket>>())
 {
-    m_socket->setProxy(QNetworkProxy::NoProxy);
     m_socket->setReadBufferSize(kReadBufferBytes);
     QObject::connect(m_socket.get(), &QTcpSocket::stateChanged, &m_eventLoop, &QEventLoop::quit);
     QObject::connect(m_socket.get(), &QTcpSocket::readyRead, &m_eventLoop, &QEventLoop::quit);

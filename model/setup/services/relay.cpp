@@ -1,7 +1,8 @@
 #include "setup/services/relay.h"
 
+#include "base/network/directsocket.h"
+
 #include <QEventLoop>
-#include <QNetworkProxy>
 #include <QSemaphore>
 #include <QTcpServer>
 #include <QTcpSocket>
@@ -20,8 +21,7 @@ Relay::Relay(ConnectionHandler handler)
 {
     QSemaphore serverStartedSemaphore;
     m_thread.reset(QThread::create([this, &serverStartedSemaphore, handler = std::move(handler)] {
-        QTcpServer server;
-        server.setProxy(QNetworkProxy::NoProxy);
+        Direct<QTcpServer> server;
         server.listen(QHostAddress::LocalHost);
         QObject::connect(&server, &QTcpServer::newConnection, &server, [&handler, &server] {
             while (QTcpSocket *client = server.nextPendingConnection()) {
@@ -53,7 +53,6 @@ void Relay::close(std::chrono::milliseconds gracePeriod)
 
 void configureRelaySocket(QTcpSocket &socket)
 {
-    socket.setProxy(QNetworkProxy::NoProxy);
     socket.setReadBufferSize(kMaxBufferedBytes);
 }
 

@@ -38,8 +38,7 @@ private:
     std::unique_ptr<QThread> m_thread;
 };
 
-/// Makes a socket bypass the system's proxy settings, and limits its read buffer. Call this before
-/// forwardSocketData().
+/// Limits the read buffer of a socket. Call this before forwardSocketData().
 void configureRelaySocket(QTcpSocket &socket);
 /// Forwards data from `sender` to `receiver` until the sender disconnects. Aborts the receiver if
 /// more than `maxBytes` arrive. The optional `rewriteBytes` callback can modify the forwarded data.

@@ -1,5 +1,7 @@
 #include "setup/services/hosts/localports.h"
 
+#include "base/network/directsocket.h"
+
 #include <QTcpSocket>
 
 #include <algorithm>
@@ -13,7 +15,7 @@ bool isPortTaken(const QString &address, int port)
         return false;
     // The port is bound with SO_REUSEADDR, as the Java server will bind it. A recently closed
     // connection then does not make the port appear to be in use.
-    QTcpSocket socket;
+    Direct<QTcpSocket> socket;
     const QHostAddress bindAddress =
         address.isEmpty() ? QHostAddress(QHostAddress::Any) : QHostAddress(address);
     return !socket.bind(bindAddress, quint16(port), QAbstractSocket::ReuseAddressHint) &&

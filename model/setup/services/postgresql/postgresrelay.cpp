@@ -1,5 +1,6 @@
 #include "setup/services/postgresql/postgresrelay.h"
 
+#include "base/network/directsocket.h"
 #include "base/support/bigendian.h"
 
 #include <QSslSocket>
@@ -131,7 +132,7 @@ private:
 
     QTcpSocket *m_clientSocket;
     PostgresHandshake m_handshake;
-    QSslSocket m_serverSocket;
+    Direct<QSslSocket> m_serverSocket;
 };
 
 } // namespace

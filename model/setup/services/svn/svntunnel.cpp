@@ -1,5 +1,6 @@
 #include "setup/services/svn/svntunnel.h"
 
+#include "base/network/directsocket.h"
 #include "base/support/literals.h"
 #include "setup/services/svn/svnurl.h"
 
@@ -55,7 +56,7 @@ bool tryConsumeConnectRequest(QTcpSocket &client)
 
 void connectToSvnServer(QTcpSocket *client, const QString &address, int port)
 {
-    auto *server = new QTcpSocket(client);
+    auto *server = new Direct<QTcpSocket>(client);
     configureRelaySocket(*server);
     QObject::connect(server, &QAbstractSocket::errorOccurred, client,
                      [client] { client->disconnectFromHost(); });
