@@ -4,7 +4,7 @@
 function(das_configure_window_library library)
     set_target_properties(${library} PROPERTIES UNITY_BUILD_BATCH_SIZE 56)
     target_include_directories(${library} PUBLIC ${CMAKE_CURRENT_SOURCE_DIR} PRIVATE ${CMAKE_CURRENT_BINARY_DIR})
-    target_link_libraries(${library} PRIVATE das_options das_resources Qt6::Concurrent Qt6::Svg)
+    target_link_libraries(${library} PUBLIC Qt6::Concurrent PRIVATE das_options das_resources Qt6::Svg)
 
     # AUTOMOC passes all include paths to moc, which then parses Qt again for each header and needs a hundred times as long. moc writes
     # an empty file for a header without Q_OBJECT. One source includes all of its results, so that they are compiled together.
@@ -36,6 +36,7 @@ add_library(das_wizard_setup STATIC
     frame/page/dialogs.cpp
     frame/page/interruptionmarker.cpp
     frame/page/planpage.cpp
+    frame/session/background.cpp
     frame/session/clusterkeys.cpp
     frame/session/connectionproblems.cpp
     frame/session/connectiontests.cpp

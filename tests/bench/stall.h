@@ -1,5 +1,7 @@
 #pragma once
 
+#include "frame/session/background.h"
+
 #include <QCoreApplication>
 #include <QElapsedTimer>
 #include <QThread>
@@ -38,8 +40,7 @@ inline double measureLongestStallMs(const std::function<void()> &action)
     };
     idleTimer.start();
     runAndMeasureStall(action);
-    while (idleTimer.elapsed() < kRequiredIdleTimeMs ||
-           !QThreadPool::globalInstance()->waitForDone(0)) {
+    while (idleTimer.elapsed() < kRequiredIdleTimeMs || !backgroundThreadPool().waitForDone(0)) {
         runAndMeasureStall([] {});
         QThread::usleep(500);
     }

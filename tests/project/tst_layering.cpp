@@ -159,6 +159,10 @@ private slots:
             << uR"((new |make_\w+<|optional<)Q\w+(Socket|Server)\b|\bQ\w+(Socket|Server) \w+[;({]|QNetworkAccessManager[ >]+\w*[;({])"_s
             << QStringList{u"QTcpServer server;"_s, u"new QTcpSocket(client)"_s,
                            u"std::make_unique<QSslSocket>()"_s, u"QNetworkAccessManager m_web;"_s};
+        QTest::newRow("work without runInBackground() blocks the thread pool that paints")
+            << uR"(QtConcurrent::(?!run\(\s*&\w*[pP]ool|run\(\) )|globalInstance\(|Launch::Async)"_s
+            << QStringList{u"QtConcurrent::run([] {})"_s, u"QtConcurrent::mapped(nodes, check)"_s,
+                           u"QThreadPool::globalInstance()->start(task)"_s};
     }
     void unsafe_defaults_of_qt_are_not_used()
     {

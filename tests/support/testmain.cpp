@@ -10,6 +10,7 @@
 #include <QRandomGenerator>
 #include <QRegularExpression>
 #include <QTest>
+#include <QThreadPool>
 
 #include <algorithm>
 #include <iostream>
@@ -68,6 +69,8 @@ int runTest(int argc, char **argv)
     QCoreApplication::setApplicationName(name);
     const std::unique_ptr<QCoreApplication> application = testClass.createApplication(argc, argv);
     QCoreApplication::setAttribute(Qt::AA_Use96Dpi); // As in QTEST_MAIN().
+    // As on a single core, work in the global thread pool then freezes the window.
+    QThreadPool::globalInstance()->setMaxThreadCount(1);
     useLanguage(u"en"_s); // Without the English translation, plurals would read "2 node(s)".
     remedyWording<Remedy> = wordRemedyForCommandLine; // A PlanSession installs that of the window.
     QLocale::setDefault(QLocale::c());

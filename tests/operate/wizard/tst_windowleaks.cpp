@@ -1,5 +1,6 @@
 #include "base/support/fileio.h"
 #include "frame/page/planpage.h"
+#include "frame/session/background.h"
 #include "frame/widgets/passwordfield.h"
 #include "setup/review/plannedchanges.h"
 #include "support/clirun.h"
@@ -200,7 +201,7 @@ void TestWindowLeaks::waitUntilPageIsIdle()
     QCoreApplication::processEvents();
     const auto *page = m_user->driver().wizard().page(m_user->driver().step());
     QTRY_VERIFY_WITH_TIMEOUT(page->status().state != StepState::Running, kBackgroundWorkTimeoutMs);
-    QTRY_COMPARE_WITH_TIMEOUT(QThreadPool::globalInstance()->activeThreadCount(), 0,
+    QTRY_COMPARE_WITH_TIMEOUT(backgroundThreadPool().activeThreadCount(), 0,
                               kBackgroundWorkTimeoutMs);
     QCoreApplication::processEvents();
 }

@@ -4,6 +4,7 @@
 #include "base/profile/profilecatalog.h"
 #include "base/support/fileio.h"
 #include "frame/page/planpage.h"
+#include "frame/session/background.h"
 #include "frame/session/startplan.h"
 #include "frame/widgets/checklist.h"
 #include "setup/output/samplepackzip.h"
@@ -233,7 +234,7 @@ void TestPackChoice::window_can_close_while_a_pack_is_inspected()
     }
     // The pack is inspected in a background thread. Wait for its result, which arrives after the
     // page has been destroyed.
-    QVERIFY(QThreadPool::globalInstance()->waitForDone());
+    QVERIFY(backgroundThreadPool().waitForDone());
     QCoreApplication::processEvents();
 }
 

@@ -2,11 +2,11 @@
 
 #include "base/plan/secretsfile.h"
 #include "base/support/fileio.h"
+#include "frame/session/background.h"
 #include "frame/session/generatedpasswords.h"
 #include "frame/session/plansession.h"
 
 #include <QPointer>
-#include <QtConcurrentRun>
 
 #include <algorithm>
 
@@ -122,15 +122,15 @@ void ClusterKeys::scheduleInspectionIfChanged()
 void ClusterKeys::startKeystoreInspection()
 {
     if (hasKeystoreFile(m_session.plan()))
-        m_inspectionWatcher.setFuture(QtConcurrent::run(
-            inspectKeystoreFile, m_inspectedKeystorePath, m_inspectedKeystorePassword));
+        m_inspectionWatcher.setFuture(runInBackground(inspectKeystoreFile, m_inspectedKeystorePath,
+                                                      m_inspectedKeystorePassword));
 }
 
 void ClusterKeys::startKeytool(CertificateRenewal renewal)
 {
     m_keytoolWatcher.setFuture(
-        QtConcurrent::run(ensureKeyPairExists, planWithAbsoluteKeystorePath(), m_session.filePath(),
-                          m_session.secrets().value(kKeystorePasswordName), renewal));
+        runInBackground(ensureKeyPairExists, planWithAbsoluteKeystorePath(), m_session.filePath(),
+                        m_session.secrets().value(kKeystorePasswordName), renewal));
 }
 
 void ClusterKeys::finish(const Result<KeyPair> &pair)

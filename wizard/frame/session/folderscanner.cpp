@@ -1,6 +1,7 @@
 #include "frame/session/folderscanner.h"
 
 #include "base/support/folderpaths.h"
+#include "frame/session/background.h"
 #include "frame/session/plansession.h"
 #include "frame/session/sessioninput.h"
 #include "setup/change/knownfiles.h"
@@ -8,7 +9,6 @@
 
 #include <QFileInfo>
 #include <QStandardPaths>
-#include <QtConcurrentRun>
 
 using namespace std::chrono_literals;
 
@@ -61,7 +61,7 @@ void FolderScanner::startFolderAndJarScan()
     m_lastScannedPaths = pathsToScan();
     m_lastScannedProductId = m_session.plan().product;
     m_scanWatcher.setFuture({}); // Discard the result of an earlier scan that is still running.
-    m_scanWatcher.setFuture(QtConcurrent::run(
+    m_scanWatcher.setFuture(runInBackground(
         [searchPaths = *m_lastScannedPaths, input = deploymentInputFromSession(m_session)] {
             PackInspectionResults results{.source = {},
                                           .homes = inspectInstallationFolders(

@@ -1,6 +1,7 @@
 #include "operate/import/readclusterpopover.h"
 
 #include "frame/look/appstyle.h"
+#include "frame/session/background.h"
 #include "frame/widgets/controls.h"
 #include "frame/widgets/fieldhelp.h"
 #include "frame/widgets/pathlist.h"
@@ -15,7 +16,6 @@
 #include <QLineEdit>
 #include <QMimeData>
 #include <QPushButton>
-#include <QtConcurrentRun>
 
 namespace das {
 
@@ -184,7 +184,7 @@ void ReadClusterPopover::runImport(const RemoteImport &remote)
     QStringList paths;
     for (const QString &path : m_installationFolderList->paths())
         paths.append(QDir(resolvePlanPath(path, {})).absolutePath());
-    m_watcher.setFuture(QtConcurrent::run(
+    m_watcher.setFuture(runInBackground(
         [remote, isRemote = !addresses().isEmpty(), paths](QPromise<ImportAttempt> &promise) {
             ImportAttempt attempt{remote, {}};
             if (!isRemote)

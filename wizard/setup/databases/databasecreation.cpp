@@ -1,12 +1,11 @@
 #include "setup/databases/databasecreation.h"
 
+#include "frame/session/background.h"
 #include "frame/session/connectiontests.h"
 #include "frame/session/plansession.h"
 #include "setup/change/planpaths.h"
 #include "setup/services/databases/preparation.h"
 #include "setup/services/preparedatabases.h"
-
-#include <QtConcurrentRun>
 
 namespace das {
 
@@ -49,7 +48,7 @@ DatabaseCreation::~DatabaseCreation()
 {
     m_creationWatcher.disconnect(this);
     m_creationWatcher.future().cancel();
-    m_threadPool.waitForDone();
+    m_creationWatcher.waitForFinished();
 }
 
 void DatabaseCreation::start()
@@ -65,9 +64,9 @@ void DatabaseCreation::start()
             setProgressText(tr("Creating the tables of %1...").arg(database));
         });
     };
-    m_creationWatcher.setFuture(QtConcurrent::run(
-        &m_threadPool, [input, reportDatabase, databaseCreator = m_databaseCreator](
-                           QPromise<Result<QStringList>> &promise) {
+    m_creationWatcher.setFuture(
+        runInBackground([input, reportDatabase, databaseCreator = m_databaseCreator](
+                            QPromise<Result<QStringList>> &promise) {
             promise.addResult(databaseCreator(
                 input, [&promise] { return promise.isCanceled(); }, reportDatabase));
         }));

@@ -5,7 +5,6 @@
 #include "setup/services/probe.h"
 
 #include <QFutureWatcher>
-#include <QThreadPool>
 
 #include <functional>
 
@@ -55,7 +54,6 @@ private:
     DatabaseCreator m_databaseCreator;
     QString m_progressText;
     QFutureWatcher<Result<QStringList>> m_creationWatcher;
-    QThreadPool m_threadPool;
 };
 
 } // namespace das

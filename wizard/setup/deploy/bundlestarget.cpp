@@ -1,6 +1,7 @@
 #include "setup/deploy/bundlestarget.h"
 
 #include "base/support/fileio.h"
+#include "frame/session/background.h"
 #include "frame/session/connectiontests.h"
 #include "frame/session/sessioninput.h"
 #include "frame/widgets/controls.h"
@@ -18,7 +19,6 @@
 #include <QPushButton>
 
 #include <QHBoxLayout>
-#include <QtConcurrentRun>
 #include <algorithm>
 
 namespace das {
@@ -178,7 +178,7 @@ void BundlesTarget::start()
     m_runbookDetails = {.readiness = session().connectionTests().readiness(packs()),
                         .earlier = changes().details().earlier};
     *m_isStopRequested = false;
-    m_writeWatcher.setFuture(QtConcurrent::run(
+    m_writeWatcher.setFuture(runInBackground(
         [input = deploymentInputFromSession(session()), path = folder(), kind,
          details = m_runbookDetails, policy = m_foreignFileOverwritePolicy,
          isStopRequested = m_isStopRequested](QPromise<Result<QStringList>> &promise) {

@@ -4,6 +4,7 @@
 #include "base/pack/packarchive.h"
 #include "base/pack/packsource.h"
 #include "base/support/oneline.h"
+#include "frame/session/background.h"
 #include "frame/session/connectiontests.h"
 #include "frame/session/homepath.h"
 #include "frame/session/sandboxrun.h"
@@ -18,7 +19,6 @@
 #include <QDir>
 #include <QFileInfo>
 #include <QPushButton>
-#include <QtConcurrentRun>
 
 #include <algorithm>
 
@@ -388,7 +388,7 @@ void LocalDeployTarget::findFoldersIn(const QString &parent)
                          });
     });
     search->setFuture(
-        QtConcurrent::run(findNodeFolders, deploymentInputFromSession(session()), parent));
+        runInBackground(findNodeFolders, deploymentInputFromSession(session()), parent));
 }
 
 void LocalDeployTarget::runNodesInTheirFolders()

@@ -2,6 +2,7 @@
 
 #include "base/support/fileio.h"
 #include "frame/page/planpage.h"
+#include "frame/session/background.h"
 #include "frame/widgets/controls.h"
 #include "setup/diagram/diagramview.h"
 #include "setup/drawing/deviations.h"
@@ -15,7 +16,6 @@
 #include <QMenu>
 #include <QPushButton>
 #include <QVBoxLayout>
-#include <QtConcurrentRun>
 
 #include <algorithm>
 
@@ -121,7 +121,7 @@ void PlanDrawing::writeExport(ExportFormat format, const DiagramExportData &cont
             return m_page.dialogs().showError(tr("%1 cannot be written").arg(name), result.error());
         showFeedback(tr("Exported as %1").arg(name), *m_exportButton);
     });
-    watcher->setFuture(QtConcurrent::run([format, content, path] {
+    watcher->setFuture(runInBackground([format, content, path] {
         return writeFile(path, renderExport(format, content), kPublicFileMode);
     }));
 }

@@ -2,13 +2,13 @@
 
 #include "frame/connections/connectionpanel.h"
 #include "frame/page/planpage.h"
+#include "frame/session/background.h"
 #include "frame/session/deploymentstate.h"
 
 #include <QDesktopServices>
 #include <QFileInfo>
 #include <QStandardPaths>
 #include <QUrl>
-#include <QtConcurrentRun>
 
 namespace das {
 
@@ -136,7 +136,7 @@ void MissingJars::download()
     m_jarsBeingDownloaded = m_missingJars;
     m_obstacle.clear();
     m_downloadWatcher.setFuture(
-        QtConcurrent::run([jars = m_jarsBeingDownloaded](QPromise<Result<QString>> &promise) {
+        runInBackground([jars = m_jarsBeingDownloaded](QPromise<Result<QString>> &promise) {
             promise.setProgressRange(0, int(jars.size()));
             const auto reportProgress = [&promise](int count) {
                 promise.setProgressValue(count);

@@ -1,6 +1,7 @@
 #include "setup/product/packchoice.h"
 
 #include "frame/look/icons.h"
+#include "frame/session/background.h"
 #include "frame/session/startplan.h"
 #include "frame/steps/stepstatus.h"
 #include "frame/widgets/controls.h"
@@ -15,7 +16,6 @@
 #include <QSignalBlocker>
 #include <QUrl>
 #include <QVBoxLayout>
-#include <QtConcurrentRun>
 
 using namespace std::chrono_literals;
 
@@ -190,7 +190,7 @@ void PackChoice::startPackInspection()
         showPackInspectionStatus();
     } else {
         m_busyMessageDelayTimer.start();
-        m_inspectionWatcher.setFuture(QtConcurrent::run(
+        m_inspectionWatcher.setFuture(runInBackground(
             inspectPack, m_inspectedPath, m_shouldUseDetectedProduct ? QString() : plan().product));
     }
     emit m_page.statusChanged();

@@ -1,5 +1,6 @@
 #include "setup/review/plannedchanges.h"
 
+#include "frame/session/background.h"
 #include "frame/session/clusterkeys.h"
 #include "frame/session/plansession.h"
 #include "frame/session/sessioninput.h"
@@ -8,7 +9,6 @@
 #include "setup/review/offlinereview.h"
 
 #include <QFileInfo>
-#include <QtConcurrentRun>
 
 namespace das {
 
@@ -94,8 +94,8 @@ void PlannedChanges::request()
         return setPreviewError(m_error, {});
     m_state = State::Running;
     m_watcher.setFuture(
-        QtConcurrent::run([input, isForFolders = m_delivery == Delivery::Folder,
-                           folder = m_bundleFolder](QPromise<Result<OfflineResult>> &promise) {
+        runInBackground([input, isForFolders = m_delivery == Delivery::Folder,
+                         folder = m_bundleFolder](QPromise<Result<OfflineResult>> &promise) {
             const auto progress = [&promise](int /*node*/) { return !promise.isCanceled(); };
             const QList<Baseline> chosen =
                 isForFolders ? baselinesOfChosenFolders(input) : bundleBaselines(input);
