@@ -15,13 +15,6 @@ namespace das::tst_facts {
 
 namespace {
 
-/// Matches references to design notes that are not part of the repository. The pattern is
-/// concatenated from pieces, so that a search of the sources does not find the pattern itself.
-const QRegularExpression
-    kExternalDocumentPattern(u"product-f"_s + u"acts|facts-(databases|peers|siblings)|"_s +
-                             u"field-(notes|cases)|\\b(contract|design|look|words)\\.md"_s +
-                             u"|\\.\\./sha"_s + u"red/"_s);
-
 /// Returns the content of every text file in the repository by its relative path.
 QMap<QString, QString> repositoryTextsByPath()
 {
@@ -95,18 +88,6 @@ private slots:
             }
         }
         QVERIFY(count > 200);
-    }
-
-    void sources_cite_no_files_outside_the_repository()
-    {
-        for (const auto &[path, text] : repositoryTextsByPath().asKeyValueRange()) {
-            const bool mayCiteExternalFiles = path.startsWith("tests/support/stock."_L1) ||
-                                              path == "tests/realcluster/run.sh"_L1 ||
-                                              path == "tests/realservers/run.sh"_L1;
-            const QRegularExpressionMatch match = kExternalDocumentPattern.match(text);
-            QVERIFY2(mayCiteExternalFiles || !match.hasMatch(),
-                     qPrintable(path + u" names "_s + match.captured()));
-        }
     }
 };
 

@@ -6,4 +6,4 @@ here=$(dirname "$0")
 # shellcheck source=tests/realcluster/requirements.sh
 . "$here/requirements.sh"
 check_requirements
-exec python3 -B "$here/run.py" --store "$store" --stock "${DAS_SETUP_STOCK:-$here/../../../shared/stock}/wso2das-3.1.0" "$@"
+exec python3 -B "$here/run.py" --store "$store" --stock "${DAS_SETUP_STOCK:-/nonexistent}/wso2das-3.1.0" "$@"

@@ -17,7 +17,7 @@ import world
 
 RESTART_COUNT = 35
 RECOVERY_SECONDS = 60
-STOCK = Path(os.environ['DAS_SETUP_STOCK']).resolve() / 'wso2das-3.1.0'
+STOCK = Path(os.environ.get('DAS_SETUP_STOCK', '/nonexistent')).resolve() / 'wso2das-3.1.0'
 JAVA = world.STORE / 'java/bin'
 LIBRARIES = world.FOLDER / 'libraries'
 KERNEL_JARS = re.compile(r'/plugins/(org.wso2.carbon.(utils|base|user.api|ndatasource.\w+)|org.wso2.securevault|org.eclipse.osgi|axiom|'
@@ -266,7 +266,7 @@ def run_postgresql():
 
 def run():
     if not STOCK.is_dir():
-        print(f'  The failures are not tested, because the original configuration files are missing in {STOCK}')
+        print(f'  The failures are not tested. Set DAS_SETUP_STOCK to a folder that contains {STOCK.name}')
         return
     compile_writers()
     run_mariadb()

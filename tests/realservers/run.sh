@@ -13,7 +13,6 @@ fi
 program=$(realpath "$1")
 shift
 store=${DAS_REALSERVERS:-${XDG_CACHE_HOME:-$HOME/.cache}/das-setup/realservers}
-export DAS_SETUP_STOCK="${DAS_SETUP_STOCK:-$here/../../../shared/stock}"
 
 for set in mysql connectorj-5.1.38 connectorj-5.1.49 connectorj-8.0.33 postgresql-42.2.29 recordstore hazelcast svnkit hadoop-2.7.2 hadoop-3.3.6; do
     [ -e "$store/$set/.whole" ] && continue

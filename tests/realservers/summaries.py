@@ -70,6 +70,9 @@ def check_server(server, driver):
 
 
 def run():
+    if not STOCK.is_dir():
+        print(f'  The summaries are not tested. Set DAS_SETUP_STOCK to a folder that contains {STOCK.name}')
+        return
     compile_summary()
     base = world.STORE / 'mysql-9.6.0'
     check_server(mysql.Database('summaries1', 'MySQL 9.6.0', base / 'bin/mysqld', base), '8.0.33')

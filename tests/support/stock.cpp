@@ -6,12 +6,25 @@ namespace das::test {
 
 using namespace Qt::StringLiterals;
 
+namespace {
+
+/// Returns the folder that the environment variable `name` names, or an empty string if it is not
+/// set. Ends the test if that folder is missing, so that a mistake cannot skip tests unnoticed.
+QString folderOfVariable(const char *name)
+{
+    const QString folder = qEnvironmentVariable(name);
+    if (folder.isEmpty())
+        return {};
+    if (!QDir::isAbsolutePath(folder) || !QDir(folder).exists())
+        qFatal("%s must be the absolute path of a folder, but it is %s", name, qPrintable(folder));
+    return QDir(folder).canonicalPath();
+}
+
+} // namespace
+
 QString unpackedPacksFolder()
 {
-    const QString folderFromEnvironment = qEnvironmentVariable("DAS_SETUP_STOCK");
-    const QDir folder(folderFromEnvironment.isEmpty() ? projectRootFolder() + u"/../shared/stock"_s
-                                                      : folderFromEnvironment);
-    return folder.exists() ? folder.canonicalPath() : QString();
+    return folderOfVariable("DAS_SETUP_STOCK");
 }
 
 QStringList unpackedPackNames()
@@ -25,7 +38,12 @@ QStringList unpackedPackNames()
 
 QString fieldCasesFolder()
 {
-    return unpackedPacksFolder() + u"/../field-cases"_s;
+    return folderOfVariable("DAS_SETUP_FIELD_CASES");
+}
+
+QString guideCopiesFolder()
+{
+    return folderOfVariable("DAS_SETUP_GUIDES");
 }
 
 QString testSourcesFolder()

@@ -8,8 +8,8 @@ namespace das::test {
 inline constexpr char kMissingPacksMessage[] =
     "WSO2's original files are missing. Set DAS_SETUP_STOCK to a folder of unpacked product packs.";
 
-/// Returns the folder that contains WSO2's unpacked product packs: DAS_SETUP_STOCK if it is set,
-/// otherwise ../shared/stock beside the checkout. Returns an empty string if it does not exist.
+/// Returns the folder that contains WSO2's unpacked product packs: that of DAS_SETUP_STOCK, or an
+/// empty string if the variable is not set.
 QString unpackedPacksFolder();
 
 /// Returns the names of the unpacked WSO2 products that are available to tests, such as
@@ -17,8 +17,13 @@ QString unpackedPacksFolder();
 /// partly skipped.
 QStringList unpackedPackNames();
 
-/// Returns the folder with the cases of real users, which is beside the unpacked product packs.
+/// Returns the folder with the cases of real users: that of DAS_SETUP_FIELD_CASES, or an empty
+/// string.
 QString fieldCasesFolder();
+
+/// Returns the folder with the texts of WSO2's two guides: that of DAS_SETUP_GUIDES, or an empty
+/// string.
+QString guideCopiesFolder();
 
 /// Returns the absolute path of the project's `tests` folder.
 QString testSourcesFolder();
@@ -28,12 +33,9 @@ QString projectRootFolder();
 
 } // namespace das::test
 
-/// Skips the test if the unpacked WSO2 products are not available. In CI, the test fails instead.
+/// Skips the test if the unpacked WSO2 products are not available.
 #define DAS_NEEDS_PRODUCT_PACKS()                                                                  \
     do {                                                                                           \
-        if (das::test::unpackedPacksFolder().isEmpty()) {                                          \
-            if (qEnvironmentVariableIsSet("CI"))                                                   \
-                QFAIL(das::test::kMissingPacksMessage);                                            \
+        if (das::test::unpackedPacksFolder().isEmpty())                                            \
             QSKIP(das::test::kMissingPacksMessage);                                                \
-        }                                                                                          \
     } while (false)

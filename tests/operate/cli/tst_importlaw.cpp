@@ -103,6 +103,8 @@ private slots:
     void field_case_data()
     {
         DAS_NEEDS_PRODUCT_PACKS();
+        if (test::fieldCasesFolder().isEmpty())
+            QSKIP("The cases of real users are missing. They are not part of this repository.");
         QTest::addColumn<QString>("name");
         const QDir cases(test::fieldCasesFolder());
         // The nodes of this case need no HDFS address, which only their files can show.

@@ -290,11 +290,10 @@ private slots:
     {
         QFETCH(int, guideIndex);
         QFETCH(QStringList, cells);
-        const QString packsFolder = test::unpackedPacksFolder();
-        const QString path = packsFolder + u"/../seeds/"_s + kGuides[guideIndex].fileName;
-        if (packsFolder.isEmpty() || !QFileInfo::exists(path))
+        if (test::guideCopiesFolder().isEmpty())
             QSKIP("The copies of the guides are missing. They are not part of this repository.");
-        const Result<QByteArray> bytes = readFile(path);
+        const Result<QByteArray> bytes =
+            readFile(test::guideCopiesFolder() + u'/' + kGuides[guideIndex].fileName);
         QVERIFY_OK(bytes);
         const QString text = QString::fromUtf8(*bytes).simplified();
         const auto isInGuide = [&text](const QString &pattern) {

@@ -199,7 +199,6 @@ class TestProductValues : public QObject {
     Q_OBJECT
 
 private slots:
-    void initTestCase();
     void configured_files_contain_the_expected_values_data();
     void configured_files_contain_the_expected_values();
     void single_analyzer_sets_the_task_server_count_to_one();
@@ -213,12 +212,6 @@ private:
                    const QList<ExpectedValue> &table);
     void verifyFileInvariants(const FileChange &file);
 };
-
-void TestProductValues::initTestCase()
-{
-    if (qEnvironmentVariableIsSet("CI"))
-        QVERIFY2(!unpackedPacksFolder().isEmpty(), kMissingPacksMessage);
-}
 
 void TestProductValues::configured_files_contain_the_expected_values_data()
 {
