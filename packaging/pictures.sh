@@ -22,7 +22,7 @@ take_screenshots() (
     program=$PWD/build/release/tests/$1
     shift
     cd "$work"
-    LC_ALL=C.UTF-8 LANGUAGE='' QT_QPA_PLATFORM=offscreen DAS_SETUP_PALETTE=light DAS_REQUIRE_SERVERS=1 "$program" "$@"
+    DAS_SETUP_PALETTE=light DAS_REQUIRE_SERVERS=1 "$program" "$@"
 )
 # Only the exhaustive run has seven nodes.
 (export DAS_SETUP_EXHAUSTIVE=1 && take_screenshots operate_tests tst_clusterpage page_follows_a_running_cluster)

@@ -93,7 +93,7 @@ target_link_libraries(das_testoperate PUBLIC das_cli_operate das_testservers PRI
 # The main() function of all test programs.
 add_library(das_testmain STATIC support/testmain.cpp)
 target_link_libraries(das_testmain PUBLIC das_testheaders PRIVATE das_testbase das_cli_setup das_options)
-target_compile_definitions(das_testmain PRIVATE DAS_TEST_DATA_HOME="${CMAKE_CURRENT_BINARY_DIR}/data-home")
+target_compile_definitions(das_testmain PRIVATE DAS_TEST_HOMES="${CMAKE_CURRENT_BINARY_DIR}/homes")
 
 foreach(library das_testbase das_testpacks das_testcli das_testservers das_testoperate das_testmain)
     target_precompile_headers(${library} REUSE_FROM das_testheaders)
@@ -185,9 +185,8 @@ function(das_add_ctest name program test labels)
     if("long" IN_LIST labels)
         set(seconds 14400)
     endif()
-    set(environment QT_QPA_PLATFORM=offscreen LC_ALL=C.UTF-8 DBUS_SESSION_BUS_ADDRESS=disabled: DAS_SETUP_OWN_NETWORK=1
-                    QTEST_FUNCTION_TIMEOUT=${seconds}000 ${ARGN})
-    add_test(NAME ${name} COMMAND ${program} ${test})
+    set(environment DAS_SETUP_OWN_NETWORK=1 QTEST_FUNCTION_TIMEOUT=${seconds}000 ${ARGN})
+    add_test(NAME ${name} COMMAND ${program} ${arguments})
     set_tests_properties(${name} PROPERTIES LABELS "${labels}" TIMEOUT ${seconds} ENVIRONMENT "${environment}" RESOURCE_LOCK ${test})
 endfunction()
 

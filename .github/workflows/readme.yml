@@ -27,5 +27,5 @@ jobs:
         with:
           persist-credentials: false
       - run: sh packaging/run.sh
-      # WSO2's original files are not in this repository. The tests that need them are skipped, unless the variable CI is set.
-      - run: env -u CI sh packaging/test.sh
+      # WSO2's original files are not in this repository, so the tests that need them are skipped.
+      - run: sh packaging/test.sh

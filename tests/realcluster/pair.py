@@ -456,10 +456,9 @@ class FirstHour(SmallCluster):
         tests = self.program.parent.parent / 'tests'  # The program also saves its screenshots there.
         result = subprocess.run([tests / 'operate_slow_tests', 'tst_firsthour'], cwd=tests, text=True, check=False,
                                 stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
-                                env={'PATH': os.environ['PATH'], 'LC_ALL': 'C.UTF-8', 'QT_QPA_PLATFORM': 'offscreen',
-                                     'QTEST_FUNCTION_TIMEOUT': '900000', 'DBUS_SESSION_BUS_ADDRESS': 'disabled:', 'DAS_PACK': str(self.pack),
-                                     'DAS_DATABASE_HOST': GATEWAY, 'DAS_DATABASE_PASSWORD': self.password,
-                                     'DAS_ADDRESSES': '\n'.join(host.address for host in self.pair)})
+                                env={'PATH': os.environ['PATH'], 'QTEST_FUNCTION_TIMEOUT': '900000', 'DAS_FIRST_HOUR_PACK': str(self.pack),
+                                     'DAS_FIRST_HOUR_DATABASE_HOST': GATEWAY, 'DAS_FIRST_HOUR_DATABASE_PASSWORD': self.password,
+                                     'DAS_FIRST_HOUR_ADDRESSES': '\n'.join(host.address for host in self.pair)})
         expect('five typed values lead to a test event that is stored and indexed', result.returncode == 0, result.stdout)
         logs = [read_log(host.root / 'opt/wso2das-3.1.0/repository/logs/wso2carbon.log') for host in self.pair]
         expect('both servers have started', all(STARTED_MESSAGE in log for log in logs))

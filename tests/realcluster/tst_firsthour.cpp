@@ -52,16 +52,16 @@ private:
         QSettings().clear();
         m_keyboardUser.replaceFocusedText(u"Pair"_s);
         m_keyboardUser.tabTo(u"sourceEdit"_s);
-        m_keyboardUser.replaceFocusedText(qEnvironmentVariable("DAS_PACK"));
+        m_keyboardUser.replaceFocusedText(qEnvironmentVariable("DAS_FIRST_HOUR_PACK"));
         m_keyboardUser.simulatedUser().press(Qt::Key_M, Qt::AltModifier);
         QTRY_COMPARE(driver().session().plan().nodes.size(), 2);
         m_keyboardUser.advanceToPage(u"nodes"_s);
-        m_keyboardUser.paste(qEnvironmentVariable("DAS_ADDRESSES"));
+        m_keyboardUser.paste(qEnvironmentVariable("DAS_FIRST_HOUR_ADDRESSES"));
         m_keyboardUser.simulatedUser().press(Qt::Key_Return);
         m_keyboardUser.advanceToPage(u"databases"_s);
-        m_keyboardUser.replaceFocusedText(qEnvironmentVariable("DAS_DATABASE_HOST"));
+        m_keyboardUser.replaceFocusedText(qEnvironmentVariable("DAS_FIRST_HOUR_DATABASE_HOST"));
         m_keyboardUser.tabTo(u"mysqlPasswordEdit"_s);
-        m_keyboardUser.replaceFocusedText(qEnvironmentVariable("DAS_DATABASE_PASSWORD"));
+        m_keyboardUser.replaceFocusedText(qEnvironmentVariable("DAS_FIRST_HOUR_DATABASE_PASSWORD"));
         m_keyboardUser.advanceToPage(u"review"_s);
         QCOMPARE(m_keyboardUser.enteredValueCount(), kExpectedTypedValueCount);
     }

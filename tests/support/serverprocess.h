@@ -59,11 +59,11 @@ QByteArray runProgram(const QString &program, const QStringList &arguments,
         QSKIP(reason);                                                                             \
     } while (false)
 
-/// Skips the test because the process lacks privileges, for example in a container. In CI, the test
-/// fails instead.
+/// Skips the test because the process lacks privileges, for example in a container. Fails the test
+/// instead if DAS_REQUIRE_PRIVILEGES is set, as it is in CI.
 #define DAS_SKIP_UNPRIVILEGED(reason)                                                              \
     do {                                                                                           \
-        if (qEnvironmentVariableIsSet("CI"))                                                       \
+        if (qEnvironmentVariableIsSet("DAS_REQUIRE_PRIVILEGES"))                                   \
             QFAIL(reason);                                                                         \
         QSKIP(reason);                                                                             \
     } while (false)

@@ -7,12 +7,16 @@
 #include <QDir>
 #include <QLocale>
 #include <QMetaMethod>
+#include <QProcessEnvironment>
 #include <QRandomGenerator>
 #include <QRegularExpression>
 #include <QTest>
 #include <QThreadPool>
 
+#include <sys/stat.h>
+
 #include <algorithm>
+#include <csignal>
 #include <iostream>
 
 using namespace Qt::StringLiterals;
@@ -28,14 +32,38 @@ QMap<QString, TestClass> &registeredTests()
     return tests;
 }
 
-/// Gives the test `name`, and the programs that it starts, an empty data folder in the build
-/// folder. Otherwise, the jars that the developer has downloaded with DAS Setup, and the
-/// deployments that other tests have recorded, would change the test results.
-void useEmptyDataFolder(const QString &name)
+/// Removes all that a test would inherit from its caller, such as a language, a proxy, a password,
+/// a display, a umask or an ignored signal. README.md explains the variables that stay.
+void resetInheritedState()
 {
-    QDir folder(QStringLiteral(DAS_TEST_DATA_HOME) + u'/' + name);
+    static const QRegularExpression keptVariables(
+        u"^(PATH|LD_LIBRARY_PATH|TMPDIR|QT_SCALE_FACTOR|QTEST_FUNCTION_TIMEOUT|\\w+SAN_OPTIONS|"
+        "DAS_REQUIRE_\\w+|DAS_FIRST_HOUR_\\w+|"
+        "DAS_SETUP_(EXHAUSTIVE|FIELD_CASES|GUIDES|OWN_NETWORK|PALETTE|PLANS|RECORD|SEED|SHUFFLE|STOCK))$"_s);
+    for (const QString &name : QProcessEnvironment::systemEnvironment().keys()) {
+        if (!name.contains(keptVariables))
+            qunsetenv(qPrintable(name));
+    }
+    qputenv("LC_ALL", "C.UTF-8");
+    qputenv("QT_QPA_PLATFORM", "offscreen");
+    qputenv("DBUS_SESSION_BUS_ADDRESS", "disabled:");
+    ::umask(022);
+    // A shell ignores some signals in a background job, and the programs that a test starts would
+    // too.
+    for (const int number : {SIGHUP, SIGINT, SIGQUIT, SIGPIPE, SIGTERM})
+        std::signal(number, SIG_DFL);
+}
+
+/// Gives the test `name`, and the programs that it starts, an empty home folder in the build
+/// folder. Otherwise, the developer's settings and downloaded jars, and the deployments that other
+/// tests have recorded, would change the test results.
+void useEmptyHomeFolder(const QString &name)
+{
+    QDir folder(QStringLiteral(DAS_TEST_HOMES) + u'/' + name);
     folder.removeRecursively();
-    qputenv("XDG_DATA_HOME", QFile::encodeName(folder.path()));
+    folder.mkpath(u"."_s);
+    qputenv("HOME", QFile::encodeName(folder.path()));
+    qputenv("XDG_DATA_HOME", QFile::encodeName(folder.filePath(u".local/share"_s)));
 }
 
 /// Returns the names of the test functions of `testClass` in a random order that depends on `seed`.
@@ -62,10 +90,11 @@ int runTest(int argc, char **argv)
         return 2;
     }
     const TestClass testClass = registeredTests().value(name);
+    resetInheritedState();
     // A changed password is tried at the address in the plan, which no test may reach.
     if (qEnvironmentVariableIsSet("DAS_SETUP_OWN_NETWORK"))
         enterOwnNetwork();
-    useEmptyDataFolder(name);
+    useEmptyHomeFolder(name);
     QCoreApplication::setApplicationName(name);
     const std::unique_ptr<QCoreApplication> application = testClass.createApplication(argc, argv);
     QCoreApplication::setAttribute(Qt::AA_Use96Dpi); // As in QTEST_MAIN().
