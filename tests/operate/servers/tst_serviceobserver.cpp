@@ -68,7 +68,16 @@ class TestServiceObserver : public QObject {
     const test::SshWrapper m_sshOptions{
         {u"-Fnone"_s, u"-oUserKnownHostsFile=/dev/null"_s, u"-oStrictHostKeyChecking=no"_s}};
     std::optional<SshTransport> m_transport;
-    ObservingNode m_node;
+
+    /// Returns a node with an open SSH connection. An idle connection ends after a minute, and a
+    /// busy computer can need longer to start a server, so call this for each observation.
+    ObservingNode connectedNode()
+    {
+        if (const HostResult result = m_transport->run({{u"127.0.0.1"_s, "true"}}, {}).first();
+            !result)
+            QTest::qFail(qPrintable(result.error().text()), __FILE__, __LINE__);
+        return {u"node1"_s, m_transport->bashCommandLine(u"127.0.0.1"_s)};
+    }
 
 private slots:
     void initTestCase()
@@ -81,12 +90,6 @@ private slots:
         QVERIFY(m_sshServer.start(key + u".pub"_s));
         m_transport.emplace(SshAccess{.port = m_sshServer.port(), .keyFile = key},
                             SignInCallbacks());
-    }
-
-    void init()
-    {
-        QVERIFY(m_transport->run({{u"127.0.0.1"_s, "true"}}, {}).first());
-        m_node = {u"node1"_s, m_transport->bashCommandLine(u"127.0.0.1"_s)};
     }
 
     void only_a_node_can_tell_that_a_server_is_down_data()
@@ -102,7 +105,7 @@ private slots:
         QFETCH(const QString, reason);
         const test::FaultServer server(fault);
         const ClusterPlan plan = planWithDatabaseAt(server.port());
-        const ServiceState state = observeOnce(plan, {kNodeWithoutBash, m_node}).first();
+        const ServiceState state = observeOnce(plan, {kNodeWithoutBash, connectedNode()}).first();
         QCOMPARE(state.message, u"Asked from node1: "_s + reason);
         QCOMPARE(state.health, ServiceHealth::Down);
         QCOMPARE(observeOnce(plan, {kNodeWithoutBash}).first().health, ServiceHealth::Unknown);
@@ -113,8 +116,9 @@ private slots:
         for (const test::Fault fault :
              {test::Fault::ClosesAtOnce, test::Fault::WrongProtocol, test::Fault::Garbage}) {
             const test::FaultServer server(fault);
-            QCOMPARE(observeOnce(planWithDatabaseAt(server.port()), {m_node}).first().health,
-                     ServiceHealth::Unknown);
+            QCOMPARE(
+                observeOnce(planWithDatabaseAt(server.port()), {connectedNode()}).first().health,
+                ServiceHealth::Unknown);
         }
     }
 
@@ -134,7 +138,7 @@ private slots:
         ObservingNode suspect = kNodeWithoutNetwork;
         suspect.isSuspect = true;
         for (const QList<ObservingNode> &nodes :
-             {QList{kNodeWithoutNetwork, m_node}, QList{m_node, suspect}}) {
+             {QList{kNodeWithoutNetwork, connectedNode()}, QList{connectedNode(), suspect}}) {
             const ServiceState state = observeOnce(plan, nodes).first();
             QCOMPARE(state.health, ServiceHealth::Up);
             QCOMPARE(state.disconnectedNodes, QStringList{suspect.id});
@@ -146,7 +150,7 @@ private slots:
         const test::FaultServer server(test::Fault::Silent);
         ServiceObserver observer(planWithDatabaseAt(server.port()), isNeverCancelled);
         for (int i = 0; i < 2; ++i)
-            QCOMPARE(observer.observe({m_node}).first().health, ServiceHealth::Down);
+            QCOMPARE(observer.observe({connectedNode()}).first().health, ServiceHealth::Down);
         QCOMPARE(server.acceptedConnectionCount(), 1);
     }
 
@@ -165,13 +169,13 @@ private slots:
         ClusterPlan plan = planWithDatabaseAt(server.port(), address);
         plan.connection().user = u"das"_s;
         for (int i = 0; i < 20; ++i)
-            QCOMPARE(observeOnce(plan, {m_node}).first().message, QString());
+            QCOMPARE(observeOnce(plan, {connectedNode()}).first().message, QString());
 
         QCOMPARE(::kill(pid_t(server.processId()), SIGSTOP), 0);
-        const ServiceHealth whileFrozen = observeOnce(plan, {m_node}).first().health;
+        const ServiceHealth whileFrozen = observeOnce(plan, {connectedNode()}).first().health;
         QCOMPARE(::kill(pid_t(server.processId()), SIGCONT), 0);
         QCOMPARE(whileFrozen, ServiceHealth::Down);
-        QCOMPARE(observeOnce(plan, {m_node}).first().message, QString());
+        QCOMPARE(observeOnce(plan, {connectedNode()}).first().message, QString());
         const ProbeRun run({}, 60s, {});
         QVERIFY(MySqlSession(run).open({address, server.port(), u"das"_s, u"secret"_s}));
 
@@ -182,7 +186,7 @@ private slots:
                    socket.readSome(1000).contains("is blocked");
         };
         QTRY_VERIFY_WITH_TIMEOUT(isBlockedByBareConnection(), 60'000);
-        QVERIFY(observeOnce(plan, {m_node}).first().remedy.contains("FLUSH HOSTS"_L1));
+        QVERIFY(observeOnce(plan, {connectedNode()}).first().remedy.contains("FLUSH HOSTS"_L1));
     }
 
     void postgresql_is_asked_without_a_password()
@@ -194,9 +198,9 @@ private slots:
             test::PostgresProcess server;
             QVERIFY(server.start({}));
             server.configurePlan(plan, u"das"_s);
-            QCOMPARE(observeOnce(plan, {m_node}).first().health, ServiceHealth::Up);
+            QCOMPARE(observeOnce(plan, {connectedNode()}).first().health, ServiceHealth::Up);
         }
-        QCOMPARE(serversThatAreNotUp(observeOnce(plan, {m_node})), u"database down"_s);
+        QCOMPARE(serversThatAreNotUp(observeOnce(plan, {connectedNode()})), u"database down"_s);
     }
 
     void database_without_a_known_protocol_is_asked_for_its_port()
@@ -206,9 +210,9 @@ private slots:
         {
             const test::FaultServer server(test::Fault::Silent);
             plan.connection().port = server.port();
-            QCOMPARE(serversThatAreNotUp(observeOnce(plan, {m_node})), QString());
+            QCOMPARE(serversThatAreNotUp(observeOnce(plan, {connectedNode()})), QString());
         }
-        QCOMPARE(serversThatAreNotUp(observeOnce(plan, {m_node})), u"database down"_s);
+        QCOMPARE(serversThatAreNotUp(observeOnce(plan, {connectedNode()})), u"database down"_s);
     }
 
     void standby_name_node_is_up_only_beside_an_active_one()
@@ -221,7 +225,7 @@ private slots:
             plan.eventStore.kind = EventStoreKind::HBase;
             plan.eventStore.nameNodes = {u"127.0.0.1:%1"_s.arg(standby.port()),
                                          u"127.0.0.1:%1"_s.arg(otherPort)};
-            QList<ServiceState> services = observeOnce(plan, {m_node});
+            QList<ServiceState> services = observeOnce(plan, {connectedNode()});
             services.removeIf(
                 [&](const ServiceState &state) { return state.port != standby.port(); });
             return serviceHealthName(services.value(0).health);
@@ -238,8 +242,10 @@ private slots:
         services.configurePlan(plan);
         test::StandInHBase hbase;
         QVERIFY(hbase.start(plan));
-        const auto observe = [&] { return serversThatAreNotUp(observeOnce(plan, {m_node})); };
-        QCOMPARE(observeOnce(plan, {m_node}).size(), 6);
+        const auto observe = [&] {
+            return serversThatAreNotUp(observeOnce(plan, {connectedNode()}));
+        };
+        QCOMPARE(observeOnce(plan, {connectedNode()}).size(), 6);
         QCOMPARE(observe(), QString());
 
         hbase.regionServer.reset(); // ZooKeeper still lists it.
