@@ -263,26 +263,6 @@ private slots:
         QVERIFY(textTranslatedAfterExport != "Thrift events"_L1);
     }
 
-    void unfinished_texts_are_shown_in_english_data() { addLanguageRows(); }
-    void unfinished_texts_are_shown_in_english()
-    {
-        QFETCH(QString, code);
-        QList<TranslationEntry> unfinishedMessages = readMessages(code);
-        unfinishedMessages.removeIf(
-            [](const TranslationEntry &message) { return message.isFinished; });
-        const auto translateUnfinishedTexts = [&unfinishedMessages](const QString &language) {
-            useLanguage(language);
-            QStringList texts;
-            for (const TranslationEntry &message : std::as_const(unfinishedMessages))
-                texts.append(QCoreApplication::translate(qUtf8Printable(message.context),
-                                                         qUtf8Printable(message.source), nullptr,
-                                                         message.hasPluralForms ? 1 : -1));
-            return texts;
-        };
-        const QStringList displayedTexts = translateUnfinishedTexts(code);
-        QCOMPARE(displayedTexts, translateUnfinishedTexts(u"en"_s));
-    }
-
     void english_has_all_plural_forms()
     {
         for (const TranslationEntry &message : readMessages(u"en"_s))

@@ -54,7 +54,11 @@ private slots:
         QApplication::setLayoutDirection(Qt::LeftToRight);
     }
 
-    void translated_texts_are_not_clipped_data() { addLanguageRows(); }
+    void translated_texts_are_not_clipped_data()
+    {
+        addLanguageRows();
+        QTest::newRow("pseudo") << QString();
+    }
     void translated_texts_are_not_clipped()
     {
         QFETCH(QString, code);
@@ -104,8 +108,6 @@ private:
         QTest::addColumn<QString>("code");
         for (const Language &language : languages())
             QTest::newRow(qPrintable(language.code)) << language.code;
-        if (qstrcmp(QTest::currentTestFunction(), "translated_texts_are_not_clipped_data") == 0)
-            QTest::newRow("pseudo") << QString();
     }
 };
 
