@@ -30,6 +30,14 @@ QString realFolderPath(const QString &path)
                                    linksLeft);
 }
 
+QString nearestExistingPath(const QString &path)
+{
+    QFileInfo info(path);
+    while (!info.exists() && !info.isSymLink())
+        info.setFile(info.path());
+    return info.filePath();
+}
+
 bool doFoldersOverlap(const QString &first, const QString &second)
 {
     const auto contains = [](const QString &outer, const QString &inner) {

@@ -11,6 +11,10 @@ namespace das {
 /// QFileInfo::canonicalFilePath(), it also works for a missing folder and for a link to one.
 QString realFolderPath(const QString &path);
 
+/// Returns the absolute `path` if it exists, and otherwise the nearest path above it that does. A
+/// dangling symbolic link exists.
+QString nearestExistingPath(const QString &path);
+
 /// Returns true if the clean paths are equal, or if one is inside the other. An empty path overlaps
 /// nothing. No file is accessed.
 bool doFoldersOverlap(const QString &first, const QString &second);

@@ -6,7 +6,10 @@
 #include "setup/run/stepcommands.h"
 #include "setup/script/localtransport.h"
 
+#include <QDir>
 #include <QFileInfo>
+
+#include <unistd.h>
 
 namespace das {
 
@@ -238,6 +241,33 @@ Result<> scheduleFolderUndo(FolderRun &run)
     return {};
 }
 
+/// Returns true if this user owns `path` and may read and write it, and no symbolic link leads to
+/// it. For a missing path, the nearest folder above it counts.
+bool isOwnWritablePath(const QString &path)
+{
+    const QFileInfo info(nearestExistingPath(path));
+    return info.canonicalFilePath() == info.filePath() && info.ownerId() == ::geteuid() &&
+           info.isReadable() && info.isWritable();
+}
+
+/// Returns true if "install --check" has nothing to find in the folder of `changes`: it is this
+/// user's own, has no links or edits, and has never run. That check costs half as much as the
+/// installation, which makes all of its checks again in any case.
+bool isOrdinaryFolder(const FolderRun &run, const ChangeSet &changes)
+{
+    const NodeInstallation &state = *run.installed.find(changes.nodeId);
+    if (!state.isInstalled || state.hasRun || !state.editedPaths().isEmpty())
+        return false;
+    QSet<QString> paths{QString(), kRecordPath, kOriginalsFolder, kBackupFolderName,
+                        kStartHereFileName};
+    for (const BundledFile &file : changes.bundledFiles)
+        paths += {file.record.path, file.record.path.section(u'/', 0, -2)};
+    const QString home = realFolderPath(run.folderOf(changes.nodeId));
+    return std::ranges::all_of(paths, [&home](const QString &path) {
+        return isOwnWritablePath(QDir::cleanPath(home + u'/' + path));
+    });
+}
+
 /// Prepares the product pack, and checks that every folder can take its changes, before the first
 /// one is written.
 Result<> checkFolders(FolderRun &run)
@@ -249,6 +279,8 @@ Result<> checkFolders(FolderRun &run)
         return prepared;
     QList<NodeCommandLine> checks;
     for (const PendingChanges &pending : std::as_const(run.comparison.pending)) {
+        if (run.request.kind == DeploymentKind::Deploy && isOrdinaryFolder(run, pending.changes))
+            continue;
         if (pending.changesNode() || !run.installed.find(pending.changes.nodeId)->isInstalled)
             checks.append({pending.changes.nodeId,
                            {u"install"_s, u"--check"_s},
