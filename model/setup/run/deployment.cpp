@@ -321,6 +321,21 @@ Result<> confirmFailedTests(FolderRun &run)
     return {};
 }
 
+/// Returns the written nodes whose folders lack the planned bytes of a file. Comparing the others
+/// with the plan again would only compute the same files once more.
+QStringList findNodesWithoutPlannedBytes(FolderRun &run)
+{
+    QStringList nodes = chooseNodesToCompareAgain(run);
+    nodes.removeIf([&run](const QString &node) {
+        const std::unique_ptr<PackSource> folder = folderAsPack(run.folderOf(node));
+        return std::ranges::all_of(run.comparison.pending[node].changes.files,
+                                   [&folder](const FileChange &file) {
+                                       return bytesOrEmpty(*folder, file.path) == file.after;
+                                   });
+    });
+    return nodes;
+}
+
 /// Carries out the schedule, compares the folders again, and records the deployment in the folders.
 Result<> installInFolders(FolderRun &run)
 {
@@ -335,7 +350,7 @@ Result<> installInFolders(FolderRun &run)
     if (!run.nodesToInstall.isEmpty() && run.canContinue())
         installBundles(run);
     if (hasSucceeded())
-        compareFilesAgain(run, chooseNodesToCompareAgain(run));
+        compareFilesAgain(run, findNodesWithoutPlannedBytes(run));
     if (hasSucceeded())
         finishRun(run, installationRecords(run));
     if (hasSucceeded())
