@@ -58,4 +58,25 @@ FolderLock::~FolderLock()
         ::close(m_folderDescriptor);
 }
 
+UnnamedFile::UnnamedFile(const QString &folder)
+{
+    const int descriptor =
+        ::open(QFile::encodeName(folder).constData(), O_TMPFILE | O_WRONLY | O_CLOEXEC, 0600);
+    if (descriptor >= 0 && !m_file.open(descriptor, QIODevice::WriteOnly | QIODevice::Unbuffered,
+                                        QFile::AutoCloseHandle))
+        ::close(descriptor);
+}
+
+bool UnnamedFile::append(QByteArrayView bytes)
+{
+    return m_file.isOpen() && m_file.write(bytes.data(), bytes.size()) == bytes.size();
+}
+
+QString UnnamedFile::path() const
+{
+    return QStringLiteral("%1/fd/%2")
+        .arg(QFile::symLinkTarget(QStringLiteral("/proc/self")))
+        .arg(m_file.handle());
+}
+
 } // namespace das

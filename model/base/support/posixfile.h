@@ -6,6 +6,7 @@
 
 #include "base/support/result.h"
 
+#include <QFile>
 #include <QString>
 
 namespace das {
@@ -36,6 +37,21 @@ public:
 private:
     int m_folderDescriptor;
     bool m_isHeld;
+};
+
+/// A private temporary file that has no name in its folder, so that even a killed program leaves
+/// nothing behind. Some file systems, such as NFS, cannot create one; append() then fails.
+class UnnamedFile {
+public:
+    explicit UnnamedFile(const QString &folder);
+
+    bool append(QByteArrayView bytes);
+    qint64 size() const { return m_file.pos(); }
+    /// Returns a path below /proc, with which this user's other processes can open the file.
+    QString path() const;
+
+private:
+    QFile m_file;
 };
 
 } // namespace das

@@ -1,6 +1,7 @@
 #include "setup/run/deployment.h"
 
 #include "base/support/folderpaths.h"
+#include "base/support/posixfile.h"
 #include "setup/change/knownfiles.h"
 #include "setup/run/phases.h"
 #include "setup/run/stepcommands.h"
@@ -8,6 +9,7 @@
 
 #include <QDir>
 #include <QFileInfo>
+#include <QStorageInfo>
 
 #include <unistd.h>
 
@@ -135,12 +137,39 @@ void revertInstallation(FolderRun &run, const QList<NodeOutput> &outputs)
     }
 }
 
+/// Decompresses the product pack once for all new folders, into a tar archive beside the first one.
+/// TMPDIR is not used, because it can be in memory. Returns nullptr if only one folder is new, or
+/// if the archive cannot be written. Each folder then gets a stream, which reports a damaged pack.
+std::unique_ptr<UnnamedFile> decompressPack(FolderRun &run)
+{
+    QStringList nodes = run.nodesToInstall;
+    nodes.removeIf([&run](const QString &node) { return run.installed.find(node)->isInstalled; });
+    if (!run.pack || nodes.size() < 2)
+        return nullptr;
+    const QString place = nearestExistingPath(realFolderPath(run.folderOf(nodes.first())));
+    // The archive must not take space that the folders need. Their files round up to whole blocks.
+    if (QStorageInfo(place).bytesAvailable() < 2 * (nodes.size() + 1) * run.pack->size)
+        return nullptr;
+    run.showActivity(nodes, installStep({}, run.restartNeed).activity);
+    auto archive = std::make_unique<UnnamedFile>(place);
+    const Result<> sent = run.pack->send([&](QByteArrayView bytes) {
+        return !run.shouldCancelCommands() && archive->append(bytes);
+    });
+    return sent && archive->size() == run.pack->size ? std::move(archive) : nullptr;
+}
+
 /// Installs the bundles. If one folder fails, all get their previous files again.
 void installBundles(FolderRun &run)
 {
+    const std::unique_ptr<UnnamedFile> packArchive = decompressPack(run);
+    if (packArchive)
+        run.pack.reset();
     QList<StepCommand> steps;
-    for (const QString &node : std::as_const(run.nodesToInstall))
+    for (const QString &node : std::as_const(run.nodesToInstall)) {
         steps.append(installStep(node, run.restartNeed));
+        if (packArchive)
+            steps.last().arguments += {u"--pack"_s, packArchive->path()};
+    }
     const qsizetype portionSize =
         run.request.writesInPortions ? (steps.size() + 3) / 4 : steps.size();
     QList<NodeOutput> outputs;

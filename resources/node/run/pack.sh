@@ -88,7 +88,8 @@ extract_pack() { # CREATED-FOLDERS ATTEMPT
         rm -rf -- "$state_folder/pack"
         (umask 077 && mkdir -p -- "$state_folder") && say "$2" >"$state_folder/unpacked-by" &&
             printf 'incomplete\n%s' "$1" >"$state_folder/unpacked" && mkdir -- "$state_folder/pack" || return 1
-        tar -x -o -f - -C "$state_folder/pack" <&4 && ! is_superseded "$2" || return 1
+        # GNU tar needs a third less time with large blocks. BusyBox has no such option, and ignores the variable.
+        TAR_OPTIONS=--blocking-factor=512 tar -x -o -f - -C "$state_folder/pack" <&4 && ! is_superseded "$2" || return 1
         # DAS Setup sends this file last. An archive that a lost connection has cut off can look complete to tar.
         [ -f "$state_folder/pack/bin/version.txt" ] || { echo "bin/version.txt is missing in it" && return 1; }
         flush_to_disk && mv -- "$state_folder/pack" "$state_folder/pack.ready" || return 1
@@ -100,11 +101,20 @@ extract_pack() { # CREATED-FOLDERS ATTEMPT
     printf '%s\n' "$(checksum_of_pack)" "$unpacked_folders" >"$state_folder/unpacked" && rmdir -- "$state_folder/pack.ready"
 }
 
+# Calls extract_pack with the archive that --pack names. tar reads a file directly, which costs less than a pipe.
+extract_given_pack() {
+    if [ "$pack" = - ]; then
+        cat | call_as_owner extract_pack "$created_folders" $$ 4<&0
+    else
+        call_as_owner extract_pack "$created_folders" $$ 4<"$pack"
+    fi
+}
+
 unpack_home() {
     [ -n "$pack" ] || refuse_missing_product
     create_home
     require_deployment_lock
-    if ! pack_errors=$({ cat -- "$pack" | call_as_owner extract_pack "$created_folders" $$ 4<&0; } 2>&1); then
+    if ! pack_errors=$(extract_given_pack 2>&1); then
         call_as_owner is_superseded $$ || remove_unpacked_home
         refuse "the product pack could not be unpacked in $home: $(say "$pack_errors" | sed -n 1p)"
     fi
