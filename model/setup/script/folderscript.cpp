@@ -34,6 +34,18 @@ QStringList pathsChangedByDeployment(const ProductProfile &profile, const Cluste
     return paths;
 }
 
+/// Returns patterns for `find -path` that match each file of the product pack that a bundle can
+/// replace or remove. They do not depend on the plan, which can change before an undo.
+QStringList replaceableFilePatterns(const ProductProfile &profile)
+{
+    QStringList patterns = deployedKeystorePaths(profile);
+    for (const FileEditRules &file : profile.files)
+        patterns.append(file.path);
+    for (const QString &folder : {profile.driverFolder, profile.osgiBundleFolder})
+        patterns.append(folder + u"/*.jar"_s);
+    return patterns;
+}
+
 /// Returns the value of `planned_databases`, which run/databases.sh describes.
 QString plannedDatabaseTable(const ClusterPlan &plan, const NodePlan &node)
 {
@@ -118,6 +130,7 @@ QString folderSettings(const ProductProfile &profile, const ClusterPlan &plan, c
            shellAssignment("jar_folders"_L1,
                            profile.driverFolder + u'\n' + profile.osgiBundleFolder) +
            shellAssignment("status_files"_L1, pathsChangedByDeployment(profile, plan).join(u'\n')) +
+           shellAssignment("replaceable_files"_L1, replaceableFilePatterns(profile).join(u'\n')) +
            shellAssignment("planned_databases"_L1, plannedDatabaseTable(plan, node)) +
            subversionShellVariables(plan.deploymentSync);
 }

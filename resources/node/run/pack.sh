@@ -67,11 +67,22 @@ create_home() {
     locate_folder
 }
 
-checksum_of_pack() {
-    (cd -- "$home" && find . \( -path './das-setup-*' -o -path './.das-setup-lock.*' -o -path ./lost+found \) -prune \
-        -o -type f -exec cksum {} + -o -type l -print) |
-        sort | sha256sum | cut -c 1-64
-}
+# Prints a checksum that changes with any file of the product. Reading all files would cost more than half as much as unpacking them, so
+# most count by their size and times. Nobody can set back the time of the last status change. That includes an undo, so the files that
+# a bundle can replace count by their contents.
+checksum_of_pack() (
+    set -- -path './bin/*'
+    while IFS= read -r pattern; do
+        set -- "$@" -o -path "./$pattern"
+    done <<PATTERNS
+$replaceable_files
+PATTERNS
+    cd -- "$home" || exit
+    TZ=UTC0 find . \( -path './das-setup-*' -o -path './.das-setup-lock.*' -o -path ./lost+found \) -prune \
+        -o -type f \( "$@" \) -exec cksum {} + \
+        -o -type f -exec stat -c '%s %Y %z %n' {} + \
+        -o -type l -print | sort | sha256sum | cut -c 1-64
+)
 
 # Succeeds if another attempt to unpack the pack has begun after this one. A host can take hours to notice a lost connection. The
 # attempt that still waits for its input must then leave the folder alone, because a server may run in it by now.

@@ -265,6 +265,37 @@ private slots:
         VERIFY_RESULT(undo(), ExitDone, u"Nothing to restore"_s);
     }
 
+    void undo_keeps_an_edit_that_has_the_old_size_and_time_data()
+    {
+        QTest::addColumn<bool>("isWrittenByBundle");
+        QTest::newRow("a file that no bundle writes") << false;
+        QTest::newRow("a file that a later bundle writes") << true;
+    }
+    void undo_keeps_an_edit_that_has_the_old_size_and_time()
+    {
+        QFETCH(const bool, isWrittenByBundle);
+        const QString name = isWrittenByBundle
+                                 ? m_pair->configuration + u"/analytics/analytics-config.xml"_s
+                                 : u"readme"_s;
+        createFile(u"pack/readme"_s, "<!-- -->\n");
+        VERIFY_RESULT(m_pair->deploy(), ExitDone, u"2 nodes configured"_s);
+        QFile file(path(u"node1/"_s + name));
+        QVERIFY(file.open(QIODevice::ReadWrite | QIODevice::ExistingOnly | QIODevice::Unbuffered));
+        const QDateTime time = file.fileTime(QFile::FileModificationTime);
+        QVERIFY(file.seek(file.size() - 1) && file.putChar(' '));
+        QVERIFY(file.setFileTime(time, QFile::FileModificationTime));
+        if (isWrittenByBundle) {
+            m_pair->plan.eventStore.eventRetentionDays = 30;
+            VERIFY_RESULT(m_pair->run(u"deploy"_s, {u"--local"_s, u"--yes"_s}), ExitDone, name);
+            VERIFY_RESULT(undo(), ExitDone, u"2 nodes restored"_s);
+        }
+        VERIFY_RESULT(undo(), ExitDone, u"its folder is now "_s + path(u"node1."_s));
+        QVERIFY(readFile(path(entries({}, u"node1.*"_s).value(0) + u'/' + name))
+                    .value_or("")
+                    .endsWith(' '));
+        QCOMPARE(entries(u"node2"_s), QStringList());
+    }
+
     void forced_undo_keeps_the_edited_files()
     {
         VERIFY_RESULT(m_pair->deploy(), ExitDone, u"2 nodes configured"_s);
