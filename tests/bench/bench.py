@@ -15,15 +15,18 @@ import math
 import os
 import pathlib
 import platform
+import random
 import shutil
 import statistics
 import subprocess
 import sys
 import tempfile
+import zipfile
 
 PACK_MEGABYTES = 540
 PACK_FILES = 970
 LOG_MEGABYTES = 100
+LARGE_PACK_MEGABYTES = 400
 PROJECT = os.path.abspath(os.path.join(os.path.dirname(__file__), "..", ".."))
 PACKZIP = os.path.join(PROJECT, "tests", "support", "packzip.py")
 
@@ -161,6 +164,28 @@ class Bench:
         homes = [self.path(f"homes/n{number}") for number in range(70)]
         self.print_row("import, 70 installation folders", **self.tasks_for_command("import", *homes, "--out", self.path("found.dasplan")))
 
+    def seven_folders(self):
+        """Measures "deploy --local" into seven small folders that have the product, and into seven new ones from a large pack."""
+        sample, large_pack = self.path(self.sample["source"]), self.path("large.zip")
+        write_large_pack(sample, large_pack)
+        shutil.unpack_archive(sample, self.path("small"))
+        small_folder = self.path("small/" + os.listdir(self.path("small"))[0])
+
+        def deploy(program, source):
+            shutil.rmtree(self.path("homes"), ignore_errors=True)
+            plan = self.write_cluster_plan(7, has_own_homes=True, source=source,
+                                           spark=dict(self.sample["spark"], masterCount=1, symbolicLink=self.path("link")))
+            for number in range(7 if source == sample else 0):
+                shutil.copytree(small_folder, self.path(f"homes/n{number}"))
+            return self.measure(program, "deploy", plan, "--local", "--yes", accepted_exit_codes=(0,))
+
+        by_hand = 'mkdir "$1" && cd "$1" && unzip -q "$0" -d 0 && for n in 1 2 3 4 5 6; do cp -a 0 $n; done'
+        self.print_row("deploy --local, 7 small folders", **self.tasks_for_builds(lambda program: deploy(program, sample)))
+        self.print_row(f"deploy --local, 7 new folders, {LARGE_PACK_MEGABYTES} MB",
+                       **self.tasks_for_builds(lambda program: deploy(program, large_pack)),
+                       unzip_cp=lambda: self.measure("sh", "-c", by_hand, large_pack, self.path("out")))
+        shutil.rmtree(self.path("homes"))
+
     def compilers(self, reference):
         """Measures the builds of run.sh and test.sh in a new clone. The figure for test.sh includes the build of run.sh."""
         self.environment["CCACHE_DISABLE"] = "1"
@@ -224,6 +249,21 @@ class Bench:
             print(f"{'a click or key, 40 nodes, ' + page:50}{statistics.median(map(float, times)):8.1f} ms", flush=True)
 
 
+def write_large_pack(sample, path):
+    """Writes the sample pack with as many small files and jars as a real pack has. The jars compress as little as real ones do."""
+    shutil.copyfile(sample, path)
+    generator = random.Random(1)
+    seven_bits = bytes(range(128)) * 2
+    with zipfile.ZipFile(path, "a", zipfile.ZIP_DEFLATED, compresslevel=1) as pack:
+        top = pack.namelist()[0].split("/")[0]
+        texts = [pack.read(name) for name in pack.namelist() if name.endswith(".xml")]
+        for number in range(6000):
+            pack.writestr(f"{top}/repository/deployment/server/jaggeryapps/portal/{number // 200}/{number // 10}/{number}.js",
+                          texts[number % len(texts)])
+        while pack.fp.tell() < LARGE_PACK_MEGABYTES * 10**6:
+            pack.writestr(f"{top}/repository/components/plugins/{pack.fp.tell()}.jar", generator.randbytes(250_000).translate(seven_bits))
+
+
 def write_log(path, frames):
     """Writes a log in which every tenth event is an error with `frames` stack frames. If `frames` is 0, every 25th is a warning."""
     names = ("event.processor.manager.core.internal.CarbonEventProcessorManagementService",
@@ -250,14 +290,15 @@ def main():
     parser.add_argument("--baseline")
     parser.add_argument("--typing")
     parser.add_argument("--reference", default="9feb8f2")
-    parser.add_argument("--only", nargs="+", default=["sample", "pack", "nodes", "homes", "changes", "logs", "window"])
+    parser.add_argument("--only", nargs="+", default=["sample", "pack", "nodes", "homes", "folders", "changes", "logs", "window"])
     arguments = parser.parse_args()
     with tempfile.TemporaryDirectory(prefix="das-bench-", dir=arguments.folder) as folder:
         describe_machine(folder)
         programs = [os.path.abspath(program) for program in (arguments.program, arguments.baseline) if program]
         bench = Bench(programs, arguments.runs, folder)
         parts = {"sample": bench.sample_cluster, "pack": bench.whole_pack,
-                 "nodes": bench.many_nodes, "homes": bench.many_homes, "changes": bench.changes_page,
+                 "nodes": bench.many_nodes, "homes": bench.many_homes, "folders": bench.seven_folders,
+                 "changes": bench.changes_page,
                  "logs": bench.logs, "window": lambda: arguments.typing and bench.window(os.path.abspath(arguments.typing)),
                  "compilers": lambda: bench.compilers(arguments.reference)}
         for name in arguments.only:
