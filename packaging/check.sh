@@ -98,7 +98,7 @@ all_tests() { build_with release all; }
 slow() (
     all_tests
     keep_test_files_in_memory
-    ctest --preset release -L 'variants|slow' -LE long -j $((3 * $(nproc)))
+    ctest --preset release -L 'variants|slow' -LE long -j "$(count_jobs "$test_megabytes" $((3 * $(available_cores))))"
 )
 
 # Runs the longest scenarios, and repeats some of the other tests with other shells, awks, products and sizes.

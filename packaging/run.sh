@@ -1,6 +1,7 @@
 #!/bin/sh
 # Installs missing packages, builds DAS Setup and starts its sandbox in out/sandbox. If there is a display, it opens the
 # wizard on the sandbox. Otherwise it deploys the sandbox with the command line, and creates its bundles and its drawing.
+# If the sandbox's servers cannot be installed, for example beside a MySQL server, it opens the wizard without the sandbox.
 # On a system other than Debian, it continues if everything is installed, and otherwise lists what is missing.
 # Usage: sh packaging/run.sh
 set -eu
@@ -8,9 +9,19 @@ cd "$(dirname "$0")/.."
 . packaging/prepare.sh
 install_missing packaging/packages-build packaging/packages-sandbox
 
-configure_release mariadbd mariadb-install-db my_print_defaults svnserve svnadmin
+configure_release ''
 cmake --build --preset release --target das-setup das-setup-wizard
 das_setup=build/release/app/das-setup
+
+missing=$(missing_programs mariadbd mariadb-install-db my_print_defaults svnserve svnadmin)
+if [ -n "$missing" ]; then
+    printf '\nDAS Setup is built. Only its sandbox cannot run here, because these programs are missing:%s\n' "$missing"
+    [ -z "${DISPLAY:-}${WAYLAND_DISPLAY:-}" ] || exec "$das_setup-wizard"
+    echo "To list all commands:  $das_setup"
+    echo "With a display, run:   $das_setup-wizard"
+    exit
+fi
+
 sandbox=out/sandbox
 case $PWD in
 *' '*) sandbox=$(mktemp -d) ;; # The path of an installation folder must not contain a space.

@@ -12,7 +12,7 @@ if $has_all_packages; then
 fi
 
 # The tests need these programs. A test that needs any other missing program is skipped.
-configure_release bash dash openssl patch python3 unzip xmllint zip
+configure_release 'bash dash openssl patch python3 unzip xmllint zip'
 keep_test_files_in_memory
 status=0
 
@@ -22,7 +22,7 @@ if [ $# -gt 0 ]; then
     ctest --preset release -R "^(${names#|})\$" || status=$?
 else
     cmake --build --preset release --target das-setup das-setup-wizard das_quick_tests
-    ctest --preset release -LE 'variants|slow' -j $(($(nproc) + 1)) ${DAS_SETUP_SHUFFLE:+--schedule-random} || status=$?
+    ctest --preset release -LE 'variants|slow' -j "$(count_jobs "$test_megabytes")" ${DAS_SETUP_SHUFFLE:+--schedule-random} || status=$?
 fi
 echo
 sh packaging/skipped.sh build/release/Testing/Temporary/LastTest.log

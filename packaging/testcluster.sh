@@ -13,7 +13,7 @@ install_missing packaging/packages-build packaging/packages-cluster
 [ $# -gt 0 ] || set -- seven
 target=das-setup
 [ "$1" != first-hour ] || target="$target tst_firsthour"
-configure_release
+configure_release ''
 # shellcheck disable=SC2086 # The list must be split into words.
 cmake --build --preset release --target $target
 sh tests/realcluster/run.sh build/release/app/das-setup "$@"
