@@ -91,6 +91,9 @@ readme() {
     done
 }
 
+# Checks that the same two commands work with one core, little memory, no privileges and unusual settings.
+hostile() { sh packaging/tryreadme.sh trixie root hostile; }
+
 # Builds the tests that packaging/test.sh leaves out.
 all_tests() { build_with release all; }
 

@@ -44,6 +44,7 @@ unshare --mount --pid --fork --kill-child sh -euc '
     mount --bind "$root" "$root" # Tests can create mount namespaces only if the root folder is a mount point.
     mount -t proc proc "$root/proc"
     mount --rbind /dev "$root/dev"
+    mount --rbind /sys "$root/sys"
     mount --bind "$2" "$root/var/cache/apt/archives"
     mount --bind "$3" "$root/ccache"
     mount --bind "$4" "$root/mnt"

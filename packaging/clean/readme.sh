@@ -1,7 +1,7 @@
 #!/bin/sh
 # Runs the two commands of the README as USER, which is root or a new user with sudo. tryreadme.sh runs this script as root in
 # a clean Debian. The packages are downloaded first, so that the commands themselves can run without network access.
-# Usage: sh packaging/clean/readme.sh USER
+# Usage: sh packaging/clean/readme.sh USER [hostile]
 set -eu
 user=$1
 
@@ -13,6 +13,8 @@ apt-get update -q
 download packaging/packages-build packaging/packages-sandbox
 download packaging/packages-build packaging/packages-sandbox packaging/packages-test
 apt-get install -q -y --no-install-recommends iproute2
+
+[ "${2:-}" != hostile ] || exec sh packaging/clean/hostile.sh
 
 if [ "$user" != root ]; then
     apt-get install -q -y --no-install-recommends sudo
