@@ -292,10 +292,6 @@
         <translation>اسم العقدة &quot;%1&quot; مكرر؛ أعد تسمية إحداهما</translation>
     </message>
     <message>
-        <source>not enough disk space: %1 free, %3 needed for %2 whole packs; free some, or choose another folder</source>
-        <translation>مساحة القرص غير كافية: الخالي %1، والمطلوب %3 لحزم كاملة عددها %2؛ أخلِ مساحة، أو اختر مجلدًا آخر</translation>
-    </message>
-    <message>
         <source>cannot be created</source>
         <translation>يتعذر إنشاؤه</translation>
     </message>
@@ -320,24 +316,12 @@
         <translation>تتعذر كتابته: %1</translation>
     </message>
     <message>
-        <source>was changed while it was read; try again</source>
-        <translation>تغيّر أثناء قراءته؛ حاول مرة أخرى</translation>
-    </message>
-    <message>
-        <source>is a folder, but whole packs need a zip; set &quot;source&quot; to the zip from WSO2, or create bundles of the changed files</source>
-        <translation>مجلد، لكن الحزم الكاملة تحتاج إلى ملف zip؛ اضبط &quot;source&quot; على ملف zip من WSO2، أو أنشئ رزمًا بالملفات المتغيرة</translation>
-    </message>
-    <message>
         <source>cannot be added to the zip: %1</source>
         <translation>تتعذر إضافته إلى ملف zip: %1</translation>
     </message>
     <message>
         <source>cannot be read</source>
         <translation>تتعذر قراءته</translation>
-    </message>
-    <message>
-        <source>cannot be written</source>
-        <translation>تتعذر كتابته</translation>
     </message>
     <message>
         <source>the URL parameters</source>
@@ -3631,10 +3615,6 @@
         <translation>ينشئ ملف zip لكل عقدة، ومجلدًا للعنقود كله</translation>
     </message>
     <message>
-        <source>Includes the whole product pack, which must be a zip</source>
-        <translation>يضمّن حزمة المنتج كاملة، ويجب أن تكون ملف zip</translation>
-    </message>
-    <message>
         <source>unknown argument: %1</source>
         <translation>وسيطة غير معروفة: %1</translation>
     </message>
@@ -4181,10 +4161,6 @@
     <message>
         <source>the pack is %1, but the plan is for %2; choose another pack or product</source>
         <translation>الحزمة هي %1، لكن الخطة لـ %2؛ اختر حزمة أخرى أو منتجًا آخر</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; is damaged: %2; download the pack again</source>
-        <translation>&quot;%1&quot; تالف: %2؛ نزّل الحزمة مرة أخرى</translation>
     </message>
     <message>
         <source>A disk of the node is full</source>
@@ -5177,10 +5153,6 @@
     <message>
         <source>%1 is not copied, because %2 has other roles</source>
         <translation>لن يُنسخ %1، لأن أدوار %2 مختلفة</translation>
-    </message>
-    <message>
-        <source>%1 is installed already; create bundles without the whole product</source>
-        <translation>%1 مثبتة بالفعل؛ أنشئ الرزم دون المنتج الكامل</translation>
     </message>
     <message>
         <source>%1 is not running</source>
@@ -13263,10 +13235,6 @@
         <source>Creating bundle %1 of %2: %3</source>
         <translation>جارٍ إنشاء الرزمة %1 من %2: %3</translation>
     </message>
-    <message>
-        <source>Each bundle contains the complete server, for hosts without a product pack.</source>
-        <translation>تحتوي كل رزمة على الخادم كاملًا، للمضيفات التي ليس عليها حزمة منتج.</translation>
-    </message>
     <message numerus="yes">
         <source>&amp;Create %n bundles</source>
         <translation>
@@ -13277,10 +13245,6 @@
             <numerusform>إنشاء %n رزمة(&amp;C)</numerusform>
             <numerusform>إنشاء %n رزمة(&amp;C)</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>Include the whole product (requires the pack&apos;s zip)</source>
-        <translation>تضمين المنتج كاملًا (يتطلب ملف zip للحزمة)</translation>
     </message>
     <message>
         <source>Choose a product pack</source>
@@ -13386,10 +13350,6 @@
             <numerusform>%n رزمة جاهزة للتسليم</numerusform>
             <numerusform>%n رزمة جاهزة للتسليم</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>Include the whole product (about %1 each)</source>
-        <translation>تضمين المنتج كاملًا (نحو %1 لكل رزمة)</translation>
     </message>
     <message numerus="yes">
         <source>Create %n bundles with %1 for %2?</source>
@@ -14462,16 +14422,8 @@ If the databases are on several servers, add connections under &quot;More option
 <context>
     <name>das::DeployTargets</name>
     <message>
-        <source>More options</source>
-        <translation>خيارات أكثر</translation>
-    </message>
-    <message>
         <source>Way to deploy</source>
         <translation>طريقة النشر</translation>
-    </message>
-    <message>
-        <source>Fewer options</source>
-        <translation>خيارات أقل</translation>
     </message>
 </context>
 <context>

@@ -292,10 +292,6 @@
         <translation>doppelter Knotenname „%1“; benennen Sie einen Knoten um</translation>
     </message>
     <message>
-        <source>not enough disk space: %1 free, %3 needed for %2 whole packs; free some, or choose another folder</source>
-        <translation>nicht genügend Speicherplatz: %1 frei, %3 für %2 vollständige Pakete benötigt; geben Sie Platz frei oder wählen Sie einen anderen Ordner</translation>
-    </message>
-    <message>
         <source>cannot be created</source>
         <translation>kann nicht erstellt werden</translation>
     </message>
@@ -320,24 +316,12 @@
         <translation>kann nicht geschrieben werden: %1</translation>
     </message>
     <message>
-        <source>was changed while it was read; try again</source>
-        <translation>wurde während des Lesens geändert; versuchen Sie es erneut</translation>
-    </message>
-    <message>
-        <source>is a folder, but whole packs need a zip; set &quot;source&quot; to the zip from WSO2, or create bundles of the changed files</source>
-        <translation>ist ein Ordner, vollständige Pakete erfordern aber eine ZIP-Datei; setzen Sie &quot;source&quot; auf die ZIP-Datei von WSO2 oder erstellen Sie Bundles aus den geänderten Dateien</translation>
-    </message>
-    <message>
         <source>cannot be added to the zip: %1</source>
         <translation>kann nicht zur ZIP-Datei hinzugefügt werden: %1</translation>
     </message>
     <message>
         <source>cannot be read</source>
         <translation>kann nicht gelesen werden</translation>
-    </message>
-    <message>
-        <source>cannot be written</source>
-        <translation>kann nicht geschrieben werden</translation>
     </message>
     <message>
         <source>the URL parameters</source>
@@ -3627,10 +3611,6 @@
         <translation>Erstellt eine ZIP-Datei für jeden Knoten und einen Ordner für den gesamten Cluster</translation>
     </message>
     <message>
-        <source>Includes the whole product pack, which must be a zip</source>
-        <translation>Nimmt das gesamte Produktpaket auf, das als ZIP-Datei vorliegen muss</translation>
-    </message>
-    <message>
         <source>unknown argument: %1</source>
         <translation>unbekanntes Argument: %1</translation>
     </message>
@@ -4177,10 +4157,6 @@
     <message>
         <source>the pack is %1, but the plan is for %2; choose another pack or product</source>
         <translation>das Paket ist %1, der Plan gilt aber für %2; wählen Sie ein anderes Paket oder Produkt</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; is damaged: %2; download the pack again</source>
-        <translation>„%1“ ist beschädigt: %2; laden Sie das Paket erneut herunter</translation>
     </message>
     <message>
         <source>A disk of the node is full</source>
@@ -5157,10 +5133,6 @@
     <message>
         <source>%1 is not copied, because %2 has other roles</source>
         <translation>%1 wird nicht kopiert, da %2 andere Rollen hat</translation>
-    </message>
-    <message>
-        <source>%1 is installed already; create bundles without the whole product</source>
-        <translation>%1 ist bereits installiert; erstellen Sie Bundles ohne das gesamte Produkt</translation>
     </message>
     <message>
         <source>%1 is not running</source>
@@ -13079,20 +13051,12 @@
         <source>Creating bundle %1 of %2: %3</source>
         <translation>Bundle %1 von %2 wird erstellt: %3</translation>
     </message>
-    <message>
-        <source>Each bundle contains the complete server, for hosts without a product pack.</source>
-        <translation>Jedes Bundle enthält den vollständigen Server, für Hosts ohne Produktpaket.</translation>
-    </message>
     <message numerus="yes">
         <source>&amp;Create %n bundles</source>
         <translation>
             <numerusform>%n Bundle &amp;erstellen</numerusform>
             <numerusform>%n Bundles &amp;erstellen</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>Include the whole product (requires the pack&apos;s zip)</source>
-        <translation>Gesamtes Produkt aufnehmen (erfordert das Paket als ZIP-Datei)</translation>
     </message>
     <message>
         <source>Choose a product pack</source>
@@ -13186,10 +13150,6 @@
             <numerusform>%n Bundle ist bereit zur Übergabe</numerusform>
             <numerusform>%n Bundles sind bereit zur Übergabe</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>Include the whole product (about %1 each)</source>
-        <translation>Gesamtes Produkt aufnehmen (je etwa %1)</translation>
     </message>
     <message numerus="yes">
         <source>Create %n bundles with %1 for %2?</source>
@@ -14190,16 +14150,8 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
 <context>
     <name>das::DeployTargets</name>
     <message>
-        <source>More options</source>
-        <translation>Weitere Optionen</translation>
-    </message>
-    <message>
         <source>Way to deploy</source>
         <translation>Art der Bereitstellung</translation>
-    </message>
-    <message>
-        <source>Fewer options</source>
-        <translation>Weniger Optionen</translation>
     </message>
 </context>
 <context>

@@ -292,10 +292,6 @@
         <translation>nombre de nodo &quot;%1&quot; duplicado; cambie uno</translation>
     </message>
     <message>
-        <source>not enough disk space: %1 free, %3 needed for %2 whole packs; free some, or choose another folder</source>
-        <translation>espacio en disco insuficiente: hay %1 libres y se necesitan %3 para %2 distribuciones completas; libere espacio o elija otra carpeta</translation>
-    </message>
-    <message>
         <source>cannot be created</source>
         <translation>no se puede crear</translation>
     </message>
@@ -320,24 +316,12 @@
         <translation>no se puede escribir: %1</translation>
     </message>
     <message>
-        <source>was changed while it was read; try again</source>
-        <translation>cambió mientras se leía; inténtelo de nuevo</translation>
-    </message>
-    <message>
-        <source>is a folder, but whole packs need a zip; set &quot;source&quot; to the zip from WSO2, or create bundles of the changed files</source>
-        <translation>es una carpeta, pero las distribuciones completas necesitan un zip; indique el zip de WSO2 en &quot;source&quot; o cree paquetes con los archivos cambiados</translation>
-    </message>
-    <message>
         <source>cannot be added to the zip: %1</source>
         <translation>no se puede agregar al zip: %1</translation>
     </message>
     <message>
         <source>cannot be read</source>
         <translation>no se puede leer</translation>
-    </message>
-    <message>
-        <source>cannot be written</source>
-        <translation>no se puede escribir</translation>
     </message>
     <message>
         <source>the URL parameters</source>
@@ -3627,10 +3611,6 @@
         <translation>Crea un zip para cada nodo y una carpeta para todo el clúster</translation>
     </message>
     <message>
-        <source>Includes the whole product pack, which must be a zip</source>
-        <translation>Incluye la distribución completa del producto, que debe ser un zip</translation>
-    </message>
-    <message>
         <source>unknown argument: %1</source>
         <translation>argumento desconocido: %1</translation>
     </message>
@@ -4177,10 +4157,6 @@
     <message>
         <source>the pack is %1, but the plan is for %2; choose another pack or product</source>
         <translation>la distribución es %1, pero el plan es para %2; elija otra distribución u otro producto</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; is damaged: %2; download the pack again</source>
-        <translation>&quot;%1&quot; está dañado: %2; vuelva a descargar la distribución</translation>
     </message>
     <message>
         <source>A disk of the node is full</source>
@@ -5157,10 +5133,6 @@
     <message>
         <source>%1 is not copied, because %2 has other roles</source>
         <translation>%1 no se copia porque %2 tiene otros roles</translation>
-    </message>
-    <message>
-        <source>%1 is installed already; create bundles without the whole product</source>
-        <translation>%1 ya está instalado; cree paquetes sin el producto completo</translation>
     </message>
     <message>
         <source>%1 is not running</source>
@@ -13079,20 +13051,12 @@
         <source>Creating bundle %1 of %2: %3</source>
         <translation>Creando el paquete %1 de %2: %3</translation>
     </message>
-    <message>
-        <source>Each bundle contains the complete server, for hosts without a product pack.</source>
-        <translation>Cada paquete contiene el servidor completo, para hosts sin distribución del producto.</translation>
-    </message>
     <message numerus="yes">
         <source>&amp;Create %n bundles</source>
         <translation>
             <numerusform>&amp;Crear %n paquete</numerusform>
             <numerusform>&amp;Crear %n paquetes</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>Include the whole product (requires the pack&apos;s zip)</source>
-        <translation>Incluir el producto completo (requiere el zip de la distribución)</translation>
     </message>
     <message>
         <source>Choose a product pack</source>
@@ -13186,10 +13150,6 @@
             <numerusform>%n paquete está listo para entregar</numerusform>
             <numerusform>%n paquetes están listos para entregar</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>Include the whole product (about %1 each)</source>
-        <translation>Incluir el producto completo (unos %1 cada uno)</translation>
     </message>
     <message numerus="yes">
         <source>Create %n bundles with %1 for %2?</source>
@@ -14190,16 +14150,8 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
 <context>
     <name>das::DeployTargets</name>
     <message>
-        <source>More options</source>
-        <translation>Más opciones</translation>
-    </message>
-    <message>
         <source>Way to deploy</source>
         <translation>Forma de desplegar</translation>
-    </message>
-    <message>
-        <source>Fewer options</source>
-        <translation>Menos opciones</translation>
     </message>
 </context>
 <context>

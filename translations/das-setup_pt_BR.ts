@@ -292,10 +292,6 @@
         <translation>nome de nó duplicado &quot;%1&quot;; renomeie um deles</translation>
     </message>
     <message>
-        <source>not enough disk space: %1 free, %3 needed for %2 whole packs; free some, or choose another folder</source>
-        <translation>espaço em disco insuficiente: %1 livres, %3 necessários para %2 pacotes completos; libere espaço ou escolha outra pasta</translation>
-    </message>
-    <message>
         <source>cannot be created</source>
         <translation>não é possível criar</translation>
     </message>
@@ -320,24 +316,12 @@
         <translation>não é possível gravar: %1</translation>
     </message>
     <message>
-        <source>was changed while it was read; try again</source>
-        <translation>foi alterado durante a leitura; tente novamente</translation>
-    </message>
-    <message>
-        <source>is a folder, but whole packs need a zip; set &quot;source&quot; to the zip from WSO2, or create bundles of the changed files</source>
-        <translation>é uma pasta, mas pacotes completos requerem um zip; defina &quot;source&quot; como o zip da WSO2 ou crie bundles dos arquivos alterados</translation>
-    </message>
-    <message>
         <source>cannot be added to the zip: %1</source>
         <translation>não é possível adicionar ao zip: %1</translation>
     </message>
     <message>
         <source>cannot be read</source>
         <translation>não é possível ler</translation>
-    </message>
-    <message>
-        <source>cannot be written</source>
-        <translation>não é possível gravar</translation>
     </message>
     <message>
         <source>the URL parameters</source>
@@ -3627,10 +3611,6 @@
         <translation>Cria um zip para cada nó e uma pasta para todo o cluster</translation>
     </message>
     <message>
-        <source>Includes the whole product pack, which must be a zip</source>
-        <translation>Inclui o pacote completo do produto, que deve ser um zip</translation>
-    </message>
-    <message>
         <source>unknown argument: %1</source>
         <translation>argumento desconhecido: %1</translation>
     </message>
@@ -4177,10 +4157,6 @@
     <message>
         <source>the pack is %1, but the plan is for %2; choose another pack or product</source>
         <translation>o pacote é %1, mas o plano é para %2; escolha outro pacote ou produto</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; is damaged: %2; download the pack again</source>
-        <translation>&quot;%1&quot; está danificado: %2; baixe o pacote novamente</translation>
     </message>
     <message>
         <source>A disk of the node is full</source>
@@ -5157,10 +5133,6 @@
     <message>
         <source>%1 is not copied, because %2 has other roles</source>
         <translation>%1 não é copiado, porque %2 tem outras funções</translation>
-    </message>
-    <message>
-        <source>%1 is installed already; create bundles without the whole product</source>
-        <translation>%1 já está instalado; crie bundles sem o produto completo</translation>
     </message>
     <message>
         <source>%1 is not running</source>
@@ -13079,20 +13051,12 @@
         <source>Creating bundle %1 of %2: %3</source>
         <translation>Criando o bundle %1 de %2: %3</translation>
     </message>
-    <message>
-        <source>Each bundle contains the complete server, for hosts without a product pack.</source>
-        <translation>Cada bundle contém o servidor completo, para hosts sem o pacote do produto.</translation>
-    </message>
     <message numerus="yes">
         <source>&amp;Create %n bundles</source>
         <translation>
             <numerusform>Criar %n bund&amp;le</numerusform>
             <numerusform>Criar %n bund&amp;les</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>Include the whole product (requires the pack&apos;s zip)</source>
-        <translation>Incluir o produto completo (requer o zip do pacote)</translation>
     </message>
     <message>
         <source>Choose a product pack</source>
@@ -13186,10 +13150,6 @@
             <numerusform>%n bundle está pronto para entrega</numerusform>
             <numerusform>%n bundles estão prontos para entrega</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>Include the whole product (about %1 each)</source>
-        <translation>Incluir o produto completo (cerca de %1 cada)</translation>
     </message>
     <message numerus="yes">
         <source>Create %n bundles with %1 for %2?</source>
@@ -14190,16 +14150,8 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
 <context>
     <name>das::DeployTargets</name>
     <message>
-        <source>More options</source>
-        <translation>Mais opções</translation>
-    </message>
-    <message>
         <source>Way to deploy</source>
         <translation>Forma de implantar</translation>
-    </message>
-    <message>
-        <source>Fewer options</source>
-        <translation>Menos opções</translation>
     </message>
 </context>
 <context>

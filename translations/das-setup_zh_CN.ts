@@ -292,10 +292,6 @@
         <translation>节点名称“%1”重复；请重命名其中一个</translation>
     </message>
     <message>
-        <source>not enough disk space: %1 free, %3 needed for %2 whole packs; free some, or choose another folder</source>
-        <translation>磁盘空间不足：可用 %1，而 %2 个完整产品包需要 %3；请释放空间，或选择其他目录</translation>
-    </message>
-    <message>
         <source>cannot be created</source>
         <translation>无法创建</translation>
     </message>
@@ -320,24 +316,12 @@
         <translation>无法写入：%1</translation>
     </message>
     <message>
-        <source>was changed while it was read; try again</source>
-        <translation>在读取过程中被更改；请重试</translation>
-    </message>
-    <message>
-        <source>is a folder, but whole packs need a zip; set &quot;source&quot; to the zip from WSO2, or create bundles of the changed files</source>
-        <translation>是目录，但包含完整产品包需要 zip；请将 &quot;source&quot; 设为 WSO2 提供的 zip，或创建仅含已更改文件的节点包</translation>
-    </message>
-    <message>
         <source>cannot be added to the zip: %1</source>
         <translation>无法添加到 zip：%1</translation>
     </message>
     <message>
         <source>cannot be read</source>
         <translation>无法读取</translation>
-    </message>
-    <message>
-        <source>cannot be written</source>
-        <translation>无法写入</translation>
     </message>
     <message>
         <source>the URL parameters</source>
@@ -3626,10 +3610,6 @@
         <translation>为每个节点创建一个 zip，并为整个集群创建一个目录</translation>
     </message>
     <message>
-        <source>Includes the whole product pack, which must be a zip</source>
-        <translation>包含完整的产品包（必须是 zip）</translation>
-    </message>
-    <message>
         <source>unknown argument: %1</source>
         <translation>未知参数：%1</translation>
     </message>
@@ -4176,10 +4156,6 @@
     <message>
         <source>the pack is %1, but the plan is for %2; choose another pack or product</source>
         <translation>产品包是 %1，但方案针对的是 %2；请选择其他产品包或产品</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; is damaged: %2; download the pack again</source>
-        <translation>“%1”已损坏：%2；请重新下载产品包</translation>
     </message>
     <message>
         <source>A disk of the node is full</source>
@@ -5152,10 +5128,6 @@
     <message>
         <source>%1 is not copied, because %2 has other roles</source>
         <translation>%2 的角色不同，因此不会复制 %1</translation>
-    </message>
-    <message>
-        <source>%1 is installed already; create bundles without the whole product</source>
-        <translation>%1 已安装；请创建不含完整产品的节点包</translation>
     </message>
     <message>
         <source>%1 is not running</source>
@@ -13033,19 +13005,11 @@
         <source>Creating bundle %1 of %2: %3</source>
         <translation>正在创建节点包 %1/%2：%3</translation>
     </message>
-    <message>
-        <source>Each bundle contains the complete server, for hosts without a product pack.</source>
-        <translation>每个节点包都包含完整的服务器，适用于没有产品包的主机。</translation>
-    </message>
     <message numerus="yes">
         <source>&amp;Create %n bundles</source>
         <translation>
             <numerusform>创建 %n 个节点包(&amp;C)</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>Include the whole product (requires the pack&apos;s zip)</source>
-        <translation>包含完整产品（需要产品包的 zip）</translation>
     </message>
     <message>
         <source>Choose a product pack</source>
@@ -13136,10 +13100,6 @@
         <translation>
             <numerusform>%n 个节点包已可交付</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>Include the whole product (about %1 each)</source>
-        <translation>包含完整产品（每个约 %1）</translation>
     </message>
     <message numerus="yes">
         <source>Create %n bundles with %1 for %2?</source>
@@ -14122,16 +14082,8 @@ If the databases are on several servers, add connections under &quot;More option
 <context>
     <name>das::DeployTargets</name>
     <message>
-        <source>More options</source>
-        <translation>更多选项</translation>
-    </message>
-    <message>
         <source>Way to deploy</source>
         <translation>部署方式</translation>
-    </message>
-    <message>
-        <source>Fewer options</source>
-        <translation>收起选项</translation>
     </message>
 </context>
 <context>

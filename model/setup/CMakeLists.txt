@@ -96,7 +96,6 @@ das_add_model_library(output
     samplepackzip.cpp
     stagedfolder.cpp
     starthere.cpp
-    wholepack.cpp
     zipwriter.cpp
 )
 target_link_libraries(das_output

@@ -23,12 +23,9 @@ import sys
 import tempfile
 import zipfile
 
-PACK_MEGABYTES = 540
-PACK_FILES = 970
 LOG_MEGABYTES = 100
 LARGE_PACK_MEGABYTES = 400
 PROJECT = os.path.abspath(os.path.join(os.path.dirname(__file__), "..", ".."))
-PACKZIP = os.path.join(PROJECT, "tests", "support", "packzip.py")
 
 
 def describe_machine(folder):
@@ -97,27 +94,6 @@ class Bench:
 
     def tasks_for_command(self, *arguments):
         return self.tasks_for_builds(lambda program: self.measure(program, *arguments))
-
-    def whole_pack(self):
-        packs = self.path("packs")
-        os.mkdir(packs)
-        pack = os.path.join(packs, "pack.zip")
-        subprocess.run([sys.executable, PACKZIP, "make", self.path(self.sample["source"]), pack,
-                        "--megabytes", str(PACK_MEGABYTES), "--files", str(PACK_FILES)], check=True)
-        node = dict(self.sample["nodes"][0], roles=["receiver", "analyzer", "indexer", "dashboard"])
-        plan = self.write_plan("full.dasplan", [node], source="packs/pack.zip", pattern="custom",
-                               spark=dict(self.sample["spark"], masterCount=1),
-                               deploymentSync=dict(self.sample["deploymentSync"], autoCommitNode=node["id"]))
-        bundle = self.tasks_for_command("bundle", plan, "--out", self.path("out"), "--full")
-
-        def bundle_without_cache():
-            shutil.rmtree(self.path("cache"), ignore_errors=True)
-            return bundle["ours"]()
-
-        self.print_row("bundle --full, a pack's first time", bundle_without_cache, unzip=lambda: self.measure("unzip", "-tq", pack))
-        self.print_row(f"bundle --full, {PACK_MEGABYTES} MB", **bundle,
-                       cp=lambda: self.measure("cp", "-r", packs, self.path("out")))
-        shutil.rmtree(packs)
 
     def numbered_node(self, number, templates, has_own_home):
         name = f"n{number}"
@@ -290,14 +266,13 @@ def main():
     parser.add_argument("--baseline")
     parser.add_argument("--typing")
     parser.add_argument("--reference", default="9feb8f2")
-    parser.add_argument("--only", nargs="+", default=["sample", "pack", "nodes", "homes", "folders", "changes", "logs", "window"])
+    parser.add_argument("--only", nargs="+", default=["sample", "nodes", "homes", "folders", "changes", "logs", "window"])
     arguments = parser.parse_args()
     with tempfile.TemporaryDirectory(prefix="das-bench-", dir=arguments.folder) as folder:
         describe_machine(folder)
         programs = [os.path.abspath(program) for program in (arguments.program, arguments.baseline) if program]
         bench = Bench(programs, arguments.runs, folder)
-        parts = {"sample": bench.sample_cluster, "pack": bench.whole_pack,
-                 "nodes": bench.many_nodes, "homes": bench.many_homes, "folders": bench.seven_folders,
+        parts = {"sample": bench.sample_cluster, "nodes": bench.many_nodes, "homes": bench.many_homes, "folders": bench.seven_folders,
                  "changes": bench.changes_page,
                  "logs": bench.logs, "window": lambda: arguments.typing and bench.window(os.path.abspath(arguments.typing)),
                  "compilers": lambda: bench.compilers(arguments.reference)}

@@ -94,8 +94,7 @@ class Instructions:
         bundle = computer.work / f'bundles/{host.name}.zip'
         send(host, bundle, *(computer.work / 'plan').glob('*.zip'))
         with zipfile.ZipFile(bundle) as archive:
-            name, = (name for name in archive.namelist() if name.endswith('START-HERE.txt'))
-            return cls(computer, host, archive.read(name).decode())
+            return cls(computer, host, archive.read('START-HERE.txt').decode())
 
     def follow(self, *titles, lines=slice(None)):
         for title in titles:
@@ -138,7 +137,7 @@ def expect_later_bundle_installs(computer, host, plan, database_user):
 
 
 def start_here(computer):
-    """Installs and starts one node with node.sh, without it, from a bundle with the whole pack, and from a written folder."""
+    """Installs and starts one node with node.sh, without it, and from a written folder."""
     plan = prepare_cluster(computer, 2)
     host = computer.hosts[0]
     first_plan, empty_host = plan.read_text(), host.save()
@@ -185,11 +184,6 @@ def start_here(computer):
     later.follow('Restart', lines=slice(1))
     result = run_on_host(computer, host, 'wso2', 'sh /opt/das/das-setup/node.sh undo all --accept removal')
     expect(product_files(host) == original_files, 'another undo restores the original files', result)
-
-    begin_again(f'das-setup bundle {plan} --out bundles --full')
-    result = Instructions.of_bundle(computer, host).follow('Prepare', 'Unpack', 'Start')
-    expect(product_files(host) == files and host.server_pid(), 'the whole pack gives the same node', result)
-    expect_later_bundle_installs(computer, host, plan, 'carol')
 
     first_plan = json.dumps(dict(json.loads(first_plan), nodes=[dict(node, localFolder=f'{computer.work}/folders/{node["id"]}')
                                                                  for node in json.loads(first_plan)['nodes']]))

@@ -417,11 +417,13 @@ class ImportedPair(SmallCluster):
         self.set_nodes(*PAIR)
         self.plan['deploymentSync'] = {'kind': 'none'}
         self.das_setup('databases', self.save_plan(), '--create', '--tables')
-        self.das_setup('bundle', self.plan_file, '--full', '--out', self.folder / 'bundles')
+        self.das_setup('bundle', self.plan_file, '--out', self.folder / 'bundles')
         home = DEFAULT_HOME
         for host in self.pair:
-            shutil.move(self.folder / f'bundles/{host.name}.zip', host.root / 'root/pack.zip')
-            host.run(f'unzip -q pack.zip -d pack && mv pack/* {home} && grep -v "^#" {home}/das-setup/hosts >>/etc/hosts')
+            shutil.copy(self.pack, host.root / 'root/pack.zip')
+            shutil.move(self.folder / f'bundles/{host.name}.zip', host.root / 'root/bundle.zip')
+            host.run(f'unzip -q pack.zip -d pack && mv pack/* {home} && unzip -qo bundle.zip -d {home}')
+            host.run(f'grep -v "^#" {home}/das-setup/hosts >>/etc/hosts')
             host.run(f'rm -r {home}/das-setup {home}/START-HERE.txt')
             host.run(f'echo {host.address} {host.name} >>/etc/hosts')  # Spark needs it (facts: spark, own host name).
             (host.home / CUSTOM_FILE).write_bytes(CUSTOM_SECRET)

@@ -27,7 +27,7 @@ const QStringList kAllowedPasswordFiles{
     // The bundle of a run, and the files of a transaction, stay behind if it is killed.
     u"cluster/homes/[^/]+/(das-setup-state/bundle\\.\\d+|das-setup-work/(new|old))/"_s +
         kConfigFilePattern,
-    u"(bundles|full|disk)/[^/]+\\.zip!(wso2das-3\\.0\\.0-sample/)?"_s + kConfigFilePattern,
+    u"(bundles|disk)/[^/]+\\.zip!"_s + kConfigFilePattern,
     u"killed/(\\.das-setup-[^/]+/(new|old)/)?[^/]+\\.zip!"_s + kConfigFilePattern,
 };
 

@@ -8,7 +8,6 @@
 #include "cli/setup/printreadiness.h"
 #include "cli/setup/secretsource.h"
 #include "setup/output/bundle.h"
-#include "setup/output/wholepack.h"
 #include "setup/review/bundlereview.h"
 #include "setup/services/trypasswords.h"
 
@@ -92,11 +91,6 @@ void runBundle(CommandContext &context)
     std::optional<DeploymentInput> input = loadValidPlan(context);
     if (!input)
         return;
-    const bool wantsFullBundles = context.hasFlag(u"--full"_s);
-    if (const Result<> packIsZipResult =
-            wantsFullBundles ? checkPackIsNotFolder(input->source) : Result<>();
-        !packIsZipResult)
-        return context.reportError(ExitUsage, packIsZipResult.error());
     if (!loadStoredSecrets(*input, context))
         return;
     const std::optional<PackInspectionResults> packs =
@@ -116,10 +110,9 @@ void runBundle(CommandContext &context)
         return;
     const Interruption interruption;
     const auto shouldContinue = [&](int /*doneCount*/) { return !interruption.isStopRequested(); };
-    const Result<QStringList> paths = writeBundles(
-        *input, folder, shouldContinue,
-        wantsFullBundles ? BundleKind::WholePack : BundleKind::ChangedFiles,
-        ForeignExportPolicy::Refuse, {.readiness = readiness, .earlier = bundles->earlier});
+    const Result<QStringList> paths =
+        writeBundles(*input, folder, shouldContinue, ForeignExportPolicy::Refuse,
+                     {.readiness = readiness, .earlier = bundles->earlier});
     if (!paths && interruption.isStopRequested())
         return context.reportError(ExitFailure, paths.error());
     if (!paths)
@@ -156,8 +149,6 @@ Command bundleCommand()
          {u"--out"_s, OptionKind::Required,
           Text::tr("The output folder. It is created if it is missing"), u"DIR"_s,
           Completion::folder()},
-         {u"--full"_s, OptionKind::Flag,
-          Text::tr("Includes the whole product pack, which must be a zip")},
          fetchJarsOption(),
          acceptOption(kExportRisks),
          secretsOption()},

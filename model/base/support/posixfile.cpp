@@ -15,11 +15,6 @@
 
 namespace das {
 
-tl::unexpected<Error> systemCallError(const QString &messagePrefix, const QString &path, int error)
-{
-    return fail(messagePrefix + u": "_s + QString::fromLocal8Bit(std::strerror(error)), path);
-}
-
 QString findSymlinkLeavingFolder(const QString &root, const QString &path)
 {
     QString currentPath = root;
@@ -40,9 +35,10 @@ QString findSymlinkLeavingFolder(const QString &root, const QString &path)
 
 Result<> renameFile(const QString &from, const QString &to)
 {
-    if (std::rename(QFile::encodeName(from).constData(), QFile::encodeName(to).constData()) != 0)
-        return systemCallError(Text::tr("cannot be replaced"), to, errno);
-    return {};
+    if (std::rename(QFile::encodeName(from).constData(), QFile::encodeName(to).constData()) == 0)
+        return {};
+    const QString reason = QString::fromLocal8Bit(std::strerror(errno));
+    return fail(Text::tr("cannot be replaced") + u": "_s + reason, to);
 }
 
 FolderLock::FolderLock(const QString &folder)

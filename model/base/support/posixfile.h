@@ -11,10 +11,6 @@
 
 namespace das {
 
-/// Returns the error for a system call on `path` that failed with the errno value `error`. The
-/// message starts with `messagePrefix`, such as "cannot be written".
-tl::unexpected<Error> systemCallError(const QString &messagePrefix, const QString &path, int error);
-
 /// Checks each component of `path`, which is relative to the folder `root`. Returns the first
 /// symbolic link that is dangling or points outside `root`, as a path that starts with `root`.
 /// Returns an empty string if there is no such link.

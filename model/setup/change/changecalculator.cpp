@@ -431,22 +431,16 @@ QString describeMissingPack(const DeploymentInput &input, const QString &nodeId)
 Result<> forEachNode(ChangeCalculator &calculator, const QList<Baseline> &baselines,
                      const NodeTask &task, const ProgressCallback &progress)
 {
-    bool wasCancelled = false;
-    Result<> result;
-    for (int index = 0; result && index < baselines.size(); ++index) {
-        const CancelCheck isCancelled = [&] {
-            wasCancelled = wasCancelled || (progress && !progress(index));
-            return wasCancelled;
-        };
-        if (!isCancelled())
-            result =
-                calculator.changesFor(baselines[index]).and_then([&](const ChangeSet &changes) {
-                    return task(index, changes, isCancelled);
-                });
-        if (wasCancelled)
+    for (int index = 0; index < baselines.size(); ++index) {
+        if (progress && !progress(index))
             return fail(Text::tr("stopped; nothing was changed"));
+        const Result<ChangeSet> changes = calculator.changesFor(baselines[index]);
+        if (!changes)
+            return tl::unexpected(changes.error());
+        if (Result<> result = task(index, *changes); !result)
+            return result;
     }
-    return result;
+    return {};
 }
 
 } // namespace das

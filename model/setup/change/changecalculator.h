@@ -82,17 +82,14 @@ private:
 /// Returns the error for a new node that cannot be deployed without the product pack.
 QString describeMissingPack(const DeploymentInput &input, const QString &nodeId);
 
-/// Processes the file changes of the node at `index`. An error makes forEachNode() fail. A task
-/// that takes long should poll `isCancelled`.
-using NodeTask =
-    std::function<Result<>(int index, const ChangeSet &changes, const CancelCheck &isCancelled)>;
+/// Processes the file changes of the node at `index`. An error makes forEachNode() fail.
+using NodeTask = std::function<Result<>(int index, const ChangeSet &changes)>;
 
 /// Computes the changes of one node after another, and passes them to `task`. The changes are not
 /// kept, so memory use does not grow with the number of nodes. Fails with the first error, or if
 /// `progress` cancels the run.
 ///
-/// `progress` receives the index of each node before it is processed, and again whenever `task`
-/// polls for cancellation. It is not called again after it has returned false.
+/// `progress` receives the index of each node before it is processed.
 Result<> forEachNode(ChangeCalculator &calculator, const QList<Baseline> &baselines,
                      const NodeTask &task, const ProgressCallback &progress = {});
 

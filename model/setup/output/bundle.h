@@ -66,9 +66,6 @@ QByteArray clientsDocument(const ProductProfile &profile, const ClusterPlan &pla
 /// jars do not reach a node that is installed from the product pack.
 PackInspectionResults packsBehindBundles(const ClusterPlan &plan, PackInspectionResults packs);
 
-/// Selects whether a bundle contains only the changed files or the whole product pack.
-enum class BundleKind : quint8 { ChangedFiles, WholePack };
-
 /// Writes a NODE.zip with mode 0600 for each node, and the folder cluster/, into `folder`. Creates
 /// `folder` if necessary. The files are staged in a hidden folder first, so a failed or cancelled
 /// export leaves nothing behind. The runbook shows `details`. Returns the paths of the written
@@ -77,12 +74,9 @@ enum class BundleKind : quint8 { ChangedFiles, WholePack };
 /// Fails if a node's changes cannot be computed, if a node's name is not a unique and valid file
 /// name, if `folder` cannot be written, or if `progress` cancels the export. By default, it also
 /// fails if `folder` contains the export of another plan.
-///
-/// BundleKind::WholePack also fails if the product pack is not an intact zip, if the disk is too
-/// full, or if a node was imported from an existing installation.
 Result<QStringList>
 writeBundles(const DeploymentInput &input, const QString &folder,
-             const ProgressCallback &progress = {}, BundleKind kind = BundleKind::ChangedFiles,
+             const ProgressCallback &progress = {},
              ForeignExportPolicy foreignExportPolicy = ForeignExportPolicy::Refuse,
              const RunbookDetails &details = {});
 

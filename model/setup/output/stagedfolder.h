@@ -60,7 +60,6 @@ public:
 
     /// Returns the first error that occurred while preparing the folder or in add().
     const Result<> &check() const { return m_state; }
-    QString target() const { return m_targetFolder; }
     bool isStaged(const QString &name) const { return m_stagedFileNameSet.contains(name); }
     /// Registers the file `name`, a path relative to the target, and returns the temporary path to
     /// which the caller must write it.

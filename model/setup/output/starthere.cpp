@@ -204,11 +204,7 @@ QByteArray startHere(const NodeNeeds &needs, const NodePlan &node, const ChangeS
     values.insert({{u"bundle"_s, stamp.deployment},
                    {u"hasNotes"_s, !changes.notes.isEmpty()},
                    {u"isNew"_s, isFolder || changes.fitsProductPack()},
-                   {u"isFolder"_s, isFolder},
-                   {u"needsPack"_s, delivery == Delivery::Bundle},
-                   {u"isWholePack"_s, delivery == Delivery::WholePack ||
-                                          delivery == Delivery::WholePackWithoutTopFolder},
-                   {u"hasTopFolder"_s, delivery == Delivery::WholePack}});
+                   {u"isFolder"_s, isFolder}});
     return renderDocument(kStartHereFileName, values);
 }
 

@@ -9,9 +9,7 @@ inline const QString kStartHereFileName = u"START-HERE.txt"_s;
 /// The form in which the administrator of a node gets its files.
 enum class Delivery : quint8 {
     Bundle,
-    WholePack,
-    WholePackWithoutTopFolder, ///< A whole pack whose zip has the folder bin/ at its top.
-    Folder,                    ///< An installation folder that DAS Setup has written.
+    Folder, ///< An installation folder that DAS Setup has written.
 };
 
 /// Returns START-HERE.txt for `node`. The text assumes nothing, because the node's administrator

@@ -167,8 +167,7 @@ Result<Comparison> compareWithPlan(DeploymentInput input, const QList<Baseline> 
     input.isPreview = true;
     ChangeCalculator calculator(input, known);
     Comparison comparison;
-    const auto addNode = [&](int index, const ChangeSet &changes,
-                             const CancelCheck & /*isCancelled*/) {
+    const auto addNode = [&](int index, const ChangeSet &changes) {
         comparison.passwords += changes.passwords;
         comparison.pending.insert(changes.nodeId, pendingChangesOf(input, baselines[index], changes,
                                                                    *state.find(changes.nodeId)));

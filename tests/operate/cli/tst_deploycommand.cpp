@@ -223,7 +223,6 @@ private slots:
         QTest::newRow("local folders") << QStringList{u"deploy"_s, u"--yes"_s, u"--local"_s};
         const QString out = u"FOLDER/refused"_s;
         QTest::newRow("bundles") << QStringList{u"bundle"_s, u"--out"_s, out};
-        QTest::newRow("full bundles") << QStringList{u"bundle"_s, u"--full"_s, u"--out"_s, out};
     }
 
     void mounts_that_delete_need_their_own_confirmation()

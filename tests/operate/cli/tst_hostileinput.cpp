@@ -284,31 +284,11 @@ private slots:
         QFETCH(QByteArray, reason);
         createZip(path(u"pack.zip"_s), m_plan.source, lines);
         m_plan.source = u"pack.zip"_s;
-        for (const QString &fullOption : {u"--full"_s, QString()}) {
-            QStringList arguments{u"bundle"_s, savePlan(), u"--out"_s, path(u"out"_s)};
-            if (!fullOption.isEmpty())
-                arguments.append(fullOption);
-            const CliRun run = runCliCommand(arguments);
-            QCOMPARE(run.exitCode, int(ExitFailure));
-            QVERIFY2(run.err.contains(reason), run.err.constData());
-            QVERIFY(!QFileInfo::exists(path(u"out"_s)));
-            QVERIFY(!QFileInfo::exists(path(u"x"_s)));
-        }
-    }
-
-    /// A zip entry that the bundle does not need to read is copied without being unpacked, whatever
-    /// its unpacked size.
-    void zip_bomb_entry_is_copied_without_being_unpacked()
-    {
-        createZip(
-            path(u"pack.zip"_s), m_plan.source,
-            u"z.write(sys.argv[2] + '/' + carbon, 'pack/' + carbon)\n"
-            "z.writestr(entry('bomb'), bytes(%1 << 20))"_s.arg(test::isExhaustiveRun() ? 500 : 70));
-        m_plan.source = u"pack.zip"_s;
-        const CliRun run =
-            runCliCommand({u"bundle"_s, savePlan(), u"--out"_s, path(u"out"_s), u"--full"_s});
-        QVERIFY2(run.exitCode == ExitDone, run.err.constData());
-        QVERIFY(QFileInfo(path(u"out/receiver1.zip"_s)).size() < 2'000'000);
+        const CliRun run = runCliCommand({u"bundle"_s, savePlan(), u"--out"_s, path(u"out"_s)});
+        QCOMPARE(run.exitCode, int(ExitFailure));
+        QVERIFY2(run.err.contains(reason), run.err.constData());
+        QVERIFY(!QFileInfo::exists(path(u"out"_s)));
+        QVERIFY(!QFileInfo::exists(path(u"x"_s)));
     }
 
     void hostile_log_is_read_or_refused_with_a_short_error_data()

@@ -219,10 +219,6 @@ void TestPasswordLeaks::diff_bundle_and_deploy_leak_no_password(test::PasswordSo
     QCOMPARE(run({u"diff"_s, planFile(), u"--json"_s}, passwordSource).exitCode, 1);
     QCOMPARE(
         run({u"bundle"_s, planFile(), u"--out"_s, path(u"bundles"_s)}, passwordSource).exitCode, 0);
-    QCOMPARE(
-        run({u"bundle"_s, planFile(), u"--out"_s, path(u"full"_s), u"--full"_s}, passwordSource)
-            .exitCode,
-        0);
     const TracedRun deployRun = run({u"deploy"_s, u"--local"_s, planFile()}, passwordSource);
     QVERIFY2(deployRun.exitCode == 0, deployRun.err.constData());
     QCOMPARE(run({u"diff"_s, planFile()}, passwordSource).exitCode, 0);

@@ -19,7 +19,6 @@
 #include <QAccessible>
 #include <QApplication>
 #include <QBoxLayout>
-#include <QCheckBox>
 #include <QFontInfo>
 #include <QLabel>
 #include <QRadioButton>
@@ -278,27 +277,6 @@ private slots:
         QVERIFY(chosen->state().checked);
         QCOMPARE(chosen->text(QAccessible::Name), u"Into DAS_HOME folders"_s);
         QCOMPARE(chosen->text(QAccessible::Description), u"Write to folders on this computer."_s);
-    }
-
-    void rare_option_is_hidden_unless_it_is_requested_or_in_effect()
-    {
-        ReviewOfSample review({1024, 700});
-        review.driver.click(u"bundlesTargetRadio"_s);
-        auto *option = review.driver.find<QCheckBox>(u"wholePacksCheck"_s);
-        QVERIFY(!option->isVisible());
-        review.driver.click(u"moreOptionsButton"_s);
-        QVERIFY(option->isVisible());
-        review.driver.click(u"moreOptionsButton"_s);
-        QVERIFY(!option->isVisible());
-
-        option->setChecked(true);
-        review.driver.click(u"moreOptionsButton"_s);
-        QVERIFY(option->isVisible());
-        const QList<QRect> places = review.places();
-        review.driver.saveScreenshot(u"review-more-options"_s);
-        review.driver.click(u"homesTargetRadio"_s);
-        QVERIFY(!option->isVisible());
-        QCOMPARE(review.places().last(), places.last());
     }
 
     void passed_services_are_one_line_until_their_results_are_requested()

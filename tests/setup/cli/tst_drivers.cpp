@@ -272,18 +272,6 @@ private slots:
         QCOMPARE(jarsOf(), QStringList(kNewDriver));
     }
 
-    void whole_pack_lacks_the_replaced_driver()
-    {
-        createPair();
-        addJar(u"pack"_s, kOldDriver);
-        verify(runShell(u"python3 -m zipfile -c pack.zip pack"_s));
-        m_plan.source = path(u"pack.zip"_s);
-        choose(kNewDriver);
-        verify(run(u"bundle --full --out "_s + path(u"zips"_s)), ExitDone, kOldDriver);
-        verify(runShell(u"unzip -q zips/node1.zip -d whole"_s));
-        QCOMPARE(jarsOf(u"whole/pack"_s), QStringList(kNewDriver));
-    }
-
     void only_the_node_without_a_driver_is_told_to_download_one()
     {
         createPair();

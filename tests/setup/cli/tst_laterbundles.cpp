@@ -24,13 +24,12 @@ class TestLaterBundles : public QObject {
     QString path(const QString &name) const { return m_folder->filePath(name); }
 
     /// Creates the bundles, and verifies which texts the command prints and which it does not.
-    void bundle(const QByteArrayList &present, const QByteArrayList &absent,
-                const QStringList &options = {}) const
+    void bundle(const QByteArrayList &present, const QByteArrayList &absent) const
     {
         const QString plan = path(u"plan.dasplan"_s);
         QVERIFY_OK(writeFile(plan, planToJson(m_plan), kPublicFileMode));
-        const test::CliRun run = test::runCliCommand(
-            QStringList{u"bundle"_s, plan, u"--out"_s, path(u"out"_s)} + options);
+        const test::CliRun run =
+            test::runCliCommand({u"bundle"_s, plan, u"--out"_s, path(u"out"_s)});
         QVERIFY2(run.exitCode == ExitDone, run.err.constData());
         for (const QByteArray &text : present + absent)
             QVERIFY2(run.err.contains(text) == present.contains(text),
@@ -51,8 +50,7 @@ private slots:
 
     void each_set_shows_its_own_change_and_still_names_the_purging()
     {
-        bundle({"Nothing differs from the bundles of"}, {"Changed files", "existing nodes"},
-               {u"--full"_s});
+        bundle({"Nothing differs from the bundles of"}, {"Changed files", "existing nodes"});
         m_plan.eventStore.eventRetentionDays = 30;
         bundle({"Compared with the bundles of", "→ 30", "of node1: analytics-config.xml\n",
                 "1. Administrators of the existing nodes"},

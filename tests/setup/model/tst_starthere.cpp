@@ -89,8 +89,7 @@ private slots:
         for (const ClusterPlan &plan : plansOfAllKinds()) {
             const NodeNeeds needs(*profileById(plan.product), plan);
             for (const NodePlan &node : plan.nodes) {
-                for (const Delivery delivery :
-                     {Delivery::Bundle, Delivery::WholePack, Delivery::Folder}) {
+                for (const Delivery delivery : {Delivery::Bundle, Delivery::Folder}) {
                     const QString text =
                         QString::fromUtf8(startHere(needs, node, {}, kStamp, delivery));
                     QVERIFY2(!text.contains(sendersFile), qPrintable(text));

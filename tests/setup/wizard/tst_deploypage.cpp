@@ -10,7 +10,6 @@
 #include "support/wizarddriver.h"
 
 #include <QApplication>
-#include <QCheckBox>
 #include <QDesktopServices>
 #include <QDirIterator>
 #include <QLineEdit>
@@ -99,40 +98,6 @@ private slots:
             readFilesBelow(fixture.path(u"wizard"_s));
         QCOMPARE_GT(filesCreatedByWizard.size(), 7);
         QCOMPARE(filesCreatedByWizard, readFilesBelow(fixture.path(u"cli"_s)));
-    }
-
-    void bundles_that_include_the_product_equal_those_from_the_command_line()
-    {
-        const test::FixedBundleTime fixedTime;
-        SampleWizardFixture fixture;
-        fixture.driver.fill(u"writeFolderEdit"_s, fixture.path(u"wizard"_s));
-        fixture.enterPasswords();
-        fixture.driver.click(u"moreOptionsButton"_s);
-        fixture.driver.find<QCheckBox>(u"wholePacksCheck"_s)->click();
-        QTRY_VERIFY_WITH_TIMEOUT(fixture.page()->isComplete(), test::kBackgroundWorkTimeoutMs);
-        fixture.page()->validatePage();
-        QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"7 bundles are ready to hand over"_s,
-                                  test::kBackgroundWorkTimeoutMs);
-        qputenv("DAS_SETUP_MYSQL_PASSWORD", "mysql-pass");
-        qputenv("DAS_SETUP_SVN_PASSWORD", "svn-pass");
-        const test::CliRun run = test::runCliCommand(
-            {u"bundle"_s, fixture.plan, u"--out"_s, fixture.path(u"cli"_s), u"--full"_s});
-        qunsetenv("DAS_SETUP_MYSQL_PASSWORD");
-        qunsetenv("DAS_SETUP_SVN_PASSWORD");
-        QVERIFY2(run.exitCode == 0, run.err.constData());
-        QCOMPARE(readFilesBelow(fixture.path(u"wizard"_s)), readFilesBelow(fixture.path(u"cli"_s)));
-    }
-
-    void including_the_product_in_bundles_requires_the_product_zip()
-    {
-        SampleWizardFixture fixture;
-        auto *includeProductCheckBox = fixture.driver.find<QCheckBox>(u"wholePacksCheck"_s);
-        QVERIFY(includeProductCheckBox->isEnabled());
-        fixture.driver.session().update(
-            u"source"_s, [&](ClusterPlan &plan) { plan.source = fixture.m_folder.path(); });
-        QTRY_VERIFY_WITH_TIMEOUT(!includeProductCheckBox->isEnabled(),
-                                 test::kBackgroundWorkTimeoutMs);
-        QVERIFY(includeProductCheckBox->accessibleName().contains(u"requires the pack's zip"_s));
     }
 
     void files_of_another_plan_are_replaced_only_after_confirmation()

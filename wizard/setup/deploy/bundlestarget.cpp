@@ -6,31 +6,19 @@
 #include "frame/session/sessioninput.h"
 #include "frame/widgets/controls.h"
 #include "frame/widgets/fieldhelp.h"
-#include "frame/widgets/wrappingcheckbox.h"
 #include "setup/change/changecalculator.h"
 #include "setup/output/bundle.h"
 #include "setup/review/plannedchanges.h"
 
-#include <QCheckBox>
 #include <QDateTime>
 #include <QDir>
 #include <QLineEdit>
-#include <QLocale>
 #include <QPushButton>
 
 #include <QHBoxLayout>
 #include <algorithm>
 
 namespace das {
-
-namespace {
-
-QString sizeText(qint64 size)
-{
-    return QLocale().formattedDataSize(size, size < 1'000'000 ? 0 : 1, QLocale::DataSizeSIFormat);
-}
-
-} // namespace
 
 BundlesTarget::BundlesTarget(DeployPage &page, PlanSession &session)
     : DeployTarget(page, session,
@@ -42,11 +30,6 @@ BundlesTarget::BundlesTarget(DeployPage &page, PlanSession &session)
             &DeployTarget::progressChanged);
     connect(&m_writeWatcher, &QFutureWatcherBase::finished, this,
             [this] { finishWriting(m_writeWatcher.result()); });
-}
-
-QCheckBox *BundlesTarget::rareOption()
-{
-    return m_includeProductCheckBox;
 }
 
 Suitability BundlesTarget::suitability() const
@@ -63,14 +46,6 @@ void BundlesTarget::refresh()
     prefillOutputFolder();
     // All folders without bundles have the same review, so typing a path does not repeat it.
     changes().requestFor(Delivery::Bundle, existingBundles().isEmpty() ? QString() : folder());
-    // The option "Include the whole product" copies entries directly from WSO2's zip file into each
-    // bundle. It is therefore disabled if the user has chosen an unpacked folder instead.
-    const QFileInfo source(session().resolvePath(plan().source));
-    const bool isZip = !plan().source.isEmpty() && source.isFile();
-    m_includeProductCheckBox->setEnabled(isZip);
-    m_includeProductCheckBox->setLabel(
-        isZip ? tr("Include the whole product (about %1 each)").arg(sizeText(source.size()))
-              : tr("Include the whole product (requires the pack's zip)"));
 }
 
 QString BundlesTarget::reasonNotReady() const
@@ -170,24 +145,20 @@ void BundlesTarget::start()
         m_prefilledOutputFolder = m_folder->text();
         rememberBundleFolder(session().filePath(), m_prefilledOutputFolder);
     }
-    const BundleKind kind =
-        m_includeProductCheckBox->isChecked() && m_includeProductCheckBox->isEnabled()
-            ? BundleKind::WholePack
-            : BundleKind::ChangedFiles;
     m_secretWarnings = rowsForSecretWarnings();
     m_runbookDetails = {.readiness = session().connectionTests().readiness(packs()),
                         .earlier = changes().details().earlier};
     *m_isStopRequested = false;
     m_writeWatcher.setFuture(runInBackground(
-        [input = deploymentInputFromSession(session()), path = folder(), kind,
-         details = m_runbookDetails, policy = m_foreignFileOverwritePolicy,
+        [input = deploymentInputFromSession(session()), path = folder(), details = m_runbookDetails,
+         policy = m_foreignFileOverwritePolicy,
          isStopRequested = m_isStopRequested](QPromise<Result<QStringList>> &promise) {
             promise.setProgressRange(0, int(input.plan.nodes.size()));
             const auto progress = [&](int completedCount) {
                 promise.setProgressValue(completedCount);
                 return !*isStopRequested;
             };
-            promise.addResult(writeBundles(input, path, progress, kind, policy, details));
+            promise.addResult(writeBundles(input, path, progress, policy, details));
         }));
 }
 
@@ -217,11 +188,6 @@ void BundlesTarget::addFields()
                                       [this](const QString &path) { m_folder->setText(path); });
     });
     connect(m_folder, &QLineEdit::textChanged, this, &DeployTarget::deploymentResultOutdated);
-    m_includeProductCheckBox = new WrappingCheckBox(
-        {}, u"wholePacksCheck"_s,
-        tr("Each bundle contains the complete server, for hosts without a product pack."));
-    connect(m_includeProductCheckBox, &QCheckBox::toggled, this,
-            &DeployTarget::deploymentResultOutdated);
     m_folder->setAccessibleName(tr("Folder for the bundles"));
     m_folder->setPlaceholderText(m_folder->accessibleName());
     m_folder->setMinimumWidth(Grid(m_folder).chars(22));

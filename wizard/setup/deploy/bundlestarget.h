@@ -13,8 +13,6 @@ class QLineEdit;
 
 namespace das {
 
-class WrappingCheckBox;
-
 /// The deployment method that creates a zip file (bundle) for each node, and a "cluster" folder
 /// with the shared files, as `das-setup bundle` does.
 class BundlesTarget : public DeployTarget {
@@ -25,7 +23,6 @@ public:
     ~BundlesTarget() override { *m_isStopRequested = true; }
 
     QWidget *fields() override { return m_fields; }
-    QCheckBox *rareOption() override;
     Suitability suitability() const override;
     void refresh() override;
     QString reasonNotReady() const override;
@@ -57,7 +54,6 @@ private:
     std::shared_ptr<std::atomic_bool> m_isStopRequested = std::make_shared<std::atomic_bool>();
     QWidget *m_fields = new QWidget;
     QLineEdit *m_folder = nullptr;
-    WrappingCheckBox *m_includeProductCheckBox = nullptr;
     /// The warnings about the last bundles, and what their runbook was told.
     QList<CheckRow> m_secretWarnings;
     RunbookDetails m_runbookDetails;

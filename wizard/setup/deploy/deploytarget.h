@@ -7,8 +7,6 @@
 #include "setup/review/risk.h"
 #include "setup/review/runquestion.h"
 
-class QCheckBox;
-
 namespace das {
 
 struct ComparisonState;
@@ -73,8 +71,6 @@ public:
     /// Returns the widget with this deployment method's input fields, which is one line high. The
     /// page owns it. Returns nullptr if there are no such fields.
     virtual QWidget *fields() { return nullptr; }
-    /// Returns the check box behind "More options", or nullptr. The page owns it.
-    virtual QCheckBox *rareOption() { return nullptr; }
     /// Returns the drawing that shows the progress and the result, or nullptr. The page owns it.
     virtual QWidget *progressView() const { return nullptr; }
     /// Returns true if the review shows the table of the folders.

@@ -6,8 +6,6 @@
 #include "setup/deploy/deploytarget.h"
 
 #include <QButtonGroup>
-#include <QCheckBox>
-#include <QPushButton>
 #include <QSettings>
 
 #include <algorithm>
@@ -20,20 +18,13 @@ const QString kLastMethodSettingsKey = u"write/target"_s;
 
 } // namespace
 
-DeployTargets::DeployTargets(const QList<DeployTarget *> &methods)
-    : m_deployMethods(methods),
-      m_moreOptionsButton(newLinkButton(tr("More options"), u"moreOptionsButton"_s)),
-      m_optionLine(new QWidget)
+DeployTargets::DeployTargets(const QList<DeployTarget *> &methods) : m_deployMethods(methods)
 {
     setAccessibleName(tr("Way to deploy"));
     auto *row = new WrappingRow(2.0 / 3, this);
     row->setContentsMargins(0, Grid(this).lines(1.0 / 4), 0, 0);
     row->addLayout(createButtons());
     row->addWidget(createFieldsArea(), 1);
-    connect(m_moreOptionsButton, &QPushButton::clicked, this, [this] {
-        m_optionLine->setVisible(m_optionLine->isHidden());
-        showFieldsOfChosenMethod();
-    });
 }
 
 QLayout *DeployTargets::createButtons()
@@ -64,29 +55,15 @@ QLayout *DeployTargets::createButtons()
 QWidget *DeployTargets::createFieldsArea()
 {
     auto *area = new QWidget;
-    auto *column = newLayout<QVBoxLayout>(area, 1.0 / 4);
-    auto *fieldLine = new QWidget;
-    auto *fields = newLayout<QHBoxLayout>(fieldLine);
-    auto *options = newLayout<QHBoxLayout>(m_optionLine);
-    fieldLine->setMinimumHeight(Grid(this).controlHeight());
-    column->addWidget(fieldLine);
+    auto *fields = newLayout<QHBoxLayout>(area);
+    area->setMinimumHeight(Grid(this).controlHeight());
     int minimumWidth = 0;
     for (DeployTarget *method : std::as_const(m_deployMethods)) {
         if (method->fields() == nullptr)
             continue;
         fields->addWidget(method->fields(), 1);
-        int width = method->fields()->minimumSizeHint().width();
-        if (QCheckBox *option = method->rareOption()) {
-            options->addWidget(option);
-            connect(option, &QCheckBox::toggled, this, &DeployTargets::showFieldsOfChosenMethod);
-            width += fields->spacing() + m_moreOptionsButton->sizeHint().width();
-        }
-        minimumWidth = std::max(minimumWidth, width);
+        minimumWidth = std::max(minimumWidth, method->fields()->minimumSizeHint().width());
     }
-    fields->addWidget(m_moreOptionsButton);
-    column->addWidget(m_optionLine);
-    m_optionLine->setMinimumHeight(Grid(this).lines(4.0 / 3));
-    m_optionLine->hide();
     area->setMinimumWidth(minimumWidth); // Whether the row wraps must not depend on the method.
     return area;
 }
@@ -115,24 +92,10 @@ void DeployTargets::setChosen(DeployTarget *method)
 
 void DeployTargets::showFieldsOfChosenMethod()
 {
-    bool hasOption = false;
-    bool isAnyOptionChecked = false;
     for (DeployTarget *method : std::as_const(m_deployMethods)) {
         if (QWidget *fields = method->fields())
             fields->setVisible(method == m_chosenMethod);
-        if (QCheckBox *option = method->rareOption()) {
-            option->setVisible(method == m_chosenMethod);
-            hasOption = hasOption || method == m_chosenMethod;
-            isAnyOptionChecked = isAnyOptionChecked || option->isChecked();
-        }
     }
-    // An option that is in effect stays in sight.
-    if (isAnyOptionChecked)
-        m_optionLine->show();
-    m_moreOptionsButton->setEnabled(!isAnyOptionChecked);
-    m_moreOptionsButton->setVisible(hasOption);
-    m_moreOptionsButton->setText(m_optionLine->isHidden() ? tr("More options")
-                                                          : tr("Fewer options"));
 }
 
 } // namespace das

@@ -2,21 +2,18 @@
 
 #include <QWidget>
 
-class QPushButton;
-
 namespace das {
 
 class DeployTarget;
 class SegmentButton;
 
 /// The row in which the user chooses a deployment method. The fields of the chosen method follow
-/// the buttons, and the link "More options" shows its rare option on a further line. All methods
-/// get the same room, so that choosing one moves nothing.
+/// the buttons. All methods get the same room, so that choosing one moves nothing.
 class DeployTargets : public QWidget {
     Q_OBJECT
 
 public:
-    /// Adopts the fields and the options of `methods`.
+    /// Adopts the fields of `methods`.
     explicit DeployTargets(const QList<DeployTarget *> &methods);
 
     /// Returns the deployment method to preselect for the plan.
@@ -36,8 +33,6 @@ private:
     QList<DeployTarget *> m_deployMethods;
     DeployTarget *m_chosenMethod = nullptr;
     QList<SegmentButton *> m_methodButtons;
-    QPushButton *m_moreOptionsButton;
-    QWidget *m_optionLine;
 };
 
 } // namespace das
