@@ -9612,10 +9612,6 @@
         <translation>شُغّلت %1 من جديد لأن عامل Spark أوقفها أثناء إعادة تشغيل %2. وتوقفت أدوارهما خلال ذلك</translation>
     </message>
     <message>
-        <source>Remedy</source>
-        <translation>الحل</translation>
-    </message>
-    <message>
         <source>Consequences</source>
         <translation>الآثار</translation>
     </message>
@@ -15115,18 +15111,6 @@ If the databases are on several servers, add connections under &quot;More option
     </message>
 </context>
 <context>
-    <name>das::IssuesView</name>
-    <message>
-        <source>%1, the first of %2</source>
-        <comment>file and line, number of times</comment>
-        <translation>%1، المرة الأولى من %2</translation>
-    </message>
-    <message>
-        <source>Issues</source>
-        <translation>المشكلات</translation>
-    </message>
-</context>
-<context>
     <name>das::KeyPairRows</name>
     <message>
         <source>Give the cluster its own ke&amp;y pair</source>
@@ -16218,6 +16202,11 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>Go to field</source>
         <translation>الانتقال إلى الحقل</translation>
+    </message>
+    <message>
+        <source>%1, the first of %2</source>
+        <comment>file and line, number of times</comment>
+        <translation>%1، المرة الأولى من %2</translation>
     </message>
 </context>
 <context>

@@ -9500,10 +9500,6 @@
         <translation>%1 wurde erneut gestartet, da der Spark-Worker den Server während des Neustarts von %2 beendet hat. Die Rollen beider Knoten waren währenddessen unterbrochen</translation>
     </message>
     <message>
-        <source>Remedy</source>
-        <translation>Abhilfe</translation>
-    </message>
-    <message>
         <source>Consequences</source>
         <translation>Folgen</translation>
     </message>
@@ -14811,18 +14807,6 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
     </message>
 </context>
 <context>
-    <name>das::IssuesView</name>
-    <message>
-        <source>%1, the first of %2</source>
-        <comment>file and line, number of times</comment>
-        <translation>%1, erstes von %2 Vorkommen</translation>
-    </message>
-    <message>
-        <source>Issues</source>
-        <translation>Probleme</translation>
-    </message>
-</context>
-<context>
     <name>das::KeyPairRows</name>
     <message>
         <source>Give the cluster its own ke&amp;y pair</source>
@@ -15826,6 +15810,11 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
     <message>
         <source>Go to field</source>
         <translation>Zum Feld</translation>
+    </message>
+    <message>
+        <source>%1, the first of %2</source>
+        <comment>file and line, number of times</comment>
+        <translation>%1, erstes von %2 Vorkommen</translation>
     </message>
 </context>
 <context>

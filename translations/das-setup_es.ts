@@ -9500,10 +9500,6 @@
         <translation>%1 se inició de nuevo porque el worker de Spark lo detuvo mientras %2 se reiniciaba. Los roles de ambos se interrumpieron mientras tanto</translation>
     </message>
     <message>
-        <source>Remedy</source>
-        <translation>Solución</translation>
-    </message>
-    <message>
         <source>Consequences</source>
         <translation>Consecuencias</translation>
     </message>
@@ -14811,18 +14807,6 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
     </message>
 </context>
 <context>
-    <name>das::IssuesView</name>
-    <message>
-        <source>%1, the first of %2</source>
-        <comment>file and line, number of times</comment>
-        <translation>%1, la primera de %2 veces</translation>
-    </message>
-    <message>
-        <source>Issues</source>
-        <translation>Problemas</translation>
-    </message>
-</context>
-<context>
     <name>das::KeyPairRows</name>
     <message>
         <source>Give the cluster its own ke&amp;y pair</source>
@@ -15826,6 +15810,11 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
     <message>
         <source>Go to field</source>
         <translation>Ir al campo</translation>
+    </message>
+    <message>
+        <source>%1, the first of %2</source>
+        <comment>file and line, number of times</comment>
+        <translation>%1, la primera de %2 veces</translation>
     </message>
 </context>
 <context>

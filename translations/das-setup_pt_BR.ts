@@ -9500,10 +9500,6 @@
         <translation>%1 foi iniciado novamente porque o worker do Spark o encerrou enquanto %2 reiniciava. As funções de ambos ficaram interrompidas nesse período</translation>
     </message>
     <message>
-        <source>Remedy</source>
-        <translation>Solução</translation>
-    </message>
-    <message>
         <source>Consequences</source>
         <translation>Consequências</translation>
     </message>
@@ -14811,18 +14807,6 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
     </message>
 </context>
 <context>
-    <name>das::IssuesView</name>
-    <message>
-        <source>%1, the first of %2</source>
-        <comment>file and line, number of times</comment>
-        <translation>%1, a primeira de %2 ocorrências</translation>
-    </message>
-    <message>
-        <source>Issues</source>
-        <translation>Problemas</translation>
-    </message>
-</context>
-<context>
     <name>das::KeyPairRows</name>
     <message>
         <source>Give the cluster its own ke&amp;y pair</source>
@@ -15826,6 +15810,11 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
     <message>
         <source>Go to field</source>
         <translation>Ir para o campo</translation>
+    </message>
+    <message>
+        <source>%1, the first of %2</source>
+        <comment>file and line, number of times</comment>
+        <translation>%1, a primeira de %2 ocorrências</translation>
     </message>
 </context>
 <context>

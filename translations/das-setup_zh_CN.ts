@@ -9472,10 +9472,6 @@
         <translation>%1 已再次启动，因为 Spark Worker 在 %2 重启时将其关闭。两者的角色在此期间曾中断</translation>
     </message>
     <message>
-        <source>Remedy</source>
-        <translation>解决方法</translation>
-    </message>
-    <message>
         <source>Consequences</source>
         <translation>后果</translation>
     </message>
@@ -14735,18 +14731,6 @@ If the databases are on several servers, add connections under &quot;More option
     </message>
 </context>
 <context>
-    <name>das::IssuesView</name>
-    <message>
-        <source>%1, the first of %2</source>
-        <comment>file and line, number of times</comment>
-        <translation>%1，共 %2 次中的第一次</translation>
-    </message>
-    <message>
-        <source>Issues</source>
-        <translation>问题</translation>
-    </message>
-</context>
-<context>
     <name>das::KeyPairRows</name>
     <message>
         <source>Give the cluster its own ke&amp;y pair</source>
@@ -15728,6 +15712,11 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>Go to field</source>
         <translation>转到字段</translation>
+    </message>
+    <message>
+        <source>%1, the first of %2</source>
+        <comment>file and line, number of times</comment>
+        <translation>%1，共 %2 次中的第一次</translation>
     </message>
 </context>
 <context>

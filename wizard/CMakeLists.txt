@@ -68,7 +68,6 @@ add_library(das_wizard_setup STATIC
     frame/widgets/form.cpp
     frame/widgets/formrow.cpp
     frame/widgets/helppanel.cpp
-    frame/widgets/issuesview.cpp
     frame/widgets/logdialog.cpp
     frame/widgets/pagebody.cpp
     frame/widgets/panel.cpp

@@ -6,7 +6,7 @@
 #include "frame/look/desktoplook.h"
 #include "frame/page/planpage.h"
 #include "frame/session/deploymentstate.h"
-#include "frame/widgets/issuesview.h"
+#include "frame/widgets/checklist.h"
 #include "operate/rollout/deployonhosts.h"
 #include "operate/status/clustermonitor.h"
 #include "setup/diagram/diagramview.h"
@@ -60,7 +60,7 @@ struct ClusterPageFixture {
     StepStatus status() { return driver.wizard().page(u"cluster"_s)->status(); }
     QString firstIssueTitle()
     {
-        return driver.find<IssuesView>(u"clusterDetails"_s)->rows().value(0).title;
+        return driver.find<CheckList>(u"clusterDetails"_s)->rows().value(0).title;
     }
     ColourRole arrowColour(const QString &id) const
     {
@@ -219,8 +219,7 @@ private slots:
         QCOMPARE(
             std::ranges::count(page.view->diagram().icons, ColourRole::Error, &DiagramIcon::colour),
             0);
-        QCOMPARE(page.driver.find<IssuesView>(u"clusterDetails"_s)->rows().value(0).icon,
-                 u"todo"_s);
+        QCOMPARE(page.driver.find<CheckList>(u"clusterDetails"_s)->rows().value(0).icon, u"todo"_s);
         page.driver.click(u"sshSettingsButton"_s);
         QVERIFY(page.driver.find(u"sshUserEdit"_s)->hasFocus());
     }

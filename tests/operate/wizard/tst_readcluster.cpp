@@ -1,7 +1,7 @@
 #include "base/support/fileio.h"
 #include "frame/page/planpage.h"
 #include "frame/session/startplan.h"
-#include "frame/widgets/issuesview.h"
+#include "frame/widgets/checklist.h"
 #include "support/clirun.h"
 #include "support/resultmacros.h"
 #include "support/samplehomes.h"
@@ -140,28 +140,26 @@ private slots:
         QVERIFY_OK(writeFile(home + kAxis2Path, editedContent, kPublicFileMode));
         WizardDriver driver(newInitialPlan());
         importFolders(driver, homePaths(m_plan));
-        auto *list = driver.find<IssuesView>(u"readingList"_s);
+        auto *list = driver.find<CheckList>(u"readingList"_s);
         QVERIFY_OK(writeFile(home + kAxis2Path, *originalContent, kPublicFileMode));
 
         driver.saveScreenshot(u"start-reading-findings"_s);
-        const IssueRow firstIssue = list->rows().first();
+        const CheckRow firstIssue = list->rows().first();
         QVERIFY2(firstIssue.title.startsWith(u"analyzer2: the cluster domain"_s),
                  qPrintable(firstIssue.title));
-        QVERIFY2(firstIssue.location.startsWith(home + kAxis2Path + u':'),
-                 qPrintable(firstIssue.location));
-        list->setFocus();
-        QTest::keyClick(list, Qt::Key_C, Qt::ControlModifier);
-        const QString copiedLine = QApplication::clipboard()->text();
+        QVERIFY2(firstIssue.detail.section(u'\n', -1).startsWith(home + kAxis2Path + u':'),
+                 qPrintable(firstIssue.detail));
         driver.click(u"copyReadingButton"_s);
         const QString copiedReport = QApplication::clipboard()->text();
         QCOMPARE(copiedReport.count(u'\n'), list->rows().size());
         QVERIFY(copiedReport.startsWith(home + kAxis2Path + u':'));
-        QCOMPARE(copiedLine + u'\n',
-                 copiedReport.section(u'\n', 0, 0, QString::SectionIncludeTrailingSep));
+        QVERIFY(copiedReport.section(u'\n', 0, 0).contains(firstIssue.title));
         QVERIFY(!copiedReport.contains(u"secret"_s));
         QVERIFY(driver.find<QLabel>(u"readingText"_s)->text().contains(u"1 error"_s));
 
-        QTest::keyClick(list, Qt::Key_Return);
+        auto *link = driver.find(firstIssue.id)->findChild<QPushButton *>(u"goToFieldButton"_s);
+        link->setFocus();
+        QTest::keyClick(link, Qt::Key_Return);
         QCOMPARE(driver.step(), u"nodes"_s);
         QVERIFY(!driver.find(u"readingFindings"_s)->isVisible());
     }
@@ -239,13 +237,16 @@ private slots:
         WizardDriver driver(newInitialPlan());
         importFolders(driver, homePaths(m_plan));
         QVERIFY_OK(writeFile(file, originalContent, kPublicFileMode));
-        auto *list = driver.find<IssuesView>(u"readingList"_s);
+        auto *list = driver.find<CheckList>(u"readingList"_s);
         const qsizetype issueCountBefore = list->rows().size();
-        const auto row = std::ranges::find(list->rows(), u"nodes/5/port"_s, &IssueRow::planKey);
+        const auto row = std::ranges::find_if(list->rows(), [](const CheckRow &candidate) {
+            return candidate.actions.value(0).text == "Use separate ports and folders"_L1;
+        });
         QVERIFY(row != list->rows().end());
-        list->setCurrentIndex(list->model()->index(int(row - list->rows().begin()), 0));
+        auto *fixButton = driver.find(row->id)->findChild<QPushButton *>(u"readingFixButton"_s);
+        fixButton->setFocus();
         driver.saveScreenshot(u"start-reading-fix"_s);
-        driver.click(u"readingFixButton"_s);
+        QTest::mouseClick(fixButton, Qt::LeftButton);
         QCOMPARE(driver.session().plan().nodes[5].port, 4001);
         QCOMPARE(list->rows().size(), issueCountBefore - 1);
     }

@@ -7,7 +7,6 @@
 #include "frame/widgets/chiprow.h"
 #include "frame/widgets/controls.h"
 #include "frame/widgets/emptystate.h"
-#include "frame/widgets/issuesview.h"
 #include "frame/widgets/planissuelist.h"
 #include "frame/widgets/popover.h"
 #include "frame/widgets/secondarylabel.h"
@@ -122,20 +121,6 @@ private slots:
         table.show();
         QVERIFY(QTest::qWaitForWindowExposed(&table));
         QCOMPARE(toolTipAt(*table.viewport(), {5, 5}), path);
-    }
-
-    void issue_is_not_cut_off_when_the_scroll_bar_appears()
-    {
-        IssuesView view(u"issues"_s, u"Issues"_s);
-        view.resize(300, 400);
-        view.show();
-        QVERIFY(QTest::qWaitForWindowActive(&view));
-        const int fullWidth = view.viewport()->width();
-        view.setRows({{.title = u"Remedy"_s, .detail = QString(5000, u'i')}, {.title = u"Next"_s}});
-        QTRY_VERIFY(view.viewport()->width() < fullWidth);
-        const QModelIndex row = view.model()->index(0, 0);
-        QTRY_COMPARE(view.visualRect(row.siblingAtRow(1)).top(),
-                     view.sizeHintForIndex(row).height());
     }
 
     void fix_button_shortens_jar_paths_to_file_names()

@@ -33,6 +33,20 @@ CheckRow checkRowForIssue(const Issue &issue, QList<CheckAction> actions, const 
             withFixInstructions(issue.detail, issue.fix), actions};
 }
 
+CheckAction goToFieldAction(const std::function<void()> &trigger)
+{
+    return {PlanIssueList::tr("Go to field"), u"goToFieldButton"_s, trigger, true};
+}
+
+QString describeIssueLocation(const Issue &issue)
+{
+    QString location = issue.place.line > 0 ? issue.place.text() : issue.place.file;
+    if (issue.count <= 1)
+        return location;
+    return PlanIssueList::tr("%1, the first of %2", "file and line, number of times")
+        .arg(location, QString::number(issue.count));
+}
+
 PlanIssueList::PlanIssueList(PlanSession &session, QStringList settingPathPrefixes,
                              const QString &objectName, QWidget *parent)
     : CheckList(objectName, tr("Issues"), Appearance::Wide),
@@ -102,8 +116,8 @@ QList<CheckAction> PlanIssueList::actionsFor(const Issue &issue, qsizetype row)
     if (issue.fix.apply)
         actions.append(
             {issue.fix.label, u"fixIssueButton"_s, [this, issue, row] { applyFix(issue, row); }});
-    actions.append({tr("Go to field"), u"goToFieldButton"_s,
-                    [this, planKey = issue.where] { emit fieldRequested(planKey); }, true});
+    actions.append(
+        goToFieldAction([this, planKey = issue.where] { emit fieldRequested(planKey); }));
     return actions;
 }
 

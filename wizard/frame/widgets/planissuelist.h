@@ -10,6 +10,13 @@ class PlanSession;
 /// row also has the link "Why?", which opens that fact in the window of `list`.
 CheckRow checkRowForIssue(const Issue &issue, QList<CheckAction> actions, const CheckList &list);
 
+/// Returns the link "Go to field", which calls `trigger`.
+CheckAction goToFieldAction(const std::function<void()> &trigger);
+
+/// Returns the source of `issue` as FILE:LINE, with the number of occurrences if there are several.
+/// The result is empty if the issue does not come from a file.
+QString describeIssueLocation(const Issue &issue);
+
 /// Lists the issues of some settings of the plan, errors first, and is hidden if there are none.
 /// Only the first three are shown until the user clicks a link such as "4 more".
 class PlanIssueList : public CheckList {

@@ -20,7 +20,6 @@ struct RowsModelColumn {
     CellGetter text{};
     /// Returns the name of the state icon shown before the text, such as "running". Optional.
     CellGetter icon{};
-    CellGetter toolTip{};
     /// The column's help text, shown as the header's tool tip and in the page's help dialog.
     QString help = {};
     /// Whether the cells can be edited. An editable column must have a help text.
@@ -60,8 +59,6 @@ public:
         };
         if (role == StateDelegate::IconNameRole)
             return readCell(column.icon);
-        if (role == Qt::ToolTipRole)
-            return readCell(column.toolTip);
         return role == Qt::DisplayRole || role == Qt::EditRole ? readCell(column.text) : QVariant();
     }
     QVariant headerData(int section, Qt::Orientation orientation, int role) const override

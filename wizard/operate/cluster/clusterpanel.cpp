@@ -6,9 +6,9 @@
 #include "frame/widgets/controls.h"
 #include "frame/widgets/fieldhelp.h"
 #include "frame/widgets/logdialog.h"
+#include "frame/widgets/pagebody.h"
 #include "frame/widgets/passwordfield.h"
 #include "frame/widgets/screenreader.h"
-#include "operate/cluster/detailrows.h"
 #include "operate/status/diagnosismarks.h"
 #include "setup/output/clientsteps.h"
 
@@ -45,14 +45,15 @@ ClusterPanel::ClusterPanel(PlanSession &session, LiveCluster &cluster)
       m_cluster(cluster),
       m_contentLayout(newLayout<QVBoxLayout>()),
       m_titleLabel(newHeading({}, 1.2)),
-      m_issuesView(new IssuesView(u"clusterDetails"_s, tr("Details")))
+      m_detailList(new CheckList(u"clusterDetails"_s, tr("Details")))
 {
     const Grid grid(this);
     m_titleLabel->setObjectName(u"clusterDetailsTitle"_s);
     m_titleLabel->setWordWrap(true);
-    m_issuesView->setFrameShape(QFrame::NoFrame);
-    m_issuesView->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
-    m_issuesView->viewport()->setAutoFillBackground(false);
+    auto *body = new PageBody;
+    body->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
+    body->contentLayout()->addWidget(m_detailList);
+    body->contentLayout()->addStretch();
     QToolButton *overviewButton =
         newToolButton(u"close"_s, tr("Show the whole cluster"), u"clusterOverviewButton"_s);
     m_overviewButton = overviewButton;
@@ -68,13 +69,12 @@ ClusterPanel::ClusterPanel(PlanSession &session, LiveCluster &cluster)
     titleRow->addWidget(overviewButton, 0, Qt::AlignTop);
     column->addLayout(titleRow);
     column->addLayout(m_contentLayout, 1);
-    m_contentLayout->addWidget(m_issuesView, 1);
+    m_contentLayout->addWidget(body, 1);
     m_contentLayout->addWidget(m_nodeButtons, 0, Qt::AlignTop);
     m_contentLayout->addWidget(m_clusterButtons, 0, Qt::AlignTop);
 
     connect(overviewButton, &QToolButton::clicked, this, &ClusterPanel::overviewRequested);
     connect(&session, &PlanSession::secretsChanged, this, &ClusterPanel::updateButtons);
-    connect(m_issuesView, &IssuesView::chosen, this, &ClusterPanel::goToFieldRequested);
 }
 
 void ClusterPanel::showCard(const QString &cardId)
@@ -86,11 +86,11 @@ void ClusterPanel::showCard(const QString &cardId)
     updateButtons();
     if (!node.id.isEmpty())
         return showNode(node);
-    const QList<IssueRow> services = rowsForServices(cardId, m_cluster.diagnosis(), plan);
+    const QList<CheckRow> services = rowsForServices(cardId, m_cluster.diagnosis(), plan);
     if (services.isEmpty())
         return showClusterOverview();
     m_titleLabel->setText(tr("Servers"));
-    m_issuesView->setRows(services);
+    showRows(services);
 }
 
 void ClusterPanel::setOrientation(Qt::Orientation orientation)
@@ -134,7 +134,7 @@ QWidget *ClusterPanel::createClusterButtons()
 {
     m_signInButton = newButton(tr("S&ign in to the nodes"), u"checkClusterButton"_s);
     connect(m_signInButton, &QPushButton::clicked, this, [this] {
-        m_issuesView->setFocus(); // The button is about to disappear.
+        focusDetailList(); // The button is about to disappear.
         m_cluster.checkStatusNow();
     });
     m_sshSettingsButton = newButton(tr("Change SS&H settings"), u"sshSettingsButton"_s);
@@ -155,7 +155,7 @@ QWidget *ClusterPanel::createClusterButtons()
     m_reindexButton = newButton(tr("I&ndex again"), u"reindexButton"_s);
     setHelp(*m_reindexButton, tr("Has the events indexed again that searches can miss."));
     connect(m_reindexButton, &QPushButton::clicked, this, [this] {
-        m_issuesView->setFocus(); // The button is about to be disabled.
+        focusDetailList(); // The button is about to be disabled.
         emit commandRequested({DeploymentKind::Reindex});
     });
     return newButtonColumn({m_reindexButton, m_openConsoleButton, m_copyPasswordButton,
@@ -168,7 +168,7 @@ void ClusterPanel::showNode(const NodePlan &node)
     const NodeDiagnosis diagnosis = found == nullptr ? NodeDiagnosis() : *found;
     m_titleLabel->setText(
         tr("%1 (%2): %3").arg(node.id, node.ip, diagramStateForDiagnosis(diagnosis).status));
-    m_issuesView->setRows(rowsForNode(diagnosis, m_cluster.diagnosis()));
+    showRows(rowsForNode(diagnosis, m_cluster.diagnosis(), fieldOpener()));
     for (QPushButton *button : {m_startButton, m_restartButton, m_stopButton}) {
         button->setVisible((button == m_startButton) == (diagnosis.state == ServerState::Stopped));
         button->setEnabled(!m_cluster.runningCommand());
@@ -177,7 +177,7 @@ void ClusterPanel::showNode(const NodePlan &node)
 
 void ClusterPanel::showClusterOverview()
 {
-    QList<IssueRow> rows = rowsForCluster(m_cluster.diagnosis());
+    QList<CheckRow> rows = rowsForCluster(m_cluster.diagnosis(), fieldOpener());
     QString title = rows.isEmpty() ? tr("Overview") : tr("Issues");
     if (const std::optional<TestEventState> &event = m_cluster.latestEventTest()) {
         rows = rowsForTestEventSteps(event->result.eventSteps) + rows;
@@ -192,7 +192,26 @@ void ClusterPanel::showClusterOverview()
         rows += rowsForAddresses(*m_session.profile(), m_session.plan());
     rows += rowsForTables(m_cluster.diagnosis());
     m_titleLabel->setText(title);
-    m_issuesView->setRows(rows);
+    showRows(rows);
+}
+
+/// Identifies the rows by their positions, so that they keep their widgets during a refresh.
+void ClusterPanel::showRows(QList<CheckRow> rows)
+{
+    for (qsizetype i = 0; i < rows.size(); ++i)
+        rows[i].id = u"detail%1"_s.arg(i);
+    m_detailList->setRows(rows);
+}
+
+FieldOpener ClusterPanel::fieldOpener()
+{
+    return [this](const QString &planKey) { emit goToFieldRequested(planKey); };
+}
+
+void ClusterPanel::focusDetailList()
+{
+    m_detailList->setFocus();
+    scrollIntoView(*m_detailList, m_detailList->rect());
 }
 
 void ClusterPanel::updateButtons()

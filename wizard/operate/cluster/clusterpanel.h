@@ -1,6 +1,6 @@
 #pragma once
 
-#include "frame/widgets/issuesview.h"
+#include "operate/cluster/detailrows.h"
 #include "operate/cluster/livecluster.h"
 
 class QBoxLayout;
@@ -36,6 +36,9 @@ private:
     QWidget *createClusterButtons();
     void showNode(const NodePlan &node);
     void showClusterOverview();
+    void showRows(QList<CheckRow> rows);
+    FieldOpener fieldOpener();
+    void focusDetailList();
     void updateButtons();
     void openLog();
     void copyEventPublisherSettings();
@@ -45,7 +48,7 @@ private:
     QString m_shownNodeId;
     QBoxLayout *m_contentLayout;
     QLabel *m_titleLabel;
-    IssuesView *m_issuesView;
+    CheckList *m_detailList;
     QWidget *m_overviewButton = nullptr;
     QWidget *m_nodeButtons = nullptr;
     QWidget *m_clusterButtons = nullptr;

@@ -2,6 +2,7 @@
 
 #include "base/support/text.h"
 #include "frame/steps/stepstatus.h"
+#include "frame/widgets/planissuelist.h"
 #include "operate/status/diagnosismarks.h"
 #include "setup/drawing/primitives.h"
 #include "setup/output/clientsteps.h"
@@ -12,54 +13,61 @@ namespace das {
 
 namespace {
 
-IssueRow createIssueRow(const QString &icon, const QString &title, const QString &detail = {})
+/// Returns a row that is not highlighted as a warning or an error, whatever its icon is.
+CheckRow rowWithIcon(const QString &icon, const QString &title, const QString &detail = {})
 {
-    return {.icon = icon,
-            .title = title,
-            .detail = detail,
-            .clipboardText = (title + u' ' + detail).trimmed()};
+    return {.id = {}, .title = title, .detail = detail, .icon = icon};
 }
 
-/// Appends a paragraph with the heading `title`, unless `text` is empty. Ctrl+C copies only `text`.
-void appendSection(QList<IssueRow> &rows, const QString &title, const QString &text)
+/// Appends a row of information, unless `text` is empty.
+void appendInformation(QList<CheckRow> &rows, const QString &title, const QString &text)
 {
     if (!text.isEmpty())
-        rows.append({.title = title, .detail = text, .clipboardText = text});
+        rows.append(rowWithIcon(u"hint"_s, title, text));
 }
 
-/// Returns the rows for `cause`. They name their node unless it is `shownNode`.
-QList<IssueRow> rowsForCause(const ClusterIssue &cause, const ClusterDiagnosis &cluster,
-                             const QString &shownNode)
+QString joinNonEmptyTexts(QStringList texts, const QString &separator)
+{
+    texts.removeAll({});
+    return texts.join(separator);
+}
+
+/// Returns the row for `cause`. It names its node unless that is `shownNode`.
+CheckRow rowForCause(const ClusterIssue &cause, const ClusterDiagnosis &cluster,
+                     const QString &shownNode, const FieldOpener &openField)
 {
     const auto titleOf = [&shownNode](const ClusterIssue &shown) {
         return shown.node == shownNode ? shown.message : shown.messageWithNode();
     };
-    QList<IssueRow> rows{toIssueRow(cause)};
-    rows.first().title = titleOf(cause);
-    rows.first().detail = cause.detail;
     QStringList consequences = cluster.failuresCausedBy(cause);
     for (const ClusterIssue &consequence : withEqualIssuesMerged(cause.consequences))
         consequences.append(withFixInstructions(titleOf(consequence), {consequence.detail}));
-    for (QString &consequence : consequences)
-        consequence.prepend(u"\u2022 "_s);
-    appendSection(rows, Text::tr("Remedy"), cause.fix.label);
-    appendSection(rows, Text::tr("Consequences"), consequences.join(QChar::LineSeparator));
-    return rows;
+    if (!consequences.isEmpty())
+        consequences.prepend(Text::tr("Consequences"));
+    const QStringList paragraphs{
+        joinNonEmptyTexts({cause.detail, describeIssueLocation(cause)}, u"\n"_s),
+        withFullStop(cause.fix.label), consequences.join(u"\n\u2022 "_s)};
+    CheckRow row{
+        {}, checkState(cause.severity), titleOf(cause), joinNonEmptyTexts(paragraphs, u"\n\n"_s)};
+    if (!cause.where.isEmpty())
+        row.actions = {goToFieldAction([openField, planKey = cause.where] { openField(planKey); })};
+    return row;
 }
 
-QList<IssueRow> rowsForUnobservedNodes(const QList<NodeDiagnosis> &nodes)
+/// Returns a row for each reason why `nodes` were not observed. Its last line lists the nodes.
+QList<CheckRow> rowsForUnobservedNodes(const QList<NodeDiagnosis> &nodes)
 {
-    QList<IssueRow> rows;
+    QList<CheckRow> rows;
     for (const NodeDiagnosis &node : nodes) {
         for (const ClusterIssue &issue : node.issues) {
-            const auto same = std::ranges::find(rows, issue.message, &IssueRow::title);
+            const auto same = std::ranges::find(rows, issue.message, &CheckRow::title);
             if (same != rows.end()) {
-                same->location += u", "_s + node.node;
+                same->detail += u", "_s + node.node;
                 continue;
             }
-            rows.append(createIssueRow(statusMarkIconName(StatusMark::Unknown), issue.message,
-                                       toIssueRow(issue).detail));
-            rows.last().location = node.node;
+            const QString advice = withFixInstructions(issue.detail, {issue.fix.label});
+            rows.append(rowWithIcon(statusMarkIconName(StatusMark::Unknown), issue.message,
+                                    joinNonEmptyTexts({advice, node.node}, u"\n"_s)));
         }
     }
     return rows;
@@ -67,97 +75,100 @@ QList<IssueRow> rowsForUnobservedNodes(const QList<NodeDiagnosis> &nodes)
 
 } // namespace
 
-QList<IssueRow> rowsForCluster(const ClusterDiagnosis &cluster)
+QList<CheckRow> rowsForCluster(const ClusterDiagnosis &cluster, const FieldOpener &openField)
 {
     if (!cluster.isObserved())
         return rowsForUnobservedNodes(cluster.nodes);
-    QList<IssueRow> rows;
+    QList<CheckRow> rows;
     for (const ClusterIssue &cause : withEqualIssuesMerged(cluster.causes())) {
         if (cause.severity != Severity::Hint)
-            rows += rowsForCause(cause, cluster, {});
+            rows.append(rowForCause(cause, cluster, {}, openField));
     }
     if (cluster.lacksFirstStart())
-        return rows << createIssueRow(
-                   u"hint"_s, cluster.headline(),
-                   Text::tr("Click \"Start and stop\", and choose \"Start all\"."));
+        appendInformation(rows, cluster.headline(),
+                          Text::tr("Click \"Start and stop\", and choose \"Start all\"."));
     return rows;
 }
 
-QList<IssueRow> rowsForTables(const ClusterDiagnosis &cluster)
+QList<CheckRow> rowsForTables(const ClusterDiagnosis &cluster)
 {
     if (!cluster.isObserved() || cluster.lacksFirstStart())
         return {};
-    QList<IssueRow> rows;
-    appendSection(rows, Text::tr("Tables"), cluster.tables.summary());
-    for (const MeasuredTable &table : cluster.tables.tables)
-        rows.append(createIssueRow(u"database"_s, table.name, cluster.tables.describeTable(table)));
+    QList<CheckRow> rows;
+    appendInformation(rows, Text::tr("Tables"), cluster.tables.summary());
+    for (const MeasuredTable &table : cluster.tables.tables) {
+        // The zero-width spaces let a long name continue on the next line.
+        const QString name = QString(table.name).replace(u'_', u"_\u200B"_s);
+        rows.append(rowWithIcon(u"database"_s, name, cluster.tables.describeTable(table)));
+    }
     return rows;
 }
 
-QList<IssueRow> rowsForNode(const NodeDiagnosis &node, const ClusterDiagnosis &cluster)
+QList<CheckRow> rowsForNode(const NodeDiagnosis &node, const ClusterDiagnosis &cluster,
+                            const FieldOpener &openField)
 {
     if (!cluster.isObserved() && !node.issues.isEmpty())
         return rowsForUnobservedNodes({node});
-    QList<IssueRow> rows;
+    QList<CheckRow> rows;
     for (const ClusterIssue &cause : cluster.causes()) {
         if (cause.node == node.node || (cause.node.isEmpty() && cause.isError()) ||
             std::ranges::count(cause.consequences, node.node, &ClusterIssue::node) > 0)
-            rows += rowsForCause(cause, cluster, node.node);
+            rows.append(rowForCause(cause, cluster, node.node, openField));
     }
     if (node.state == ServerState::Unknown && rows.isEmpty())
-        return {createIssueRow(statusMarkIconName(StatusMark::Unknown),
-                               Text::tr("The state is not known"))};
+        return {rowWithIcon(statusMarkIconName(StatusMark::Unknown),
+                            Text::tr("The state is not known"))};
     const QString details = node.details.join(u" · "_s);
     if (rows.isEmpty())
-        rows.append(createIssueRow(statusMarkIconName(diagramStateForDiagnosis(node).mark),
-                                   Text::tr("No issues were found"), details));
-    else if (!details.isEmpty())
-        rows.append(createIssueRow(u"hint"_s, Text::tr("Details"), details));
+        rows.append(rowWithIcon(statusMarkIconName(diagramStateForDiagnosis(node).mark),
+                                Text::tr("No issues were found"), details));
+    else
+        appendInformation(rows, Text::tr("Details"), details);
     return rows;
 }
 
-QList<IssueRow> rowsForServices(const QString &cardId, const ClusterDiagnosis &cluster,
+QList<CheckRow> rowsForServices(const QString &cardId, const ClusterDiagnosis &cluster,
                                 const ClusterPlan &plan)
 {
-    QList<IssueRow> rows;
+    QList<CheckRow> rows;
     for (const ServiceState &service : cluster.services) {
         if (cardIdOfService(service, plan) != cardId)
             continue;
         const DiagramElementState state = diagramStateForService(service, {service});
-        rows.append(
-            createIssueRow(statusMarkIconName(state.mark), service.displayName(), state.status));
-        rows.last().location = service.message;
-        appendSection(rows, Text::tr("Remedy"), service.remedy);
+        const QStringList lines{state.status, service.message, withFullStop(service.remedy)};
+        rows.append(rowWithIcon(statusMarkIconName(state.mark), service.displayName(),
+                                joinNonEmptyTexts(lines, u"\n"_s)));
     }
     return rows;
 }
 
-QList<IssueRow> rowsForTestEventSteps(QList<TestEventStep> eventSteps)
+QList<CheckRow> rowsForTestEventSteps(QList<TestEventStep> eventSteps)
 {
     std::ranges::reverse(eventSteps);
     std::ranges::stable_sort(eventSteps, {}, [](const TestEventStep &eventStep) {
         return std::pair(eventStep.outcome == TestEventStepOutcome::Passed,
                          eventStep.kind == TestEventStepKind::CleanUp);
     });
-    QList<IssueRow> rows;
+    QList<CheckRow> rows;
     for (const TestEventStep &eventStep : std::as_const(eventSteps)) {
-        rows.append(createIssueRow(statusMarkIconName(markForEventStepOutcome(eventStep.outcome)),
-                                   u"%1 (%2)"_s.arg(eventStepTitle(eventStep.kind), eventStep.node),
-                                   withFixInstructions(eventStep.message, {eventStep.remedy})));
+        rows.append(rowWithIcon(statusMarkIconName(markForEventStepOutcome(eventStep.outcome)),
+                                u"%1 (%2)"_s.arg(eventStepTitle(eventStep.kind), eventStep.node),
+                                withFixInstructions(eventStep.message, {eventStep.remedy})));
     }
     return rows;
 }
 
-QList<IssueRow> rowsForAddresses(const ProductProfile &profile, const ClusterPlan &plan)
+QList<CheckRow> rowsForAddresses(const ProductProfile &profile, const ClusterPlan &plan)
 {
-    QList<IssueRow> rows;
-    appendSection(rows, Text::tr("Dashboard"), dashboardUrl(profile, plan));
-    appendSection(rows, Text::tr("Management console"), consoleUrl(profile, plan));
-    appendSection(rows, Text::tr("Administrator"),
-                  plan.security.hasCustomAdminPassword
-                      ? Text::tr("The user is usually admin. The password is on the Security page.")
-                      : Text::tr("The plan does not set the password. In a new product pack, the "
-                                 "user and the password are both admin."));
+    QList<CheckRow> rows;
+    appendInformation(rows, Text::tr("Dashboard"), dashboardUrl(profile, plan));
+    appendInformation(rows, Text::tr("Management console"), consoleUrl(profile, plan));
+    appendInformation(
+        rows, Text::tr("Administrator"),
+        plan.security.hasCustomAdminPassword
+            ? Text::tr("The user is usually admin. The password is on the Security page.")
+            : Text::tr("The plan does not set the password. In a new product pack, the "
+                       "user and the password are both admin."));
     return rows;
 }
 

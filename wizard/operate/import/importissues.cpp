@@ -3,7 +3,8 @@
 #include "frame/session/windowremedies.h"
 #include "frame/steps/stepstatus.h"
 #include "frame/widgets/controls.h"
-#include "frame/widgets/issuesview.h"
+#include "frame/widgets/pagebody.h"
+#include "frame/widgets/planissuelist.h"
 #include "frame/widgets/plantable.h"
 #include "frame/widgets/rowsmodel.h"
 #include "frame/widgets/secondarylabel.h"
@@ -11,14 +12,12 @@
 #include <QClipboard>
 #include <QPushButton>
 
-#include <algorithm>
-
 namespace das {
 
 namespace {
 
 constexpr qreal kImportIssuesWidthChars = 120;
-constexpr qreal kImportIssuesHeightLines = 9;
+constexpr qreal kImportIssuesHeightLines = 13;
 constexpr int kMaxVisibleSettingRows = 6;
 
 } // namespace
@@ -37,29 +36,22 @@ ImportIssues::ImportIssues(QWidget *host)
     : Popover(host),
       m_title(newHeading({})),
       m_issueCountsLabel(new SecondaryLabel),
-      m_list(new IssuesView(u"readingList"_s, tr("Import results"))),
-      m_fixButton(newButton({}, u"readingFixButton"_s)),
+      m_list(new CheckList(u"readingList"_s, tr("Import results"), CheckList::Appearance::Wide)),
+      m_listArea(new PageBody),
       m_unmanagedSettingsSection(createUnmanagedSettingsSection())
 {
     setObjectName(u"readingFindings"_s);
     setAccessibleName(m_list->accessibleName());
     m_title->setObjectName(u"readingTitle"_s);
-    m_list->setMinimumHeight(Grid(this).lines(kImportIssuesHeightLines));
+    m_listArea->contentLayout()->addWidget(m_list);
+    m_listArea->contentLayout()->addStretch();
+    m_listArea->setMinimumHeight(Grid(this).lines(kImportIssuesHeightLines));
     auto *layout = newLayout<QVBoxLayout>(content());
     layout->addWidget(m_title);
     layout->addWidget(m_issueCountsLabel);
-    layout->addWidget(m_list, 1);
-    layout->addWidget(m_fixButton, 0, Qt::AlignLeading);
+    layout->addWidget(m_listArea, 1);
     layout->addWidget(m_unmanagedSettingsSection, 1);
-    connect(m_list->selectionModel(), &QItemSelectionModel::currentChanged, this,
-            &ImportIssues::updateFixButton);
-    connect(m_fixButton, &QPushButton::clicked, this,
-            [this] { emit fixRequested(Issue(m_issues[m_list->currentIndex().row()])); });
     layout->addLayout(buildFooter());
-    connect(m_list, &IssuesView::chosen, this, [this](const QString &settingPath) {
-        closeAndReturnFocus();
-        emit activated(settingPath);
-    });
 }
 
 QWidget *ImportIssues::createUnmanagedSettingsSection()
@@ -106,41 +98,47 @@ void ImportIssues::openFor(const ImportedCluster &cluster, QWidget *anchor)
     m_title->setText(tr("%n nodes imported", nullptr, static_cast<int>(cluster.plan.nodes.size())));
     m_issueCountsLabel->setText(
         tr("%1. Check the plan, then save it.").arg(importIssueCountsText(cluster.issues)));
-    QList<IssueRow> rows;
+    QList<CheckRow> rows;
     m_issues = cluster.issues;
     for (Issue &issue : m_issues) {
         issue.fix = fixInWindow(issue);
-        rows.append(toIssueRow(issue));
+        rows.append(rowForIssue(issue, rows.size()));
     }
-    // The hidden fix button keeps its space, so that the list does not resize when the selection
-    // changes.
-    QSizePolicy policy = m_fixButton->sizePolicy();
-    policy.setRetainSizeWhenHidden(
-        std::ranges::any_of(m_issues, [](const Issue &issue) { return bool(issue.fix.apply); }));
-    m_fixButton->setSizePolicy(policy);
     m_list->setRows(rows);
-    m_list->selectFirstIssue();
-    updateFixButton();
-    m_list->setVisible(!rows.isEmpty());
+    m_listArea->setVisible(!rows.isEmpty());
     QList<ImportSummaryRow> unmanagedSettings = cluster.settings;
     unmanagedSettings.removeIf([](const ImportSummaryRow &row) { return row.isPlanned; });
     m_unmanagedSettings->setRows(unmanagedSettings);
     m_unmanagedSettingsSection->setVisible(!unmanagedSettings.isEmpty());
     openAt(anchor, Grid(this).chars(kImportIssuesWidthChars));
+    m_listArea->keepInView(m_list); // The focus would scroll a long list to its middle.
 }
 
-void ImportIssues::updateFixButton()
+CheckRow ImportIssues::rowForIssue(const Issue &issue, qsizetype index)
 {
-    const Fix fix = m_issues.value(m_list->currentIndex().row()).fix;
-    setFixButtonText(*m_fixButton, fix.label);
-    m_fixButton->setVisible(bool(fix.apply));
+    QStringList lines{withFixInstructions(issue.detail, issue.fix), describeIssueLocation(issue)};
+    lines.removeAll({});
+    CheckRow row{u"importIssue%1"_s.arg(index), checkState(issue.severity), issue.message,
+                 lines.join(u'\n')};
+    if (issue.fix.apply)
+        row.actions.append(
+            {issue.fix.label, u"readingFixButton"_s, [this, issue] { emit fixRequested(issue); }});
+    if (!issue.where.isEmpty())
+        row.actions.append(goToFieldAction([this, settingPath = issue.where] {
+            closeAndReturnFocus();
+            emit activated(settingPath);
+        }));
+    return row;
 }
 
 void ImportIssues::copyAll() const
 {
     QString text;
-    for (const IssueRow &row : m_list->rows())
-        text += row.clipboardText + u'\n';
+    for (const Issue &issue : m_issues) {
+        const Error line{severityName(issue.severity) + u": "_s + issue.text(), issue.place.file,
+                         static_cast<int>(issue.place.line)};
+        text += line.text() + u'\n';
+    }
     QGuiApplication::clipboard()->setText(text);
 }
 

@@ -4,11 +4,12 @@
 #include "operate/import/importhomes.h"
 
 class QLabel;
-class QPushButton;
 
 namespace das {
 
-class IssuesView;
+class CheckList;
+struct CheckRow;
+class PageBody;
 template <typename Row>
 class RowsModel;
 
@@ -26,8 +27,8 @@ public:
     void openFor(const ImportedCluster &cluster, QWidget *anchor);
 
 signals:
-    /// Emitted when the user activates an issue. `settingPath` is the path of the affected setting,
-    /// such as "cluster/domain".
+    /// Emitted when the user asks for the field of an issue. `settingPath` is the path of its
+    /// setting, such as "cluster/domain".
     void activated(const QString &settingPath);
     void fixRequested(const das::Issue &issue);
     void reviewRequested();
@@ -36,13 +37,13 @@ private:
     QWidget *createUnmanagedSettingsSection();
     QLayout *buildFooter();
     void copyAll() const;
-    void updateFixButton();
+    CheckRow rowForIssue(const Issue &issue, qsizetype index);
 
     QLabel *m_title;
     QLabel *m_issueCountsLabel;
-    IssuesView *m_list;
+    CheckList *m_list;
+    PageBody *m_listArea;
     QList<Issue> m_issues; ///< The issue of each row in m_list.
-    QPushButton *m_fixButton;
     RowsModel<ImportSummaryRow> *m_unmanagedSettings = nullptr;
     QWidget *m_unmanagedSettingsSection;
 };
