@@ -8494,10 +8494,6 @@
         <translation>اجعل كل العقد أعضاء معروفين</translation>
     </message>
     <message>
-        <source>use `das-setup %1` instead of `das-setup %2`</source>
-        <translation>استخدم `das-setup %1` بدلًا من `das-setup %2`</translation>
-    </message>
-    <message>
         <source>Only installs the files into folders on this computer. It checks no host, starts no server, and changes nothing outside the folders</source>
         <translation>يثبّت الملفات فقط في مجلدات على هذا الحاسوب. لا يفحص أي مضيف، ولا يشغّل أي خادم، ولا يغيّر شيئًا خارج المجلدات</translation>
     </message>
@@ -12068,16 +12064,8 @@
         <translation>لتوحيد كلمة المرور على كل العقد، أدخل الحالية ثم انشر. أدخل كلمة مرور المسؤول في صفحة الأمان، وغيرها عبر &quot;تغيير كلمة المرور&quot; في صفحة المراجعة.</translation>
     </message>
     <message>
-        <source>instead of `das-setup %1`, let your own tool install the zips of `das-setup bundle`, or call `das-setup deploy --yes`</source>
-        <translation>بدلًا من `das-setup %1`، اجعل أداتك تثبّت ملفات zip التي ينشئها `das-setup bundle`، أو تستدعي `das-setup deploy --yes`</translation>
-    </message>
-    <message>
         <source>DAS Setup passes only known characters to ssh and sudo.</source>
         <translation>لا يمرر DAS Setup إلى ssh و sudo إلا المحارف المعروفة.</translation>
-    </message>
-    <message>
-        <source>instead of `das-setup %1`, use `das-setup bundle` or `das-setup deploy --local`: every export has the runbook</source>
-        <translation>بدلًا من `das-setup %1`، استخدم `das-setup bundle` أو `das-setup deploy --local`: يتضمن كل تصدير دليل التشغيل</translation>
     </message>
     <message>
         <source>--out: this command cannot create a .%1 file. Use a name that ends in .svg. The window can export PNG too</source>
@@ -12090,10 +12078,6 @@
     <message>
         <source>%1 connects to %2 on %3 %4</source>
         <translation>يتصل %1 بـ %2 على %3 %4</translation>
-    </message>
-    <message>
-        <source>instead of `das-setup %1`, ask for a copy of each node&apos;s configuration, as the guide&apos;s page &quot;An existing cluster&quot; shows, and give the unpacked copies to `das-setup import`</source>
-        <translation>بدلًا من `das-setup %1`، اطلب نسخة من إعدادات كل عقدة، كما توضح صفحة &quot;An existing cluster&quot; في الدليل، ومرّر النسخ بعد فك ضغطها إلى `das-setup import`</translation>
     </message>
     <message>
         <source>It asks the nodes if the plan has SSH settings, or if --user is given. Otherwise, it compares the plan with the installation folders on this computer or with the product pack. An imported node needs its folder or a copy. Its first line names the source. Exit code 1: there are differences.</source>

@@ -8414,10 +8414,6 @@
         <translation>Alle Knoten zu WKA-Mitgliedern machen</translation>
     </message>
     <message>
-        <source>use `das-setup %1` instead of `das-setup %2`</source>
-        <translation>verwenden Sie `das-setup %1` statt `das-setup %2`</translation>
-    </message>
-    <message>
         <source>Only installs the files into folders on this computer. It checks no host, starts no server, and changes nothing outside the folders</source>
         <translation>Installiert nur die Dateien in Ordner auf diesem Computer. Prüft keinen Host, startet keinen Server und ändert nichts außerhalb der Ordner</translation>
     </message>
@@ -11924,16 +11920,8 @@
         <translation>Damit alle Knoten dasselbe Passwort erhalten, geben Sie das aktuelle ein und stellen Sie bereit. Geben Sie das des Administrators auf der Seite Sicherheit ein, jedes andere unter „Passwort ändern“ auf der Seite Überprüfung.</translation>
     </message>
     <message>
-        <source>instead of `das-setup %1`, let your own tool install the zips of `das-setup bundle`, or call `das-setup deploy --yes`</source>
-        <translation>lassen Sie statt `das-setup %1` Ihr eigenes Werkzeug die ZIP-Dateien von `das-setup bundle` installieren oder `das-setup deploy --yes` aufrufen</translation>
-    </message>
-    <message>
         <source>DAS Setup passes only known characters to ssh and sudo.</source>
         <translation>DAS Setup übergibt nur bekannte Zeichen an ssh und sudo.</translation>
-    </message>
-    <message>
-        <source>instead of `das-setup %1`, use `das-setup bundle` or `das-setup deploy --local`: every export has the runbook</source>
-        <translation>verwenden Sie `das-setup bundle` oder `das-setup deploy --local` statt `das-setup %1`: Jeder Export enthält das Runbook</translation>
     </message>
     <message>
         <source>--out: this command cannot create a .%1 file. Use a name that ends in .svg. The window can export PNG too</source>
@@ -11946,10 +11934,6 @@
     <message>
         <source>%1 connects to %2 on %3 %4</source>
         <translation>%1 verbindet sich mit %2 auf %3 %4</translation>
-    </message>
-    <message>
-        <source>instead of `das-setup %1`, ask for a copy of each node&apos;s configuration, as the guide&apos;s page &quot;An existing cluster&quot; shows, and give the unpacked copies to `das-setup import`</source>
-        <translation>bitten Sie statt `das-setup %1` um eine Kopie der Konfiguration jedes Knotens, wie es die Seite &quot;An existing cluster&quot; des Handbuchs zeigt, und übergeben Sie die entpackten Kopien an `das-setup import`</translation>
     </message>
     <message>
         <source>It asks the nodes if the plan has SSH settings, or if --user is given. Otherwise, it compares the plan with the installation folders on this computer or with the product pack. An imported node needs its folder or a copy. Its first line names the source. Exit code 1: there are differences.</source>

@@ -8414,10 +8414,6 @@
         <translation>Convertir todos los nodos en miembros conocidos</translation>
     </message>
     <message>
-        <source>use `das-setup %1` instead of `das-setup %2`</source>
-        <translation>use `das-setup %1` en lugar de `das-setup %2`</translation>
-    </message>
-    <message>
         <source>Only installs the files into folders on this computer. It checks no host, starts no server, and changes nothing outside the folders</source>
         <translation>Solo instala los archivos en carpetas de este equipo. No comprueba ningún host, no inicia ningún servidor ni cambia nada fuera de las carpetas</translation>
     </message>
@@ -11924,16 +11920,8 @@
         <translation>Para dar la misma contraseña a todos los nodos, introduzca la actual y despliegue. Introduzca la del administrador en la página Seguridad, y cualquier otra con «Cambiar contraseña» en la página Revisión.</translation>
     </message>
     <message>
-        <source>instead of `das-setup %1`, let your own tool install the zips of `das-setup bundle`, or call `das-setup deploy --yes`</source>
-        <translation>en lugar de `das-setup %1`, haga que su propia herramienta instale los zips de `das-setup bundle` o llame a `das-setup deploy --yes`</translation>
-    </message>
-    <message>
         <source>DAS Setup passes only known characters to ssh and sudo.</source>
         <translation>DAS Setup solo pasa caracteres conocidos a ssh y sudo.</translation>
-    </message>
-    <message>
-        <source>instead of `das-setup %1`, use `das-setup bundle` or `das-setup deploy --local`: every export has the runbook</source>
-        <translation>en lugar de `das-setup %1`, use `das-setup bundle` o `das-setup deploy --local`: cada exportación incluye el runbook</translation>
     </message>
     <message>
         <source>--out: this command cannot create a .%1 file. Use a name that ends in .svg. The window can export PNG too</source>
@@ -11946,10 +11934,6 @@
     <message>
         <source>%1 connects to %2 on %3 %4</source>
         <translation>%1 se conecta a %2 en %3 %4</translation>
-    </message>
-    <message>
-        <source>instead of `das-setup %1`, ask for a copy of each node&apos;s configuration, as the guide&apos;s page &quot;An existing cluster&quot; shows, and give the unpacked copies to `das-setup import`</source>
-        <translation>en lugar de `das-setup %1`, pida una copia de la configuración de cada nodo, como muestra la página &quot;An existing cluster&quot; de la guía, y pase las copias descomprimidas a `das-setup import`</translation>
     </message>
     <message>
         <source>It asks the nodes if the plan has SSH settings, or if --user is given. Otherwise, it compares the plan with the installation folders on this computer or with the product pack. An imported node needs its folder or a copy. Its first line names the source. Exit code 1: there are differences.</source>

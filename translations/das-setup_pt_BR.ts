@@ -8414,10 +8414,6 @@
         <translation>Tornar todos os nós membros conhecidos (WKA)</translation>
     </message>
     <message>
-        <source>use `das-setup %1` instead of `das-setup %2`</source>
-        <translation>use `das-setup %1` em vez de `das-setup %2`</translation>
-    </message>
-    <message>
         <source>Only installs the files into folders on this computer. It checks no host, starts no server, and changes nothing outside the folders</source>
         <translation>Apenas instala os arquivos em pastas deste computador. Não verifica nenhum host, não inicia nenhum servidor e não altera nada fora das pastas</translation>
     </message>
@@ -11924,16 +11920,8 @@
         <translation>Para dar a mesma senha a todos os nós, informe a atual e implante. Informe a do administrador na página Segurança, e qualquer outra em “Alterar senha” na página Revisão.</translation>
     </message>
     <message>
-        <source>instead of `das-setup %1`, let your own tool install the zips of `das-setup bundle`, or call `das-setup deploy --yes`</source>
-        <translation>em vez de `das-setup %1`, faça sua própria ferramenta instalar os zips de `das-setup bundle` ou chamar `das-setup deploy --yes`</translation>
-    </message>
-    <message>
         <source>DAS Setup passes only known characters to ssh and sudo.</source>
         <translation>O DAS Setup passa apenas caracteres conhecidos para ssh e sudo.</translation>
-    </message>
-    <message>
-        <source>instead of `das-setup %1`, use `das-setup bundle` or `das-setup deploy --local`: every export has the runbook</source>
-        <translation>em vez de `das-setup %1`, use `das-setup bundle` ou `das-setup deploy --local`: toda exportação inclui o runbook</translation>
     </message>
     <message>
         <source>--out: this command cannot create a .%1 file. Use a name that ends in .svg. The window can export PNG too</source>
@@ -11946,10 +11934,6 @@
     <message>
         <source>%1 connects to %2 on %3 %4</source>
         <translation>%1 se conecta a %2 no %3 %4</translation>
-    </message>
-    <message>
-        <source>instead of `das-setup %1`, ask for a copy of each node&apos;s configuration, as the guide&apos;s page &quot;An existing cluster&quot; shows, and give the unpacked copies to `das-setup import`</source>
-        <translation>em vez de `das-setup %1`, peça uma cópia da configuração de cada nó, como mostra a página &quot;An existing cluster&quot; do guia, e passe as cópias descompactadas para `das-setup import`</translation>
     </message>
     <message>
         <source>It asks the nodes if the plan has SSH settings, or if --user is given. Otherwise, it compares the plan with the installation folders on this computer or with the product pack. An imported node needs its folder or a copy. Its first line names the source. Exit code 1: there are differences.</source>

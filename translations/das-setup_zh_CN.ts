@@ -8394,10 +8394,6 @@
         <translation>将所有节点设为已知成员</translation>
     </message>
     <message>
-        <source>use `das-setup %1` instead of `das-setup %2`</source>
-        <translation>请使用 `das-setup %1` 代替 `das-setup %2`</translation>
-    </message>
-    <message>
         <source>Only installs the files into folders on this computer. It checks no host, starts no server, and changes nothing outside the folders</source>
         <translation>仅将文件安装到本机的目录中。不检查主机，不启动服务器，也不更改这些目录之外的任何内容</translation>
     </message>
@@ -11888,16 +11884,8 @@
         <translation>要使所有节点的密码一致，请输入当前密码并部署。管理员密码请在“安全”页面输入，其他密码请通过“审阅”页面的“更改密码”输入。</translation>
     </message>
     <message>
-        <source>instead of `das-setup %1`, let your own tool install the zips of `das-setup bundle`, or call `das-setup deploy --yes`</source>
-        <translation>请让您自己的工具安装 `das-setup bundle` 生成的 zip，或调用 `das-setup deploy --yes`，以代替 `das-setup %1`</translation>
-    </message>
-    <message>
         <source>DAS Setup passes only known characters to ssh and sudo.</source>
         <translation>DAS Setup 只向 ssh 和 sudo 传递已知字符。</translation>
-    </message>
-    <message>
-        <source>instead of `das-setup %1`, use `das-setup bundle` or `das-setup deploy --local`: every export has the runbook</source>
-        <translation>请使用 `das-setup bundle` 或 `das-setup deploy --local` 代替 `das-setup %1`：每次导出都包含操作手册</translation>
     </message>
     <message>
         <source>--out: this command cannot create a .%1 file. Use a name that ends in .svg. The window can export PNG too</source>
@@ -11910,10 +11898,6 @@
     <message>
         <source>%1 connects to %2 on %3 %4</source>
         <translation>%1 可连接到 %3 %4 上的 %2</translation>
-    </message>
-    <message>
-        <source>instead of `das-setup %1`, ask for a copy of each node&apos;s configuration, as the guide&apos;s page &quot;An existing cluster&quot; shows, and give the unpacked copies to `das-setup import`</source>
-        <translation>请不要使用 `das-setup %1`，而是按照指南的 &quot;An existing cluster&quot; 页面索取每个节点配置的副本，并将解压后的副本交给 `das-setup import`</translation>
     </message>
     <message>
         <source>It asks the nodes if the plan has SSH settings, or if --user is given. Otherwise, it compares the plan with the installation folders on this computer or with the product pack. An imported node needs its folder or a copy. Its first line names the source. Exit code 1: there are differences.</source>

@@ -112,7 +112,6 @@ private slots:
     void main_help_lists_commands_variables_and_exit_codes();
     void commands_that_set_up_a_cluster_are_listed_first();
     void help_is_printed_without_arguments_and_for_the_word_help();
-    void old_command_name_gets_one_line_with_the_new_name();
     void usage_error_is_explained_data();
     void usage_error_is_explained();
     void unknown_risk_is_refused();
@@ -197,35 +196,6 @@ void TestHelp::help_is_printed_without_arguments_and_for_the_word_help()
     QCOMPARE(runCliCommand({u"help"_s}).out, help);
     QCOMPARE(runCliCommand({u"help"_s, u"bundle"_s}).out,
              runCliCommand({u"bundle"_s, u"--help"_s}).out);
-}
-
-void TestHelp::old_command_name_gets_one_line_with_the_new_name()
-{
-    const QMap<QString, QByteArray> replacements{{u"apply"_s, "deploy --local"},
-                                                 {u"probe"_s, "test"},
-                                                 {u"restore"_s, "undo"},
-                                                 {u"rollout"_s, "deploy"},
-                                                 {u"verify"_s, "status"}};
-    for (const auto &[oldName, newName] : replacements.asKeyValueRange()) {
-        for (const QStringList &arguments :
-             {QStringList{oldName, u"a.dasplan"_s, u"--json"_s}, {u"help"_s, oldName}}) {
-            const CliRun run = runCliCommand(arguments);
-            QCOMPARE(run.exitCode, int(ExitUsage));
-            QCOMPARE(run.out + run.err, "use `das-setup " + newName + "` instead of `das-setup " +
-                                            oldName.toUtf8() + "`\n");
-        }
-    }
-    QVERIFY(runCliCommand({u"snapshot-script"_s}).err.contains("ask for a copy of each node's"));
-    const CliRun ansible = runCliCommand({u"ansible"_s, u"a.dasplan"_s, u"--out"_s, u"out"_s});
-    QCOMPARE(ansible.exitCode, int(ExitUsage));
-    QCOMPARE(ansible.out + ansible.err,
-             "instead of `das-setup ansible`, let your own tool install the zips of `das-setup "
-             "bundle`, or call `das-setup deploy --yes`\n");
-    const CliRun report = runCliCommand({u"report"_s, u"a.dasplan"_s, u"--out"_s, u"a.html"_s});
-    QCOMPARE(report.exitCode, int(ExitUsage));
-    QCOMPARE(report.out + report.err,
-             "instead of `das-setup report`, use `das-setup bundle` or `das-setup deploy --local`: "
-             "every export has the runbook\n");
 }
 
 void TestHelp::usage_error_is_explained_data()

@@ -84,7 +84,7 @@ def compare_drivers(server, sources):
             # Two plans are needed. das-setup's connection test gets a DAS 3.1.0 plan, because the databases were created for
             # that version. The real JDBC client gets a DAS 3.0.0 plan, because its configuration is generated from the 3.0.0
             # sample pack.
-            test_result = world.test_connection(plan_for(server, f'{driver}-{number}', driver, options, product='wso2das-3.1.0'), 'mysql')
+            test_result = world.test_connection(plan_for(server, f'{driver}-{number}', driver, options, product='wso2das-3.1.0'), 'databases')
             server.clear_password_cache()
             must_work = options == DEFAULT_URL_OPTIONS and driver != '5.1.38'  # That driver is too old for MySQL 8.
             world.print_row(server.title, f'Connector/J {driver}, {title}', test_result,
@@ -98,28 +98,28 @@ def compare_databases(server, sources):
     store = 'WSO2_ANALYTICS_PROCESSED_DATA_STORE_DB'
     client_plan = plan_for(server, 'opened', '5.1.49', DEFAULT_URL_OPTIONS)
     server.sql('CREATE TABLE userdb.names (name VARCHAR(100))')
-    test_result = world.test_connection(plan, 'mysql')
+    test_result = world.test_connection(plan, 'databases')
     for name in ('Müller', '管理者', 'сергей', 'නිමල්', 'أحمد'):
         world.print_row(server.title, f'a user called {name}', test_result,
                         sources.request('keep', '5.1.49', client_plan, 'WSO2_DAS_UM', name), works=True)
     ei = plan_for(server, 'ei', '5.1.49', DEFAULT_URL_OPTIONS, product='wso2ei-6.3.0')
-    world.print_row(server.title, 'record tables of EI', world.test_connection(ei, 'mysql'),
+    world.print_row(server.title, 'record tables of EI', world.test_connection(ei, 'databases'),
                     sources.request('run', '5.1.49', client_plan, store, WIDE), works=True)
     server.sql('ALTER DATABASE analytics_processed_data_store CHARACTER SET utf8mb4')
-    world.print_row(server.title, 'record tables of DAS, a store in utf8mb4', world.test_connection(plan, 'mysql'),
+    world.print_row(server.title, 'record tables of DAS, a store in utf8mb4', world.test_connection(plan, 'databases'),
                     sources.request('run', '5.1.49', client_plan, store, NARROW), works=True)
     server.sql('DROP TABLE analytics_processed_data_store.wide')
     # Change the JDBC URL to force a new connection. In MariaDB, an open connection would still use the character set that the
     # database had before it was altered.
     reconnecting_plan = plan_for(server, 'fresh', '5.1.49', DEFAULT_URL_OPTIONS + '&tcpKeepAlive=true')
-    world.print_row(server.title, 'record tables of EI, a store in utf8mb4', world.test_connection(ei, 'mysql'),
+    world.print_row(server.title, 'record tables of EI, a store in utf8mb4', world.test_connection(ei, 'databases'),
                     sources.request('run', '5.1.49', reconnecting_plan, store, WIDE), works=False)
     server.sql('ALTER DATABASE analytics_processed_data_store CHARACTER SET latin1')
     reader = plan_for(server, 'reader', '5.1.49', DEFAULT_URL_OPTIONS)
     changed = json.loads(reader.read_text())
     changed['connections']['main']['user'] = 'reader'
     reader.write_text(json.dumps(changed))
-    world.print_row(server.title, 'a user who may only read', world.test_connection(reader, 'mysql'),
+    world.print_row(server.title, 'a user who may only read', world.test_connection(reader, 'databases'),
                     sources.request('run', '5.1.49', reader, store, NARROW.replace('narrow', 'another')), works=False)
 
 
@@ -132,7 +132,7 @@ def compare_after_restart(server, sources):
     stop_time = time.monotonic()
     server.start()
     time.sleep(max(0, 1 - (time.monotonic() - stop_time)))  # Wait for the pool's validationInterval.
-    world.print_row(server.title, 'right after a restart', world.test_connection(tested_plan, 'mysql'),
+    world.print_row(server.title, 'right after a restart', world.test_connection(tested_plan, 'databases'),
                     sources.request('run', '5.1.49', plan, 'WSO2_DAS_UM', 'SELECT 1'), works=True)
 
 

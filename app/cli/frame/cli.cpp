@@ -144,41 +144,10 @@ bool isOutputPipeClosed(const std::ostream &out)
     return &out == &std::cout && ::poll(&output, 1, 0) == 1 && (output.revents & POLLERR) != 0;
 }
 
-/// Returns a sentence that names the replacement of the command `name` of an earlier version. It is
-/// empty for any other name.
-QString describeReplacement(const QString &name)
-{
-    if (name == "ansible"_L1)
-        return Text::tr("instead of `das-setup %1`, let your own tool install the zips of "
-                        "`das-setup bundle`, or call `das-setup deploy --yes`")
-            .arg(name);
-    if (name == "report"_L1)
-        return Text::tr("instead of `das-setup %1`, use `das-setup bundle` or `das-setup deploy "
-                        "--local`: every export has the runbook")
-            .arg(name);
-    if (name == "snapshot-script"_L1)
-        return Text::tr(
-                   "instead of `das-setup %1`, ask for a copy of each node's configuration, as "
-                   "the guide's page \"An existing cluster\" shows, and give the unpacked "
-                   "copies to `das-setup import`")
-            .arg(name);
-    static const QHash<QString, QString> newNames{{u"apply"_s, u"deploy --local"_s},
-                                                  {u"probe"_s, u"test"_s},
-                                                  {u"restore"_s, u"undo"_s},
-                                                  {u"rollout"_s, u"deploy"_s},
-                                                  {u"verify"_s, u"status"_s}};
-    if (!newNames.contains(name))
-        return {};
-    return Text::tr("use `das-setup %1` instead of `das-setup %2`").arg(newNames[name], name);
-}
-
 /// Runs the subcommand that the arguments name, or prints the help, the version or a usage error.
 void parseAndRunCommand(const QStringList &arguments, CommandContext &context)
 {
     const QStringList words = convertHelpCommandToOption(arguments);
-    if (const QString replacement = describeReplacement(words.first()); !replacement.isEmpty())
-        return context.reportError(ExitUsage, {replacement});
-
     CLI::App rootParser("", "das-setup");
     rootParser.set_version_flag("--version", std::string("das-setup ") + DAS_SETUP_VERSION);
     rootParser.require_subcommand(1);

@@ -38,8 +38,7 @@ QString hintWithCommand(const ProbeReport &report)
 
 Row rowOfReport(const ProbeReport &report)
 {
-    // Print "warning" in the text output. The JSON output keeps the spelling "warned" from
-    // probeStatusName(), because existing scripts expect it.
+    // The text output uses the word "warning", as it does for the issues of a plan.
     return {report.status == ProbeStatus::Warned ? u"warning"_s : probeStatusName(report.status),
             report.target,
             report.title + u": "_s + report.summary,
@@ -67,15 +66,13 @@ QStringList probeNames()
     return names;
 }
 
-/// Splits the value of --only into names of connection tests. Fails if a name is unknown. "mysql"
-/// is accepted as an alias for the database test.
+/// Splits the value of --only into names of connection tests. Fails if a name is unknown.
 Result<QStringList> parseProbeNames(const QString &commaSeparatedNames)
 {
     const QStringList validProbeNames = probeNames();
     QStringList names;
     for (const QString &listedName : commaSeparatedNames.split(u',', Qt::SkipEmptyParts)) {
-        const QString trimmedName = listedName.trimmed();
-        const QString name = trimmedName == "mysql"_L1 ? QString(kDatabaseProbeName) : trimmedName;
+        const QString name = listedName.trimmed();
         if (!validProbeNames.contains(name))
             return fail(Text::tr("--only: unknown test %1; use %2")
                             .arg(name, validProbeNames.join(", "_L1)));

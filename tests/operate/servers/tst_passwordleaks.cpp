@@ -182,7 +182,8 @@ void TestPasswordLeaks::deploy_leaks_no_password()
 
 void TestPasswordLeaks::connection_test_leaks_no_password()
 {
-    const QStringList testArguments{u"test"_s, localServersPlanFile(), u"--only"_s, u"mysql,svn"_s};
+    const QStringList testArguments{u"test"_s, localServersPlanFile(), u"--only"_s,
+                                    u"databases,svn"_s};
     const TracedRun passingTestRun = run(testArguments, File);
     QVERIFY2(passingTestRun.out.contains("passed"), passingTestRun.err.constData());
     run(testArguments + QStringList{u"--json"_s}, Environment);
@@ -196,9 +197,10 @@ void TestPasswordLeaks::connection_test_leaks_no_password()
     planWithUnreachableServers.deploymentSync.url = u"svn://127.0.0.1:1/repo"_s;
     QVERIFY_OK(writeFile(path(u"nobody.dasplan"_s), planToJson(planWithUnreachableServers),
                          kPublicFileMode));
-    QCOMPARE(run({u"test"_s, path(u"nobody.dasplan"_s), u"--only"_s, u"mysql,svn"_s}, Environment)
-                 .exitCode,
-             1);
+    QCOMPARE(
+        run({u"test"_s, path(u"nobody.dasplan"_s), u"--only"_s, u"databases,svn"_s}, Environment)
+            .exitCode,
+        1);
 }
 
 void TestPasswordLeaks::databases_command_leaks_no_password()

@@ -531,7 +531,7 @@ private slots:
         const auto emptyDatabasesAgain = qScopeGuard([this] { QVERIFY(dropDatabases()); });
         QVERIFY_OK(createMissingTables(probeInput(), test::standInTableScripts()));
 
-        const QStringList arguments{u"test"_s, file.fileName(), u"--only"_s, u"mysql"_s,
+        const QStringList arguments{u"test"_s, file.fileName(), u"--only"_s, u"databases"_s,
                                     u"--json"_s};
         const test::CliRun passingTestRun = test::runCliCommand(arguments);
         QVERIFY2(passingTestRun.exitCode == 0, passingTestRun.out.constData());

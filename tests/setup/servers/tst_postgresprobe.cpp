@@ -576,8 +576,8 @@ private slots:
             test::runCliCommand({u"databases"_s, file.fileName(), u"--create"_s});
         QVERIFY2(createDatabasesRun.exitCode == 0, createDatabasesRun.err.constData());
         QVERIFY(createDatabasesRun.out.contains("created  metrics\n"));
-        const test::CliRun passingTestRun =
-            test::runCliCommand({u"test"_s, file.fileName(), u"--only"_s, u"mysql"_s, u"--json"_s});
+        const test::CliRun passingTestRun = test::runCliCommand(
+            {u"test"_s, file.fileName(), u"--only"_s, u"databases"_s, u"--json"_s});
         qunsetenv("DAS_SETUP_MYSQL_PASSWORD");
         QVERIFY2(passingTestRun.exitCode == 0, passingTestRun.out.constData());
         QCOMPARE(QJsonDocument::fromJson(passingTestRun.out).array().size(), 9);

@@ -278,7 +278,7 @@ private slots:
 
     void option_only_selects_which_connection_tests_run()
     {
-        const CliRun run = runTestCommand({u"--only"_s, u"hdfs,mysql"_s});
+        const CliRun run = runTestCommand({u"--only"_s, u"hdfs,databases"_s});
         QCOMPARE(run.exitCode, int(ExitDone));
         QVERIFY2(run.out.contains("  databases  ") && run.out.contains("  hdfs  "),
                  run.out.constData());
@@ -314,7 +314,7 @@ private slots:
     {
         const test::FaultServer silentServer(test::Fault::Silent);
         m_plan.connection().port = silentServer.port();
-        const CliRun run = runTestCommand({u"--only"_s, u"mysql"_s, u"--timeout"_s, u"0.5"_s});
+        const CliRun run = runTestCommand({u"--only"_s, u"databases"_s, u"--timeout"_s, u"0.5"_s});
         QCOMPARE(run.exitCode, int(ExitIssuesFound));
         QVERIFY2(run.out.contains("does not respond within 0.5 s"), run.out.constData());
     }
