@@ -12120,10 +12120,6 @@
         <translation>وصلت الملفات ناقصة، أو تغيّرت أثناء قراءتها؛ حاول مرة أخرى</translation>
     </message>
     <message>
-        <source>this key was removed; import the cluster again, over SSH or from a copy of each node&apos;s configuration</source>
-        <translation>أُزيل هذا المفتاح؛ استورد العنقود من جديد، عبر SSH أو من نسخة من إعدادات كل عقدة</translation>
-    </message>
-    <message>
         <source>Only the plan&apos;s own values were checked, and not the files of %1</source>
         <translation>فُحصت قيم الخطة فقط، ولم تُفحص ملفات %1</translation>
     </message>

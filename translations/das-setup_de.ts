@@ -11976,10 +11976,6 @@
         <translation>die Dateien sind unvollständig angekommen oder wurden während des Lesens geändert; versuchen Sie es erneut</translation>
     </message>
     <message>
-        <source>this key was removed; import the cluster again, over SSH or from a copy of each node&apos;s configuration</source>
-        <translation>dieser Schlüssel wurde entfernt; importieren Sie den Cluster erneut, über SSH oder aus einer Kopie der Konfiguration jedes Knotens</translation>
-    </message>
-    <message>
         <source>Only the plan&apos;s own values were checked, and not the files of %1</source>
         <translation>Nur die Werte des Plans wurden geprüft, nicht die Dateien von %1</translation>
     </message>

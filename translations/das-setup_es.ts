@@ -11976,10 +11976,6 @@
         <translation>los archivos llegaron incompletos o cambiaron mientras se leían; inténtelo de nuevo</translation>
     </message>
     <message>
-        <source>this key was removed; import the cluster again, over SSH or from a copy of each node&apos;s configuration</source>
-        <translation>esta clave se eliminó; importe el clúster de nuevo, por SSH o desde una copia de la configuración de cada nodo</translation>
-    </message>
-    <message>
         <source>Only the plan&apos;s own values were checked, and not the files of %1</source>
         <translation>Solo se comprobaron los valores del plan, y no los archivos de %1</translation>
     </message>

@@ -11976,10 +11976,6 @@
         <translation>os arquivos chegaram incompletos ou mudaram durante a leitura; tente novamente</translation>
     </message>
     <message>
-        <source>this key was removed; import the cluster again, over SSH or from a copy of each node&apos;s configuration</source>
-        <translation>esta chave foi removida; importe o cluster novamente, via SSH ou de uma cópia da configuração de cada nó</translation>
-    </message>
-    <message>
         <source>Only the plan&apos;s own values were checked, and not the files of %1</source>
         <translation>Somente os valores do plano foram verificados, e não os arquivos de %1</translation>
     </message>

@@ -11940,10 +11940,6 @@
         <translation>文件未完整到达，或在读取期间发生了变化；请重试</translation>
     </message>
     <message>
-        <source>this key was removed; import the cluster again, over SSH or from a copy of each node&apos;s configuration</source>
-        <translation>此键已被移除；请通过 SSH 或从每个节点配置的副本重新导入集群</translation>
-    </message>
-    <message>
         <source>Only the plan&apos;s own values were checked, and not the files of %1</source>
         <translation>只检查了方案本身的值，未检查 %1 的文件</translation>
     </message>

@@ -193,11 +193,6 @@ public:
             if (m_recognizedKeys.contains(jsonMember.key))
                 continue;
             unreadMembers.insert(jsonMember.key, jsonMember.value.toJsonValue());
-            // If this key of version 3.1 were ignored, an existing node would count as a new one.
-            if (jsonMember.key == "snapshot"_L1 && m_objectKeyPath.startsWith("nodes/"_L1))
-                recordKeyError(jsonMember.key, jsonMember.value,
-                               Text::tr("this key was removed; import the cluster again, over SSH "
-                                        "or from a copy of each node's configuration"));
             if (!closestWord(jsonMember.key, {m_missingKey}).isEmpty())
                 m_errorRecorder.replaceError(
                     path(jsonMember.key), jsonMember.line,

@@ -534,16 +534,6 @@ private slots:
         for (const char *id : {"driver", "svn-client", "client-jars", "ownAdminLogin", "keystore"})
             QVERIFY2(!run.out.contains(id), run.out.constData());
     }
-
-    void plan_with_a_snapshot_of_version_3_1_is_refused()
-    {
-        simulateManualSetup();
-        createFile(planFile(),
-                   planToJson(m_plan).replace("\"home\":", "\"snapshot\": \"a\", \"home\":"));
-        const CliRun run = runCliCommand({u"diff"_s, planFile()});
-        QCOMPARE(run.exitCode, int(ExitUsage));
-        QVERIFY2(run.err.contains("import the cluster again"), run.err.constData());
-    }
 };
 
 const test::Registration<TestManualNodes> registration;
