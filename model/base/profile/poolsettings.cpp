@@ -13,7 +13,7 @@ PoolSettings missingPoolSettings(const PoolSettings &current, const QString &val
             missing.insert(name, value);
     };
     require(u"testOnBorrow"_s, u"true"_s, {});
-    require(u"validationInterval"_s, u"0"_s, {u"30000"_s, u"1000"_s});
+    require(u"validationInterval"_s, u"0"_s, {u"30000"_s});
     require(u"validationQuery"_s, validationQuery, {u"SELECT 1"_s});
     require(u"maxAge"_s, u"20000"_s, {});
     return missing;

@@ -17,9 +17,9 @@ using PoolSettings = QMap<QString, QString>;
 inline constexpr std::array kPoolSettingNames{"testOnBorrow"_L1, "validationInterval"_L1,
                                               "validationQuery"_L1, "maxAge"_L1};
 
-/// Returns the settings that a pool needs in addition to `current`. A value that neither a product
-/// pack nor an earlier DAS Setup has written is the choice of an administrator, and is not
-/// replaced. `validationQuery` is the query for the datasource's type of server.
+/// Returns the settings that a pool needs in addition to `current`. A value that no product pack
+/// has is the choice of an administrator, and is not replaced. `validationQuery` is the query for
+/// the datasource's type of server.
 PoolSettings missingPoolSettings(const PoolSettings &current, const QString &validationQuery);
 
 /// Returns `settings` as XML elements on one line, for messages.

@@ -23,7 +23,7 @@ public:
     {
         return dynamic_cast<const HomeInMemory *>(m_files.get());
     }
-    /// Returns true if a bundle is installed. A node that version 3.1 has written has none.
+    /// Returns true if a bundle is installed.
     bool hasRecord() const { return !m_record.deployment.isEmpty(); }
     /// Returns the record of the installed bundle. Its members are empty if there is none.
     const NodeRecord &record() const { return m_record; }

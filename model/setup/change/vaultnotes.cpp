@@ -36,11 +36,8 @@ QStringList plainSecretLabels(const ProductProfile &profile, const PackSource &f
 bool doBackupsRevealVault(const ProductProfile &profile, const PackSource &files)
 {
     QStringList folders{kOriginalsFolder};
-    for (const QString &name : files.folderNames(kBackupFolderName).value_or(QStringList())) {
-        // Version 3.1 kept two versions of each file.
-        for (const QString &subfolder : {QString(), u"/files"_s, u"/written"_s})
-            folders.append(kBackupFolderName + u'/' + name + subfolder);
-    }
+    for (const QString &name : files.folderNames(kBackupFolderName).value_or(QStringList()))
+        folders.append(kBackupFolderName + u'/' + name);
     for (const FileEditRules &file : profile.files) {
         const qsizetype aliasCount = bytesOrEmpty(files, file.path).count(":secretAlias");
         for (const QString &folder : aliasCount == 0 ? QStringList() : folders) {

@@ -93,9 +93,7 @@ Result<QStringList> writeBundles(const DeploymentInput &input, const QString &fo
          clusterWideFiles(*input.profile, input.plan, changesOfNodes, details))
         stage.add(kClusterFolderName + u'/' + file.path, file.bytes);
     stage.markFilesAsOutdated({}, u"*.zip"_s); // Any other zip is the bundle of a removed node.
-    // Version 3.0 wrote the last two files, which runbook.html has replaced.
-    for (const QString &pattern : {kCreationSqlFilePattern, u"RUNBOOK.md"_s, u"report.html"_s})
-        stage.markFilesAsOutdated(kClusterFolderName + u'/', pattern);
+    stage.markFilesAsOutdated(kClusterFolderName + u'/', kCreationSqlFilePattern);
     noteEarlierHandover(stage, details.earlier);
     return stage.place();
 }

@@ -1,6 +1,5 @@
 #include "cli/frame/cli.h"
 #include "support/localpair.h"
-#include "support/samplekeystores.h"
 #include "support/scenario.h"
 #include "support/testmain.h"
 #include "support/treesnapshot.h"
@@ -136,37 +135,6 @@ private slots:
         DAS_RUN_STEP(deploy());
         QVERIFY(readFile(m_pair->path(u"node1/das-setup/node.txt"_s))
                     ->contains("\nsetting time-zone UTC Asia/Colombo\n"));
-    }
-
-    /// Versions 2.0 to 3.1 wrote no record, and named their backups by the time.
-    void node_of_an_earlier_version_is_treated_as_an_imported_one()
-    {
-        test::addSampleKeystore(m_pair->plan, m_pair->folder.path());
-        qputenv(kKeystorePasswordVariable, test::kSampleKeystorePassword);
-        DAS_RUN_STEP(deploy("first-secret"));
-        QCOMPARE(runShell(uR"(for node in node1 node2; do (cd $node
-            backup=das-setup-backup/20260101T100000Z-101
-            mkdir $backup; mv das-setup-backup/1001-* $backup/files; mv das-setup/plan.dasplan $backup
-            echo list >$backup/list; mv das-setup-state/* das-setup-backup
-            rm -r das-setup-state das-setup/*; echo old >das-setup/node.sh; echo old >das-setup/keep.sh
-            ) done; cp -a node1/das-setup-backup saved; rm *.jks)"_s),
-                 0);
-        qunsetenv("DAS_SETUP_MYSQL_PASSWORD");
-        qunsetenv(kKeystorePasswordVariable);
-        m_pair->plan.security.keystore.clear();
-        test::FolderSnapshot files = productFiles();
-        verify(undo(), ExitDone, "Nothing to restore");
-        verify(m_pair->run(u"diff"_s));
-
-        m_pair->plan.nodes.first().heapSize = u"3g"_s;
-        DAS_RUN_STEP(deploy());
-        test::FolderSnapshot changedFiles = productFiles();
-        QVERIFY(changedFiles.take(u"bin/wso2server.sh"_s).content.contains("-Xmx3g"));
-        changedFiles.insert(u"bin/wso2server.sh"_s, files[u"bin/wso2server.sh"_s]);
-        QCOMPARE(test::firstDifference(changedFiles, files), QString());
-        verify(undo({u"--accept=remove-cluster"_s}));
-        QCOMPARE(test::firstDifference(productFiles(), files), QString());
-        QCOMPARE(runShell(u"diff -r saved node1/das-setup-backup"_s), 0);
     }
 
     /// node1 is restored to a state with the second password. node2 has the third password, and

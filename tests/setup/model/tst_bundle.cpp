@@ -313,19 +313,6 @@ private slots:
         QVERIFY(!script.contains("mysql5.7.sql"));
     }
 
-    void documents_of_version_3_0_are_marked_as_outdated()
-    {
-        const QTemporaryDir folder;
-        {
-            StagedFolder oldExport(folder.path(), m_input);
-            oldExport.add(u"cluster/RUNBOOK.md"_s, "old");
-            QVERIFY_OK(oldExport.place());
-        }
-        const QString oldRunbook = folder.filePath(u"cluster/RUNBOOK.md"_s);
-        QVERIFY_OK(writeBundles(m_input, folder.path()));
-        QVERIFY(!QFile::exists(oldRunbook) && QFile::exists(oldRunbook + u'~'));
-    }
-
     void firewall_list_groups_the_nodes_by_role()
     {
         ClusterPlan plan = m_plan;
