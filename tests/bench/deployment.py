@@ -134,8 +134,7 @@ def measure_watch(computer, plan, logs):
     with subprocess.Popen(words, env=computer.environment, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, text=True) as watch:
 
         def await_refresh():
-            # Version 2.0 prints an array instead of an object.
-            require_running_nodes(computer, ''.join(itertools.takewhile(lambda line: line not in ('}\n', ']\n'), watch.stdout)))
+            require_running_nodes(computer, ''.join(itertools.takewhile(lambda line: line != '}\n', watch.stdout)))
             for log in logs:
                 with open(log, 'ab') as file:
                     file.write(LOG_LINE * 100)
@@ -190,7 +189,7 @@ def print_table(results, references, host_count):
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument('program', metavar='DAS-SETUP')
-    parser.add_argument('--baseline', metavar='OTHER', help='another das-setup to compare with, of version 2.0 or later')
+    parser.add_argument('--baseline', metavar='OTHER', help='another das-setup to compare with')
     parser.add_argument('--hosts', metavar='N', type=int, default=7, help='the number of hosts (default: 7)')
     parser.add_argument('--child', action='store_true', help=argparse.SUPPRESS)  # Marks the child process that measures one program.
     arguments = parser.parse_args()

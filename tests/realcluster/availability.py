@@ -117,10 +117,6 @@ class Availability(EventPair):
         for error in re.findall(r'(?m)^error +(.*\[(?!spark).*)', outcome.output):
             report(f'  RESULT  the deployment reports: {error}')
 
-    def admin_password(self):
-        """Returns the administrator's password. Earlier versions of das-setup keep the product's default password."""
-        return super().admin_password() if 'security' in self.plan else 'admin'
-
     def add_node(self, number, *roles):
         host = self.hosts[f'node{number}'] = Host(self.folder, number, self.store.java)
         host.run(f'install -d -o {SERVER_USER} /tmp/requests')
@@ -147,7 +143,7 @@ class Availability(EventPair):
         return sorted(RECEIVERS, key=lambda node: self.role_of(node) != 'Active')
 
     def stop_servers(self, *nodes):
-        """Stops the servers with a signal, because version 2.0 has no command for that."""
+        """Stops the servers with a signal, and waits until they have ended."""
         for node in nodes:
             os.kill(self.hosts[node].server_process(), signal.SIGTERM)
             wait_for(f'{node} stops', lambda: not self.hosts[node].server_process())

@@ -24,7 +24,7 @@ inline ClusterPlan planWithHostList(const QString &scheme = u"jdbc:mysql:"_s,
     return plan;
 }
 
-/// Gives the stores the settings that DAS Setup 2.0 and the guides write.
+/// Gives the stores the settings that WSO2's guides show.
 inline void removeFailoverSettings(InMemoryHomes &homes)
 {
     homes.replaceOnAllNodes(

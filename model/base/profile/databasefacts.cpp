@@ -255,7 +255,7 @@ void addDatabaseVariables(TemplateVariables &variables, const ClusterPlan &plan,
     variables.texts[u"mount.overwrite"_s] =
         plan.registry.mount == RegistryMountMode::DiscardExisting ? u"true"_s : u"virtual"_s;
     variables.flags[u"registry.hasConfigPath"_s] = !path.isEmpty();
-    // Version 2.0 wrote deleting mounts, and a peer's mounts may be of that kind too.
+    // An earlier plan may have demanded deleting mounts, and a peer's mounts may be of that kind.
     variables.flags[u"registry.hasMountKind"_s] =
         plan.registry.mount || installedSettings.isManaged || installedSettings.isCopyOfPeer;
 }

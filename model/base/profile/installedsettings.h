@@ -117,7 +117,7 @@ struct InstalledSettings {
     bool hasSparkDispatcherThreads = false;
 
     /// True if DAS Setup has set the cluster up from the product pack. Unlike an imported node,
-    /// such a node gets the recommended settings of a newer DAS Setup.
+    /// such a node gets the recommended settings even if the plan does not name them.
     bool isManaged = false;
     /// True if the files are those of a peer, which a new node copies.
     bool isCopyOfPeer = false;

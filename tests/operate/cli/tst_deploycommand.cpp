@@ -244,7 +244,7 @@ private slots:
     void changes_of_a_running_cluster_are_reported_truthfully()
     {
         DAS_RUN_STEP(cluster_is_deployed());
-        DAS_RUN_STEP(mounts_of_version_2_0_become_virtual_without_a_restart());
+        DAS_RUN_STEP(deleting_mounts_become_virtual_without_a_restart());
         DAS_RUN_STEP(deploy_and_undo_fail_if_the_diagnosis_has_an_error());
         DAS_RUN_STEP(deploy_fails_if_a_server_has_not_finished_its_start());
         DAS_RUN_STEP(dry_run_warns_that_a_restart_can_lose_events());
@@ -264,8 +264,7 @@ private:
                  (successfulRun.out + successfulRun.err).constData());
     }
 
-    /// Version 2.0 wrote the mounts that "replace" now asks for.
-    void mounts_of_version_2_0_become_virtual_without_a_restart()
+    void deleting_mounts_become_virtual_without_a_restart()
     {
         const QString registryXml = m_pair->plan.nodes[0].home + u"/repository/conf/registry.xml"_s;
         const QStringList startsAndStops = m_pair->java.startStopHistory();

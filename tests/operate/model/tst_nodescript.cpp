@@ -326,18 +326,6 @@ private slots:
         QCOMPARE(hostsFileContent(), linesOfFirstCluster);
     }
 
-    void hosts_block_of_version_2_is_left_alone()
-    {
-        const QByteArray domain = m_fixture->plan.cluster.domain.toUtf8();
-        const QByteArray block = "# BEGIN das-setup " + domain +
-                                 "\n192.0.2.1 db.example.com\n# END das-setup " + domain + '\n';
-        const QString option = createHostsFile(block);
-        useHostName(u"db.example.com"_s);
-        VERIFY_EXIT(0, u"install"_s, option);
-        VERIFY_EXIT(0, u"stop"_s, option + u" --undo --to -"_s);
-        QCOMPARE(hostsFileContent(), block);
-    }
-
     void spark_link_of_another_cluster_is_not_replaced()
     {
         const BundleScriptFixture otherCluster;

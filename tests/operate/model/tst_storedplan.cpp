@@ -159,7 +159,7 @@ private slots:
         };
         QCOMPARE(examine(deployedNode(u"n2"_s, deployed, u"A"_s)), Member);
         QCOMPARE(examine(deployedNode(u"n2"_s, deployed, u"B"_s)), Stranger);
-        // Version 2.0 gave its nodes no ID.
+        // A node that was installed from a zip has no cluster ID.
         QCOMPARE(examine(deployedNode(u"n2"_s, deployed, {})), Member);
         ClusterPlan other = deployed;
         other.cluster.domain = u"prod"_s;

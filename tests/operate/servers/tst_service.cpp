@@ -146,7 +146,7 @@ private slots:
         DAS_RUN_STEP(stop_waits_for_the_server());
         DAS_RUN_STEP(start_outside_a_deployment_uses_the_service());
         DAS_RUN_STEP(user_who_may_not_use_the_unit_is_told_the_command());
-        DAS_RUN_STEP(unit_of_version_2_is_replaced_without_a_start());
+        DAS_RUN_STEP(outdated_unit_is_replaced_without_a_start());
         DAS_RUN_STEP(crashed_server_is_restarted());
         DAS_RUN_STEP(stop_cancels_the_restart_of_a_crashed_server());
         DAS_RUN_STEP(server_outside_the_unit_is_reported_and_gets_no_second_one());
@@ -283,7 +283,7 @@ private:
         QCOMPARE(shell(u"pgrep -f 'carbon[.]home='"_s), server);
     }
 
-    void unit_of_version_2_is_replaced_without_a_start()
+    void outdated_unit_is_replaced_without_a_start()
     {
         const QString server = serverProcessId();
         shell(
