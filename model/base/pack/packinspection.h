@@ -121,8 +121,8 @@ struct CopiedPeer {
 /// the nodes' installation folders, the jars and the keystore.
 struct PackInspectionResults {
     std::optional<PackInspectionResult> source;
-    /// The inspection results for the nodes, keyed by the inspected path. Each path is either an
-    /// installation folder or a file with a saved copy of a node's configuration.
+    /// The inspection results for the nodes, keyed by the inspected path. Each path is a folder: an
+    /// installation, or a copy of a node's configuration.
     QHash<QString, PackInspectionResult> homes;
     JarInventory jars{}; ///< The jars on this computer.
     /// The keystore that the plan names, if it was inspected.
@@ -159,8 +159,8 @@ QStringList customUserStores(const PackSource &pack, const ProductProfile &profi
 /// PackInspectionResult::problem.
 std::optional<PackInspectionResult> inspectPackAtPath(const QString &path, const QString &product);
 
-/// Inspects each path in `homes` that is an installation folder on this computer or a file with a
-/// saved copy of a node's configuration. Returns the results keyed by path.
+/// Inspects each path in `homes` that is a folder on this computer, such as an installation or a
+/// copy of a node's configuration. Returns the results keyed by path.
 QHash<QString, PackInspectionResult> inspectInstallationFolders(const QStringList &homes,
                                                                 const QString &product);
 

@@ -2,8 +2,8 @@
 
 /// \file
 /// Provides read-only access to a product pack or installation folder, whether it is a zip, a
-/// folder or the files that a node has sent. change/, import/ and
-/// bundle/ read the product's files through PackSource.
+/// folder or the files that a node has sent. The changes, the import and the bundles
+/// read the product's files through PackSource.
 
 #include "base/support/result.h"
 

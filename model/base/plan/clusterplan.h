@@ -436,7 +436,7 @@ bool isExternalSparkUrl(const QString &master);
 bool isSvnKitBundle(const QString &path);
 
 /// Returns true if the plan needs the product pack (the zip from WSO2). The pack is unnecessary
-/// only when every node has a saved copy of its configuration files. A plan without nodes needs it.
+/// only when every node was imported. A plan without nodes needs it.
 bool needsProductPack(const ClusterPlan &plan);
 
 /// Returns true if the plan has no product pack, or has a node that an import has read.

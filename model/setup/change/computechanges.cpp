@@ -56,7 +56,7 @@ bool isRedundantDownloadedDriver(const QString &jarPath, const ProductProfile &p
 
 /// Returns true if the node already has the jar `bytes` at `path`. `jarOnNode` is the file there.
 ///
-/// A downloaded copy of a node's configuration has only the names of the jars, not their contents.
+/// The files that a node sends over SSH have only the names of the jars, not their contents.
 /// So if no file could be read, the name is looked for in the listing of its folder.
 bool hasJar(const PackSource &pack, const QString &path, const std::optional<PackFile> &jarOnNode,
             const QByteArray &bytes)

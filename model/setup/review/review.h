@@ -30,8 +30,7 @@ struct StartCommandChange {
 
 /// Describes the changes that a deployment or an undo makes to the files of one node.
 struct NodeReview {
-    /// The changes for display, in which a node may have masked its passwords. An undo has them
-    /// only for the nodes that stay in the cluster.
+    /// The changes of the files. An undo has them only for the nodes that stay in the cluster.
     QList<FileChange> files = {};
     /// The paths of the deployed files that somebody has edited on the node since.
     QStringList editedPaths = {};

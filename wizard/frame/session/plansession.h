@@ -169,9 +169,8 @@ public:
                const QString &filePath = {});
     /// Loads a plan file. Fails, and keeps the current plan, if the file cannot be read or parsed.
     Result<> open(const QString &path);
-    /// Saves the plan to `path`. Configuration files that were imported from the nodes are copied
-    /// next to the plan file, and relative paths become absolute if the plan's folder changes.
-    /// Fails if a file cannot be written.
+    /// Saves the plan to `path`. Relative paths become absolute if the plan's folder changes. Fails
+    /// if the file cannot be written.
     Result<> save(const QString &path);
 
     /// Returns whether the user has seen this wizard step, also before the plan was last closed.
