@@ -399,11 +399,11 @@ update_backups() {
     done
 }
 
-# A node without a record loses this script too. The node.sh of version 3.1 stays, which never names the record.
+# A node without a record loses this script too.
 remove_leftovers() {
     rm -rf "${work:?}"/*
     [ -f "$record" ] || {
-        ! grep -q -s -F "$record" das-setup/node.sh || rm -f das-setup/node.sh "$open_restart"
+        rm -f das-setup/node.sh "$open_restart"
         find das-setup -depth -type d -exec rmdir {} \;
         rmdir "$backups"
     } 2>/dev/null
@@ -984,8 +984,6 @@ while [ $# -gt 0 ]; do
     --java-home:value) java_home=$(cd -- "$2" 2>/dev/null && pwd) || java_home=$2 && shift ;;
     --accept:value) accepted="$accepted $2" && shift ;;
     --check:*) is_check_only=yes ;;
-    --yes:* | --no-host-check:*) ;; # Version 3.1 needed these options. "install" neither asks nor checks the host.
-    --from:*) refuse usage "This option was removed. The guide shows what to copy, in: Update the product pack" ;;
     -*) refuse usage "\"$1\" is not an option, or its value is missing. See: sh $0 help" ;;
     *) if [ "$command" = undo ] && [ ! -d "$1/bin" ]; then undo_target=$1; else home=$1; fi ;;
     esac
@@ -995,6 +993,5 @@ case $command in
 check) enter_home && check_host "$bundle/$record" ;;
 install | undo | start | stop | status) enter_home && "run_$command" ;;
 help | --help | -h) print_help ;;
-restart | service) refuse usage "This command was removed. START-HERE.txt has the steps that replace it." ;;
 *) print_help >&2 && exit 2 ;;
 esac

@@ -8,7 +8,7 @@ leader_log_pattern='Checking for leader of the Group : __ANALYTICS|My Analytics 
 application_log_pattern='Successfully Deployed Carbon Application|Error (occurred )?while deploying [Cc]arbon [Aa]pplication|dependencies were not satisfied in cApp'
 task_log_pattern='Waiting for [0-9]+ .* task executor nodes|All task servers activated'
 
-# Ends a server that an earlier version has started as root, unless its unit has ended it already. The owner could make another
+# Ends a server that somebody has started as another user, unless its unit has ended it already. The owner could make another
 # installation's server look like this one with a symbolic link, so the server's folder must be a real one.
 kill_server_of_other_user() { # PROCESS
     [ ! -d "/proc/$1" ] || [ "$(cd -- "$server_home" && pwd -P)" != "$server_home" ] || kill "$1"

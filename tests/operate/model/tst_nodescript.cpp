@@ -381,11 +381,9 @@ private slots:
     void script_of_a_bundle_lacks_the_commands_of_a_deployment()
     {
         m_fixture->isRunByDasSetup = false;
-        for (const QString &command : {u"lock"_s, u"inspect"_s, u"stream"_s, u"standby"_s})
+        for (const QString &command :
+             {u"lock"_s, u"inspect"_s, u"stream"_s, u"standby"_s, u"restart"_s})
             VERIFY_EXIT(2, command);
-        for (const QString &command : {u"restart"_s, u"service"_s})
-            VERIFY_RUN(run(command), 2, "START-HERE.txt has the steps that replace it");
-        VERIFY_RUN(run(u"install"_s, u"--from old"_s), 2, "Update the product pack");
     }
 
     void change_that_is_cut_off_is_refused()
