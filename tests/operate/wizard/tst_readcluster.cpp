@@ -144,6 +144,7 @@ private slots:
         QVERIFY_OK(writeFile(home + kAxis2Path, *originalContent, kPublicFileMode));
 
         driver.saveScreenshot(u"start-reading-findings"_s);
+        QVERIFY(driver.wizard().rect().contains(driver.find(u"readingFindings"_s)->geometry()));
         const CheckRow firstIssue = list->rows().first();
         QVERIFY2(firstIssue.title.startsWith(u"analyzer2: the cluster domain"_s),
                  qPrintable(firstIssue.title));

@@ -60,7 +60,9 @@ void Popover::openAt(QWidget *anchor, int width)
     resize(widthWithShadow, heightWithShadow);
     const QPoint anchorBottomLeft = anchor->mapTo(coveredWidget, QPoint(0, anchor->height()));
     const int lowestTop = coveredWidget->height() - heightWithShadow;
-    const int topIfAbove = anchorBottomLeft.y() - anchor->height() - heightWithShadow;
+    // The anchor can be below the window, if its page scrolls.
+    const int topIfAbove =
+        std::min(anchorBottomLeft.y() - anchor->height() - heightWithShadow, lowestTop);
     // If neither side has room, the popover covers its anchor rather than the title of the page.
     const int top = anchorBottomLeft.y() > lowestTop && topIfAbove >= 0
                         ? topIfAbove
