@@ -4,7 +4,7 @@
 #include "base/support/fileio.h"
 #include "base/support/text.h"
 #include "sandbox/mariadb.h"
-#include "setup/services/databasesql.h"
+#include "setup/prerequisites/databasesql.h"
 
 #include <QDir>
 #include <QUrl>

@@ -77,14 +77,18 @@ das_add_model_library(drawing
 )
 target_link_libraries(das_drawing PUBLIC das_plan das_profile PRIVATE das_support das_resources)
 
-add_subdirectory(services) # This folder has its own file, because it also builds helper programs.
-set_property(GLOBAL APPEND PROPERTY DAS_MODEL_FOLDERS setup/services)
+das_add_model_library(prerequisites
+    databasesql.cpp
+    readiness.cpp
+)
+target_link_libraries(das_prerequisites PUBLIC das_plan das_profile das_drawing PRIVATE das_support)
 
 das_add_model_library(output
     bundle.cpp
     clientsteps.cpp
     clusterfiles.cpp
     connections.cpp
+    databasescript.cpp
     documenttemplate.cpp
     handover.cpp
     nodebundles.cpp
@@ -99,8 +103,11 @@ das_add_model_library(output
     zipwriter.cpp
 )
 target_link_libraries(das_output
-    PUBLIC das_support das_plan das_profile das_pack das_change das_services
+    PUBLIC das_support das_plan das_profile das_pack das_change das_prerequisites
     PRIVATE das_rules das_drawing das_resources)
+
+add_subdirectory(services) # This folder has its own file, because it also builds helper programs.
+set_property(GLOBAL APPEND PROPERTY DAS_MODEL_FOLDERS setup/services)
 
 das_add_model_library(script
     folderscript.cpp

@@ -114,6 +114,7 @@ private slots:
         };
         addRow("model", "base/plan/x.cpp", "setup/change/changeset.h");
         addRow("model", "setup/output/x.cpp", "setup/review/review.h");
+        addRow("model", "setup/output/x.cpp", "setup/services/probe.h");
         addRow("model", "setup/run/x.cpp", "operate/ssh/sshtransport.h");
         addRow("model", "sandbox/x.cpp", "operate/status/hostclient.h");
         addRow("wizard", "frame/page/x.cpp", "setup/nodes/nodespage.h");

@@ -4,7 +4,7 @@
 #include "base/profile/profilecatalog.h"
 #include "base/support/languages.h"
 #include "setup/output/bundle.h"
-#include "setup/services/databasesql.h"
+#include "setup/prerequisites/databasesql.h"
 #include "support/stock.h"
 #include "support/testmain.h"
 

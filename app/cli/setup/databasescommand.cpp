@@ -4,9 +4,8 @@
 #include "base/plan/databaseservers.h"
 #include "base/support/text.h"
 #include "cli/setup/secretsource.h"
+#include "setup/prerequisites/databasesql.h"
 #include "setup/services/databases/preparation.h"
-#include "setup/services/databasescript.h"
-#include "setup/services/databasesql.h"
 #include "setup/services/preparedatabases.h"
 
 namespace das {

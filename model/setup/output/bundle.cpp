@@ -7,7 +7,7 @@
 #include "setup/change/changecalculator.h"
 #include "setup/output/stagedfolder.h"
 #include "setup/output/zipwriter.h"
-#include "setup/services/databasesql.h"
+#include "setup/prerequisites/databasesql.h"
 
 #include <QJsonArray>
 

@@ -7,10 +7,10 @@
 #include "setup/output/bundle.h"
 #include "setup/output/clientsteps.h"
 #include "setup/output/connections.h"
+#include "setup/output/databasescript.h"
 #include "setup/output/documenttemplate.h"
 #include "setup/output/nodebundles.h"
-#include "setup/services/databasescript.h"
-#include "setup/services/databasesql.h"
+#include "setup/prerequisites/databasesql.h"
 
 namespace das {
 

@@ -8,8 +8,7 @@
 #include "base/support/text.h"
 #include "setup/output/clientsteps.h"
 #include "setup/output/runbook.h"
-#include "setup/services/databasescript.h"
-#include "setup/services/databasesql.h"
+#include "setup/prerequisites/databasesql.h"
 
 #include <QDir>
 

@@ -5,7 +5,7 @@
 /// runbook and the window both show these steps.
 
 #include "setup/output/starthere.h"
-#include "setup/services/readiness.h"
+#include "setup/prerequisites/readiness.h"
 
 #include <optional>
 

@@ -19,8 +19,8 @@
 #include "setup/output/documenttemplate.h"
 #include "setup/output/handover.h"
 #include "setup/output/nodebundles.h"
+#include "setup/prerequisites/databasesql.h"
 #include "setup/rules/validate.h"
-#include "setup/services/databasesql.h"
 
 #include <QUrl>
 

@@ -4,8 +4,6 @@ add_library(das_services STATIC
     assessreadiness.cpp
     blocking.cpp
     clockdifference.cpp
-    databasescript.cpp
-    databasesql.cpp
     hostaddress.cpp
     preparedatabases.cpp
     probe.cpp
@@ -14,7 +12,6 @@ add_library(das_services STATIC
     probescope.cpp
     probesocket.cpp
     probestate.cpp
-    readiness.cpp
     relay.cpp
     testresults.cpp
     trypasswords.cpp
@@ -71,7 +68,7 @@ add_library(das_svn INTERFACE IMPORTED)
 target_include_directories(das_svn INTERFACE ${SVN_INCLUDE_DIR})
 target_link_libraries(das_svn INTERFACE ${SVN_RA_LIBRARY} ${SVN_SUBR_LIBRARY} PkgConfig::APR-1 PkgConfig::APR-UTIL-1)
 target_link_libraries(das_services
-    PUBLIC das_support das_plan das_profile das_pack das_network das_change das_drawing
+    PUBLIC das_support das_plan das_profile das_pack das_network das_change das_drawing das_prerequisites
     PRIVATE das_rules das_options das_wire das_zookeeper Qt6::Concurrent Qt6::Network PkgConfig::LIBMARIADB das_svn)
 # The macros that libsvn_ra requires rule out the precompiled header of das_support, and a single object gains nothing from its own.
 if(NOT CMAKE_UNITY_BUILD)

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "base/pack/packinspection.h"
-#include "setup/services/readiness.h"
+#include "setup/prerequisites/readiness.h"
 #include "setup/services/testresults.h"
 
 namespace das {

@@ -3,10 +3,9 @@
 #include "base/plan/databaseservers.h"
 #include "base/support/text.h"
 #include "setup/change/baseline.h"
+#include "setup/prerequisites/databasesql.h"
 #include "setup/services/databases/administrator.h"
 #include "setup/services/databases/preparation.h"
-#include "setup/services/databasescript.h"
-#include "setup/services/databasesql.h"
 #include "setup/services/probecatalog.h"
 #include "setup/services/testresults.h"
 

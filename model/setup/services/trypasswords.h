@@ -1,7 +1,7 @@
 #pragma once
 
+#include "setup/prerequisites/readiness.h"
 #include "setup/services/probe.h"
-#include "setup/services/readiness.h"
 
 namespace das {
 

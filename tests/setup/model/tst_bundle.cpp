@@ -7,7 +7,7 @@
 #include "setup/output/nodebundles.h"
 #include "setup/output/samplepackzip.h"
 #include "setup/output/stagedfolder.h"
-#include "setup/services/databasesql.h"
+#include "setup/prerequisites/databasesql.h"
 #include "support/fixedbundletime.h"
 #include "support/resultmacros.h"
 #include "support/serverprocess.h"

@@ -2,7 +2,7 @@
 #include "base/profile/profilecatalog.h"
 #include "base/support/fileio.h"
 #include "setup/output/bundle.h"
-#include "setup/services/databasesql.h"
+#include "setup/prerequisites/databasesql.h"
 #include "support/mariadbserver.h"
 #include "support/postgresprocess.h"
 #include "support/resultmacros.h"

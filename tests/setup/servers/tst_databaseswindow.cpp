@@ -5,7 +5,7 @@
 #include "frame/widgets/checklist.h"
 #include "frame/widgets/statedelegate.h"
 #include "setup/databases/databasemodel.h"
-#include "setup/services/databasesql.h"
+#include "setup/prerequisites/databasesql.h"
 #include "setup/services/probecatalog.h"
 #include "support/mariadbserver.h"
 #include "support/resultmacros.h"

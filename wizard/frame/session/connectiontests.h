@@ -5,9 +5,9 @@
 /// results through ConnectionPanel; the Review page and the main window also use them.
 
 #include "base/pack/packinspection.h"
+#include "setup/prerequisites/readiness.h"
 #include "setup/services/proberunner.h"
 #include "setup/services/probescope.h"
-#include "setup/services/readiness.h"
 
 #include <QDateTime>
 #include <QFutureWatcher>

@@ -19,10 +19,9 @@
 #include "setup/databases/databasemodel.h"
 #include "setup/databases/serverrows.h"
 #include "setup/databases/sqlview.h"
+#include "setup/prerequisites/databasesql.h"
 #include "setup/product/missingjars.h"
 #include "setup/services/databases/preparation.h"
-#include "setup/services/databasescript.h"
-#include "setup/services/databasesql.h"
 #include "setup/services/probe.h"
 
 #include <QCheckBox>

@@ -4,7 +4,7 @@
 #include "frame/widgets/controls.h"
 #include "frame/widgets/screenreader.h"
 #include "frame/widgets/secondarylabel.h"
-#include "setup/services/databasesql.h"
+#include "setup/prerequisites/databasesql.h"
 
 #include <QClipboard>
 #include <QEvent>

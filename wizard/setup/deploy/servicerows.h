@@ -4,7 +4,7 @@
 /// Words the rows of Readiness that describe a service, for the ReadinessPanel.
 
 #include "frame/widgets/checklist.h"
-#include "setup/services/readiness.h"
+#include "setup/prerequisites/readiness.h"
 
 namespace das {
 

@@ -4,9 +4,9 @@
 #include "base/plan/pooloptions.h"
 #include "base/support/oneline.h"
 #include "base/support/text.h"
+#include "setup/prerequisites/databasesql.h"
 #include "setup/rules/urlproblems.h"
 #include "setup/services/databases/databasefixes.h"
-#include "setup/services/databasesql.h"
 #include "setup/services/hostaddress.h"
 
 #include <QJsonArray>

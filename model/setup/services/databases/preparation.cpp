@@ -1,9 +1,9 @@
 #include "setup/services/databases/preparation.h"
 
 #include "base/support/text.h"
+#include "setup/prerequisites/databasesql.h"
 #include "setup/rules/urlproblems.h"
 #include "setup/services/databases/databaseclient.h"
-#include "setup/services/databasesql.h"
 #include "setup/services/testresults.h"
 
 #include <algorithm>

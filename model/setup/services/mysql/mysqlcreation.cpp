@@ -1,7 +1,7 @@
 #include "setup/services/mysql/mysqlcreation.h"
 
 #include "base/support/text.h"
-#include "setup/services/databasesql.h"
+#include "setup/prerequisites/databasesql.h"
 #include "setup/services/mysql/mysqlreader.h"
 #include "setup/services/mysql/mysqlserver.h"
 #include "setup/services/mysql/mysqlsignin.h"

@@ -4,8 +4,8 @@
 /// Describes the configuration of a MySQL or MariaDB server, and declares the checks that the MySQL
 /// connection test runs on it. The checks do not use the network.
 
+#include "setup/prerequisites/databasesql.h"
 #include "setup/services/databases/databasecheck.h"
-#include "setup/services/databasesql.h"
 #include "setup/services/mysql/mysqlgrants.h"
 #include "setup/services/mysql/mysqlgreeting.h"
 

@@ -3,7 +3,7 @@
 #include "base/pack/jars.h"
 #include "base/plan/databases.h"
 #include "base/support/text.h"
-#include "setup/services/databasesql.h"
+#include "setup/prerequisites/databasesql.h"
 
 #include <QJsonArray>
 #include <QSet>

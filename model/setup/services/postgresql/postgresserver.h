@@ -4,9 +4,9 @@
 /// Describes the configuration of a PostgreSQL server, and declares the checks that the PostgreSQL
 /// connection test runs on it. The checks do not use the network.
 
+#include "setup/prerequisites/databasesql.h"
 #include "setup/services/databases/databasecheck.h"
 #include "setup/services/databases/databasehosts.h"
-#include "setup/services/databasesql.h"
 
 #include <optional>
 

@@ -5,8 +5,6 @@
 
 namespace das {
 
-inline const QString kDatabaseScriptFileName = u"databases.sh"_s;
-
 /// Returns databases.sh, which creates all databases of the plan, and their tables from the SQL
 /// scripts of a product pack. The script asks once for the password of each database server.
 QString databaseCreationScript(const ProductProfile &profile, const ClusterPlan &plan);

@@ -1,4 +1,4 @@
-#include "setup/services/readiness.h"
+#include "setup/prerequisites/readiness.h"
 
 #include "base/support/literals.h"
 #include "base/support/oneline.h"

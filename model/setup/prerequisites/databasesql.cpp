@@ -1,4 +1,4 @@
-#include "setup/services/databasesql.h"
+#include "setup/prerequisites/databasesql.h"
 
 #include "base/plan/databaseservers.h"
 #include "base/support/languages.h"

@@ -1,9 +1,9 @@
-#include "setup/services/databasescript.h"
+#include "setup/output/databasescript.h"
 
 #include "base/plan/databases.h"
 #include "base/plan/databaseservers.h"
 #include "base/support/shellquote.h"
-#include "setup/services/databasesql.h"
+#include "setup/prerequisites/databasesql.h"
 
 #include <QRegularExpression>
 

@@ -62,6 +62,8 @@ QString createDatabasesSql(const ProductProfile &profile, const ClusterPlan &pla
 QString creationSqlFileName(const ClusterPlan &plan, const DatabaseConnection &connection);
 /// A wildcard pattern that matches the names of all exported SQL files that create databases.
 inline const QString kCreationSqlFilePattern = u"create-databases*.sql"_s;
+/// The name of the exported script that runs these files, and then creates the tables.
+inline const QString kDatabaseScriptFileName = u"databases.sh"_s;
 
 /// Returns the shell command that runs `sqlFile`, a file with the result of createDatabasesSql().
 QString createDatabasesCommand(const ClusterPlan &plan, const QString &sqlFile);
