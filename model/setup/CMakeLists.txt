@@ -1,14 +1,19 @@
+das_add_model_library(keys
+    clusterkey.cpp
+    keypair.cpp
+)
+target_link_libraries(das_keys PUBLIC das_support das_plan das_pack)
+
 das_add_model_library(change
     adminpassword.cpp
     baseline.cpp
     changecalculator.cpp
-    clusterkey.cpp
     computechanges.cpp
     driverchanges.cpp
     fileeditor.cpp
     findfolders.cpp
     guardedsettings.cpp
-    keypair.cpp
+    keystorechanges.cpp
     knownfiles.cpp
     leftbehind.cpp
     linediff.cpp
@@ -28,7 +33,7 @@ das_add_model_library(change
     vaultnotes.cpp
     withdrawal.cpp
 )
-target_link_libraries(das_change PUBLIC das_support das_plan das_document das_profile das_pack)
+target_link_libraries(das_change PUBLIC das_support das_plan das_document das_profile das_pack das_keys)
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 15)
     # The diff library dtl 1.20 has an error in a template function that is never called. GCC reports it since version 15.
     target_compile_options(das_change PRIVATE -Wno-template-body)
@@ -56,7 +61,7 @@ das_add_model_library(rules
     urlproblems.cpp
     validate.cpp
 )
-target_link_libraries(das_rules PUBLIC das_plan das_profile das_pack PRIVATE das_support das_change)
+target_link_libraries(das_rules PUBLIC das_plan das_profile das_pack PRIVATE das_support das_change das_keys)
 
 das_add_model_library(drawing
     cards.cpp
@@ -104,7 +109,7 @@ das_add_model_library(output
 )
 target_link_libraries(das_output
     PUBLIC das_support das_plan das_profile das_pack das_change das_prerequisites
-    PRIVATE das_rules das_drawing das_resources)
+    PRIVATE das_rules das_drawing das_keys das_resources)
 
 add_subdirectory(services) # This folder has its own file, because it also builds helper programs.
 set_property(GLOBAL APPEND PROPERTY DAS_MODEL_FOLDERS setup/services)

@@ -8,9 +8,9 @@
 #include "base/support/oneline.h"
 #include "base/support/shellquote.h"
 #include "base/support/text.h"
-#include "setup/change/keypair.h"
 #include "setup/change/knownfiles.h"
 #include "setup/change/planpaths.h"
+#include "setup/keys/keypair.h"
 
 #include <QDir>
 #include <QFileInfo>

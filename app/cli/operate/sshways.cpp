@@ -11,7 +11,7 @@
 #include "cli/setup/sharedsteps.h"
 #include "operate/status/hostclient.h"
 #include "operate/status/nodekeystore.h"
-#include "setup/change/keypair.h"
+#include "setup/keys/keypair.h"
 
 #include <QFileInfo>
 

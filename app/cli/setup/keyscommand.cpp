@@ -3,7 +3,7 @@
 #include "base/pack/keytool.h"
 #include "base/support/text.h"
 #include "cli/setup/secretsource.h"
-#include "setup/change/keypair.h"
+#include "setup/keys/keypair.h"
 
 #include <QFileInfo>
 

@@ -4,7 +4,7 @@
 #include "base/profile/ports.h"
 #include "base/support/text.h"
 #include "operate/logs/clusterremedy.h"
-#include "setup/change/keypair.h"
+#include "setup/keys/keypair.h"
 
 #include <algorithm>
 

@@ -10,8 +10,8 @@
 #include "base/profile/templatevariables.h"
 #include "base/support/result.h"
 #include "setup/change/changeset.h"
-#include "setup/change/clusterkey.h"
 #include "setup/change/fileeditor.h"
+#include "setup/change/keystorechanges.h"
 #include "setup/change/settingeffects.h"
 
 #include <QMap>

@@ -6,7 +6,7 @@
 #include "base/profile/startline.h"
 #include "base/support/sha256.h"
 #include "setup/change/adminpassword.h"
-#include "setup/change/clusterkey.h"
+#include "setup/change/keystorechanges.h"
 #include "setup/change/settingeffects.h"
 #include "setup/change/timezonesettings.h"
 

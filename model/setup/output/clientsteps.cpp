@@ -6,7 +6,7 @@
 #include "base/plan/serverlists.h"
 #include "base/profile/ports.h"
 #include "base/support/text.h"
-#include "setup/change/keypair.h"
+#include "setup/keys/keypair.h"
 #include "setup/rules/ruletools.h"
 
 #include <QRegularExpression>

@@ -7,7 +7,7 @@
 #include "base/support/oneline.h"
 #include "base/support/remedy.h"
 #include "base/support/text.h"
-#include "setup/change/clusterkey.h"
+#include "setup/change/keystorechanges.h"
 #include "setup/review/pendingchanges.h"
 
 #include <QDir>

@@ -1,7 +1,7 @@
 #include "base/pack/keytool.h"
 #include "base/support/remedy.h"
 #include "base/support/text.h"
-#include "setup/change/keypair.h"
+#include "setup/keys/keypair.h"
 #include "setup/rules/rules.h"
 #include "setup/rules/ruletools.h"
 

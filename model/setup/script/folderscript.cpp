@@ -4,7 +4,7 @@
 #include "base/plan/databases.h"
 #include "base/plan/storedplan.h"
 #include "base/support/shellquote.h"
-#include "setup/change/clusterkey.h"
+#include "setup/change/keystorechanges.h"
 #include "setup/output/nodebundles.h"
 #include "setup/output/nodescript.h"
 

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "base/pack/keystoreinspection.h"
-#include "setup/change/keypair.h"
+#include "setup/keys/keypair.h"
 
 #include <QFutureWatcher>
 #include <QTimer>

@@ -9,21 +9,9 @@
 #include "base/profile/templatevariables.h"
 #include "setup/change/changeset.h"
 #include "setup/change/nodefiles.h"
+#include "setup/keys/clusterkey.h"
 
 namespace das {
-
-/// The contents of the plan's keystore file, and the result of inspecting it.
-struct ClusterKey {
-    QByteArray bytes;
-    /// The keystore's key aliases and certificate. The certificate is missing if the keystore is a
-    /// PKCS #12 file whose password is unknown.
-    KeystoreInspectionResult inspection;
-};
-
-/// Reads the keystore file that `plan` names. The plan must have one. Fails if the file is
-/// unreadable, if `password` is wrong, or if a server could not use it. An empty password is not
-/// tried.
-Result<ClusterKey> readClusterKey(const ClusterPlan &plan, const QString &password);
 
 /// Returns the paths of the keystore and of the truststore that a deployment changes in a product
 /// pack, relative to the installation folder.

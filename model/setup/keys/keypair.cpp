@@ -1,11 +1,11 @@
-#include "setup/change/keypair.h"
+#include "setup/keys/keypair.h"
 
 #include "base/pack/keytool.h"
 #include "base/support/fileio.h"
 #include "base/support/remedy.h"
 #include "base/support/shellquote.h"
 #include "base/support/text.h"
-#include "setup/change/clusterkey.h"
+#include "setup/keys/clusterkey.h"
 
 #include <QDir>
 #include <QFileInfo>

@@ -1,8 +1,7 @@
-#include "setup/change/clusterkey.h"
+#include "setup/change/keystorechanges.h"
 
 #include "base/pack/packfiles.h"
 #include "base/pack/vaultinspection.h"
-#include "base/support/fileio.h"
 #include "base/support/remedy.h"
 #include "base/support/text.h"
 
@@ -13,8 +12,6 @@
 namespace das {
 
 namespace {
-
-const QString kKeystoreSettingPath = u"security/keystore"_s;
 
 FileChange binaryFileChange(const QString &path, const std::optional<PackFile> &before,
                             const QByteArray &after, int mode, const QString &reason)
@@ -109,21 +106,6 @@ Result<> checkVaultKeyIsUnchanged(const ProductProfile &profile, const PackSourc
 }
 
 } // namespace
-
-Result<ClusterKey> readClusterKey(const ClusterPlan &plan, const QString &password)
-{
-    const QString &path = plan.security.keystore;
-    if (!QFileInfo::exists(path))
-        return failAtPlanSetting(kKeystoreSettingPath, {remedyText(Remedy::AskForKeystore, path)});
-    const Result<QByteArray> bytes = readRegularFile(path);
-    if (!bytes)
-        return failAtPlanSetting(kKeystoreSettingPath, bytes.error());
-    const KeystoreInspectionResult inspection = inspectKeystoreCached(*bytes, password);
-    if (const QList<KeystoreProblem> keystoreProblems = findKeystoreProblems(inspection);
-        !keystoreProblems.isEmpty())
-        return failAtPlanSetting(kKeystoreSettingPath, {keystoreProblems.first().text(), path});
-    return ClusterKey{*bytes, inspection};
-}
 
 QStringList deployedKeystorePaths(const ProductProfile &profile)
 {

@@ -1,0 +1,25 @@
+#include "setup/keys/clusterkey.h"
+
+#include "base/support/fileio.h"
+#include "base/support/remedy.h"
+
+#include <QFileInfo>
+
+namespace das {
+
+Result<ClusterKey> readClusterKey(const ClusterPlan &plan, const QString &password)
+{
+    const QString &path = plan.security.keystore;
+    if (!QFileInfo::exists(path))
+        return failAtPlanSetting(kKeystoreSettingPath, {remedyText(Remedy::AskForKeystore, path)});
+    const Result<QByteArray> bytes = readRegularFile(path);
+    if (!bytes)
+        return failAtPlanSetting(kKeystoreSettingPath, bytes.error());
+    const KeystoreInspectionResult inspection = inspectKeystoreCached(*bytes, password);
+    if (const QList<KeystoreProblem> keystoreProblems = findKeystoreProblems(inspection);
+        !keystoreProblems.isEmpty())
+        return failAtPlanSetting(kKeystoreSettingPath, {keystoreProblems.first().text(), path});
+    return ClusterKey{*bytes, inspection};
+}
+
+} // namespace das
