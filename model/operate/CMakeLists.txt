@@ -37,7 +37,7 @@ das_add_model_library(import
     storedplans.cpp
 )
 target_link_libraries(das_import
-    PUBLIC das_support das_plan das_profile das_pack das_change das_ssh
+    PUBLIC das_support das_plan das_profile das_pack das_change das_ssh das_records
     PRIVATE das_document das_rules das_script das_logs)
 
 das_add_model_library(status
@@ -81,7 +81,7 @@ das_add_model_library(status
     verdicts.cpp
 )
 target_link_libraries(das_status
-    PUBLIC das_support das_plan das_profile das_pack das_network das_change das_drawing das_services das_output das_script das_logs das_ssh
+    PUBLIC das_support das_plan das_profile das_pack das_network das_change das_drawing das_services das_output das_script das_logs das_ssh das_records
     PRIVATE das_rules das_keys das_resources Qt6::Concurrent Qt6::Network Qt6::Xml)
 
 das_add_model_library(rollout
@@ -107,4 +107,4 @@ das_add_model_library(rollout
 )
 target_link_libraries(das_rollout
     PUBLIC das_drawing das_review das_run das_ssh das_status
-    PRIVATE das_support das_plan das_profile das_pack das_change das_services das_logs)
+    PRIVATE das_support das_plan das_profile das_pack das_change das_services das_logs das_records)

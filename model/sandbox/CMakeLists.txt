@@ -7,5 +7,5 @@ target_precompile_headers(das_localserver REUSE_FROM das_support)
 add_library(das_sandbox STATIC sandbox.cpp sandboxnodes.cpp sandboxplan.cpp sandboxservers.cpp)
 target_link_libraries(das_sandbox
     PUBLIC das_support das_plan das_profile das_change das_output das_localserver
-    PRIVATE das_pack das_network das_rules das_services das_script das_prerequisites das_options Qt6::Network)
+    PRIVATE das_pack das_network das_rules das_services das_script das_prerequisites das_records das_options Qt6::Network)
 target_precompile_headers(das_sandbox REUSE_FROM das_support)

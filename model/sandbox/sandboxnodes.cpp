@@ -3,8 +3,8 @@
 #include "base/support/fileio.h"
 #include "base/support/text.h"
 #include "sandbox/localserver.h"
-#include "setup/change/nodehistory.h"
 #include "setup/output/nodescript.h"
+#include "setup/records/nodehistory.h"
 #include "setup/script/folderscript.h"
 
 #include <unistd.h>

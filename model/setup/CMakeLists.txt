@@ -4,6 +4,14 @@ das_add_model_library(keys
 )
 target_link_libraries(das_keys PUBLIC das_support das_plan das_pack)
 
+das_add_model_library(records
+    nodeagreement.cpp
+    nodehistory.cpp
+    noderecord.cpp
+    previoushome.cpp
+)
+target_link_libraries(das_records PUBLIC das_support das_plan das_pack das_profile)
+
 das_add_model_library(change
     adminpassword.cpp
     baseline.cpp
@@ -17,15 +25,11 @@ das_add_model_library(change
     knownfiles.cpp
     leftbehind.cpp
     linediff.cpp
-    nodeagreement.cpp
     nodefiles.cpp
-    nodehistory.cpp
-    noderecord.cpp
     ownfiles.cpp
     password.cpp
     peerfiles.cpp
     planpaths.cpp
-    previoushome.cpp
     recordedfiles.cpp
     secretchoice.cpp
     settingeffects.cpp
@@ -33,7 +37,7 @@ das_add_model_library(change
     vaultnotes.cpp
     withdrawal.cpp
 )
-target_link_libraries(das_change PUBLIC das_support das_plan das_document das_profile das_pack das_keys)
+target_link_libraries(das_change PUBLIC das_support das_plan das_document das_profile das_pack das_keys das_records)
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 15)
     # The diff library dtl 1.20 has an error in a template function that is never called. GCC reports it since version 15.
     target_compile_options(das_change PRIVATE -Wno-template-body)
@@ -109,7 +113,7 @@ das_add_model_library(output
 )
 target_link_libraries(das_output
     PUBLIC das_support das_plan das_profile das_pack das_change das_prerequisites
-    PRIVATE das_rules das_drawing das_keys das_resources)
+    PRIVATE das_rules das_drawing das_keys das_records das_resources)
 
 add_subdirectory(services) # This folder has its own file, because it also builds helper programs.
 set_property(GLOBAL APPEND PROPERTY DAS_MODEL_FOLDERS setup/services)
@@ -124,7 +128,7 @@ das_add_model_library(script
     readscript.cpp
 )
 target_link_libraries(das_script
-    PUBLIC das_support das_profile das_pack das_change das_output
+    PUBLIC das_support das_profile das_pack das_change das_output das_records
     PRIVATE das_plan das_resources Qt6::Network)
 
 das_add_model_library(review
@@ -139,7 +143,7 @@ das_add_model_library(review
     risk.cpp
     secretdifferences.cpp
 )
-target_link_libraries(das_review PUBLIC das_plan das_profile das_change das_output das_script PRIVATE das_support das_pack das_rules)
+target_link_libraries(das_review PUBLIC das_plan das_profile das_change das_output das_script PRIVATE das_support das_pack das_rules das_records)
 
 das_add_model_library(run
     comparephase.cpp

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "setup/change/deploymentinput.h"
-#include "setup/change/nodehistory.h"
+#include "setup/records/nodehistory.h"
 
 #include <QTemporaryDir>
 

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "base/support/fileio.h"
-#include "setup/change/noderecord.h"
+#include "setup/records/noderecord.h"
 #include "support/treesnapshot.h"
 
 #include <QRegularExpression>

@@ -5,7 +5,7 @@
 #include "base/pack/homeinmemory.h"
 #include "base/pack/packinspection.h"
 #include "operate/import/importhomes.h"
-#include "setup/change/nodehistory.h"
+#include "setup/records/nodehistory.h"
 
 namespace das {
 

@@ -6,7 +6,7 @@
 #include "base/profile/profilecatalog.h"
 #include "base/support/oneline.h"
 #include "base/support/text.h"
-#include "setup/change/noderecord.h"
+#include "setup/records/noderecord.h"
 #include "setup/script/hostshell.h"
 #include "setup/script/readscript.h"
 

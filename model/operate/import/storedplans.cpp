@@ -6,7 +6,7 @@
 #include "base/support/text.h"
 #include "operate/logs/clusterremedy.h"
 #include "setup/change/computechanges.h"
-#include "setup/change/nodeagreement.h"
+#include "setup/records/nodeagreement.h"
 #include "setup/rules/validate.h"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 #include "operate/rollout/hostcheck.h"
 
 #include "base/support/literals.h"
-#include "setup/change/nodehistory.h"
+#include "setup/records/nodehistory.h"
 
 #include <QRegularExpression>
 

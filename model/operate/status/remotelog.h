@@ -1,7 +1,7 @@
 #pragma once
 
 #include "operate/logs/nodelog.h"
-#include "setup/change/nodehistory.h"
+#include "setup/records/nodehistory.h"
 
 namespace das {
 

@@ -4,7 +4,7 @@
 #include "base/pack/partialhome.h"
 #include "base/support/remedy.h"
 #include "base/support/text.h"
-#include "setup/change/previoushome.h"
+#include "setup/records/previoushome.h"
 
 #include <QDir>
 #include <QRegularExpression>

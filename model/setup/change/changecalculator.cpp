@@ -8,11 +8,11 @@
 #include "setup/change/adminpassword.h"
 #include "setup/change/driverchanges.h"
 #include "setup/change/guardedsettings.h"
-#include "setup/change/nodeagreement.h"
 #include "setup/change/ownfiles.h"
 #include "setup/change/peerfiles.h"
 #include "setup/change/recordedfiles.h"
 #include "setup/change/withdrawal.h"
+#include "setup/records/nodeagreement.h"
 
 #include <QFileInfo>
 

@@ -2,8 +2,8 @@
 
 #include "base/document/planedit.h"
 #include "base/pack/packsource.h"
-#include "setup/change/noderecord.h"
 #include "setup/change/password.h"
+#include "setup/records/noderecord.h"
 
 #include <QByteArray>
 #include <QList>

@@ -3,8 +3,8 @@
 #include "base/support/fileio.h"
 #include "base/support/folderpaths.h"
 #include "setup/change/baseline.h"
-#include "setup/change/noderecord.h"
-#include "setup/change/previoushome.h"
+#include "setup/records/noderecord.h"
+#include "setup/records/previoushome.h"
 
 #include <QCollator>
 #include <QDir>

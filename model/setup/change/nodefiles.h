@@ -6,7 +6,7 @@
 
 #include "base/pack/homeinmemory.h"
 #include "base/pack/packsource.h"
-#include "setup/change/nodehistory.h"
+#include "setup/records/nodehistory.h"
 
 namespace das {
 

@@ -7,11 +7,11 @@
 #include "base/support/sha256.h"
 #include "base/support/shellquote.h"
 #include "setup/change/linediff.h"
-#include "setup/change/noderecord.h"
 #include "setup/output/bundle.h"
 #include "setup/output/documenttemplate.h"
 #include "setup/output/nodescript.h"
 #include "setup/output/rootfiles.h"
+#include "setup/records/noderecord.h"
 
 #include <QSet>
 

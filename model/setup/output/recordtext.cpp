@@ -6,8 +6,8 @@
 #include "base/plan/sparklinks.h"
 #include "base/plan/storedplan.h"
 #include "base/profile/startline.h"
-#include "setup/change/noderecord.h"
 #include "setup/output/nodebundles.h"
+#include "setup/records/noderecord.h"
 
 namespace das {
 

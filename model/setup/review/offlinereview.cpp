@@ -4,7 +4,7 @@
 #include "base/support/oneline.h"
 #include "base/support/text.h"
 #include "setup/change/guardedsettings.h"
-#include "setup/change/previoushome.h"
+#include "setup/records/previoushome.h"
 #include "setup/review/secretdifferences.h"
 #include "setup/rules/validate.h"
 #include "setup/script/localtransport.h"

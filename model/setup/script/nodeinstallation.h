@@ -4,7 +4,7 @@
 /// Declares what is installed on a node: its files, its records and its lock. A review and a run
 /// in folders are computed from this data alone.
 
-#include "setup/change/nodeagreement.h"
+#include "setup/records/nodeagreement.h"
 
 #include <QDateTime>
 

@@ -1,9 +1,9 @@
 #include "setup/script/readscript.h"
 
 #include "base/pack/vaultinspection.h"
-#include "setup/change/noderecord.h"
 #include "setup/change/peerfiles.h"
 #include "setup/output/nodescript.h"
+#include "setup/records/noderecord.h"
 #include "setup/script/folderscript.h"
 
 #include <functional>

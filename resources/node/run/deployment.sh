@@ -11,7 +11,7 @@
 #     index=ID INDEX-ID           the index node ID of a node
 #     undone=DEPLOYMENT           a deployment that was undone on all nodes
 #     finished=DEPLOYMENT         a deployment that has reached its end on all nodes
-# An undo or a restart adds these lines without "own=". model/setup/change/nodehistory.h explains the fields, under OperationRecord:
+# An undo or a restart adds these lines without "own=". model/setup/records/nodehistory.h explains the fields, under OperationRecord:
 #     begun=OPERATION ID BACKUP SERVER RESTORE-TO GOAL
 #     ended=OPERATION RUN
 # A run that starts or stops servers beside a receiver adds these. The times are milliseconds since 1970, and TO may be empty:

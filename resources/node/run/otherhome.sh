@@ -1,5 +1,5 @@
 # Finds out whether the node has run in another installation folder of this host. A deployment would leave its data there, and could
-# start a second server of the same node. model/setup/change/previoushome.cpp searches the folders of the deploying computer in the same way.
+# start a second server of the same node. model/setup/records/previoushome.cpp searches the folders of the deploying computer in the same way.
 
 # Succeeds if axis2.xml in $home has this node's cluster domain, port and address. A variable in place of the address is accepted
 # too, because its value is known only when the server starts.

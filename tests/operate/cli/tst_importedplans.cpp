@@ -2,7 +2,7 @@
 #include "base/plan/secrets.h"
 #include "base/plan/storedplan.h"
 #include "cli/frame/cli.h"
-#include "setup/change/noderecord.h"
+#include "setup/records/noderecord.h"
 #include "support/localpair.h"
 #include "support/testmain.h"
 

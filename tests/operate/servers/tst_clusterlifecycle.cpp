@@ -5,7 +5,7 @@
 #include "base/support/fileio.h"
 #include "cli/frame/cli.h"
 #include "setup/change/computechanges.h"
-#include "setup/change/noderecord.h"
+#include "setup/records/noderecord.h"
 #include "support/clirun.h"
 #include "support/networksandbox.h"
 #include "support/samplehomes.h"

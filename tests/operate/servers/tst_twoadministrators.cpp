@@ -4,7 +4,7 @@
 #include "base/plan/storedplan.h"
 #include "base/support/fileio.h"
 #include "cli/frame/cli.h"
-#include "setup/change/noderecord.h"
+#include "setup/records/noderecord.h"
 #include "support/clirun.h"
 #include "support/mariadbserver.h"
 #include "support/networksandbox.h"

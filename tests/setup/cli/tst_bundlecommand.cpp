@@ -3,7 +3,7 @@
 #include "base/profile/profilecatalog.h"
 #include "base/support/fileio.h"
 #include "cli/frame/cli.h"
-#include "setup/change/noderecord.h"
+#include "setup/records/noderecord.h"
 #include "support/clirun.h"
 #include "support/fixedbundletime.h"
 #include "support/resultmacros.h"

@@ -1,4 +1,4 @@
-#include "setup/change/nodeagreement.h"
+#include "setup/records/nodeagreement.h"
 
 #include "base/plan/planjson.h"
 #include "support/testmain.h"

@@ -1,4 +1,4 @@
-#include "setup/change/noderecord.h"
+#include "setup/records/noderecord.h"
 
 #include "base/pack/packsource.h"
 

@@ -1,4 +1,4 @@
-#include "setup/change/nodeagreement.h"
+#include "setup/records/nodeagreement.h"
 
 #include "base/plan/storedplan.h"
 #include "base/support/oneline.h"

@@ -2,7 +2,7 @@
 
 #include "base/pack/packsource.h"
 #include "base/support/timespan.h"
-#include "setup/change/noderecord.h"
+#include "setup/records/noderecord.h"
 
 #include <QHash>
 #include <QMap>

@@ -1,4 +1,4 @@
-#include "setup/change/nodehistory.h"
+#include "setup/records/nodehistory.h"
 
 #include "base/plan/storedplan.h"
 

@@ -5,7 +5,7 @@
 /// stored plans. The status, the review, the import and the choice of a peer all use this
 /// comparison. The records are untrusted, and the order of the nodes never decides anything.
 
-#include "setup/change/nodehistory.h"
+#include "setup/records/nodehistory.h"
 
 #include <QMap>
 

@@ -1,8 +1,8 @@
-#include "setup/change/previoushome.h"
+#include "setup/records/previoushome.h"
 
 #include "base/pack/packfiles.h"
 #include "base/pack/packproduct.h"
-#include "setup/change/noderecord.h"
+#include "setup/records/noderecord.h"
 
 #include <QDir>
 #include <QFileInfo>
