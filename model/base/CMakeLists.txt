@@ -27,6 +27,7 @@ das_add_model_library(plan
     jsontree.cpp
     planjson.cpp
     planjsonwriter.cpp
+    planpaths.cpp
     planvalues.cpp
     pooloptions.cpp
     productfamily.cpp

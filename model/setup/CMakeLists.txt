@@ -19,17 +19,14 @@ das_add_model_library(change
     computechanges.cpp
     driverchanges.cpp
     fileeditor.cpp
-    findfolders.cpp
     guardedsettings.cpp
     keystorechanges.cpp
     knownfiles.cpp
     leftbehind.cpp
-    linediff.cpp
     nodefiles.cpp
     ownfiles.cpp
     password.cpp
     peerfiles.cpp
-    planpaths.cpp
     recordedfiles.cpp
     secretchoice.cpp
     settingeffects.cpp
@@ -38,10 +35,6 @@ das_add_model_library(change
     withdrawal.cpp
 )
 target_link_libraries(das_change PUBLIC das_support das_plan das_document das_profile das_pack das_keys das_records)
-if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 15)
-    # The diff library dtl 1.20 has an error in a template function that is never called. GCC reports it since version 15.
-    target_compile_options(das_change PRIVATE -Wno-template-body)
-endif()
 
 das_add_model_library(rules
     clusterrules.cpp
@@ -100,6 +93,7 @@ das_add_model_library(output
     databasescript.cpp
     documenttemplate.cpp
     handover.cpp
+    linediff.cpp
     nodebundles.cpp
     nodeneeds.cpp
     nodescript.cpp
@@ -113,7 +107,11 @@ das_add_model_library(output
 )
 target_link_libraries(das_output
     PUBLIC das_support das_plan das_profile das_pack das_change das_prerequisites
-    PRIVATE das_rules das_drawing das_keys das_records das_resources)
+    PRIVATE das_rules das_drawing das_keys das_records das_document das_resources)
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 15)
+    # The diff library dtl 1.20 has an error in a template function that is never called. GCC reports it since version 15.
+    target_compile_options(das_output PRIVATE -Wno-template-body)
+endif()
 
 add_subdirectory(services) # This folder has its own file, because it also builds helper programs.
 set_property(GLOBAL APPEND PROPERTY DAS_MODEL_FOLDERS setup/services)
@@ -149,6 +147,7 @@ das_add_model_library(run
     comparephase.cpp
     deployment.cpp
     deploymentrun.cpp
+    findfolders.cpp
     folderhandover.cpp
     inspectphases.cpp
     localfolders.cpp
@@ -160,4 +159,4 @@ das_add_model_library(run
     stepcommands.cpp
     undophases.cpp
 )
-target_link_libraries(das_run PUBLIC das_support das_change das_output das_script das_review PRIVATE das_pack das_services)
+target_link_libraries(das_run PUBLIC das_support das_change das_output das_script das_review PRIVATE das_pack das_services das_records)

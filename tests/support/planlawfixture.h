@@ -2,10 +2,10 @@
 
 #include "base/pack/home.h"
 #include "base/plan/planjson.h"
+#include "base/plan/planpaths.h"
 #include "base/profile/profilecatalog.h"
 #include "cli/frame/cli.h"
 #include "setup/change/computechanges.h"
-#include "setup/change/planpaths.h"
 #include "support/localpair.h"
 #include "support/networksandbox.h"
 #include "support/resultmacros.h"

@@ -3,13 +3,13 @@
 #include "base/pack/jardownloads.h"
 #include "base/pack/partialhome.h"
 #include "base/plan/planjson.h"
+#include "base/plan/planpaths.h"
 #include "base/profile/profilecatalog.h"
 #include "base/support/fileio.h"
 #include "base/support/oneline.h"
 #include "base/support/shellquote.h"
 #include "base/support/text.h"
 #include "setup/change/knownfiles.h"
-#include "setup/change/planpaths.h"
 #include "setup/keys/keypair.h"
 
 #include <QDir>

@@ -4,7 +4,7 @@
 #include "cli/setup/rundeployment.h"
 #include "cli/setup/secretsource.h"
 #include "cli/setup/sharedsteps.h"
-#include "setup/change/linediff.h"
+#include "setup/output/linediff.h"
 #include "setup/review/offlinereview.h"
 
 #include <QJsonObject>

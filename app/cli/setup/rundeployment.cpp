@@ -4,7 +4,7 @@
 #include "cli/frame/acceptrisks.h"
 #include "cli/setup/printreadiness.h"
 #include "cli/setup/secretsource.h"
-#include "setup/change/linediff.h"
+#include "setup/output/linediff.h"
 
 #include <algorithm>
 

@@ -4,7 +4,7 @@
 #include "cli/frame/acceptrisks.h"
 #include "cli/setup/rundeployment.h"
 #include "cli/setup/sharedsteps.h"
-#include "setup/change/linediff.h"
+#include "setup/output/linediff.h"
 #include "setup/run/localfolders.h"
 
 #include <QFileInfo>

@@ -116,12 +116,6 @@ QStringList configFilesUsingDifferentKeystore(const ProductProfile &profile, Pac
 
 } // namespace
 
-bool hasKeystoreFile(const ClusterPlan &plan)
-{
-    return !plan.security.keystore.isEmpty() &&
-           plan.security.keystore != kNewKeystorePathPlaceholder;
-}
-
 KeystoreInspectionResult inspectKeystoreCached(const QByteArray &keystore, const QString &password,
                                                const QString &alias)
 {

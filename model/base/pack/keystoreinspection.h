@@ -14,15 +14,6 @@ class PackSource;
 struct ClusterPlan;
 struct ProductProfile;
 
-/// A special value for the plan's keystore path. It means that the user wants a new keystore, which
-/// has not been created yet. The wizard creates the file later, because the certificate must list
-/// the host names of all nodes.
-inline constexpr QLatin1StringView kNewKeystorePathPlaceholder{"new"};
-
-/// Returns true if the plan has the path of a keystore file. Returns false if the path is empty or
-/// is kNewKeystorePathPlaceholder.
-bool hasKeystoreFile(const ClusterPlan &plan);
-
 /// The result of inspecting a keystore. It contains neither passwords nor private keys.
 struct KeystoreInspectionResult {
     /// The reason why the keystore cannot be read, such as a wrong password. Empty if there is

@@ -118,6 +118,12 @@ bool isSvnKitBundle(const QString &path)
     return svnKitBundleNameRegex.match(path).hasMatch();
 }
 
+bool hasKeystoreFile(const ClusterPlan &plan)
+{
+    return !plan.security.keystore.isEmpty() &&
+           plan.security.keystore != kNewKeystorePathPlaceholder;
+}
+
 bool needsProductPack(const ClusterPlan &plan)
 {
     return plan.nodes.isEmpty() || !std::ranges::all_of(plan.nodes, &NodePlan::wasImported);

@@ -435,6 +435,15 @@ bool isExternalSparkUrl(const QString &master);
 /// than one of SVNKit's plain jars. Only the file name is examined.
 bool isSvnKitBundle(const QString &path);
 
+/// A special value for the plan's keystore path. It means that the user wants a new keystore, which
+/// has not been created yet. The wizard creates the file later, because the certificate must list
+/// the host names of all nodes.
+inline constexpr QLatin1StringView kNewKeystorePathPlaceholder{"new"};
+
+/// Returns true if the plan has the path of a keystore file. Returns false if the path is empty or
+/// is kNewKeystorePathPlaceholder.
+bool hasKeystoreFile(const ClusterPlan &plan);
+
 /// Returns true if the plan needs the product pack (the zip from WSO2). The pack is unnecessary
 /// only when every node was imported. A plan without nodes needs it.
 bool needsProductPack(const ClusterPlan &plan);

@@ -1,6 +1,5 @@
 #include "setup/output/clientsteps.h"
 
-#include "base/pack/keystoreinspection.h"
 #include "base/plan/databases.h"
 #include "base/plan/productfamily.h"
 #include "base/plan/serverlists.h"

@@ -2,7 +2,7 @@
 
 #include "base/plan/secrets.h"
 #include "base/support/text.h"
-#include "setup/change/linediff.h"
+#include "setup/output/linediff.h"
 
 #include <algorithm>
 

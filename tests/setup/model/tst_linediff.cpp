@@ -1,5 +1,5 @@
 #include "base/document/secretvalues.h"
-#include "setup/change/linediff.h"
+#include "setup/output/linediff.h"
 #include "support/resultmacros.h"
 #include "support/testmain.h"
 

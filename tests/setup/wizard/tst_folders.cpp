@@ -1,5 +1,5 @@
 #include "frame/session/sessioninput.h"
-#include "setup/change/findfolders.h"
+#include "setup/run/findfolders.h"
 #include "support/localdeploymentfixture.h"
 #include "support/testmain.h"
 #include "support/windowtexts.h"

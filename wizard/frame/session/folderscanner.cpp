@@ -1,11 +1,11 @@
 #include "frame/session/folderscanner.h"
 
+#include "base/plan/planpaths.h"
 #include "base/support/folderpaths.h"
 #include "frame/session/background.h"
 #include "frame/session/plansession.h"
 #include "frame/session/sessioninput.h"
 #include "setup/change/knownfiles.h"
-#include "setup/change/planpaths.h"
 
 #include <QFileInfo>
 #include <QStandardPaths>

@@ -1,7 +1,7 @@
 #include "frame/session/sessioninput.h"
 
+#include "base/plan/planpaths.h"
 #include "frame/session/plansession.h"
-#include "setup/change/planpaths.h"
 
 namespace das {
 

@@ -1,6 +1,5 @@
 #include "frame/session/windowremedies.h"
 
-#include "base/pack/keystoreinspection.h"
 #include "base/pack/keytool.h"
 #include "base/plan/clusterplan.h"
 #include "base/support/text.h"

@@ -1,5 +1,6 @@
 #include "operate/import/readclusterpopover.h"
 
+#include "base/plan/planpaths.h"
 #include "frame/look/appstyle.h"
 #include "frame/session/background.h"
 #include "frame/widgets/controls.h"
@@ -8,7 +9,6 @@
 #include "frame/widgets/screenreader.h"
 #include "frame/widgets/secondarylabel.h"
 #include "frame/widgets/stateicon.h"
-#include "setup/change/planpaths.h"
 
 #include <QDir>
 #include <QDragEnterEvent>

@@ -1,9 +1,9 @@
 #include "setup/databases/databasecreation.h"
 
+#include "base/plan/planpaths.h"
 #include "frame/session/background.h"
 #include "frame/session/connectiontests.h"
 #include "frame/session/plansession.h"
-#include "setup/change/planpaths.h"
 #include "setup/services/databases/preparation.h"
 #include "setup/services/preparedatabases.h"
 

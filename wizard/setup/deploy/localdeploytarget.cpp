@@ -11,9 +11,9 @@
 #include "frame/session/sessioninput.h"
 #include "frame/widgets/controls.h"
 #include "frame/widgets/secondarylabel.h"
-#include "setup/change/findfolders.h"
 #include "setup/review/plannedchanges.h"
 #include "setup/review/reviewview.h"
+#include "setup/run/findfolders.h"
 
 #include <QBoxLayout>
 #include <QDir>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "setup/change/linediff.h"
+#include "setup/output/linediff.h"
 
 #include <QPlainTextEdit>
 

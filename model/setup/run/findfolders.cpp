@@ -1,4 +1,4 @@
-#include "setup/change/findfolders.h"
+#include "setup/run/findfolders.h"
 
 #include "base/support/fileio.h"
 #include "base/support/folderpaths.h"

@@ -1,4 +1,4 @@
-#include "setup/change/linediff.h"
+#include "setup/output/linediff.h"
 
 #include "base/document/secretvalues.h"
 

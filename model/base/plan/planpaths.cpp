@@ -1,6 +1,4 @@
-#include "setup/change/planpaths.h"
-
-#include "base/pack/keystoreinspection.h"
+#include "base/plan/planpaths.h"
 
 #include <QDir>
 #include <QFileInfo>
