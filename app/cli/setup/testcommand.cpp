@@ -90,7 +90,7 @@ QStringList requiredPasswordNames(const ClusterPlan &plan, const QStringList &se
     };
     if (isProbeSelected(kDatabaseProbeName))
         passwordNames.append(databasePasswordNames(plan));
-    if (isProbeSelected(u"svn"_s) && plan.deploymentSync.kind == DeploymentSyncKind::Svn)
+    if (isProbeSelected(kSvnProbeName) && plan.deploymentSync.kind == DeploymentSyncKind::Svn)
         passwordNames.append(u"svn.password"_s);
     return passwordNames;
 }
@@ -200,7 +200,7 @@ void runProbe(CommandContext &context)
     const QList<ProbeTask> tasks = probeTasks(probeInput, *probesToRun);
     for (const QString &name : *probesToRun) {
         if (std::ranges::count(tasks, name, &ProbeTask::probe) == 0)
-            context.printMessage(name == hostsProbe().name
+            context.printMessage(name == kHostsProbeName
                                      ? Text::tr("No node is on this computer. To check other "
                                                 "hosts, run: das-setup deploy --check")
                                      : Text::tr("The plan has nothing to test for %1.").arg(name));

@@ -7,7 +7,6 @@
 #include "setup/services/databases/databasecheck.h"
 #include "setup/services/databases/nodedrivers.h"
 #include "setup/services/hostaddress.h"
-#include "setup/services/probecatalog.h"
 #include "setup/services/probestate.h"
 
 #include <QJsonArray>
@@ -144,13 +143,13 @@ Readiness assessReadiness(const ProbeInput &input, const PackInspectionResults &
     const ClusterPlan &plan = input.plan;
     Readiness readiness{databaseRows(plan, packs, results[kDatabaseProbeName])};
     if (plan.eventStore.kind == EventStoreKind::HBase) {
-        readiness.rows += {serviceRow(Subject::ZooKeeper, results[zooKeeperProbe().name]),
-                           serviceRow(Subject::HBase, results[hbaseProbe().name])};
+        readiness.rows += {serviceRow(Subject::ZooKeeper, results[kZooKeeperProbeName]),
+                           serviceRow(Subject::HBase, results[kHBaseProbeName])};
         if (input.profile != nullptr && input.profile->traits.hasAnalyticsFileSystem)
-            readiness.rows.append(serviceRow(Subject::Hdfs, results[hdfsProbe().name]));
+            readiness.rows.append(serviceRow(Subject::Hdfs, results[kHdfsProbeName]));
     }
     if (plan.deploymentSync.kind == DeploymentSyncKind::Svn)
-        readiness.rows.append(serviceRow(Subject::Subversion, results[svnProbe().name]));
+        readiness.rows.append(serviceRow(Subject::Subversion, results[kSvnProbeName]));
 
     QStringList jars;
     for (const JarDownloadInfo &jar : missingJars(plan, packs))
@@ -165,7 +164,7 @@ Readiness assessReadiness(const ProbeInput &input, const PackInspectionResults &
     readiness.rows.append({.subject = Subject::Hosts});
 
     for (const auto &[probe, result] : results.asKeyValueRange()) {
-        if (probe != hostsProbe().name) // That test describes only this computer.
+        if (probe != kHostsProbeName) // That test describes only this computer.
             readiness.drawing = applyProbeReports(readiness.drawing, plan, result.reports);
     }
     return readiness;

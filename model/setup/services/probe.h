@@ -28,8 +28,13 @@ enum class ProbeStatus : quint8 { Passed, Warned, Failed, Skipped };
 /// Returns the untranslated name of a status: "passed", "warned", "failed" or "skipped".
 QString probeStatusName(ProbeStatus status);
 
-/// The name of the connection test for database servers of every type.
+/// The names of the connection tests, as `das-setup test --only` accepts them.
 inline constexpr QLatin1StringView kDatabaseProbeName{"databases"};
+inline constexpr QLatin1StringView kZooKeeperProbeName{"zookeeper"};
+inline constexpr QLatin1StringView kHBaseProbeName{"hbase"};
+inline constexpr QLatin1StringView kHdfsProbeName{"hdfs"};
+inline constexpr QLatin1StringView kSvnProbeName{"svn"};
+inline constexpr QLatin1StringView kHostsProbeName{"hosts"};
 
 /// The result of one check of a connection test, ready for display. It never contains a password.
 struct ProbeReport {

@@ -16,7 +16,7 @@ QList<ProbeTask> probeTasks(const ProbeInput &input, const QStringList &selected
         // Selecting the HBase test also selects the ZooKeeper test, because the HBase servers are
         // found through ZooKeeper.
         const bool isImpliedByHBaseTest =
-            probe.name == "zookeeper"_L1 && selectedProbeNames.contains("hbase"_L1);
+            probe.name == kZooKeeperProbeName && selectedProbeNames.contains(kHBaseProbeName);
         if (selectedProbeNames.isEmpty() || selectedProbeNames.contains(probe.name) ||
             isImpliedByHBaseTest)
             tasks.append(probe.tasks(input));

@@ -112,11 +112,11 @@ ProbeScope probeScope(const QString &probe, const ProbeInput &input)
     ProbeScope scope{input.plan, input.secrets, {}};
     if (probe == kDatabaseProbeName)
         scope = databaseTestScope(input);
-    else if (probe == "zookeeper"_L1 || probe == "hbase"_L1 || probe == "hdfs"_L1)
+    else if (probe == kZooKeeperProbeName || probe == kHBaseProbeName || probe == kHdfsProbeName)
         scope = hadoopTestScope(input);
-    else if (probe == "svn"_L1)
+    else if (probe == kSvnProbeName)
         scope = svnTestScope(input);
-    else if (probe == "hosts"_L1)
+    else if (probe == kHostsProbeName)
         scope = hostsTestScope(input);
     scope.plan.product = input.plan.product;
     return scope;
@@ -127,7 +127,7 @@ QString firstMissingPasswordName(const QString &probe, const ProbeInput &input)
     QStringList requiredPasswordNames;
     if (probe == kDatabaseProbeName)
         requiredPasswordNames = databasePasswordNames(input.plan);
-    else if (probe == "svn"_L1 && input.plan.deploymentSync.kind == DeploymentSyncKind::Svn)
+    else if (probe == kSvnProbeName && input.plan.deploymentSync.kind == DeploymentSyncKind::Svn)
         requiredPasswordNames.append(kSvnPasswordName);
     requiredPasswordNames.removeIf(
         [&input](const QString &name) { return input.secrets.contains(name); });

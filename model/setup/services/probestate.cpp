@@ -94,7 +94,7 @@ QString findServerVersion(const QList<ProbeReport> &reports)
 void showReportOnDiagramElement(DiagramElementState &element, const ProbeReport &worstTargetReport)
 {
     const StatusMark mark = toDiagramStatusMark(worstTargetReport.status);
-    if (worstTargetReport.probe == "hosts"_L1 && mark <= StatusMark::Passed)
+    if (worstTargetReport.probe == kHostsProbeName && mark <= StatusMark::Passed)
         return;
     if (mark > element.mark && mark >= StatusMark::Warning)
         element.issue = worstTargetReport.summary;
@@ -132,11 +132,11 @@ void showZooKeeperResultsInDiagram(TopologyState &state,
 QString diagramElementId(const ProbeReport &report, const ClusterPlan &plan,
                          const QStringList &nodeIds)
 {
-    if (report.probe == "zookeeper"_L1)
+    if (report.probe == kZooKeeperProbeName)
         return zooKeeperServerKey(hostWithoutPort(report.target));
-    if (report.probe == "hbase"_L1)
+    if (report.probe == kHBaseProbeName)
         return kHBaseCardId;
-    if (report.probe == "hdfs"_L1)
+    if (report.probe == kHdfsProbeName)
         return kHdfsCardId;
     if (report.where.startsWith("nodes/"_L1))
         return nodeIds.value(report.where.section(u'/', 1, 1).toInt());
@@ -165,7 +165,7 @@ TopologyState applyProbeReports(TopologyState state, const ClusterPlan &plan,
         showReportOnDiagramElement(element, worstTargetReport);
         // Skip the test named "hosts". It only looks for free ports on this computer, so it cannot
         // tell whether a server is reachable or which version it has.
-        if (target.probe == "hosts"_L1)
+        if (target.probe == kHostsProbeName)
             continue;
         element.reachable = element.reachable && !isUnreachable(target.reports);
         if (element.version.isEmpty())
@@ -174,7 +174,7 @@ TopologyState applyProbeReports(TopologyState state, const ClusterPlan &plan,
             if (element.product.isEmpty())
                 element.product = report.facts.value(u"product"_s).toString();
         }
-        if (target.probe == "zookeeper"_L1)
+        if (target.probe == kZooKeeperProbeName)
             zooKeeperServers.append(target);
     }
     showZooKeeperResultsInDiagram(state, zooKeeperServers);

@@ -41,7 +41,7 @@ void addTestToCounts(ConnectionTestCounts &counts, const ConnectionTest &test, b
     const bool hasFailed = worstReportStatus == ProbeStatus::Failed && !isStale;
     // Count the servers that still need a successful test with their current settings. Host name
     // lookups (the "hosts" test) are an exception: they count only if they have failed.
-    if (test.task.probe == "hosts"_L1 ? hasFailed : isStale || !test.hasPassed())
+    if (test.task.probe == kHostsProbeName ? hasFailed : isStale || !test.hasPassed())
         ++counts.untestedOrFailedCount;
     if (hasFailed)
         ++counts.failedCount;

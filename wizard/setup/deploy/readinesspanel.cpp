@@ -13,7 +13,6 @@
 #include "setup/product/missingjars.h"
 #include "setup/review/interactiverun.h"
 #include "setup/review/passwordchange.h"
-#include "setup/services/probecatalog.h"
 
 #include <QPushButton>
 
@@ -136,7 +135,7 @@ void ReadinessPanel::refresh(DeployTarget &target, const Review *comparison, boo
         rows = passwordRows + rowsForComparison(*comparison, showsRemarks) + rows;
     }
     const QList<CheckRow> nameRows =
-        rowsForFailedChecks(m_page, m_tests.reports({hostsProbe().name}));
+        rowsForFailedChecks(m_page, m_tests.reports({kHostsProbeName}));
     const QList<CheckRow> targetRows = target.checkRows();
     rows += targetRows + nameRows +
             m_risks->rowsFor(target.isAlreadyDeployed() ? Review() : target.review());

@@ -4,7 +4,6 @@
 #include "frame/connections/connectionrows.h"
 #include "frame/page/planpage.h"
 #include "setup/services/databases/databasecheck.h"
-#include "setup/services/probecatalog.h"
 
 namespace das {
 
@@ -14,10 +13,10 @@ QString probeNameOfService(const ReadinessRow &service)
 {
     using enum ReadinessRow::Subject;
     static const QMap<ReadinessRow::Subject, QString> names{{Databases, kDatabaseProbeName},
-                                                            {ZooKeeper, zooKeeperProbe().name},
-                                                            {HBase, hbaseProbe().name},
-                                                            {Hdfs, hdfsProbe().name},
-                                                            {Subversion, svnProbe().name}};
+                                                            {ZooKeeper, kZooKeeperProbeName},
+                                                            {HBase, kHBaseProbeName},
+                                                            {Hdfs, kHdfsProbeName},
+                                                            {Subversion, kSvnProbeName}};
     return names.value(service.subject);
 }
 

@@ -9,6 +9,7 @@
 #include "frame/widgets/pathlist.h"
 #include "frame/widgets/rememberpasswordcheckbox.h"
 #include "setup/product/missingjars.h"
+#include "setup/services/probe.h"
 
 #include <QHBoxLayout>
 #include <QRadioButton>
@@ -50,7 +51,7 @@ DeploymentSyncPage::DeploymentSyncPage(PlanSession &session)
     m_form->addAdvancedRow()->addCheckBox(u"deploymentSync/appendTenantId"_s,
                                           u"appendTenantIdCheck"_s);
     addJarRow();
-    m_connectionTestPanel = addConnectionPanel({u"svn"_s});
+    m_connectionTestPanel = addConnectionPanel({kSvnProbeName});
     m_missingJars = new MissingJars(*this, session, MissingJars::Kind::SvnLibraries);
     m_missingJars->reportIn(*m_connectionTestPanel);
     // The panel lists the issues of the client libraries, so that they do not open "More options".

@@ -10,6 +10,7 @@
 #include "frame/widgets/form.h"
 #include "setup/eventstore/hadoophosts.h"
 #include "setup/eventstore/hostspanel.h"
+#include "setup/services/probe.h"
 
 #include <QKeyEvent>
 #include <QLineEdit>
@@ -50,7 +51,8 @@ EventStorePage::EventStorePage(PlanSession &session)
     retentionDaysRow->setExplanation(
         tr("If set, older events and Spark results are permanently deleted every day."));
     addAdvancedRows();
-    m_connectionTestPanel = addConnectionPanel({u"zookeeper"_s, u"hbase"_s, u"hdfs"_s});
+    m_connectionTestPanel =
+        addConnectionPanel({kZooKeeperProbeName, kHBaseProbeName, kHdfsProbeName});
     body()->addSpacing(Grid(this).lines(1.0 / 2));
     body()->addWidget(m_hostsPanel);
     body()->addStretch(1);

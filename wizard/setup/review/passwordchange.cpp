@@ -105,7 +105,7 @@ QString PasswordChange::passwordName() const
 
 QStringList PasswordChange::connectionTestNames() const
 {
-    return {passwordName() == kSvnPasswordName ? u"svn"_s : QString(kDatabaseProbeName)};
+    return {passwordName() == kSvnPasswordName ? kSvnProbeName : kDatabaseProbeName};
 }
 
 void PasswordChange::cancelTest()

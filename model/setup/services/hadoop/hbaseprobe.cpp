@@ -274,7 +274,7 @@ QList<ProbeTask> createHBaseTestTasks(const ProbeInput &input)
     if (zooKeeperHosts.isEmpty())
         return {};
     const bool isMasterInPlan = !store.hbaseMaster.trimmed().isEmpty();
-    return {{u"hbase"_s,
+    return {{kHBaseProbeName,
              isMasterInPlan ? store.hbaseMaster.trimmed()
                             : formatHostAndPort(zooKeeperHosts.first(), store.zookeeperPort),
              isMasterInPlan ? u"eventStore/hbaseMaster"_s : u"eventStore/zookeeperQuorum"_s,
@@ -293,7 +293,7 @@ QList<ProbeTask> createHBaseTestTasks(const ProbeInput &input)
 
 Probe hbaseProbe()
 {
-    return {u"hbase"_s, Text::tr("HBase"), createHBaseTestTasks};
+    return {kHBaseProbeName, Text::tr("HBase"), createHBaseTestTasks};
 }
 
 ProbeError pingHBaseMaster(ProbeRun &run, const QString &host, int port)

@@ -401,7 +401,7 @@ QList<ProbeTask> createHdfsTestTasks(const ProbeInput &input)
     for (qsizetype i = 0; i < nameNodes.size(); ++i) {
         QList<NameNodeAddress> others = nameNodes;
         const NameNodeAddress target = others.takeAt(i);
-        tasks.append({u"hdfs"_s,
+        tasks.append({kHdfsProbeName,
                       formatHostAndPort(target.host, target.port),
                       store.nameNodes.isEmpty() ? u"eventStore/hdfs"_s : u"eventStore/nameNodes"_s,
                       {{u"server"_s, Text::tr("Server")},
@@ -421,7 +421,7 @@ QList<ProbeTask> createHdfsTestTasks(const ProbeInput &input)
 
 Probe hdfsProbe()
 {
-    return {u"hdfs"_s, Text::tr("HDFS"), createHdfsTestTasks};
+    return {kHdfsProbeName, Text::tr("HDFS"), createHdfsTestTasks};
 }
 
 ProbeError pingNameNode(ProbeRun &run, const QString &host, int port)

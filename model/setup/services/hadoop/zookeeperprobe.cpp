@@ -98,7 +98,7 @@ QList<ProbeTask> createZooKeeperTestTasks(const ProbeInput &input)
     QList<ProbeTask> tasks;
     for (const QString &host : quorum) {
         const ZooKeeperQuorumMember member{host, store.zookeeperPort, quorumSize};
-        tasks.append({u"zookeeper"_s,
+        tasks.append({kZooKeeperProbeName,
                       formatHostAndPort(host, member.port),
                       u"eventStore/zookeeperQuorum"_s,
                       {{u"server"_s, Text::tr("Server")},
@@ -115,7 +115,7 @@ QList<ProbeTask> createZooKeeperTestTasks(const ProbeInput &input)
 
 Probe zooKeeperProbe()
 {
-    return {u"zookeeper"_s, Text::tr("ZooKeeper"), createZooKeeperTestTasks};
+    return {kZooKeeperProbeName, Text::tr("ZooKeeper"), createZooKeeperTestTasks};
 }
 
 } // namespace das

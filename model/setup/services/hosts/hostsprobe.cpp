@@ -16,7 +16,6 @@ namespace das {
 
 namespace {
 
-const QString kHostsProbeName = u"hosts"_s;
 const QString kPortsCheckId = u"ports"_s;
 
 /// Returns a comma-separated list in which each port has the form "NUMBER (DESCRIPTION)".

@@ -327,7 +327,7 @@ QList<ProbeTask> svnTasks(const ProbeInput &input)
         return {};
     const auto target = parseSvnUrl(url);
     ProbeTask task;
-    task.probe = u"svn"_s;
+    task.probe = kSvnProbeName;
     task.where = u"deploymentSync/url"_s;
     task.hosts = plannedHostAddresses(input.plan);
     const QString password = input.secrets.value(kSvnPasswordName);
@@ -354,7 +354,7 @@ QList<ProbeTask> svnTasks(const ProbeInput &input)
 
 Probe svnProbe()
 {
-    return {u"svn"_s, Text::tr("Subversion"), svnTasks};
+    return {kSvnProbeName, Text::tr("Subversion"), svnTasks};
 }
 
 } // namespace das
