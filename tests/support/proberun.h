@@ -16,14 +16,20 @@ inline QList<ProbeReport> runProbeTask(const ProbeTask &task,
     return reports;
 }
 
-/// Returns the report for the check with the ID `checkId`, or an empty report if none exists.
-inline ProbeReport reportForCheck(const QList<ProbeReport> &reports, const QString &checkId)
+/// Returns the report for the check named `name`, or an empty report if none exists.
+inline ProbeReport reportForCheck(const QList<ProbeReport> &reports, const QString &name)
 {
     for (const ProbeReport &report : reports) {
-        if (report.check == checkId)
+        if (checkName(report.check) == name)
             return report;
     }
     return {};
+}
+
+/// Returns the facts that `das-setup test --json` prints for the check named `name`.
+inline QJsonObject printedFacts(const QList<ProbeReport> &reports, const QString &name)
+{
+    return factsAndDetailsToJson(reportForCheck(reports, name));
 }
 
 /// Formats `reports` as text, one line each, for substring checks and failure messages.
@@ -32,9 +38,9 @@ inline QString formatReports(const QList<ProbeReport> &reports)
     QString text;
     for (const ProbeReport &report : reports)
         text += probeStatusName(report.status) + QStringLiteral(" ") + report.probe +
-                QStringLiteral(" ") + report.check + QStringLiteral(" ") + report.target +
-                QStringLiteral(": ") + report.summary + QStringLiteral(". ") + report.hint +
-                QStringLiteral("\n");
+                QStringLiteral(" ") + checkName(report.check) + QStringLiteral(" ") +
+                report.target + QStringLiteral(": ") + report.summary + QStringLiteral(". ") +
+                report.hint + QStringLiteral("\n");
     return text;
 }
 

@@ -8,14 +8,13 @@
 
 namespace das::test {
 
-/// The predefined result of one check of a fake connection test. The check's ID is its title in
-/// lower case.
+/// The predefined result of one check of a fake connection test.
 struct FakeCheckResult {
-    QString title;
+    CheckId id = CheckId::Server;
     ProbeStatus status = ProbeStatus::Passed;
     QString summary = {};
     QString hint = {};
-    QJsonObject facts = {};
+    ProbeFacts facts = {};
 };
 
 /// Lets a test control when a fake connection test reports its results. Each release() of the
@@ -35,7 +34,7 @@ inline ProbeTask fakeConnectionTest(const QString &probeId, const QString &targe
     task.target = target;
     task.where = planFieldKey;
     for (const FakeCheckResult &check : predefinedResults)
-        task.checks.append({check.title.toLower(), check.title});
+        task.checks.append(check.id);
     task.run = [predefinedResults, resultPermits](ProbeRun &run) {
         for (const FakeCheckResult &check : predefinedResults) {
             constexpr int kPollIntervalMs = 10;
@@ -43,7 +42,7 @@ inline ProbeTask fakeConnectionTest(const QString &probeId, const QString &targe
                 if (run.isCancelled())
                     return;
             }
-            run.report(check.title.toLower(), check.status, check.summary, check.hint, check.facts);
+            run.report(check.id, {check.status, check.summary, check.hint, {}, check.facts});
         }
     };
     return task;
@@ -54,7 +53,7 @@ inline ProbeTask hangingConnectionTest(const QString &probeId, const QString &ta
                                        const QString &planFieldKey)
 {
     return fakeConnectionTest(probeId, target, planFieldKey,
-                              {{QStringLiteral("Answer"), ProbeStatus::Failed}},
+                              {{CheckId::Server, ProbeStatus::Failed}},
                               std::make_shared<QSemaphore>());
 }
 

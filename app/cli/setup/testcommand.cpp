@@ -4,7 +4,6 @@
 #include "base/support/text.h"
 #include "cli/setup/secretsource.h"
 #include "setup/change/knownfiles.h"
-#include "setup/services/databases/databasefixes.h"
 #include "setup/services/databases/nodedrivers.h"
 #include "setup/services/probecatalog.h"
 #include "setup/services/proberunner.h"
@@ -18,19 +17,28 @@ namespace das {
 
 namespace {
 
+QString commandForFix(SuggestedFix fix)
+{
+    switch (fix) {
+    case SuggestedFix::CreateDatabases:
+        return Text::tr("Create them with `das-setup databases --create --tables`");
+    case SuggestedFix::CreateTables:
+        return Text::tr("Run `das-setup databases --create --tables`");
+    case SuggestedFix::UseInnoDb:
+        return Text::tr("Set eventStore/innoDb to true in the plan");
+    case SuggestedFix::RunSql:
+        return Text::tr("`das-setup databases` prints that SQL");
+    case SuggestedFix::PrepareThreshold:
+    case SuggestedFix::None:
+        break;
+    }
+    return {};
+}
+
 /// Returns the advice of `report`, followed by the command for the fix that it suggests.
 QString hintWithCommand(const ProbeReport &report)
 {
-    const QString fixId = report.facts.value(kSuggestedFixJsonKey).toString();
-    QString command;
-    if (fixId == kCreateDatabasesFixId)
-        command = Text::tr("Create them with `das-setup databases --create --tables`");
-    else if (fixId == kCreateTablesFixId)
-        command = Text::tr("Run `das-setup databases --create --tables`");
-    else if (fixId == kUseInnoDbFixId)
-        command = Text::tr("Set eventStore/innoDb to true in the plan");
-    else if (fixId == kRunSqlFixId)
-        command = Text::tr("`das-setup databases` prints that SQL");
+    const QString command = commandForFix(report.facts.fix);
     if (report.hint.isEmpty() || command.isEmpty())
         return report.hint + command;
     return report.hint + (report.hint.endsWith(u'.') ? u" "_s : u". "_s) + command;
@@ -48,13 +56,13 @@ Row rowOfReport(const ProbeReport &report)
 QJsonObject probeReportToJson(const ProbeReport &report)
 {
     return {{u"probe"_s, report.probe},
-            {u"check"_s, report.check},
+            {u"check"_s, checkName(report.check)},
             {u"target"_s, report.target},
             {u"where"_s, report.where},
             {u"status"_s, probeStatusName(report.status)},
             {u"summary"_s, report.summary},
             {u"hint"_s, hintWithCommand(report)},
-            {u"facts"_s, report.facts},
+            {u"facts"_s, factsAndDetailsToJson(report)},
             {u"tookMs"_s, qint64(report.duration.count())}};
 }
 

@@ -3,11 +3,13 @@ add_subdirectory(hadoop/wire)
 add_library(das_services STATIC
     assessreadiness.cpp
     blocking.cpp
+    checkid.cpp
     clockdifference.cpp
     hostaddress.cpp
     preparedatabases.cpp
     probe.cpp
     probecatalog.cpp
+    probefacts.cpp
     proberunner.cpp
     probescope.cpp
     probesocket.cpp

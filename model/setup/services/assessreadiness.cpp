@@ -5,11 +5,8 @@
 #include "base/plan/databaseservers.h"
 #include "setup/prerequisites/databasesql.h"
 #include "setup/services/databases/databasecheck.h"
-#include "setup/services/databases/nodedrivers.h"
 #include "setup/services/hostaddress.h"
 #include "setup/services/probestate.h"
-
-#include <QJsonArray>
 
 namespace das {
 
@@ -18,7 +15,7 @@ namespace {
 using Observation = ReadinessRow::Observation;
 using Subject = ReadinessRow::Subject;
 
-const ProbeReport *reportOfCheck(const QList<ProbeReport> &reports, const QString &check)
+const ProbeReport *reportOfCheck(const QList<ProbeReport> &reports, CheckId check)
 {
     const auto report = std::ranges::find(reports, check, &ProbeReport::check);
     return report == reports.end() ? nullptr : &*report;
@@ -26,7 +23,7 @@ const ProbeReport *reportOfCheck(const QList<ProbeReport> &reports, const QStrin
 
 Observation observationOfReports(const QList<ProbeReport> &reports)
 {
-    const ProbeReport *signIn = reportOfCheck(reports, kSignInCheckId);
+    const ProbeReport *signIn = reportOfCheck(reports, CheckId::SignIn);
     if (signIn != nullptr && signIn->status == ProbeStatus::Failed)
         return Observation::SignInRefused;
     switch (worstStatus(reports)) {
@@ -48,20 +45,21 @@ ReadinessRow databaseServerRow(const ClusterPlan &plan, const QList<ProbeReport>
     ReadinessRow row{.subject = Subject::Databases, .observation = observationOfReports(reports)};
     bool wereDatabasesChecked = false;
     for (const ProbeReport &report : reports) {
-        if (report.check == "databases"_L1 && report.status != ProbeStatus::Skipped &&
+        if (report.check == CheckId::Databases && report.status != ProbeStatus::Skipped &&
             !std::exchange(wereDatabasesChecked, true))
-            row.names = unpreparedDatabases(plan, report);
-        if (report.check == "connections"_L1)
+            row.names =
+                unpreparedDatabases(plan, report.facts.databases.value_or(DatabaseInventory()));
+        if (report.facts.connections)
             row.advisedMaxConnections =
-                std::max(row.advisedMaxConnections, report.facts[u"advised"_s].toInt());
+                std::max(row.advisedMaxConnections, report.facts.connections->advised);
     }
-    const ProbeReport *driver = reportOfCheck(reports, u"driver"_s);
+    const ProbeReport *driver = reportOfCheck(reports, CheckId::Driver);
     if (driver != nullptr && driver->status == ProbeStatus::Failed)
         row.names.clear(); // Creating the databases would not help.
     if (!row.names.isEmpty())
         row.observation = Observation::DatabasesMissing;
     else if (row.observation == Observation::Ready && !wereDatabasesChecked &&
-             reportOfCheck(reports, kSignInCheckId) != nullptr)
+             reportOfCheck(reports, CheckId::SignIn) != nullptr)
         row.observation = Observation::OnlySignedIn;
     else if (row.state() == ReadinessRow::State::Ok && !wereDatabasesChecked)
         row.observation = driver != nullptr && driver->status == ProbeStatus::Passed
@@ -73,13 +71,12 @@ ReadinessRow databaseServerRow(const ClusterPlan &plan, const QList<ProbeReport>
 /// Returns true if `report` has judged other drivers than those that the nodes will load.
 bool judgesOtherDrivers(const ProbeReport &report, const QList<NodeDriver> &drivers)
 {
-    QJsonArray names;
+    QStringList names;
     for (const NodeDriver &driver : drivers) {
         if (!driver.path.isEmpty())
             names.append(driver.name());
     }
-    return !names.isEmpty() && report.facts.contains(kJudgedDriversJsonKey) &&
-           report.facts[kJudgedDriversJsonKey].toArray() != names;
+    return !names.isEmpty() && report.facts.judgedDrivers.value_or(names) != names;
 }
 
 QList<ReadinessRow> databaseRows(const ClusterPlan &plan, const PackInspectionResults &packs,
@@ -123,14 +120,12 @@ ReadinessRow serviceRow(Subject subject, const TestResult &result)
 
 } // namespace
 
-QStringList unpreparedDatabases(const ClusterPlan &plan, const ProbeReport &report)
+QStringList unpreparedDatabases(const ClusterPlan &plan, const DatabaseInventory &inventory)
 {
-    const QStringList emptyNames =
-        databasesLackingScriptTables(plan, report.facts[u"tableCounts"_s].toObject());
+    const QStringList emptyNames = databasesLackingScriptTables(plan, inventory.tableCounts);
     QStringList names;
     for (const PlannedDatabase &database : plannedDatabases(plan)) {
-        if (report.facts[u"missing"_s].toArray().contains(database.name) ||
-            emptyNames.contains(database.name))
+        if (inventory.missing.contains(database.name) || emptyNames.contains(database.name))
             names.append(database.name);
     }
     names.removeDuplicates();

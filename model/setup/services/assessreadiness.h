@@ -6,9 +6,9 @@
 
 namespace das {
 
-/// Returns the databases that are missing according to `report`, which is that of the check
-/// "databases", and those that lack the tables which must exist before the first start.
-QStringList unpreparedDatabases(const ClusterPlan &plan, const ProbeReport &report);
+/// Returns the databases that are missing according to `inventory`, and those that lack the
+/// tables which must exist before the first start.
+QStringList unpreparedDatabases(const ClusterPlan &plan, const DatabaseInventory &inventory);
 
 /// Returns what is known about everything that the nodes of `input` need for their start. It has a
 /// row for each database server, for each other service of the plan, for the jars and for the

@@ -28,7 +28,7 @@ CheckResult checkClockDifference(const QString &server, const QDateTime &serverT
                                          ? differenceLowerBoundMs
                                          : std::min<qint64>(0, differenceUpperBoundMs);
     CheckResult result;
-    result.facts.insert(u"differenceMs"_s, clockDifferenceMs);
+    result.details.insert(u"differenceMs"_s, clockDifferenceMs);
     const QString differenceText =
         formatSeconds(std::chrono::milliseconds(std::abs(clockDifferenceMs)));
     if (std::abs(clockDifferenceMs) <= kToleratedClockDifferenceMs) {

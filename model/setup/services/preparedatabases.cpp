@@ -4,7 +4,6 @@
 #include "base/support/text.h"
 #include "setup/change/baseline.h"
 #include "setup/prerequisites/databasesql.h"
-#include "setup/services/databases/administrator.h"
 #include "setup/services/databases/preparation.h"
 #include "setup/services/probecatalog.h"
 #include "setup/services/testresults.h"
@@ -64,7 +63,7 @@ Result<TableScriptsByPath> readTableScripts(const DeploymentInput &input)
 
 /// Returns the report of `check` for each database host that has it. The connection test ends after
 /// `check`, because some later checks write to the database.
-QList<ProbeReport> testDatabasesUpTo(const QString &check, const ProbeInput &input,
+QList<ProbeReport> testDatabasesUpTo(CheckId check, const ProbeInput &input,
                                      const CancelCheck &isCancelled)
 {
     QList<ProbeReport> reports;
@@ -73,7 +72,7 @@ QList<ProbeReport> testDatabasesUpTo(const QString &check, const ProbeInput &inp
             reports.append(report);
     };
     for (const ProbeTask &task : probeTasks(input, {kDatabaseProbeName})) {
-        if (std::ranges::count(task.checks, check, &ProbeCheck::id) == 0)
+        if (!task.checks.contains(check))
             continue;
         const qsizetype countBefore = reports.size();
         ProbeRun run(task, kDefaultProbeTimeout, keepReport, [&] {
@@ -156,7 +155,7 @@ Result<QString> createDatabasesForDeployment(const DeploymentInput &input,
 Result<QString> testDatabasePasswords(const DeploymentInput &input, const CancelCheck &isCancelled)
 {
     const QList<ProbeReport> signIns =
-        testDatabasesUpTo(u"sign-in"_s, {input.plan, input.profile, input.secrets}, isCancelled);
+        testDatabasesUpTo(CheckId::SignIn, {input.plan, input.profile, input.secrets}, isCancelled);
     const auto refusal = std::ranges::find(signIns, ProbeStatus::Failed, &ProbeReport::status);
     if (refusal != signIns.end())
         return fail(
@@ -174,7 +173,7 @@ QStringList refusedDatabaseSignIns(const ProbeInput &input, const CancelCheck &i
         if (!secrets.contains(kDatabasePasswordName))
             continue;
         for (const ProbeReport &report :
-             testDatabasesUpTo(u"sign-in"_s, {plan, input.profile, secrets}, isCancelled)) {
+             testDatabasesUpTo(CheckId::SignIn, {plan, input.profile, secrets}, isCancelled)) {
             if (report.status == ProbeStatus::Failed)
                 refusals.append(report.summary);
         }
@@ -184,15 +183,15 @@ QStringList refusedDatabaseSignIns(const ProbeInput &input, const CancelCheck &i
 
 void rememberDatabaseSignIn(const ProbeInput &input)
 {
-    rememberTestResults(input, testDatabasesUpTo(u"sign-in"_s, input, {}));
+    rememberTestResults(input, testDatabasesUpTo(CheckId::SignIn, input, {}));
 }
 
 bool hasOtherAdminPasswordInDatabase(const DeploymentInput &input)
 {
     return std::ranges::any_of(
-        testDatabasesUpTo(u"databases"_s, {input.plan, input.profile, input.secrets}, {}),
+        testDatabasesUpTo(CheckId::Databases, {input.plan, input.profile, input.secrets}, {}),
         [](const ProbeReport &report) {
-            return !report.facts.value(kIsAdminPasswordRightJsonKey).toBool(true);
+            return !report.facts.isAdminPasswordRight.value_or(true);
         });
 }
 

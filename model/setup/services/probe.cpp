@@ -24,6 +24,13 @@ QString probeStatusName(ProbeStatus status)
     return u"skipped"_s;
 }
 
+QJsonObject factsAndDetailsToJson(const ProbeReport &report)
+{
+    QVariantMap values = report.details;
+    values.insert(probeFactsToJson(report.facts).toVariantMap());
+    return QJsonObject::fromVariantMap(values);
+}
+
 ProbeRun::ProbeRun(ProbeTask task, std::chrono::milliseconds budget, ReportCallback onReport,
                    CancelCheck isCancelled)
     : m_task(std::move(task)),
@@ -58,33 +65,37 @@ bool ProbeRun::waitUntil(const std::function<bool(int timeoutMs)> &waitOnce) con
     return false;
 }
 
-void ProbeRun::report(const QString &check, ProbeStatus status, const QString &summary,
-                      const QString &hint, const QJsonObject &facts)
+void ProbeRun::report(CheckId check, const CheckResult &result)
 {
-    const auto declaredCheck = std::ranges::find(m_task.checks, check, &ProbeCheck::id);
-    Q_ASSERT(declaredCheck != m_task.checks.cend());
+    Q_ASSERT(m_task.checks.contains(check));
     const qint64 elapsedMs = m_elapsedTimer.elapsed();
     const std::chrono::milliseconds duration(elapsedMs - m_elapsedMsAtLastReport);
     m_elapsedMsAtLastReport = elapsedMs;
-    m_reportedCheckIds.append(check);
+    m_reportedChecks.append(check);
     if (m_onReport)
-        m_onReport({m_task.probe, check, declaredCheck->title, m_task.target, m_task.where, status,
-                    summary, hint, facts, duration});
+        m_onReport({m_task.probe, check, checkTitle(check), m_task.target, m_task.where,
+                    result.status, result.summary, result.hint, result.details, result.facts,
+                    duration});
+}
+
+void ProbeRun::report(CheckId check, ProbeStatus status, const QString &summary,
+                      const QString &hint, const QVariantMap &details)
+{
+    report(check, {status, summary, hint, details});
 }
 
 void ProbeRun::skipRemainingChecks(const QString &skipReason)
 {
-    const QStringList previouslyReportedIds = m_reportedCheckIds;
-    for (const ProbeCheck &check : std::as_const(m_task.checks)) {
-        if (!previouslyReportedIds.contains(check.id))
-            report(check.id, ProbeStatus::Skipped, skipReason);
+    for (const CheckId check : std::as_const(m_task.checks)) {
+        if (!m_reportedChecks.contains(check))
+            report(check, ProbeStatus::Skipped, skipReason);
     }
 }
 
-void ProbeRun::failAndSkipRemaining(const QString &check, const ProbeError &fault,
-                                    const QString &skipReason, const QJsonObject &facts)
+void ProbeRun::failAndSkipRemaining(CheckId check, const ProbeError &fault,
+                                    const QString &skipReason, const QVariantMap &details)
 {
-    report(check, ProbeStatus::Failed, fault.summary, fault.hint, facts);
+    report(check, ProbeStatus::Failed, fault.summary, fault.hint, details);
     skipRemainingChecks(skipReason);
 }
 

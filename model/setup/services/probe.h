@@ -12,12 +12,14 @@
 #include "base/profile/productprofile.h"
 #include "base/support/progresscallbacks.h"
 #include "base/support/result.h"
+#include "setup/services/checkid.h"
+#include "setup/services/probefacts.h"
 
 #include <QElapsedTimer>
-#include <QJsonObject>
 #include <QMap>
 #include <QString>
 #include <QStringList>
+#include <QVariantMap>
 
 #include <chrono>
 #include <functional>
@@ -40,8 +42,7 @@ inline constexpr QLatin1StringView kHostsProbeName{"hosts"};
 struct ProbeReport {
     /// The name of the connection test, such as "hbase".
     QString probe;
-    /// The ID of the check, such as "sign-in".
-    QString check;
+    CheckId check = CheckId::Server;
     /// The translated title of the check, such as "Sign-in".
     QString title;
     /// The server or host name that was tested, such as "192.0.2.53:3306".
@@ -53,19 +54,23 @@ struct ProbeReport {
     QString summary;
     /// Advice for the user. Empty if no action is needed.
     QString hint;
-    /// Machine-readable details about the target, such as its version.
-    QJsonObject facts;
+    /// Further values for `das-setup test --json`. No code reads them.
+    QVariantMap details;
+    ProbeFacts facts;
     /// The time that the check took.
     std::chrono::milliseconds duration{};
 };
 
-/// The outcome of one step of a connection test: its status, a message, advice for the user, and
-/// machine-readable details.
+/// Returns the facts and the details of `report` as one object, for `das-setup test --json`.
+QJsonObject factsAndDetailsToJson(const ProbeReport &report);
+
+/// The outcome of one step of a connection test. ProbeReport explains the members.
 struct CheckResult {
     ProbeStatus status = ProbeStatus::Passed;
     QString summary;
     QString hint = {};
-    QJsonObject facts = {};
+    QVariantMap details = {};
+    ProbeFacts facts = {};
 };
 
 /// A translated description of a failure, and a hint on how to fix it.
@@ -85,14 +90,6 @@ struct ProbeError {
 template <typename T>
 using ProbeResult = tl::expected<T, ProbeError>;
 
-/// The ID and title of one step of a connection test, such as the sign-in.
-struct ProbeCheck {
-    /// The untranslated ID of the check, such as "sign-in".
-    QString id;
-    /// The translated title of the check, such as "Sign-in".
-    QString title;
-};
-
 class ProbeRun;
 
 /// The connection test of one server or host name. Tasks are independent and run in parallel.
@@ -104,7 +101,7 @@ struct ProbeTask {
     /// The path of the plan setting that contains the tested address, such as "eventStore/hdfs".
     QString where;
     /// The checks of the task, in the order in which they are performed.
-    QList<ProbeCheck> checks;
+    QList<CheckId> checks;
     /// The IP addresses that the plan assigns, keyed by host name.
     QMap<QString, QString> hosts;
     /// The passwords that must be masked in the reports of this connection test.
@@ -169,15 +166,17 @@ public:
     bool waitUntil(const std::function<bool(int timeoutMs)> &waitOnce) const;
     const ProbeTask &task() const { return m_task; }
 
-    /// Reports the result of the check with the ID `check`. The time since the previous report is
-    /// recorded as the check's duration.
-    void report(const QString &check, ProbeStatus status, const QString &summary,
-                const QString &hint = {}, const QJsonObject &facts = {});
+    /// Reports the result of `check`. The time since the previous report is recorded as the check's
+    /// duration.
+    void report(CheckId check, const CheckResult &result);
+    /// Reports a result that has no ProbeFacts.
+    void report(CheckId check, ProbeStatus status, const QString &summary, const QString &hint = {},
+                const QVariantMap &details = {});
     /// Reports every check that has no report yet as skipped, with `skipReason` as the summary.
     void skipRemainingChecks(const QString &skipReason);
     /// Reports `check` as failed, and all remaining checks as skipped with `skipReason`.
-    void failAndSkipRemaining(const QString &check, const ProbeError &fault,
-                              const QString &skipReason, const QJsonObject &facts = {});
+    void failAndSkipRemaining(CheckId check, const ProbeError &fault, const QString &skipReason,
+                              const QVariantMap &details = {});
 
     /// Makes text from a server or library safe for a report: masks the task's passwords, removes
     /// control characters, and shortens the text to one line of at most 200 characters.
@@ -190,7 +189,7 @@ private:
     CancelCheck m_isCancelled;
     QElapsedTimer m_elapsedTimer;
     qint64 m_elapsedMsAtLastReport = 0;
-    QStringList m_reportedCheckIds;
+    QList<CheckId> m_reportedChecks;
 };
 
 /// Returns all IP addresses given in the plan, keyed by host name. They come from the nodes and

@@ -79,11 +79,8 @@ QString findServerVersion(const QList<ProbeReport> &reports)
 {
     static const QRegularExpression versionPattern(uR"(^(?:5\.5\.5-)?(\d+(?:\.\d+)*))"_s);
     for (const ProbeReport &report : reports) {
-        for (const QString &versionKey : {u"version"_s, u"serverVersion"_s}) {
-            const QString version = report.facts.value(versionKey).toString();
-            if (const auto match = versionPattern.match(version); match.hasMatch())
-                return match.captured(1);
-        }
+        if (const auto match = versionPattern.match(report.facts.version); match.hasMatch())
+            return match.captured(1);
     }
     return {};
 }
@@ -172,7 +169,7 @@ TopologyState applyProbeReports(TopologyState state, const ClusterPlan &plan,
             element.version = findServerVersion(target.reports);
         for (const ProbeReport &report : target.reports) {
             if (element.product.isEmpty())
-                element.product = report.facts.value(u"product"_s).toString();
+                element.product = report.facts.product;
         }
         if (target.probe == kZooKeeperProbeName)
             zooKeeperServers.append(target);

@@ -67,11 +67,12 @@ void rememberTestResults(const ProbeInput &input, const QList<ProbeReport> &repo
     }
     QMap<QString, QJsonArray> reportsByProbe;
     for (const ProbeReport &report : reports)
-        reportsByProbe[report.probe].append(QJsonObject{{u"check"_s, report.check},
-                                                        {u"target"_s, report.target},
-                                                        {u"where"_s, report.where},
-                                                        {u"status"_s, int(report.status)},
-                                                        {u"facts"_s, report.facts}});
+        reportsByProbe[report.probe].append(
+            QJsonObject{{u"check"_s, checkName(report.check)},
+                        {u"target"_s, report.target},
+                        {u"where"_s, report.where},
+                        {u"status"_s, int(report.status)},
+                        {u"facts"_s, probeFactsToJson(report.facts)}});
     for (const auto &[probe, reportsOfProbe] : reportsByProbe.asKeyValueRange()) {
         const ProbeScope scope = probeScope(probe, input);
         const QString salt = QUuid::createUuid().toString(QUuid::Id128);
@@ -100,14 +101,17 @@ TestResults rememberedTestResults(const ProbeInput &input)
         TestResult &result = results[probe.name];
         result.time = file.lastModified();
         for (const QJsonValue &value : saved[u"reports"_s].toArray()) {
+            const std::optional<CheckId> check = checkWithName(value[u"check"_s].toString());
+            if (!check)
+                continue;
             ProbeReport &report = result.reports.emplaceBack();
             report.probe = probe.name;
-            report.check = value[u"check"_s].toString();
+            report.check = *check;
             report.target = value[u"target"_s].toString();
             report.where = value[u"where"_s].toString();
             report.status = ProbeStatus(std::clamp(
                 value[u"status"_s].toInt(int(ProbeStatus::Skipped)), 0, int(ProbeStatus::Skipped)));
-            report.facts = value[u"facts"_s].toObject();
+            report.facts = probeFactsFromJson(value[u"facts"_s].toObject());
         }
     }
     return results;

@@ -19,7 +19,7 @@ QStringList refusalsOfSubversion(const ProbeInput &input, const CancelCheck &isC
     QStringList refusals;
     const auto keepRefusal = [&](const ProbeReport &report) {
         if (report.status == ProbeStatus::Failed &&
-            QStringList{u"sign-in"_s, u"read"_s, u"commit"_s}.contains(report.check))
+            QList{CheckId::SignIn, CheckId::Reading, CheckId::Committing}.contains(report.check))
             refusals.append(Text::tr("%1: %2").arg(probe.title, report.summary));
     };
     for (const ProbeTask &task : probe.tasks(input)) {

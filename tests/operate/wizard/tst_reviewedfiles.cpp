@@ -151,7 +151,7 @@ public:
         driver.session().connectionTests().setTaskFactory([status](const ProbeInput &) {
             return QList{test::fakeConnectionTest(kDatabaseProbeName, u"192.0.2.53:3306"_s,
                                                   u"connections/main/host"_s,
-                                                  {{u"Sign-in"_s, status, u"Access denied"_s}})};
+                                                  {{CheckId::SignIn, status, u"Access denied"_s}})};
         });
     }
 

@@ -36,17 +36,18 @@ namespace {
 QList<ProbeTask> passingConnectionTests(const ProbeInput & /*input*/)
 {
     constexpr auto Passed = ProbeStatus::Passed;
-    return {
-        test::fakeConnectionTest(u"databases"_s, u"192.0.2.53:3306"_s, u"connections/main/host"_s,
-                                 {{u"Sign-in"_s, Passed, u"das"_s}, {u"Databases"_s, Passed, {}}}),
-        test::fakeConnectionTest(u"zookeeper"_s, u"hbase1.example.com:2181"_s,
-                                 u"eventStore/zookeeperQuorum"_s, {{u"Server"_s, Passed, {}}}),
-        test::fakeConnectionTest(u"hbase"_s, u"hbase1.example.com:60000"_s,
-                                 u"eventStore/hbaseMaster"_s, {{u"Server"_s, Passed, {}}}),
-        test::fakeConnectionTest(u"hdfs"_s, u"hbase1.example.com:9000"_s, u"eventStore/hdfs"_s,
-                                 {{u"Server"_s, Passed, {}}}),
-        test::fakeConnectionTest(u"svn"_s, u"http://svn.example.com/svn"_s, u"deploymentSync/url"_s,
-                                 {{u"Sign-in"_s, Passed, {}}})};
+    return {test::fakeConnectionTest(
+                u"databases"_s, u"192.0.2.53:3306"_s, u"connections/main/host"_s,
+                {{CheckId::SignIn, Passed, u"das"_s}, {CheckId::Databases, Passed, {}}}),
+            test::fakeConnectionTest(u"zookeeper"_s, u"hbase1.example.com:2181"_s,
+                                     u"eventStore/zookeeperQuorum"_s,
+                                     {{CheckId::Server, Passed, {}}}),
+            test::fakeConnectionTest(u"hbase"_s, u"hbase1.example.com:60000"_s,
+                                     u"eventStore/hbaseMaster"_s, {{CheckId::Server, Passed, {}}}),
+            test::fakeConnectionTest(u"hdfs"_s, u"hbase1.example.com:9000"_s, u"eventStore/hdfs"_s,
+                                     {{CheckId::Server, Passed, {}}}),
+            test::fakeConnectionTest(u"svn"_s, u"http://svn.example.com/svn"_s,
+                                     u"deploymentSync/url"_s, {{CheckId::SignIn, Passed, {}}})};
 }
 
 /// Returns the tests of passingConnectionTests(), of which that of HBase has the result `status`.
@@ -56,7 +57,7 @@ auto connectionTestsWithHBase(ProbeStatus status, const test::ResultSemaphore &p
         QList<ProbeTask> tasks = passingConnectionTests(input);
         tasks[2] =
             test::fakeConnectionTest(tasks[2].probe, tasks[2].target, tasks[2].where,
-                                     {{u"Server"_s, status, u"It has no master"_s}}, permits);
+                                     {{CheckId::Server, status, u"It has no master"_s}}, permits);
         return tasks;
     };
 }

@@ -45,7 +45,7 @@ private slots:
             checkClockDifference(u"db.test"_s, localTime.addMSecs(remoteClockLeadMs), localTime,
                                  std::chrono::milliseconds(resolution));
         QTEST(result.status, "status");
-        QTEST(result.facts.value("differenceMs"_L1).toInt(), "difference");
+        QTEST(result.details.value("differenceMs"_L1).toInt(), "difference");
         const QString text = result.summary + u". "_s + result.hint;
         QVERIFY2(text.contains(words), qPrintable(text));
         QCOMPARE(result.hint.isEmpty(), result.status == ProbeStatus::Passed);

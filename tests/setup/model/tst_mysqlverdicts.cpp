@@ -240,9 +240,10 @@ private slots:
     void table_script_is_reported_for_each_database()
     {
         const ProbeInput input = makeProbeInput(u"wso2das-3.1.0"_s);
-        const QJsonValue tables =
+        const QVariantMap tables =
             checkServerSettings(input, makeServer(input, u"8.0.36"_s, kMySql8Variables))
-                .facts[u"tables"_s];
+                .details.value(u"tables"_s)
+                .toMap();
         QCOMPARE(tables[u"regdb"_s].toString(), u"dbscripts/mysql5.7.sql"_s);
         QCOMPARE(tables[u"metrics"_s].toString(), u"dbscripts/metrics/mysql.sql"_s);
         QCOMPARE(tables[u"analytics_processed_data_store"_s].toString(), u"server"_s);
@@ -301,8 +302,9 @@ private slots:
         server.status.insert(u"threads_connected"_s, u"12"_s);
         const CheckResult verdict = checkConnectionLimits(input, server);
         QTEST(verdict.status, "status");
-        QTEST(verdict.facts[u"needed"_s].toInt(), "needed");
-        QTEST(verdict.facts[u"advised"_s].toInt(), "advised");
+        QVERIFY(verdict.facts.connections);
+        QTEST(verdict.facts.connections->needed, "needed");
+        QTEST(verdict.facts.connections->advised, "advised");
         QFETCH(const int, advised);
         QCOMPARE(verdict.hint.contains(QString::number(advised)), verdict.status == kWarned);
     }

@@ -15,21 +15,22 @@ namespace {
 
 ProbeTask makeProbeTask(int port)
 {
-    return {
-        u"test"_s,
-        u"127.0.0.1:"_s + QString::number(port),
-        {},
-        {{u"answers"_s, u"Answers"_s}, {u"signs-in"_s, u"Sign-in"_s}},
-        {},
-        {},
-        [port](ProbeRun &run) {
-            ProbeSocket socket(run, u"127.0.0.1"_s, port);
-            const bool hasServerResponded = socket.connectToHost() && socket.read(1).size() == 1;
-            run.report(u"answers"_s, hasServerResponded ? ProbeStatus::Passed : ProbeStatus::Failed,
-                       socket.fault(u"test"_s).summary, socket.fault({}).hint);
-            if (hasServerResponded)
-                run.report(u"signs-in"_s, ProbeStatus::Passed, u"yes"_s);
-        }};
+    return {u"test"_s,
+            u"127.0.0.1:"_s + QString::number(port),
+            {},
+            {CheckId::Server, CheckId::SignIn},
+            {},
+            {},
+            [port](ProbeRun &run) {
+                ProbeSocket socket(run, u"127.0.0.1"_s, port);
+                const bool hasServerResponded =
+                    socket.connectToHost() && socket.read(1).size() == 1;
+                run.report(CheckId::Server,
+                           hasServerResponded ? ProbeStatus::Passed : ProbeStatus::Failed,
+                           socket.fault(u"test"_s).summary, socket.fault({}).hint);
+                if (hasServerResponded)
+                    run.report(CheckId::SignIn, ProbeStatus::Passed, u"yes"_s);
+            }};
 }
 
 } // namespace
@@ -68,7 +69,7 @@ private slots:
         QCOMPARE(future.resultCount(), 2);
         QCOMPARE(future.resultAt(0).status, ProbeStatus::Failed);
         QCOMPARE(future.resultAt(1).status, ProbeStatus::Skipped);
-        QCOMPARE(future.resultAt(1).check, u"signs-in"_s);
+        QCOMPARE(future.resultAt(1).check, CheckId::SignIn);
     }
 
     void cancelling_the_future_ends_its_task()

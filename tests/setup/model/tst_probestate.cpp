@@ -19,7 +19,7 @@ ClusterPlan sevenNodePlan()
 }
 
 ProbeReport makeReport(const QString &probe, const QString &target, const QString &where,
-                       ProbeStatus status, const QJsonObject &facts = {})
+                       ProbeStatus status, const ProbeFacts &facts = {})
 {
     ProbeReport report;
     report.probe = probe;
@@ -31,7 +31,7 @@ ProbeReport makeReport(const QString &probe, const QString &target, const QStrin
     return report;
 }
 
-ProbeReport mySqlReport(ProbeStatus status, const QJsonObject &facts = {})
+ProbeReport mySqlReport(ProbeStatus status, const ProbeFacts &facts = {})
 {
     return makeReport(u"databases"_s, u"192.0.2.53:3306"_s, u"connections/main/host"_s, status,
                       facts);
@@ -70,8 +70,8 @@ private slots:
         const ClusterPlan plan;
         ProbeReport greeting;
         greeting.where = u"connections/main/host"_s;
-        greeting.facts = {{u"product"_s, u"MariaDB"_s},
-                          {u"version"_s, u"5.5.5-10.11.19-MariaDB-0+deb12u1"_s}};
+        greeting.facts = {.product = u"MariaDB"_s,
+                          .version = u"5.5.5-10.11.19-MariaDB-0+deb12u1"_s};
         QCOMPARE(
             topologyServices(plan, nullptr, applyProbeReports({}, plan, {greeting})).first().title,
             u"MariaDB 10.11.19"_s);
@@ -123,7 +123,7 @@ private slots:
     void reported_server_version_is_stored_for_the_diagram()
     {
         const TopologyState state = topologyWithReports(
-            {mySqlReport(Passed, {{u"version"_s, u"5.7.44"_s}}), mySqlReport(Passed)});
+            {mySqlReport(Passed, {.version = u"5.7.44"_s}), mySqlReport(Passed)});
         QCOMPARE(state.element(kDatabaseCardId).version, u"5.7.44"_s);
     }
 

@@ -3,11 +3,10 @@
 #include "base/support/fileio.h"
 #include "setup/output/bundle.h"
 #include "setup/services/assessreadiness.h"
-#include "setup/services/databases/nodedrivers.h"
 #include "support/testmain.h"
 
 #include <QDirIterator>
-#include <QJsonArray>
+#include <QJsonDocument>
 #include <QStandardPaths>
 #include <QTest>
 
@@ -19,7 +18,7 @@ namespace {
 
 using Observation = ReadinessRow::Observation;
 
-ProbeReport databaseReport(const QString &check, ProbeStatus status, const QJsonObject &facts = {})
+ProbeReport databaseReport(CheckId check, ProbeStatus status, const ProbeFacts &facts = {})
 {
     ProbeReport report;
     report.probe = kDatabaseProbeName;
@@ -50,8 +49,9 @@ class TestReadiness : public QObject {
     const ProbeInput m_input{samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s),
                              profileById(u"wso2das-3.0.0"_s),
                              {{kDatabasePasswordName, u"db-secret"_s}}};
-    const QList<ProbeReport> m_passedReports{databaseReport(u"sign-in"_s, ProbeStatus::Passed),
-                                             databaseReport(u"databases"_s, ProbeStatus::Passed)};
+    const QList<ProbeReport> m_passedReports{
+        databaseReport(CheckId::SignIn, ProbeStatus::Passed),
+        databaseReport(CheckId::Databases, ProbeStatus::Passed)};
 
     Readiness assess(const QList<ProbeReport> &reports) const
     {
@@ -76,41 +76,43 @@ private slots:
         const auto observationOf = [this](const QList<ProbeReport> &reports) {
             return assess(reports).rows.first().observation;
         };
-        const ProbeReport signIn = databaseReport(u"sign-in"_s, Passed);
+        const ProbeReport signIn = databaseReport(CheckId::SignIn, Passed);
         QCOMPARE(observationOf(m_passedReports), Observation::Ready);
-        QCOMPARE(observationOf({databaseReport(u"server"_s, Failed)}), Observation::TestFailed);
-        QCOMPARE(observationOf({databaseReport(u"sign-in"_s, Failed)}), Observation::SignInRefused);
-        QCOMPARE(observationOf({databaseReport(u"server"_s, Passed),
-                                databaseReport(u"databases"_s, Skipped)}),
+        QCOMPARE(observationOf({databaseReport(CheckId::Server, Failed)}), Observation::TestFailed);
+        QCOMPARE(observationOf({databaseReport(CheckId::SignIn, Failed)}),
+                 Observation::SignInRefused);
+        QCOMPARE(observationOf({databaseReport(CheckId::Server, Passed),
+                                databaseReport(CheckId::Databases, Skipped)}),
                  Observation::NotChecked);
-        QCOMPARE(observationOf({databaseReport(u"driver"_s, Passed)}),
+        QCOMPARE(observationOf({databaseReport(CheckId::Driver, Passed)}),
                  Observation::DatabasesNotChecked);
 
-        const QJsonObject facts{
-            {u"missing"_s, QJsonArray{u"regdb"_s}},
-            {u"tableCounts"_s, QJsonObject{{u"userdb"_s, 0},
-                                           {u"metrics"_s, 5},
-                                           {u"analytics_processed_data_store"_s, 0}}}};
+        const ProbeFacts facts{.databases = DatabaseInventory{
+                                   .missing = {u"regdb"_s},
+                                   .tableCounts = {{u"userdb"_s, 0},
+                                                   {u"metrics"_s, 5},
+                                                   {u"analytics_processed_data_store"_s, 0}}}};
         const ReadinessRow row =
-            assess({signIn, databaseReport(u"databases"_s, Warned, facts)}).rows.first();
+            assess({signIn, databaseReport(CheckId::Databases, Warned, facts)}).rows.first();
         QCOMPARE(row.description(), u"These databases are missing, or have no tables: userdb, "
                                     "regdb. Time of the test: 1970-01-01 00:00 UTC."_s);
         QCOMPARE(row.state(), ReadinessRow::State::Failing);
-        QCOMPARE(observationOf({signIn, databaseReport(u"databases"_s, Warned, facts),
-                                databaseReport(u"driver"_s, Failed)}),
+        QCOMPARE(observationOf({signIn, databaseReport(CheckId::Databases, Warned, facts),
+                                databaseReport(CheckId::Driver, Failed)}),
                  Observation::TestFailed);
     }
 
     void database_row_names_a_low_connection_limit()
     {
-        const ProbeReport limit =
-            databaseReport(u"connections"_s, ProbeStatus::Warned, {{u"advised"_s, 600}});
+        const ProbeReport limit = databaseReport(CheckId::Connections, ProbeStatus::Warned,
+                                                 {.connections = ConnectionCounts{.advised = 600}});
         const ReadinessRow row = assess(m_passedReports + QList{limit}).rows.first();
         QCOMPARE(row.observation, Observation::ReadyWithWarnings);
         QVERIFY(row.description().contains("set max_connections to 600."_L1));
 
-        const ProbeReport missing = databaseReport(u"databases"_s, ProbeStatus::Warned,
-                                                   {{u"missing"_s, QJsonArray{u"regdb"_s}}});
+        const ProbeReport missing =
+            databaseReport(CheckId::Databases, ProbeStatus::Warned,
+                           {.databases = DatabaseInventory{.missing = {u"regdb"_s}}});
         const QString both =
             assess({m_passedReports.first(), missing, limit}).rows.first().description();
         QVERIFY2(both.contains("regdb. The server allows too few connections"_L1),
@@ -131,13 +133,36 @@ private slots:
         QVERIFY(!hasJars(packsBehindBundles(input.plan, packs)));
     }
 
+    void facts_are_printed_and_saved_under_their_keys()
+    {
+        const ProbeFacts facts{
+            u"MariaDB"_s,
+            u"10.11"_s,
+            false,
+            DatabaseInventory{{u"a"_s}, {u"b"_s, u"c"_s}, {u"c"_s}, {{u"a"_s, 2}}},
+            false,
+            ConnectionCounts{151, 500, 3, 600},
+            QStringList{u"driver.jar"_s},
+            SuggestedFix::RunSql};
+        const QJsonObject json = QJsonDocument::fromJson(R"({
+            "product": "MariaDB", "version": "10.11", "used": false,
+            "present": ["a"], "missing": ["b", "c"], "notCreatable": ["c"], "tableCounts": {"a": 2},
+            "isAdminPasswordRight": false,
+            "maxConnections": 151, "needed": 500, "others": 3, "advised": 600,
+            "judgedDrivers": ["driver.jar"], "fix": "run-sql"})")
+                                     .object();
+        QCOMPARE(probeFactsToJson(facts), json);
+        QCOMPARE(probeFactsToJson(probeFactsFromJson(json)), json);
+        QCOMPARE(probeFactsToJson(probeFactsFromJson({})), QJsonObject());
+    }
+
     void test_of_another_driver_does_not_count()
     {
         PackInspectionResults packs{PackInspectionResult(), {}};
         packs.source->driverPaths.append(u"lib/mysql-connector-java-5.1.34.jar"_s);
         const auto observationAfterTestOf = [&](const QString &jar) {
-            const ProbeReport driver = databaseReport(u"driver"_s, ProbeStatus::Passed,
-                                                      {{kJudgedDriversJsonKey, QJsonArray{jar}}});
+            const ProbeReport driver = databaseReport(CheckId::Driver, ProbeStatus::Passed,
+                                                      {.judgedDrivers = QStringList{jar}});
             const TestResult result{m_passedReports + QList{driver}, {}};
             return assessReadiness(m_input, packs, {{kDatabaseProbeName, result}})
                 .rows.constFirst()

@@ -181,7 +181,7 @@ private slots:
         QCOMPARE(report.status, ProbeStatus::Warned);
         QCOMPARE(report.summary,
                  u"In shared, names that differ only in case overwrite each other's counts"_s);
-        QVERIFY(m_mariaDb.execute(report.facts.value(u"conversion"_s).toVariant().toStringList()));
+        QVERIFY(m_mariaDb.execute(report.details.value(u"conversion"_s).toStringList()));
         QCOMPARE(m_mariaDb.rows(u"SELECT * FROM shared.API_REQUEST_SUMMARY"_s),
                  QList<QStringList>{{u"欧阳娜娜"_s}});
         QCOMPARE(encodingReport().status, ProbeStatus::Passed);

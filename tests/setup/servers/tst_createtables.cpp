@@ -397,13 +397,13 @@ private slots:
         input.plan.security.hasCustomAdminPassword = true;
         const auto statusWithPassword = [&input](const QString &password) {
             input.secrets[kAdminPasswordName] = password;
-            QHash<QString, ProbeStatus> statusByCheck;
+            QMap<CheckId, ProbeStatus> statusByCheck;
             const ProbeTask task = probeTasks(input, {kDatabaseProbeName}).first();
             ProbeRun run(task, std::chrono::minutes(1), [&](const ProbeReport &report) {
                 statusByCheck[report.check] = report.status;
             });
             task.run(run);
-            return statusByCheck.value(u"databases"_s, ProbeStatus::Skipped);
+            return statusByCheck.value(CheckId::Databases, ProbeStatus::Skipped);
         };
         QVERIFY_OK(createMissingTables(
             input, {{u"dbscripts/mysql5.7.sql"_s, "CREATE TABLE REG_PATH (ID INT);"},

@@ -62,7 +62,8 @@ class TestDatabasesWindow : public QObject {
         const QList<ProbeReport> reports = connectionTests().reports({kDatabaseProbeName});
         return connectionTests().counts({kDatabaseProbeName}).untestedOrFailedCount == 0 &&
                std::ranges::any_of(reports, [](const ProbeReport &report) {
-                   return report.facts.value(u"tableCounts"_s)[u"regdb"_s].toInt() == 2;
+                   return report.facts.databases &&
+                          report.facts.databases->tableCounts.value(u"regdb"_s) == 2;
                });
     }
 

@@ -75,9 +75,8 @@ class TestDatabaseWrites : public QObject {
 
     void applyOfferedFix()
     {
-        const Fix fix = fixSuggestedByDatabaseTest(
-            m_lastCheckReport.facts.value(kSuggestedFixJsonKey).toString(),
-            m_lastCheckReport.target);
+        const Fix fix =
+            fixSuggestedByDatabaseTest(m_lastCheckReport.facts.fix, m_lastCheckReport.target);
         QVERIFY(fix.apply);
         fix.apply(m_plan);
     }
@@ -218,8 +217,7 @@ private slots:
         m_plan.connection().user = u"least"_s;
         QVERIFY(m_mariaDb.execute({u"SET GLOBAL innodb_force_primary_key = ON"_s}));
         VERIFY_SETTINGS(Failed, u"Let DAS Setup create the tables"_s);
-        QCOMPARE(m_lastCheckReport.facts.value(kSuggestedFixJsonKey).toString(),
-                 kCreateTablesFixId);
+        QCOMPARE(m_lastCheckReport.facts.fix, SuggestedFix::CreateTables);
         QVERIFY_OK(createMissingTables(probeInput(), kTableScriptsByPath));
         VERIFY_SETTINGS(Passed, u"a test write succeeded"_s);
         QVERIFY(m_mariaDb.execute({u"INSERT INTO regdb.REG_RESOURCE_TAG VALUES (7), (7)"_s}));
@@ -259,8 +257,7 @@ private slots:
         VERIFY_SETTINGS(Warned, u"ENGINE=InnoDB"_s);
         QCOMPARE(m_mariaDb.rows(countQuery), QList<QStringList>{{u"0"_s}});
 
-        QVERIFY(m_mariaDb.execute(
-            m_lastCheckReport.facts.value(u"conversion"_s).toVariant().toStringList()));
+        QVERIFY(m_mariaDb.execute(m_lastCheckReport.details.value(u"conversion"_s).toStringList()));
         QCOMPARE(m_mariaDb.rows(countQuery), QList<QStringList>{{u"2"_s}});
         QCOMPARE(m_mariaDb.rows(u"SELECT * FROM events.ANX___a"_s), QList<QStringList>{{u"7"_s}});
         VERIFY_SETTINGS(Passed, u"correct"_s);
@@ -371,7 +368,7 @@ private slots:
         expected.databases.users.url =
             u"jdbc:postgresql://pool:6432/um?ssl=true&prepareThreshold=0"_s;
         expected.nodes.first().databaseUrl += u"?prepareThreshold=0"_s;
-        fixSuggestedByDatabaseTest(kPrepareThresholdFixId, u"pool:6432"_s).apply(m_plan);
+        fixSuggestedByDatabaseTest(SuggestedFix::PrepareThreshold, u"pool:6432"_s).apply(m_plan);
         QVERIFY(m_plan == expected);
     }
 };

@@ -26,7 +26,7 @@ QString describeChecksThatDidNotPass(const QList<ProbeReport> &reports)
     QStringList checks;
     for (const ProbeReport &report : reports) {
         if (report.status != ProbeStatus::Passed)
-            checks.append(report.check + u':' + probeStatusName(report.status));
+            checks.append(checkName(report.check) + u':' + probeStatusName(report.status));
     }
     return checks.join(u' ');
 }
@@ -67,12 +67,12 @@ private slots:
         QVERIFY2(describeChecksThatDidNotPass(reports).isEmpty(),
                  qPrintable(test::formatReports(reports)));
         const ProbeReport master = test::reportForCheck(reports, u"master"_s);
-        QCOMPARE(master.facts.value(u"activeMaster"_s), masterAddress(m_fakeHBaseMaster.port()));
-        QCOMPARE(master.facts.value(u"waitingMasters"_s), u"hbase-spare:16000"_s);
+        QCOMPARE(factsAndDetailsToJson(master).value(u"activeMaster"_s),
+                 masterAddress(m_fakeHBaseMaster.port()));
+        QCOMPARE(factsAndDetailsToJson(master).value(u"waitingMasters"_s), u"hbase-spare:16000"_s);
         QCOMPARE(master.target, masterAddress(m_fakeHBaseMaster.port()));
-        QCOMPARE(test::reportForCheck(reports, u"region-servers"_s).facts.value(u"regionServers"_s),
-                 2);
-        QCOMPARE(test::reportForCheck(reports, u"version"_s).facts.value(u"version"_s), u"1.1.2"_s);
+        QCOMPARE(test::printedFacts(reports, u"region-servers"_s).value(u"regionServers"_s), 2);
+        QCOMPARE(test::printedFacts(reports, u"version"_s).value(u"version"_s), u"1.1.2"_s);
     }
 
     void access_control_needs_a_grant_to_the_owner()

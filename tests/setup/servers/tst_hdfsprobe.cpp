@@ -55,10 +55,10 @@ private slots:
         // The DataNode check is skipped, because the fake NameNode has no web interface.
         QCOMPARE(reports.last().status, ProbeStatus::Skipped);
         QCOMPARE(reports.first().where, u"eventStore/hdfs"_s);
-        QCOMPARE(reports.first().facts.value(u"version"_s), u"2.7.1"_s);
-        QCOMPARE(test::reportForCheck(reports, u"state"_s).facts.value(u"state"_s), u"active"_s);
-        QCOMPARE(test::reportForCheck(reports, u"safe-mode"_s).facts.value(u"safeMode"_s), false);
-        QCOMPARE(test::reportForCheck(reports, u"capacity"_s).facts,
+        QCOMPARE(factsAndDetailsToJson(reports.first()).value(u"version"_s), u"2.7.1"_s);
+        QCOMPARE(test::printedFacts(reports, u"state"_s).value(u"state"_s), u"active"_s);
+        QCOMPARE(test::printedFacts(reports, u"safe-mode"_s).value(u"safeMode"_s), false);
+        QCOMPARE(test::printedFacts(reports, u"capacity"_s),
                  (QJsonObject{{u"capacity"_s, 1000},
                               {u"used"_s, 300},
                               {u"remaining"_s, 700},
@@ -121,7 +121,7 @@ private slots:
         QCOMPARE(reports.size(), 6);
         bool isBeforeAffectedCheck = true;
         for (const ProbeReport &report : reports) {
-            if (report.check == check) {
+            if (checkName(report.check) == check) {
                 isBeforeAffectedCheck = false;
                 QTEST(report.status, "status");
                 QVERIFY2(report.summary.contains(words), qPrintable(report.summary));
@@ -129,7 +129,7 @@ private slots:
                 continue;
             }
             QVERIFY2(report.status == ProbeStatus::Passed ||
-                         ((!isBeforeAffectedCheck || report.check == "data-nodes"_L1) &&
+                         ((!isBeforeAffectedCheck || report.check == CheckId::DataNodes) &&
                           report.status == ProbeStatus::Skipped),
                      qPrintable(test::formatReports(reports)));
         }

@@ -60,7 +60,7 @@ QStringList checksWithStatus(const QList<ProbeReport> &reports, ProbeStatus stat
     QStringList checks;
     for (const ProbeReport &report : reports) {
         if (report.status == status)
-            checks.append(report.check);
+            checks.append(checkName(report.check));
     }
     return checks;
 }
@@ -124,9 +124,9 @@ private slots:
         QCOMPARE(checksWithStatus(reports, ProbeStatus::Passed).join(u' '),
                  u"server sign-in databases rights encoding settings connections driver"_s);
         const ProbeReport server = reportForCheck(reports, u"server"_s);
-        QCOMPARE(server.facts.value(u"product"_s).toString(), u"MariaDB"_s);
-        QVERIFY(server.facts.value(u"offersTls"_s).toBool());
-        QCOMPARE(reportForCheck(reports, u"databases"_s).facts.value(u"present"_s).toArray().size(),
+        QCOMPARE(factsAndDetailsToJson(server).value(u"product"_s).toString(), u"MariaDB"_s);
+        QVERIFY(factsAndDetailsToJson(server).value(u"offersTls"_s).toBool());
+        QCOMPARE(test::printedFacts(reports, u"databases"_s).value(u"present"_s).toArray().size(),
                  11);
         QVERIFY(!test::formatReports(reports).contains(kPassword));
     }
@@ -241,7 +241,7 @@ private slots:
         QVERIFY(reportForCheck(reports, u"tls"_s).status != ProbeStatus::Failed);
         const ProbeReport signInReport = reportForCheck(reports, u"sign-in"_s);
         QCOMPARE(checksWithStatus(reports, ProbeStatus::Failed), QStringList{u"sign-in"_s});
-        QCOMPARE(signInReport.facts.value(u"errorCode"_s).toInt(), 1045);
+        QCOMPARE(factsAndDetailsToJson(signInReport).value(u"errorCode"_s).toInt(), 1045);
         QVERIFY2(signInReport.summary.contains(words), qPrintable(signInReport.summary));
         QVERIFY(password.isEmpty() || !test::formatReports(reports).contains(password));
     }
@@ -262,7 +262,9 @@ private slots:
         const ProbeReport report = reportForCheck(runProbe(), u"encoding"_s);
         QVERIFY(m_server.execute({u"ALTER DATABASE regdb CHARACTER SET latin1"_s}));
         QTEST(report.status, "status");
-        QCOMPARE(report.facts.value(u"databases"_s)[u"regdb"_s][u"characterSet"_s].toString(),
+        QCOMPARE(factsAndDetailsToJson(report)
+                     .value(u"databases"_s)[u"regdb"_s][u"characterSet"_s]
+                     .toString(),
                  u"utf8mb4"_s);
     }
 
@@ -315,8 +317,7 @@ private slots:
         const ProbeReport withTables = reportForCheck(runProbe(), u"encoding"_s);
         QCOMPARE(withTables.status, ProbeStatus::Warned);
 
-        QVERIFY(
-            m_server.execute(withTables.facts.value(u"conversion"_s).toVariant().toStringList()));
+        QVERIFY(m_server.execute(withTables.details.value(u"conversion"_s).toStringList()));
         QVERIFY(m_server.execute(
             {u"INSERT INTO oldstats.API_REQUEST_SUMMARY VALUES ('müller', 2), ('张伟', 3)"_s}));
         const QList<QStringList> expectedRows{
@@ -340,8 +341,9 @@ private slots:
             QVERIFY(m_server.execute(
                 {u"DROP TABLE %1.REG_PATH, %1.UM_USER"_s.arg(quoteSqlName(name))}));
         QCOMPARE(report.status, ProbeStatus::Passed);
-        QCOMPARE(report.facts.value(u"tables"_s)[u"userdb"_s].toString(), u"there"_s);
-        QCOMPARE(report.facts.value(u"tables"_s)[u"metrics"_s].toString(),
+        QCOMPARE(factsAndDetailsToJson(report).value(u"tables"_s)[u"userdb"_s].toString(),
+                 u"there"_s);
+        QCOMPARE(factsAndDetailsToJson(report).value(u"tables"_s)[u"metrics"_s].toString(),
                  u"dbscripts/metrics/mysql.sql"_s);
     }
 
@@ -364,13 +366,14 @@ private slots:
         // MariaDB 10 announces itself as MySQL 5.5.5. With a server of that version, MySQL's JDBC
         // driver 5.1 uses TLS only if the URL asks for it.
         const QString version =
-            reportForCheck(reports, u"server"_s).facts.value(u"version"_s).toString();
+            test::printedFacts(reports, u"server"_s).value(u"version"_s).toString();
         if (options.isEmpty())
             isUsed = !version.startsWith("5.5.5-"_L1);
         const ProbeReport tls = reportForCheck(reports, u"tls"_s);
         QCOMPARE(tls.status, isUsed ? ProbeStatus::Passed : ProbeStatus::Skipped);
-        QCOMPARE(tls.facts.value(u"used"_s).toBool(), isUsed);
-        QCOMPARE(tls.facts.value(u"version"_s).toString().startsWith("TLSv1."_L1), isUsed);
+        QCOMPARE(factsAndDetailsToJson(tls).value(u"used"_s).toBool(), isUsed);
+        QCOMPARE(factsAndDetailsToJson(tls).value(u"version"_s).toString().startsWith("TLSv1."_L1),
+                 isUsed);
         QCOMPARE(reportForCheck(reports, u"sign-in"_s).status, ProbeStatus::Passed);
     }
 
@@ -473,7 +476,7 @@ private slots:
         const QList<ProbeReport> reports = runProbe();
         QVERIFY2(checksWithStatus(reports, ProbeStatus::Failed).isEmpty(),
                  qPrintable(test::formatReports(reports)));
-        QCOMPARE(reportForCheck(reports, u"databases"_s).facts.value(u"missing"_s),
+        QCOMPARE(test::printedFacts(reports, u"databases"_s).value(u"missing"_s),
                  QJsonValue(QJsonArray()));
         QVERIFY(m_server.execute({u"DROP DATABASE "_s + quoteSqlName(nameWithSpecialCharacters)}));
     }

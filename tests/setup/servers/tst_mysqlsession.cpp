@@ -213,7 +213,7 @@ private slots:
         });
         const QList<ProbeReport> reports = runProbe(scriptedServer.port());
         QCOMPARE(test::reportForCheck(reports, u"sign-in"_s).status, ProbeStatus::Failed);
-        QCOMPARE(test::reportForCheck(reports, u"server"_s).facts.value(u"authPlugin"_s).toString(),
+        QCOMPARE(test::printedFacts(reports, u"server"_s).value(u"authPlugin"_s).toString(),
                  u"caching_sha2_password"_s);
         const QByteArray receivedBytes = scriptedServer.receivedBytes();
         QVERIFY2(receivedBytes.endsWith(mysqlPacket(3, QByteArray(1, kPublicKeyRequest))),

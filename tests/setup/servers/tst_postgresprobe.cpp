@@ -56,7 +56,7 @@ QStringList checksWithStatus(const QList<ProbeReport> &reports, ProbeStatus stat
     QStringList checks;
     for (const ProbeReport &report : reports) {
         if (report.status == status)
-            checks.append(report.check);
+            checks.append(checkName(report.check));
     }
     return checks;
 }
@@ -101,7 +101,7 @@ private slots:
         QVERIFY2(reportForCheck(reportsBeforeCreation, u"databases"_s)
                      .summary.startsWith(u"11 of 11 databases are missing: "_s),
                  qPrintable(test::formatReports(reportsBeforeCreation)));
-        QCOMPARE(reportForCheck(reportsBeforeCreation, u"databases"_s).facts[u"fix"_s].toString(),
+        QCOMPARE(test::printedFacts(reportsBeforeCreation, u"databases"_s)[u"fix"_s].toString(),
                  u"create-databases"_s);
         QVERIFY(!m_server.run({u"CREATE DATABASE regdb OWNER das"_s}).isEmpty());
 
@@ -129,9 +129,9 @@ private slots:
         QVERIFY2(checksWithStatus(reports, ProbeStatus::Passed).join(u' ') ==
                      u"server tls sign-in databases rights encoding settings connections driver"_s,
                  qPrintable(test::formatReports(reports)));
-        QVERIFY(reportForCheck(reports, u"tls"_s).facts[u"used"_s].toBool());
-        QVERIFY(!reportForCheck(reports, u"sign-in"_s).facts[u"version"_s].toString().isEmpty());
-        QCOMPARE(reportForCheck(reports, u"databases"_s).facts[u"present"_s].toArray().size(), 11);
+        QVERIFY(test::printedFacts(reports, u"tls"_s)[u"used"_s].toBool());
+        QVERIFY(!test::printedFacts(reports, u"sign-in"_s)[u"version"_s].toString().isEmpty());
+        QCOMPARE(test::printedFacts(reports, u"databases"_s)[u"present"_s].toArray().size(), 11);
         QVERIFY(!test::formatReports(reports).contains(kPassword));
     }
 
@@ -220,10 +220,10 @@ private slots:
                           u"regdb"_s)
                      .isEmpty());
         const QList<ProbeReport> reports = runProbe();
-        const QJsonValue counts = reportForCheck(reports, u"databases"_s).facts[u"tableCounts"_s];
+        const QJsonValue counts = test::printedFacts(reports, u"databases"_s)[u"tableCounts"_s];
         QCOMPARE(counts[u"regdb"_s].toInt(), 2);
         QCOMPARE(counts[u"userdb"_s].toInt(-1), 0);
-        const QJsonValue tables = reportForCheck(reports, u"settings"_s).facts[u"tables"_s];
+        const QJsonValue tables = test::printedFacts(reports, u"settings"_s)[u"tables"_s];
         QCOMPARE(tables[u"regdb"_s].toString(), u"there"_s);
         QCOMPARE(tables[u"userdb"_s].toString(), u"dbscripts/postgresql.sql"_s);
         QVERIFY(!m_server.run({u"DROP TABLE reg_path, reg_log"_s}, u"regdb"_s).isEmpty());
@@ -308,7 +308,7 @@ private slots:
                  qPrintable(text));
         QVERIFY2(reportForCheck(reports, check).summary.contains(words), qPrintable(text));
         QVERIFY2(!reportForCheck(reports, check).hint.isEmpty() ||
-                     reportForCheck(reports, check).facts.contains(u"fix"_s),
+                     reportForCheck(reports, check).facts.fix != SuggestedFix::None,
                  qPrintable(text));
         QVERIFY(!text.contains(kPassword));
     }
@@ -373,7 +373,7 @@ private slots:
         const QList<ProbeReport> reports = runProbe();
         const ProbeReport driver = reportForCheck(reports, u"driver"_s);
         QVERIFY2(driver.status == ProbeStatus::Passed, qPrintable(test::formatReports(reports)));
-        QCOMPARE(driver.facts[u"product"_s].toString(), u"PostgreSQL"_s);
+        QCOMPARE(driver.facts.product, u"PostgreSQL"_s);
         m_plan.connection().urlOptions = u"sslmode=disable"_s;
         const QList<ProbeReport> reportsWithoutTls = runProbe();
         QVERIFY2(checksWithStatus(reportsWithoutTls, ProbeStatus::Passed).contains(u"driver"_s),
@@ -545,7 +545,7 @@ private slots:
                  QStringList{u"sign-in"_s});
         QVERIFY(reportForCheck(wrongPasswordReports, u"sign-in"_s)
                     .summary.contains(u"Access denied for reg"_s));
-        QCOMPARE(reportForCheck(wrongPasswordReports, u"databases"_s).facts.value(u"missing"_s),
+        QCOMPARE(test::printedFacts(wrongPasswordReports, u"databases"_s).value(u"missing"_s),
                  QJsonValue(QJsonArray()));
     }
 

@@ -54,8 +54,8 @@ QString summarizeChecks(const QList<ProbeReport> &reports)
 {
     QStringList checkOutcomes;
     for (const ProbeReport &report : reports) {
-        if (report.status != ProbeStatus::Skipped && report.check != "clock"_L1)
-            checkOutcomes.append(report.check + u' ' + probeStatusName(report.status));
+        if (report.status != ProbeStatus::Skipped && report.check != CheckId::Clock)
+            checkOutcomes.append(checkName(report.check) + u' ' + probeStatusName(report.status));
     }
     return checkOutcomes.join(", "_L1);
 }
@@ -142,7 +142,7 @@ private slots:
         QFETCH(const QString, expected);
         const QList<ProbeReport> reports = test::runProbeTask(svnTaskFor(url));
         QVERIFY2(summarizeChecks(reports) == expected, qPrintable(test::formatReports(reports)));
-        const QJsonObject facts = test::reportForCheck(reports, u"repository"_s).facts;
+        const QJsonObject facts = test::printedFacts(reports, u"repository"_s);
         QCOMPARE(facts.value("revision"_L1).toInt(), 1);
         QCOMPARE(facts.value("uuid"_L1).toString(), m_servers->uuid());
         QVERIFY(url.startsWith(facts.value("root"_L1).toString()));
@@ -166,8 +166,8 @@ private slots:
         const QList<ProbeReport> reports =
             test::runProbeTask(svnTaskFor(m_servers->httpUrl(u"repo"_s)));
         QCOMPARE(test::reportForCheck(reports, u"clock"_s).status, ProbeStatus::Passed);
-        QVERIFY(test::reportForCheck(reports, u"version"_s)
-                    .facts.value("serverVersion"_L1)
+        QVERIFY(test::printedFacts(reports, u"version"_s)
+                    .value("version"_L1)
                     .toString()
                     .startsWith(u"1."_s));
     }
@@ -254,11 +254,11 @@ private slots:
         // An untrusted certificate is only a warning, because the WSO2 server's SVN client accepts
         // it silently. The connection test still sends no password to that server.
         QCOMPARE(summarizeChecks(reports), u"server passed, certificate warned"_s);
-        QCOMPARE(report.facts.value("sha256"_L1).toString(),
+        QCOMPARE(factsAndDetailsToJson(report).value("sha256"_L1).toString(),
                  m_servers->sha256Fingerprint(certificate));
         QVERIFY(report.summary.contains(m_servers->sha256Fingerprint(certificate)));
-        QCOMPARE(report.facts.value("failures"_L1).toArray().size(), 1);
-        QVERIFY(!report.facts.value("issuer"_L1).toString().isEmpty());
+        QCOMPARE(factsAndDetailsToJson(report).value("failures"_L1).toArray().size(), 1);
+        QVERIFY(!factsAndDetailsToJson(report).value("issuer"_L1).toString().isEmpty());
         QCOMPARE(m_servers->httpsRequestCount(certificate), 0);
     }
 

@@ -93,8 +93,11 @@ private slots:
             QCOMPARE(test::reportForCheck(reports, u"session"_s).summary, u"Opens a session"_s);
             const ProbeReport roleReport = test::reportForCheck(reports, u"role"_s);
             QCOMPARE(roleReport.where, u"eventStore/zookeeperQuorum"_s);
-            QVERIFY(roleReport.facts.value(u"version"_s).toString().startsWith(u"3."_s));
-            zooKeeperModes.append(roleReport.facts.value(u"mode"_s).toString());
+            QVERIFY(factsAndDetailsToJson(roleReport)
+                        .value(u"version"_s)
+                        .toString()
+                        .startsWith(u"3."_s));
+            zooKeeperModes.append(factsAndDetailsToJson(roleReport).value(u"mode"_s).toString());
         }
         zooKeeperModes.sort();
         QCOMPARE(zooKeeperModes, (QStringList{u"follower"_s, u"follower"_s, u"leader"_s}));
@@ -184,7 +187,7 @@ private slots:
         const QList<ProbeReport> standaloneReports =
             test::runProbeTask(zooKeeperTasksFor({u"127.0.0.1"_s}, port).first());
         QCOMPARE(summarizeStatuses(standaloneReports), u"passed passed passed"_s);
-        QCOMPARE(test::reportForCheck(standaloneReports, u"role"_s).facts.value(u"mode"_s),
+        QCOMPARE(test::printedFacts(standaloneReports, u"role"_s).value(u"mode"_s),
                  u"standalone"_s);
         const QList<ProbeReport> quorumMemberReports =
             test::runProbeTask(zooKeeperTasksFor({u"127.0.0.1"_s, u"127.0.0.2"_s}, port).first());

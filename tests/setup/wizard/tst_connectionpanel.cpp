@@ -15,7 +15,6 @@
 
 #include <QApplication>
 #include <QClipboard>
-#include <QJsonArray>
 #include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
@@ -48,19 +47,20 @@ const QString kStatusLabelName = u"testConnectionStatus"_s;
 /// Returns the simulated MySQL check results that the screenshots of the Databases page show.
 QList<FakeCheckResult> sampleMysqlResults()
 {
-    return {{u"Server"_s, Passed, u"MySQL 5.7.44 on 192.0.2.53:3306"_s},
-            {u"Sign-in"_s, Passed, u"root may create databases and tables"_s},
-            {u"Databases"_s,
+    return {{CheckId::Server, Passed, u"MySQL 5.7.44 on 192.0.2.53:3306"_s},
+            {CheckId::SignIn, Passed, u"root may create databases and tables"_s},
+            {CheckId::Databases,
              Warned,
              u"3 of 11 are missing: metrics, dasindexer2, dasdashboard"_s,
              {},
-             {{u"missing"_s, QJsonArray{u"metrics"_s, u"dasindexer2"_s, u"dasdashboard"_s}},
-              {u"fix"_s, u"create-databases"_s}}},
-            {u"Connections"_s,
+             {.databases =
+                  DatabaseInventory{.missing = {u"metrics"_s, u"dasindexer2"_s, u"dasdashboard"_s}},
+              .fix = SuggestedFix::CreateDatabases}},
+            {CheckId::Connections,
              Failed,
              u"The server allows 151, this cluster may open 2,100"_s,
              u"Set max_connections to 2200 in my.cnf."_s,
-             {{u"advised"_s, 2200}, {u"maxConnections"_s, 151}, {u"needed"_s, 900}}}};
+             {.connections = ConnectionCounts{.allowed = 151, .needed = 900, .advised = 2200}}}};
 }
 
 ProbeTask fakeMysqlTest(const QList<FakeCheckResult> &checkResults,
@@ -237,8 +237,8 @@ private slots:
         QFETCH(const QString, step);
         QFETCH(const QString, probe);
         QFETCH(const QString, field);
-        ConnectionPanelFixture fixture(step,
-                                       {fakeConnectionTest(probe, u"x:1"_s, {}, {{u"Server"_s}})});
+        ConnectionPanelFixture fixture(
+            step, {fakeConnectionTest(probe, u"x:1"_s, {}, {{CheckId::Server}})});
         fixture.driver.session().setSecrets({});
         fixture.driver.click(kTestButtonName);
         QCOMPARE(QApplication::focusWidget(), fixture.driver.find(field));
@@ -285,7 +285,7 @@ private slots:
         QList<ProbeTask> tasks;
         for (const QString &probe :
              {u"databases"_s, u"zookeeper"_s, u"hbase"_s, u"hdfs"_s, u"svn"_s, u"hosts"_s})
-            tasks.append(fakeConnectionTest(probe, u"x:1"_s, {}, {{u"Server"_s}}));
+            tasks.append(fakeConnectionTest(probe, u"x:1"_s, {}, {{CheckId::Server}}));
         ConnectionPanelFixture fixture(step, tasks);
         QTest::keyClick(&fixture.driver.wizard(), Qt::Key_T, Qt::ControlModifier);
         QStringList passedTestKinds;
@@ -363,7 +363,7 @@ private slots:
         const QString serverMessage = u"<b>bold</b> & <img src='x'>"_s;
         ConnectionPanelFixture fixture(
             u"event-store"_s,
-            {fakeZooKeeperTest(u"zk1"_s, {{u"Server"_s, Failed, serverMessage}})});
+            {fakeZooKeeperTest(u"zk1"_s, {{CheckId::Server, Failed, serverMessage}})});
         fixture.runConnectionTest();
         for (const QLabel *label : fixture.list()->findChildren<QLabel *>())
             QCOMPARE(label->textFormat(), Qt::PlainText);
@@ -385,7 +385,7 @@ private slots:
     {
         ConnectionPanelFixture fixture(
             u"event-store"_s,
-            {fakeZooKeeperTest(u"zk1"_s, {{u"Session"_s, Failed, u"No session"_s}})});
+            {fakeZooKeeperTest(u"zk1"_s, {{CheckId::Session, Failed, u"No session"_s}})});
         fixture.driver.session().markStepVisited(u"review"_s);
         QCOMPARE(fixture.sidePanelStepSummary(u"event-store"_s), u"Not tested"_s);
         fixture.runConnectionTest();
@@ -421,7 +421,7 @@ private slots:
     void connection_test_warning_adds_to_the_warning_count_of_the_page()
     {
         ConnectionPanelFixture fixture(u"databases"_s,
-                                       {fakeMysqlTest({{u"Server"_s, Warned, u"Old"_s}})});
+                                       {fakeMysqlTest({{CheckId::Server, Warned, u"Old"_s}})});
         fixture.driver.session().update(
             u"user"_s, [](ClusterPlan &plan) { plan.connection().user = u"root"_s; });
         const qsizetype warningCountBefore = countIssues(fixture.page()->pageIssues()).warnings;
@@ -452,7 +452,7 @@ private slots:
 
     void blocking_error_precedes_the_merged_failures_of_the_test()
     {
-        const FakeCheckResult failure{u"Server"_s, Failed, u"No address"_s, u"Check it"_s};
+        const FakeCheckResult failure{CheckId::Server, Failed, u"No address"_s, u"Check it"_s};
         ConnectionPanelFixture fixture(u"event-store"_s, {fakeZooKeeperTest(u"zk1"_s, {failure}),
                                                           fakeZooKeeperTest(u"zk2"_s, {failure})});
         fixture.driver.session().update(
@@ -519,16 +519,17 @@ private slots:
     {
         ConnectionPanelFixture fixture(
             u"event-store"_s,
-            {fakeZooKeeperTest(u"zk1"_s, {{u"Role"_s, Passed, u"ZooKeeper 3.4.6, leader"_s}}),
-             fakeZooKeeperTest(u"zk2"_s, {{u"Role"_s, Passed, u"ZooKeeper 3.4.6, follower"_s}}),
+            {fakeZooKeeperTest(u"zk1"_s, {{CheckId::Role, Passed, u"ZooKeeper 3.4.6, leader"_s}}),
+             fakeZooKeeperTest(u"zk2"_s, {{CheckId::Role, Passed, u"ZooKeeper 3.4.6, follower"_s}}),
              fakeZooKeeperTest(u"zk3"_s,
-                               {{u"Server"_s, Failed, u"zk3:2181 did not respond within 3 s"_s,
+                               {{CheckId::Server, Failed, u"zk3:2181 did not respond within 3 s"_s,
                                  u"The quorum holds with two of three"_s}}),
-             fakeConnectionTest(u"hbase"_s, u"master:60000"_s, u"eventStore/hbaseMaster"_s,
-                                {{u"Version"_s, Passed, u"HBase 1.1.2"_s},
-                                 {u"Master"_s, Passed, u"The active master is master:60000"_s}}),
+             fakeConnectionTest(
+                 u"hbase"_s, u"master:60000"_s, u"eventStore/hbaseMaster"_s,
+                 {{CheckId::Version, Passed, u"HBase 1.1.2"_s},
+                  {CheckId::Master, Passed, u"The active master is master:60000"_s}}),
              fakeConnectionTest(u"hdfs"_s, u"master:9000"_s, u"eventStore/hdfs"_s,
-                                {{u"Safe mode"_s, Warned, u"master:9000 is in safe mode"_s,
+                                {{CheckId::SafeMode, Warned, u"master:9000 is in safe mode"_s,
                                   u"Start DAS when it has left"_s}})});
         fixture.runConnectionTest();
         const QStringList texts = fixture.resultTexts();
@@ -556,12 +557,12 @@ private slots:
         ConnectionPanelFixture fixture(
             u"deployment-synchronizer"_s,
             {fakeConnectionTest(u"svn"_s, u"http://svn.example.com/svn"_s, u"deploymentSync/url"_s,
-                                {{u"Server"_s, Passed, u"svn.example.com:80 answers"_s},
-                                 {u"Sign-in"_s, Passed, u"das may sign in"_s},
-                                 {u"Repository"_s, Passed, u"A repository, revision 4711"_s},
-                                 {u"Committing"_s, Failed, u"das may not commit"_s,
+                                {{CheckId::Server, Passed, u"svn.example.com:80 answers"_s},
+                                 {CheckId::SignIn, Passed, u"das may sign in"_s},
+                                 {CheckId::Repository, Passed, u"A repository, revision 4711"_s},
+                                 {CheckId::Committing, Failed, u"das may not commit"_s,
                                   u"Give the account write access"_s},
-                                 {u"Version"_s, Skipped, u"Needs the right to commit"_s}})});
+                                 {CheckId::Version, Skipped, u"Needs the right to commit"_s}})});
         fixture.driver.wizard().resize(1024, 700);
         fixture.driver.find(kTestButtonName)->setFocus();
         fixture.runConnectionTest();

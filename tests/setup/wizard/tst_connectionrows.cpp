@@ -4,7 +4,6 @@
 #include "support/scriptedprobes.h"
 #include "support/testmain.h"
 
-#include <QJsonArray>
 #include <QTest>
 
 using namespace Qt::StringLiterals;
@@ -40,8 +39,7 @@ ConnectionTest createConnectionTest(const ProbeTask &task, ConnectionTestState s
     for (qsizetype i = 0; i < statuses.size(); ++i) {
         ProbeReport report;
         report.probe = task.probe;
-        report.check = task.checks[i].id;
-        report.title = task.checks[i].title;
+        report.check = task.checks[i];
         report.target = task.target;
         report.status = statuses[i];
         report.summary = u"found %1"_s.arg(i);
@@ -91,7 +89,8 @@ private slots:
     {
         QFETCH(const ConnectionTestState, state);
         QFETCH(const QList<ProbeStatus>, statuses);
-        const ProbeTask task = fakeMysqlTest({{u"Server"_s}, {u"Sign-in"_s}, {u"Settings"_s}});
+        const ProbeTask task =
+            fakeMysqlTest({{CheckId::Server}, {CheckId::SignIn}, {CheckId::Settings}});
         QTEST(formatRows({createConnectionTest(task, state, statuses)}), "rows");
     }
 
@@ -110,19 +109,19 @@ private slots:
         QFETCH(const int, failing);
         QList<ConnectionTest> tests;
         for (int i = 0; i < 20; ++i)
-            tests.append(createConnectionTest(fakeZooKeeperTest(u"h%1"_s.arg(i), {{u"A"_s}}),
-                                              ConnectionTestState::Done,
-                                              {i < failing ? Failed : Passed}));
+            tests.append(
+                createConnectionTest(fakeZooKeeperTest(u"h%1"_s.arg(i), {{CheckId::Session}}),
+                                     ConnectionTestState::Done, {i < failing ? Failed : Passed}));
         QTEST(formatRows(tests), "rows");
     }
 
     void unencrypted_connection_has_a_hint()
     {
-        ConnectionTest test = createConnectionTest(fakeMysqlTest({{u"Server"_s}, {u"TLS"_s}}),
-                                                   ConnectionTestState::Done, {Passed, Skipped});
-        test.reports[1].check = u"tls"_s;
+        ConnectionTest test =
+            createConnectionTest(fakeMysqlTest({{CheckId::Server}, {CheckId::Tls}}),
+                                 ConnectionTestState::Done, {Passed, Skipped});
         QCOMPARE(formatRows({test}), QStringList{u"ok|found 0"_s});
-        test.reports[1].facts = {{u"used"_s, false}};
+        test.reports[1].facts.isEncrypted = false;
         const QList<CheckRow> rows = progressRows({test});
         QCOMPARE(rows.size(), 2);
         QCOMPARE(rows.last().state, CheckRow::State::Hint);
@@ -133,7 +132,7 @@ private slots:
     {
         QList<ProbeReport> reports;
         for (const QString &host : {u"zk1"_s, u"zk2"_s, u"zk3"_s})
-            reports += createConnectionTest(fakeZooKeeperTest(host, {{u"A"_s}}),
+            reports += createConnectionTest(fakeZooKeeperTest(host, {{CheckId::Session}}),
                                             ConnectionTestState::Done, {Failed})
                            .reports;
         reports[0].hint = reports[2].hint = u"Start it"_s;
@@ -146,9 +145,9 @@ private slots:
     void databases_that_the_user_can_create_are_not_an_issue()
     {
         ConnectionTest test =
-            createConnectionTest(fakeMysqlTest({{u"Sign-in"_s}, {u"Databases"_s}}),
+            createConnectionTest(fakeMysqlTest({{CheckId::SignIn}, {CheckId::Databases}}),
                                  ConnectionTestState::Done, {Passed, Warned});
-        test.reports[1].facts = {{u"fix"_s, u"create-databases"_s}};
+        test.reports[1].facts.fix = SuggestedFix::CreateDatabases;
         QCOMPARE(formatRows({test}),
                  QStringList{u"ok|The user can sign in and create the databases"_s});
         test.reports[1].hint = u"Names are case-sensitive"_s;
@@ -157,10 +156,10 @@ private slots:
 
     void creating_a_database_is_not_offered_without_the_privilege()
     {
-        ConnectionTest test = createConnectionTest(fakeMysqlTest({{u"Databases"_s}}),
+        ConnectionTest test = createConnectionTest(fakeMysqlTest({{CheckId::Databases}}),
                                                    ConnectionTestState::Done, {Failed});
-        test.reports[0].facts = {{u"missing"_s, QJsonArray{u"a"_s, u"b"_s}},
-                                 {u"notCreatable"_s, QJsonArray{u"b"_s}}};
+        test.reports[0].facts.databases =
+            DatabaseInventory{.missing = {u"a"_s, u"b"_s}, .notCreatable = {u"b"_s}};
         QCOMPARE(databasesToCreate({test}), QStringList{u"a"_s});
     }
 };

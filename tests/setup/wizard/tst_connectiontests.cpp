@@ -42,12 +42,12 @@ struct ConnectionTestsFixture {
             QList<ProbeTask> tasks{fakeConnectionTest(
                 u"databases"_s, input.plan.connection().host + u":3306"_s,
                 u"connections/main/host"_s,
-                {{u"Server"_s, ProbeStatus::Passed}, {u"Sign-in"_s, signInStatus}},
+                {{CheckId::Server, ProbeStatus::Passed}, {CheckId::SignIn, signInStatus}},
                 resultSemaphore)};
             for (const QString &host : input.plan.eventStore.zookeeperQuorum)
                 tasks.append(fakeConnectionTest(u"zookeeper"_s, host + u":2181"_s,
                                                 u"eventStore/zookeeperQuorum"_s,
-                                                {{u"Session"_s, ProbeStatus::Passed}}));
+                                                {{CheckId::Session, ProbeStatus::Passed}}));
             return tasks;
         });
     }
@@ -273,9 +273,9 @@ private slots:
         ConnectionTestsFixture fixture;
         fixture.tests().setTaskFactory([](const ProbeInput &) {
             return QList<ProbeTask>{
-                fakeConnectionTest(u"hosts"_s, u"a"_s, u"nodes/0/ip"_s, {{u"Name"_s}}),
+                fakeConnectionTest(u"hosts"_s, u"a"_s, u"nodes/0/ip"_s, {{CheckId::Names}}),
                 fakeConnectionTest(u"hosts"_s, u"b"_s, u"nodes/1/ip"_s,
-                                   {{u"Name"_s, ProbeStatus::Failed}})};
+                                   {{CheckId::Names, ProbeStatus::Failed}})};
         });
         QCOMPARE(fixture.counts().untestedOrFailedCount, 0);
         fixture.runTests();
@@ -289,7 +289,7 @@ private slots:
         fixture.tests().setTaskFactory([&factoryCallCount](const ProbeInput &) {
             ++factoryCallCount;
             return QList<ProbeTask>{
-                fakeConnectionTest(u"hosts"_s, u"a"_s, u"nodes/0/ip"_s, {{u"Name"_s}})};
+                fakeConnectionTest(u"hosts"_s, u"a"_s, u"nodes/0/ip"_s, {{CheckId::Names}})};
         });
         fixture.runTests();
         const int callCountBefore = factoryCallCount;

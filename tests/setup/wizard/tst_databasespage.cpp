@@ -19,7 +19,6 @@
 #include <QCheckBox>
 #include <QClipboard>
 #include <QComboBox>
-#include <QJsonArray>
 #include <QLabel>
 #include <QPlainTextEdit>
 #include <QSpinBox>
@@ -498,16 +497,15 @@ void TestDatabasesPage::navigating_to_a_setting_selects_its_tab_and_field()
 void TestDatabasesPage::test_result_shows_the_state_of_each_database()
 {
     PageFixture fixture;
-    const QJsonObject databaseReportDetails{
-        {u"present"_s, QJsonArray{u"userdb"_s, u"regdb"_s}},
-        {u"missing"_s, QJsonArray{u"metrics"_s}},
-        {u"notCreatable"_s, QJsonArray()},
-        {u"tableCounts"_s, QJsonObject{{u"userdb"_s, 40}, {u"regdb"_s, 0}}}};
+    const ProbeFacts facts{
+        .databases = DatabaseInventory{.present = {u"userdb"_s, u"regdb"_s},
+                                       .missing = {u"metrics"_s},
+                                       .tableCounts = {{u"userdb"_s, 40}, {u"regdb"_s, 0}}}};
     ConnectionTests &tests = fixture.session.connectionTests();
-    tests.setTaskFactory([databaseReportDetails](const ProbeInput &) {
+    tests.setTaskFactory([facts](const ProbeInput &) {
         return QList<ProbeTask>{test::fakeConnectionTest(
             kDatabaseProbeName, u"192.0.2.53:3306"_s, u"connections/main/host"_s,
-            {{u"Databases"_s, ProbeStatus::Warned, u"1 is missing"_s, {}, databaseReportDetails}})};
+            {{CheckId::Databases, ProbeStatus::Warned, u"1 is missing"_s, {}, facts}})};
     });
     QVERIFY(!fixture.find<QAbstractButton>("createDatabasesButton")->isEnabled());
     QCOMPARE(columnTexts(fixture, Column::StateColumn).first(), u"Not tested"_s);
@@ -532,13 +530,12 @@ void TestDatabasesPage::hint_names_the_script_for_tables_that_the_page_cannot_cr
     ClusterPlan plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
     changeConnectionType(plan, u"main"_s, databaseTypeByName("sqlserver"_L1));
     PageFixture fixture(plan);
-    const QJsonObject facts{{u"missing"_s, QJsonArray()},
-                            {u"tableCounts"_s, QJsonObject{{u"regdb"_s, 0}}}};
+    const ProbeFacts facts{.databases = DatabaseInventory{.tableCounts = {{u"regdb"_s, 0}}}};
     ConnectionTests &tests = fixture.session.connectionTests();
     tests.setTaskFactory([facts](const ProbeInput &) {
         return QList<ProbeTask>{test::fakeConnectionTest(
             kDatabaseProbeName, u"192.0.2.53:1433"_s, u"connections/main/host"_s,
-            {{u"Databases"_s, ProbeStatus::Passed, u"All exist"_s, {}, facts}})};
+            {{CheckId::Databases, ProbeStatus::Passed, u"All exist"_s, {}, facts}})};
     });
     fixture.session.setSecrets({{kDatabasePasswordName, u"s3cret"_s}});
     tests.start();
@@ -554,7 +551,7 @@ void TestDatabasesPage::failed_test_leaves_the_databases_untested()
     tests.setTaskFactory([](const ProbeInput &) {
         return QList<ProbeTask>{test::fakeConnectionTest(
             kDatabaseProbeName, u"10.20.0.10:3306"_s, u"connections/main/host"_s,
-            {{u"Reachable"_s, ProbeStatus::Failed}, {u"Databases"_s, ProbeStatus::Skipped}})};
+            {{CheckId::Server, ProbeStatus::Failed}, {CheckId::Databases, ProbeStatus::Skipped}})};
     });
     fixture.session.setSecrets({{kDatabasePasswordName, u"s3cret"_s}});
     tests.start();

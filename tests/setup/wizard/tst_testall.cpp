@@ -37,14 +37,15 @@ ProbeTask connectionTestThatReadsSocket(const QString &probe, const QString &whe
     task.probe = probe;
     task.target = u"127.0.0.1:%1"_s.arg(port);
     task.where = where;
-    task.checks = {{u"server"_s, u"Server"_s}};
+    task.checks = {CheckId::Server};
     task.run = [port](ProbeRun &run) {
         ProbeRun longerRun = run.withSeparateTimeout(std::chrono::minutes(5));
         ProbeSocket socket(longerRun, u"127.0.0.1"_s, port);
         if (socket.connectToHost() && socket.read(1).size() == 1)
-            run.report(u"server"_s, Passed, u"It answers"_s, {}, {{u"version"_s, u"5.7.44-log"_s}});
+            run.report(CheckId::Server,
+                       {.summary = u"It answers"_s, .facts = {.version = u"5.7.44-log"_s}});
         else
-            run.report(u"server"_s, Failed, socket.fault(u"MySQL"_s).summary,
+            run.report(CheckId::Server, Failed, socket.fault(u"MySQL"_s).summary,
                        socket.fault({}).hint);
     };
     return task;
@@ -53,7 +54,7 @@ ProbeTask connectionTestThatReadsSocket(const QString &probe, const QString &whe
 ProbeTask fakeZooKeeperTest(const QString &host, ProbeStatus status, const QString &summary)
 {
     return fakeConnectionTest(u"zookeeper"_s, host + u":2181"_s, u"eventStore/zookeeperQuorum"_s,
-                              {{u"Server"_s, status, summary}});
+                              {{CheckId::Server, status, summary}});
 }
 
 /// Returns the simulated connection tests for the screenshots of the Review page. The Subversion
@@ -63,8 +64,8 @@ QList<ProbeTask> sampleConnectionTests()
     return {
         fakeConnectionTest(
             u"databases"_s, u"192.0.2.53:3306"_s, u"connections/main/host"_s,
-            {{u"Server"_s, Passed, u"MySQL 5.7.44"_s, {}, {{u"version"_s, u"5.7.44"_s}}},
-             {u"Connections"_s, Failed, u"The server allows 151, this cluster may open 2,100"_s,
+            {{CheckId::Server, Passed, u"MySQL 5.7.44"_s, {}, {.version = u"5.7.44"_s}},
+             {CheckId::Connections, Failed, u"The server allows 151, this cluster may open 2,100"_s,
               u"Set max_connections to 2200 in my.cnf"_s}}),
         fakeZooKeeperTest(u"hbase1.example.com"_s, Passed, u"leader"_s),
         fakeZooKeeperTest(u"hbase2.example.com"_s, Passed, u"follower"_s),
@@ -72,15 +73,16 @@ QList<ProbeTask> sampleConnectionTests()
                           u"hbase3.example.com:2181 did not respond within 3 s"_s),
         fakeConnectionTest(
             u"hbase"_s, u"hbase1.example.com:60000"_s, u"eventStore/hbaseMaster"_s,
-            {{u"Version"_s, Passed, u"HBase 1.1.2"_s, {}, {{u"version"_s, u"1.1.2"_s}}}}),
-        fakeConnectionTest(u"hdfs"_s, u"hbase1.example.com:9000"_s, u"eventStore/hdfs"_s,
-                           {{u"Mode"_s, Warned, u"hbase1.example.com:9000 is in safe mode"_s}}),
+            {{CheckId::Version, Passed, u"HBase 1.1.2"_s, {}, {.version = u"1.1.2"_s}}}),
+        fakeConnectionTest(
+            u"hdfs"_s, u"hbase1.example.com:9000"_s, u"eventStore/hdfs"_s,
+            {{CheckId::SafeMode, Warned, u"hbase1.example.com:9000 is in safe mode"_s}}),
         fakeConnectionTest(u"svn"_s, u"http://svn.example.com/svn"_s, u"deploymentSync/url"_s,
-                           {{u"Server"_s, Failed, u"svn.example.com:80 refuses the connection"_s,
-                             u"Start the server"_s},
-                            {u"Sign-in"_s, Skipped, u"The server does not respond"_s}}),
+                           {{CheckId::Server, Failed,
+                             u"svn.example.com:80 refuses the connection"_s, u"Start the server"_s},
+                            {CheckId::SignIn, Skipped, u"The server does not respond"_s}}),
         fakeConnectionTest(u"hosts"_s, u"receiver2"_s, u"nodes/1/hostName"_s,
-                           {{u"Name"_s, Failed, u"receiver2.example.com does not resolve"_s,
+                           {{CheckId::Names, Failed, u"receiver2.example.com does not resolve"_s,
                              u"Add it to the DNS"_s}})};
 }
 

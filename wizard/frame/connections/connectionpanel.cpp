@@ -174,11 +174,10 @@ QList<CheckAction> ConnectionPanel::problemActions(const ProbeReport &problem)
                      setStatus(tr("Copied: %1").arg(setting));
                      announce(*list(), tr("Copied: %1").arg(setting));
                  }}};
-    const QString fixId = problem.facts.value(kSuggestedFixJsonKey).toString();
-    if (fixId == kCreateTablesFixId)
+    if (problem.facts.fix == SuggestedFix::CreateTables)
         return {{tr("Create tables..."), u"createTablesButton"_s,
                  [this] { emit createTablesRequested(); }}};
-    const Fix fix = fixSuggestedByDatabaseTest(fixId, problem.target);
+    const Fix fix = fixSuggestedByDatabaseTest(problem.facts.fix, problem.target);
     if (!fix.apply)
         return {};
     return {{fix.label, u"connectionFixButton"_s, [this, fix] {

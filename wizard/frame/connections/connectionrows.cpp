@@ -3,7 +3,6 @@
 #include "base/support/oneline.h"
 #include "base/support/text.h"
 #include "frame/steps/stepstatus.h"
-#include "setup/services/databases/databasecheck.h"
 #include "setup/services/probecatalog.h"
 #include "setup/services/probestate.h"
 
@@ -18,14 +17,14 @@ namespace {
 /// Returns a row for each major check that the only server of a page has passed.
 QList<CheckRow> confirmationRows(const ConnectionTest &test)
 {
-    static const QStringList majorChecks{u"server"_s, u"sign-in"_s, u"commit"_s};
+    static const QList majorChecks{CheckId::Server, CheckId::SignIn, CheckId::Committing};
     const bool mayCreateDatabases = std::ranges::any_of(test.reports, offersToCreateDatabases);
     QList<CheckRow> rows;
     for (const ProbeReport &report : test.reports) {
         if (report.status != ProbeStatus::Passed || !majorChecks.contains(report.check))
             continue;
-        rows.append({u"passed-"_s + report.check, CheckRow::State::Passed,
-                     report.check == "sign-in"_L1 && mayCreateDatabases
+        rows.append({u"passed-"_s + checkName(report.check), CheckRow::State::Passed,
+                     report.check == CheckId::SignIn && mayCreateDatabases
                          ? Text::tr("The user can sign in and create the databases")
                          : report.summary});
     }
@@ -39,9 +38,7 @@ QList<CheckRow> unencryptedConnectionRows(const QList<ConnectionTest> &tests)
     QList<CheckRow> rows;
     for (const ConnectionTest &test : tests) {
         for (const ProbeReport &report : test.reports) {
-            // A check that was skipped after a failure does not have the fact "used".
-            if (report.check == kTlsCheckId && report.status == ProbeStatus::Skipped &&
-                !report.facts[u"used"_s].toBool(true))
+            if (report.status == ProbeStatus::Skipped && !report.facts.isEncrypted.value_or(true))
                 rows.append({u"unencrypted%1"_s.arg(rows.size()), CheckRow::State::Hint,
                              tests.size() == 1 ? report.summary : summaryWithServer(report),
                              withFullStop(report.hint)});
@@ -89,13 +86,12 @@ CheckRow problemRow(const ProbeReport &problem)
                                                                 : CheckRow::State::Warning,
                  .title = problem.summary,
                  .detail = withFullStop(problem.hint)};
-    if (const int advised = advisedMaxConnections(problem); advised > 0) {
-        const auto number = [&problem](const QString &key) { return problem.facts[key].toInt(); };
+    if (const auto &counts = problem.facts.connections; counts && counts->advised > 0) {
         row.title = Text::tr("The server allows %1 connections, but %2 are needed")
-                        .arg(QLocale().toString(number(u"maxConnections"_s)),
-                             QLocale().toString(number(u"needed"_s) + number(u"others"_s)));
+                        .arg(QLocale().toString(counts->allowed),
+                             QLocale().toString(counts->needed + counts->usedByOthers));
         row.detail = Text::tr("Set max_connections to %1 on %2.")
-                         .arg(QString::number(advised), problem.target);
+                         .arg(QString::number(counts->advised), problem.target);
     }
     return row;
 }

@@ -1,7 +1,6 @@
 #include "frame/session/connectionproblems.h"
 
 #include "base/support/text.h"
-#include "setup/services/databases/databasefixes.h"
 
 #include <algorithm>
 
@@ -14,8 +13,7 @@ namespace {
 bool isSameProblem(const ProbeReport &a, const ProbeReport &b)
 {
     return a.probe == b.probe && a.check == b.check && a.status == b.status && a.where == b.where &&
-           a.hint == b.hint && !a.facts.contains(kSuggestedFixJsonKey) &&
-           advisedMaxConnections(a) == 0;
+           a.hint == b.hint && a.facts.fix == SuggestedFix::None && advisedMaxConnections(a) == 0;
 }
 
 /// Returns one report for the servers in `group`. Its summary is that of the first, and its hint
@@ -36,7 +34,7 @@ ProbeReport mergedReport(const QList<ProbeReport> &group)
 
 bool offersToCreateDatabases(const ProbeReport &report)
 {
-    return report.facts.value(kSuggestedFixJsonKey).toString() == kCreateDatabasesFixId;
+    return report.facts.fix == SuggestedFix::CreateDatabases;
 }
 
 bool isProblemReport(const ProbeReport &report)
@@ -44,8 +42,7 @@ bool isProblemReport(const ProbeReport &report)
     // The table of databases shows missing databases and tables. Their report has advice only if
     // something else is wrong, such as the case of a name.
     const bool isShownInTable =
-        offersToCreateDatabases(report) ||
-        report.facts.value(kSuggestedFixJsonKey).toString() == kCreateTablesFixId;
+        offersToCreateDatabases(report) || report.facts.fix == SuggestedFix::CreateTables;
     if (report.status == ProbeStatus::Warned)
         return !isShownInTable || !report.hint.isEmpty();
     return report.status == ProbeStatus::Failed;
@@ -82,7 +79,7 @@ QList<ProbeReport> mergedProblems(const QList<ProbeReport> &reports)
 
 int advisedMaxConnections(const ProbeReport &report)
 {
-    return report.check == "connections"_L1 ? report.facts.value(u"advised"_s).toInt() : 0;
+    return report.facts.connections ? report.facts.connections->advised : 0;
 }
 
 } // namespace das

@@ -257,7 +257,7 @@ bool ConnectionTests::wasPasswordRefused(const QString &probeName) const
 {
     return std::ranges::any_of(reports({probeName}), [](const ProbeReport &report) {
         return report.status == ProbeStatus::Failed &&
-               (report.check == "sign-in"_L1 || report.check == "driver"_L1);
+               (report.check == CheckId::SignIn || report.check == CheckId::Driver);
     });
 }
 
@@ -267,8 +267,7 @@ void ConnectionTests::reportIssuesToSession()
 {
     QList<Issue> issues;
     for (const ProbeReport &report : mergedProblems(reports())) {
-        const Fix suggestedPlanFix = fixSuggestedByDatabaseTest(
-            report.facts.value(kSuggestedFixJsonKey).toString(), report.target);
+        const Fix suggestedPlanFix = fixSuggestedByDatabaseTest(report.facts.fix, report.target);
         issues.append(
             {.id = u"test."_s + report.probe,
              .severity = report.status == ProbeStatus::Failed ? Severity::Error : Severity::Warning,

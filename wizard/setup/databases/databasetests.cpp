@@ -11,54 +11,41 @@ namespace das {
 
 namespace {
 
-const QString kMissingDatabasesJsonKey = u"missing"_s;
-const QString kDatabasesExistCheckId = u"databases"_s;
-
-/// Returns the list of strings that a connection test has stored in `report` under `reportKey`. For
-/// example, the key "missing" gives the names of the missing databases. The list is empty if the
-/// key is absent.
-QStringList stringListFromReport(const ProbeReport &report, const QString &reportKey)
+/// Returns the databases that `test` has found. Returns nullptr if it has not looked at them, for
+/// example because it could not connect to the server.
+const DatabaseInventory *findInventory(const ConnectionTest &test)
 {
-    return report.facts.value(reportKey).toVariant().toStringList();
+    for (const ProbeReport &report : test.reports) {
+        if (report.facts.databases)
+            return &*report.facts.databases;
+    }
+    return nullptr;
 }
 
-/// Returns the test report that lists the missing databases. Returns nullptr if there is none, for
-/// example because the test could not connect to the server.
-const ProbeReport *findMissingDatabasesReport(const ConnectionTest &test)
+QString tableCountText(int tableCount)
 {
-    const auto found = std::ranges::find_if(test.reports, [](const ProbeReport &report) {
-        return report.check == kDatabasesExistCheckId &&
-               report.facts.contains(kMissingDatabasesJsonKey);
-    });
-    return found == test.reports.end() ? nullptr : &*found;
+    return tableCount == 0 ? Text::tr("Exists")
+                           : Text::tr("Exists, with %n tables", nullptr, tableCount);
 }
 
-QString tableCountText(const ProbeReport &report, const QString &name)
+/// Returns the databases that exist according to `inventory`, but lack their necessary tables.
+QStringList databasesWithoutTables(const ClusterPlan &plan, const DatabaseInventory &inventory)
 {
-    const QJsonValue tableCount = report.facts.value(u"tableCounts"_s).toObject().value(name);
-    return tableCount.toInt() == 0
-               ? Text::tr("Exists")
-               : Text::tr("Exists, with %n tables", nullptr, tableCount.toInt());
-}
-
-/// Returns the databases that exist according to `report`, but lack their necessary tables.
-QStringList databasesWithoutTables(const ClusterPlan &plan, const ProbeReport &report)
-{
-    QStringList names = unpreparedDatabases(plan, report);
-    for (const QString &name : stringListFromReport(report, kMissingDatabasesJsonKey))
+    QStringList names = unpreparedDatabases(plan, inventory);
+    for (const QString &name : inventory.missing)
         names.removeOne(name);
     return names;
 }
 
-/// Returns the state of the databases `names`, which all exist according to `report`.
-StateText stateOfExistingDatabases(const ClusterPlan &plan, const ProbeReport &report,
+/// Returns the state of the databases `names`, which all exist according to `inventory`.
+StateText stateOfExistingDatabases(const ClusterPlan &plan, const DatabaseInventory &inventory,
                                    const QStringList &names)
 {
-    const QStringList emptyNames = databasesWithoutTables(plan, report);
+    const QStringList emptyNames = databasesWithoutTables(plan, inventory);
     if (std::ranges::find_first_of(names, emptyNames) != names.end())
         return {u"todo"_s, Text::tr("Tables are missing")};
-    return {u"ok"_s,
-            names.size() == 1 ? tableCountText(report, names.first()) : Text::tr("All exist")};
+    return {u"ok"_s, names.size() == 1 ? tableCountText(inventory.tableCounts.value(names.first()))
+                                       : Text::tr("All exist")};
 }
 
 } // namespace
@@ -71,21 +58,18 @@ StateText databaseExistenceState(const ClusterPlan &plan, const QList<Connection
     for (const ConnectionTest &test : tests) {
         if (test.task.where != hostSettingPath || test.state == ConnectionTestState::Untested)
             continue;
-        const ProbeReport *report = findMissingDatabasesReport(test);
-        if (report == nullptr && test.state == ConnectionTestState::Running)
+        const DatabaseInventory *inventory = findInventory(test);
+        if (inventory == nullptr && test.state == ConnectionTestState::Running)
             return {u"running"_s, Text::tr("Testing")};
-        if (report == nullptr)
+        if (inventory == nullptr)
             continue; // Try the test of the connection's next host, if it has several hosts.
-        const QStringList missingDatabaseNames =
-            stringListFromReport(*report, kMissingDatabasesJsonKey);
-        const QStringList uncreatableDatabases = stringListFromReport(*report, u"notCreatable"_s);
-        const auto missingDatabaseCount = static_cast<int>(
-            std::ranges::count_if(databaseNames, [&missingDatabaseNames](const QString &name) {
-                return missingDatabaseNames.contains(name);
+        const auto missingDatabaseCount =
+            static_cast<int>(std::ranges::count_if(databaseNames, [inventory](const QString &name) {
+                return inventory->missing.contains(name);
             }));
         const bool hasUncreatableDatabase =
-            std::ranges::any_of(databaseNames, [&uncreatableDatabases](const QString &name) {
-                return uncreatableDatabases.contains(name);
+            std::ranges::any_of(databaseNames, [inventory](const QString &name) {
+                return inventory->notCreatable.contains(name);
             });
         if (isCreating && missingDatabaseCount > 0 && !hasUncreatableDatabase)
             return {u"running"_s, Text::tr("Being created")};
@@ -96,7 +80,7 @@ StateText databaseExistenceState(const ClusterPlan &plan, const QList<Connection
             return {
                 icon,
                 Text::tr("%1 of %2 missing").arg(missingDatabaseCount).arg(databaseNames.size())};
-        return stateOfExistingDatabases(plan, *report, databaseNames);
+        return stateOfExistingDatabases(plan, *inventory, databaseNames);
     }
     return {u"todo"_s, Text::tr("Not tested")};
 }
@@ -105,12 +89,11 @@ QStringList databasesToCreate(const QList<ConnectionTest> &tests)
 {
     QStringList databaseNames;
     for (const ConnectionTest &test : tests) {
-        const ProbeReport *report = findMissingDatabasesReport(test);
-        if (report == nullptr)
+        const DatabaseInventory *inventory = findInventory(test);
+        if (inventory == nullptr)
             continue;
-        const QStringList uncreatableDatabases = stringListFromReport(*report, u"notCreatable"_s);
-        for (const QString &name : stringListFromReport(*report, kMissingDatabasesJsonKey)) {
-            if (!uncreatableDatabases.contains(name) && !databaseNames.contains(name))
+        for (const QString &name : inventory->missing) {
+            if (!inventory->notCreatable.contains(name) && !databaseNames.contains(name))
                 databaseNames.append(name);
         }
     }
@@ -124,9 +107,10 @@ QList<DatabaseType> serverTypesWithoutTables(const ClusterPlan &plan,
     for (const DatabaseServer &server : databaseServers(plan)) {
         const DatabaseConnection &connection = server.plan.connection();
         for (const ConnectionTest &test : tests) {
-            const ProbeReport *report = findMissingDatabasesReport(test);
-            if (report != nullptr && test.task.where == connectionPlanKey(connection, "host"_L1) &&
-                !databasesWithoutTables(server.plan, *report).isEmpty())
+            const DatabaseInventory *inventory = findInventory(test);
+            if (inventory != nullptr &&
+                test.task.where == connectionPlanKey(connection, "host"_L1) &&
+                !databasesWithoutTables(server.plan, *inventory).isEmpty())
                 types.append(*connection.type);
         }
     }

@@ -3,7 +3,6 @@
 #include "base/support/text.h"
 #include "frame/connections/connectionrows.h"
 #include "frame/page/planpage.h"
-#include "setup/services/databases/databasecheck.h"
 
 namespace das {
 
@@ -114,7 +113,7 @@ bool hasSignedIn(PlanSession &session, const ReadinessRow &service)
 {
     return service.observation != ReadinessRow::Observation::SignInRefused &&
            std::ranges::any_of(reportsOfService(session, service), [](const ProbeReport &report) {
-               return report.check == kSignInCheckId && report.status != ProbeStatus::Failed &&
+               return report.check == CheckId::SignIn && report.status != ProbeStatus::Failed &&
                       report.status != ProbeStatus::Skipped;
            });
 }
@@ -134,7 +133,7 @@ QList<CheckRow> rowsForService(PlanSession &session, PlanPage &page, const Readi
     const bool lacksDatabases = service.observation == ReadinessRow::Observation::DatabasesMissing;
     QList<ProbeReport> reports = reportsOfService(session, service);
     reports.removeIf([lacksDatabases](const ProbeReport &report) {
-        return lacksDatabases && report.check == "databases"_L1;
+        return lacksDatabases && report.check == CheckId::Databases;
     });
     QList<CheckRow> rows = rowsForFailedChecks(page, reports);
     for (CheckRow &row : rows) {

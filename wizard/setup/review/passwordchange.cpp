@@ -23,7 +23,7 @@ constexpr qreal kPasswordPopoverWidthChars = 64;
 
 bool isSuccessfulSignIn(const ProbeReport &report)
 {
-    return report.check == "sign-in"_L1 &&
+    return report.check == CheckId::SignIn &&
            (report.status == ProbeStatus::Passed || report.status == ProbeStatus::Warned);
 }
 

@@ -21,7 +21,7 @@ CheckResult withAdministrator(CheckResult result, const ProbeInput &input, const
     const bool isPasswordRight =
         QCryptographicHash::hash(saltedPassword, QCryptographicHash::Sha256).toBase64() ==
         row.first().toLatin1();
-    result.facts.insert(kIsAdminPasswordRightJsonKey, isPasswordRight);
+    result.facts.isAdminPasswordRight = isPasswordRight;
     result.summary +=
         u"; "_s + (isPasswordRight
                        ? Text::tr("the administrator exists, and has the password of this plan")

@@ -9,10 +9,6 @@
 
 namespace das {
 
-/// The key in the facts of the check "databases" that exists if the administrator does. Its value
-/// is true if the secret admin.password was seen to be that administrator's password.
-inline constexpr QLatin1StringView kIsAdminPasswordRightJsonKey{"isAdminPasswordRight"};
-
 /// Returns the query for the password hash and the salt of the user admin. `quotedSchema` is the
 /// database or schema that has the table UM_USER.
 QString administratorQuery(const QString &quotedSchema);

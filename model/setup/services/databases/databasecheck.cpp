@@ -6,10 +6,8 @@
 #include "base/support/text.h"
 #include "setup/prerequisites/databasesql.h"
 #include "setup/rules/urlproblems.h"
-#include "setup/services/databases/databasefixes.h"
 #include "setup/services/hostaddress.h"
 
-#include <QJsonArray>
 #include <QLocale>
 #include <QRegularExpression>
 
@@ -17,14 +15,13 @@ namespace das {
 
 namespace {
 
-/// Returns a message such as "All 4 databases of the plan exist; all empty". `tableCounts` holds
-/// the number of tables, keyed by database name.
-QString allDatabasesExistMessage(qsizetype databaseCount, const QJsonObject &tableCounts)
+/// Returns a message such as "All 4 databases of the plan exist; all empty".
+QString allDatabasesExistMessage(qsizetype databaseCount, const TableCounts &tableCounts)
 {
     QStringList nonEmptyDatabases;
-    for (auto it = tableCounts.begin(); it != tableCounts.end(); ++it) {
-        if (const int tableCount = it.value().toInt(); tableCount > 0)
-            nonEmptyDatabases.append(it.key() + u' ' + localizedNumber(tableCount));
+    for (const auto &[name, tableCount] : tableCounts.asKeyValueRange()) {
+        if (tableCount > 0)
+            nonEmptyDatabases.append(name + u' ' + localizedNumber(tableCount));
     }
     QString text = databaseCount == 2 ? Text::tr("Both databases of the plan exist")
                                       : Text::tr("All %n databases of the plan exist", nullptr,
@@ -40,13 +37,13 @@ QString allDatabasesExistMessage(qsizetype databaseCount, const QJsonObject &tab
 QList<CheckResult> findEmptyDatabaseIssues(const ClusterPlan &plan,
                                            const DatabasesFoundOnServer &found)
 {
-    const QJsonObject &tableCounts = found.tableCounts;
+    const TableCounts &tableCounts = found.tableCounts;
     QList<CheckResult> issues;
     if (const QStringList names = databasesLackingScriptTables(plan, tableCounts); !names.isEmpty())
-        issues.append({ProbeStatus::Warned,
-                       Text::tr("These databases have no tables: %1").arg(abbreviatedList(names)),
-                       {},
-                       {{kSuggestedFixJsonKey, kCreateTablesFixId}}});
+        issues.append(
+            {.status = ProbeStatus::Warned,
+             .summary = Text::tr("These databases have no tables: %1").arg(abbreviatedList(names)),
+             .facts = {.fix = SuggestedFix::CreateTables}});
     for (const PlannedDatabase &database : plannedDatabases(plan)) {
         if (database.has(TableCreationMethod::Manual) && tableCounts.contains(database.name) &&
             !found.hasTablesOfPlaces)
@@ -96,22 +93,21 @@ QString databaseHostAndPort(const DatabaseConnection &server)
     return formatHostAndPort(server.host.trimmed(), server.port);
 }
 
-void reportResult(ProbeRun &run, const QString &check, const CheckResult &result)
+void reportResult(ProbeRun &run, CheckId check, CheckResult result)
 {
-    QJsonObject facts = result.facts;
-    for (QJsonValueRef value : facts) {
-        if (value.isString())
+    for (QVariant &value : result.details) {
+        if (value.typeId() == QMetaType::QString)
             value = run.redacted(value.toString());
     }
-    run.report(check, result.status, result.summary, result.hint, facts);
+    run.report(check, result);
 }
 
 CheckResult combineIssues(const QList<CheckResult> &issues, const QString &successSummary,
-                          const QString &successHint, const QJsonObject &facts)
+                          const QString &successHint, const QVariantMap &details)
 {
     if (issues.isEmpty())
-        return {ProbeStatus::Passed, successSummary, successHint, facts};
-    CheckResult combinedResult{ProbeStatus::Warned, {}, {}, facts};
+        return {ProbeStatus::Passed, successSummary, successHint, details};
+    CheckResult combinedResult{ProbeStatus::Warned, {}, {}, details};
     QStringList summaries;
     QStringList hints;
     for (const CheckResult &issue : issues) {
@@ -120,10 +116,8 @@ CheckResult combineIssues(const QList<CheckResult> &issues, const QString &succe
         summaries.append(issue.summary);
         if (!issue.hint.isEmpty() && !hints.contains(issue.hint))
             hints.append(issue.hint);
-        if (issue.facts.contains(kSuggestedFixJsonKey) &&
-            !combinedResult.facts.contains(kSuggestedFixJsonKey))
-            combinedResult.facts.insert(kSuggestedFixJsonKey,
-                                        issue.facts.value(kSuggestedFixJsonKey));
+        if (combinedResult.facts.fix == SuggestedFix::None)
+            combinedResult.facts.fix = issue.facts.fix;
     }
     combinedResult.summary = summaries.join(u"; "_s);
     combinedResult.hint = hints.join(u". "_s);
@@ -140,7 +134,7 @@ QString abbreviatedList(const QStringList &names)
     return joinNamesUpTo(names, 5);
 }
 
-QStringList databasesLackingScriptTables(const ClusterPlan &plan, const QJsonObject &tableCounts)
+QStringList databasesLackingScriptTables(const ClusterPlan &plan, const TableCounts &tableCounts)
 {
     if (hasOnlySampleNodes(plan)) // No server will ever start.
         return {};
@@ -148,7 +142,7 @@ QStringList databasesLackingScriptTables(const ClusterPlan &plan, const QJsonObj
     for (const PlannedDatabase &database : plannedDatabases(plan)) {
         if ((database.has(TableCreationMethod::ServerScript) ||
              database.has(TableCreationMethod::MetricsScript)) &&
-            tableCounts[database.name].toInt(-1) == 0)
+            tableCounts.value(database.name, -1) == 0)
             names.append(database.name);
     }
     names.removeDuplicates();
@@ -176,19 +170,18 @@ CheckResult checkDatabasesExist(const ProbeInput &input,
     QStringList uncreatableDatabases = missingDatabaseNames;
     uncreatableDatabases.removeIf(
         [&serverDatabases](const QString &name) { return serverDatabases.mayCreate(name); });
-    QJsonObject facts{{u"present"_s, QJsonArray::fromStringList(existingDatabases)},
-                      {u"missing"_s, QJsonArray::fromStringList(missingDatabaseNames)},
-                      {u"notCreatable"_s, QJsonArray::fromStringList(uncreatableDatabases)},
-                      {u"tableCounts"_s, serverDatabases.tableCounts}};
+    const DatabaseInventory inventory{existingDatabases, missingDatabaseNames, uncreatableDatabases,
+                                      serverDatabases.tableCounts};
     const QString databaseCountText =
         localizedNumber(existingDatabases.size() + missingDatabaseNames.size());
-    if (missingDatabaseNames.isEmpty())
-        return combineIssues(
+    if (missingDatabaseNames.isEmpty()) {
+        CheckResult result = combineIssues(
             findEmptyDatabaseIssues(input.plan, serverDatabases),
             allDatabasesExistMessage(existingDatabases.size(), serverDatabases.tableCounts), {},
-            facts);
-    facts.insert(kSuggestedFixJsonKey,
-                 uncreatableDatabases.isEmpty() ? kCreateDatabasesFixId : kRunSqlFixId);
+            {});
+        result.facts.databases = inventory;
+        return result;
+    }
     if (!uncreatableDatabases.isEmpty())
         return {ProbeStatus::Failed,
                 (serverDatabases.hidesInaccessibleDatabases
@@ -197,12 +190,16 @@ CheckResult checkDatabasesExist(const ProbeInput &input,
                      : Text::tr("%1 of %2 databases are missing, and %3 cannot create them: %4"))
                     .arg(localizedNumber(uncreatableDatabases.size()), databaseCountText,
                          serverDatabases.account, abbreviatedList(uncreatableDatabases)),
-                nameCaseMismatchHint + serverDatabases.fixHint, facts};
+                nameCaseMismatchHint + serverDatabases.fixHint,
+                {},
+                {.databases = inventory, .fix = SuggestedFix::RunSql}};
     return {ProbeStatus::Warned,
             Text::tr("%1 of %2 databases are missing: %3")
                 .arg(localizedNumber(missingDatabaseNames.size()), databaseCountText,
                      abbreviatedList(missingDatabaseNames)),
-            nameCaseMismatchHint.trimmed(), facts};
+            nameCaseMismatchHint.trimmed(),
+            {},
+            {.databases = inventory, .fix = SuggestedFix::CreateDatabases}};
 }
 
 CheckResult otherTablesWarning(const QString &database, const QString &script)
@@ -222,12 +219,11 @@ CheckResult checkConnectionLimits(const ProbeInput &input, const ConnectionLimit
         constexpr qsizetype kRoundingStep = 100;
         return number / kRoundingStep * kRoundingStep + kRoundingStep;
     };
-    QJsonObject facts{{u"maxConnections"_s, limits.maxConnections},
-                      {u"needed"_s, connectionsNeededOnServer},
-                      {u"nodes"_s, nodeCount},
-                      {u"poolsPerNode"_s, limits.connectionPoolsPerNode},
-                      {u"maxActive"_s, poolSize},
-                      {u"others"_s, limits.otherClientConnectionCount}};
+    ConnectionCounts counts{int(limits.maxConnections), int(connectionsNeededOnServer),
+                            int(limits.otherClientConnectionCount)};
+    const QVariantMap details{{u"nodes"_s, nodeCount},
+                              {u"poolsPerNode"_s, limits.connectionPoolsPerNode},
+                              {u"maxActive"_s, poolSize}};
     const auto describePoolSizes = [nodeCount, poolSize](int connectionPoolsPerNode) {
         return Text::tr("That is the number of nodes (%1) times their pools (%2) times the size of "
                         "a pool (%3). ")
@@ -235,9 +231,8 @@ CheckResult checkConnectionLimits(const ProbeInput &input, const ConnectionLimit
                  localizedNumber(poolSize));
     };
     if (limits.maxConnections < connectionsNeededOnServer + limits.otherClientConnectionCount) {
-        const qsizetype recommendedMaxConnections =
-            roundUpToNextHundred(connectionsNeededOnServer + limits.otherClientConnectionCount);
-        facts.insert(u"advised"_s, recommendedMaxConnections);
+        counts.advised = int(
+            roundUpToNextHundred(connectionsNeededOnServer + limits.otherClientConnectionCount));
         return {ProbeStatus::Warned,
                 Text::tr("The cluster needs up to %2 connections; the server allows %1, of which "
                          "other clients use %3")
@@ -245,8 +240,9 @@ CheckResult checkConnectionLimits(const ProbeInput &input, const ConnectionLimit
                          localizedNumber(connectionsNeededOnServer),
                          localizedNumber(limits.otherClientConnectionCount)),
                 describePoolSizes(limits.connectionPoolsPerNode) +
-                    limits.fixHint.arg(recommendedMaxConnections),
-                facts};
+                    limits.fixHint.arg(counts.advised),
+                details,
+                {.connections = counts}};
     }
     for (const UserOrDatabaseConnectionLimit &userOrDatabaseLimit : limits.userAndDatabaseLimits) {
         const qsizetype requiredConnectionCount =
@@ -258,14 +254,16 @@ CheckResult checkConnectionLimits(const ProbeInput &input, const ConnectionLimit
                              localizedNumber(requiredConnectionCount)),
                     describePoolSizes(userOrDatabaseLimit.connectionPoolsPerNode) +
                         userOrDatabaseLimit.fixHint(roundUpToNextHundred(requiredConnectionCount)),
-                    facts};
+                    details,
+                    {.connections = counts}};
     }
     return {ProbeStatus::Passed,
             Text::tr("The cluster needs up to %2 connections; the server allows %1")
                 .arg(localizedNumber(limits.maxConnections),
                      localizedNumber(connectionsNeededOnServer)),
             {},
-            facts};
+            details,
+            {.connections = counts}};
 }
 
 QList<CheckResult> findUrlParameterIssues(const ProbeInput &input)

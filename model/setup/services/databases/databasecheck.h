@@ -12,11 +12,6 @@
 
 namespace das {
 
-/// The IDs of the checks that every database connection test reports, whatever the server type.
-inline const QString kServerCheckId = QStringLiteral("server");
-inline const QString kTlsCheckId = QStringLiteral("tls");
-inline const QString kSignInCheckId = QStringLiteral("sign-in");
-
 /// The user and the server of a sign-in attempt, for use in error messages.
 struct SignInContext {
     QString user;
@@ -76,12 +71,12 @@ QString databaseHostAndPort(const DatabaseConnection &server);
 
 /// Adds the result of one check to the report of the running connection test `run`. Passwords in
 /// the result's details are masked first, because the details may quote the database server.
-void reportResult(ProbeRun &run, const QString &check, const CheckResult &result);
+void reportResult(ProbeRun &run, CheckId check, CheckResult result);
 
 /// Merges several warnings and failures into one result, which has the most severe status and the
 /// first suggested fix. Returns a passed result if `issues` is empty.
 CheckResult combineIssues(const QList<CheckResult> &issues, const QString &successSummary,
-                          const QString &successHint, const QJsonObject &facts);
+                          const QString &successHint, const QVariantMap &details);
 
 /// Formats a number in the user's locale.
 QString localizedNumber(qsizetype value);
@@ -92,8 +87,7 @@ QString abbreviatedList(const QStringList &names);
 struct DatabasesFoundOnServer {
     /// The names of the databases that exist on the server.
     QStringList names;
-    /// The number of tables, keyed by database name.
-    QJsonObject tableCounts;
+    TableCounts tableCounts;
     /// The database user that would create missing databases.
     QString account;
     /// A callback that returns whether the database user has the privilege to create the given
@@ -109,7 +103,7 @@ struct DatabasesFoundOnServer {
 /// Returns the databases of `plan` that need the tables of a script before the first start, and
 /// have none according to `tableCounts`. The servers fill the record stores and the statistics
 /// themselves (facts: databases, tables).
-QStringList databasesLackingScriptTables(const ClusterPlan &plan, const QJsonObject &tableCounts);
+QStringList databasesLackingScriptTables(const ClusterPlan &plan, const TableCounts &tableCounts);
 /// Checks that each database of the plan exists. Missing databases cause a warning if the user may
 /// create all of them, and a failure if not. Databases that lack their tables cause a warning.
 CheckResult checkDatabasesExist(const ProbeInput &input,

@@ -16,8 +16,8 @@ using TableStatementsProvider = std::function<Result<QStringList>(bool useStrict
 /// The functions that test and set up one type of database server, such as MySQL. The plan passed
 /// to each function must contain only one database server.
 struct DatabaseClient {
-    /// The IDs of the checks that this server type supports. An empty list means all checks.
-    QStringList checks = {};
+    /// The checks that this server type supports. An empty list means all checks.
+    QList<CheckId> checks = {};
     /// Runs the connection test and reports its checks to `run`.
     void (*test)(ProbeRun &run, const ProbeInput &input) = nullptr;
     /// Creates the missing databases, and appends their names to `createdDatabases`. Fails if the

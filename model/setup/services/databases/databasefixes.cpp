@@ -48,11 +48,11 @@ void turnOffPreparedStatements(ClusterPlan &plan, const QString &target)
 
 } // namespace
 
-Fix fixSuggestedByDatabaseTest(const QString &fixId, const QString &target)
+Fix fixSuggestedByDatabaseTest(SuggestedFix fix, const QString &target)
 {
-    if (fixId == kUseInnoDbFixId)
+    if (fix == SuggestedFix::UseInnoDb)
         return {Text::tr("Use InnoDB"), [](ClusterPlan &plan) { plan.eventStore.innoDb = true; }};
-    if (fixId == kPrepareThresholdFixId)
+    if (fix == SuggestedFix::PrepareThreshold)
         return {Text::tr("Add prepareThreshold=0"),
                 [target](ClusterPlan &plan) { turnOffPreparedStatements(plan, target); }};
     return {};

@@ -13,16 +13,18 @@ namespace das {
 
 namespace {
 
-const QString kDriverCheckId{u"driver"_s};
-
 /// Returns all checks of a database connection test, in the order in which they are reported.
-QList<ProbeCheck> databaseChecks()
+QList<CheckId> databaseChecks()
 {
-    return {{kServerCheckId, Text::tr("Server")},  {kTlsCheckId, Text::tr("Encryption")},
-            {kSignInCheckId, Text::tr("Sign-in")}, {u"databases"_s, Text::tr("Databases")},
-            {u"rights"_s, Text::tr("Privileges")}, {u"encoding"_s, Text::tr("Character sets")},
-            {u"settings"_s, Text::tr("Settings")}, {u"connections"_s, Text::tr("Connections")},
-            {kDriverCheckId, Text::tr("Driver")}};
+    return {CheckId::Server,
+            CheckId::Tls,
+            CheckId::SignIn,
+            CheckId::Databases,
+            CheckId::DatabasePrivileges,
+            CheckId::CharacterSets,
+            CheckId::Settings,
+            CheckId::Connections,
+            CheckId::Driver};
 }
 
 /// Tests an Oracle or SQL Server host through its JDBC driver only. The driver signs in, but does
@@ -31,11 +33,11 @@ void testThroughJdbcOnly(ProbeRun &run, const ProbeInput &input)
 {
     const DatabaseConnection &server = input.plan.connection();
     if (ProbeSocket socket(run, server.host.trimmed(), server.port); !socket.connectToHost())
-        return run.failAndSkipRemaining(kServerCheckId, socket.fault(server.type->title),
+        return run.failAndSkipRemaining(CheckId::Server, socket.fault(server.type->title),
                                         Text::tr("Requires the server"));
-    run.report(kServerCheckId, ProbeStatus::Passed,
+    run.report(CheckId::Server, ProbeStatus::Passed,
                Text::tr("%1 accepts connections").arg(databaseHostAndPort(server)));
-    run.report(u"databases"_s, ProbeStatus::Skipped,
+    run.report(CheckId::Databases, ProbeStatus::Skipped,
                Text::tr("DAS Setup does not check the tables and privileges on %1")
                    .arg(server.type->title));
     const CheckResult untested{
@@ -44,7 +46,7 @@ void testThroughJdbcOnly(ProbeRun &run, const ProbeInput &input)
             ? Text::tr("Install Java on this computer, and choose the JDBC driver in the plan")
             : Text::tr("Install a JDK, and build DAS Setup again. This build lacks the program "
                        "that runs JDBC drivers")};
-    reportResult(run, kDriverCheckId, judgeNodeDrivers(input, [&](const ProbeInput &withDriver) {
+    reportResult(run, CheckId::Driver, judgeNodeDrivers(input, [&](const ProbeInput &withDriver) {
                      return testWithJdbcDriver(run, withDriver).value_or(untested);
                  }));
 }
@@ -72,7 +74,7 @@ void testHostOfList(ProbeRun &run, const QList<ProbeInput> &hosts, qsizetype ind
     const ProbeResult<bool> &answer = answers[index];
     if (!input.isSpareHost || answer || answer.error().kind != ProbeError::Kind::Unreachable)
         return client.test(run, input);
-    run.report(kServerCheckId, ProbeStatus::Warned, answer.error().summary,
+    run.report(CheckId::Server, ProbeStatus::Warned, answer.error().summary,
                Text::tr("%1 works, but could not fail over to this server")
                    .arg(databaseHostAndPort(hosts[usedIndex].plan.connection())));
     run.skipRemainingChecks(Text::tr("Requires the server"));
@@ -89,7 +91,7 @@ ProbeTask failingTaskFor(const MalformedUrl &url)
             {},
             {},
             [url](ProbeRun &run) {
-                run.failAndSkipRemaining(kServerCheckId, {url.message, url.remedy},
+                run.failAndSkipRemaining(CheckId::Server, {url.message, url.remedy},
                                          Text::tr("Requires the server"));
             }};
 }
@@ -103,9 +105,9 @@ QList<ProbeTask> createDatabaseTestTasks(const ProbeInput &input)
         return tasks;
     for (const ProbeInput &server : splitInputByServer(input)) {
         const DatabaseClient client = databaseClientFor(*server.plan.connection().type);
-        QList<ProbeCheck> checks = databaseChecks();
-        checks.removeIf([&client](const ProbeCheck &check) {
-            return !client.checks.isEmpty() && !client.checks.contains(check.id);
+        QList<CheckId> checks = databaseChecks();
+        checks.removeIf([&client](CheckId check) {
+            return !client.checks.isEmpty() && !client.checks.contains(check);
         });
         QList<ProbeInput> hosts = splitInputByHost(server);
         hosts.removeIf([](const ProbeInput &host) {
@@ -131,7 +133,7 @@ DatabaseClient databaseClientFor(const DatabaseType &type)
         return mySqlClient();
     if (type.name == "postgresql"_L1)
         return postgresClient();
-    return {{kServerCheckId, u"databases"_s, kDriverCheckId}, testThroughJdbcOnly};
+    return {{CheckId::Server, CheckId::Databases, CheckId::Driver}, testThroughJdbcOnly};
 }
 
 Probe databaseProbe()

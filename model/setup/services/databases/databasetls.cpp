@@ -114,24 +114,33 @@ ProbeResult<QByteArray> startDatabaseTls(const ProbeRun &run, ProbeSocket &socke
             .arg(QLatin1StringView(kDatabaseCaVariable))});
 }
 
-void reportUnencryptedConnection(ProbeRun &run, const QString &reason, const QJsonObject &facts)
+void reportUnencryptedConnection(ProbeRun &run, const QString &reason, const QVariantMap &details)
 {
-    run.report(kTlsCheckId, ProbeStatus::Skipped, Text::tr("The connection is not encrypted"),
-               reason, facts);
+    run.report(CheckId::Tls, {ProbeStatus::Skipped,
+                              Text::tr("The connection is not encrypted"),
+                              reason,
+                              details,
+                              {.isEncrypted = false}});
 }
 
 void reportEncryptedConnection(ProbeRun &run, const TlsMode &tlsMode, const QString &version,
-                               const QJsonObject &facts)
+                               const QVariantMap &details)
 {
     if (tlsMode.checksCertificate)
         run.report(
-            kTlsCheckId, ProbeStatus::Passed,
-            Text::tr("Encrypted with %1; this computer has verified the certificate").arg(version),
-            Text::tr("The nodes must trust the certificate too, which was not tested"), facts);
+            CheckId::Tls,
+            {ProbeStatus::Passed,
+             Text::tr("Encrypted with %1; this computer has verified the certificate").arg(version),
+             Text::tr("The nodes must trust the certificate too, which was not tested"),
+             details,
+             {.isEncrypted = true}});
     else
-        run.report(kTlsCheckId, ProbeStatus::Passed,
-                   Text::tr("Encrypted with %1; the certificate is not checked").arg(version), {},
-                   facts);
+        run.report(CheckId::Tls,
+                   {ProbeStatus::Passed,
+                    Text::tr("Encrypted with %1; the certificate is not checked").arg(version),
+                    {},
+                    details,
+                    {.isEncrypted = true}});
 }
 
 } // namespace das

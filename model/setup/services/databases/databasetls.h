@@ -35,11 +35,11 @@ ProbeResult<QByteArray> startDatabaseTls(const ProbeRun &run, ProbeSocket &socke
 
 /// Reports that the connection is not encrypted. The check counts as skipped: it has proved
 /// nothing, but the plan does not ask for encryption either. `reason` may be empty.
-void reportUnencryptedConnection(ProbeRun &run, const QString &reason, const QJsonObject &facts);
+void reportUnencryptedConnection(ProbeRun &run, const QString &reason, const QVariantMap &details);
 /// Reports that the connection is encrypted with the TLS `version`, and whether the certificate was
 /// verified. Call it only after startDatabaseTls() has succeeded, if `tlsMode` demands
 /// verification.
 void reportEncryptedConnection(ProbeRun &run, const TlsMode &tlsMode, const QString &version,
-                               const QJsonObject &facts);
+                               const QVariantMap &details);
 
 } // namespace das

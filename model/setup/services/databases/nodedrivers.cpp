@@ -5,7 +5,6 @@
 #include "setup/change/baseline.h"
 
 #include <QFileInfo>
-#include <QJsonArray>
 
 #include <unistd.h>
 
@@ -44,7 +43,7 @@ CheckResult judgeNodeDrivers(const ProbeInput &server,
                                                 ProbeStatus::Warned, ProbeStatus::Failed};
     const DatabaseConnection &connection = server.plan.connection();
     std::optional<CheckResult> worst;
-    QJsonArray names;
+    QStringList names;
     for (const QString &path :
          server.driversByType.value(connection.type->name, {connection.driverJar})) {
         ProbeInput input = server;
@@ -57,12 +56,13 @@ CheckResult judgeNodeDrivers(const ProbeInput &server,
             result = {ProbeStatus::Skipped,
                       Text::tr("A node has no driver yet, or its jars are not on this computer"),
                       {},
+                      result.details,
                       result.facts};
         if (!worst || bestToWorst.indexOf(result.status) > bestToWorst.indexOf(worst->status))
             worst = result;
     }
     CheckResult result = worst.value_or(CheckResult());
-    result.facts.insert(kJudgedDriversJsonKey, names);
+    result.facts.judgedDrivers = names;
     return result;
 }
 

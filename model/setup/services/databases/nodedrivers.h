@@ -8,9 +8,6 @@
 
 namespace das {
 
-/// The fact of the check "driver" that lists the file names of the judged drivers.
-inline constexpr QLatin1StringView kJudgedDriversJsonKey{"judgedDrivers"};
-
 /// Returns `input` with ProbeInput::driversByType, as `packs` shows them. A jar that must not run
 /// on this computer gets a path at which no file exists, and so is judged by its name.
 ProbeInput withNodeDrivers(ProbeInput input, const PackInspectionResults &packs);

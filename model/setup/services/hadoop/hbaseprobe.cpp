@@ -64,7 +64,7 @@ ProbeError pingHBaseServer(ProbeRun &run, const HBaseServer &server, const Hadoo
 void checkHBaseVersion(ProbeRun &run, const HBaseRegistry &registry)
 {
     if (registry.regionServerVersions.isEmpty())
-        return run.report(u"version"_s, ProbeStatus::Skipped,
+        return run.report(CheckId::Version, ProbeStatus::Skipped,
                           Text::tr("The HBase version is unknown"));
     QStringList regionServerVersions = registry.regionServerVersions;
     std::ranges::sort(regionServerVersions, {},
@@ -72,10 +72,12 @@ void checkHBaseVersion(ProbeRun &run, const HBaseRegistry &registry)
     const QString oldestVersion = run.redacted(regionServerVersions.first());
     const bool isVersionTooOld =
         QVersionNumber::fromString(oldestVersion) < QVersionNumber(1, 1, 2);
-    run.report(u"version"_s, isVersionTooOld ? ProbeStatus::Warned : ProbeStatus::Passed,
-               Text::tr("HBase %1").arg(oldestVersion),
-               isVersionTooOld ? Text::tr("DAS needs HBase 1.1.2 or later") : QString(),
-               {{u"version"_s, oldestVersion}});
+    run.report(CheckId::Version,
+               {isVersionTooOld ? ProbeStatus::Warned : ProbeStatus::Passed,
+                Text::tr("HBase %1").arg(oldestVersion),
+                isVersionTooOld ? Text::tr("DAS needs HBase 1.1.2 or later") : QString(),
+                {},
+                {.version = oldestVersion}});
 }
 
 /// Checks that each HBase server's host name has an IP address, either from a DNS lookup on this
@@ -109,26 +111,26 @@ bool checkHostNamesResolve(ProbeRun &run, const HBaseRegistry &registry)
                 Text::tr("%1 is %2 on this computer, but %3 in the plan")
                     .arg(hostNames[i], resolvedAddresses[i].join(", "_L1), plannedAddress));
     }
-    const QJsonObject facts{{u"names"_s, hostNames.join(", "_L1)}};
+    const QVariantMap details{{u"names"_s, hostNames.join(", "_L1)}};
     if (!unresolvedHostNames.isEmpty()) {
         run.failAndSkipRemaining(
-            u"names"_s,
+            CheckId::Names,
             {Text::tr("HBase uses host names that this computer cannot resolve: %1")
                  .arg(abbreviateList(unresolvedHostNames)),
              Text::tr("Enter their IP addresses under Host names")},
-            Text::tr("The names do not resolve"), facts);
+            Text::tr("The names do not resolve"), details);
         return false;
     }
     if (!addressMismatchMessages.isEmpty())
         run.report(
-            u"names"_s, ProbeStatus::Warned, abbreviateList(addressMismatchMessages),
+            CheckId::Names, ProbeStatus::Warned, abbreviateList(addressMismatchMessages),
             Text::tr("Correct the address under Host names, or in /etc/hosts on this computer"),
-            facts);
+            details);
     else
-        run.report(u"names"_s, ProbeStatus::Passed,
+        run.report(CheckId::Names, ProbeStatus::Passed,
                    Text::tr("The host names of the HBase servers resolve: %1")
                        .arg(abbreviateList(hostNames)),
-                   {}, facts);
+                   {}, details);
     return true;
 }
 
@@ -145,7 +147,7 @@ bool isMasterNamedInPlan(ProbeRun &run, const QString &plannedMaster, const HBas
            *plannedAddress == *address;
 }
 
-QJsonObject masterDetailsAsJson(const HBaseRegistry &registry)
+QVariantMap masterDetails(const HBaseRegistry &registry)
 {
     QStringList backupMasterNames;
     for (const HBaseServer &server : registry.backupMasters)
@@ -159,7 +161,8 @@ QJsonObject masterDetailsAsJson(const HBaseRegistry &registry)
 void checkHBaseMaster(ProbeRun &run, const HBaseRegistry &registry, const QString &plannedMaster)
 {
     if (!registry.master)
-        return run.report(u"master"_s, ProbeStatus::Failed, Text::tr("HBase has no active master"),
+        return run.report(CheckId::Master, ProbeStatus::Failed,
+                          Text::tr("HBase has no active master"),
                           Text::tr("Start it: bin/hbase-daemon.sh start master"));
     const HBaseServer &master = *registry.master;
     const QString name = formatHostAndPort(master.host, master.port);
@@ -169,17 +172,17 @@ void checkHBaseMaster(ProbeRun &run, const HBaseRegistry &registry, const QStrin
         run.withSeparateTimeout(std::chrono::milliseconds(run.remainingMs() / 2));
     if (const ProbeError fault = pingHBaseServer(masterPingRun, master, kMasterPingMethod);
         !fault.summary.isEmpty())
-        return run.report(u"master"_s, ProbeStatus::Failed, fault.summary, fault.hint,
-                          masterDetailsAsJson(registry));
+        return run.report(CheckId::Master, ProbeStatus::Failed, fault.summary, fault.hint,
+                          masterDetails(registry));
     const bool isUnexpectedMaster =
         !plannedMaster.isEmpty() && !isMasterNamedInPlan(run, plannedMaster, master);
-    run.report(u"master"_s, ProbeStatus::Passed, Text::tr("The active master is %1").arg(name),
+    run.report(CheckId::Master, ProbeStatus::Passed, Text::tr("The active master is %1").arg(name),
                isUnexpectedMaster
                    ? Text::tr("The plan has %1. DAS finds the master through ZooKeeper, so "
                               "this is only a difference in the documents")
                          .arg(plannedMaster)
                    : QString(),
-               masterDetailsAsJson(registry));
+               masterDetails(registry));
 }
 
 void checkRegionServers(ProbeRun &run, const HBaseRegistry &registry)
@@ -188,11 +191,11 @@ void checkRegionServers(ProbeRun &run, const HBaseRegistry &registry)
     const QString safeModeHint =
         Text::tr("Check the master's log. It waits while HDFS is in safe mode");
     if (servers.isEmpty())
-        return run.report(u"region-servers"_s, ProbeStatus::Failed,
+        return run.report(CheckId::RegionServers, ProbeStatus::Failed,
                           Text::tr("HBase has no region server"),
                           Text::tr("Start them. If they run: ") + safeModeHint);
     if (!registry.isMetaTableServerRunning())
-        return run.report(u"region-servers"_s, ProbeStatus::Failed,
+        return run.report(CheckId::RegionServers, ProbeStatus::Failed,
                           Text::tr("HBase is still starting: its catalog is not available yet"),
                           safeModeHint);
     QList<ProbeError> regionServerPingErrors(servers.size());
@@ -214,7 +217,7 @@ void checkRegionServers(ProbeRun &run, const HBaseRegistry &registry)
     }
     if (failureSummaries.isEmpty() && ranOutOfTime)
         return run.skipRemainingChecks(Text::tr("The time was up"));
-    run.report(u"region-servers"_s,
+    run.report(CheckId::RegionServers,
                failureSummaries.isEmpty() ? ProbeStatus::Passed : ProbeStatus::Failed,
                failureSummaries.isEmpty()
                    ? Text::tr("%n region servers are running", nullptr, int(servers.size()))
@@ -226,7 +229,7 @@ void checkRegionServers(ProbeRun &run, const HBaseRegistry &registry)
 /// because the user may be a superuser of HBase, or have the privileges through a group.
 void checkHBasePrivileges(ProbeRun &run, const HBaseRegistry &registry, const QString &user)
 {
-    const QString checkId = u"privileges"_s;
+    constexpr CheckId checkId = CheckId::HBasePrivileges;
     if (!registry.usersWithAccess)
         return run.report(checkId, ProbeStatus::Passed, Text::tr("HBase has no access control"));
     if (!user.isEmpty() && registry.usersWithAccess->contains(user))
@@ -247,16 +250,16 @@ void testHBase(ProbeRun &run, const EventStorePlan &store, const QString &user)
     const auto registry = readHBaseRegistry(run, zooKeeperQuorumHosts(store), store);
     if (!registry) {
         const CheckResult &failure = registry.error();
-        run.report(u"znodes"_s, failure.status, failure.summary, failure.hint);
+        run.report(CheckId::Znodes, failure.status, failure.summary, failure.hint);
         return run.skipRemainingChecks(Text::tr("ZooKeeper does not know the HBase servers"));
     }
     if (registry->master && registry->master->hasLegacyZnodeFormat)
         return run.failAndSkipRemaining(
-            u"znodes"_s,
+            CheckId::Znodes,
             {Text::tr("HBase is older than 0.96, which DAS does not support"),
              Text::tr("DAS needs HBase 1.1.2 or later")},
             Text::tr("HBase is too old"));
-    run.report(u"znodes"_s, ProbeStatus::Passed,
+    run.report(CheckId::Znodes, ProbeStatus::Passed,
                Text::tr("HBase is registered in ZooKeeper at %1").arg(store.znodeParent), {},
                {{u"znodeParent"_s, store.znodeParent}});
     checkHBaseVersion(run, *registry);
@@ -278,12 +281,8 @@ QList<ProbeTask> createHBaseTestTasks(const ProbeInput &input)
              isMasterInPlan ? store.hbaseMaster.trimmed()
                             : formatHostAndPort(zooKeeperHosts.first(), store.zookeeperPort),
              isMasterInPlan ? u"eventStore/hbaseMaster"_s : u"eventStore/zookeeperQuorum"_s,
-             {{u"znodes"_s, Text::tr("Znodes")},
-              {u"version"_s, Text::tr("Version")},
-              {u"privileges"_s, Text::tr("Privileges")},
-              {u"names"_s, Text::tr("Names")},
-              {u"master"_s, Text::tr("Master")},
-              {u"region-servers"_s, Text::tr("Region servers")}},
+             {CheckId::Znodes, CheckId::Version, CheckId::HBasePrivileges, CheckId::Names,
+              CheckId::Master, CheckId::RegionServers},
              plannedHostAddresses(input.plan),
              {},
              [store, user = input.plan.ssh.owner](ProbeRun &run) { testHBase(run, store, user); }}};

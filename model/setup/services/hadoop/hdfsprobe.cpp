@@ -120,23 +120,25 @@ ProbeError findFatalErrorInReply(const HadoopReply &reply, const ProbeRun &run,
 /// reveals its version only to the HDFS superuser.
 void reportNameNodeVersion(ProbeRun &run, NameNode &nameNode, const HadoopReply &firstReply)
 {
-    QJsonObject facts;
+    QVariantMap details;
     if (firstReply.serverIpcVersion != 0)
-        facts.insert(u"ipcVersion"_s, firstReply.serverIpcVersion);
+        details.insert(u"ipcVersion"_s, firstReply.serverIpcVersion);
     const auto version = parseReplyBody<wire::VersionReply>(nameNode.call(kVersionRpcMethod));
     const QString versionText =
         version ? run.redacted(QString::fromStdString(version->info().software_version()))
                 : QString();
     if (versionText.isEmpty())
-        return run.report(u"server"_s, ProbeStatus::Passed,
+        return run.report(CheckId::Server, ProbeStatus::Passed,
                           Text::tr("A NameNode. Only its superuser can see the version"), {},
-                          facts);
-    facts.insert(u"version"_s, versionText);
+                          details);
     // DAS needs Hadoop 2.6.0 or later (facts: event store, hdfs).
     const bool isVersionTooOld = QVersionNumber::fromString(versionText) < QVersionNumber(2, 6);
-    run.report(u"server"_s, isVersionTooOld ? ProbeStatus::Warned : ProbeStatus::Passed,
-               Text::tr("A NameNode of Hadoop %1").arg(versionText),
-               isVersionTooOld ? Text::tr("DAS needs Hadoop 2.6.0 or later") : QString(), facts);
+    run.report(CheckId::Server,
+               {isVersionTooOld ? ProbeStatus::Warned : ProbeStatus::Passed,
+                Text::tr("A NameNode of Hadoop %1").arg(versionText),
+                isVersionTooOld ? Text::tr("DAS needs Hadoop 2.6.0 or later") : QString(),
+                details,
+                {.version = versionText}});
 }
 
 QString standbyHint()
@@ -167,10 +169,10 @@ bool reportSpareNameNode(ProbeRun &run, const ProbeResult<HadoopReply> &reply,
     if (active.isEmpty())
         return false;
     if (reply)
-        run.report(u"server"_s, ProbeStatus::Passed,
+        run.report(CheckId::Server, ProbeStatus::Passed,
                    Text::tr("A standby NameNode; %1 is active").arg(active));
     else
-        run.report(u"server"_s, ProbeStatus::Warned, reply.error().summary,
+        run.report(CheckId::Server, ProbeStatus::Warned, reply.error().summary,
                    Text::tr("%1 works, but could not fail over to this server").arg(active));
     run.skipRemainingChecks(Text::tr("Only the active NameNode provides this"));
     return true;
@@ -191,12 +193,12 @@ bool checkNameNodeIsActive(ProbeRun &run, NameNode &nameNode, const HadoopReply 
     if (status && status->state() > 1 && status->state() < highAvailabilityStateNames.size())
         state = highAvailabilityStateNames.at(status->state());
     if (state == "active"_L1) {
-        run.report(u"state"_s, ProbeStatus::Passed, Text::tr("It is the active NameNode"), {},
+        run.report(CheckId::State, ProbeStatus::Passed, Text::tr("It is the active NameNode"), {},
                    {{u"state"_s, state}});
         return true;
     }
     run.failAndSkipRemaining(
-        u"state"_s,
+        CheckId::State,
         {Text::tr("The NameNode is in state %1 and does not serve files").arg(state),
          standbyHint()},
         Text::tr("Only the active NameNode provides this"), {{u"state"_s, state}});
@@ -216,12 +218,12 @@ void checkSafeMode(ProbeRun &run, NameNode &nameNode)
     const ProbeResult<HadoopReply> rpcReply = querySafeMode(nameNode);
     const auto reply = parseReplyBody<wire::SafeModeReply>(rpcReply);
     if (!reply)
-        return run.report(u"safe-mode"_s, ProbeStatus::Skipped,
+        return run.report(CheckId::SafeMode, ProbeStatus::Skipped,
                           rpcReply ? Text::tr("The NameNode does not provide this: %1")
                                          .arg(firstErrorLine(*rpcReply, run))
                                    : rpcReply.error().summary);
     run.report(
-        u"safe-mode"_s, reply->is_on() ? ProbeStatus::Warned : ProbeStatus::Passed,
+        CheckId::SafeMode, reply->is_on() ? ProbeStatus::Warned : ProbeStatus::Passed,
         reply->is_on() ? Text::tr("The NameNode is in safe mode, which is read-only")
                        : Text::tr("Safe mode is off"),
         reply->is_on()
@@ -252,17 +254,17 @@ CheckResult checkHdfsSpace(const wire::FsStats &stats)
 
 void checkStorageCapacity(ProbeRun &run, NameNode &nameNode, const wire::FsStats &stats)
 {
-    QJsonObject facts{{u"capacity"_s, qint64(stats.capacity())},
-                      {u"used"_s, qint64(stats.used())},
-                      {u"remaining"_s, qint64(stats.remaining())}};
+    QVariantMap details{{u"capacity"_s, qint64(stats.capacity())},
+                        {u"used"_s, qint64(stats.used())},
+                        {u"remaining"_s, qint64(stats.remaining())}};
     if (const auto reply =
             parseReplyBody<wire::ServerDefaultsReply>(nameNode.call(kServerDefaultsRpcMethod))) {
-        facts.insert(u"replication"_s, qint64(reply->defaults().replication()));
-        facts.insert(u"blockSize"_s, qint64(reply->defaults().block_size()));
+        details.insert(u"replication"_s, qint64(reply->defaults().replication()));
+        details.insert(u"blockSize"_s, qint64(reply->defaults().block_size()));
     }
     const CheckResult freeSpaceResult = checkHdfsSpace(stats);
-    run.report(u"capacity"_s, freeSpaceResult.status, freeSpaceResult.summary, freeSpaceResult.hint,
-               facts);
+    run.report(CheckId::Capacity, freeSpaceResult.status, freeSpaceResult.summary,
+               freeSpaceResult.hint, details);
 }
 
 /// Checks that the user may write to /_data, where DAS 3.0.0 stores its search indexes. If that
@@ -283,25 +285,25 @@ void checkWritePermission(ProbeRun &run, NameNode &nameNode)
             break;
     }
     if (!reply || !reply->has_file())
-        return run.report(u"writing"_s, ProbeStatus::Skipped,
+        return run.report(CheckId::Writing, ProbeStatus::Skipped,
                           Text::tr("The NameNode does not show the permissions"));
     const QString owner = run.redacted(QString::fromStdString(reply->file().owner()));
     const quint32 permissionBits = reply->file().permission().mode();
-    const QJsonObject facts{
+    const QVariantMap details{
         {u"folder"_s, path}, {u"owner"_s, owner}, {u"mode"_s, qint64(permissionBits)}};
     const QString user = NameNode::user();
     if ((permissionBits & kOthersWriteBit) != 0 ||
         (owner == user && (permissionBits & kOwnerWriteBit) != 0))
-        return run.report(u"writing"_s, ProbeStatus::Passed,
-                          Text::tr("%1 can write to %2").arg(user, path), {}, facts);
-    run.report(u"writing"_s, ProbeStatus::Warned,
+        return run.report(CheckId::Writing, ProbeStatus::Passed,
+                          Text::tr("%1 can write to %2").arg(user, path), {}, details);
+    run.report(CheckId::Writing, ProbeStatus::Warned,
                Text::tr("Only %1 can write to %2, where DAS stores its indexes").arg(owner, path),
                path == kDasSearchIndexFolder
                    ? Text::tr("Run DAS as %1 on every node, or with HADOOP_USER_NAME=%1").arg(owner)
                    : Text::tr("As %1, with the user who runs DAS on every node: hdfs dfs -mkdir "
                               "/_data; hdfs dfs -chown USER /_data")
                          .arg(owner),
-               facts);
+               details);
 }
 
 /// Returns the addresses of the DataNodes that report to the NameNode, or an empty list if its web
@@ -328,7 +330,7 @@ void checkDataNodesReachable(ProbeRun &run, const NameNodeAddress &target)
 {
     const QStringList dataNodeAddresses = addressesOfLiveDataNodes(run, target);
     if (dataNodeAddresses.isEmpty())
-        return run.report(u"data-nodes"_s, ProbeStatus::Skipped,
+        return run.report(CheckId::DataNodes, ProbeStatus::Skipped,
                           Text::tr("Not tested: the NameNode's web pages do not list them"));
     QStringList failureSummaries(dataNodeAddresses.size());
     runInParallel(dataNodeAddresses.size(), [&](qsizetype i) {
@@ -339,15 +341,15 @@ void checkDataNodesReachable(ProbeRun &run, const NameNodeAddress &target)
             failureSummaries[i] = socket.fault(u"HDFS"_s).summary;
     });
     failureSummaries.removeAll(QString());
-    const QJsonObject facts{{u"dataNodes"_s, dataNodeAddresses.join(", "_L1)}};
+    const QVariantMap details{{u"dataNodes"_s, dataNodeAddresses.join(", "_L1)}};
     if (failureSummaries.isEmpty())
-        return run.report(u"data-nodes"_s, ProbeStatus::Passed,
+        return run.report(CheckId::DataNodes, ProbeStatus::Passed,
                           Text::tr("Accept connections: %1").arg(dataNodeAddresses.join(", "_L1)),
-                          {}, facts);
-    run.report(u"data-nodes"_s, ProbeStatus::Failed, failureSummaries.join(", "_L1),
+                          {}, details);
+    run.report(CheckId::DataNodes, ProbeStatus::Failed, failureSummaries.join(", "_L1),
                Text::tr("Open the firewall. If a DataNode joined as 127.0.0.1, correct its hosts "
                         "file and restart it"),
-               facts);
+               details);
 }
 
 void testNameNode(ProbeRun &run, const NameNodeAddress &target,
@@ -364,7 +366,7 @@ void testNameNode(ProbeRun &run, const NameNodeAddress &target,
         stats ? findFatalErrorInReply(*stats, run, formatHostAndPort(target.host, target.port))
               : withHintAboutHdfsUrl(stats.error(), run, nameNode, target);
     if (!stats || !fault.summary.isEmpty())
-        return run.failAndSkipRemaining(u"server"_s, fault,
+        return run.failAndSkipRemaining(CheckId::Server, fault,
                                         Text::tr("The NameNode does not respond"));
     reportNameNodeVersion(run, nameNode, *stats);
     if (!checkNameNodeIsActive(run, nameNode, *stats))
@@ -404,12 +406,8 @@ QList<ProbeTask> createHdfsTestTasks(const ProbeInput &input)
         tasks.append({kHdfsProbeName,
                       formatHostAndPort(target.host, target.port),
                       store.nameNodes.isEmpty() ? u"eventStore/hdfs"_s : u"eventStore/nameNodes"_s,
-                      {{u"server"_s, Text::tr("Server")},
-                       {u"state"_s, Text::tr("State")},
-                       {u"safe-mode"_s, Text::tr("Safe mode")},
-                       {u"capacity"_s, Text::tr("Capacity")},
-                       {u"writing"_s, Text::tr("Writing")},
-                       {u"data-nodes"_s, Text::tr("DataNodes")}},
+                      {CheckId::Server, CheckId::State, CheckId::SafeMode, CheckId::Capacity,
+                       CheckId::Writing, CheckId::DataNodes},
                       plannedHostAddresses(input.plan),
                       {},
                       [target, others](ProbeRun &run) { testNameNode(run, target, others); }});

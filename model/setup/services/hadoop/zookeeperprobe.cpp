@@ -36,11 +36,12 @@ bool checkSessionOpens(ProbeRun &run, const ZooKeeperQuorumMember &member, const
         openResult ? session.children(u"/"_s) : tl::unexpected(openResult.error());
     if (!rootChildren) {
         run.failAndSkipRemaining(
-            u"session"_s, {rootChildren.error().message, Text::tr("Check the log of that server")},
+            CheckId::Session,
+            {rootChildren.error().message, Text::tr("Check the log of that server")},
             Text::tr("No session"));
         return false;
     }
-    run.report(u"session"_s, ProbeStatus::Passed, Text::tr("Opens a session"));
+    run.report(CheckId::Session, ProbeStatus::Passed, Text::tr("Opens a session"));
     return true;
 }
 
@@ -48,18 +49,24 @@ void checkZooKeeperServerMode(ProbeRun &run, const ZooKeeperQuorumMember &member
 {
     const Result<ZooKeeperStatus> status = queryZooKeeperStatus(run, member.host, member.port);
     if (!status || !status->isServingRequests)
-        return run.report(u"role"_s, ProbeStatus::Skipped,
+        return run.report(CheckId::Role, ProbeStatus::Skipped,
                           Text::tr("It does not respond to the command srvr"));
-    const QJsonObject facts{{u"mode"_s, status->mode}, {u"version"_s, status->version}};
+    const QVariantMap details{{u"mode"_s, status->mode}};
+    const ProbeFacts facts{.version = status->version};
     if (member.quorumSize > 1 && status->mode == "standalone"_L1)
         return run.report(
-            u"role"_s, ProbeStatus::Failed,
-            Text::tr("It runs standalone, without the %1 other servers").arg(member.quorumSize - 1),
-            Text::tr("Add a server line for every server to each zoo.cfg, or enter only this "
-                     "server in the plan"),
-            facts);
-    run.report(u"role"_s, ProbeStatus::Passed,
-               Text::tr("ZooKeeper %1, %2").arg(status->version, status->mode), {}, facts);
+            CheckId::Role,
+            {ProbeStatus::Failed,
+             Text::tr("It runs standalone, without the %1 other servers")
+                 .arg(member.quorumSize - 1),
+             Text::tr("Add a server line for every server to each zoo.cfg, or enter only this "
+                      "server in the plan"),
+             details, facts});
+    run.report(CheckId::Role, {ProbeStatus::Passed,
+                               Text::tr("ZooKeeper %1, %2").arg(status->version, status->mode),
+                               {},
+                               details,
+                               facts});
 }
 
 void testQuorumMember(ProbeRun &run, const ZooKeeperQuorumMember &member)
@@ -69,10 +76,10 @@ void testQuorumMember(ProbeRun &run, const ZooKeeperQuorumMember &member)
         ProbeError fault = address.error();
         if (!fault.hint.isEmpty())
             fault.hint.prepend(describeRequiredMajority(member) + u". "_s);
-        return run.failAndSkipRemaining(u"server"_s, fault,
+        return run.failAndSkipRemaining(CheckId::Server, fault,
                                         Text::tr("The server does not respond"));
     }
-    run.report(u"server"_s, ProbeStatus::Passed, Text::tr("A ZooKeeper server"), {},
+    run.report(CheckId::Server, ProbeStatus::Passed, Text::tr("A ZooKeeper server"), {},
                {{u"address"_s, *address}});
     if (checkSessionOpens(run, member, *address))
         checkZooKeeperServerMode(run, member);
@@ -101,9 +108,7 @@ QList<ProbeTask> createZooKeeperTestTasks(const ProbeInput &input)
         tasks.append({kZooKeeperProbeName,
                       formatHostAndPort(host, member.port),
                       u"eventStore/zookeeperQuorum"_s,
-                      {{u"server"_s, Text::tr("Server")},
-                       {u"session"_s, Text::tr("Session")},
-                       {u"role"_s, Text::tr("Role")}},
+                      {CheckId::Server, CheckId::Session, CheckId::Role},
                       addressByHostName,
                       {},
                       [member](ProbeRun &run) { testQuorumMember(run, member); }});

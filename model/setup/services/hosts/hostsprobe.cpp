@@ -7,7 +7,6 @@
 #include "setup/services/hosts/localports.h"
 
 #include <QHostAddress>
-#include <QJsonArray>
 #include <QNetworkInterface>
 
 #include <algorithm>
@@ -15,8 +14,6 @@
 namespace das {
 
 namespace {
-
-const QString kPortsCheckId = u"ports"_s;
 
 /// Returns a comma-separated list in which each port has the form "NUMBER (DESCRIPTION)".
 QString formatPortList(const QList<EffectivePort> &ports)
@@ -27,9 +24,9 @@ QString formatPortList(const QList<EffectivePort> &ports)
     return portDescriptions.join(", "_L1);
 }
 
-QJsonArray portNumbers(const QList<EffectivePort> &ports)
+QVariantList portNumbers(const QList<EffectivePort> &ports)
 {
-    QJsonArray portNumberArray;
+    QVariantList portNumberArray;
     for (const EffectivePort &port : ports)
         portNumberArray.append(port.number);
     return portNumberArray;
@@ -55,23 +52,23 @@ void testPorts(const NodePlan &node, const QList<EffectivePort> &ports,
 {
     const QList<EffectivePort> occupiedPorts = findPortsInUse(ports, node);
     if (occupiedPorts.isEmpty())
-        return run.report(kPortsCheckId, ProbeStatus::Passed,
+        return run.report(CheckId::Ports, ProbeStatus::Passed,
                           Text::tr("All %1 ports of %2 are free").arg(ports.size()).arg(node.id));
-    const QJsonObject facts{{u"taken"_s, portNumbers(occupiedPorts)}};
+    const QVariantMap details{{u"taken"_s, portNumbers(occupiedPorts)}};
     if (const qint64 pid = runningServerPid(node, startScriptPath))
-        return run.report(kPortsCheckId, ProbeStatus::Warned,
+        return run.report(CheckId::Ports, ProbeStatus::Warned,
                           Text::tr("%1 is already running (process %2) and uses %3")
                               .arg(node.id, QString::number(pid), formatPortList(occupiedPorts)),
-                          Text::tr("Stop it before its files are replaced"), facts);
+                          Text::tr("Stop it before its files are replaced"), details);
     const bool isRequiredPortTaken = std::ranges::any_of(
         occupiedPorts, [](const EffectivePort &port) { return port.peerKind != "none"_L1; });
     run.report(
-        kPortsCheckId, isRequiredPortTaken ? ProbeStatus::Failed : ProbeStatus::Warned,
+        CheckId::Ports, isRequiredPortTaken ? ProbeStatus::Failed : ProbeStatus::Warned,
         Text::tr("Another program on this computer uses ports of %1: %2")
             .arg(node.id, formatPortList(occupiedPorts)),
         Text::tr("Find it with “ss -ltnp” and stop it, or use another port or port offset for %1")
             .arg(node.id),
-        facts);
+        details);
 }
 
 QList<ProbeTask> createPortCheckTasks(const ProbeInput &input)
@@ -92,7 +89,7 @@ QList<ProbeTask> createPortCheckTasks(const ProbeInput &input)
         tasks.append({kHostsProbeName,
                       node.ip,
                       u"nodes/%1/ip"_s.arg(i),
-                      {{kPortsCheckId, Text::tr("Free ports")}},
+                      {CheckId::Ports},
                       {},
                       {},
                       testNodePorts});

@@ -218,8 +218,8 @@ std::optional<CheckResult> testWithJdbcDriver(const ProbeRun &run, const ProbeIn
                        {{u"driverClass"_s, server.driverClass},
                         {u"driverJar"_s, jar.fileName()},
                         {u"driverVersion"_s, serverInfoFields.value(3)},
-                        {u"product"_s, serverInfoFields.value(1)},
-                        {u"productVersion"_s, serverInfoFields.value(2)}}};
+                        {u"productVersion"_s, serverInfoFields.value(2)}},
+                       {.product = run.redacted(serverInfoFields.value(1))}};
 }
 
 } // namespace das

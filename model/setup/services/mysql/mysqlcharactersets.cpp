@@ -4,8 +4,6 @@
 #include "setup/rules/ruletools.h"
 #include "setup/services/databases/databasehosts.h"
 
-#include <QJsonArray>
-
 #include <algorithm>
 #include <optional>
 
@@ -266,14 +264,14 @@ QString userNameEncodingHint(const ProbeInput &input, const MySqlServer &server)
 CheckResult checkCharacterSets(const ProbeInput &input, const MySqlServer &server)
 {
     QList<CheckResult> issues;
-    QJsonObject databases;
+    QVariantMap databases;
     QString conversionSql;
     for (const PlannedDatabase &database : plannedDatabases(input.plan)) {
         const QString name = server.findSchemaName(database.name);
         if (name.isEmpty())
             continue;
         const MySqlSchema schema = server.schemas.value(name);
-        databases.insert(database.name, QJsonObject{{u"characterSet"_s, schema.characterSet},
+        databases.insert(database.name, QVariantMap{{u"characterSet"_s, schema.characterSet},
                                                     {u"collation"_s, schema.collation}});
         if (database.has(TableCreationMethod::ScheduledSparkScripts))
             conversionSql = statisticsConversionSql(server, database);
@@ -285,18 +283,18 @@ CheckResult checkCharacterSets(const ProbeInput &input, const MySqlServer &serve
                 issues.append(issue);
         }
     }
-    QJsonObject facts{{u"serverCharacterSet"_s, server.variables.value(u"character_set_server"_s)},
-                      {u"serverCollation"_s, server.variables.value(u"collation_server"_s)},
-                      {u"keyBytes"_s, maxInnoDbKeyBytes(server)},
-                      {u"databases"_s, databases}};
+    QVariantMap details{
+        {u"serverCharacterSet"_s, server.variables.value(u"character_set_server"_s)},
+        {u"serverCollation"_s, server.variables.value(u"collation_server"_s)},
+        {u"keyBytes"_s, maxInnoDbKeyBytes(server)},
+        {u"databases"_s, databases}};
     if (!conversionSql.isEmpty())
-        facts.insert(u"conversion"_s,
-                     QJsonArray::fromStringList(conversionSql.split(u'\n', Qt::SkipEmptyParts)));
+        details.insert(u"conversion"_s, conversionSql.split(u'\n', Qt::SkipEmptyParts));
     const QString successSummary =
         databases.isEmpty() ? Text::tr("The databases are missing. DAS Setup creates them "
                                        "with the correct character set")
                             : Text::tr("The character sets are correct");
-    return combineIssues(issues, successSummary, userNameEncodingHint(input, server), facts);
+    return combineIssues(issues, successSummary, userNameEncodingHint(input, server), details);
 }
 
 } // namespace das

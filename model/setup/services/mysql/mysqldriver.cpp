@@ -139,9 +139,9 @@ CheckResult checkJdbcDriver(const ProbeInput &input, const MySqlServer &server)
 {
     const JarInfo jar = identifyJar(input.plan.connection().driverJar);
     CheckResult compatibilityResult = checkDriverCompatibility(input, server, jar);
-    compatibilityResult.facts = {{u"driverClass"_s, input.plan.connection().driverClass},
-                                 {u"driverJar"_s, jar.name()},
-                                 {u"driverVersion"_s, jar.version.toString()}};
+    compatibilityResult.details = {{u"driverClass"_s, input.plan.connection().driverClass},
+                                   {u"driverJar"_s, jar.name()},
+                                   {u"driverVersion"_s, jar.version.toString()}};
     return compatibilityResult;
 }
 

@@ -15,25 +15,30 @@ namespace {
 
 void reportGreeting(ProbeRun &run, const DatabaseConnection &mysql, const MySqlGreeting &greeting)
 {
-    run.report(kServerCheckId, ProbeStatus::Passed,
-               Text::tr("%1 responds: %2").arg(databaseHostAndPort(mysql), greeting.version.text()),
-               {},
-               {{u"product"_s, greeting.version.isMariaDb ? u"MariaDB"_s : u"MySQL"_s},
-                {u"version"_s, run.redacted(greeting.versionText)},
-                {u"authPlugin"_s, run.redacted(greeting.authPlugin)},
-                {u"offersTls"_s, greeting.offersTls}});
+    run.report(
+        CheckId::Server,
+        {ProbeStatus::Passed,
+         Text::tr("%1 responds: %2").arg(databaseHostAndPort(mysql), greeting.version.text()),
+         {},
+         {{u"authPlugin"_s, run.redacted(greeting.authPlugin)},
+          {u"offersTls"_s, greeting.offersTls}},
+         {.product = greeting.version.isMariaDb ? u"MariaDB"_s : u"MySQL"_s,
+          .version = run.redacted(greeting.versionText)}});
 }
 
 void reportTlsNotOffered(ProbeRun &run, const TlsMode &tlsMode)
 {
-    const QJsonObject facts{{u"offered"_s, false}, {u"used"_s, false}};
+    const QVariantMap details{{u"offered"_s, false}};
     const QString hint = Text::tr("Turn on TLS on the server, or add useSSL=false to the JDBC URL");
     if (tlsMode.isSetInUrl && tlsMode.policy == TlsMode::Policy::EncryptIfOffered)
-        run.report(kTlsCheckId, ProbeStatus::Warned,
-                   Text::tr("The connection is not encrypted: the server does not support it"),
-                   hint, facts);
+        run.report(CheckId::Tls,
+                   {ProbeStatus::Warned,
+                    Text::tr("The connection is not encrypted: the server does not support it"),
+                    hint,
+                    details,
+                    {.isEncrypted = false}});
     else
-        reportUnencryptedConnection(run, {}, facts);
+        reportUnencryptedConnection(run, {}, details);
 }
 
 /// Returns whether an error code comes from the client library rather than from the server.
@@ -46,15 +51,14 @@ void reportTlsOffered(ProbeRun &run, const TlsMode &tlsMode, bool driverUsesTls,
                       const MySqlSession &session)
 {
     if (driverUsesTls && isClientLibraryError(session.errorCode()))
-        return run.report(kTlsCheckId, ProbeStatus::Skipped,
+        return run.report(CheckId::Tls, ProbeStatus::Skipped,
                           Text::tr("The connection ended before this check"));
     // After a rejected sign-in, the MySQL client library no longer knows which TLS version was
     // used. In that case, report just "TLS" without a version number.
     const QString version = session.tlsVersion().isEmpty() ? u"TLS"_s : session.tlsVersion();
-    const QJsonObject facts{{u"offered"_s, true},
-                            {u"used"_s, driverUsesTls},
-                            {u"version"_s, session.tlsVersion()},
-                            {u"cipher"_s, session.tlsCipher()}};
+    const QVariantMap details{{u"offered"_s, true},
+                              {u"version"_s, session.tlsVersion()},
+                              {u"cipher"_s, session.tlsCipher()}};
     if (!driverUsesTls)
         reportUnencryptedConnection(
             run,
@@ -62,9 +66,9 @@ void reportTlsOffered(ProbeRun &run, const TlsMode &tlsMode, bool driverUsesTls,
                 ? Text::tr("The URL parameters turn off encryption, which the server supports")
                 : Text::tr(
                       "Connector/J 5.1 encrypts the connection only if the JDBC URL requires it"),
-            facts);
+            details);
     else
-        reportEncryptedConnection(run, tlsMode, version, facts);
+        reportEncryptedConnection(run, tlsMode, version, details);
 }
 
 /// Returns whether the user can sign in if the connection is encrypted.
@@ -89,7 +93,7 @@ void reportSignInFailure(ProbeRun &run, const ProbeInput &input, const MySqlHand
                 ? Text::tr("Use Connector/J 5.1.49, and replace useSSL=false in the JDBC URL with "
                            "useSSL=true&verifyServerCertificate=false&enabledTLSProtocols=TLSv1.2")
                 : Text::tr("Remove useSSL=false from the JDBC URL")};
-    run.failAndSkipRemaining(kSignInCheckId, fault, Text::tr("Requires the sign-in"),
+    run.failAndSkipRemaining(CheckId::SignIn, fault, Text::tr("Requires the sign-in"),
                              {{u"errorCode"_s, int(code)}, {u"user"_s, credentials.user}});
 }
 
@@ -101,7 +105,7 @@ bool signIn(ProbeRun &run, const ProbeInput &input, const MySqlHandshake &handsh
     const ProbeResult<MySqlCredentials> credentials = prepareMySqlSignIn(run, input, handshake);
     if (!credentials) {
         run.failAndSkipRemaining(
-            kTlsCheckId, credentials.error(), Text::tr("Requires the encryption"),
+            CheckId::Tls, credentials.error(), Text::tr("Requires the encryption"),
             {{u"offered"_s, handshake.greeting.offersTls}, {u"used"_s, false}});
         return false;
     }
@@ -110,7 +114,7 @@ bool signIn(ProbeRun &run, const ProbeInput &input, const MySqlHandshake &handsh
         reportTlsNotOffered(run, tlsMode);
     const bool isSignedIn = session.open(*credentials);
     if (!isSignedIn && !session.isTimeUp() && session.errorCode() == MySqlSession::kTlsError) {
-        run.failAndSkipRemaining(kTlsCheckId, describeLastMySqlError(session, input, run),
+        run.failAndSkipRemaining(CheckId::Tls, describeLastMySqlError(session, input, run),
                                  Text::tr("Requires the encryption"), {{u"offered"_s, true}});
         return false;
     }
@@ -124,16 +128,18 @@ bool signIn(ProbeRun &run, const ProbeInput &input, const MySqlHandshake &handsh
 void runServerChecks(ProbeRun &run, const ProbeInput &input, const MySqlServer &server)
 {
     const CheckResult databasesResult = checkDatabasesExist(input, server);
-    reportResult(run, u"databases"_s,
+    reportResult(run, CheckId::Databases,
                  withAdministrator(databasesResult, input, server.administrator));
     if (databasesResult.status == ProbeStatus::Failed)
-        run.report(u"rights"_s, ProbeStatus::Skipped, Text::tr("Requires the databases"));
+        run.report(CheckId::DatabasePrivileges, ProbeStatus::Skipped,
+                   Text::tr("Requires the databases"));
     else
-        reportResult(run, u"rights"_s, checkPrivileges(input, server));
-    reportResult(run, u"encoding"_s, checkCharacterSets(input, server));
-    reportResult(run, u"settings"_s, checkServerSettings(input, server));
-    reportResult(run, u"connections"_s, checkConnectionLimits(input, server));
-    reportResult(run, u"driver"_s, judgeNodeDrivers(input, [&server](const ProbeInput &withDriver) {
+        reportResult(run, CheckId::DatabasePrivileges, checkPrivileges(input, server));
+    reportResult(run, CheckId::CharacterSets, checkCharacterSets(input, server));
+    reportResult(run, CheckId::Settings, checkServerSettings(input, server));
+    reportResult(run, CheckId::Connections, checkConnectionLimits(input, server));
+    reportResult(run, CheckId::Driver,
+                 judgeNodeDrivers(input, [&server](const ProbeInput &withDriver) {
                      return checkJdbcDriver(withDriver, server);
                  }));
 }
@@ -142,7 +148,7 @@ void testMySql(ProbeRun &run, const ProbeInput &input)
 {
     const auto handshake = performMySqlHandshake(run, input.plan.connection());
     if (!handshake)
-        return run.failAndSkipRemaining(kServerCheckId, handshake.error(),
+        return run.failAndSkipRemaining(CheckId::Server, handshake.error(),
                                         Text::tr("Requires the server"));
     reportGreeting(run, input.plan.connection(), handshake->greeting);
     MySqlSession session(run);
@@ -150,10 +156,10 @@ void testMySql(ProbeRun &run, const ProbeInput &input)
         return;
     std::optional<MySqlServer> server = readMySqlServer(session, input, run, handshake->greeting);
     if (!server)
-        return run.failAndSkipRemaining(kSignInCheckId, describeLastMySqlError(session, input, run),
-                                        Text::tr("Requires the sign-in"),
-                                        {{u"errorCode"_s, int(session.errorCode())}});
-    run.report(kSignInCheckId, ProbeStatus::Passed,
+        return run.failAndSkipRemaining(
+            CheckId::SignIn, describeLastMySqlError(session, input, run),
+            Text::tr("Requires the sign-in"), {{u"errorCode"_s, int(session.errorCode())}});
+    run.report(CheckId::SignIn, ProbeStatus::Passed,
                Text::tr("Signed in as %1").arg(server->account), {},
                {{u"account"_s, server->account}});
     server->testWriteResult = performTestWrite(session, input, run, *server);

@@ -3,8 +3,6 @@
 #include "base/plan/databases.h"
 #include "base/support/text.h"
 
-#include <QJsonArray>
-
 #include <algorithm>
 
 namespace das {
@@ -50,12 +48,14 @@ QString findNamesDifferingOnlyInCase(const QList<PlannedDatabase> &databasesInPl
 }
 
 CheckResult nameCollisionFailure(const MySqlServer &server, const QString &names,
-                                 const QJsonObject &facts)
+                                 const ProbeFacts &facts)
 {
-    return {ProbeStatus::Failed, Text::tr("%1 are the same database on this server").arg(names),
+    return {ProbeStatus::Failed,
+            Text::tr("%1 are the same database on this server").arg(names),
             Text::tr("Names are not case-sensitive there (lower_case_table_names is %1). Use "
                      "different names")
                 .arg(server.number(u"lower_case_table_names"_s)),
+            {},
             facts};
 }
 
@@ -175,7 +175,8 @@ CheckResult checkDatabasesExist(const ProbeInput &input, const MySqlServer &serv
     for (const PlannedDatabase &database : databasesInPlan) {
         if (const QString schema = server.findSchemaName(database.name); !schema.isEmpty()) {
             serverDatabases.names.append(database.name);
-            serverDatabases.tableCounts.insert(database.name, server.tables.value(schema).size());
+            serverDatabases.tableCounts.insert(database.name,
+                                               int(server.tables.value(schema).size()));
         } else if (serverDatabases.fixHint.isEmpty() &&
                    !userMayCreateDatabase(server, database.name)) {
             serverDatabases.fixHint =
@@ -207,14 +208,14 @@ CheckResult checkPrivileges(const ProbeInput &input, const MySqlServer &server)
         allMissingPrivileges += privilegesNotGranted;
     }
     allMissingPrivileges.removeDuplicates();
-    QJsonObject facts{{u"account"_s, server.account},
-                      {u"missing"_s, QJsonArray::fromStringList(allMissingPrivileges)},
-                      {u"databases"_s, QJsonArray::fromStringList(databases)}};
+    QVariantMap details{{u"account"_s, server.account},
+                        {u"missing"_s, allMissingPrivileges},
+                        {u"databases"_s, databases}};
     if (allMissingPrivileges.isEmpty())
         return {ProbeStatus::Passed,
                 Text::tr("%1 has all privileges on every database").arg(server.account),
                 {},
-                facts};
+                details};
     return {
         ProbeStatus::Failed,
         Text::tr("%1 needs the privileges %2 on %3")
@@ -222,7 +223,7 @@ CheckResult checkPrivileges(const ProbeInput &input, const MySqlServer &server)
         Text::tr("For each of them: GRANT ALL PRIVILEGES ON %1 TO %2")
             .arg(quotedGrantTarget(databases.first(), server.grantMatchRules()),
                  quotedAccount(server.account)),
-        facts};
+        details};
 }
 
 CheckResult checkConnectionLimits(const ProbeInput &input, const MySqlServer &server)

@@ -131,11 +131,11 @@ CheckResult checkPrivileges(const ProbeInput &input, const MySqlServer &server);
 /// Checks that the product's tables can be created with each database's character set. Multi-byte
 /// character sets can make index keys too long (facts: databases, character sets). Also checks that
 /// statistics and places can have every name. If the statistics must be converted, the result
-/// lists the SQL statements in CheckResult::facts, under the key "conversion".
+/// lists the SQL statements in CheckResult::details, under the key "conversion".
 CheckResult checkCharacterSets(const ProbeInput &input, const MySqlServer &server);
 /// Checks the server for read-only mode, an unsuitable sql_mode, refused writes, clock
 /// skew, incomplete sets of tables and MyISAM tables. The result lists the SQL statements that
-/// convert the latter in CheckResult::facts, under the key "conversion".
+/// convert the latter in CheckResult::details, under the key "conversion".
 CheckResult checkServerSettings(const ProbeInput &input, const MySqlServer &server);
 /// Checks that the server allows as many connections as the connection pools of all nodes may open
 /// (facts: databases, connections).

@@ -4,8 +4,6 @@
 #include "setup/services/databases/databasehosts.h"
 #include "setup/services/mysql/mysqlwrites.h"
 
-#include <QJsonArray>
-
 #include <algorithm>
 #include <cstdlib>
 #include <utility>
@@ -104,7 +102,7 @@ CheckResult checkServerSettings(const ProbeInput &input, const MySqlServer &serv
     const ProductProfile &profile = productProfileOrDefault(input);
     const bool usesMySql57TableScript = server.needsMySql57TableScript();
     QList<CheckResult> issues = findReadOnlyIssues(input, server) + findUrlParameterIssues(input);
-    QJsonObject tableStatusByDatabase;
+    QVariantMap tableStatusByDatabase;
     QStringList scriptsToRun;
     for (const PlannedDatabase &database : plannedDatabases(input.plan)) {
         bool hasScript = false;
@@ -136,14 +134,14 @@ CheckResult checkServerSettings(const ProbeInput &input, const MySqlServer &serv
         issues.append(zeroDatesRejectedWarning(tableScriptPath));
     issues.append(findIssuesThatBlockWrites(input, server));
     issues.append(findClockIssues(server));
-    QJsonObject facts{{u"sqlMode"_s, server.variables.value(u"sql_mode"_s)},
-                      {u"lowerCaseTableNames"_s, server.number(u"lower_case_table_names"_s)},
-                      {u"clockAheadSeconds"_s, server.clockAheadSeconds},
-                      {u"storageEngine"_s, server.variables.value(u"default_storage_engine"_s)},
-                      {u"acceptedWrite"_s, server.testWriteResult.wasAccepted},
-                      {u"tables"_s, tableStatusByDatabase}};
+    QVariantMap details{{u"sqlMode"_s, server.variables.value(u"sql_mode"_s)},
+                        {u"lowerCaseTableNames"_s, server.number(u"lower_case_table_names"_s)},
+                        {u"clockAheadSeconds"_s, server.clockAheadSeconds},
+                        {u"storageEngine"_s, server.variables.value(u"default_storage_engine"_s)},
+                        {u"acceptedWrite"_s, server.testWriteResult.wasAccepted},
+                        {u"tables"_s, tableStatusByDatabase}};
     if (const QStringList conversion = innoDbConversionStatements(server); !conversion.isEmpty())
-        facts.insert(u"conversion"_s, QJsonArray::fromStringList(conversion));
+        details.insert(u"conversion"_s, conversion);
     return combineIssues(
         issues,
         server.testWriteResult.wasAccepted
@@ -152,7 +150,7 @@ CheckResult checkServerSettings(const ProbeInput &input, const MySqlServer &serv
         scriptsToRun.isEmpty()
             ? QString()
             : Text::tr("%1 or -Dsetup creates the tables").arg(scriptsToRun.join(u", "_s)),
-        facts);
+        details);
 }
 
 } // namespace das

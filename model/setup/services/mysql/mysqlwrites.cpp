@@ -2,7 +2,6 @@
 
 #include "base/profile/mysqlstores.h"
 #include "base/support/text.h"
-#include "setup/services/databases/databasefixes.h"
 #include "setup/services/databases/databasehosts.h"
 #include "setup/services/mysql/mysqlsession.h"
 #include "setup/services/mysql/mysqlsignin.h"
@@ -85,7 +84,8 @@ QList<CheckResult> findNewMyIsamTableIssues(const ProbeInput &input, const MySql
         return QList<CheckResult>{{status,
                                    summary,
                                    Text::tr("Let the stores use InnoDB"),
-                                   {{kSuggestedFixJsonKey, kUseInnoDbFixId}}}};
+                                   {},
+                                   {.fix = SuggestedFix::UseInnoDb}}};
     };
     if (isMyIsamDisabled(server))
         return issue(ProbeStatus::Failed,
@@ -121,7 +121,7 @@ QList<CheckResult> findExistingMyIsamTableIssues(const ProbeInput &input, const 
     }
     issue.summary = issue.summary.arg(abbreviatedList(server.myIsamTables));
     if (productCreatesMyIsamTables(input))
-        issue.facts.insert(kSuggestedFixJsonKey, kUseInnoDbFixId);
+        issue.facts.fix = SuggestedFix::UseInnoDb;
     return {issue};
 }
 
@@ -170,7 +170,7 @@ QList<CheckResult> findPrimaryKeyRequirementIssues(const ProbeInput &input,
                       Text::tr("Use a server that accepts such tables, or MySQL 8.0.23 or newer")};
     if (server.supportsInvisibleColumns()) {
         issue.hint = Text::tr("Let DAS Setup create the tables, which adds invisible keys");
-        issue.facts.insert(kSuggestedFixJsonKey, kCreateTablesFixId);
+        issue.facts.fix = SuggestedFix::CreateTables;
     }
     return {issue};
 }

@@ -9,8 +9,6 @@
 #include "setup/services/postgresql/postgresrelay.h"
 #include "setup/services/postgresql/postgreswrites.h"
 
-#include <QJsonArray>
-
 namespace das {
 
 namespace {
@@ -26,29 +24,32 @@ bool checkReachabilityAndTls(ProbeRun &run, const DatabaseConnection &server,
 {
     const PostgresHandshake &handshakeDetails =
         handshake ? *handshake : handshake.error().handshake;
-    if (!handshake && handshake.error().check == kServerCheckId) {
-        run.failAndSkipRemaining(kServerCheckId, handshake.error().fault,
+    if (!handshake && handshake.error().check == CheckId::Server) {
+        run.failAndSkipRemaining(CheckId::Server, handshake.error().fault,
                                  Text::tr("Requires the server"));
         return false;
     }
-    run.report(kServerCheckId, ProbeStatus::Passed,
-               Text::tr("%1 responds: %2").arg(databaseHostAndPort(server), server.type->title), {},
-               {{u"product"_s, server.type->title}});
-    if (!handshake && handshake.error().check == kTlsCheckId) {
-        run.failAndSkipRemaining(kTlsCheckId, handshake.error().fault,
+    run.report(CheckId::Server,
+               {ProbeStatus::Passed,
+                Text::tr("%1 responds: %2").arg(databaseHostAndPort(server), server.type->title),
+                {},
+                {},
+                {.product = server.type->title}});
+    if (!handshake && handshake.error().check == CheckId::Tls) {
+        run.failAndSkipRemaining(CheckId::Tls, handshake.error().fault,
                                  Text::tr("Requires the encryption"));
         return false;
     }
     const TlsMode &tlsMode = handshakeDetails.tlsMode;
-    const QJsonObject facts{{u"offered"_s, handshakeDetails.offersTls},
-                            {u"used"_s, !handshakeDetails.tlsVersion.isEmpty()},
-                            {u"version"_s, handshakeDetails.tlsVersion}};
+    const QVariantMap details{{u"offered"_s, handshakeDetails.offersTls},
+                              {u"version"_s, handshakeDetails.tlsVersion}};
     if (tlsMode.policy == TlsMode::Policy::NeverEncrypt)
-        reportUnencryptedConnection(run, Text::tr("The URL parameters turn off encryption"), facts);
+        reportUnencryptedConnection(run, Text::tr("The URL parameters turn off encryption"),
+                                    details);
     else if (handshakeDetails.tlsVersion.isEmpty())
-        reportUnencryptedConnection(run, {}, facts);
+        reportUnencryptedConnection(run, {}, details);
     else
-        reportEncryptedConnection(run, tlsMode, handshakeDetails.tlsVersion, facts);
+        reportEncryptedConnection(run, tlsMode, handshakeDetails.tlsVersion, details);
     return true;
 }
 
@@ -100,7 +101,7 @@ bool signIn(ProbeRun &run, const ProbeInput &input, const PostgresHandshake &han
     const DatabaseConnection &connection = input.plan.connection();
     const auto reply = runPostgresSessions(run, connection, handshake, signInAttempts.sessions);
     if (!reply) {
-        run.report(kSignInCheckId, ProbeStatus::Warned,
+        run.report(CheckId::SignIn, ProbeStatus::Warned,
                    Text::tr("User and databases were not tested"), reply.error().text());
         return false;
     }
@@ -115,11 +116,12 @@ bool signIn(ProbeRun &run, const ProbeInput &input, const PostgresHandshake &han
     const QStringList signedInUsers = server.users.keys();
     const ProbeError fault = signInAttempts.failures.value(
         0, {Text::tr("%1 signed in").arg(abbreviatedList(signedInUsers)), {}});
-    run.report(kSignInCheckId,
-               signInAttempts.failures.isEmpty() ? ProbeStatus::Passed : ProbeStatus::Failed,
-               fault.summary, fault.hint,
-               {{u"version"_s, run.redacted(server.version)},
-                {u"accounts"_s, QJsonArray::fromStringList(signedInUsers)}});
+    run.report(CheckId::SignIn,
+               {signInAttempts.failures.isEmpty() ? ProbeStatus::Passed : ProbeStatus::Failed,
+                fault.summary,
+                fault.hint,
+                {{u"accounts"_s, signedInUsers}},
+                {.version = run.redacted(server.version)}});
     return !signedInUsers.isEmpty();
 }
 
@@ -192,7 +194,7 @@ CheckResult testJdbcDriver(ProbeRun &run, const ProbeInput &input,
         return result;
     if (const std::optional<CheckResult> refusal =
             findRefusedStartupParameter(run, input, handshake))
-        result = combineIssues({*refusal}, {}, {}, result.facts);
+        result = combineIssues({*refusal}, {}, {}, result.details);
     if (result.status == ProbeStatus::Failed)
         return result;
     // The driver verifies the certificate itself. On this computer it would reject a correct one if
@@ -244,18 +246,20 @@ void testPostgres(ProbeRun &run, const ProbeInput &input)
     if (signIn(run, input, handshake, signInAttempts, server)) {
         inspectDatasources(run, input, handshake, server);
         const CheckResult databasesResult = checkDatabasesExist(input, server);
-        missingDatabaseNames = databasesResult.facts[u"missing"_s].toVariant().toStringList();
-        reportResult(run, u"databases"_s,
+        missingDatabaseNames =
+            databasesResult.facts.databases.value_or(DatabaseInventory()).missing;
+        reportResult(run, CheckId::Databases,
                      withAdministrator(databasesResult, input,
                                        queryAdministrator(run, input, handshake, server)));
-        reportResult(run, u"rights"_s, checkPrivileges(server));
-        reportResult(run, u"encoding"_s, checkCharacterSets(server));
+        reportResult(run, CheckId::DatabasePrivileges, checkPrivileges(server));
+        reportResult(run, CheckId::CharacterSets, checkCharacterSets(server));
         testWritesAndPreparedStatements(run, input, handshake, server);
-        reportResult(run, u"settings"_s, checkServerSettings(input, server));
-        reportResult(run, u"connections"_s, checkConnectionLimits(input, server));
+        reportResult(run, CheckId::Settings, checkServerSettings(input, server));
+        reportResult(run, CheckId::Connections, checkConnectionLimits(input, server));
     }
     if (signInAttempts.failures.isEmpty())
-        reportResult(run, u"driver"_s, judgeNodeDrivers(input, [&](const ProbeInput &withDriver) {
+        reportResult(run, CheckId::Driver,
+                     judgeNodeDrivers(input, [&](const ProbeInput &withDriver) {
                          return testJdbcDriver(run, withDriver, handshake,
                                                signInAttempts.needsScram, missingDatabaseNames);
                      }));

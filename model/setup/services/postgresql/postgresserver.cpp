@@ -5,7 +5,6 @@
 #include "base/support/text.h"
 #include "setup/prerequisites/databasesql.h"
 
-#include <QJsonArray>
 #include <QSet>
 
 #include <numeric>
@@ -56,7 +55,7 @@ ProbeError findMissingPrivilegeError(const PostgresDatasource &datasource)
 
 /// Returns the result of a privilege check that has found no fault. It names the databases that
 /// were not inspected, for example because they are missing or their user could not sign in.
-CheckResult describeSufficientPrivileges(const PostgresServer &server, const QJsonObject &facts)
+CheckResult describeSufficientPrivileges(const PostgresServer &server, const QVariantMap &details)
 {
     QStringList users;
     QStringList untestedDatabases;
@@ -69,14 +68,14 @@ CheckResult describeSufficientPrivileges(const PostgresServer &server, const QJs
     users.removeDuplicates();
     untestedDatabases.removeDuplicates();
     if (users.isEmpty())
-        return {ProbeStatus::Skipped, Text::tr("Requires the databases"), {}, facts};
+        return {ProbeStatus::Skipped, Text::tr("Requires the databases"), {}, details};
     return {ProbeStatus::Passed,
             untestedDatabases.isEmpty()
                 ? Text::tr("%1 has all privileges on every database").arg(abbreviatedList(users))
                 : Text::tr("%1 has all privileges on the tested databases. Not tested: %2")
                       .arg(abbreviatedList(users), abbreviatedList(untestedDatabases)),
             {},
-            facts};
+            details};
 }
 
 /// Returns whether the JDBC driver supports SCRAM. Versions before 42.2 and the builds for Java 6
@@ -139,49 +138,49 @@ CheckResult checkPrivileges(const PostgresServer &server)
         if (!databasesLackingPrivileges.contains(datasource.database))
             databasesLackingPrivileges.append(datasource.database);
     }
-    const QJsonObject facts{
-        {u"databases"_s, QJsonArray::fromStringList(databasesLackingPrivileges)}};
+    const QVariantMap details{{u"databases"_s, databasesLackingPrivileges}};
     if (databasesLackingPrivileges.size() > 1)
         firstPrivilegeError.summary +=
             u"; "_s + Text::tr("similar problems with %1")
                           .arg(abbreviatedList(databasesLackingPrivileges.mid(1)));
     if (!databasesLackingPrivileges.isEmpty())
-        return {ProbeStatus::Failed, firstPrivilegeError.summary, firstPrivilegeError.hint, facts};
-    return describeSufficientPrivileges(server, facts);
+        return {ProbeStatus::Failed, firstPrivilegeError.summary, firstPrivilegeError.hint,
+                details};
+    return describeSufficientPrivileges(server, details);
 }
 
 CheckResult checkCharacterSets(const PostgresServer &server)
 {
-    QJsonObject databases;
+    QVariantMap databases;
     QStringList nonUtf8Databases;
     for (const PostgresDatasource &datasource : server.datasources) {
         if (!server.databases.contains(datasource.database))
             continue;
         const QString encoding = server.databases.value(datasource.database).encoding;
-        databases.insert(datasource.database, QJsonObject{{u"characterSet"_s, encoding}});
+        databases.insert(datasource.database, QVariantMap{{u"characterSet"_s, encoding}});
         const bool storesNames = datasource.tables != TableCreationMethod::CreatedAtRuntime &&
                                  datasource.tables != TableCreationMethod::MetricsScript;
         if (encoding != "UTF8"_L1 && storesNames)
             nonUtf8Databases.append(u"%1 (%2)"_s.arg(datasource.database, encoding));
     }
     nonUtf8Databases.removeDuplicates();
-    const QJsonObject facts{{u"databases"_s, databases}};
+    const QVariantMap details{{u"databases"_s, databases}};
     if (!nonUtf8Databases.isEmpty())
         return {ProbeStatus::Warned,
                 Text::tr("%1 cannot store all letters in the names of users, APIs or places")
                     .arg(abbreviatedList(nonUtf8Databases)),
                 Text::tr("Create the databases again with ENCODING 'UTF8' TEMPLATE template0"),
-                facts};
+                details};
     return {ProbeStatus::Passed,
             databases.isEmpty() ? Text::tr("The databases are missing")
                                 : Text::tr("The character sets are correct"),
             {},
-            facts};
+            details};
 }
 
 CheckResult checkServerSettings(const ProbeInput &input, const PostgresServer &server)
 {
-    QJsonObject tables;
+    QVariantMap tables;
     QStringList scriptsToRun;
     QList<CheckResult> issues = server.writeTestIssues + findUrlParameterIssues(input);
     for (const PostgresDatasource &datasource : server.datasources) {
@@ -199,10 +198,11 @@ CheckResult checkServerSettings(const ProbeInput &input, const PostgresServer &s
             datasource.inspectedSchema->tablesForWriteTest.isEmpty())
             issues.append(otherTablesWarning(datasource.database, script));
     }
-    const QJsonObject facts{{u"tables"_s, tables}, {u"acceptedWrite"_s, server.hasPassedWriteTest}};
+    const QVariantMap details{{u"tables"_s, tables},
+                              {u"acceptedWrite"_s, server.hasPassedWriteTest}};
     if (!server.isWritable && !input.isSpareHost)
         return {ProbeStatus::Failed, Text::tr("The server is read-only"),
-                Text::tr("Enter the primary server, or all servers as a list of hosts"), facts};
+                Text::tr("Enter the primary server, or all servers as a list of hosts"), details};
     constexpr int kFirstPostgresWithUpsert = 90500;
     const bool productUsesUpsert =
         input.profile == nullptr || input.profile->traits.hasWriteOptimizedStore;
@@ -224,7 +224,7 @@ CheckResult checkServerSettings(const ProbeInput &input, const PostgresServer &s
         scriptsToRun.isEmpty()
             ? QString()
             : Text::tr("%1 or -Dsetup creates the tables").arg(scriptsToRun.join(u", "_s)),
-        facts);
+        details);
 }
 
 CheckResult checkConnectionLimits(const ProbeInput &input, const PostgresServer &server)
@@ -269,24 +269,24 @@ CheckResult checkJdbcDriver(const ProbeInput &input, bool needsScram)
 {
     const DatabaseConnection &server = input.plan.connection();
     const JarInfo jar = identifyJar(server.driverJar);
-    const QJsonObject facts{{u"driverClass"_s, server.driverClass},
-                            {u"driverJar"_s, jar.name()},
-                            {u"driverVersion"_s, jar.version.toString()}};
+    const QVariantMap details{{u"driverClass"_s, server.driverClass},
+                              {u"driverJar"_s, jar.name()},
+                              {u"driverVersion"_s, jar.version.toString()}};
     const QString fixHint = Text::tr(
         "Use PostgreSQL JDBC 42.2.29 with Java 8 on the nodes. For Java 7, SET password_encryption "
         "= 'md5', set the user's password again, and use md5 in pg_hba.conf");
     if (!needsScram)
-        return {ProbeStatus::Passed, Text::tr("All drivers can sign in"), {}, facts};
+        return {ProbeStatus::Passed, Text::tr("All drivers can sign in"), {}, details};
     if (server.driverJar.isEmpty() || jar.version.isNull())
         return {ProbeStatus::Warned,
                 Text::tr("The user has a SCRAM password, which not every driver supports"), fixHint,
-                facts};
+                details};
     if (!supportsScram(jar))
         return {ProbeStatus::Failed,
                 Text::tr("%1 does not support SCRAM passwords, which the user has").arg(jar.name()),
-                fixHint, facts};
+                fixHint, details};
     return {ProbeStatus::Passed, Text::tr("%1 supports the user's SCRAM password").arg(jar.name()),
-            Text::tr("It requires Java 8 on the nodes"), facts};
+            Text::tr("It requires Java 8 on the nodes"), details};
 }
 
 } // namespace das

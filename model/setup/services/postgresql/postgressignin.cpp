@@ -114,8 +114,7 @@ const QList<KnownDatabaseError<QLatin1StringView>> &knownPostgresErrors()
     return errors;
 }
 
-tl::unexpected<PostgresHandshakeError> handshakeFailure(const QString &check,
-                                                        const ProbeError &fault)
+tl::unexpected<PostgresHandshakeError> handshakeFailure(CheckId check, const ProbeError &fault)
 {
     return tl::unexpected(PostgresHandshakeError{check, fault});
 }
@@ -127,7 +126,7 @@ tl::unexpected<PostgresHandshakeError> notPostgresError(ProbeSocket &socket,
     constexpr qsizetype kResponseExcerptBytes = 40;
     bytes += socket.readUntil("\n", kResponseExcerptBytes);
     return handshakeFailure(
-        kServerCheckId,
+        CheckId::Server,
         {Text::tr("%1 is not a PostgreSQL server: %2")
              .arg(databaseHostAndPort(server), describeUnexpectedResponse(bytes, run)),
          Text::tr("Check the port; PostgreSQL's is 5432 by default")});
@@ -145,13 +144,13 @@ tl::expected<void, PostgresHandshakeError> negotiateTls(ProbeSocket &socket,
         return {};
     const QByteArray response = socket.write(postgresTlsRequest()) ? socket.read(1) : QByteArray();
     if (socket.failure() != SocketFailure::None)
-        return handshakeFailure(kServerCheckId, socket.fault(server.type->title));
+        return handshakeFailure(CheckId::Server, socket.fault(server.type->title));
     if (response != "S" && response != "N")
         return notPostgresError(socket, server, response, run);
     handshake.offersTls = response == "S";
     if (!handshake.offersTls && handshake.tlsMode.policy == TlsMode::Policy::AlwaysEncrypt)
         return handshakeFailure(
-            kTlsCheckId,
+            CheckId::Tls,
             {Text::tr("The URL parameters require encryption, which the server does not support"),
              Text::tr("Turn on ssl on the server, or set sslmode=prefer in the JDBC URL")});
     if (!handshake.offersTls)
@@ -159,7 +158,7 @@ tl::expected<void, PostgresHandshakeError> negotiateTls(ProbeSocket &socket,
     const ProbeResult<QByteArray> certificate =
         startDatabaseTls(run, socket, server, handshake.tlsMode);
     if (!certificate)
-        return handshakeFailure(kTlsCheckId, certificate.error());
+        return handshakeFailure(CheckId::Tls, certificate.error());
     handshake.verifiedCertificate = *certificate;
     handshake.tlsVersion = socket.tlsVersion();
     return {};
@@ -175,7 +174,7 @@ PostgresHandshakeResult performHandshakeForDatabase(ProbeRun &run, const Databas
     handshake.tlsMode = tlsMode;
     ProbeSocket socket(run, server.host.trimmed(), server.port, true);
     if (!socket.connectToHost())
-        return handshakeFailure(kServerCheckId, socket.fault(server.type->title));
+        return handshakeFailure(CheckId::Server, socket.fault(server.type->title));
     handshake.address = socket.address();
     if (const auto tlsResult = negotiateTls(socket, handshake, server, run); !tlsResult)
         return tl::unexpected(tlsResult.error());
@@ -185,7 +184,7 @@ PostgresHandshakeResult performHandshakeForDatabase(ProbeRun &run, const Databas
     if (const qsizetype length = postgresBodyLength(response); length > 0)
         response += socket.read(length);
     if (socket.failure() != SocketFailure::None)
-        return handshakeFailure(kServerCheckId, socket.fault(server.type->title));
+        return handshakeFailure(CheckId::Server, socket.fault(server.type->title));
     const Result<PostgresGreeting> greeting = parsePostgresGreeting(response);
     if (!greeting)
         return notPostgresError(socket, server, response, run);
@@ -283,14 +282,14 @@ PostgresHandshakeResult performPostgresHandshake(ProbeRun &run, const DatabaseCo
     const PostgresGreeting &greeting = handshake->greeting;
     if (!greeting.refusalReason.isEmpty())
         return tl::unexpected(
-            PostgresHandshakeError{kSignInCheckId,
+            PostgresHandshakeError{CheckId::SignIn,
                                    describePostgresError(run.redacted(greeting.refusalReason),
                                                          greeting.sqlState, signInContext),
                                    *handshake});
     if (greeting.authMethod == PostgresAuthMethod::ClearTextPassword &&
         handshake->tlsVersion.isEmpty())
         return tl::unexpected(PostgresHandshakeError{
-            kSignInCheckId,
+            CheckId::SignIn,
             {Text::tr("%1 requests the password of %2 unencrypted. It was not sent")
                  .arg(signInContext.target, user),
              Text::tr("Use scram-sha-256 or md5 instead of password in pg_hba.conf, "

@@ -77,8 +77,8 @@ inline constexpr const char *kChangedCertificateMessage = "another certificate t
 
 /// A failed PostgreSQL handshake, with the information that was collected before the failure.
 struct PostgresHandshakeError {
-    /// The ID of the check that failed: "server", "tls" or "sign-in".
-    QString check;
+    /// The check that failed: Server, Tls or SignIn.
+    CheckId check = CheckId::Server;
     ProbeError fault;
     PostgresHandshake handshake = {};
 };

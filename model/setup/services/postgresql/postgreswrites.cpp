@@ -3,7 +3,6 @@
 #include "base/pack/jars.h"
 #include "base/support/text.h"
 #include "setup/rules/ruletools.h"
-#include "setup/services/databases/databasefixes.h"
 #include "setup/services/postgresql/postgresreader.h"
 
 #include <QSet>
@@ -71,7 +70,8 @@ CheckResult poolerBreaksPreparedStatementsError()
             Text::tr("A pooler such as PgBouncer shares each server connection and its prepared "
                      "statements among clients, so the nodes would lose events"),
             Text::tr("Add prepareThreshold=0 to the URL parameters, or set pool_mode to session"),
-            {{kSuggestedFixJsonKey, kPrepareThresholdFixId}}};
+            {},
+            {.fix = SuggestedFix::PrepareThreshold}};
 }
 
 } // namespace

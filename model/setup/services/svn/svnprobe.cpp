@@ -6,7 +6,6 @@
 #include "setup/services/svn/svnhandshake.h"
 #include "setup/services/svn/svnsession.h"
 
-#include <QJsonArray>
 #include <QRegularExpression>
 #include <QVersionNumber>
 
@@ -14,30 +13,20 @@ namespace das {
 
 namespace {
 
-const QString kSvnServerCheckId = u"server"_s;
-const QString kCertificateCheckId = u"certificate"_s;
-const QString kSvnSignInCheckId = u"sign-in"_s;
-const QString kRepositoryCheckId = u"repository"_s;
-const QString kReadAccessCheckId = u"read"_s;
-const QString kCommitAccessCheckId = u"commit"_s;
-const QString kSvnVersionCheckId = u"version"_s;
-const QString kClockCheckId = u"clock"_s;
-
 /// The repository folder that holds the artifacts of the super tenant, which is WSO2's default
 /// tenant (facts: subversion, repository).
 const QString kSuperTenantFolder = u"-1234"_s;
 
-QList<ProbeCheck> svnChecksForScheme(const QString &scheme)
+QList<CheckId> svnChecksForScheme(const QString &scheme)
 {
-    QList<ProbeCheck> checks{
-        {kSvnServerCheckId, Text::tr("Server")},        {kSvnSignInCheckId, Text::tr("Sign-in")},
-        {kRepositoryCheckId, Text::tr("Repository")},   {kReadAccessCheckId, Text::tr("Reading")},
-        {kCommitAccessCheckId, Text::tr("Committing")}, {kSvnVersionCheckId, Text::tr("Version")},
+    QList<CheckId> checks{
+        CheckId::Server,  CheckId::SignIn,     CheckId::Repository,
+        CheckId::Reading, CheckId::Committing, CheckId::Version,
     };
     if (scheme == "https"_L1)
-        checks.insert(1, {kCertificateCheckId, Text::tr("Certificate")});
+        checks.insert(1, CheckId::Certificate);
     if (scheme == "http"_L1)
-        checks.append({kClockCheckId, Text::tr("Clock")});
+        checks.append(CheckId::Clock);
     return checks;
 }
 
@@ -59,7 +48,7 @@ public:
 private:
     /// Returns the user-facing description of the session's last failure, which occurred during
     /// `check`.
-    ProbeError describeFailure(const QString &check) const;
+    ProbeError describeFailure(CheckId check) const;
     bool checkServerResponds();
     bool checkCertificateAndSignIn();
     /// Reports whether the user may read the repository. Returns false if the test cannot continue.
@@ -84,11 +73,11 @@ void SvnConnectionTest::run()
     if (!checkServerResponds() || !checkCertificateAndSignIn() || !checkReadAccess())
         return;
     if (m_session.tryCommit(m_repository)) {
-        m_run.report(kCommitAccessCheckId, ProbeStatus::Passed,
+        m_run.report(CheckId::Committing, ProbeStatus::Passed,
                      Text::tr("The user can commit. The test committed nothing"));
     } else {
-        const ProbeError fault = describeFailure(kCommitAccessCheckId);
-        m_run.report(kCommitAccessCheckId, ProbeStatus::Failed, fault.summary, fault.hint);
+        const ProbeError fault = describeFailure(CheckId::Committing);
+        m_run.report(CheckId::Committing, ProbeStatus::Failed, fault.summary, fault.hint);
         if (m_run.remainingMs() == 0 || m_session.failure() == SvnFailure::TimedOut)
             return m_run.skipRemainingChecks(Text::tr("Not tested: the time was up"));
     }
@@ -101,16 +90,16 @@ bool SvnConnectionTest::checkServerResponds()
 {
     const ProbeResult<SvnHandshake> handshake = performSvnHandshake(m_target, m_run);
     if (!handshake) {
-        m_run.failAndSkipRemaining(kSvnServerCheckId, handshake.error(),
+        m_run.failAndSkipRemaining(CheckId::Server, handshake.error(),
                                    Text::tr("Not tested: no Subversion server responded"));
         return false;
     }
     m_handshake = *handshake;
-    QJsonObject facts{{u"address"_s, m_handshake.address}};
+    QVariantMap details{{u"address"_s, m_handshake.address}};
     if (!m_handshake.http.server.isEmpty())
-        facts.insert(u"server"_s, m_run.redacted(m_handshake.http.server));
-    m_run.report(kSvnServerCheckId, ProbeStatus::Passed, Text::tr("%1 responds").arg(hostAndPort()),
-                 {}, facts);
+        details.insert(u"server"_s, m_run.redacted(m_handshake.http.server));
+    m_run.report(CheckId::Server, ProbeStatus::Passed, Text::tr("%1 responds").arg(hostAndPort()),
+                 {}, details);
     return true;
 }
 
@@ -129,12 +118,12 @@ bool SvnConnectionTest::checkCertificateAndSignIn()
     }
     if (failure == SvnFailure::WrongPassword || failure == SvnFailure::UserRequired ||
         failure == SvnFailure::InsecureAuthentication) {
-        m_run.failAndSkipRemaining(kSvnSignInCheckId, describeFailure(kSvnSignInCheckId),
+        m_run.failAndSkipRemaining(CheckId::SignIn, describeFailure(CheckId::SignIn),
                                    Text::tr("Not tested: not signed in"));
         return false;
     }
     if (m_isSessionOpen || failure == SvnFailure::Forbidden)
-        m_run.report(kSvnSignInCheckId, ProbeStatus::Passed,
+        m_run.report(CheckId::SignIn, ProbeStatus::Passed,
                      m_session.wereCredentialsRequested()
                          ? Text::tr("Signed in as %1").arg(m_user)
                          : Text::tr("The server does not require a user so far"));
@@ -146,8 +135,8 @@ bool SvnConnectionTest::checkReadAccess()
     if (!m_isSessionOpen || !m_session.readRepositoryInfo(m_repository)) {
         const bool isForbidden = m_session.failure() == SvnFailure::Forbidden;
         if (isForbidden)
-            m_run.report(kRepositoryCheckId, ProbeStatus::Skipped, Text::tr("Not visible"));
-        const QString &check = isForbidden ? kReadAccessCheckId : kRepositoryCheckId;
+            m_run.report(CheckId::Repository, ProbeStatus::Skipped, Text::tr("Not visible"));
+        const CheckId check = isForbidden ? CheckId::Reading : CheckId::Repository;
         m_run.failAndSkipRemaining(check, describeFailure(check),
                                    isForbidden ? Text::tr("Not tested: cannot read")
                                                : Text::tr("Not tested: the repository is missing"));
@@ -155,38 +144,37 @@ bool SvnConnectionTest::checkReadAccess()
     }
     reportRepositoryInfo();
     if (!m_session.listCheckoutFolder(m_repository)) {
-        m_run.failAndSkipRemaining(kReadAccessCheckId, describeFailure(kReadAccessCheckId),
+        m_run.failAndSkipRemaining(CheckId::Reading, describeFailure(CheckId::Reading),
                                    Text::tr("Not tested: cannot read"));
         return false;
     }
-    const QJsonObject facts{{u"missingFolders"_s, m_repository.missingCheckoutFolders.join(u'/')},
-                            {u"isFilled"_s, m_repository.checkoutFolderHasFiles}};
+    const QVariantMap details{{u"missingFolders"_s, m_repository.missingCheckoutFolders.join(u'/')},
+                              {u"isFilled"_s, m_repository.checkoutFolderHasFiles}};
     // Warn if the repository already contains files. A new node's first checkout would replace the
     // node's local files that have the same names.
     if (m_repository.checkoutFolderHasFiles)
-        m_run.report(kReadAccessCheckId, ProbeStatus::Warned,
+        m_run.report(CheckId::Reading, ProbeStatus::Warned,
                      Text::tr("The repository already contains files. They replace folders of the "
                               "same names on a new node"),
                      Text::tr("Keep them if your cluster already uses this folder. A new cluster "
                               "needs an empty one"),
-                     facts);
+                     details);
     else
         m_run.report(
-            kReadAccessCheckId, ProbeStatus::Passed,
+            CheckId::Reading, ProbeStatus::Passed,
             m_repository.missingCheckoutFolders.isEmpty()
                 ? Text::tr("Read access is OK")
                 : Text::tr("Read access is OK. The committing node will create the folder %1")
                       .arg(m_run.redacted(m_repository.missingCheckoutFolders.join(u'/'))),
-            {}, facts);
+            {}, details);
     return true;
 }
 
 /// Returns the error for a user who may not read or commit. If `missingFolderUrl` is set, the error
 /// also suggests creating that folder in the repository.
-ProbeError svnAccessDeniedError(const QString &check, const QString &user,
-                                const QString &missingFolderUrl)
+ProbeError svnAccessDeniedError(CheckId check, const QString &user, const QString &missingFolderUrl)
 {
-    const bool isCommitCheck = check == kCommitAccessCheckId;
+    const bool isCommitCheck = check == CheckId::Committing;
     if (user.isEmpty())
         return {isCommitCheck ? Text::tr("Committing requires a user")
                               : Text::tr("Reading requires a user"),
@@ -200,7 +188,7 @@ ProbeError svnAccessDeniedError(const QString &check, const QString &user,
                            .arg(missingFolderUrl))};
 }
 
-ProbeError SvnConnectionTest::describeFailure(const QString &check) const
+ProbeError SvnConnectionTest::describeFailure(CheckId check) const
 {
     const QString errorText = m_run.redacted(m_session.errorText());
     switch (m_session.failure()) {
@@ -233,7 +221,7 @@ ProbeError SvnConnectionTest::describeFailure(const QString &check) const
     case SvnFailure::Other:
         break;
     }
-    if (check == kRepositoryCheckId && m_target.scheme != "svn"_L1)
+    if (check == CheckId::Repository && m_target.scheme != "svn"_L1)
         return {Text::tr("A web server, but without Subversion at this URL: %1").arg(errorText),
                 Text::tr("Check host, port and path")};
     return {Text::tr("The server responds with an error: %1").arg(errorText),
@@ -247,20 +235,19 @@ void SvnConnectionTest::reportCertificate()
                                            failure == SvnFailure::Cancelled ||
                                            failure == SvnFailure::Other;
     if (isCertificateStateUnknown && !m_session.wereCredentialsRequested())
-        return m_run.report(kCertificateCheckId, ProbeStatus::Skipped, Text::tr("Not visible"));
+        return m_run.report(CheckId::Certificate, ProbeStatus::Skipped, Text::tr("Not visible"));
     if (failure != SvnFailure::UntrustedCertificate)
-        return m_run.report(kCertificateCheckId, ProbeStatus::Passed,
+        return m_run.report(CheckId::Certificate, ProbeStatus::Passed,
                             Text::tr("The certificate is trusted"));
     const SvnCertificate certificate = m_session.certificate();
-    const QJsonObject facts{
-        {u"subject"_s, m_run.redacted(certificate.subject)},
-        {u"issuer"_s, m_run.redacted(certificate.issuer)},
-        {u"validFrom"_s, certificate.validFrom},
-        {u"validUntil"_s, certificate.validUntil},
-        {u"sha256"_s, certificate.sha256Fingerprint},
-        {u"sha1"_s, certificate.sha1Fingerprint},
-        {u"failures"_s, QJsonArray::fromStringList(certificate.distrustReasons)}};
-    m_run.report(kCertificateCheckId, ProbeStatus::Warned,
+    const QVariantMap details{{u"subject"_s, m_run.redacted(certificate.subject)},
+                              {u"issuer"_s, m_run.redacted(certificate.issuer)},
+                              {u"validFrom"_s, certificate.validFrom},
+                              {u"validUntil"_s, certificate.validUntil},
+                              {u"sha256"_s, certificate.sha256Fingerprint},
+                              {u"sha1"_s, certificate.sha1Fingerprint},
+                              {u"failures"_s, certificate.distrustReasons}};
+    m_run.report(CheckId::Certificate, ProbeStatus::Warned,
                  Text::tr("The certificate is not trusted: %1. Subject %2, issuer %3, valid from "
                           "%4 until %5, SHA-256 %6, SHA-1 %7")
                      .arg(certificate.distrustReasons.join(", "_L1),
@@ -269,19 +256,20 @@ void SvnConnectionTest::reportCertificate()
                           certificate.sha256Fingerprint, certificate.sha1Fingerprint),
                  Text::tr("The nodes accept it, but this test does not. Add its issuer to the "
                           "trusted certificates of this computer to test the rest"),
-                 facts);
+                 details);
 }
 
 void SvnConnectionTest::reportRepositoryInfo()
 {
-    const QString version = extractSvnVersion(m_handshake.http.server);
-    QJsonObject facts{{u"uuid"_s, m_run.redacted(m_repository.uuid)},
-                      {u"root"_s, m_run.redacted(m_repository.root)},
-                      {u"revision"_s, m_repository.revision}};
-    if (!version.isEmpty())
-        facts.insert(u"serverVersion"_s, version);
-    m_run.report(kRepositoryCheckId, ProbeStatus::Passed,
-                 Text::tr("A repository at revision %1").arg(m_repository.revision), {}, facts);
+    const QVariantMap details{{u"uuid"_s, m_run.redacted(m_repository.uuid)},
+                              {u"root"_s, m_run.redacted(m_repository.root)},
+                              {u"revision"_s, m_repository.revision}};
+    m_run.report(CheckId::Repository,
+                 {ProbeStatus::Passed,
+                  Text::tr("A repository at revision %1").arg(m_repository.revision),
+                  {},
+                  details,
+                  {.version = extractSvnVersion(m_handshake.http.server)}});
 }
 
 /// Reports the server version. The product's SVN client libraries were made for Subversion 1.7 and
@@ -292,31 +280,33 @@ void SvnConnectionTest::reportServerVersion()
     const QString version =
         reportedVersion.isEmpty() ? m_session.queryMinimumServerVersion() : reportedVersion;
     if (version.isEmpty())
-        return m_run.report(kSvnVersionCheckId, ProbeStatus::Skipped,
+        return m_run.report(CheckId::Version, ProbeStatus::Skipped,
                             Text::tr("The version of the server is unknown"));
     const QVersionNumber versionNumber = QVersionNumber::fromString(version);
     const QString versionText = reportedVersion.isEmpty()
                                     ? Text::tr("Subversion %1 or later").arg(version)
                                     : Text::tr("Subversion %1").arg(version);
-    const QJsonObject facts{
-        {reportedVersion.isEmpty() ? u"atLeast"_s : u"serverVersion"_s, version}};
+    QVariantMap details;
+    if (reportedVersion.isEmpty())
+        details.insert(u"atLeast"_s, version);
+    const ProbeFacts facts{.version = reportedVersion};
     if (versionNumber < QVersionNumber(1, 7))
-        return m_run.report(kSvnVersionCheckId, ProbeStatus::Warned,
-                            Text::tr("%1 is too old: 1.7 or newer is required").arg(versionText),
-                            Text::tr("Update the server"), facts);
-    m_run.report(kSvnVersionCheckId, ProbeStatus::Passed, versionText, {}, facts);
+        return m_run.report(CheckId::Version,
+                            {ProbeStatus::Warned,
+                             Text::tr("%1 is too old: 1.7 or newer is required").arg(versionText),
+                             Text::tr("Update the server"), details, facts});
+    m_run.report(CheckId::Version, {ProbeStatus::Passed, versionText, {}, details, facts});
 }
 
 void SvnConnectionTest::reportClockDifference()
 {
     const std::optional<QDateTime> date = parseHttpDate(m_handshake.http.date);
     if (!date)
-        return m_run.report(kClockCheckId, ProbeStatus::Skipped,
+        return m_run.report(CheckId::Clock, ProbeStatus::Skipped,
                             Text::tr("The time of the server is unknown"));
     const CheckResult clockResult = checkClockDifference(
         hostAndPort(), *date, m_handshake.localTimeAtResponse, std::chrono::seconds(1));
-    m_run.report(kClockCheckId, clockResult.status, clockResult.summary, clockResult.hint,
-                 clockResult.facts);
+    m_run.report(CheckId::Clock, clockResult);
 }
 
 QList<ProbeTask> svnTasks(const ProbeInput &input)
@@ -337,7 +327,7 @@ QList<ProbeTask> svnTasks(const ProbeInput &input)
         task.target = url.section(u'/', 0, 2).remove(userInfoPattern);
         task.checks = svnChecksForScheme({});
         task.run = [urlFault = target.error()](ProbeRun &run) {
-            run.failAndSkipRemaining(kSvnServerCheckId, urlFault,
+            run.failAndSkipRemaining(CheckId::Server, urlFault,
                                      Text::tr("Not tested: the URL is missing or invalid"));
         };
         return {task};
