@@ -55,6 +55,15 @@ Result<SourceText> withEdit(DocumentKind kind, const SourceText &source, const E
     });
 }
 
+/// Returns `source` with the text that the entry of `op` has in `model`.
+Result<SourceText> withEntryOf(DocumentKind kind, const SourceText &source, const SourceText &model,
+                               const EditOp &op)
+{
+    return planRestore(kind, source, model, op).and_then([&source](const QList<TextEdit> &edits) {
+        return source.withEdits(edits);
+    });
+}
+
 bool hasChangedSinceBundle(const NodeFiles &files, const QString &path)
 {
     return files.isEdited(path) && sha256HexDigest(bytesOrEmpty(files.current(), path)) !=
@@ -70,143 +79,172 @@ bool isInEffect(const EditOp &op, const FileEdits &file, const PackSource &files
     return edits && edits->isEmpty();
 }
 
-/// Compares the edits of a node's stored plan and of its import with those of the current plan.
-class Withdrawal {
-public:
-    Withdrawal(const ProductProfile &profile, const NodeFiles &files);
-
-    /// Returns the edits that `plan` asks for. They are found for the original files and with all
-    /// passwords, so that only the plan decides which edits there are.
-    QList<FileEdits> editsOf(const ClusterPlan &plan, const NodePlan &node) const;
-    QList<FileEdits> editsOfStoredPlan() const;
-
-    Result<QList<FileChange>> changes(const QList<FileEdits> &stored,
-                                      const QList<FileEdits> &imported,
-                                      const QList<FileEdits> &planned);
-
-private:
-    bool isImportStillInEffect(const EditOp &op, const FileEdits &file) const;
-    Result<> restore(const EditOp &op, const FileEdits &file, const EditOp *successor = nullptr);
-
-    const ProductProfile &m_profile;
-    const NodeFiles &m_files;
-    const OverlayPack m_original;
-    InstalledSettings m_originalSettings;
-    QList<FileChange> m_changes;
-};
-
-Withdrawal::Withdrawal(const ProductProfile &profile, const NodeFiles &files)
-    : m_profile(profile),
-      m_files(files),
-      m_original(files.original())
+/// Returns what editsOfPlan() needs to know about a node's `original` files.
+InstalledSettings readOriginalSettings(const ProductProfile &profile, const PackSource &original)
 {
-    PackFiles originalFiles(m_original, profile);
-    m_originalSettings = readHome(originalFiles, profile).names;
+    PackFiles files(original, profile);
+    InstalledSettings settings = readHome(files, profile).names;
     // With its host name, an imported node would get none of the load balancer's edits.
-    m_originalSettings.hostName = u"-"_s;
+    settings.hostName = u"-"_s;
+    return settings;
 }
 
-QList<FileEdits> Withdrawal::editsOf(const ClusterPlan &plan, const NodePlan &node) const
+/// Returns the edits that `plan` asks for. They are found for the original files and with all
+/// passwords, so that only the plan decides which edits there are.
+QList<FileEdits> editsOfPlan(const ProductProfile &profile, const InstalledSettings &settings,
+                             const ClusterPlan &plan, const NodePlan &node)
 {
     Passwords passwords{{kSvnPasswordName, Password::State::Missing}};
-    for (const QString &key : m_originalSettings.datasourcesByDatabaseKey.keys())
+    for (const QString &key : settings.datasourcesByDatabaseKey.keys())
         passwords.append({databasePasswordName(key), Password::State::Missing});
     const Secrets secrets = textsForFiles(passwords);
     const ClusterPlan storedPlan = planToStore(plan);
     return collectEditsPerFile(
-        m_profile,
-        TemplateVariableBuilder(m_profile, storedPlan, secrets, m_originalSettings).forNode(node));
+        profile, TemplateVariableBuilder(profile, storedPlan, secrets, settings).forNode(node));
 }
 
-QList<FileEdits> Withdrawal::editsOfStoredPlan() const
+QList<FileEdits> editsOfStoredPlan(const ProductProfile &profile, const InstalledSettings &settings,
+                                   const NodeFiles &files)
 {
-    const std::optional<ClusterPlan> stored = m_files.storedPlan();
-    const NodePlan *node = stored ? stored->node(m_files.record().nodeId) : nullptr;
-    return node == nullptr ? QList<FileEdits>() : editsOf(*stored, *node);
+    const std::optional<ClusterPlan> stored = files.storedPlan();
+    const NodePlan *node = stored ? stored->node(files.record().nodeId) : nullptr;
+    return node == nullptr ? QList<FileEdits>() : editsOfPlan(profile, settings, *stored, *node);
 }
 
-Result<QList<FileChange>> Withdrawal::changes(const QList<FileEdits> &stored,
-                                              const QList<FileEdits> &imported,
-                                              const QList<FileEdits> &planned)
+/// Returns true if somebody has changed an imported node since its last bundle. The import then
+/// describes the node, and its stored plan does not.
+bool isStoredPlanOutdated(const NodePlan &node, const NodeFiles &files)
 {
+    return node.wasImported() &&
+           std::ranges::any_of(files.record().files, [&files](const RecordedFile &file) {
+               return hasChangedSinceBundle(files, file.path);
+           });
+}
+
+/// An edit that a node has, and that the plan no longer asks for.
+struct WithdrawnEdit {
+    FileEdits file;
+    EditOp op;
+    /// The recommended setting that the plan has at the same location, if any.
+    std::optional<EditOp> successor = {};
+};
+
+QList<WithdrawnEdit> withdrawnFromStoredPlan(const QList<FileEdits> &stored,
+                                             const QList<FileEdits> &planned)
+{
+    QList<WithdrawnEdit> withdrawn;
     for (const FileEdits &file : stored) {
         for (const EditOp &op : file.ops) {
             if (hasEditAt(planned, file.path, op))
                 continue;
-            if (const Result<> restored = restore(op, file, findEdit(planned, file.path, op));
-                !restored)
-                return tl::unexpected(restored.error());
+            withdrawn.append({file, op});
+            if (const EditOp *successor = findEdit(planned, file.path, op))
+                withdrawn.last().successor = *successor;
         }
     }
-    for (const FileEdits &file : imported) {
-        bool isWithdrawn = false;
-        for (const EditOp &op : file.ops) {
-            if (hasEditAt(planned, file.path, op) || hasEditAt(stored, file.path, op))
-                continue;
-            // A password cannot be compared, so it goes together with the user before it.
-            if (!op.secret || op.verb == EditVerb::Ensure)
-                isWithdrawn = isImportStillInEffect(op, file);
-            if (const Result<> restored = isWithdrawn ? restore(op, file) : Result<>(); !restored)
-                return tl::unexpected(restored.error());
-        }
-    }
-    return m_changes;
+    return withdrawn;
 }
 
 /// Returns true if the node still has the imported `op`, which its stored plan lacks. If a bundle
 /// has replaced a file that had the edit, then somebody has entered the value again by hand, and it
 /// stays.
-bool Withdrawal::isImportStillInEffect(const EditOp &op, const FileEdits &file) const
+bool isImportStillInEffect(const EditOp &op, const FileEdits &file, const NodeFiles &files,
+                           const PackSource &original)
 {
-    return isInEffect(op, file, m_files.current()) &&
-           !(m_files.isEdited(file.path) && m_files.savedOriginal(file.path) &&
-             isInEffect(op, file, m_original));
+    return isInEffect(op, file, files.current()) &&
+           !(files.isEdited(file.path) && files.savedOriginal(file.path) &&
+             isInEffect(op, file, original));
 }
 
-/// Gives the entry of `op` the text that it has in the original file. If that lacks the entry, and
-/// a recommended `successor` would add it again, the entry gets that value and stays in its place.
-Result<> Withdrawal::restore(const EditOp &op, const FileEdits &file, const EditOp *successor)
+/// Returns the `imported` edits that the node still has, and that no plan has in `editsOfPlans`.
+QList<WithdrawnEdit> withdrawnFromImport(const QList<FileEdits> &imported,
+                                         const QList<FileEdits> &editsOfPlans,
+                                         const NodeFiles &files, const PackSource &original)
 {
-    auto change = std::ranges::find(m_changes, file.path, &FileChange::path);
-    const Result<SourceText> source =
-        readDocumentToRestore(withChanges(m_files.current(), m_changes), file);
-    if (!source || source->text().isEmpty())
-        return source.map([](const SourceText & /*missingFile*/) {});
-    const Result<SourceText> restored =
-        readDocumentToRestore(m_original, file)
-            .and_then([&](const SourceText &original) {
-                return successor != nullptr && entryText(file.kind, original, op).isNull()
-                           ? planEdit(file.kind, *source, *successor)
-                           : planRestore(file.kind, *source, original, op);
-            })
-            .and_then([&source](const QList<TextEdit> &edits) { return source->withEdits(edits); });
-    if (!restored || restored->text() == source->text())
-        return restored.map([](const SourceText & /*unchangedFile*/) {});
-    // ciphertool.sh fails on an alias that no element has (facts: vault, ciphertool.sh).
-    if (entryText(file.kind, *source, op).contains(":secretAlias"_L1))
-        return fail(Text::tr("%1 leaves the plan, but has a password in Secure Vault. First remove "
-                             "its alias here, in cipher-tool.properties and in "
-                             "cipher-text.properties")
-                        .arg(entryName(op)),
-                    source->file());
-
-    if (change == m_changes.end()) {
-        const int mode = m_files.current().read(file.path)->value().mode &
-                         (secretNamesIn(source->bytes()).isEmpty() ? ~0 : kOwnerOnlyMode);
-        change = m_changes.insert(change, {file.path, source->bytes(), {}, mode, false, false, {}});
+    QList<WithdrawnEdit> withdrawn;
+    for (const FileEdits &file : imported) {
+        bool isWithdrawn = false;
+        for (const EditOp &op : file.ops) {
+            if (hasEditAt(editsOfPlans, file.path, op))
+                continue;
+            // A password cannot be compared, so it goes together with the user before it.
+            if (!op.secret || op.verb == EditVerb::Ensure)
+                isWithdrawn = isImportStillInEffect(op, file, files, original);
+            if (isWithdrawn)
+                withdrawn.append({file, op});
+        }
     }
-    change->after = restored->bytes();
+    return withdrawn;
+}
+
+/// Returns `source` with the text that the entry of `edit` has in `original`. If that lacks the
+/// entry, and the successor would add it again, the entry gets that value and stays in its place.
+Result<SourceText> withOriginalEntry(const SourceText &source, const SourceText &original,
+                                     const WithdrawnEdit &edit)
+{
+    const DocumentKind kind = edit.file.kind;
+    return edit.successor && entryText(kind, original, edit.op).isNull()
+               ? withEdit(kind, source, *edit.successor)
+               : withEntryOf(kind, source, original, edit.op);
+}
+
+/// Describes how taking back `edit` turns the text `before` into `after`.
+Change describeWithdrawal(const WithdrawnEdit &edit, const SourceText &before,
+                          const SourceText &after)
+{
+    const EditOp &op = edit.op;
     const auto displayedValue = [&](const SourceText &text) {
-        const QString value = currentValue(file.kind, text, op).value_or(QString());
+        const QString value = currentValue(edit.file.kind, text, op).value_or(QString());
         return op.secret && !value.isEmpty() ? QString(kMaskedPassword)
                                              : withPasswordsMasked(value);
     };
     const qsizetype firstDifference =
-        std::ranges::mismatch(source->text(), restored->text()).in2 - restored->text().begin();
-    change->changes.append({op.id, restored->lineAt(firstDifference), displayedValue(*source),
-                            displayedValue(*restored),
-                            Text::tr("The plan no longer has this setting"), op.secret, op.effect,
-                            withoutValue(op), true});
+        std::ranges::mismatch(before.text(), after.text()).in2 - after.text().begin();
+    return {op.id,
+            after.lineAt(firstDifference),
+            displayedValue(before),
+            displayedValue(after),
+            Text::tr("The plan no longer has this setting"),
+            op.secret,
+            op.effect,
+            withoutValue(op),
+            true};
+}
+
+/// Adds to `changes`, which apply to the `current` files, what takes `edit` back.
+Result<> takeBackEdit(const WithdrawnEdit &edit, const PackSource &current,
+                      const PackSource &original, QList<FileChange> &changes)
+{
+    const FileEdits &file = edit.file;
+    const Result<SourceText> source = readDocumentToRestore(withChanges(current, changes), file);
+    if (!source)
+        return tl::unexpected(source.error());
+    if (source->text().isEmpty())
+        return {};
+    const Result<SourceText> restored =
+        readDocumentToRestore(original, file).and_then([&](const SourceText &originalText) {
+            return withOriginalEntry(*source, originalText, edit);
+        });
+    if (!restored)
+        return tl::unexpected(restored.error());
+    if (restored->text() == source->text())
+        return {};
+    // ciphertool.sh fails on an alias that no element has (facts: vault, ciphertool.sh).
+    if (entryText(file.kind, *source, edit.op).contains(":secretAlias"_L1))
+        return fail(Text::tr("%1 leaves the plan, but has a password in Secure Vault. First remove "
+                             "its alias here, in cipher-tool.properties and in "
+                             "cipher-text.properties")
+                        .arg(entryName(edit.op)),
+                    source->file());
+
+    auto change = std::ranges::find(changes, file.path, &FileChange::path);
+    if (change == changes.end()) {
+        const int mode = current.read(file.path)->value().mode &
+                         (secretNamesIn(source->bytes()).isEmpty() ? ~0 : kOwnerOnlyMode);
+        change = changes.insert(change, {file.path, source->bytes(), {}, mode, false, false, {}});
+    }
+    change->after = restored->bytes();
+    change->changes.append(describeWithdrawal(edit, *source, *restored));
     return {};
 }
 
@@ -218,30 +256,37 @@ Result<QList<FileChange>> withdrawSettings(const ProductProfile &profile, const 
 {
     if (!files.hasRecord() && importedSettings.isEmpty())
         return {};
-    Withdrawal withdrawal(profile, files);
-    QList<FileEdits> importedEdits;
+    const OverlayPack original = files.original();
+    const InstalledSettings settings = readOriginalSettings(profile, original);
+    const QList<FileEdits> planned = editsOfPlan(profile, settings, plan, node);
+    QList<FileEdits> stored = editsOfStoredPlan(profile, settings, files);
+    if (isStoredPlanOutdated(node, files)) {
+        // A datasource that the plan lacks can still be in use, so only optional settings go.
+        for (FileEdits &file : stored)
+            file.ops.removeIf([](const EditOp &op) { return !op.unsetValue; });
+    }
+
+    QList<WithdrawnEdit> withdrawn = withdrawnFromStoredPlan(stored, planned);
     if (!importedSettings.isEmpty()) {
         const qsizetype index =
             std::ranges::find(plan.nodes, node.id, &NodePlan::id) - plan.nodes.begin();
         const ClusterPlan imported = withImportedSettings(plan, index, importedSettings);
-        importedEdits = withdrawal.editsOf(imported, imported.nodes[index]);
+        withdrawn +=
+            withdrawnFromImport(editsOfPlan(profile, settings, imported, imported.nodes[index]),
+                                planned + stored, files, original);
     }
-    QList<FileEdits> stored = withdrawal.editsOfStoredPlan();
-    // If somebody has changed an imported node since its last bundle, the import describes it, and
-    // the stored plan does not. A datasource that the plan lacks can then still be in use.
-    const auto hasChanged = [&files](const RecordedFile &file) {
-        return hasChangedSinceBundle(files, file.path);
-    };
-    if (node.wasImported() && std::ranges::any_of(files.record().files, hasChanged)) {
-        for (FileEdits &file : stored)
-            file.ops.removeIf([](const EditOp &op) { return !op.unsetValue; });
+
+    QList<FileChange> changes;
+    for (const WithdrawnEdit &edit : std::as_const(withdrawn)) {
+        if (const Result<> result = takeBackEdit(edit, files.current(), original, changes); !result)
+            return tl::unexpected(result.error());
     }
-    return withdrawal.changes(stored, importedEdits, withdrawal.editsOf(plan, node));
+    return changes;
 }
 
 QList<FileEdits> deployedEdits(const ProductProfile &profile, const NodeFiles &files)
 {
-    return Withdrawal(profile, files).editsOfStoredPlan();
+    return editsOfStoredPlan(profile, readOriginalSettings(profile, files.original()), files);
 }
 
 bool hasEditedEntry(const NodeFiles &files, const QList<FileEdits> &deployed, const FileEdits &file,
@@ -270,26 +315,33 @@ QMap<QString, QByteArray> originalsWithOverwrittenEdits(const ProductProfile &pr
     const QStringList editedPaths = files.editedPaths();
     if (editedPaths.isEmpty())
         return {};
-    const Withdrawal withdrawal(profile, files);
-    const QList<FileEdits> stored = withdrawal.editsOfStoredPlan();
+    const OverlayPack originalFiles = files.original();
+    const InstalledSettings settings = readOriginalSettings(profile, originalFiles);
+    const QList<FileEdits> stored = editsOfStoredPlan(profile, settings, files);
+    const auto overwritesEditByHand = [&](const FileEdits &file, const EditOp &op) {
+        return !op.secret && !hasEditAt(stored, file.path, op) &&
+               hasEditedEntry(files, stored, file, op) && !isInEffect(op, file, files.current());
+    };
     QMap<QString, QByteArray> originals;
-    for (const FileEdits &file : withdrawal.editsOf(plan, node)) {
+    for (const FileEdits &file : editsOfPlan(profile, settings, plan, node)) {
         if (!editedPaths.contains(file.path))
             continue;
         const Result<SourceText> current = readDocumentToRestore(files.current(), file);
-        Result<SourceText> original = readDocumentToRestore(files.original(), file);
-        for (const EditOp &op : current &&original ? file.ops : QList<EditOp>()) {
-            if (op.secret || hasEditAt(stored, file.path, op) ||
-                !hasEditedEntry(files, stored, file, op) || isInEffect(op, file, files.current()))
+        Result<SourceText> original = readDocumentToRestore(originalFiles, file);
+        if (!current || !original)
+            continue;
+        for (const EditOp &op : file.ops) {
+            if (!overwritesEditByHand(file, op))
                 continue;
             // Taking the edit back from the original, to the current file, moves that one entry.
             const Result<SourceText> updated =
                 withEdit(file.kind, *original, op).and_then([&](const SourceText &edited) {
-                    return planRestore(file.kind, edited, *current, op)
-                        .and_then([&](const auto &edits) { return edited.withEdits(edits); });
+                    return withEntryOf(file.kind, edited, *current, op);
                 });
-            if (updated)
-                originals[file.path] = (original = updated)->bytes();
+            if (!updated)
+                continue;
+            original = updated;
+            originals[file.path] = updated->bytes();
         }
     }
     return originals;
