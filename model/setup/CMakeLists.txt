@@ -16,7 +16,6 @@ das_add_model_library(change
     adminpassword.cpp
     baseline.cpp
     changecalculator.cpp
-    computechanges.cpp
     driverchanges.cpp
     fileeditor.cpp
     guardedsettings.cpp
@@ -27,6 +26,7 @@ das_add_model_library(change
     ownfiles.cpp
     password.cpp
     peerfiles.cpp
+    planapplier.cpp
     recordedfiles.cpp
     secretchoice.cpp
     settingeffects.cpp

@@ -2,7 +2,7 @@
 
 #include "base/plan/planjson.h"
 #include "base/profile/profilecatalog.h"
-#include "setup/change/computechanges.h"
+#include "setup/change/planapplier.h"
 #include "support/standinpack.h"
 
 #include <QMap>
@@ -108,7 +108,7 @@ struct InMemoryHomes {
     Result<ChangeSet> changes(qsizetype node,
                               const Secrets &secrets = kPasswordsInConfigFiles) const
     {
-        return computeChanges(*profile, plan, plan.nodes[node], secrets, *edited[node], origin);
+        return applyPlan(*profile, plan, plan.nodes[node], secrets, *edited[node], origin);
     }
 
     /// Applies the changes of `plan` to the files of all nodes. Aborts if the changes cannot be
@@ -132,7 +132,7 @@ struct InMemoryHomes {
         QMap<QString, QByteArray> &files = filesByPlanAndNode[planToJson(plan) + node.id.toUtf8()];
         if (!files.isEmpty())
             return files;
-        const auto changes = computeChanges(*profile, plan, node, kPasswordsInConfigFiles, pack);
+        const auto changes = applyPlan(*profile, plan, node, kPasswordsInConfigFiles, pack);
         if (!changes)
             qFatal("%s", qPrintable(changes.error().text()));
         for (const FileChange &file : changes->files)

@@ -5,7 +5,7 @@
 #include "base/plan/planpaths.h"
 #include "base/profile/profilecatalog.h"
 #include "cli/frame/cli.h"
-#include "setup/change/computechanges.h"
+#include "setup/change/planapplier.h"
 #include "support/localpair.h"
 #include "support/networksandbox.h"
 #include "support/resultmacros.h"
@@ -167,8 +167,7 @@ protected:
         resolvePlanPaths(plan, m_pair->path(u"pair.dasplan"_s));
         const std::unique_ptr<PackSource> pack = openPack(m_pair->path(m_plan.source)).value();
         for (const NodePlan &node : std::as_const(plan.nodes)) {
-            const Result<ChangeSet> first =
-                computeChanges(profile(), plan, node, m_passwords, *pack);
+            const Result<ChangeSet> first = applyPlan(profile(), plan, node, m_passwords, *pack);
             QVERIFY_OK(first);
             const QMap<QString, QString> expected =
                 settingValues(withChanges(*pack, first->files), profile());

@@ -7,7 +7,7 @@
 #include "base/support/text.h"
 #include "keyring/keyring.h"
 #include "keyring/keyringkeys.h"
-#include "setup/change/computechanges.h"
+#include "setup/change/planapplier.h"
 
 #include <QEventLoop>
 #include <QTimer>

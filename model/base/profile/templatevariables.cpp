@@ -152,7 +152,7 @@ void addDeploymentSyncVariables(TemplateVariables &variables, const ClusterPlan 
 }
 
 /// Adds the template variables for the cluster's keystore. The keystore's location and key alias
-/// are left empty here, and are filled in by NodeChangeCalculator after it has read the keystore.
+/// are left empty here, and are filled in by PlanApplier after it has read the keystore.
 void addKeystoreVariables(TemplateVariables &variables, const Secrets &secrets)
 {
     variables.flags[u"keystore.isPlanned"_s] = false;

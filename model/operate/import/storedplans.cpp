@@ -5,7 +5,7 @@
 #include "base/plan/storedplan.h"
 #include "base/support/text.h"
 #include "operate/logs/clusterremedy.h"
-#include "setup/change/computechanges.h"
+#include "setup/change/planapplier.h"
 #include "setup/records/nodeagreement.h"
 #include "setup/rules/validate.h"
 
@@ -63,7 +63,7 @@ bool doFilesMatch(const ImportState &state, const Homes &witnesses, const Cluste
     return plan.product == state.plan.product &&
            std::ranges::all_of(witnesses, [&](const ImportedInstallation *home) {
                const Result<ChangeSet> changes =
-                   computeChanges(state.profile, plan, *plan.node(home->id), {}, *home->pack);
+                   applyPlan(state.profile, plan, *plan.node(home->id), {}, *home->pack);
                return changes && changes->files.isEmpty();
            });
 }

@@ -4,7 +4,7 @@
 #include "base/support/shellquote.h"
 #include "base/support/text.h"
 #include "operate/status/hostscript.h"
-#include "setup/change/computechanges.h"
+#include "setup/change/planapplier.h"
 #include "setup/script/localtransport.h"
 
 #include <QNetworkInterface>

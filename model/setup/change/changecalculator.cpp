@@ -44,14 +44,14 @@ Result<> checkPlannedVaultExists(const DeploymentInput &input, const NodeFiles &
         {Text::tr("%1 has no Secure Vault").arg(name) + u". "_s + remedyText(Remedy::SetUpVault)});
 }
 
-/// Returns the changes that `calculator` computes for `node` with the passwords that it needs.
-Result<ChangeSet> changesWithPasswords(NodeChangeCalculator &calculator,
-                                       const DeploymentInput &input, const NodePlan &node,
-                                       const NodeFiles *configured, bool keepsPasswords)
+/// Returns the changes that `applier` makes for `node` with the passwords that it needs.
+Result<ChangeSet> applyPlanWithPasswords(PlanApplier &applier, const DeploymentInput &input,
+                                         const NodePlan &node, const NodeFiles *configured,
+                                         bool keepsPasswords)
 {
-    return calculator.neededPasswordNames(node).and_then([&](const QStringList &neededNames) {
-        return calculator.changesFor(
-            node, choosePasswords(input, node, neededNames, configured, keepsPasswords));
+    return applier.neededPasswordNames(node).and_then([&](const QStringList &neededNames) {
+        return applier.apply(node,
+                             choosePasswords(input, node, neededNames, configured, keepsPasswords));
     });
 }
 
@@ -66,7 +66,7 @@ ChangeCalculator::ChangeCalculator(const DeploymentInput &input, QList<Baseline>
 
 Result<ChangeSet> ChangeCalculator::changesFor(const Baseline &baseline)
 {
-    Result<ChangeSet> changes = chooseStartAndCompute(baseline);
+    Result<ChangeSet> changes = uncheckedChangesFor(baseline);
     if (!changes)
         return changes;
     const QStringList missingNames = namesOf(changes->passwords, Password::State::Missing);
@@ -86,8 +86,7 @@ QHash<QString, CopiedPeer> ChangeCalculator::copiedPeers(const QList<Baseline> &
     QHash<QString, CopiedPeer> peers;
     for (const Baseline &baseline : baselines) {
         const Member *peer = findPeer(baseline.node);
-        if (peer == nullptr ||
-            chooseStartAndCompute(baseline).value_or(ChangeSet()).peerId.isEmpty())
+        if (peer == nullptr || uncheckedChangesFor(baseline).value_or(ChangeSet()).peerId.isEmpty())
             continue;
         PackInspectionResult files = inspectPackFiles(peer->files.current(), m_profile);
         files.path = peer->baseline.path;
@@ -173,19 +172,24 @@ Result<NodeFiles> ChangeCalculator::openPack()
     if (m_pack)
         return *m_pack;
     return openBaseline({{}, m_input.source}, m_profile).map([this](const NodeFiles &pack) {
-        m_packCalculator.emplace(m_profile, m_input.plan, m_pack.emplace(pack).current(),
-                                 FileOrigin{.isNew = true});
+        m_packApplier.emplace(m_profile, m_input.plan, m_pack.emplace(pack).current(),
+                              FileOrigin{.isNew = true});
         return pack;
     });
 }
 
-Result<ChangeSet> ChangeCalculator::chooseStartAndCompute(const Baseline &baseline)
+/// Returns the changes of a node, even if they lack a password or have a refusal reason.
+Result<ChangeSet> ChangeCalculator::uncheckedChangesFor(const Baseline &baseline)
 {
     const Result<NodeFiles> files =
         baseline.kind == BaselineKind::Pack ? openPack() : openBaseline(baseline, m_profile);
     if (!files)
         return tl::unexpected(files.error());
-    Result<ChangeSet> changes = changesFromFiles(baseline, *files);
+    const bool isNewNode =
+        baseline.kind == BaselineKind::Pack ||
+        (!files->hasRecord() && hasOriginalSettings(files->current(), m_profile));
+    Result<ChangeSet> changes =
+        isNewNode ? changesOfNewNode(baseline, *files) : changesOfConfiguredNode(baseline, *files);
     if (!changes)
         return changes;
     keepOneDriver(m_profile, m_input.plan,
@@ -214,14 +218,11 @@ void ChangeCalculator::addRecord(const Baseline &baseline, const NodeFiles &file
         changes.followedDeployment = files.hasRecord() ? files.record().deployment : u"-"_s;
 }
 
-Result<ChangeSet> ChangeCalculator::changesFromFiles(const Baseline &baseline,
-                                                     const NodeFiles &files)
+Result<ChangeSet> ChangeCalculator::changesOfConfiguredNode(const Baseline &baseline,
+                                                            const NodeFiles &files)
 {
-    if (baseline.kind == BaselineKind::Pack ||
-        (!files.hasRecord() && hasOriginalSettings(files.current(), m_profile)))
-        return changesOfNewNode(baseline, files);
     return checkPlannedVaultExists(m_input, files, baseline.node.id).and_then([&] {
-        return changesFromOwnFiles(
+        return withdrawAndApplyPlan(
             m_input, baseline.node, files,
             {.isNew = baseline.belongsToOtherCluster, .isManaged = isManaged(files)});
     });
@@ -238,28 +239,29 @@ Result<ChangeSet> ChangeCalculator::changesOfNewNode(const Baseline &baseline,
     const bool namesPeer = !node.templateNodeId.isEmpty();
     // The plan's product pack can have settings of its own, which a copy would replace.
     if ((peer == nullptr && !namesPeer) || !hasOriginalSettings(files.current(), m_profile))
-        return changesWithoutCopies(baseline, files, peer);
+        return changesOfNewNodeFromOriginals(baseline, files, peer);
     if (namesPeer && (peer == nullptr || peer->baseline.node.id != node.templateNodeId))
         return fail(Text::tr("%1 takes the settings of %2, whose files are not on this computer; "
                              "deploy over SSH, or import a copy of the configuration of %2")
                         .arg(node.id, node.templateNodeId));
     if (namesPeer)
-        return changesFromPeer(node, files, *peer);
+        return changesOfNewNodeFromPeer(node, files, *peer);
 
     if (canCopyUnasked(baseline, *peer)) {
-        Result<ChangeSet> copied = changesFromPeer(node, files, *peer);
+        Result<ChangeSet> copied = changesOfNewNodeFromPeer(node, files, *peer);
         if (!copied || baseline.kind != BaselineKind::Folder || !replacesEditedFile(*copied, *peer))
             return copied;
     }
-    Result<ChangeSet> changes = changesWithoutCopies(baseline, files, peer);
+    Result<ChangeSet> changes = changesOfNewNodeFromOriginals(baseline, files, peer);
     if (changes)
         noteDifferencesFromPeer(files, *peer, *changes);
     return changes;
 }
 
 /// Returns the changes of a new node that starts from its own `files`. `peer` can be nullptr.
-Result<ChangeSet> ChangeCalculator::changesWithoutCopies(const Baseline &baseline,
-                                                         const NodeFiles &files, const Member *peer)
+Result<ChangeSet> ChangeCalculator::changesOfNewNodeFromOriginals(const Baseline &baseline,
+                                                                  const NodeFiles &files,
+                                                                  const Member *peer)
 {
     const NodePlan &node = baseline.node;
     if (peer != nullptr && hasVault(peer->files, m_profile) && !hasVault(files, m_profile))
@@ -270,11 +272,11 @@ Result<ChangeSet> ChangeCalculator::changesWithoutCopies(const Baseline &baselin
                         .arg(node.id));
     if (baseline.kind != BaselineKind::Pack)
         return checkPlannedVaultExists(m_input, files, node.id).and_then([&] {
-            return changesFromOwnFiles(m_input, node, files, {.isNew = !node.wasImported()});
+            return withdrawAndApplyPlan(m_input, node, files, {.isNew = !node.wasImported()});
         });
     return checkPlannedVaultExists(m_input, files, Text::tr("The product pack")).and_then([&] {
-        return changesWithPasswords(*m_packCalculator, m_input, node,
-                                    peer == nullptr ? nullptr : &peer->files, false);
+        return applyPlanWithPasswords(*m_packApplier, m_input, node,
+                                      peer == nullptr ? nullptr : &peer->files, false);
     });
 }
 
@@ -305,8 +307,9 @@ bool ChangeCalculator::replacesEditedFile(const ChangeSet &changes, const Member
 }
 
 /// Returns the changes of a new node with the original `files` that copies `peer`.
-Result<ChangeSet> ChangeCalculator::changesFromPeer(const NodePlan &node, const NodeFiles &files,
-                                                    const Member &peer)
+Result<ChangeSet> ChangeCalculator::changesOfNewNodeFromPeer(const NodePlan &node,
+                                                             const NodeFiles &files,
+                                                             const Member &peer)
 {
     // Over SSH, a node does not send most of the files that the copies replace.
     if (files.sentFiles() != nullptr && !QFileInfo::exists(m_input.source))
@@ -338,11 +341,11 @@ Result<ChangeSet> ChangeCalculator::changesFromPeer(const NodePlan &node, const 
     for (const auto &[path, file] : copies->files.asKeyValueRange())
         start.setFile(path, PackFile{file.bytes});
     const bool keepsKey = !reasonToKeepKey(m_profile, m_input.plan, peer.files).isEmpty();
-    NodeChangeCalculator calculator(m_profile, m_input.plan, start,
-                                    {.isManaged = isManaged(peer.files),
-                                     .isCopyOfPeer = peerNode.id != node.id,
-                                     .keepsKey = keepsKey});
-    return changesWithPasswords(calculator, m_input, node, &peer.files, true)
+    PlanApplier applier(m_profile, m_input.plan, start,
+                        {.isManaged = isManaged(peer.files),
+                         .isCopyOfPeer = peerNode.id != node.id,
+                         .keepsKey = keepsKey});
+    return applyPlanWithPasswords(applier, m_input, node, &peer.files, true)
         .and_then([&](ChangeSet changes) {
             changes.isNew = true;
             changes.startsFromCopy = peer.baseline.kind == BaselineKind::Copy;
@@ -379,11 +382,10 @@ QStringList ChangeCalculator::findUnplannedFiles(const QList<NodePlan> &nodes,
         for (const QString &name : files.fileNames(folder))
             withJars.setFile(folder + u'/' + name, PackFile());
     }
-    NodeChangeCalculator calculator(m_profile, m_input.plan, withJars,
-                                    {.isNew = true, .keepsKey = keepsKey});
+    PlanApplier applier(m_profile, m_input.plan, withJars, {.isNew = true, .keepsKey = keepsKey});
     QList<FileChange> planned;
     for (const NodePlan &node : nodes)
-        planned += changesWithPasswords(calculator, m_input, node, nullptr, false)
+        planned += applyPlanWithPasswords(applier, m_input, node, nullptr, false)
                        .value_or(ChangeSet())
                        .files;
     return filesWithUnplannedLines(m_profile, files, withJars, planned);
@@ -405,10 +407,9 @@ void ChangeCalculator::noteDifferencesFromPeer(const NodeFiles &original, const 
 
     QStringList paths = peer.files.editedPaths();
     if (!peer.wasSetUpFromPack && peer.files.sentFiles() != nullptr) {
-        NodeChangeCalculator calculator(m_profile, m_input.plan, original.current(),
-                                        {.isNew = true});
+        PlanApplier applier(m_profile, m_input.plan, original.current(), {.isNew = true});
         const Result<ChangeSet> asPlanned =
-            changesWithPasswords(calculator, m_input, peerNode, nullptr, false);
+            applyPlanWithPasswords(applier, m_input, peerNode, nullptr, false);
         paths += filesWithOwnSettings(
             m_profile, *peer.files.sentFiles(),
             withChanges(original.current(), asPlanned.value_or(ChangeSet()).files));

@@ -7,11 +7,12 @@
 /// A configured node starts from its current files. The settings that have left the plan are taken
 /// back, and then the plan's edits are applied, so that nothing else changes. A new node starts
 /// from the files of a configured peer if there is one, and otherwise from its own original files.
+/// In each case, a PlanApplier then makes the edits.
 
 #include "base/pack/packinspection.h"
 #include "base/support/progresscallbacks.h"
 #include "setup/change/baseline.h"
-#include "setup/change/computechanges.h"
+#include "setup/change/planapplier.h"
 #include "setup/change/secretchoice.h"
 
 namespace das {
@@ -30,7 +31,7 @@ public:
 
     /// Returns the changes for one node. Fails if its files cannot be opened or belong to another
     /// product, if the node would lack the Secure Vault of the plan or of its peers, or if
-    /// NodeChangeCalculator::changesFor() fails. Except in a preview, it also fails
+    /// PlanApplier::apply() fails. Except in a preview, it also fails
     /// if a password is missing or the changes have a refusal reason.
     Result<ChangeSet> changesFor(const Baseline &baseline);
 
@@ -56,16 +57,16 @@ private:
     bool isManaged(const NodeFiles &files);
     const Member *findPeer(const NodePlan &node);
     Result<NodeFiles> openPack();
-    Result<ChangeSet> chooseStartAndCompute(const Baseline &baseline);
+    Result<ChangeSet> uncheckedChangesFor(const Baseline &baseline);
     void addRecord(const Baseline &baseline, const NodeFiles &files, ChangeSet &changes);
-    Result<ChangeSet> changesFromFiles(const Baseline &baseline, const NodeFiles &files);
+    Result<ChangeSet> changesOfConfiguredNode(const Baseline &baseline, const NodeFiles &files);
     Result<ChangeSet> changesOfNewNode(const Baseline &baseline, const NodeFiles &files);
-    Result<ChangeSet> changesWithoutCopies(const Baseline &baseline, const NodeFiles &files,
-                                           const Member *peer);
+    Result<ChangeSet> changesOfNewNodeFromOriginals(const Baseline &baseline,
+                                                    const NodeFiles &files, const Member *peer);
     bool canCopyUnasked(const Baseline &baseline, const Member &peer) const;
     bool replacesEditedFile(const ChangeSet &changes, const Member &peer);
-    Result<ChangeSet> changesFromPeer(const NodePlan &node, const NodeFiles &files,
-                                      const Member &peer);
+    Result<ChangeSet> changesOfNewNodeFromPeer(const NodePlan &node, const NodeFiles &files,
+                                               const Member &peer);
     QStringList findUnplannedFiles(const QList<NodePlan> &nodes, const NodeFiles &original,
                                    const PackSource &files, bool keepsKey);
     void noteDifferencesFromPeer(const NodeFiles &original, const Member &peer, ChangeSet &changes);
@@ -75,7 +76,7 @@ private:
     QList<Baseline> m_known;
     std::optional<QList<Member>> m_members;
     std::optional<NodeFiles> m_pack;
-    std::optional<NodeChangeCalculator> m_packCalculator;
+    std::optional<PlanApplier> m_packApplier;
     QMap<QString, QString> m_guardedValuesOfPack;
 };
 

@@ -85,8 +85,7 @@ Result<Passwords> passwordsForOwnFiles(const DeploymentInput &input, const NodeP
                                        const NodeFiles &files, const FileOrigin &origin)
 {
     Result<QStringList> neededNames =
-        NodeChangeCalculator(*input.profile, input.plan, files.current(), origin)
-            .neededPasswordNames(node);
+        PlanApplier(*input.profile, input.plan, files.current(), origin).neededPasswordNames(node);
     // The passwords of another cluster are neither kept nor used.
     if (neededNames && origin.isNew && files.hasRecord())
         *neededNames += missingRequiredPasswordNames(input.plan, {});
@@ -107,7 +106,7 @@ Result<ChangeSet> withdrawAndApply(const DeploymentInput &input, const NodePlan 
         return tl::unexpected(withdrawn.error());
     const OverlayPack start = withChanges(files.current(), *withdrawn);
     Result<ChangeSet> changes =
-        NodeChangeCalculator(profile, input.plan, start, origin).changesFor(node, passwords);
+        PlanApplier(profile, input.plan, start, origin).apply(node, passwords);
     if (!changes)
         return changes;
 
@@ -135,8 +134,8 @@ Result<ChangeSet> withdrawAndApply(const DeploymentInput &input, const NodePlan 
 
 } // namespace
 
-Result<ChangeSet> changesFromOwnFiles(const DeploymentInput &input, const NodePlan &node,
-                                      const NodeFiles &files, FileOrigin origin)
+Result<ChangeSet> withdrawAndApplyPlan(const DeploymentInput &input, const NodePlan &node,
+                                       const NodeFiles &files, FileOrigin origin)
 {
     const QString keyNote = reasonToKeepKey(*input.profile, input.plan, files);
     origin.keepsKey = !keyNote.isEmpty();

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "setup/change/computechanges.h"
 #include "setup/change/deploymentinput.h"
 #include "setup/change/nodefiles.h"
+#include "setup/change/planapplier.h"
 
 namespace das {
 
@@ -10,9 +10,9 @@ namespace das {
 /// settings that have left the plan, apply the others, and leave everything else as it is.
 /// FileOrigin::keepsKey and FileOrigin::unknownPaths are decided here.
 ///
-/// Fails in the same cases as withdrawSettings() and NodeChangeCalculator::changesFor(), or if the
+/// Fails in the same cases as withdrawSettings() and PlanApplier::apply(), or if the
 /// plan turns off a Secure Vault that is already encrypted.
-Result<ChangeSet> changesFromOwnFiles(const DeploymentInput &input, const NodePlan &node,
-                                      const NodeFiles &files, FileOrigin origin);
+Result<ChangeSet> withdrawAndApplyPlan(const DeploymentInput &input, const NodePlan &node,
+                                       const NodeFiles &files, FileOrigin origin);
 
 } // namespace das

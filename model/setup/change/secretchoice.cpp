@@ -3,8 +3,8 @@
 #include "base/pack/home.h"
 #include "base/plan/databases.h"
 #include "setup/change/adminpassword.h"
-#include "setup/change/computechanges.h"
 #include "setup/change/leftbehind.h"
+#include "setup/change/planapplier.h"
 
 namespace das {
 

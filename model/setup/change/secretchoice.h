@@ -13,7 +13,7 @@
 namespace das {
 
 /// Returns the passwords for `node`. `neededNames` is the result of
-/// NodeChangeCalculator::neededPasswordNames().
+/// PlanApplier::neededPasswordNames().
 ///
 /// `configured` has the files of the node or of a peer, or is nullptr if no such files are known. A
 /// password that can be read there need not be entered for the same server and user. If

@@ -3,7 +3,7 @@
 #include "base/profile/profilecatalog.h"
 #include "base/support/languages.h"
 #include "operate/import/importhomes.h"
-#include "setup/change/computechanges.h"
+#include "setup/change/planapplier.h"
 #include "support/guideplan.h"
 #include "support/importablehomes.h"
 #include "support/resultmacros.h"

@@ -237,7 +237,7 @@ Result<FileContents> changedFileContents(const ClusterPlan &plan, const NodePlan
                                          const PackSource &pack)
 {
     const ProductProfile &profile = *profileById(plan.product);
-    return computeChanges(profile, plan, node, secretsWithSamePassword(plan), pack)
+    return applyPlan(profile, plan, node, secretsWithSamePassword(plan), pack)
         .map([](const ChangeSet &changes) {
             FileContents files;
             for (const FileChange &file : changes.files)
@@ -333,8 +333,8 @@ private slots:
         QVERIFY2(difference.isEmpty(), qPrintable(difference));
         for (std::size_t i = 0; i < homes.opened.homes.size(); ++i) {
             const Result<ChangeSet> changes =
-                computeChanges(*homes.profile, imported->plan, imported->plan.nodes[qsizetype(i)],
-                               test::kPasswordsInConfigFiles, *homes.opened.homes[i].pack);
+                applyPlan(*homes.profile, imported->plan, imported->plan.nodes[qsizetype(i)],
+                          test::kPasswordsInConfigFiles, *homes.opened.homes[i].pack);
             QVERIFY_OK(changes);
             for (const FileChange &file : changes->files)
                 QVERIFY2(file.changes.isEmpty(), qPrintable(file.changes.first().editId));

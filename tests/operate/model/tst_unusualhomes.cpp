@@ -423,9 +423,9 @@ private slots:
         QCOMPARE(*plan, imported->plan);
         QStringList changed;
         for (qsizetype node = 0; node < plan->nodes.size(); ++node) {
-            const Result<ChangeSet> changes = computeChanges(
-                *homes.profile, *plan, plan->nodes[node], test::kPasswordsInConfigFiles,
-                *homes.opened.homes[std::size_t(node)].pack);
+            const Result<ChangeSet> changes =
+                applyPlan(*homes.profile, *plan, plan->nodes[node], test::kPasswordsInConfigFiles,
+                          *homes.opened.homes[std::size_t(node)].pack);
             QVERIFY_OK(changes);
             for (const FileChange &file : changes->files)
                 for (const Change &change : file.changes)
@@ -627,8 +627,8 @@ private slots:
         for (const Issue &issue : validate(imported->plan, homes.profile))
             QVERIFY2(issue.severity != Severity::Error, qPrintable(issue.id));
         const Result<ChangeSet> changes =
-            computeChanges(*homes.profile, imported->plan, imported->plan.nodes[0],
-                           test::kPasswordsInConfigFiles, *homes.edited[0]);
+            applyPlan(*homes.profile, imported->plan, imported->plan.nodes[0],
+                      test::kPasswordsInConfigFiles, *homes.edited[0]);
         QVERIFY_OK(changes);
         for (const FileChange &file : changes->files)
             QVERIFY2(file.changes.isEmpty(), qPrintable(file.path));
@@ -660,8 +660,8 @@ private slots:
         QCOMPARE(issueTexts(*imported, Severity::Error), QStringList());
         QCOMPARE(imported->plan.nodes.size(), 2);
         const Result<ChangeSet> changes =
-            computeChanges(*homes.profile, imported->plan, imported->plan.nodes[0],
-                           test::kPasswordsInConfigFiles, *homes.edited[0]);
+            applyPlan(*homes.profile, imported->plan, imported->plan.nodes[0],
+                      test::kPasswordsInConfigFiles, *homes.edited[0]);
         QVERIFY_OK(changes);
         for (const FileChange &file : changes->files)
             QVERIFY2(file.changes.isEmpty(), qPrintable(file.path));

@@ -4,7 +4,7 @@
 #include "base/profile/profilecatalog.h"
 #include "base/support/fileio.h"
 #include "cli/frame/cli.h"
-#include "setup/change/computechanges.h"
+#include "setup/change/planapplier.h"
 #include "setup/records/noderecord.h"
 #include "support/clirun.h"
 #include "support/networksandbox.h"
@@ -57,8 +57,8 @@ class TestClusterLifecycle : public QObject {
     /// passwords require.
     qsizetype outdatedFileCount(const NodePlan &node) const
     {
-        const Result<ChangeSet> changes = computeChanges(*profileById(m_plan.product), m_plan, node,
-                                                         secretsFromEnvironment(), *samplePack());
+        const Result<ChangeSet> changes = applyPlan(*profileById(m_plan.product), m_plan, node,
+                                                    secretsFromEnvironment(), *samplePack());
         return std::ranges::count_if(changes->files, [&node](const FileChange &file) {
             return readFile(node.home + u'/' + file.path).value() != file.after;
         });

@@ -7,7 +7,7 @@
 #include "cli/frame/cli.h"
 #include "operate/rollout/deployonhosts.h"
 #include "operate/status/hostclient.h"
-#include "setup/change/computechanges.h"
+#include "setup/change/planapplier.h"
 #include "support/clirun.h"
 #include "support/mariadbserver.h"
 #include "support/networksandbox.h"
@@ -227,8 +227,8 @@ private:
         QCOMPARE(deployRun.out.count("joined  "), m_cluster.plan.nodes.size());
         QCOMPARE(m_cluster.java.runningServerCount(), m_cluster.plan.nodes.size());
         const NodePlan &firstNode = m_cluster.plan.nodes.first();
-        const auto changes = computeChanges(*profileById(m_cluster.plan.product), m_cluster.plan,
-                                            firstNode, secretsFromEnvironment(), *samplePack());
+        const auto changes = applyPlan(*profileById(m_cluster.plan.product), m_cluster.plan,
+                                       firstNode, secretsFromEnvironment(), *samplePack());
         QVERIFY_OK(changes);
         for (const FileChange &file : changes->files)
             QCOMPARE(readFile(firstNode.home + u'/' + file.path).value(), file.after);

@@ -112,7 +112,7 @@ private slots:
         const NodePlan analyzer = plan.nodesWith(Role::Analyzer).first();
         const auto valuesOnNode = [&] {
             const ChangeSet changes =
-                computeChanges(rules, plan, analyzer, test::kPasswords, pack).value();
+                applyPlan(rules, plan, analyzer, test::kPasswords, pack).value();
             return test::settingValues(withChanges(pack, changes.files), rules);
         };
         QMap<QString, QString> values = valuesOnNode();

@@ -1,7 +1,7 @@
 // Tests clusters whose nodes share a host, and hosts that have a second address.
 #include "base/profile/ports.h"
 #include "cli/frame/cli.h"
-#include "setup/change/computechanges.h"
+#include "setup/change/planapplier.h"
 #include "setup/rules/validate.h"
 #include "support/localpair.h"
 #include "support/onehost.h"
@@ -59,8 +59,8 @@ private slots:
         QSet<int> numbers;
         for (const NodePlan &node : std::as_const(plan.nodes)) {
             const Result<ChangeSet> changes =
-                computeChanges(profile, plan, node,
-                               {{kDatabasePasswordName, u"a"_s}, {kSvnPasswordName, u"b"_s}}, pack);
+                applyPlan(profile, plan, node,
+                          {{kDatabasePasswordName, u"a"_s}, {kSvnPasswordName, u"b"_s}}, pack);
             QVERIFY_OK(changes);
             for (const FileChange &file : changes->files)
                 QVERIFY(!file.after.contains(plan.spark.symbolicLink.toUtf8()) ||

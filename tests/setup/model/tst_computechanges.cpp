@@ -2,7 +2,7 @@
 #include "base/profile/profilecatalog.h"
 #include "base/profile/templatevariables.h"
 #include "base/support/fileio.h"
-#include "setup/change/computechanges.h"
+#include "setup/change/planapplier.h"
 #include "support/resultmacros.h"
 #include "support/standinpack.h"
 #include "support/testmain.h"
@@ -56,7 +56,7 @@ private:
 Result<ChangeSet> changesForNode(const ClusterPlan &plan, const QString &nodeId,
                                  const PackSource &pack, const Secrets &secrets = kSecrets)
 {
-    return computeChanges(*profileById(kProduct), plan, *plan.node(nodeId), secrets, pack);
+    return applyPlan(*profileById(kProduct), plan, *plan.node(nodeId), secrets, pack);
 }
 
 QByteArray sampleFile(const QString &path)
@@ -124,7 +124,7 @@ private slots:
             const PackWithOverrides pack({{path, original}},
                                          std::make_unique<test::StandInPack>(product));
             const ChangeSet changes =
-                computeChanges(*profileById(product), plan, plan.nodes[0], kSecrets, pack).value();
+                applyPlan(*profileById(product), plan, plan.nodes[0], kSecrets, pack).value();
             return findFileChange(changes, path) != nullptr &&
                    findFileChange(changes, path)->after.contains(">60000<");
         };
@@ -247,7 +247,7 @@ private slots:
                                      std::make_unique<test::StandInPack>(product));
         const ClusterPlan plan = samplePlan(Pattern::MinimumHa, product);
         const Result<ChangeSet> changes =
-            computeChanges(*profileById(product), plan, plan.nodes.first(), kSecrets, pack);
+            applyPlan(*profileById(product), plan, plan.nodes.first(), kSecrets, pack);
         QVERIFY_OK(changes);
         QCOMPARE(findFileChange(*changes, launcher), nullptr);
         QCOMPARE(changes->notes.size(), 1);

@@ -143,8 +143,8 @@ private slots:
         QCOMPARE(master.count(u"<validationQuery>"_s + expectedType.validationQuery + u'<'), 3);
         QCOMPARE(master.contains(u"<username>userdb<"_s), expectedType.usesUserSchemasAsDatabases);
         const Result<ChangeSet> second =
-            computeChanges(*homes.profile, plan, plan.nodes.first(), test::kPasswordsInConfigFiles,
-                           *homes.edited.first());
+            applyPlan(*homes.profile, plan, plan.nodes.first(), test::kPasswordsInConfigFiles,
+                      *homes.edited.first());
         QVERIFY_OK(second);
         QCOMPARE(second->files.size(), 0);
     }
@@ -171,8 +171,8 @@ private slots:
         ClusterPlan plan = samplePlan(Pattern::MinimumHa, tree);
         changeDatabaseType(plan.connection(),
                            databaseTypeNamed(QLatin1StringView(type.toLatin1())));
-        const Result<ChangeSet> changes = computeChanges(profile, plan, plan.nodes.first(),
-                                                         test::kPasswordsInConfigFiles, **pack);
+        const Result<ChangeSet> changes =
+            applyPlan(profile, plan, plan.nodes.first(), test::kPasswordsInConfigFiles, **pack);
         QVERIFY_OK(changes);
         const OverlayPack home = withChanges(**pack, changes->files);
         for (const QString &name : {u"rdbms-config.xml"_s, u"spark/spark-jdbc-config.xml"_s}) {
@@ -196,7 +196,7 @@ private slots:
             QCOMPARE(home.read(path)->value().bytes, expected);
         }
         const Result<ChangeSet> changesOnSecondRun =
-            computeChanges(profile, plan, plan.nodes.first(), test::kPasswordsInConfigFiles, home);
+            applyPlan(profile, plan, plan.nodes.first(), test::kPasswordsInConfigFiles, home);
         QVERIFY_OK(changesOnSecondRun);
         QCOMPARE(changesOnSecondRun->files.size(), 0);
     }

@@ -4,7 +4,7 @@
 #include "base/profile/profilecatalog.h"
 #include "base/profile/startline.h"
 #include "base/support/fileio.h"
-#include "setup/change/computechanges.h"
+#include "setup/change/planapplier.h"
 #include "setup/prerequisites/databasesql.h"
 #include "setup/rules/initialplan.h"
 #include "setup/rules/validate.h"
@@ -181,9 +181,9 @@ Result<QStringList> outputFor(const Guide &guide, const RowCheck &check)
     }
 
     const test::StandInPack pack(guide.product);
-    const Result<ChangeSet> changes = computeChanges(
-        profile, plan, node,
-        {{kDatabasePasswordName, u"secret"_s}, {kSvnPasswordName, u"secret"_s}}, pack);
+    const Result<ChangeSet> changes =
+        applyPlan(profile, plan, node,
+                  {{kDatabasePasswordName, u"secret"_s}, {kSvnPasswordName, u"secret"_s}}, pack);
     if (!changes)
         return tl::unexpected(changes.error());
     QMap<QString, FileChange> files;

@@ -2,7 +2,7 @@
 #include "base/profile/profilecatalog.h"
 #include "base/support/fileio.h"
 #include "base/support/oneline.h"
-#include "setup/change/computechanges.h"
+#include "setup/change/planapplier.h"
 #include "setup/output/bundle.h"
 #include "setup/output/nodebundles.h"
 #include "setup/rules/validate.h"
@@ -47,7 +47,7 @@ Result<> writeGeneratedFiles(const ClusterPlan &plan, const Secrets &secrets, co
         const NodePlan node = plan.nodesWith(role).first();
         const QString roleFolder = folder + u'/' + roleName(role) + u'/';
         const Result<ChangeSet> nodeChanges =
-            computeChanges(profile, plan, node, secrets, *samplePack());
+            applyPlan(profile, plan, node, secrets, *samplePack());
         if (!nodeChanges)
             return tl::unexpected(nodeChanges.error());
         QList<BundleFile> files =

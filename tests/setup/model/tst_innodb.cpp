@@ -1,5 +1,5 @@
 #include "base/profile/profilecatalog.h"
-#include "setup/change/computechanges.h"
+#include "setup/change/planapplier.h"
 #include "setup/rules/derivedvalues.h"
 #include "setup/rules/initialplan.h"
 #include "setup/rules/validate.h"
@@ -68,8 +68,8 @@ private slots:
         QFETCH(const QString, product);
         const ClusterPlan plan = createExamplePlan(Pattern::MinimumHa, product);
         const Result<ChangeSet> changes =
-            computeChanges(*profileById(product), plan, plan.nodes.first(),
-                           {{kAdminPasswordName, u"secret"_s}}, test::StandInPack(product));
+            applyPlan(*profileById(product), plan, plan.nodes.first(),
+                      {{kAdminPasswordName, u"secret"_s}}, test::StandInPack(product));
         QVERIFY_OK(changes);
         const auto file = std::ranges::find_if(changes->files, [](const auto &change) {
             return change.path.endsWith("/analytics-config.xml"_L1);

@@ -4,7 +4,7 @@
 #include "base/plan/sampleplan.h"
 #include "base/profile/profilecatalog.h"
 #include "base/support/fileio.h"
-#include "setup/change/computechanges.h"
+#include "setup/change/planapplier.h"
 #include "setup/output/bundle.h"
 #include "setup/output/zipwriter.h"
 #include "setup/rules/validate.h"
@@ -257,9 +257,9 @@ private slots:
         const auto isDriverCopiedToNode = [&plan, &name, this](const QString &folder) {
             plan.connection().driverJar = writeJar(folder + name, kPlainManifest);
             const ChangeSet changes =
-                computeChanges(*profileById(plan.product), plan, plan.nodes.first(),
-                               {{kDatabasePasswordName, u"x"_s}},
-                               *openPack(m_folder->filePath(u"home"_s)).value())
+                applyPlan(*profileById(plan.product), plan, plan.nodes.first(),
+                          {{kDatabasePasswordName, u"x"_s}},
+                          *openPack(m_folder->filePath(u"home"_s)).value())
                     .value();
             return std::ranges::any_of(changes.files, [&name](const FileChange &file) {
                 return file.path.endsWith(name);

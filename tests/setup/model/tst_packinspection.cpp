@@ -4,7 +4,7 @@
 #include "base/profile/profilecatalog.h"
 #include "base/support/fileio.h"
 #include "base/support/process.h"
-#include "setup/change/computechanges.h"
+#include "setup/change/planapplier.h"
 #include "setup/change/settingeffects.h"
 #include "support/fakepack.h"
 #include "support/resultmacros.h"
@@ -134,8 +134,8 @@ void TestPackInspection::configured_files_are_detected()
     ClusterPlan configuredPlan = samplePlan(Pattern::MinimumHa, profile.id);
     configuredPlan.nodes[0].portOffset = profile.traits.portOffset + 3;
     const Result<ChangeSet> changes =
-        computeChanges(profile, configuredPlan, configuredPlan.nodes[0],
-                       {{kDatabasePasswordName, u"a"_s}, {kSvnPasswordName, u"b"_s}}, **opened);
+        applyPlan(profile, configuredPlan, configuredPlan.nodes[0],
+                  {{kDatabasePasswordName, u"a"_s}, {kSvnPasswordName, u"b"_s}}, **opened);
     QVERIFY_OK(changes);
     QSet<QString> filesDetectedAsEdited;
     for (const FileChange &file : changes->files) {

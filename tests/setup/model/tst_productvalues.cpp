@@ -1,7 +1,7 @@
 #include "base/pack/packsource.h"
 #include "base/plan/sampleplan.h"
 #include "base/profile/profilecatalog.h"
-#include "setup/change/computechanges.h"
+#include "setup/change/planapplier.h"
 #include "setup/change/settingeffects.h"
 #include "support/knownpacks.h"
 #include "support/resultmacros.h"
@@ -30,9 +30,9 @@ const QString kSvnPassword = uR"(s]]>&"t)"_s;
 Result<ChangeSet> changesForNode(const ClusterPlan &plan, const NodePlan &node,
                                  const PackSource &pack)
 {
-    return computeChanges(
-        *profileById(plan.product), plan, node,
-        {{kDatabasePasswordName, kMySqlPassword}, {kSvnPasswordName, kSvnPassword}}, pack);
+    return applyPlan(*profileById(plan.product), plan, node,
+                     {{kDatabasePasswordName, kMySqlPassword}, {kSvnPasswordName, kSvnPassword}},
+                     pack);
 }
 
 /// Returns the names of the tables of expected configuration values (in tests/data/values) that

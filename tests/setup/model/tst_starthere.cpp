@@ -2,7 +2,7 @@
 #include "base/plan/sampleplan.h"
 #include "base/profile/profilecatalog.h"
 #include "base/support/sha256.h"
-#include "setup/change/computechanges.h"
+#include "setup/change/planapplier.h"
 #include "setup/output/bundle.h"
 #include "support/resultmacros.h"
 #include "support/testmain.h"
@@ -203,7 +203,7 @@ private slots:
     {
         const ProductProfile &profile = *profileById(m_plan.product);
         const NodePlan &node = m_plan.nodes.first();
-        Result<ChangeSet> changes = computeChanges(
+        Result<ChangeSet> changes = applyPlan(
             profile, m_plan, node,
             {{kDatabasePasswordName, u"db-secret"_s}, {kSvnPasswordName, u"svn-secret"_s}},
             *samplePack());

@@ -1,6 +1,6 @@
 #include "base/plan/sampleplan.h"
 #include "base/profile/profilecatalog.h"
-#include "setup/change/computechanges.h"
+#include "setup/change/planapplier.h"
 #include "setup/change/settingeffects.h"
 #include "setup/prerequisites/databasesql.h"
 #include "setup/rules/validate.h"
@@ -132,8 +132,8 @@ void TestWithoutHBase::every_record_store_uses_mysql()
     const QString datasourceXPath = u"/datasources-configuration/datasources/datasource"_s;
     for (const NodePlan &node : plan.nodes) {
         const Result<ChangeSet> changes =
-            computeChanges(profile, plan, node,
-                           {{kDatabasePasswordName, u"a"_s}, {kSvnPasswordName, u"b"_s}}, **pack);
+            applyPlan(profile, plan, node,
+                      {{kDatabasePasswordName, u"a"_s}, {kSvnPasswordName, u"b"_s}}, **pack);
         QVERIFY_OK(changes);
         for (const FileChange &file : changes->files)
             for (const das::Change &change : file.changes)

@@ -1,10 +1,12 @@
 #pragma once
 
 /// \file
-/// Computes how the files of a WSO2 installation must change to configure it as a cluster node.
+/// Applies a plan to a given set of files, and returns how they must change for a cluster node.
+/// ChangeCalculator, in change/changecalculator.h, decides which files a node starts from.
 ///
 /// This component writes no files. setup/output/ and setup/run/ write the changes, and the
 /// `diff` command and the review page display them.
+
 #include "base/pack/packsource.h"
 #include "base/plan/secrets.h"
 #include "base/profile/templatevariables.h"
@@ -20,7 +22,7 @@
 
 namespace das {
 
-/// Tells a NodeChangeCalculator where its files come from, which their contents do not show.
+/// Tells a PlanApplier where its files come from, which their contents do not show.
 struct FileOrigin {
     bool isNew = false;            ///< See ChangeSet::isNew. The settings are then not compared.
     bool isManaged = false;        ///< See InstalledSettings::isManaged.
@@ -31,11 +33,11 @@ struct FileOrigin {
 
 /// Applies a plan to one set of files, such as the product pack, and caches the work that the nodes
 /// have in common. Use an instance from one thread. The constructor's arguments must outlive it.
-class NodeChangeCalculator {
+class PlanApplier {
 public:
-    NodeChangeCalculator(const ProductProfile &profile, const ClusterPlan &plan,
-                         const PackSource &pack, const FileOrigin &origin = {});
-    Q_DISABLE_COPY_MOVE(NodeChangeCalculator)
+    PlanApplier(const ProductProfile &profile, const ClusterPlan &plan, const PackSource &pack,
+                const FileOrigin &origin = {});
+    Q_DISABLE_COPY_MOVE(PlanApplier)
 
     /// Returns the names of the passwords without which the files cannot get the values of `node`.
     /// A database is represented by its own name, such as "databases.users.password", even if it
@@ -48,7 +50,7 @@ public:
     /// Fails if a required file is missing or unreadable, if an edit cannot be applied, if a
     /// password is missing or unsupported, or if the plan's keystore is unusable. A password in
     /// Secure Vault is never written. If it would have to change, the result has a refusal reason.
-    Result<ChangeSet> changesFor(const NodePlan &node, const Passwords &passwords);
+    Result<ChangeSet> apply(const NodePlan &node, const Passwords &passwords);
 
 private:
     /// A cached original configuration file and the object that edits it. `editor` is empty if the
@@ -100,17 +102,17 @@ private:
 };
 
 /// Returns the changes for a single node that gets all `secrets`. Fails in the same cases as
-/// NodeChangeCalculator::changesFor().
-Result<ChangeSet> computeChanges(const ProductProfile &profile, const ClusterPlan &plan,
-                                 const NodePlan &node, const Secrets &secrets,
-                                 const PackSource &pack, const FileOrigin &origin = {});
+/// PlanApplier::apply().
+Result<ChangeSet> applyPlan(const ProductProfile &profile, const ClusterPlan &plan,
+                            const NodePlan &node, const Secrets &secrets, const PackSource &pack,
+                            const FileOrigin &origin = {});
 
 /// Predicts ChangeSet::areRolesSetInStartScript for `node`, without reading any file.
 bool setsRolesInStartScript(const ProductProfile &profile, const ClusterPlan &plan,
                             const NodePlan &node);
 
 /// Returns the names of the mandatory passwords that are missing from `secrets`. The names are
-/// defined in plan/secrets.h. NodeChangeCalculator::changesFor() may require more passwords,
+/// defined in plan/secrets.h. PlanApplier::apply() may require more passwords,
 /// depending on the node's existing files.
 QStringList missingRequiredPasswordNames(const ClusterPlan &plan, const Secrets &secrets);
 

@@ -1,4 +1,4 @@
-#include "setup/change/computechanges.h"
+#include "setup/change/planapplier.h"
 
 #include "base/document/secretvalues.h"
 #include "base/pack/drivers.h"
@@ -205,7 +205,7 @@ Result<> checkNoDatasourceConflicts(const TemplateVariables &templateVariables,
 
 } // namespace
 
-int NodeChangeCalculator::CachedConfigFile::permissionsAfter(const FileEdits &edits)
+int PlanApplier::CachedConfigFile::permissionsAfter(const FileEdits &edits)
 {
     if (std::ranges::any_of(edits.ops, &EditOp::secret))
         return originalFile.mode & kOwnerOnlyMode;
@@ -214,8 +214,8 @@ int NodeChangeCalculator::CachedConfigFile::permissionsAfter(const FileEdits &ed
     return *hasSecret ? originalFile.mode & kOwnerOnlyMode : originalFile.mode;
 }
 
-NodeChangeCalculator::NodeChangeCalculator(const ProductProfile &profile, const ClusterPlan &plan,
-                                           const PackSource &pack, const FileOrigin &origin)
+PlanApplier::PlanApplier(const ProductProfile &profile, const ClusterPlan &plan,
+                         const PackSource &pack, const FileOrigin &origin)
     : m_profile(profile),
       m_plan(plan),
       m_pack(pack),
@@ -223,7 +223,7 @@ NodeChangeCalculator::NodeChangeCalculator(const ProductProfile &profile, const 
 {
 }
 
-Result<QStringList> NodeChangeCalculator::neededPasswordNames(const NodePlan &node)
+Result<QStringList> PlanApplier::neededPasswordNames(const NodePlan &node)
 {
     if (const Result<> readResult = readInstalledSettings(); !readResult)
         return tl::unexpected(readResult.error());
@@ -248,7 +248,7 @@ Result<QStringList> NodeChangeCalculator::neededPasswordNames(const NodePlan &no
     return names;
 }
 
-Result<ChangeSet> NodeChangeCalculator::changesFor(const NodePlan &node, const Passwords &passwords)
+Result<ChangeSet> PlanApplier::apply(const NodePlan &node, const Passwords &passwords)
 {
     return readInstalledSettings()
         .and_then([&] { return setPasswords(passwords); })
@@ -266,7 +266,7 @@ Result<ChangeSet> NodeChangeCalculator::changesFor(const NodePlan &node, const P
 }
 
 /// Reads the settings that the pack already has, unless an earlier call has done so.
-Result<> NodeChangeCalculator::readInstalledSettings()
+Result<> PlanApplier::readInstalledSettings()
 {
     if (m_installedSettings)
         return {};
@@ -289,7 +289,7 @@ Result<> NodeChangeCalculator::readInstalledSettings()
 }
 
 /// Checks `passwords`, and discards the cached work that depends on other ones.
-Result<> NodeChangeCalculator::setPasswords(const Passwords &passwords)
+Result<> PlanApplier::setPasswords(const Passwords &passwords)
 {
     if (m_templateVariableBuilder && passwords == m_passwords)
         return {};
@@ -308,7 +308,7 @@ Result<> NodeChangeCalculator::setPasswords(const Passwords &passwords)
     return {};
 }
 
-Result<ChangeSet> NodeChangeCalculator::applyEdits(const NodePlan &node)
+Result<ChangeSet> PlanApplier::applyEdits(const NodePlan &node)
 {
     TemplateVariables templateVariables = m_templateVariableBuilder->forNode(node);
     if (const Result<> validationResult =
@@ -358,7 +358,7 @@ Result<ChangeSet> NodeChangeCalculator::applyEdits(const NodePlan &node)
 
 /// Reads the plan's keystore, if it has one, and sets the template variables that enable the edits
 /// of the keystore settings.
-Result<> NodeChangeCalculator::prepareKeystoreEdits(TemplateVariables &templateVariables)
+Result<> PlanApplier::prepareKeystoreEdits(TemplateVariables &templateVariables)
 {
     if (!hasKeystoreFile(m_plan) || m_origin.keepsKey)
         return {};
@@ -378,7 +378,7 @@ Result<> NodeChangeCalculator::prepareKeystoreEdits(TemplateVariables &templateV
 
 /// Returns the edits for each configuration file of a node. Edits of keystore settings that the
 /// node's files do not contain are left out.
-QList<FileEdits> NodeChangeCalculator::applicableEdits(const TemplateVariables &templateVariables)
+QList<FileEdits> PlanApplier::applicableEdits(const TemplateVariables &templateVariables)
 {
     PackFiles installedFiles(m_pack, m_profile);
     QList<FileEdits> applicableFileEdits;
@@ -400,7 +400,7 @@ QList<FileEdits> NodeChangeCalculator::applicableEdits(const TemplateVariables &
 
 /// Returns true if a datasource of `node` needs its password, and none of those that do has it in
 /// Secure Vault. That is the case if the plan adds a datasource.
-bool NodeChangeCalculator::needsOnlyPlainDatabasePasswords(const NodePlan &node)
+bool PlanApplier::needsOnlyPlainDatabasePasswords(const NodePlan &node)
 {
     const QStringList neededNames = neededPasswordNames(node).value_or(QStringList());
     bool needsPassword = false;
@@ -419,9 +419,8 @@ bool NodeChangeCalculator::needsOnlyPlainDatabasePasswords(const NodePlan &node)
 /// server would ignore it. Returns the aliases whose passwords were meant to change. A password
 /// that was only given because another datasource needs it is not meant to change, and its
 /// aliases are recorded in `changes` instead.
-QStringList NodeChangeCalculator::removeVaultedPasswords(const NodePlan &node,
-                                                         QList<FileEdits> &files,
-                                                         ChangeSet &changes)
+QStringList PlanApplier::removeVaultedPasswords(const NodePlan &node, QList<FileEdits> &files,
+                                                ChangeSet &changes)
 {
     QStringList aliases;
     QStringList datasourceAliases;
@@ -454,7 +453,7 @@ QString describeVaultedPasswords(const QString &nodeId, const QStringList &alias
         .arg(nodeId, aliases.join(u", "_s));
 }
 
-Result<> NodeChangeCalculator::addKeystoreChanges(ChangeSet &changes)
+Result<> PlanApplier::addKeystoreChanges(ChangeSet &changes)
 {
     if (m_plan.security.keystore == kNewKeystorePathPlaceholder)
         changes.refusalReason = Text::tr("The cluster's key pair is not created yet");
@@ -478,9 +477,9 @@ Result<> NodeChangeCalculator::addKeystoreChanges(ChangeSet &changes)
 
 /// Applies the edits to one configuration file, and records the new contents and any notes for the
 /// user in `nodeChanges`.
-Result<> NodeChangeCalculator::applyEditsToFile(const FileEdits &file,
-                                                const QStringList &roleSystemProperties,
-                                                ChangeSet &nodeChanges)
+Result<> PlanApplier::applyEditsToFile(const FileEdits &file,
+                                       const QStringList &roleSystemProperties,
+                                       ChangeSet &nodeChanges)
 {
     const Result<CachedConfigFile *> loadResult = loadFile(file);
     if (!loadResult)
@@ -505,8 +504,7 @@ Result<> NodeChangeCalculator::applyEditsToFile(const FileEdits &file,
     return {};
 }
 
-Result<NodeChangeCalculator::CachedConfigFile *>
-NodeChangeCalculator::loadFile(const FileEdits &file)
+Result<PlanApplier::CachedConfigFile *> PlanApplier::loadFile(const FileEdits &file)
 {
     if (const auto cacheEntry = m_fileCacheByPath.find(file.path);
         cacheEntry != m_fileCacheByPath.end())
@@ -529,14 +527,14 @@ NodeChangeCalculator::loadFile(const FileEdits &file)
         file.path, {originalFile, FileEditor(file.kind, *source), isFileMissing});
 }
 
-Result<ChangeSet> computeChanges(const ProductProfile &profile, const ClusterPlan &plan,
-                                 const NodePlan &node, const Secrets &secrets,
-                                 const PackSource &pack, const FileOrigin &origin)
+Result<ChangeSet> applyPlan(const ProductProfile &profile, const ClusterPlan &plan,
+                            const NodePlan &node, const Secrets &secrets, const PackSource &pack,
+                            const FileOrigin &origin)
 {
     Passwords passwords;
     for (const auto &[name, value] : secrets.asKeyValueRange())
         passwords.append({name, Password::State::Supplied, value});
-    return NodeChangeCalculator(profile, plan, pack, origin).changesFor(node, passwords);
+    return PlanApplier(profile, plan, pack, origin).apply(node, passwords);
 }
 
 bool setsRolesInStartScript(const ProductProfile &profile, const ClusterPlan &plan,
