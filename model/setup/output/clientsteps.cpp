@@ -6,6 +6,7 @@
 #include "base/profile/ports.h"
 #include "base/support/text.h"
 #include "setup/keys/keypair.h"
+#include "setup/output/documenttemplate.h"
 #include "setup/rules/ruletools.h"
 
 #include <QRegularExpression>
@@ -75,20 +76,10 @@ QString publisherUrls(const ProductProfile &profile, const ClusterPlan &plan)
            lines(kFailoverSeparator);
 }
 
-/// Repeats `line`, a line of a load balancer configuration, for each dashboard node. ADDRESS is
-/// replaced by the node's address and HTTPS port, and NUMBER by a counter that starts at 1.
-QString repeatLineForDashboardNodes(const ProductProfile &profile, const ClusterPlan &plan,
-                                    const QString &line)
+/// Fills in the template `name` of resources/documents/clients/.
+QString renderClientSetting(const QString &name, const QVariantMap &values)
 {
-    QString lines;
-    int number = 0;
-    for (const NodePlan &node : plan.nodesWith(Role::Dashboard)) {
-        QString lineForNode = line;
-        lineForNode.replace("NUMBER"_L1, QString::number(++number));
-        lines +=
-            lineForNode.replace("ADDRESS"_L1, nodeAddressWithPort(profile, plan, node, "https"_L1));
-    }
-    return lines;
+    return QString::fromUtf8(renderDocument(u"clients/"_s + name, values));
 }
 
 /// A regular expression for the paths that the dashboards need (facts: clients, load balancers).
@@ -102,114 +93,41 @@ const QString kSignInServicePath = u"/services/AuthenticationAdmin"_s;
 /// such URLs, because Tomcat could resolve them to a blocked path.
 const QString kPathTraversalPattern = u"([.]|%2e)([.]|%2e)"_s;
 
-/// Returns the addresses of the dashboard nodes, each only once.
-QStringList dashboardAddresses(const ClusterPlan &plan)
-{
-    QStringList addresses;
-    for (const NodePlan &node : plan.nodesWith(Role::Dashboard))
-        addresses.append(hostForClients(plan, node));
-    addresses.removeDuplicates();
-    return addresses;
-}
-
-/// Returns the configuration of nginx. The nodes do not share sessions, so each browser must stay
-/// with its node.
-QString nginxConfiguration(const ProductProfile &profile, const ClusterPlan &plan)
+/// Returns the values for the configurations of nginx and HAProxy.
+QVariantMap loadBalancerValues(const ProductProfile &profile, const ClusterPlan &plan)
 {
     static const QRegularExpression ipv4AddressRegex(u"\\A[\\d.]+\\z"_s);
-    QString nodeAllowDirectives;
-    for (const QString &address : dashboardAddresses(plan))
-        nodeAllowDirectives +=
-            address.contains(ipv4AddressRegex)
-                ? u"        allow %1;\n"_s.arg(address)
-                : u"        # Add \"allow\" with the IP address of %1.\n"_s.arg(address);
-    return u"upstream das_dashboards {\n"
-           "    ip_hash;\n"
-           "%1"
-           "}\n"
-           "server {\n"
-           "    listen 443 ssl;\n"
-           "    server_name %2;\n"
-           "    ssl_certificate /etc/nginx/%2.pem;\n"
-           "    ssl_certificate_key /etc/nginx/%2.key;\n"
-           "    proxy_http_version 1.1;\n"
-           "    proxy_set_header Host $host;\n"
-           "    proxy_set_header Upgrade $http_upgrade;\n"
-           "    proxy_set_header Connection \"upgrade\";\n"
-           "    proxy_read_timeout 5m;\n"
-           "    if ($request_uri ~* \"^[^?]*%3\") { return 403; }\n"
-           "    location = / { return 302 /portal/; }\n"
-           "    location ~ %4 { proxy_pass https://das_dashboards; }\n"
-           "    # The portal calls this service to sign a user in.\n"
-           "    location = %5 {\n"
-           "%6"
-           "        deny all;\n"
-           "        proxy_pass https://das_dashboards;\n"
-           "    }\n"
-           "    location ~ %7 {\n"
-           "        # For the management console, add: allow ADMINISTRATOR_IP;\n"
-           "        deny all;\n"
-           "        proxy_pass https://das_dashboards;\n"
-           "    }\n"
-           "    location / { return 403; }\n"
-           "}\n"_s.arg(repeatLineForDashboardNodes(profile, plan, u"    server ADDRESS;\n"_s),
-                       plan.cluster.loadBalancerHostName, kPathTraversalPattern,
-                       kDashboardUrlPathPattern, kSignInServicePath, nodeAllowDirectives,
-                       kConsoleUrlPathPattern);
-}
-
-QString haproxyConfiguration(const ProductProfile &profile, const ClusterPlan &plan)
-{
-    QString nodeAddressAclLines;
-    for (const QString &address : dashboardAddresses(plan))
-        nodeAddressAclLines += u"    acl from_node src %1\n"_s.arg(address);
-    return u"frontend das_https\n"
-           "    mode http\n"
-           "    timeout client 5m\n"
-           "    bind :443 ssl crt /etc/haproxy/%2.pem\n"
-           "    acl parent_folder path_reg -i %3\n"
-           "    acl dashboard path_reg %4\n"
-           "    # The portal calls this service to sign a user in.\n"
-           "    acl sign_in path %5\n"
-           "%6"
-           "    acl console path_reg %7\n"
-           "    acl administrator always_false\n"
-           "    # For the management console, add: acl administrator src ADMINISTRATOR_IP\n"
-           "    http-request redirect location /portal/ if { path / }\n"
-           "    http-request deny if parent_folder\n"
-           "    http-request deny unless dashboard || sign_in from_node || console administrator\n"
-           "    default_backend das_dashboards\n"
-           "backend das_dashboards\n"
-           "    mode http\n"
-           "    balance roundrobin\n"
-           "    cookie DASNODE insert indirect nocache httponly secure\n"
-           "    timeout connect 5s\n"
-           "    timeout server 5m\n"
-           "    timeout tunnel 1h\n"
-           "%1"_s.arg(repeatLineForDashboardNodes(
-                          profile, plan,
-                          u"    server dashboardNUMBER ADDRESS check ssl verify none "
-                          "cookie dashboardNUMBER\n"_s),
-                      plan.cluster.loadBalancerHostName, kPathTraversalPattern,
-                      kDashboardUrlPathPattern, kSignInServicePath, nodeAddressAclLines,
-                      kConsoleUrlPathPattern);
+    QVariantList servers;
+    QVariantList hosts;
+    for (const NodePlan &node : plan.nodesWith(Role::Dashboard)) {
+        servers.append(
+            QVariantMap{{u"number"_s, servers.size() + 1},
+                        {u"address"_s, nodeAddressWithPort(profile, plan, node, "https"_L1)}});
+        const QString name = hostForClients(plan, node);
+        const QVariant host =
+            QVariantMap{{u"host"_s, name}, {u"isIpAddress"_s, name.contains(ipv4AddressRegex)}};
+        if (!hosts.contains(host))
+            hosts.append(host);
+    }
+    return {{u"publicName"_s, plan.cluster.loadBalancerHostName},
+            {u"servers"_s, servers},
+            {u"hosts"_s, hosts},
+            {u"parentFolderPattern"_s, kPathTraversalPattern},
+            {u"dashboardPathPattern"_s, kDashboardUrlPathPattern},
+            {u"consolePathPattern"_s, kConsoleUrlPathPattern},
+            {u"signInPath"_s, kSignInServicePath}};
 }
 
 QString apiManagerAnalyticsXml(const ProductProfile &profile, const ClusterPlan &plan)
 {
-    return u"<Enabled>true</Enabled>\n"
-           "<DASServerURL>%1</DASServerURL>\n"
-           "<DASAuthServerURL>%2</DASAuthServerURL>\n"
-           "<DASUsername>admin</DASUsername>\n"
-           "<DASPassword>ENTER-THE-PASSWORD</DASPassword>\n"
-           "<DASRestApiURL>%3</DASRestApiURL>\n"
-           "<DASRestApiUsername>admin</DASRestApiUsername>\n"
-           "<DASRestApiPassword>ENTER-THE-PASSWORD</DASRestApiPassword>\n"_s.arg(
-               receiverUrlGroup(profile, plan, "tcp"_L1, "thrift"_L1),
-               receiverUrlGroup(profile, plan, "ssl"_L1, "thrift.ssl"_L1),
-               "https://"_L1 + nodeAddressWithPort(profile, plan,
-                                                   plan.nodesWith(Role::Receiver).first(),
-                                                   "https"_L1));
+    return renderClientSetting(
+        u"api-manager-analytics.xml"_s,
+        {{u"receiverUrls"_s, receiverUrlGroup(profile, plan, "tcp"_L1, "thrift"_L1)},
+         {u"authenticationUrls"_s, receiverUrlGroup(profile, plan, "ssl"_L1, "thrift.ssl"_L1)},
+         {u"restUrl"_s,
+          QString(u"https://"_s + nodeAddressWithPort(profile, plan,
+                                                      plan.nodesWith(Role::Receiver).first(),
+                                                      "https"_L1))}});
 }
 
 /// Returns the settings of API Manager 1.10, or an empty string if the plan has no statistics
@@ -218,12 +136,10 @@ QString apiUsageTrackingXml(const ProductProfile &profile, const ClusterPlan &pl
 {
     if (!plan.databases.statistics.isPlanned())
         return {};
-    return u"<Enabled>true</Enabled>\n"
-           "<DASServerURL>%1</DASServerURL>\n"
-           "<DASUsername>admin</DASUsername>\n"
-           "<DASPassword>ENTER-THE-PASSWORD</DASPassword>\n"
-           "<DataSourceName>jdbc/WSO2AM_STATS_DB</DataSourceName>\n"_s.arg(
-               receiverUrlGroup(profile, plan, "tcp"_L1, "thrift"_L1, kLoadBalancingSeparator));
+    return renderClientSetting(
+        u"api-usage-tracking.xml"_s,
+        {{u"receiverUrls"_s,
+          receiverUrlGroup(profile, plan, "tcp"_L1, "thrift"_L1, kLoadBalancingSeparator)}});
 }
 
 /// Returns API Manager's datasource WSO2AM_STATS_DB with the values of the plan, or an empty string
@@ -234,51 +150,24 @@ QString statisticsDatasourceXml(const ProductProfile & /*profile*/, const Cluste
     if (!database.isPlanned())
         return {};
     const DatabaseConnection &connection = plan.connectionForDatabase(database);
-    return u"<datasource>\n"
-           "    <name>WSO2AM_STATS_DB</name>\n"
-           "    <description>The statistics that the analytics nodes write</description>\n"
-           "    <jndiConfig>\n"
-           "        <name>jdbc/WSO2AM_STATS_DB</name>\n"
-           "    </jndiConfig>\n"
-           "    <definition type=\"RDBMS\">\n"
-           "        <configuration>\n"
-           "            <url>%1</url>\n"
-           "            <username>%2</username>\n"
-           "            <password>ENTER-THE-PASSWORD</password>\n"
-           "            <driverClassName>%3</driverClassName>\n"
-           "            <maxActive>50</maxActive>\n"
-           "            <maxWait>60000</maxWait>\n"
-           "            <testOnBorrow>true</testOnBorrow>\n"
-           "            <validationQuery>%4</validationQuery>\n"
-           "            <validationInterval>30000</validationInterval>\n"
-           "            <defaultAutoCommit>false</defaultAutoCommit>\n"
-           "        </configuration>\n"
-           "    </definition>\n"
-           "</datasource>\n"_s.arg(
-               deployedJdbcUrl(plan, database).toHtmlEscaped(),
-               effectiveDatabaseUser(plan, database).toHtmlEscaped(),
-               driverClassForUrl(connection, jdbcUrl(plan, database)).toHtmlEscaped(),
-               connection.type->validationQuery);
+    return renderClientSetting(
+        u"statistics-datasource.xml"_s,
+        {{u"url"_s, deployedJdbcUrl(plan, database)},
+         {u"user"_s, effectiveDatabaseUser(plan, database)},
+         {u"driverClass"_s, driverClassForUrl(connection, jdbcUrl(plan, database))},
+         {u"validationQuery"_s, connection.type->validationQuery}});
 }
 
 QString publisherPropertiesXml(const ProductProfile &profile, const ClusterPlan &plan)
 {
-    return u"<property name=\"receiverURL\">%1</property>\n"
-           "<property name=\"username\">admin</property>\n"
-           "<property encrypted=\"false\" name=\"password\">ENTER-THE-PASSWORD</property>\n"_s.arg(
-               receiverUrlGroup(profile, plan, "tcp"_L1, "thrift"_L1));
+    return renderClientSetting(
+        u"event-publisher.xml"_s,
+        {{u"receiverUrls"_s, receiverUrlGroup(profile, plan, "tcp"_L1, "thrift"_L1)}});
 }
 
 QString loginListenersXml(const ProductProfile & /*profile*/, const ClusterPlan & /*plan*/)
 {
-    QString lines;
-    for (const auto &[name, order] : {std::pair("DASLoginDataPublisherImpl"_L1, "10"_L1),
-                                      std::pair("DASSessionDataPublisherImpl"_L1, "11"_L1)})
-        lines += u"<EventListener "
-                 "type=\"org.wso2.carbon.identity.core.handler.AbstractIdentityMessageHandler\" "
-                 "name=\"org.wso2.carbon.identity.data.publisher.application.authentication.impl."
-                 "%1\" orderId=\"%2\" enable=\"true\"/>\n"_s.arg(name, order);
-    return lines;
+    return renderClientSetting(u"identity-listeners.xml"_s, {});
 }
 
 QString esbStatisticsProperty(const ProductProfile & /*profile*/, const ClusterPlan & /*plan*/)
@@ -297,10 +186,9 @@ QString esbTracingProperties(const ProductProfile & /*profile*/, const ClusterPl
 /// Returns the lines with which API Manager sends its log (facts: clients, log analyzer).
 QString logAppenderProperties(const ProductProfile &profile, const ClusterPlan &plan)
 {
-    return u"log4j.appender.DAS_AGENT.url=%1\n"
-           "log4j.appender.DAS_AGENT.userName=admin\n"
-           "log4j.appender.DAS_AGENT.password=ENTER-THE-PASSWORD\n"_s.arg(
-               receiverUrlGroup(profile, plan, "tcp"_L1, "thrift"_L1));
+    return renderClientSetting(
+        u"log4j.properties"_s,
+        {{u"receiverUrls"_s, receiverUrlGroup(profile, plan, "tcp"_L1, "thrift"_L1)}});
 }
 
 /// Returns a line with the URL of the portal's dashboard `id`, or an empty string if no node shows
@@ -550,6 +438,7 @@ QList<ClientStep> loadBalancerSetupSteps(const ProductProfile &profile, const Cl
 {
     if (plan.cluster.loadBalancerHostName.isEmpty() || plan.nodesWith(Role::Dashboard).isEmpty())
         return {};
+    const QVariantMap values = loadBalancerValues(profile, plan);
     return {
         {Text::tr("Load balance the dashboards with nginx"),
          Text::tr("This publishes the dashboards, but not the management console. The dashboard "
@@ -558,10 +447,10 @@ QList<ClientStep> loadBalancerSetupSteps(const ProductProfile &profile, const Cl
                   "allow the IP addresses of your administrators where the comment in the "
                   "configuration shows it.")
              .arg(plan.cluster.loadBalancerHostName),
-         nginxConfiguration(profile, plan)},
+         renderClientSetting(u"nginx.conf"_s, values)},
         {Text::tr("Alternative: load balance the dashboards with HAProxy"),
          Text::tr("The certificate file must also contain the private key."),
-         haproxyConfiguration(profile, plan)}};
+         renderClientSetting(u"haproxy.cfg"_s, values)}};
 }
 
 } // namespace das

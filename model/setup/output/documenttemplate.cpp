@@ -153,7 +153,7 @@ QByteArray renderDocument(const QString &name, const QVariantMap &values)
     Q_ASSERT_X(document.is_valid(), qPrintable(name), document.error_message().c_str());
     document.set_custom_escape([&name](const std::string &value) {
         const QString line = oneLine(QString::fromStdString(value));
-        if (name.endsWith(".html"_L1))
+        if (name.endsWith(".html"_L1) || name.endsWith(".xml"_L1))
             return line.toHtmlEscaped().toStdString();
         return (name.endsWith(".md"_L1) ? escapedMarkdown(line) : line).toStdString();
     });

@@ -12,10 +12,10 @@ namespace das {
 /// Returns the document `name`, such as "runbook.html", in UTF-8.
 ///
 /// `values` can contain texts, numbers, booleans, lists and maps. An empty text counts as false.
-/// The ending of `name` decides how {{value}} is escaped: for HTML, for Markdown, or as one line of
-/// plain text. The paragraphs of a document that ends in ".txt" are wrapped, and its lines that
-/// begin with "#." are numbered. {{>NAME}} inserts parts/NAME.txt, a text that is used more than
-/// once.
+/// The ending of `name` decides how {{value}} is escaped: for HTML and XML, for Markdown, or as one
+/// line of plain text. The paragraphs of a document that ends in ".txt" are wrapped, and its lines
+/// that begin with "#." are numbered. {{>NAME}} inserts parts/NAME.txt, a text that is used more
+/// than once.
 QByteArray renderDocument(const QString &name, const QVariantMap &values);
 
 } // namespace das
