@@ -141,9 +141,7 @@ QString sqlServerCreationSql(const DatabaseConnection &connection, const QString
 
 constexpr StrictModeWorkaround kMySqlStrictModeWorkaround{
     "dbscripts/mysql5.7.sql"_L1, "tables: {newer} on MySQL 5.7 and later, {older} on 5.6"_L1,
-    "tables: {older}, on MySQL 5.7 and later with sql_mode=''"_L1,
-    "case $(mysql -N -h %1 -P %2 -u %3 -e 'SELECT VERSION()') in\n"
-    "5.[0-6].* | *MariaDB*)\n%4\n;;\n*)\n%5\n;;\nesac\n"_L1};
+    "tables: {older}, on MySQL 5.7 and later with sql_mode=''"_L1};
 
 // The supported database server types (facts: databases, drivers).
 //

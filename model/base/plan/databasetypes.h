@@ -67,10 +67,6 @@ struct StrictModeWorkaround {
     /// is used if the product pack has no script that works in strict mode. {older} is replaced
     /// with the script path.
     QLatin1StringView sqlCommentOnDisablingStrictMode;
-    /// A shell `case` statement that queries the server's version and runs one of two commands.
-    /// Fill it in with QString::arg(): %1 host, %2 port, %3 user, %4 the command for MySQL up to
-    /// 5.6 and MariaDB, and %5 the command for newer MySQL servers.
-    QLatin1StringView serverVersionSwitchTemplate;
 };
 
 /// Describes where to download a jar that the product packs do not include.

@@ -3,6 +3,7 @@
 #include "base/plan/databases.h"
 #include "base/plan/databaseservers.h"
 #include "base/support/shellquote.h"
+#include "setup/output/documenttemplate.h"
 #include "setup/prerequisites/databasesql.h"
 
 #include <QRegularExpression>
@@ -19,39 +20,15 @@ QString withoutPasswordPrompt(QString commands)
     return commands.replace(passwordPromptOptionRegex, u" "_s).trimmed();
 }
 
-QString tableCreationCommands(const ProductProfile &profile, const ClusterPlan &plan)
-{
-    const QString strictModeCommands =
-        withoutPasswordPrompt(createTablesCommands(profile, plan, true));
-    const QString nonStrictModeCommands =
-        withoutPasswordPrompt(createTablesCommands(profile, plan, false));
-    if (strictModeCommands == nonStrictModeCommands)
-        return strictModeCommands + u'\n';
-    const DatabaseConnection &connection = plan.connection();
-    const DatabaseHost host = hostsInFailoverOrder(connection).first();
-    return QString(connection.type->strictModeWorkaround->serverVersionSwitchTemplate)
-        .arg(shellQuoted(host.name), QString::number(host.port), shellQuoted(connection.user),
-             nonStrictModeCommands, strictModeCommands);
-}
-
-/// Returns the shell `commands` commented out, below a note that asks the user to fill in the
-/// database server's address. It is used if the plan lacks that address. Without an address, the
-/// commands would connect to the local computer.
-QString commentedOutCommands(const QString &title, const QString &commands)
+QString commentedOut(QString commands)
 {
     static const QRegularExpression nonEmptyLineStartRegex(u"^(?=.)"_s,
                                                            QRegularExpression::MultilineOption);
-    return u"\n"
-           "# %1: replace HOST with the address of the database server, and uncomment the "
-           "commands.\n"
-           "echo 'Enter the host of %1 in this script' >&2\n"_s.arg(title) +
-           QString(commands).replace(nonEmptyLineStartRegex, u"# "_s);
+    return commands.replace(nonEmptyLineStartRegex, u"# "_s);
 }
 
-/// Returns a command that prints a warning if a JDBC URL of the plan turns on TLS, or else an empty
-/// string. The script cannot demand TLS itself, because the clients of MySQL and MariaDB have the
-/// same name but different options, and no client reads Java's truststores.
-QString unenforcedTlsWarning(const ClusterPlan &plan)
+/// Returns true if a JDBC URL of the plan turns on TLS.
+bool hasUrlWithTls(const ClusterPlan &plan)
 {
     static const QRegularExpression tlsParameterRegex(
         u"[?&;](sslMode=(require|verify)|(useSSL|requireSSL|ssl|encrypt)=(true|yes|strict))"_s,
@@ -66,67 +43,65 @@ QString unenforcedTlsWarning(const ClusterPlan &plan)
         if (shared.isNeededBy(plan) && database.isPlanned())
             urls.append(jdbcUrl(plan, database));
     }
-    if (urls.filter(tlsParameterRegex).isEmpty())
-        return {};
-    return u"echo 'Warning: Before you enter the password, set up your database client to require "
-           "TLS, for example in ~/.my.cnf or with PGSSLMODE. The plan asks for TLS, but this "
-           "script does not enforce it.' >&2\n"_s;
+    return !urls.filter(tlsParameterRegex).isEmpty();
 }
 
-QString commandsForDatabaseServer(const ProductProfile &profile, ClusterPlan plan,
+/// Returns the commands for the only database server of `plan`, without a final line break.
+QString commandsForDatabaseServer(const ProductProfile &profile, const ClusterPlan &plan,
                                   const QString &sqlFile)
 {
-    if (plannedDatabases(plan).isEmpty())
-        return {};
+    const DatabaseConnection &connection = plan.connection();
+    const DatabaseHost host = hostsInFailoverOrder(connection).value(0);
+    const QString createTables = withoutPasswordPrompt(createTablesCommands(profile, plan, false));
+    const QString createTablesInStrictMode =
+        withoutPasswordPrompt(createTablesCommands(profile, plan, true));
+    const QVariantMap values{
+        {u"asksForTls"_s, hasUrlWithTls(plan)},
+        {u"passwordVariable"_s, connection.type->passwordEnvironmentVariable},
+        {u"hostAndUser"_s, shellQuoted(u"%1, %2"_s.arg(connection.host, connection.user))},
+        {u"host"_s, shellQuoted(host.name)},
+        {u"port"_s, host.port},
+        {u"user"_s, shellQuoted(connection.user)},
+        {u"createDatabases"_s,
+         withoutPasswordPrompt(createDatabasesCommand(plan, u"\"$here\"/"_s + sqlFile))},
+        {u"dependsOnMySqlVersion"_s, createTables != createTablesInStrictMode},
+        {u"createTables"_s, createTables},
+        {u"createTablesInStrictMode"_s, createTablesInStrictMode}};
+    return QString::fromUtf8(renderDocument(u"database-server.sh"_s, values)).chopped(1);
+}
+
+/// Returns the values of databases.sh for the only database server of `plan`. If the plan lacks its
+/// address, the commands are commented out, because they would connect to the local computer.
+QVariantMap databaseServerValues(const ProductProfile &profile, ClusterPlan plan,
+                                 const QString &sqlFile)
+{
     DatabaseConnection &connection = plan.connection();
     const bool hasHost = !connection.host.isEmpty() || connection.type->usesUserSchemasAsDatabases;
     if (!hasHost)
         connection.host = u"HOST"_s;
-    const QString environmentVariable = connection.type->passwordEnvironmentVariable;
-    const QString passwordPrompt =
-        environmentVariable.isEmpty()
-            ? QString()
-            : u"ask %1\n%2=$password\nexport %2\n"_s.arg(
-                  shellQuoted(u"%1, %2"_s.arg(connection.host, connection.user)),
-                  environmentVariable);
-    const QString commands =
-        unenforcedTlsWarning(plan) + passwordPrompt +
-        withoutPasswordPrompt(createDatabasesCommand(plan, u"\"$here\"/"_s + sqlFile)) + u'\n' +
-        tableCreationCommands(profile, plan);
-    return hasHost ? u"\n# %1\n"_s.arg(connection.type->title) + commands
-                   : commentedOutCommands(connection.type->title, commands);
+    const QString commands = commandsForDatabaseServer(profile, plan, sqlFile);
+    return {{u"title"_s, connection.type->title},
+            {u"hasHost"_s, hasHost},
+            {u"commands"_s, hasHost ? commands : commentedOut(commands)}};
 }
 
 } // namespace
 
 QString databaseCreationScript(const ProductProfile &profile, const ClusterPlan &plan)
 {
-    const QString folder = profile.analyticsFolder();
-    QString script = u"#!/bin/sh\n"
-                     "# Creates the databases and tables of the cluster. Run it once, before the "
-                     "first start.\n"
-                     "# Usage: sh databases.sh HOME\n"
-                     "# HOME is an installation folder or an unpacked product pack. Its SQL "
-                     "scripts create the tables.\n"
-                     "set -e\n"
-                     "here=$(CDPATH='' cd -- \"$(dirname -- \"$0\")\" && pwd -P)\n"
-                     "cd -- \"${1:?enter an installation folder or unpacked pack}%1\"\n"
-                     "trap 'stty echo 2>/dev/null || :' EXIT\n\n"
-                     "ask() { # SERVER, USER\n"
-                     "    printf 'Password for %s: ' \"$1\" >&2\n"
-                     "    stty -echo 2>/dev/null || :\n"
-                     "    IFS= read -r password\n"
-                     "    stty echo 2>/dev/null || :\n"
-                     "    echo >&2\n"
-                     "}\n"_s.arg(folder.isEmpty() ? QString() : u'/' + folder);
     const ClusterPlan planWithUrlConnections = withConnectionsAddedFromJdbcUrls(plan);
+    QVariantList servers;
     for (const DatabaseConnection &connection : planWithUrlConnections.connections) {
-        if (unsupportedJdbcScheme(planWithUrlConnections, connection).isEmpty())
-            script += commandsForDatabaseServer(
-                profile, planForSingleDatabaseServer(planWithUrlConnections, connection),
-                creationSqlFileName(planWithUrlConnections, connection));
+        if (!unsupportedJdbcScheme(planWithUrlConnections, connection).isEmpty())
+            continue;
+        const ClusterPlan server = planForSingleDatabaseServer(planWithUrlConnections, connection);
+        if (!plannedDatabases(server).isEmpty())
+            servers.append(databaseServerValues(
+                profile, server, creationSqlFileName(planWithUrlConnections, connection)));
     }
-    return script;
+    return QString::fromUtf8(
+        renderDocument(kDatabaseScriptFileName,
+                       {{u"serverFolder"_s, profile.analyticsFolder()}, {u"servers"_s, servers}}));
 }
 
 } // namespace das

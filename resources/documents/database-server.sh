@@ -1,0 +1,25 @@
+{{! The commands of databases.sh for one database server. The values are already quoted for the shell. }}
+{{#asksForTls}}
+{{! The script cannot demand TLS itself, because the clients of MySQL and MariaDB have the same name but different options,
+    and no client reads Java's truststores. }}
+echo 'Warning: Before you enter the password, set up your database client to require TLS, for example in ~/.my.cnf or with PGSSLMODE. The plan asks for TLS, but this script does not enforce it.' >&2
+{{/asksForTls}}
+{{#passwordVariable}}
+ask {{{hostAndUser}}}
+{{passwordVariable}}=$password
+export {{passwordVariable}}
+{{/passwordVariable}}
+{{{createDatabases}}}
+{{^dependsOnMySqlVersion}}
+{{{createTables}}}
+{{/dependsOnMySqlVersion}}
+{{#dependsOnMySqlVersion}}
+case $(mysql -N -h {{{host}}} -P {{port}} -u {{{user}}} -e 'SELECT VERSION()') in
+5.[0-6].* | *MariaDB*)
+{{{createTables}}}
+;;
+*)
+{{{createTablesInStrictMode}}}
+;;
+esac
+{{/dependsOnMySqlVersion}}

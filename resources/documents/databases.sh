@@ -1,0 +1,28 @@
+#!/bin/sh
+# Creates the databases and tables of the cluster. Run it once, before the first start.
+# Usage: sh databases.sh HOME
+# HOME is an installation folder or an unpacked product pack. Its SQL scripts create the tables.
+set -e
+here=$(CDPATH='' cd -- "$(dirname -- "$0")" && pwd -P)
+cd -- "${1:?enter an installation folder or unpacked pack}{{#serverFolder}}/{{.}}{{/serverFolder}}"
+trap 'stty echo 2>/dev/null || :' EXIT
+
+ask() { # SERVER, USER
+    printf 'Password for %s: ' "$1" >&2
+    stty -echo 2>/dev/null || :
+    IFS= read -r password
+    stty echo 2>/dev/null || :
+    echo >&2
+}
+{{#servers}}
+
+{{#hasHost}}
+# {{title}}
+{{/hasHost}}
+{{^hasHost}}
+# {{title}}: replace HOST with the address of the database server, and uncomment the commands.
+echo 'Enter the host of {{title}} in this script' >&2
+{{/hasHost}}
+{{! database-server.sh has these commands. }}
+{{{commands}}}
+{{/servers}}
