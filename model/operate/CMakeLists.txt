@@ -9,6 +9,7 @@ das_add_model_library(logs
 target_link_libraries(das_logs PUBLIC das_support das_plan PRIVATE das_profile das_resources Qt6::Xml)
 
 das_add_model_library(ssh
+    hostshell.cpp
     lastingshell.cpp
     runfolder.cpp
     sshconfig.cpp

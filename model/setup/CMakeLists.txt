@@ -118,12 +118,11 @@ set_property(GLOBAL APPEND PROPERTY DAS_MODEL_FOLDERS setup/services)
 
 das_add_model_library(script
     folderscript.cpp
-    hostshell.cpp
-    localtransport.cpp
     nodeclient.cpp
     nodeinstallation.cpp
     processcalls.cpp
     readscript.cpp
+    scriptcall.cpp
 )
 target_link_libraries(das_script
     PUBLIC das_support das_profile das_pack das_change das_output das_records

@@ -7,8 +7,8 @@
 #include "base/support/oneline.h"
 #include "base/support/text.h"
 #include "setup/records/noderecord.h"
-#include "setup/script/hostshell.h"
 #include "setup/script/readscript.h"
+#include "setup/script/scriptcall.h"
 
 #include <QRegularExpression>
 

@@ -9,8 +9,8 @@ namespace das {
 /// cost the host many times more than the check itself. Use an object from one thread only.
 class LastingShell {
 public:
-    /// Starts the shell. `commandLine` is a result of Transport::bashCommandLine(). If it is empty,
-    /// every check fails.
+    /// Starts the shell. `commandLine` is a result of SshTransport::bashCommandLine(). If it is
+    /// empty, every check fails.
     explicit LastingShell(const QStringList &commandLine);
     ~LastingShell();
     Q_DISABLE_COPY_MOVE(LastingShell)

@@ -2,7 +2,7 @@
 
 #include "base/support/text.h"
 #include "operate/logs/clusterremedy.h"
-#include "setup/script/hostshell.h"
+#include "setup/script/scriptcall.h"
 
 #include <QRegularExpression>
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "setup/script/transport.h"
+#include "operate/ssh/hostcommand.h"
 
 namespace das {
 

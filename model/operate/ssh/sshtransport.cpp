@@ -3,9 +3,9 @@
 #include "base/plan/sshvalues.h"
 #include "base/support/fileio.h"
 #include "base/support/text.h"
+#include "operate/ssh/hostshell.h"
 #include "operate/ssh/sshconfig.h"
 #include "operate/ssh/ssherrors.h"
-#include "setup/script/hostshell.h"
 
 #include <QFile>
 #include <QRegularExpression>
@@ -187,7 +187,7 @@ TransportError asSignInRefusal(TransportError refusal)
 HostResult toHostResult(const HostShellReply &reply, const QString &user)
 {
     using enum HostShellReply::State;
-    const HostOutput &result = reply.result;
+    const ScriptOutput &result = reply.result;
     if (reply.state == RanAsSshUser || reply.state == RanWithSudo ||
         (reply.state != SudoRefused && result.exitCode == 0))
         return result;

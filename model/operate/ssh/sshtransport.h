@@ -3,8 +3,8 @@
 /// \file
 /// Runs shell scripts on hosts with OpenSSH. Only this place builds commands of ssh.
 
+#include "operate/ssh/hostcommand.h"
 #include "operate/ssh/runfolder.h"
-#include "setup/script/transport.h"
 
 #include <QHash>
 #include <QProcessEnvironment>
@@ -12,9 +12,6 @@
 #include <optional>
 
 namespace das {
-
-struct ProcessCall;
-struct ProcessCallResult;
 
 enum class PasswordKind : quint8 { Ssh, Sudo, JumpHost };
 
@@ -77,19 +74,21 @@ struct SignInCallbacks {
 /// A jump host, whether from the plan or from the user's SSH configuration, is signed in to first
 /// and only once. All hosts behind it share that connection, because servers block a client after a
 /// few failed sign-ins.
-class SshTransport final : public Transport {
+class SshTransport {
 public:
     SshTransport(SshAccess access, SignInCallbacks questions);
-    ~SshTransport() override;
+    ~SshTransport();
     Q_DISABLE_COPY_MOVE(SshTransport)
 
     /// Runs the commands in parallel, and returns their results in the same order. Asks the user to
     /// confirm host keys and enter passwords as needed. A command fails if its host stops
     /// responding for about 30 seconds. It fails without starting ssh if findInvalidSshValues()
     /// rejects its host, its user or the access settings.
-    QList<HostResult> run(const QList<HostCommand> &commands,
-                          const CancelCheck &isCancelled) override;
-    QStringList bashCommandLine(const QString &host) override;
+    QList<HostResult> run(const QList<HostCommand> &commands, const CancelCheck &isCancelled);
+    /// Returns the program and the arguments that start Bash on `host`, over the connection that
+    /// run() has opened. Bash reads its commands from the standard input. The program never signs
+    /// in by itself, and any thread may start it. Returns an empty list without such a connection.
+    QStringList bashCommandLine(const QString &host);
 
 private:
     struct Job;

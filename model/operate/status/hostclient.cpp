@@ -5,7 +5,6 @@
 #include "base/support/text.h"
 #include "operate/status/hostscript.h"
 #include "setup/change/planapplier.h"
-#include "setup/script/localtransport.h"
 
 #include <QNetworkInterface>
 
@@ -37,11 +36,16 @@ bool hasLoggedFailedConnection(const NodeState &state)
            });
 }
 
-std::unique_ptr<Transport> createTransport(const NodeAccess &access)
+NodeOutput outputOfTransportError(const TransportError &error)
 {
-    if (access.isLocal)
-        return std::make_unique<LocalTransport>();
-    return std::make_unique<SshTransport>(access.access, access.signIn);
+    using enum TransportError::Kind;
+    return {.failure = NodeFailure{.cause = error.cause,
+                                   .remedy = error.remedy,
+                                   .isUnreachable = true,
+                                   .dependsOnSshUser = error.kind == AccessDenied ||
+                                                       error.kind == NeedsSshPassword ||
+                                                       error.kind == NeedsSudoPassword},
+            .wasConnectionLost = error.kind == ConnectionLost};
 }
 
 } // namespace
@@ -65,11 +69,13 @@ SshAccess sshAccessFromPlan(const ClusterPlan &plan)
 }
 
 HostClient::HostClient(const DeploymentInput &input, NodeAccess access)
-    : NodeClient(input, createTransport(access), access.isCancelled),
+    : NodeClient(input, access.isCancelled),
       m_access(std::move(access)),
       m_needs(*input.profile, input.plan),
       m_serviceObserver(input.plan, m_access.isCancelled)
 {
+    if (!m_access.isLocal)
+        m_ssh.emplace(m_access.access, m_access.signIn);
     for (const NodePlan &node : input.plan.nodes)
         m_areRolesSetInStartScriptByNode.insert(
             node.id, setsRolesInStartScript(*input.profile, input.plan, node));
@@ -101,7 +107,7 @@ bool HostClient::areServersUnchanged(const ClusterState &state)
     for (const NodeState &server : state.nodes) {
         const QString host = node(server.node).ip;
         const QStringList commandLine =
-            m_access.isLocal ? QStringList{u"sh"_s} : m_transport->bashCommandLine(host);
+            m_access.isLocal ? QStringList{u"sh"_s} : bashCommandLine(server.node);
         const QString offset = QString::number(m_serverLogByNode[server.node].readByteCount() + 1);
         shells.append(&m_shellByHost.try_emplace(host, commandLine).first->second);
         shells.last()->startCheck(kUnchangedServerFunction +
@@ -122,7 +128,7 @@ QList<ObservingNode> HostClient::observingNodes(const ClusterState &state)
     for (const NodeState &reached : state.nodes) {
         if (!reached.wasInspected() || m_input.plan.node(reached.node) == nullptr)
             continue;
-        const QStringList bash = m_transport->bashCommandLine(node(reached.node).ip);
+        const QStringList bash = bashCommandLine(reached.node);
         // A folder on this computer without a server may be meant for another host.
         if (m_access.isLocal ? reached.isRunning() || areAllNodeAddressesLocal(m_input.plan)
                              : !bash.isEmpty())
@@ -148,7 +154,7 @@ void HostClient::observeSpark(ClusterState &state)
         if (!server.isRunning() || (server.log && server.log->run.isKnown() &&
                                     !server.log->sparkMasterStartedLine.isKnown()))
             continue;
-        const QStringList bash = m_transport->bashCommandLine(node(server.node).ip);
+        const QStringList bash = bashCommandLine(server.node);
         const bool canAsk = server.log && server.log->sparkMasterPagePort != 0 &&
                             (m_access.isLocal || !bash.isEmpty());
         server.sparkMaster = canAsk ? askSparkMaster(*server.log, bash, m_access.isCancelled)
@@ -182,7 +188,7 @@ NodeState HostClient::waitUntilJoined(const QString &observerNode, const QString
     return queryNodeStates({observerNode}, {u"--wait-for"_s, endpoints.join(u' ')}).first();
 }
 
-HostCommand HostClient::scriptOf(const QString &name) const
+ScriptCall HostClient::scriptOf(const QString &name) const
 {
     const SshPlan &ssh = m_input.plan.ssh;
     const QString &owner = m_access.access.owner;
@@ -198,17 +204,35 @@ HostCommand HostClient::scriptOf(const QString &name) const
     arguments.append(m_access.isLocal ? node(name).folderOnThisComputer() : node(name).home);
     const QString startCommand = startCommandLine(*m_input.profile, node(name),
                                                   m_areRolesSetInStartScriptByNode.value(name));
-    return {.host = node(name).ip,
+    return {.node = name,
             .script = hostScript(m_needs, node(name), startCommand),
-            .arguments = arguments,
-            .privilege =
-                owner.isEmpty() ? HostCommand::Privilege::SshUser : HostCommand::Privilege::Root};
+            .arguments = arguments};
 }
 
-QList<NodeOutput> HostClient::runScripts(QList<HostCommand> commands)
+QList<NodeOutput> HostClient::execute(const QList<ScriptCall> &calls,
+                                      const CancelCheck &isCancelled)
 {
     m_shellByHost.clear(); // A hardened host allows only a few sessions on one connection.
-    return NodeClient::runScripts(std::move(commands));
+    if (!m_ssh)
+        return NodeClient::execute(calls, isCancelled);
+    using enum HostCommand::Privilege;
+    QList<HostCommand> commands;
+    for (const ScriptCall &call : calls)
+        commands.append({.host = node(call.node).ip,
+                         .script = call.script,
+                         .arguments = call.arguments,
+                         .privilege = m_access.access.owner.isEmpty() ? SshUser : Root,
+                         .timeout = call.timeout,
+                         .input = call.input});
+    QList<NodeOutput> outputs;
+    for (const HostResult &result : m_ssh->run(commands, isCancelled))
+        outputs.append(result ? toNodeOutput(*result) : outputOfTransportError(result.error()));
+    return outputs;
+}
+
+QStringList HostClient::bashCommandLine(const QString &name)
+{
+    return m_ssh ? m_ssh->bashCommandLine(node(name).ip) : QStringList();
 }
 
 NodeState HostClient::stateOf(const QString &name, const NodeOutput &result)

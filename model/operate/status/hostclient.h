@@ -9,6 +9,7 @@
 #include "setup/script/nodeclient.h"
 
 #include <map>
+#include <optional>
 
 namespace das {
 
@@ -65,12 +66,17 @@ public:
     NodeState waitUntilJoined(const QString &observerNode, const QStringList &nodes);
 
 private:
-    HostCommand scriptOf(const QString &name) const override;
-    QList<NodeOutput> runScripts(QList<HostCommand> commands) override;
+    ScriptCall scriptOf(const QString &name) const override;
+    QList<NodeOutput> execute(const QList<ScriptCall> &calls,
+                              const CancelCheck &isCancelled) override;
+    /// Returns the result of SshTransport::bashCommandLine() for the host of the node `name`, or an
+    /// empty list if the nodes are on this computer.
+    QStringList bashCommandLine(const QString &name);
     QList<NodeState> queryNodeStates(const QStringList &nodes, const QStringList &options);
     NodeState stateOf(const QString &name, const NodeOutput &result);
 
     NodeAccess m_access;
+    std::optional<SshTransport> m_ssh; ///< Unset if the nodes are on this computer.
     const NodeNeeds m_needs;
     QHash<QString, bool> m_areRolesSetInStartScriptByNode;
     std::map<QString, LastingShell> m_shellByHost;

@@ -23,7 +23,7 @@ struct ProbeError;
 /// A node from whose host the services can be asked.
 struct ObservingNode {
     QString id;
-    /// A result of Transport::bashCommandLine(). It is empty if the node is on this computer.
+    /// A result of SshTransport::bashCommandLine(). It is empty if the node is on this computer.
     QStringList bashCommandLine = {};
     /// True to ask from this node even if a server has responded to another one, because the node
     /// has logged a failed connection.

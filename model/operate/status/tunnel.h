@@ -26,7 +26,7 @@ public:
         QString reason = {}; ///< The host's reason for State::Failed, such as "Connection refused".
     };
 
-    /// `bashCommandLine` is a result of Transport::bashCommandLine(), and must not be empty.
+    /// `bashCommandLine` is a result of SshTransport::bashCommandLine(), and must not be empty.
     Tunnel(const QStringList &bashCommandLine, const QString &host, int port);
 
     int port() const { return m_relay.port(); }

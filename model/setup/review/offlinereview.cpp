@@ -7,7 +7,6 @@
 #include "setup/records/previoushome.h"
 #include "setup/review/secretdifferences.h"
 #include "setup/rules/validate.h"
-#include "setup/script/localtransport.h"
 #include "setup/script/nodeclient.h"
 
 #include <QFileInfo>
@@ -60,7 +59,7 @@ void findReplacements(Installations &state, const DeploymentInput &input,
     if (nodesToInspect.isEmpty() || std::ranges::count(validate(input.plan, input.profile),
                                                        Severity::Error, &Issue::severity) > 0)
         return;
-    NodeClient client(input, std::make_unique<LocalTransport>());
+    NodeClient client(input);
     for (const NodeInstallation &inspected : client.readInstallations(nodesToInspect)) {
         if (inspected.failure)
             continue;

@@ -5,7 +5,6 @@
 #include "setup/change/knownfiles.h"
 #include "setup/run/phases.h"
 #include "setup/run/stepcommands.h"
-#include "setup/script/localtransport.h"
 
 #include <QDir>
 #include <QFileInfo>
@@ -41,7 +40,7 @@ struct FolderRun final : DeploymentRun {
 FolderRun::FolderRun(const DeploymentInput &deploymentInput, const RunRequest &runRequest,
                      const RunCallbacks &runCallbacks)
     : DeploymentRun(deploymentInput, runRequest, runCallbacks),
-      folders(input, std::make_unique<LocalTransport>(), [this] { return shouldCancelCommands(); })
+      folders(input, [this] { return shouldCancelCommands(); })
 {
     removesCreatedFolders = isUndo();
 }

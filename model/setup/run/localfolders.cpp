@@ -3,7 +3,6 @@
 #include "base/pack/packproduct.h"
 #include "base/support/literals.h"
 #include "base/support/text.h"
-#include "setup/script/localtransport.h"
 #include "setup/script/nodeclient.h"
 
 #include <QDir>
@@ -42,8 +41,7 @@ Result<QStringList> removeRestoredBackups(const DeploymentInput &input)
     for (const NodePlan &node : input.plan.nodes)
         commands.append({node.id, {u"prune"_s}});
     QStringList paths;
-    for (const NodeOutput &output :
-         NodeClient(input, std::make_unique<LocalTransport>()).run(commands)) {
+    for (const NodeOutput &output : NodeClient(input).run(commands)) {
         if (output.failure)
             return fail(output.failure->cause);
         paths += valuesForKey(parseKeyValueOutput(output.output), "removed"_L1);

@@ -116,7 +116,7 @@ QString serverPathVariables(const ProductProfile &profile)
 
 QString folderSettings(const ProductProfile &profile, const ClusterPlan &plan, const NodePlan &node)
 {
-    // The script passes its own text on to new shells. A transport has set that variable already.
+    // The script passes its own text on to new shells. A ScriptCall sets that variable itself.
     return kScriptHeader + u": \"${das_script:=$(cat -- \"$0\")}\"\n"_s +
            shellAssignment("node"_L1, node.id) + shellAssignment("address"_L1, node.ip) +
            shellAssignment("cluster_port"_L1, QString::number(node.port)) +

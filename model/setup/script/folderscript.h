@@ -29,7 +29,7 @@ QString folderSettings(const ProductProfile &profile, const ClusterPlan &plan,
 /// Returns the settings that run/java.sh needs.
 QString javaSettings(const NodeNeeds &needs, const NodePlan &node);
 
-/// Returns the script for the folder of `node`, for HostCommand::script.
+/// Returns the script for the folder of `node`, for ScriptCall::script.
 QByteArray folderScript(const ProductProfile &profile, const ClusterPlan &plan,
                         const NodePlan &node);
 

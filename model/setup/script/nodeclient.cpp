@@ -16,41 +16,6 @@ constexpr int kCommandTimeoutMultiplier = 4;
 constexpr std::chrono::seconds kExtraTimeForConnecting{120};
 constexpr qsizetype kMaxFailureCauseLength = 600;
 
-/// If node.sh has failed without printing a reason, the last line of its error output is the
-/// reason.
-NodeOutput toNodeOutput(const HostResult &hostResult)
-{
-    if (!hostResult) {
-        using enum TransportError::Kind;
-        const TransportError &refusal = hostResult.error();
-        return {.failure = NodeFailure{.cause = refusal.cause,
-                                       .remedy = refusal.remedy,
-                                       .isUnreachable = true,
-                                       .dependsOnSshUser = refusal.kind == AccessDenied ||
-                                                           refusal.kind == NeedsSshPassword ||
-                                                           refusal.kind == NeedsSudoPassword},
-                .wasConnectionLost = refusal.kind == ConnectionLost};
-    }
-    const auto &[exitCode, output, otherErrors, inputError] = *hostResult;
-    NodeOutput result{.exitCode = exitCode, .output = output};
-    if (exitCode == 0)
-        return result;
-    const QList<KeyValueLine> lines = parseKeyValueOutput(output);
-    const QStringList failedChecks = valuesForKey(lines, "failed"_L1);
-    QString cause = failedChecks.isEmpty() ? valuesForKey(lines, "error"_L1).join(u". "_s)
-                                           : failedChecks.first();
-    if (failedChecks.size() > 1)
-        cause = Text::tr("%1 (and %2 more)").arg(cause).arg(failedChecks.size() - 1);
-    if (!inputError.isEmpty())
-        cause = inputError;
-    if (cause.isEmpty())
-        cause = otherErrors.trimmed().section(u'\n', -1);
-    if (cause.isEmpty())
-        cause = Text::tr("node.sh has ended unexpectedly, with exit code %1").arg(exitCode);
-    result.failure = {oneLine(cause.left(kMaxFailureCauseLength))};
-    return result;
-}
-
 SentFiles toSentFiles(const NodeOutput &result, const QString &node)
 {
     if (result.failure)
@@ -65,10 +30,8 @@ SentFiles toSentFiles(const NodeOutput &result, const QString &node)
 
 } // namespace
 
-NodeClient::NodeClient(const DeploymentInput &input, std::unique_ptr<Transport> transport,
-                       CancelCheck isCancelled)
+NodeClient::NodeClient(const DeploymentInput &input, CancelCheck isCancelled)
     : m_input(input),
-      m_transport(std::move(transport)),
       m_isCancelled(std::move(isCancelled))
 {
     for (const NodePlan &node : input.plan.nodes)
@@ -92,9 +55,9 @@ QList<SentFiles> NodeClient::readFiles(const QStringList &nodes, const FileSelec
     if (nodes.isEmpty())
         return {};
     const QByteArray script = readScript({*m_input.profile}, selection);
-    QList<HostCommand> commands;
+    QList<ScriptCall> commands;
     for (const QString &name : nodes) {
-        HostCommand &command = commands.emplaceBack(scriptOf(name));
+        ScriptCall &command = commands.emplaceBack(scriptOf(name));
         command.script = script;
         command.arguments = {command.arguments.last()};
     }
@@ -106,9 +69,9 @@ QList<SentFiles> NodeClient::readFiles(const QStringList &nodes, const FileSelec
 
 QList<NodeOutput> NodeClient::run(const QList<NodeCommandLine> &commands)
 {
-    QList<HostCommand> calls;
+    QList<ScriptCall> calls;
     for (const NodeCommandLine &command : commands) {
-        HostCommand &call = calls.emplaceBack(scriptOf(command.node));
+        ScriptCall &call = calls.emplaceBack(scriptOf(command.node));
         call.arguments = command.arguments + call.arguments;
         if (!command.bundle.isEmpty()) {
             call.input.append(InputStream::fromBytes(command.bundle));
@@ -131,23 +94,51 @@ QList<NodeOutput> NodeClient::runUncancellable(const QList<NodeCommandLine> &com
     return run(commands);
 }
 
-HostCommand NodeClient::scriptOf(const QString &name) const
+ScriptCall NodeClient::scriptOf(const QString &name) const
 {
-    return {.host = node(name).ip,
+    return {.node = name,
             .script = folderScript(*m_input.profile, m_input.plan, node(name)),
             .arguments = {node(name).folderOnThisComputer()}};
 }
 
-QList<NodeOutput> NodeClient::runScripts(QList<HostCommand> commands)
+QList<NodeOutput> NodeClient::runScripts(QList<ScriptCall> commands)
 {
-    for (HostCommand &command : commands)
+    for (ScriptCall &command : commands)
         command.timeout =
             std::chrono::seconds(m_input.plan.ssh.timeoutSeconds) * kCommandTimeoutMultiplier +
             kExtraTimeForConnecting;
+    return execute(commands, m_isCancelled);
+}
+
+QList<NodeOutput> NodeClient::execute(const QList<ScriptCall> &calls,
+                                      const CancelCheck &isCancelled)
+{
     QList<NodeOutput> outputs;
-    for (const HostResult &result : m_transport->run(commands, m_isCancelled))
-        outputs.append(toNodeOutput(result));
+    for (const ScriptResult &result : runLocalScripts(calls, isCancelled))
+        outputs.append(result ? toNodeOutput(*result) : NodeOutput{.failure = result.error()});
     return outputs;
+}
+
+NodeOutput NodeClient::toNodeOutput(const ScriptOutput &scriptOutput)
+{
+    const auto &[exitCode, output, otherErrors, inputError] = scriptOutput;
+    NodeOutput result{.exitCode = exitCode, .output = output};
+    if (exitCode == 0)
+        return result;
+    const QList<KeyValueLine> lines = parseKeyValueOutput(output);
+    const QStringList failedChecks = valuesForKey(lines, "failed"_L1);
+    QString cause = failedChecks.isEmpty() ? valuesForKey(lines, "error"_L1).join(u". "_s)
+                                           : failedChecks.first();
+    if (failedChecks.size() > 1)
+        cause = Text::tr("%1 (and %2 more)").arg(cause).arg(failedChecks.size() - 1);
+    if (!inputError.isEmpty())
+        cause = inputError;
+    if (cause.isEmpty())
+        cause = otherErrors.trimmed().section(u'\n', -1);
+    if (cause.isEmpty())
+        cause = Text::tr("node.sh has ended unexpectedly, with exit code %1").arg(exitCode);
+    result.failure = {oneLine(cause.left(kMaxFailureCauseLength))};
+    return result;
 }
 
 NodeInstallation NodeClient::installationOf(const QString &name,

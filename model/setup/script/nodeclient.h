@@ -8,7 +8,7 @@
 #include "setup/change/deploymentinput.h"
 #include "setup/script/nodeinstallation.h"
 #include "setup/script/readscript.h"
-#include "setup/script/transport.h"
+#include "setup/script/scriptcall.h"
 
 namespace das {
 
@@ -37,13 +37,12 @@ struct NodeCommandLine {
 /// The files that a node has sent, or the reason why it has not.
 using SentFiles = tl::expected<HomeInMemory, NodeFailure>;
 
-/// Runs the script in the nodes' folders on this computer. A derived class can address the nodes
-/// differently. `input` must outlive the object.
+/// Runs the script in the nodes' folders on this computer. A derived class can reach the nodes
+/// in another way. `input` must outlive the object.
 class NodeClient {
 public:
     /// Any thread may call `isCancelled`, which ends the commands if it returns true.
-    NodeClient(const DeploymentInput &input, std::unique_ptr<Transport> transport,
-               CancelCheck isCancelled = {});
+    explicit NodeClient(const DeploymentInput &input, CancelCheck isCancelled = {});
     virtual ~NodeClient() = default;
     Q_DISABLE_COPY_MOVE(NodeClient)
 
@@ -63,18 +62,24 @@ public:
 protected:
     /// Returns the script for the node `name`, and the arguments that each of its commands needs.
     /// The last argument is the installation folder.
-    virtual HostCommand scriptOf(const QString &name) const;
-    virtual QList<NodeOutput> runScripts(QList<HostCommand> commands);
+    virtual ScriptCall scriptOf(const QString &name) const;
+    /// Runs `calls` in parallel, and returns their results in the same order.
+    virtual QList<NodeOutput> execute(const QList<ScriptCall> &calls,
+                                      const CancelCheck &isCancelled);
+    /// Returns the output of a script that ran to its end. If the script has failed without
+    /// printing a reason, the last line of its error output is the reason.
+    static NodeOutput toNodeOutput(const ScriptOutput &scriptOutput);
     /// Returns the installation that the command "inspect" has described in `lines`, unless it has
     /// ended with `failure`.
     NodeInstallation installationOf(const QString &name, const std::optional<NodeFailure> &failure,
                                     const QList<KeyValueLine> &lines) const;
 
     const DeploymentInput &m_input;
-    const std::unique_ptr<Transport> m_transport;
     QHash<QString, NodePlan> m_nodes;
 
 private:
+    QList<NodeOutput> runScripts(QList<ScriptCall> commands);
+
     CancelCheck m_isCancelled;
 };
 

@@ -26,7 +26,7 @@ struct DeploymentLock {
 struct NodeFailure {
     QString cause;
     QString remedy = {}; ///< May be empty.
-    /// True if ssh or sudo has failed, rather than the command that was to run on the node.
+    /// True if the script could not be run to its end on the node, so that it has no result.
     bool isUnreachable = false;
     bool isAccessDenied = false;   ///< True if a server has refused the administrator's password.
     bool dependsOnSshUser = false; ///< True if ssh or sudo has refused the SSH user.

@@ -40,7 +40,7 @@ public:
         while (waitWith(&QProcess::waitForReadyRead)) {
         }
         m_result.code =
-            m_process.exitStatus() == QProcess::NormalExit ? m_process.exitCode() : kSshFailureCode;
+            m_process.exitStatus() == QProcess::NormalExit ? m_process.exitCode() : kKilledExitCode;
         return m_result;
     }
 

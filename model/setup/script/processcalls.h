@@ -1,7 +1,7 @@
 #pragma once
 
 /// \file
-/// Runs programs such as ssh in parallel, and collects their output. It needs no event loop, so it
+/// Runs programs in parallel, and collects their output. It needs no event loop, so it
 /// works in any thread.
 
 #include "base/support/inputstream.h"
@@ -45,7 +45,7 @@ struct ProcessCallResult {
     };
 
     Reason reason = Reason::Cancelled;
-    int code = 0; ///< The exit code. It is kSshFailureCode if a signal has ended the program.
+    int code = 0; ///< The exit code. It is kKilledExitCode if a signal has ended the program.
     QByteArray output = {};
     /// The last few kilobytes of the standard error output, or the reason why the program did not
     /// start.
@@ -53,8 +53,8 @@ struct ProcessCallResult {
     QString inputError = {}; ///< The reason why a part of the input could not be read, if any.
 };
 
-/// The exit code with which ssh reports its own errors, such as a failed connection.
-inline constexpr int kSshFailureCode = 255;
+/// The ProcessCallResult::code of a program that has no exit code, because a signal has ended it.
+inline constexpr int kKilledExitCode = 255;
 inline constexpr qsizetype kMaxErrorOutputBytes = 8192;
 
 /// Runs up to 20 of `calls` at a time, and returns the results in the order of `calls`.

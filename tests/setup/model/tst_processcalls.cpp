@@ -1,5 +1,5 @@
-#include "setup/script/localtransport.h"
 #include "setup/script/processcalls.h"
+#include "setup/script/scriptcall.h"
 #include "support/testmain.h"
 
 #include <QTest>
@@ -35,9 +35,28 @@ private slots:
                  ProcessCallResult::Reason::TimedOut);
     }
 
+    void script_gets_its_arguments_and_its_own_text()
+    {
+        const QByteArray script = "printf '%s|' \"$@\" \"$das_script\"; echo oops >&2; exit 3";
+        const ScriptResult result =
+            runLocalScripts({{.script = script, .arguments = {u"a 'b"_s, {}}}}, {}).first();
+        QVERIFY(result);
+        QCOMPARE(result->output, QByteArray("a 'b||" + script + '|'));
+        QCOMPARE(result->errors, u"oops\n"_s);
+        QCOMPARE(result->exitCode, 3);
+    }
+
+    void script_whose_shell_is_killed_has_no_result()
+    {
+        const ScriptResult result = runLocalScripts({{.script = "kill -KILL $$"}}, {}).first();
+        QVERIFY(!result);
+        QVERIFY2(result.error().cause.contains("ended unexpectedly"_L1),
+                 qPrintable(result.error().cause));
+    }
+
     void endless_answer_is_ended_with_its_limit_named()
     {
-        const HostResult result = LocalTransport().run({{.host = {}, .script = "yes"}}, {}).first();
+        const ScriptResult result = runLocalScripts({{.script = "yes"}}, {}).first();
         QVERIFY(!result);
         QVERIFY2(result.error().cause.contains("more than 64 MiB"_L1),
                  qPrintable(result.error().cause));
@@ -50,11 +69,8 @@ private slots:
             }
             return Result<>();
         };
-        const HostResult result =
-            LocalTransport()
-                .run(
-                    {{.host = {}, .script = "echo refused; exit 2", .input = {{0, sendEndlessly}}}},
-                    {})
+        const ScriptResult result =
+            runLocalScripts({{.script = "echo refused; exit 2", .input = {{0, sendEndlessly}}}}, {})
                 .first();
         QVERIFY(result);
         QCOMPARE(result->exitCode, 2);
@@ -79,10 +95,8 @@ private slots:
             receive("first part");
             return fail(u"is damaged"_s);
         };
-        const HostResult result =
-            LocalTransport()
-                .run({{.host = {}, .script = "cat", .input = {{99, sendAndFail}}}}, {})
-                .first();
+        const ScriptResult result =
+            runLocalScripts({{.script = "cat", .input = {{99, sendAndFail}}}}, {}).first();
         QVERIFY(result);
         QCOMPARE(result->output, "first part");
         QCOMPARE(result->inputError, u"is damaged"_s);

@@ -1,16 +1,10 @@
 #pragma once
 
 /// \file
-/// Declares the only way to reach a node. LocalTransport runs commands on this computer, and
-/// another transport can run them on the node's host.
+/// Declares the commands that SshTransport runs on hosts, and their results.
 
-#include "base/support/inputstream.h"
 #include "base/support/literals.h"
-#include "base/support/progresscallbacks.h"
-
-#include <QStringList>
-
-#include <chrono>
+#include "setup/script/scriptcall.h"
 
 namespace das {
 
@@ -37,15 +31,6 @@ struct HostCommand {
     QList<InputStream> input = {};
 };
 
-/// The result of a script that ran to its end.
-struct HostOutput {
-    int exitCode = 0;
-    QByteArray output; ///< The standard output, without banners and messages of the login shell.
-    QString errors;    ///< The last few kilobytes of the standard error output.
-    /// The reason why the script got only a part of HostCommand::input, or an empty string.
-    QString inputError = {};
-};
-
 /// Explains why a command could not be run on a host, or why its result is unknown.
 struct TransportError {
     enum class Kind : quint8 {
@@ -69,24 +54,6 @@ struct TransportError {
     QString text() const { return remedy.isEmpty() ? cause : cause + u". "_s + remedy; }
 };
 
-using HostResult = tl::expected<HostOutput, TransportError>;
-
-/// Runs shell scripts on hosts. Use an object from one thread only; run() blocks.
-class Transport {
-public:
-    Transport() = default;
-    virtual ~Transport() = default;
-    Q_DISABLE_COPY_MOVE(Transport)
-
-    /// Runs the commands in parallel, and returns their results in the same order. `isCancelled`
-    /// is polled meanwhile, and may be empty.
-    virtual QList<HostResult> run(const QList<HostCommand> &commands,
-                                  const CancelCheck &isCancelled) = 0;
-
-    /// Returns the program and the arguments that start Bash on `host`, over the connection that
-    /// run() has opened. Bash reads its commands from the standard input. The program never signs
-    /// in by itself, and any thread may start it. Returns an empty list without such a connection.
-    virtual QStringList bashCommandLine(const QString & /*host*/) { return {}; }
-};
+using HostResult = tl::expected<ScriptOutput, TransportError>;
 
 } // namespace das

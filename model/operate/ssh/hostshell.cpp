@@ -1,11 +1,8 @@
-#include "setup/script/hostshell.h"
+#include "operate/ssh/hostshell.h"
 
-#include "base/support/fileio.h"
-#include "base/support/oneline.h"
 #include "base/support/shellquote.h"
 #include "base/support/text.h"
 
-#include <QLocale>
 #include <QStandardPaths>
 #include <QUuid>
 
@@ -122,7 +119,7 @@ QByteArray hostShellInput(const HostCommand &command, const HostShellOptions &op
     QByteArray input = "{\ndas_marker=" + options.marker;
     input += "\ndas_exit_denied=" + QByteArray::number(HostCommand::kPermissionDeniedExitCode);
     input += "\ndas_password=" + shellQuoted(options.sudoPassword).toUtf8();
-    input += "\ndas_text='" + QByteArray(command.script).replace('\'', R"('\'')") + '\'';
+    input += '\n' + scriptAssignment("das_text", command.script);
     input += "\ndas_script_reader=";
     input += command.input.isEmpty() ? QByteArray("cat")
                                      : "'dd count=1 iflag=fullblock 2>/dev/null bs=" +
@@ -217,34 +214,12 @@ HostShellReply parseHostShellReply(ProcessCallResult exit, const QByteArray &mar
 TransportError explainAbortedCall(const ProcessCallResult &exit, const ProcessCall &call)
 {
     using enum TransportError::Kind;
-    switch (exit.reason) {
-    case ProcessCallResult::Reason::NotStarted:
-        if (call.program == "ssh"_L1 && QStandardPaths::findExecutable(call.program).isEmpty())
-            return {Other, Text::tr("The program ssh is not installed on this computer"),
-                    Text::tr("Install the OpenSSH client")};
-        return {Other, Text::tr("The program %1 failed to start: %2")
-                           .arg(call.program, QString::fromUtf8(exit.errors))};
-    case ProcessCallResult::Reason::TimedOut:
-        return {
-            Other,
-            Text::tr("The host did not finish the command within %1 s").arg(call.timeout.count())};
-    case ProcessCallResult::Reason::TooMuchOutput:
-        return {Other, Text::tr("The host sent more than %1, which is the limit for one answer")
-                           .arg(QLocale().formattedDataSize(kMaxFileSizeBytes, 0))};
-    case ProcessCallResult::Reason::InputFailed:
-        return {Other, exit.inputError};
-    case ProcessCallResult::Reason::Cancelled:
-    case ProcessCallResult::Reason::Exited:
-        break;
-    }
-    return {Cancelled, Text::tr("The command was cancelled")};
-}
-
-QString lastErrorLine(const QString &errorOutput)
-{
-    constexpr qsizetype kMaxErrorLineLength = 300;
-    const QString line = oneLine(errorOutput.trimmed().section(u'\n', -1)).trimmed();
-    return line.size() > kMaxErrorLineLength ? line.first(kMaxErrorLineLength) + u"..."_s : line;
+    using Reason = ProcessCallResult::Reason;
+    if (exit.reason == Reason::NotStarted && call.program == "ssh"_L1 &&
+        QStandardPaths::findExecutable(call.program).isEmpty())
+        return {Other, Text::tr("The program ssh is not installed on this computer"),
+                Text::tr("Install the OpenSSH client")};
+    return {exit.reason == Reason::Cancelled ? Cancelled : Other, describeAbortedCall(exit, call)};
 }
 
 } // namespace das

@@ -3,8 +3,8 @@
 /// \file
 /// Wraps a HostCommand in the shell code that runs it on the host, and parses the reply.
 
+#include "operate/ssh/hostcommand.h"
 #include "setup/script/processcalls.h"
-#include "setup/script/transport.h"
 
 namespace das {
 
@@ -32,7 +32,7 @@ struct HostShellReply {
     };
 
     State state = State::NotStarted;
-    HostOutput result;
+    ScriptOutput result;
 };
 
 /// Extracts the remote script's own output from the output of ssh, which can also contain login
@@ -41,8 +41,5 @@ HostShellReply parseHostShellReply(ProcessCallResult exit, const QByteArray &mar
 
 /// Explains why `call` did not exit by itself, for example because it timed out.
 TransportError explainAbortedCall(const ProcessCallResult &exit, const ProcessCall &call);
-
-/// Returns the last line of `errorOutput`, shortened and without control characters.
-QString lastErrorLine(const QString &errorOutput);
 
 } // namespace das
