@@ -66,6 +66,50 @@ void saveSignInOptions(const DeploymentInput &input, const CommandContext &conte
                     .arg(saved.error().text()));
 }
 
+/// Adds the SSH settings and the flags of the command line to `input` and `options`. Reports an
+/// error and returns false if those settings are not valid.
+bool applyCommandLine(DeploymentInput &input, RolloutOptions &options, CommandContext &context)
+{
+    if (!options.isLocal) {
+        const Result<SshAccess> access = sshAccessFromPlan(input.plan, context);
+        if (!access) {
+            context.reportError(ExitUsage, access.error());
+            return false;
+        }
+        options.access = *access;
+        input.plan.ssh.user = access->user; // The nodes store these two with the plan.
+        input.plan.ssh.owner = access->owner;
+    }
+    options.skipsHostChecks = context.hasFlag(u"--skip-host-checks"_s);
+    options.givesUpFormerNodes = context.hasFlag(u"--give-up"_s);
+    options.closesEventPorts = context.hasFlag(u"--close-event-ports"_s);
+    options.createsDatabases = !context.hasFlag(u"--no-databases"_s);
+    options.signIn = terminalSignInCallbacks(context);
+    return true;
+}
+
+/// Returns `callbacks` with a report of the review that also names the options which help with it.
+RunCallbacks callbacksWithHints(RunCallbacks callbacks, const ClusterPlan &plan,
+                                const CommandContext &context)
+{
+    callbacks.reportReview = [&plan, &context,
+                              printReview = callbacks.reportReview](const Review &review) {
+        printReview(review);
+        printEventPortsHint(review, plan, context);
+        if (review.hasUnreachableFormerNodes && !context.hasFlag(u"--give-up"_s))
+            context.printMessage(Text::tr("If a host is gone for good, use --give-up."));
+    };
+    return callbacks;
+}
+
+QList<Row> causeRows(const RolloutResult &result)
+{
+    // The lines of the nodes and of their issues already contain the cause of an error.
+    if (result.status == DeploymentResult::Status::Failed)
+        return {};
+    return formatCauses(result.diagnosis, ReportLength::Short);
+}
+
 } // namespace
 
 CommandOption closeEventPortsOption()
@@ -79,40 +123,18 @@ std::optional<RolloutResult> askHosts(DeploymentInput input, DeploymentKind kind
                                       RolloutOptions options, CommandContext &context,
                                       const std::function<void(const Review &)> &showReview)
 {
-    if (!options.isLocal) {
-        const Result<SshAccess> access = sshAccessFromPlan(input.plan, context);
-        if (!access) {
-            context.reportError(ExitUsage, access.error());
-            return std::nullopt;
-        }
-        options.access = *access;
-        input.plan.ssh.user = access->user; // The nodes store these two with the plan.
-        input.plan.ssh.owner = access->owner;
-    }
-    options.skipsHostChecks = context.hasFlag(u"--skip-host-checks"_s);
-    options.givesUpFormerNodes = context.hasFlag(u"--give-up"_s);
-    options.closesEventPorts = context.hasFlag(u"--close-event-ports"_s);
-    options.createsDatabases = !context.hasFlag(u"--no-databases"_s);
-    options.signIn = terminalSignInCallbacks(context);
+    if (!applyCommandLine(input, options, context))
+        return std::nullopt;
     options.confirmSignIn = [&](const QStringList &nodes) {
         return confirmSignIn(nodes, kind, context);
     };
 
     using enum DeploymentKind;
-    // The warnings are the result of a check, so they are printed at its end.
-    TerminalRun run(context,
-                    {.isOffline = options.isLocal,
-                     .printsWarnings = kind != Check,
-                     .printsStates = kind != Compare && kind != History && kind != Reindex});
-    RunCallbacks callbacks = run.callbacks(input);
-    callbacks.reportReview = [&, printReview = callbacks.reportReview](const Review &review) {
-        if (showReview)
-            return showReview(review);
-        printReview(review);
-        printEventPortsHint(review, input.plan, context);
-        if (review.hasUnreachableFormerNodes && !options.givesUpFormerNodes)
-            context.printMessage(Text::tr("If a host is gone for good, use --give-up."));
-    };
+    TerminalRun run(context, {.isOffline = options.isLocal,
+                              .printsStates = kind != Compare && kind != History});
+    RunCallbacks callbacks = callbacksWithHints(run.callbacks(input), input.plan, context);
+    if (showReview)
+        callbacks.reportReview = showReview;
     const Result<RolloutResult> result = deployOnHosts(input, {.kind = kind}, options, callbacks);
     if (!result)
         context.reportError(result.error());
@@ -129,13 +151,31 @@ void runOnHosts(const DeploymentInput &input, DeploymentKind kind, const Rollout
         saveSignInOptions(input, context);
         recordAdminPasswordInPlan(context);
     }
-    ResultDetails details;
-    // The lines of the nodes and of their issues already contain the cause of an error.
-    if (result->status != DeploymentResult::Status::Failed)
-        details.causes = formatCauses(result->diagnosis, ReportLength::Short);
-    if (printResult(*result, kind, details, context) && result->outcome.isComplete() &&
+    const ResultDetails details{.isPreview = kind == DeploymentKind::DryRun,
+                                .causes = causeRows(*result)};
+    if (printResult(*result, details, context) && result->outcome.isComplete() &&
         kind == DeploymentKind::Deploy)
         printNextSteps(input, context);
+}
+
+void runOnHosts(DeploymentInput input, HostOperation operation, RolloutOptions options,
+                CommandContext &context)
+{
+    if (!applyCommandLine(input, options, context))
+        return;
+    // The warnings are the result of a check, so they are printed at its end.
+    const bool isCheck = operation == HostOperation::Check;
+    const TerminalRunStyle style{.isOffline = options.isLocal,
+                                 .printsWarnings = !isCheck,
+                                 .printsStates = operation != HostOperation::Reindex};
+    const Result<RolloutResult> result = operateHosts(
+        input, operation, options,
+        callbacksWithHints(TerminalRun(context, style).callbacks(input), input.plan, context));
+    if (!result)
+        return context.reportError(result.error());
+    printResult(*result,
+                {.isPreview = isCheck, .listsWarnings = isCheck, .causes = causeRows(*result)},
+                context);
 }
 
 } // namespace das

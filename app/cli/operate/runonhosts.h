@@ -18,4 +18,9 @@ std::optional<RolloutResult> askHosts(DeploymentInput input, DeploymentKind kind
 void runOnHosts(const DeploymentInput &input, DeploymentKind kind, const RolloutOptions &options,
                 CommandContext &context);
 
+/// Calls operateHosts() as askHosts() calls deployOnHosts(), prints the result, and sets the exit
+/// code.
+void runOnHosts(DeploymentInput input, HostOperation operation, RolloutOptions options,
+                CommandContext &context);
+
 } // namespace das

@@ -11,11 +11,11 @@ namespace das {
 
 namespace {
 
-void controlServers(DeploymentKind kind, CommandContext &context,
+void controlServers(HostOperation operation, CommandContext &context,
                     const QDateTime &reindexSince = {})
 {
     std::optional<DeploymentInput> input = loadValidPlan(context);
-    if (!input || (kind != DeploymentKind::Stop && !loadAdminPassword(*input, context)) ||
+    if (!input || (operation != HostOperation::Stop && !loadAdminPassword(*input, context)) ||
         !requireKnownNode(*input, context))
         return;
     const Result<SshAccess> access = sshAccessFromPlan(input->plan, context);
@@ -27,7 +27,7 @@ void controlServers(DeploymentKind kind, CommandContext &context,
                          areNodesOnThisComputer(input->plan, *access);
     if (!isLocal && isStandalone(input->plan))
         return context.reportError(ExitUsage, checkSshDeploymentSupport(input->plan).error());
-    runOnHosts(*input, kind,
+    runOnHosts(*input, operation,
                {.isLocal = isLocal,
                 .selectedNode = context.text(u"--node"_s),
                 .reindexSince = reindexSince},
@@ -43,7 +43,7 @@ void runReindex(CommandContext &context)
             ExitUsage,
             {Text::tr("--since: %1 is not valid; enter a past time, such as 2026-05-04T11:15")
                  .arg(text)});
-    controlServers(DeploymentKind::Reindex, context, since.toUTC());
+    controlServers(HostOperation::Reindex, context, since.toUTC());
 }
 
 QList<CommandOption> serverCommandOptions(const QList<CommandOption> &ownOptions)
@@ -67,7 +67,7 @@ Command startCommand()
             "from starting. Exit code 1: a node failed, or the cluster is not working afterwards."),
         {u"das-setup start orders.dasplan"_s, u"das-setup start orders.dasplan --node receiver2"_s},
         serverCommandOptions({closeEventPortsOption()}),
-        [](CommandContext &context) { controlServers(DeploymentKind::Start, context); }};
+        [](CommandContext &context) { controlServers(HostOperation::Start, context); }};
 }
 
 Command stopCommand()
@@ -78,7 +78,7 @@ Command stopCommand()
         Text::tr("It asks first. Without a terminal, it needs --yes. Exit code 1: a node failed."),
         {u"das-setup stop orders.dasplan"_s},
         serverCommandOptions({skipConfirmationOption()}),
-        [](CommandContext &context) { controlServers(DeploymentKind::Stop, context); }};
+        [](CommandContext &context) { controlServers(HostOperation::Stop, context); }};
 }
 
 Command restartCommand()
@@ -93,7 +93,7 @@ Command restartCommand()
          u"das-setup restart orders.dasplan --node indexer1 --yes"_s},
         serverCommandOptions({skipConfirmationOption(), acceptOption(std::array{Risk::FailedTest}),
                               closeEventPortsOption()}),
-        [](CommandContext &context) { controlServers(DeploymentKind::Restart, context); }};
+        [](CommandContext &context) { controlServers(HostOperation::Restart, context); }};
 }
 
 Command reindexCommand()

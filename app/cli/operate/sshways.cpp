@@ -63,21 +63,31 @@ bool prepareSshDeployment(DeploymentInput &input, CommandContext &context)
            fetchMissingJars(input, context);
 }
 
-void deployOrCheckHosts(CommandContext &context)
+std::optional<DeploymentInput> loadInputForHosts(bool isLocal, CommandContext &context)
 {
-    const bool isLocal = context.hasFlag(u"--local"_s);
-    const DeploymentKind kind =
-        context.hasFlag(u"--check"_s) ? DeploymentKind::Check : deploymentOrDryRun(context);
-    if (kind == DeploymentKind::Check)
-        warnOfIgnoredOptions(
-            QStringList{u"--yes"_s, u"--accept"_s, u"--take-over"_s, u"--give-up"_s} +
-                kRolloutFlags,
-            noEffectWith(u"--check"_s), context);
     std::optional<DeploymentInput> input = loadValidPlan(context);
     // The run asks for the passwords that it needs and that are not stored.
     if (input &&
         (isLocal ? requireFolders(*input, context) : prepareSshDeployment(*input, context)) &&
         loadStoredSecrets(*input, context))
+        return input;
+    return std::nullopt;
+}
+
+void deployOrCheckHosts(CommandContext &context)
+{
+    const bool isLocal = context.hasFlag(u"--local"_s);
+    if (context.hasFlag(u"--check"_s)) {
+        warnOfIgnoredOptions(
+            QStringList{u"--yes"_s, u"--accept"_s, u"--take-over"_s, u"--give-up"_s} +
+                kRolloutFlags,
+            noEffectWith(u"--check"_s), context);
+        if (const std::optional<DeploymentInput> input = loadInputForHosts(isLocal, context))
+            runOnHosts(*input, HostOperation::Check, {.isLocal = isLocal}, context);
+        return;
+    }
+    const DeploymentKind kind = deploymentOrDryRun(context);
+    if (const std::optional<DeploymentInput> input = loadInputForHosts(isLocal, context))
         runOnHosts(*input, kind, {.isLocal = isLocal}, context);
 }
 

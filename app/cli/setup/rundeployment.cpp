@@ -107,25 +107,23 @@ void printReview(const Review &review, const CommandContext &context)
     }
 }
 
-void printNodes(const DeploymentResult &result, DeploymentKind kind, bool listsFiles,
+void printNodes(const DeploymentResult &result, const ResultDetails &details,
                 const CommandContext &context)
 {
     const bool isDone = result.status == DeploymentResult::Status::Done;
     for (const NodeProgress &node : result.nodes) {
         Row row = rowOfNode(node);
-        if (node.step == DeploymentStep::Reached && isDone && kind != DeploymentKind::Check &&
-            kind != DeploymentKind::DryRun)
+        if (node.step == DeploymentStep::Reached && isDone && !details.isPreview)
             row.state = u"unchanged"_s;
-        for (const QString &path : listsFiles &&isDone ? node.details : QStringList())
+        for (const QString &path : details.listsFiles &&isDone ? node.details : QStringList())
             row.linesBelow.append(unbreakable(path));
         if (!node.hasFailed)
             context.printRows({row});
     }
     context.printRows(failureRows(result.nodes));
-    for (const QString &failure :
-         kind == DeploymentKind::DryRun ? result.failedTests : QStringList())
+    for (const QString &failure : details.isPreview ? result.failedTests : QStringList())
         context.printRows({{u"failing"_s, {}, failure}});
-    if (kind == DeploymentKind::Check)
+    if (details.listsWarnings)
         context.printRows(withEqualRowsMerged(warningRows(result.nodes)));
 }
 
@@ -215,7 +213,7 @@ bool hasDeployedNodes(const DeploymentResult &result, DeploymentKind kind)
            });
 }
 
-bool printResult(const DeploymentResult &result, DeploymentKind kind, const ResultDetails &details,
+bool printResult(const DeploymentResult &result, const ResultDetails &details,
                  CommandContext &context)
 {
     if (context.exitCode != ExitDone) {
@@ -223,7 +221,7 @@ bool printResult(const DeploymentResult &result, DeploymentKind kind, const Resu
             context.printMessage(result.outcome.headline);
         return false;
     }
-    printNodes(result, kind, details.listsFiles, context);
+    printNodes(result, details, context);
     context.print({});
     context.printRows(details.causes);
     context.print(result.outcome.headline);
@@ -242,7 +240,9 @@ void runInFolders(const DeploymentInput &input, const RunRequest &request, Comma
         return context.reportError(result.error());
     if (hasDeployedNodes(*result, request.kind))
         recordAdminPasswordInPlan(context);
-    if (!printResult(*result, request.kind, {.listsFiles = true}, context))
+    if (!printResult(*result,
+                     {.isPreview = request.kind == DeploymentKind::DryRun, .listsFiles = true},
+                     context))
         return;
     const auto &[work, runbookPath] = result->handover;
     if (!runbookPath.isEmpty()) {

@@ -56,13 +56,17 @@ private:
 };
 
 struct ResultDetails {
+    /// True if the run has only looked ahead. It then calls no node "unchanged", and lists the
+    /// failed tests.
+    bool isPreview = false;
+    bool listsWarnings = false; ///< True if the warnings were not printed during the run.
     bool listsFiles = false; ///< True if NodeProgress::details has the paths of the changed files.
     QList<Row> causes = {};  ///< The rows between the nodes and the outcome.
 };
 
 /// Prints the nodes and the outcome, and sets the exit code. Returns false if an earlier error,
 /// such as a missing confirmation, has replaced the result.
-bool printResult(const DeploymentResult &result, DeploymentKind kind, const ResultDetails &details,
+bool printResult(const DeploymentResult &result, const ResultDetails &details,
                  CommandContext &context);
 /// For a run that only reads: prints the nodes that have failed. If the run has not reached its
 /// end, sets the exit code to ExitFailure and returns true.

@@ -101,7 +101,7 @@ void recordStepResult(Rollout &run, const NodeStep &step, const NodeOutput &outp
     if (!recordStep(run, commandOfStep(run, step), output))
         return recordStepFailure(run, step, output, !hadFailed);
     NodeProgress &progress = run.progressForNode(step.node);
-    if (run.request.kind == DeploymentKind::Stop && std::holds_alternative<StopServer>(step.action))
+    if (run.operation == HostOperation::Stop && std::holds_alternative<StopServer>(step.action))
         progress.step = DeploymentStep::Stopped;
     recordMessages(parseKeyValueOutput(output.output), progress);
     if (!startsOrStopsServer(step.action))
@@ -353,7 +353,7 @@ void rejoinDroppedIndexers(Rollout &run, const QStringList &observerNodes)
         if (indexer.isEmpty())
             break;
         // A start has no permission to stop a server that was running. The diagnosis names it.
-        if (run.request.kind == DeploymentKind::Start &&
+        if (run.operation == HostOperation::Start &&
             run.stateWhenScheduled.find(indexer)->isRunning())
             break;
         if (run.stopRequest() != StopRequest::None) {

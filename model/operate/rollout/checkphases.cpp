@@ -222,7 +222,7 @@ Result<> checkTimeZones(Rollout &run)
 
 Result<> checkFirewalls(Rollout &run)
 {
-    if (!run.mayCloseEventPorts() || run.request.kind == DeploymentKind::Stop ||
+    if (!run.mayCloseEventPorts() || run.operation == HostOperation::Stop ||
         run.schedule.batches.isEmpty())
         return {};
     QList<NodeCommandLine> checks;

@@ -97,8 +97,6 @@ Result<> checkReachableHosts(Rollout &run)
 RolloutPhases rolloutPhasesOf(DeploymentKind kind)
 {
     switch (kind) {
-    case DeploymentKind::Check:
-        return {{kCheckingHosts, checkReachableHosts}};
     case DeploymentKind::Compare:
         return RolloutPhases{{kInspecting, inspectNodes}} + comparisonPhases() +
                RolloutPhases{{kCheckingHosts, checkFirewalls}, {kReviewing, reviewRollout}};
@@ -108,23 +106,32 @@ RolloutPhases rolloutPhasesOf(DeploymentKind kind)
         return dryRunPhases();
     case DeploymentKind::Undo:
         return undoPhases();
-    case DeploymentKind::Start:
-    case DeploymentKind::Stop:
-    case DeploymentKind::Restart:
-        return serverPhases();
-    case DeploymentKind::Reindex:
-        return {{kInspecting, inspectServers}, {kInspecting, reindexOnRequest}};
     case DeploymentKind::Deploy:
         break;
     }
     return deploymentPhases();
 }
 
+RolloutPhases rolloutPhasesOf(HostOperation operation)
+{
+    switch (operation) {
+    case HostOperation::Check:
+        return {{kCheckingHosts, checkReachableHosts}};
+    case HostOperation::Reindex:
+        return {{kInspecting, inspectServers}, {kInspecting, reindexOnRequest}};
+    case HostOperation::Start:
+    case HostOperation::Stop:
+    case HostOperation::Restart:
+        break;
+    }
+    return serverPhases();
+}
+
 /// Returns true for a restart that was not interrupted. After a failure, the user corrects
 /// something, and the next restart must include all servers again.
 bool hasRestartEnded(const Rollout &run)
 {
-    return run.request.kind == DeploymentKind::Restart && run.unreachableNodes.isEmpty() &&
+    return run.operation == HostOperation::Restart && run.unreachableNodes.isEmpty() &&
            run.result.status != DeploymentResult::Status::Stopped;
 }
 
@@ -155,16 +162,36 @@ Outcome outcomeOfRunningServers(const Rollout &run)
     return outcome;
 }
 
-Outcome outcomeOfFinishedRun(const Rollout &run)
+Outcome outcomeOfFinishedOperation(const Rollout &run, HostOperation operation)
 {
-    if (run.result.status == DeploymentResult::Status::NotWorking)
-        return outcomeOfBrokenCluster(run.diagnosis, run.request.kind);
-    switch (run.request.kind) {
-    case DeploymentKind::Check:
+    switch (operation) {
+    case HostOperation::Check:
         if (run.options.skipsHostChecks)
             return {.headline = Text::tr("Only Java and the installation folders were checked")};
         return {.headline = Text::tr("%n nodes are ready", nullptr,
                                      countNodesAt(run.result, DeploymentStep::Reached))};
+    case HostOperation::Stop:
+        return {.headline = Text::tr("%n servers were stopped", nullptr,
+                                     countNodesAt(run.result, DeploymentStep::Stopped))};
+    case HostOperation::Reindex:
+        if (run.hasIndexGap)
+            return {Outcome::Severity::Error,
+                    Text::tr("The gap in the search index is still open")};
+        return {.headline = Text::tr("No gap in the search index is known")};
+    case HostOperation::Start:
+    case HostOperation::Restart:
+        break;
+    }
+    return outcomeOfRunningServers(run);
+}
+
+Outcome outcomeOfFinishedRun(const Rollout &run)
+{
+    if (run.result.status == DeploymentResult::Status::NotWorking)
+        return outcomeOfBrokenCluster(run.diagnosis, run.request.kind);
+    if (run.operation)
+        return outcomeOfFinishedOperation(run, *run.operation);
+    switch (run.request.kind) {
     case DeploymentKind::Compare:
     case DeploymentKind::History:
     case DeploymentKind::DryRun:
@@ -175,17 +202,7 @@ Outcome outcomeOfFinishedRun(const Rollout &run)
             run.diagnosis.nodes.isEmpty()
                 ? QString()
                 : Text::tr("The servers that ran before the undone deployment are running."));
-    case DeploymentKind::Stop:
-        return {.headline = Text::tr("%n servers were stopped", nullptr,
-                                     countNodesAt(run.result, DeploymentStep::Stopped))};
-    case DeploymentKind::Reindex:
-        if (run.hasIndexGap)
-            return {Outcome::Severity::Error,
-                    Text::tr("The gap in the search index is still open")};
-        return {.headline = Text::tr("No gap in the search index is known")};
     case DeploymentKind::Deploy:
-    case DeploymentKind::Start:
-    case DeploymentKind::Restart:
         break;
     }
     return outcomeOfRunningServers(run);
@@ -199,6 +216,35 @@ Outcome outcomeOfRollout(const Rollout &run)
     if (run.hasIndexGap)
         outcome.severity = std::max(outcome.severity, Outcome::Severity::Warning);
     return outcome;
+}
+
+/// Runs `phases`, unlocks the nodes, and collects the result.
+Result<RolloutResult> performRollout(Rollout &run, const RolloutPhases &phases)
+{
+    const Result<> finished = runPhases(run, phases);
+    // A failure to release the locks can be ignored, because the next run from this computer takes
+    // over any lock that remains.
+    if (hasRestartEnded(run))
+        finishRun(run, std::nullopt);
+    else if (!run.hasReleasedLocks)
+        unlockNodes(run);
+    if (!run.options.selectedNode.isEmpty()) // The other nodes were only locked and observed.
+        run.result.nodes.removeIf([&run](const NodeProgress &node) {
+            return node.node != run.options.selectedNode && !node.hasFailed &&
+                   node.message.isEmpty();
+        });
+    for (NodeProgress &node : run.result.nodes) {
+        for (const HostCheckMessage &message : run.hostChecks.value(node.node).messages) {
+            if (message.isError)
+                node.checkErrors.append(message.text);
+        }
+    }
+    run.showActivity({}, {});
+    run.result.outcome = outcomeOfRollout(run);
+    return finished.map([&run] {
+        return RolloutResult{run.result, run.indexReport, run.hasIndexGap, run.diagnosis,
+                             run.hostChecks};
+    });
 }
 
 } // namespace
@@ -218,29 +264,16 @@ Result<RolloutResult> deployOnHosts(const DeploymentInput &input, const RunReque
                                     const RolloutOptions &options, const RunCallbacks &callbacks)
 {
     Rollout run(input, request, options, callbacks);
-    const Result<> finished = runPhases(run, rolloutPhasesOf(request.kind));
-    // A failure to release the locks can be ignored, because the next run from this computer takes
-    // over any lock that remains.
-    if (hasRestartEnded(run))
-        finishRun(run, std::nullopt);
-    else if (!run.hasReleasedLocks)
-        unlockNodes(run);
-    if (!options.selectedNode.isEmpty()) // The other nodes were only locked and observed.
-        run.result.nodes.removeIf([&options](const NodeProgress &node) {
-            return node.node != options.selectedNode && !node.hasFailed && node.message.isEmpty();
-        });
-    for (NodeProgress &node : run.result.nodes) {
-        for (const HostCheckMessage &message : run.hostChecks.value(node.node).messages) {
-            if (message.isError)
-                node.checkErrors.append(message.text);
-        }
-    }
-    run.showActivity({}, {});
-    run.result.outcome = outcomeOfRollout(run);
-    return finished.map([&run] {
-        return RolloutResult{run.result, run.indexReport, run.hasIndexGap, run.diagnosis,
-                             run.hostChecks};
-    });
+    return performRollout(run, rolloutPhasesOf(request.kind));
+}
+
+Result<RolloutResult> operateHosts(const DeploymentInput &input, HostOperation operation,
+                                   const RolloutOptions &options, const RunCallbacks &callbacks)
+{
+    // As far as the files are concerned, an operation only reads what is deployed.
+    const RunRequest request{.kind = DeploymentKind::History};
+    Rollout run(input, request, options, callbacks, operation);
+    return performRollout(run, rolloutPhasesOf(operation));
 }
 
 } // namespace das

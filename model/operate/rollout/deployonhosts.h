@@ -10,6 +10,15 @@
 
 namespace das {
 
+/// The runs that work on the hosts and their servers, and change no files of the product.
+enum class HostOperation : quint8 {
+    Check, ///< Checks that all nodes can be reached and are ready. It changes nothing.
+    Start,
+    Stop,
+    Restart, ///< Restarts the servers one at a time.
+    Reindex, ///< Has the events indexed again that the search index may lack.
+};
+
 /// Describes how a run reaches the hosts, and what it may do there.
 struct RolloutOptions {
     SshAccess access = {};
@@ -28,7 +37,7 @@ struct RolloutOptions {
     bool givesUpFormerNodes = false;
     /// The only node to start, stop or restart. If it is empty, all nodes are meant.
     QString selectedNode = {};
-    /// For DeploymentKind::Reindex, the time from which all events are indexed again, in addition
+    /// For HostOperation::Reindex, the time from which all events are indexed again, in addition
     /// to those of the known gaps. It may be invalid.
     QDateTime reindexSince = {};
     SignInCallbacks signIn = {};
@@ -52,14 +61,20 @@ struct RolloutResult : DeploymentResult {
 /// password typed in on each host.
 Result<> checkSshDeploymentSupport(const ClusterPlan &plan);
 
-/// Deploys the plan to the hosts. Depending on `request.kind`, it can instead check the hosts,
-/// perform a dry run, undo the last deployment, or start and stop servers. To resume a failed or
-/// stopped run, call it again. The repetition of an undo or a restart only finishes it.
+/// Deploys the plan to the hosts. Depending on `request.kind`, it can instead compare, perform a
+/// dry run, read the history, or undo the last deployment. To resume a failed or stopped run, call
+/// it again. The repetition of an undo only finishes it.
 ///
 /// Problems with a node are reported in the result. The function itself fails for problems on this
 /// computer, such as an unreadable product pack.
 Result<RolloutResult> deployOnHosts(const DeploymentInput &input, const RunRequest &request,
                                     const RolloutOptions &options,
                                     const RunCallbacks &callbacks = {});
+
+/// Carries out `operation` on the hosts, and reports problems as deployOnHosts() does. The
+/// repetition of an interrupted restart only finishes it.
+Result<RolloutResult> operateHosts(const DeploymentInput &input, HostOperation operation,
+                                   const RolloutOptions &options,
+                                   const RunCallbacks &callbacks = {});
 
 } // namespace das

@@ -46,7 +46,7 @@ bool reindexesAtEnd(const Rollout &run)
     const auto changesMembers = [](const NodeStep &step) {
         return startsOrStopsServer(step.action);
     };
-    return canReindex(*run.input.profile) && run.request.kind != DeploymentKind::Stop &&
+    return canReindex(*run.input.profile) && run.operation != HostOperation::Stop &&
            run.schedule.hasStep(changesMembers) && leavesCluster(run) &&
            (wasReceiverRunning(run) || !findIndexGaps(run, run.stateWhenScheduled).isEmpty());
 }
@@ -141,7 +141,7 @@ bool mayRestartSparkLeader(const Rollout &run)
         return stops && roles.testFlag(Role::Analyzer) &&
                run.input.plan.nodesWith(Role::Analyzer).size() > (node != nullptr ? 1 : 0);
     };
-    return run.request.kind != DeploymentKind::Start && !run.schedule.stopsAllServers &&
+    return run.operation != HostOperation::Start && !run.schedule.stopsAllServers &&
            leavesCluster(run) && run.schedule.hasStep(stopsAnalyzer);
 }
 

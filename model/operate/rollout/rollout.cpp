@@ -8,8 +8,10 @@
 namespace das {
 
 Rollout::Rollout(const DeploymentInput &deploymentInput, const RunRequest &runRequest,
-                 const RolloutOptions &rolloutOptions, const RunCallbacks &runCallbacks)
+                 const RolloutOptions &rolloutOptions, const RunCallbacks &runCallbacks,
+                 std::optional<HostOperation> hostOperation)
     : DeploymentRun(deploymentInput, runRequest, runCallbacks),
+      operation(hostOperation),
       options(rolloutOptions),
       hosts(input, nodeAccess())
 {
@@ -37,6 +39,11 @@ bool Rollout::hasOtherAdminPassword() const
 QStringList Rollout::takeBatchOptions()
 {
     return {u"--job"_s, u"%1.%2"_s.arg(identity.id()).arg(batchCount++)};
+}
+
+QString Rollout::operationName() const
+{
+    return operation == HostOperation::Restart ? u"restart"_s : DeploymentRun::operationName();
 }
 
 ClusterState Rollout::state() const

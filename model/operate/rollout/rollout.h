@@ -11,8 +11,10 @@ namespace das {
 /// options must outlive the object.
 struct Rollout final : DeploymentRun {
     Rollout(const DeploymentInput &deploymentInput, const RunRequest &runRequest,
-            const RolloutOptions &rolloutOptions, const RunCallbacks &runCallbacks);
+            const RolloutOptions &rolloutOptions, const RunCallbacks &runCallbacks,
+            std::optional<HostOperation> hostOperation = {});
 
+    const std::optional<HostOperation> operation; ///< Set in a run of operateHosts().
     const RolloutOptions &options;
     HostClient hosts;
     QHash<QString, NodeObservation> observations; ///< The latest one of each node in `installed`.
@@ -38,13 +40,10 @@ struct Rollout final : DeploymentRun {
     bool hasStoredPlan(const QString &node) const override;
     bool hasOtherAdminPassword() const override;
     QStringList takeBatchOptions() override;
+    QString operationName() const override;
 
-    bool isCheckOnly() const { return request.kind == DeploymentKind::Check; }
-    bool isControllingServers() const
-    {
-        return request.kind == DeploymentKind::Start || request.kind == DeploymentKind::Stop ||
-               request.kind == DeploymentKind::Restart || request.kind == DeploymentKind::Reindex;
-    }
+    bool isCheckOnly() const { return operation == HostOperation::Check; }
+    bool isControllingServers() const { return operation && !isCheckOnly(); }
     bool mayCloseEventPorts() const
     {
         return options.closesEventPorts || input.plan.cluster.closesEventPorts;

@@ -75,6 +75,19 @@ void addNotesOfDeployment(Review &review, const Rollout &run)
         review.notes.append(Text::tr("No server is running. The deployment starts them."));
 }
 
+/// Returns the value of Review::ownQuestion.
+std::optional<QString> questionOfOperation(const Rollout &run)
+{
+    // A start needs no confirmation, because it stops only servers that failed to start.
+    if (run.operation == HostOperation::Start)
+        return QString();
+    if (run.operation == HostOperation::Stop)
+        return Text::tr("Stop these servers?");
+    if (run.operation == HostOperation::Restart && run.schedule.stopsServers)
+        return Text::tr("Restart these servers, one after another?");
+    return std::nullopt;
+}
+
 } // namespace
 
 Result<> reviewRollout(Rollout &run)
@@ -88,6 +101,9 @@ Result<> reviewRollout(Rollout &run)
         review.notes.prepend(
             Text::tr("Stop all servers before you continue. Otherwise they restart one at a time, "
                      "and the change of the database password can block their start."));
+    if (run.operation == HostOperation::Restart && schedule.resumesOperation)
+        review.notes.prepend(Text::tr("A restart was interrupted. This run only finishes it."));
+    review.ownQuestion = questionOfOperation(run);
     for (const Restore &restore : schedule.restores)
         review.removedNodeCount += run.input.plan.node(restore.node) == nullptr ? 1 : 0;
     review.hasUnreachableFormerNodes = !schedule.unreachableFormerNodes.isEmpty();

@@ -158,7 +158,7 @@ Result<> scheduleUndoOfLastDeployment(Rollout &run)
                              "the plan: %1. Get the current plan, or import it from the nodes")
                         .arg(missing.join(u", "_s)));
     run.setSchedule(scheduleUndo(run.input.plan, run.state(), run.options.createsDatabases,
-                                 findInterruptedOperation(run.installed, DeploymentKind::Undo)));
+                                 findInterruptedOperation(run.installed, kUndoOperationName)));
     return {};
 }
 

@@ -79,17 +79,17 @@ Result<> scheduleServers(Rollout &run)
                 .arg(missing.join(u", "_s)));
     QStringList nodes = selectedNodes(run);
     for (const QString &node : selectedNodes(run)) {
-        if (run.request.kind == DeploymentKind::Stop || !lacksClusterSettings(run, node))
+        if (run.operation == HostOperation::Stop || !lacksClusterSettings(run, node))
             continue;
         nodes.removeOne(node);
         run.progressForNode(node).fail({Text::tr("It does not have the settings of the cluster"),
                                         Text::tr("Deploy the plan first")});
     }
-    if (run.request.kind == DeploymentKind::Restart)
+    if (run.operation == HostOperation::Restart)
         return scheduleRestart(run.input.plan, run.state(), nodes,
-                               findInterruptedOperation(run.installed, DeploymentKind::Restart))
+                               findInterruptedOperation(run.installed, run.operationName()))
             .map([&run](const Schedule &scheduled) { run.setSchedule(scheduled); });
-    run.setSchedule(run.request.kind == DeploymentKind::Start
+    run.setSchedule(run.operation == HostOperation::Start
                         ? scheduleStart(run.input.plan, run.state(), nodes)
                         : scheduleStop(run.input.plan, run.state(), nodes));
     return {};
@@ -101,7 +101,7 @@ Result<> judgeServers(Rollout &run)
         run.result.status = DeploymentResult::Status::Failed;
         return {};
     }
-    if (run.request.kind == DeploymentKind::Stop ||
+    if (run.operation == HostOperation::Stop ||
         (!run.options.selectedNode.isEmpty() && !run.hasLostSparkApplication))
         return {};
     return diagnoseCluster(run).and_then([&run] { return judgeDiagnosis(run); });

@@ -56,7 +56,7 @@ struct NodeReview {
 struct Review {
     DeploymentKind kind = DeploymentKind::Deploy;
     bool isFilesOnly = false;      ///< True if the run only changes folders on this computer.
-    bool resumesOperation = false; ///< True if it only finishes an interrupted undo or restart.
+    bool resumesOperation = false; ///< True if it only finishes an interrupted operation.
     QDateTime observedAt = {};
     /// The deployment that is in effect. For an undo, this is the one that is undone.
     std::optional<PastDeployment> lastDeployment = {};
@@ -99,6 +99,8 @@ struct Review {
     /// The nodes whose files change under a running server that the run does not restart.
     QStringList unmanagedServers = {};
     QList<Risk> risks = {}; ///< The dangers that each need their own confirmation.
+    /// If set, question() returns this translated text, which is empty if nothing is to be asked.
+    std::optional<QString> ownQuestion = {};
 
     /// Returns true if a setting, a file, a start command or the set of nodes changes,
     /// or if a node is out of step.

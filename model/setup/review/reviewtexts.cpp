@@ -271,10 +271,8 @@ QStringList Review::losses() const
 QStringList Review::remarks() const
 {
     QStringList lines;
-    if (resumesOperation)
-        lines.append(kind == DeploymentKind::Undo
-                         ? Text::tr("An undo was interrupted. This run only finishes it.")
-                         : Text::tr("A restart was interrupted. This run only finishes it."));
+    if (resumesOperation && kind == DeploymentKind::Undo)
+        lines.append(Text::tr("An undo was interrupted. This run only finishes it."));
     return lines + describeRestoredValues(*this) + notes + describeNodeNotes(*this) +
            describeEditedFiles(*this);
 }
@@ -296,6 +294,8 @@ QStringList Review::summary() const
 
 QString Review::question() const
 {
+    if (ownQuestion)
+        return *ownQuestion;
     QStringList questions;
     if (restsOnOneNode)
         questions.append(
@@ -317,14 +317,6 @@ QString Review::question() const
     if (kind == DeploymentKind::Undo)
         return resumesOperation ? Text::tr("Finish the interrupted undo?")
                                 : Text::tr("Undo this deployment?");
-    // The command "start" needs no confirmation, because it stops only servers that failed to
-    // start.
-    if (kind == DeploymentKind::Start)
-        return {};
-    if (kind == DeploymentKind::Stop)
-        return Text::tr("Stop these servers?");
-    if (kind == DeploymentKind::Restart && stopsServers)
-        return Text::tr("Restart these servers, one after another?");
     return questionOfDeployment(*this);
 }
 

@@ -236,7 +236,7 @@ Result<> scheduleFolderChanges(FolderRun &run)
 Result<> scheduleFolderUndo(FolderRun &run)
 {
     const OperationRecords interrupted =
-        findInterruptedOperation(run.installed, DeploymentKind::Undo);
+        findInterruptedOperation(run.installed, kUndoOperationName);
     const QHash<QString, QList<InstalledBundle>> bundlesByNode =
         bundlesToTakeBack(run.installed, interrupted);
     ScheduleOutline &outline = run.outline;
@@ -430,18 +430,17 @@ FolderPhases folderPhasesOf(DeploymentKind kind)
         return {{kInspecting, readHistory}};
     case DeploymentKind::DryRun:
         return folderDryRunPhases();
-    case DeploymentKind::Deploy:
-        return folderDryRunPhases() +
-               FolderPhases{{kReviewing, confirmFailedTests}, {kConfiguring, installInFolders}};
     case DeploymentKind::Undo:
         return {{kInspecting, inspectFolders},       {kInspecting, finishInterruptedChanges},
                 {kInspecting, requireIntactHistory}, {kComparing, scheduleFolderUndo},
                 {kComparing, requireBackups},        {kComparing, checkRestores},
                 {kComparing, readFilesToRestore},    {kReviewing, reviewFolders},
                 {kConfiguring, restoreFolders}};
-    default:
-        qFatal("This kind of run needs the hosts of the nodes");
+    case DeploymentKind::Deploy:
+        break;
     }
+    return folderDryRunPhases() +
+           FolderPhases{{kReviewing, confirmFailedTests}, {kConfiguring, installInFolders}};
 }
 
 Outcome outcomeOfFinishedFolderRun(const DeploymentResult &result, DeploymentKind kind)

@@ -1,5 +1,7 @@
 #include "setup/run/deploymentrun.h"
 
+#include "setup/run/resumption.h"
+
 #include <algorithm>
 
 namespace das {
@@ -13,6 +15,11 @@ DeploymentRun::DeploymentRun(DeploymentInput deploymentInput, const RunRequest &
       result{.nodes = initialProgress(input.plan)}
 {
     input.isPreview = request.kind != DeploymentKind::Deploy;
+}
+
+QString DeploymentRun::operationName() const
+{
+    return isUndo() ? QString(kUndoOperationName) : QString();
 }
 
 QStringList DeploymentRun::nodeIds() const

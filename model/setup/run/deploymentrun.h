@@ -52,6 +52,9 @@ struct DeploymentRun {
     virtual bool hasOtherAdminPassword() const { return false; }
     /// Returns further options for the steps that are sent next.
     virtual QStringList takeBatchOptions() { return {}; }
+    /// Returns the name under which the nodes record this run, so that its repetition can finish it
+    /// (see resumption.h). Returns an empty string if the run needs no such record.
+    virtual QString operationName() const;
 
     bool isUndo() const { return request.kind == DeploymentKind::Undo; }
     /// Returns the IDs of the plan's nodes that are not skipped.

@@ -76,7 +76,7 @@ Result<> readHistory(DeploymentRun &run)
     return inspectNodes(run).map([&run] {
         run.result.history = deploymentHistory(run.installed);
         run.result.hasInterruptedUndo =
-            !findInterruptedOperation(run.installed, DeploymentKind::Undo).isEmpty();
+            !findInterruptedOperation(run.installed, kUndoOperationName).isEmpty();
         if (run.result.hasInterruptedUndo)
             run.result.warning =
                 Text::tr("An undo was interrupted. The next undo only finishes it.");

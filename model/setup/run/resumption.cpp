@@ -26,16 +26,8 @@ OperationRecords recordsOfOperation(const Installations &state, const QString &n
 
 } // namespace
 
-QString operationName(DeploymentKind kind)
+OperationRecords findInterruptedOperation(const Installations &state, const QString &name)
 {
-    if (kind == DeploymentKind::Undo)
-        return u"undo"_s;
-    return kind == DeploymentKind::Restart ? u"restart"_s : QString();
-}
-
-OperationRecords findInterruptedOperation(const Installations &state, DeploymentKind kind)
-{
-    const QString name = operationName(kind);
     for (const NodeInstallation &node : state.nodes) {
         const auto record = node.history.operations.constFind(name);
         if (record == node.history.operations.cend() ||

@@ -25,7 +25,7 @@ struct ScheduleOutline {
     QList<PlannedActionMessage> plannedActionMessages = {};
     QString deployment = {};        ///< The ID of the deployment. Empty for an undo.
     bool resumesDeployment = false; ///< True if the schedule continues an unfinished deployment.
-    bool resumesOperation = false;  ///< True if it only finishes an interrupted undo or restart.
+    bool resumesOperation = false;  ///< True if it only finishes an interrupted operation.
 
     /// Returns the Restore::restoreTo of `node`, or an empty string if its files are not restored.
     QString restoreTargetOf(const QString &node) const;

@@ -57,7 +57,7 @@ StepCommand lockStep(const DeploymentRun &run, const QString &node,
 {
     StepCommand step{node, {u"lock"_s}, Text::tr("Checking...")};
     // A run that finishes an interrupted operation keeps the records of that one.
-    const QString operation = operationName(run.request.kind);
+    const QString operation = run.operationName();
     if (operation.isEmpty() || run.outline.resumesOperation)
         return step;
     const NodeInstallation &state = *run.installedWhenScheduled.find(node);
@@ -213,7 +213,7 @@ void finishRun(DeploymentRun &run, const std::optional<QStringList> &records,
     QStringList arguments = records ? QStringList{u"--finished"_s} : QStringList();
     for (const QString &record : records.value_or(QStringList()))
         arguments += {u"--record"_s, record};
-    if (const QString operation = operationName(run.request.kind); !operation.isEmpty())
+    if (const QString operation = run.operationName(); !operation.isEmpty())
         arguments += {u"--operation"_s, u"ended=%1\t%2"_s.arg(operation, run.identity.id())};
     run.hasReleasedLocks = true;
     QMap<QString, NodeFailure> failures = unlockNodes(run, arguments);

@@ -187,8 +187,8 @@ private slots:
             });
             return hasClockAdvanced ? StopRequest::None : StopRequest::Now;
         };
-        QVERIFY_OK(deployOnHosts(deploymentInput, {.kind = DeploymentKind::Check}, {},
-                                 {.stopRequest = waitForNextClockSecond}));
+        QVERIFY_OK(operateHosts(deploymentInput, HostOperation::Check, {},
+                                {.stopRequest = waitForNextClockSecond}));
         QVERIFY(timeArgumentSentToNode(deploymentInput.plan.nodes.first()) > 0);
         QVERIFY(timeArgumentSentToNode(deploymentInput.plan.nodes.last()) >
                 timeArgumentSentToNode(deploymentInput.plan.nodes.first()));

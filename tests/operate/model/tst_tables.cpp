@@ -167,16 +167,15 @@ private slots:
         cluster.api.tables = {{"ORDERS", {{timestampAgo(5min)}, {timestampAgo(5min)}}}};
         cluster.recordGap(2min);
         QCOMPARE(cluster.status().indexGaps.size(), 1);
-        const RunRequest request{.kind = DeploymentKind::Reindex};
 
         Result<RolloutResult> result =
-            deployOnHosts(cluster.input(u"wrong"_s), request, {.isLocal = true});
+            operateHosts(cluster.input(u"wrong"_s), HostOperation::Reindex, {.isLocal = true});
         QVERIFY_OK(result);
         QVERIFY(!result->outcome.isComplete());
         QVERIFY2(result->indexReport.contains("Access denied"_L1), qPrintable(result->indexReport));
         QCOMPARE(cluster.status().indexGaps.size(), 1);
 
-        result = deployOnHosts(cluster.input(), request, {.isLocal = true});
+        result = operateHosts(cluster.input(), HostOperation::Reindex, {.isLocal = true});
         QVERIFY_OK(result);
         QVERIFY2(result->indexReport.endsWith("searches find all of them."_L1),
                  qPrintable(result->indexReport));
@@ -184,7 +183,8 @@ private slots:
         QVERIFY(cluster.status().indexGaps.isEmpty());
 
         cluster.api.httpRequestLines.clear();
-        QCOMPARE(deployOnHosts(cluster.input(), request, {.isLocal = true})->outcome.headline,
+        QCOMPARE(operateHosts(cluster.input(), HostOperation::Reindex, {.isLocal = true})
+                     ->outcome.headline,
                  u"No gap in the search index is known"_s);
         QCOMPARE(cluster.api.httpRequestLines, QByteArrayList());
     }

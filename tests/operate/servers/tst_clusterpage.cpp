@@ -137,9 +137,8 @@ class TestClusterPage : public QObject {
 
     Result<> startServer(const QString &node) const
     {
-        return deployOnHosts({m_plan, {}, {}, profileById(m_plan.product)},
-                             {.kind = DeploymentKind::Start},
-                             {.isLocal = true, .selectedNode = node})
+        return operateHosts({m_plan, {}, {}, profileById(m_plan.product)}, HostOperation::Start,
+                            {.isLocal = true, .selectedNode = node})
             .and_then([](const DeploymentResult &result) {
                 return result.firstFailureText().isEmpty() ? Result<>()
                                                            : fail(result.firstFailureText());
@@ -381,13 +380,13 @@ private slots:
         QVERIFY(QDir().mkpath(lock));
         QVERIFY(writeFile(lock + u"/0123456789abcdef"_s, "alice@laptop\n", kPrivateFileMode));
         QString holder;
-        const Result<RolloutResult> result = deployOnHosts(
-            {m_plan, {}, {}, profileById(m_plan.product)}, {.kind = DeploymentKind::Restart},
-            {.isLocal = true, .selectedNode = m_plan.nodes[0].id},
-            {.confirmTakeOver = [&holder](const QString &name) {
-                holder = name;
-                return false;
-            }});
+        const Result<RolloutResult> result =
+            operateHosts({m_plan, {}, {}, profileById(m_plan.product)}, HostOperation::Restart,
+                         {.isLocal = true, .selectedNode = m_plan.nodes[0].id},
+                         {.confirmTakeOver = [&holder](const QString &name) {
+                             holder = name;
+                             return false;
+                         }});
         QVERIFY(QDir(lock).removeRecursively());
         QVERIFY(result && result->status == DeploymentResult::Status::Declined);
         QCOMPARE(holder, u"alice@laptop"_s);

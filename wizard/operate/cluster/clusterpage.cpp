@@ -43,24 +43,24 @@ StepState stepStateForStatusIcon(StatusMark mark)
     return StepState::NotVisited;
 }
 
-QString activityOfCommand(DeploymentKind kind)
+QString activityOfCommand(HostOperation kind)
 {
-    if (kind == DeploymentKind::Start)
+    if (kind == HostOperation::Start)
         return ClusterPage::tr("Starting");
-    return kind == DeploymentKind::Stop ? ClusterPage::tr("Stopping")
-                                        : ClusterPage::tr("Restarting");
+    return kind == HostOperation::Stop ? ClusterPage::tr("Stopping")
+                                       : ClusterPage::tr("Restarting");
 }
 
 QString sentenceForCommand(const ServerCommand &command)
 {
-    if (command.kind == DeploymentKind::Start)
+    if (command.kind == HostOperation::Start)
         return ClusterPage::tr("A start is in progress.");
-    if (command.kind == DeploymentKind::Reindex)
+    if (command.kind == HostOperation::Reindex)
         return ClusterPage::tr("The events are being indexed again.");
     if (!command.isConfirmed)
         return ClusterPage::tr("Checking the nodes...");
-    return command.kind == DeploymentKind::Stop ? ClusterPage::tr("A stop is in progress.")
-                                                : ClusterPage::tr("A restart is in progress.");
+    return command.kind == HostOperation::Stop ? ClusterPage::tr("A stop is in progress.")
+                                               : ClusterPage::tr("A restart is in progress.");
 }
 
 /// Returns an unknown verdict for each job. They have no reason, because the headline gives it.
@@ -224,10 +224,10 @@ QPushButton *ClusterPage::createStartAndStopButton()
 {
     QPushButton *button = newButton(tr("Start &and stop"), u"startAndStopButton"_s);
     auto *menu = new QMenu(button);
-    menu->addAction(tr("&Start all"), this, [this] { runCommand({DeploymentKind::Start}); });
+    menu->addAction(tr("&Start all"), this, [this] { runCommand({HostOperation::Start}); });
     menu->addAction(tr("&Restart one by one..."), this,
-                    [this] { runCommand({DeploymentKind::Restart}); });
-    menu->addAction(tr("St&op all..."), this, [this] { runCommand({DeploymentKind::Stop}); });
+                    [this] { runCommand({HostOperation::Restart}); });
+    menu->addAction(tr("St&op all..."), this, [this] { runCommand({HostOperation::Stop}); });
     button->setMenu(menu);
     return button;
 }
@@ -292,7 +292,7 @@ void ClusterPage::updateDiagram()
     const QStringList boxIds = nodeBoxIds(plan());
     const std::optional<ServerCommand> &command = m_cluster->runningCommand();
     const bool isUnderWay =
-        command && (command->isConfirmed || command->kind == DeploymentKind::Start);
+        command && (command->isConfirmed || command->kind == HostOperation::Start);
     for (qsizetype i = 0; isUnderWay && i < boxIds.size(); ++i) {
         if (plan().nodes[i].id == command->node)
             state.elements[boxIds[i]] = {StatusMark::Busy, activityOfCommand(command->kind)};

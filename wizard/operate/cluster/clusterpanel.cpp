@@ -113,7 +113,7 @@ void ClusterPanel::paintEvent(QPaintEvent * /*event*/)
 
 QWidget *ClusterPanel::createNodeButtons()
 {
-    const auto newCommandButton = [this](DeploymentKind kind, const QString &text,
+    const auto newCommandButton = [this](HostOperation kind, const QString &text,
                                          const QString &name) {
         QPushButton *button = newButton(text, name);
         connect(button, &QPushButton::clicked, this, [this, kind] {
@@ -121,10 +121,10 @@ QWidget *ClusterPanel::createNodeButtons()
         });
         return button;
     };
-    m_startButton = newCommandButton(DeploymentKind::Start, tr("&Start"), u"startServerButton"_s);
+    m_startButton = newCommandButton(HostOperation::Start, tr("&Start"), u"startServerButton"_s);
     m_restartButton =
-        newCommandButton(DeploymentKind::Restart, tr("Re&start..."), u"restartServerButton"_s);
-    m_stopButton = newCommandButton(DeploymentKind::Stop, tr("St&op..."), u"stopServerButton"_s);
+        newCommandButton(HostOperation::Restart, tr("Re&start..."), u"restartServerButton"_s);
+    m_stopButton = newCommandButton(HostOperation::Stop, tr("St&op..."), u"stopServerButton"_s);
     m_showLogButton = newButton(tr("Show &log"), u"showLogButton"_s);
     connect(m_showLogButton, &QPushButton::clicked, this, &ClusterPanel::openLog);
     return newButtonColumn({m_showLogButton, m_startButton, m_restartButton, m_stopButton});
@@ -156,7 +156,7 @@ QWidget *ClusterPanel::createClusterButtons()
     setHelp(*m_reindexButton, tr("Has the events indexed again that searches can miss."));
     connect(m_reindexButton, &QPushButton::clicked, this, [this] {
         focusDetailList(); // The button is about to be disabled.
-        emit commandRequested({DeploymentKind::Reindex});
+        emit commandRequested({HostOperation::Reindex});
     });
     return newButtonColumn({m_reindexButton, m_openConsoleButton, m_copyPasswordButton,
                             m_copyPublisherSettingsButton, m_sshSettingsButton, m_signInButton});

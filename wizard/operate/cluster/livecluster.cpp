@@ -90,26 +90,27 @@ void LiveCluster::controlServers(const ServerCommand &command)
         emit m_session.deploymentState().nodesChanged();
         if (outcome.severity == Outcome::Severity::Error ||
             outcome.severity == Outcome::Severity::Warning ||
-            (command.kind == DeploymentKind::Reindex && outcome.isComplete()))
+            (command.kind == HostOperation::Reindex && outcome.isComplete()))
             m_tasks.dialogs().showText(outcome.headline, outcomeText(outcome));
     };
-    const HostAccess::HostRun run =
-        m_access.runOnHosts({.kind = command.kind},
-                            {.isLocal = m_access.areNodesLocal(), .selectedNode = command.node});
-    m_tasks.start([this, run, finish](ClusterTask &task, const DeploymentInput &input) {
-        RunCallbacks callbacks;
-        callbacks.confirmChanges = [this, &task](const Review &review) {
-            return task.ask<bool>(
-                [this, review](const auto &answer) { confirmCommand(review, answer); });
-        };
-        callbacks.stopRequest = [this, &task] {
-            if (task.isCancelled())
-                return StopRequest::Now;
-            return m_isCommandCancelled ? StopRequest::AfterStep : StopRequest::None;
-        };
-        const Outcome outcome = run(task, input, callbacks).outcome;
-        task.postToGuiThread([finish, outcome] { finish(outcome); });
-    });
+    const HostAccess::HostRun run = m_access.runOperation(
+        command.kind, {.isLocal = m_access.areNodesLocal(), .selectedNode = command.node});
+    m_tasks.start(
+        [this, run, finish, kind = command.kind](ClusterTask &task, const DeploymentInput &input) {
+            RunCallbacks callbacks;
+            callbacks.confirmChanges = [this, &task, kind](const Review &review) {
+                return task.ask<bool>([this, kind, review](const auto &answer) {
+                    confirmCommand(kind, review, answer);
+                });
+            };
+            callbacks.stopRequest = [this, &task] {
+                if (task.isCancelled())
+                    return StopRequest::Now;
+                return m_isCommandCancelled ? StopRequest::AfterStep : StopRequest::None;
+            };
+            const Outcome outcome = run(task, input, callbacks).outcome;
+            task.postToGuiThread([finish, outcome] { finish(outcome); });
+        });
     emit changed();
 }
 
@@ -119,7 +120,8 @@ void LiveCluster::cancelCommand()
     emit changed();
 }
 
-void LiveCluster::confirmCommand(const Review &review, const std::function<void(bool)> &answer)
+void LiveCluster::confirmCommand(HostOperation kind, const Review &review,
+                                 const std::function<void(bool)> &answer)
 {
     const auto proceed = [this, answer](bool isConfirmed) {
         if (m_runningCommand)
@@ -132,9 +134,8 @@ void LiveCluster::confirmCommand(const Review &review, const std::function<void(
     const auto count = int(std::ranges::count_if(
         review.nodes, [](const NodeProgress &node) { return node.group > 0; }));
     m_tasks.dialogs().confirm(review.question(), review.summary().join(u'\n'),
-                              review.kind == DeploymentKind::Stop
-                                  ? tr("&Stop %n nodes", nullptr, count)
-                                  : tr("&Restart %n nodes", nullptr, count),
+                              kind == HostOperation::Stop ? tr("&Stop %n nodes", nullptr, count)
+                                                          : tr("&Restart %n nodes", nullptr, count),
                               tr("Cancel"), proceed);
 }
 

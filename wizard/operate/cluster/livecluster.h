@@ -18,7 +18,7 @@ class LogDialog;
 
 /// A start, stop or restart that the user has asked for.
 struct ServerCommand {
-    DeploymentKind kind;
+    HostOperation kind;
     QString node = {};        ///< The ID of the node, or an empty string for all nodes.
     bool isConfirmed = false; ///< False until the run begins to change anything.
 };
@@ -73,7 +73,8 @@ signals:
     void changed();
 
 private:
-    void confirmCommand(const Review &review, const std::function<void(bool)> &answer);
+    void confirmCommand(HostOperation kind, const Review &review,
+                        const std::function<void(bool)> &answer);
     void forgetObservation();
     void handlePlanChange();
     void resetForNewPlan();

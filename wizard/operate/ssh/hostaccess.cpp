@@ -22,6 +22,15 @@ bool confirmSignIn(ClusterTask &task, const QStringList &nodes)
     });
 }
 
+RolloutOptions withSignIn(RolloutOptions options, const NodeAccess &access)
+{
+    options.access = access.access;
+    options.signIn.askForPassword = access.signIn.askForPassword;
+    if (!options.signIn.trustHostKeys)
+        options.signIn.trustHostKeys = access.signIn.trustHostKeys;
+    return options;
+}
+
 } // namespace
 
 HostAccess::HostAccess(PlanSession &session) : m_session(session)
@@ -79,16 +88,22 @@ HostAccess::HostRun HostAccess::runOnHosts(const RunRequest &request, const Roll
 {
     return [request, options, accessOf = nodeAccess()](
                ClusterTask &task, const DeploymentInput &input, const RunCallbacks &callbacks) {
-        const NodeAccess access = accessOf(task);
-        RolloutOptions signedIn = options;
-        signedIn.access = access.access;
-        signedIn.signIn.askForPassword = access.signIn.askForPassword;
-        if (!options.signIn.trustHostKeys)
-            signedIn.signIn.trustHostKeys = access.signIn.trustHostKeys;
+        RolloutOptions signedIn = withSignIn(options, accessOf(task));
         if (request.kind == DeploymentKind::Deploy)
             signedIn.confirmSignIn = std::bind_front(confirmSignIn, std::ref(task));
         const Result<RolloutResult> result = deployOnHosts(
             input, request, signedIn, withDialogs(callbacks, task, input.plan, request));
+        return result ? *result : RolloutResult{resultOfLocalFailure(result.error())};
+    };
+}
+
+HostAccess::HostRun HostAccess::runOperation(HostOperation operation, const RolloutOptions &options)
+{
+    return [operation, options, accessOf = nodeAccess()](
+               ClusterTask &task, const DeploymentInput &input, const RunCallbacks &callbacks) {
+        const Result<RolloutResult> result =
+            operateHosts(input, operation, withSignIn(options, accessOf(task)),
+                         withDialogs(callbacks, task, input.plan, RunRequest()));
         return result ? *result : RolloutResult{resultOfLocalFailure(result.error())};
     };
 }

@@ -31,6 +31,8 @@ public:
     /// Returns a function for a worker thread, which calls deployOnHosts() as runInFolders() calls
     /// deployInFolders(). It adds the sign-in to `options`, but keeps a given `trustHostKeys`.
     HostRun runOnHosts(const RunRequest &request, const RolloutOptions &options = {});
+    /// Returns a function like that of runOnHosts(), which calls operateHosts().
+    HostRun runOperation(HostOperation operation, const RolloutOptions &options);
 
     /// Discards the passwords, so that the next sign-in asks again.
     void forgetPasswords() { m_passwords = {}; }

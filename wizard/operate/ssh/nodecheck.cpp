@@ -62,22 +62,41 @@ bool NodeCheck::canConnect() const
     return m_access.canConnect() && !hasOnlySampleNodes(m_session.plan());
 }
 
-void NodeCheck::start(const RunRequest &request, RolloutOptions options)
+void NodeCheck::startDryRun(const RunRequest &request, const RolloutOptions &options)
 {
-    m_tasks.cancelAll();
-    m_state = State::Running;
-    m_isDryRun = request.kind == DeploymentKind::DryRun;
-    m_result = {};
-    m_hosts.clear();
-    m_outdatedHosts.clear();
-    m_checkedPlan = m_session.plan();
+    m_isDryRun = true;
+    start(m_access.runOnHosts(request, withTrustedHostKeys(options)));
+}
+
+void NodeCheck::checkHosts()
+{
+    if (!canConnect())
+        return;
+    m_isDryRun = false;
+    start(m_access.runOperation(HostOperation::Check,
+                                withTrustedHostKeys({.allowsMissingDriver = true})));
+}
+
+/// Returns `options` with a sign-in that accepts only the host keys which the user has trusted.
+RolloutOptions NodeCheck::withTrustedHostKeys(RolloutOptions options) const
+{
     options.signIn.trustHostKeys = [trustedKeys = m_trustedHostKeys](const QList<HostKey> &keys) {
         return std::ranges::all_of(keys, [&trustedKeys](const HostKey &key) {
             return trustedKeys.contains(key.fingerprint);
         });
     };
-    m_tasks.start([this, run = m_access.runOnHosts(request, options),
-                   input = deploymentInputFromSession(m_session)](
+    return options;
+}
+
+void NodeCheck::start(const HostAccess::HostRun &run)
+{
+    m_tasks.cancelAll();
+    m_state = State::Running;
+    m_result = {};
+    m_hosts.clear();
+    m_outdatedHosts.clear();
+    m_checkedPlan = m_session.plan();
+    m_tasks.start([this, run, input = deploymentInputFromSession(m_session)](
                       ClusterTask &task, const DeploymentInput & /*inputWithoutPasswords*/) {
         const RolloutResult result = run(task, input, {});
         task.postToGuiThread(
@@ -86,12 +105,6 @@ void NodeCheck::start(const RunRequest &request, RolloutOptions options)
             });
     });
     emit changed();
-}
-
-void NodeCheck::checkHosts()
-{
-    if (canConnect())
-        start({.kind = DeploymentKind::Check}, {.allowsMissingDriver = true});
 }
 
 void NodeCheck::invalidate()

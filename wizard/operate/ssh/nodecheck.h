@@ -28,14 +28,14 @@ public:
     NodeCheck(PlanSession &session, HostAccess &access);
 
     /// Makes the check ask its questions in the window of `page`, and end with that page. Call this
-    /// before start().
+    /// before the first run.
     void setPage(const PlanPage &page);
 
     /// Returns true if the plan says how to reach its nodes.
     bool canConnect() const;
-    /// Starts a run of the kind Check or DryRun, and adds the sign-in to `options`. A host whose
+    /// Starts `request`, which is a dry run, and adds the sign-in to `options`. A host whose
     /// key is unknown gets no credentials before the user has trusted that key.
-    void start(const RunRequest &request, RolloutOptions options);
+    void startDryRun(const RunRequest &request, const RolloutOptions &options);
     /// Starts a run that only checks the hosts, if the plan says how to reach them.
     void checkHosts();
     /// Discards the state and the result. hosts() stays as it is.
@@ -61,6 +61,8 @@ signals:
     void changed();
 
 private:
+    RolloutOptions withTrustedHostKeys(RolloutOptions options) const;
+    void start(const HostAccess::HostRun &run);
     void discardOutdatedResults();
     void discardAllResults();
     void finish(const RolloutResult &result, const ReviewDiffs &diffs);

@@ -130,7 +130,7 @@ void SshDeployTarget::refresh()
     if (m_nodeCheck.needsDryRun() && reasonImpossible().isEmpty() &&
         countIssues(session().issues()).errors == 0 &&
         session().clusterKeys().reasonNotReady().isEmpty())
-        m_nodeCheck.start(createRequest(DeploymentKind::DryRun), createOptions());
+        m_nodeCheck.startDryRun(createRequest(DeploymentKind::DryRun), createOptions());
 }
 
 /// Returns why the plan cannot be deployed over SSH at all, or an empty string.
