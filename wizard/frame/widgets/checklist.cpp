@@ -43,6 +43,30 @@ public:
         return fontMetrics().size(Qt::TextShowMnemonic, text()) +
                QSize(kRoomForFocusRing, kRoomForFocusRing);
     }
+
+    /// Sets the text. Do not call setText(), which holds the text with its current line breaks.
+    void setLabel(const QString &label)
+    {
+        setFixButtonText(*this, label);
+        m_label = text();
+        setAccessibleName(withoutMnemonic(m_label));
+    }
+
+    /// Continues the text on further lines if the button would be wider than `width` pixels.
+    void wrapToWidth(int width)
+    {
+        const int padding = sizeHint().width() - textWidth(text());
+        const bool fits = textWidth(m_label) + padding <= width;
+        setText(fits ? m_label : withLineBreaks(m_label, font(), width - padding));
+    }
+
+private:
+    int textWidth(const QString &lines) const
+    {
+        return fontMetrics().size(Qt::TextShowMnemonic, lines).width();
+    }
+
+    QString m_label;
 };
 
 /// Returns the row as a screen reader reads it. The words replace the icon.
@@ -179,6 +203,8 @@ public:
     }
 
 protected:
+    void resizeEvent(QResizeEvent * /*event*/) override { wrapButtons(); }
+
     void paintEvent(QPaintEvent * /*event*/) override
     {
         if (m_number > 0)
@@ -208,7 +234,7 @@ private:
         while (m_buttons.size() < m_row.actions.size())
             addButton();
         for (qsizetype i = 0; i < m_buttons.size(); ++i) {
-            setFixButtonText(*m_buttons[i], m_row.actions[i].text);
+            m_buttons[i]->setLabel(m_row.actions[i].text);
             m_buttons[i]->setObjectName(m_row.actions[i].objectName);
             m_buttons[i]->setAccessibleDescription(m_row.title);
             m_buttons[i]->setFlat(i > 0 || !m_row.isProblem() || m_row.actions[i].isLink);
@@ -216,11 +242,22 @@ private:
         }
         const bool needsGap = !m_isWide && !m_buttons.isEmpty() && !m_buttons.first()->isFlat();
         m_buttonLayout->setContentsMargins(0, needsGap ? Grid(this).lines(1.0 / 4) : 0, 0, 0);
+        wrapButtons();
+    }
+
+    /// Fits each button below the text into the width of that text. A wider button would be
+    /// clipped, and the layout would compute the height of the text for the button's width.
+    void wrapButtons()
+    {
+        if (m_isWide || !m_column->geometry().isValid())
+            return;
+        for (RowButton *button : std::as_const(m_buttons))
+            button->wrapToWidth(m_column->geometry().width());
     }
 
     void addButton()
     {
-        QPushButton *button = new RowButton;
+        auto *button = new RowButton;
         connect(button, &QPushButton::clicked, this, [this, index = m_buttons.size()] {
             // The function is copied, because it may replace the rows.
             const std::function<void()> trigger = m_row.actions[index].trigger;
@@ -243,7 +280,7 @@ private:
     QBoxLayout *m_buttonLayout =
         m_isWide ? static_cast<QBoxLayout *>(newLayout<QHBoxLayout>(nullptr, 3.0 / 4))
                  : new WrappingRow(1.0 / 2);
-    QList<QPushButton *> m_buttons;
+    QList<RowButton *> m_buttons;
 };
 
 CheckList::CheckList(const QString &objectName, const QString &accessibleName,

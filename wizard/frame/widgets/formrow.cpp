@@ -9,6 +9,7 @@
 #include "frame/widgets/fieldissue.h"
 #include "frame/widgets/form.h"
 #include "frame/widgets/secondarylabel.h"
+#include "frame/widgets/wrappingcheckbox.h"
 
 #include <QAction>
 #include <QCheckBox>
@@ -155,7 +156,8 @@ QSpinBox *FormRow::addSpinBox(const QString &fieldKey, const QString &objectName
 
 QCheckBox *FormRow::addCheckBox(const QString &fieldKey, const QString &objectName)
 {
-    auto *box = new QCheckBox(settingLabel(fieldKey));
+    auto *box = new WrappingCheckBox(settingLabel(fieldKey), objectName,
+                                     Text::tr(settingForPlanKey(fieldKey)->help));
     addSettingField(fieldKey, objectName, box, kNoWidthLimit,
                     [this, box, fieldKey](const ClusterPlan &plan) {
                         box->setChecked(settingValue(plan, fieldKey).toBool());
