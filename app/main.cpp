@@ -9,6 +9,7 @@
 #include "frame/session/rememberedpasswords.h"
 #include "frame/session/sandboxrun.h"
 #include "frame/session/startplan.h"
+#include "frame/session/windowlog.h"
 #include "frame/widgets/applogo.h"
 #include "frame/window/planfiles.h"
 #include "frame/window/setupwizard.h"
@@ -157,6 +158,13 @@ int main(int argc, char *argv[])
             das::Text::tr("Unknown page %1. Pages: %2.")
                 .arg(parser.value(pageOptionName), das::windowPageIds().join(u", "_s)),
             ExitUsage);
+
+    if (parser.isSet(u"verbose"_s))
+        das::printLog();
+    if (const das::Result<> kept = das::keepLogIn(das::windowLogFolder()); !kept)
+        qCWarning(das::lcWindow).noquote() << "No log is kept:" << kept.error().text();
+    qCInfo(das::lcWindow).noquote()
+        << das::describeProgramForLog(QStringLiteral("das-setup-wizard " DAS_SETUP_VERSION));
 
     das::DesktopKeyring keyring(kKeyringTimeout);
     das::PlanSession session;

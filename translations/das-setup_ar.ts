@@ -13153,6 +13153,10 @@
         <source>Keep them if your cluster already uses this folder. A new cluster needs an empty one</source>
         <translation>أبقِها إذا كان عنقودك يستخدم هذا المجلد بالفعل. يحتاج العنقود الجديد إلى مجلد فارغ</translation>
     </message>
+    <message>
+        <source>Prints a log to the standard error output</source>
+        <translation>يطبع سجلًا إلى مخرج الأخطاء القياسي</translation>
+    </message>
 </context>
 <context>
     <name>das::AccessPanel</name>
@@ -14598,6 +14602,10 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>Open this file in a browser yourself</source>
         <translation>افتح هذا الملف في متصفح بنفسك</translation>
+    </message>
+    <message>
+        <source>If something has failed, send the newest log in this folder:</source>
+        <translation>إذا فشل شيء ما، فأرسل أحدث سجل في هذا المجلد:</translation>
     </message>
 </context>
 <context>

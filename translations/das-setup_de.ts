@@ -12969,6 +12969,10 @@
         <source>Keep them if your cluster already uses this folder. A new cluster needs an empty one</source>
         <translation>Behalten Sie sie, wenn Ihr Cluster diesen Ordner bereits verwendet. Ein neuer Cluster braucht einen leeren Ordner</translation>
     </message>
+    <message>
+        <source>Prints a log to the standard error output</source>
+        <translation>Gibt ein Protokoll auf der Standardfehlerausgabe aus</translation>
+    </message>
 </context>
 <context>
     <name>das::AccessPanel</name>
@@ -14322,6 +14326,10 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
     <message>
         <source>Open this file in a browser yourself</source>
         <translation>Öffnen Sie diese Datei selbst in einem Browser</translation>
+    </message>
+    <message>
+        <source>If something has failed, send the newest log in this folder:</source>
+        <translation>Wenn etwas fehlgeschlagen ist, senden Sie das neueste Protokoll aus diesem Ordner:</translation>
     </message>
 </context>
 <context>

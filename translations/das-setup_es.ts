@@ -12969,6 +12969,10 @@
         <source>Keep them if your cluster already uses this folder. A new cluster needs an empty one</source>
         <translation>Consérvelos si su clúster ya usa esta carpeta. Un clúster nuevo necesita una carpeta vacía</translation>
     </message>
+    <message>
+        <source>Prints a log to the standard error output</source>
+        <translation>Imprime un registro en la salida de error estándar</translation>
+    </message>
 </context>
 <context>
     <name>das::AccessPanel</name>
@@ -14322,6 +14326,10 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
     <message>
         <source>Open this file in a browser yourself</source>
         <translation>Abra usted este archivo en un navegador</translation>
+    </message>
+    <message>
+        <source>If something has failed, send the newest log in this folder:</source>
+        <translation>Si algo ha fallado, envíe el registro más reciente de esta carpeta:</translation>
     </message>
 </context>
 <context>

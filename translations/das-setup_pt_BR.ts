@@ -12969,6 +12969,10 @@
         <source>Keep them if your cluster already uses this folder. A new cluster needs an empty one</source>
         <translation>Mantenha-os se o seu cluster já usa esta pasta. Um novo cluster precisa de uma pasta vazia</translation>
     </message>
+    <message>
+        <source>Prints a log to the standard error output</source>
+        <translation>Imprime um log na saída de erro padrão</translation>
+    </message>
 </context>
 <context>
     <name>das::AccessPanel</name>
@@ -14322,6 +14326,10 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
     <message>
         <source>Open this file in a browser yourself</source>
         <translation>Abra você mesmo este arquivo em um navegador</translation>
+    </message>
+    <message>
+        <source>If something has failed, send the newest log in this folder:</source>
+        <translation>Se algo falhou, envie o log mais recente desta pasta:</translation>
     </message>
 </context>
 <context>

@@ -12923,6 +12923,10 @@
         <source>Keep them if your cluster already uses this folder. A new cluster needs an empty one</source>
         <translation>如果您的集群已在使用此目录，请保留这些文件。新集群需要空目录</translation>
     </message>
+    <message>
+        <source>Prints a log to the standard error output</source>
+        <translation>将日志输出到标准错误</translation>
+    </message>
 </context>
 <context>
     <name>das::AccessPanel</name>
@@ -14253,6 +14257,10 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>Open this file in a browser yourself</source>
         <translation>请自行在浏览器中打开此文件</translation>
+    </message>
+    <message>
+        <source>If something has failed, send the newest log in this folder:</source>
+        <translation>如果出现故障，请发送此文件夹中最新的日志：</translation>
     </message>
 </context>
 <context>

@@ -2,6 +2,7 @@ das_add_model_library(support
     fileio.cpp
     folderpaths.cpp
     languages.cpp
+    log.cpp
     oneline.cpp
     posixfile.cpp
     process.cpp

@@ -1,6 +1,7 @@
 #include "keyring/desktopkeyring.h"
 
 #include "base/support/literals.h"
+#include "base/support/log.h"
 
 #include <QFileInfo>
 #include <QTimer>
@@ -11,6 +12,8 @@
 #include <utility>
 
 namespace das {
+
+DAS_LOGGING_CATEGORY(lcKeyring, "keyring")
 
 namespace {
 
@@ -73,6 +76,11 @@ void startKeychainJob(std::unique_ptr<QKeychain::Job> job, const QString &key,
         if (const Keyring::ReplyCallback callback = std::exchange(*pendingCallback, nullptr))
             callback(reply);
     };
+    const LoggedTask task(lcKeyring(), QString::fromLatin1(job->metaObject()->className()));
+    QObject::connect(job.get(), &QKeychain::Job::finished, context, [job = job.get(), task] {
+        task.logResult(job->error() == QKeychain::NoError ? u"done"_s : job->errorString());
+    });
+    task.logStart();
     job->setKey(key);
     job->setInsecureFallback(false);
     QObject::connect(job.get(), &QKeychain::Job::finished, context,

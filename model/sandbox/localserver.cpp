@@ -3,6 +3,7 @@
 #include "base/network/directsocket.h"
 #include "base/support/fileio.h"
 #include "base/support/text.h"
+#include "sandbox/logging.h"
 
 #include <QDeadlineTimer>
 #include <QFileInfo>
@@ -69,7 +70,7 @@ Result<ProgramOutcome> runLocalProgram(const QString &program, const QStringList
     tieProcessToCurrentThread(process);
     process.setProcessChannelMode(QProcess::MergedChannels);
     process.setStandardInputFile(QProcess::nullDevice());
-    process.start(findProgram(program), arguments);
+    startLoggedProcess(lcSandbox(), process, findProgram(program), arguments);
     if (!process.waitForStarted(-1))
         return fail(process.errorString(), program);
     while (!process.waitForFinished(kServerPollMs) && process.state() != QProcess::NotRunning) {
@@ -102,7 +103,7 @@ Result<> LocalServer::start(const LocalServerCommand &command, const CancelCheck
     m_process.setStandardOutputFile(m_logFile);
     m_process.setWorkingDirectory(QFileInfo(m_logFile).absolutePath());
     m_process.setProcessEnvironment(command.environment);
-    m_process.start(findProgram(command.program), command.arguments);
+    startLoggedProcess(lcSandbox(), m_process, findProgram(command.program), command.arguments);
     if (!m_process.waitForStarted(-1))
         return fail(m_process.errorString(), command.program);
     const QDeadlineTimer deadline(kServerStartTimeoutMs);

@@ -3,6 +3,7 @@
 #include "base/support/fileio.h"
 #include "base/support/text.h"
 #include "sandbox/localserver.h"
+#include "sandbox/logging.h"
 #include "setup/output/nodescript.h"
 #include "setup/records/nodehistory.h"
 #include "setup/script/folderscript.h"
@@ -56,7 +57,7 @@ Result<> SandboxNodes::startWatchdog(const DeploymentInput &input, const QString
     m_watchdog.setStandardOutputFile(scriptFolder + u"/stop.log"_s);
     // A separate session protects the watchdog from Ctrl-C.
     m_watchdog.setChildProcessModifier([] { ::setsid(); });
-    m_watchdog.start(u"/bin/sh"_s, arguments);
+    startLoggedProcess(lcSandbox(), m_watchdog, u"/bin/sh"_s, arguments);
     if (!m_watchdog.waitForStarted(-1))
         return fail(m_watchdog.errorString(), m_watchdog.program());
     return {};

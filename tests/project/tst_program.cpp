@@ -93,6 +93,37 @@ private slots:
                  (output.out + output.err).constData());
     }
 
+    void log_names_the_cause_of_a_failed_test_data()
+    {
+        QTest::addColumn<QStringList>("commandLine");
+        QTest::addColumn<bool>("isLogged");
+        QTest::newRow("no option") << QStringList{kProgram, u"test"_s} << false;
+        QTest::newRow("--verbose") << QStringList{kProgram, u"test"_s, u"--verbose"_s} << true;
+        QTest::newRow("--verbose first")
+            << QStringList{kProgram, u"--verbose"_s, u"test"_s} << true;
+        QTest::newRow("rules") << QStringList{u"QT_LOGGING_RULES=das.*=true"_s, kProgram, u"test"_s}
+                               << true;
+        QTest::newRow("rules against --verbose")
+            << QStringList{u"QT_LOGGING_RULES=das.*=false"_s, kProgram, u"test"_s, u"--verbose"_s}
+            << false;
+    }
+    void log_names_the_cause_of_a_failed_test()
+    {
+        QFETCH(const QStringList, commandLine);
+        QFETCH(const bool, isLogged);
+        const QTemporaryDir folder;
+        const ProcessOutput output = run(
+            u"env"_s, QStringList{u"DAS_SETUP_MYSQL_PASSWORD=secret"_s} + commandLine +
+                          QStringList{savePlanWithClosedPort(folder), u"--only"_s, u"databases"_s});
+        QCOMPARE(output.exitCode, 1);
+        QVERIFY(!output.out.contains("das.network"));
+        QCOMPARE(
+            output.err.contains("das.network: connect to 127.0.0.1, port 1: Connection refused ("),
+            isLogged);
+        QCOMPARE(output.err.contains("das.services: test databases 127.0.0.1:1, server: failed: "),
+                 isLogged);
+    }
+
     void version_and_help_go_to_standard_output()
     {
         const ProcessOutput version = run(kProgram, {u"--version"_s});

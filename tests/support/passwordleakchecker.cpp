@@ -107,9 +107,15 @@ TracedRun PasswordLeakChecker::run(const QStringList &arguments, PasswordSource 
     QStringList commandLine = arguments;
     if (source == PasswordSource::File)
         commandLine += {u"--secrets"_s, inputPath(testPasswords.name)};
+    // The whole log is searched too, unless its lines would take the faults that are meant for
+    // files.
+    QProcessEnvironment environment = environmentForPasswordSource(source, testPasswords);
+    if (!faultInjectionSpec.startsWith("write:"_L1)) {
+        environment.insert(u"QT_LOGGING_RULES"_s, u"das.*=true"_s);
+        commandLine += u"--verbose"_s;
+    }
     TracedRun run =
-        runTraced(m_program, commandLine, environmentForPasswordSource(source, testPasswords),
-                  path(u"cwd"_s), faultInjectionSpec);
+        runTraced(m_program, commandLine, environment, path(u"cwd"_s), faultInjectionSpec);
     verifyRunHasNoLeak(run, commandLine.join(u' ').toUtf8());
     return run;
 }

@@ -1,6 +1,7 @@
 #include "cli/frame/cli.h"
 
 #include "base/plan/closestword.h"
+#include "base/support/log.h"
 #include "base/support/oneline.h"
 #include "base/support/text.h"
 #include "cli/frame/acceptrisks.h"
@@ -16,6 +17,8 @@
 namespace das {
 
 namespace {
+
+DAS_LOGGING_CATEGORY(lcCommand, "command")
 
 /// Makes `parser` print `help` for --help. CLI11's own help text cannot be translated and has no
 /// examples.
@@ -128,9 +131,11 @@ QString usageErrorMessage(const CLI::App *rootParser, const CLI::Error &error)
 }
 
 /// Returns the arguments after the program's name, with "help COMMAND" turned into
-/// "COMMAND --help".
-QStringList convertHelpCommandToOption(const QStringList &arguments)
+/// "COMMAND --help", and "--verbose COMMAND" into "COMMAND --verbose".
+QStringList withCommandFirst(const QStringList &arguments)
 {
+    if (arguments.value(1) == "--verbose"_L1 && arguments.size() > 2)
+        return QStringList{arguments[2], arguments[1]} + arguments.mid(3);
     if (arguments.value(1) != "help"_L1)
         return arguments.mid(1);
     return arguments.mid(2, 1) + QStringList{u"--help"_s};
@@ -147,7 +152,7 @@ bool isOutputPipeClosed(const std::ostream &out)
 /// Runs the subcommand that the arguments name, or prints the help, the version or a usage error.
 void parseAndRunCommand(const QStringList &arguments, CommandContext &context)
 {
-    const QStringList words = convertHelpCommandToOption(arguments);
+    const QStringList words = withCommandFirst(arguments);
     CLI::App rootParser("", "das-setup");
     rootParser.set_version_flag("--version", std::string("das-setup ") + DAS_SETUP_VERSION);
     rootParser.require_subcommand(1);
@@ -178,8 +183,14 @@ void parseAndRunCommand(const QStringList &arguments, CommandContext &context)
         if (!subcommandParser.parsed())
             continue;
         readArguments(command, subcommandParser, context);
+        if (context.hasFlag(u"--verbose"_s))
+            printLog();
+        qCInfo(lcCommand).noquote()
+            << describeProgramForLog(QStringLiteral("das-setup " DAS_SETUP_VERSION));
+        const LoggedTask task(lcCommand(), command.name);
         if (!rejectUnknownRiskNames(context))
             command.run(context);
+        task.logResult(u"exit code %1"_s.arg(int(context.exitCode)));
     }
 }
 

@@ -57,4 +57,10 @@ Result<std::chrono::milliseconds> parseTimeout(const CommandContext &context)
     return std::chrono::milliseconds(std::max<qint64>(1, qint64(value * 1000)));
 }
 
+CommandOption verboseOption()
+{
+    return {u"--verbose"_s, OptionKind::Flag,
+            Text::tr("Prints a log to the standard error output")};
+}
+
 } // namespace das

@@ -21,4 +21,7 @@ CommandOption timeoutOption();
 /// Returns the value of timeoutOption(). Fails unless it is more than 0 and at most 3600 seconds.
 Result<std::chrono::milliseconds> parseTimeout(const CommandContext &context);
 
+/// Returns the option --verbose, which every command has.
+CommandOption verboseOption();
+
 } // namespace das

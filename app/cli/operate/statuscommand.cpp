@@ -2,6 +2,7 @@
 
 #include "base/support/oneline.h"
 #include "base/support/text.h"
+#include "cli/frame/commonoptions.h"
 #include "cli/frame/interruption.h"
 #include "cli/frame/waitreporter.h"
 #include "cli/operate/signin.h"
@@ -239,8 +240,6 @@ void warnOfIgnoredStatusOptions(const CommandContext &context)
 {
     if (!context.hasFlag(u"--event"_s))
         warnOfIgnoredOptions({u"--yes"_s}, noEffectWithout(u"--event"_s), context);
-    if (context.wantsJson())
-        warnOfIgnoredOptions({u"--verbose"_s}, noEffectWith(u"--json"_s), context);
     if (!context.text(u"--logs"_s).isEmpty())
         warnOfIgnoredOptions(sshOptionNames() << u"--secrets"_s, noEffectWith(u"--logs"_s),
                              context);
@@ -288,7 +287,8 @@ Command statusCommand()
         {u"--watch"_s, OptionKind::Flag,
          Text::tr("Keeps asking the nodes, and prints each change until you press Ctrl-C")},
         {u"--verbose"_s, OptionKind::Flag,
-         Text::tr("Lists the tables, and prints all issues and hints in full")},
+         Text::tr("Lists the tables, and prints all issues and hints in full") + u". "_s +
+             verboseOption().help},
         {u"--event"_s, OptionKind::Flag,
          Text::tr("Also sends a test event to each receiver, and reads it back")},
         {u"--yes"_s, OptionKind::Flag,

@@ -1,6 +1,7 @@
 #include "cli/setup/commands.h"
 
 #include "base/support/text.h"
+#include "cli/frame/commonoptions.h"
 
 namespace das {
 
@@ -11,8 +12,10 @@ QList<Command> setupCommands(ExplanationSource listExplanations)
                             testCommand(),     diffCommand(),   deployCommand(),
                             undoCommand(),     bundleCommand(), diagramCommand(),
                             databasesCommand()};
-    for (Command &command : commands)
+    for (Command &command : commands) {
         command.heading = Text::tr("Commands that set up a cluster:");
+        command.options.append(verboseOption());
+    }
     return commands;
 }
 

@@ -5,6 +5,7 @@
 #include "base/document/shelledit.h"
 #include "base/document/xmledit.h"
 #include "base/document/xmlpath.h"
+#include "base/support/log.h"
 #include "base/support/text.h"
 
 #include <QCache>
@@ -12,6 +13,8 @@
 #include <array>
 
 namespace das {
+
+DAS_LOGGING_CATEGORY(lcDocument, "document")
 
 namespace {
 
@@ -79,6 +82,7 @@ Result<SourceText> decodeDocument(DocumentKind kind, const QByteArray &bytes, co
 
 Result<QList<TextEdit>> planEdit(DocumentKind kind, const SourceText &source, const EditOp &op)
 {
+    qCDebug(lcDocument) << "edit" << entryName(op);
     if (op.defaultValue == op.value) {
         const Result<QString> existingValue = currentValue(kind, source, op);
         if (existingValue && existingValue->isEmpty())

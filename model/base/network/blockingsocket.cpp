@@ -1,6 +1,7 @@
 #include "base/network/blockingsocket.h"
 
 #include "base/network/directsocket.h"
+#include "base/support/log.h"
 
 #include <QSslCipher>
 #include <QSslConfiguration>
@@ -10,6 +11,8 @@
 #include <algorithm>
 
 namespace das {
+
+DAS_LOGGING_CATEGORY(lcNetwork, "network")
 
 namespace {
 
@@ -53,9 +56,13 @@ BlockingSocket::~BlockingSocket() = default;
 
 bool BlockingSocket::connectToAddress(const QString &address, int port)
 {
+    const LoggedTask task(lcNetwork(), u"connect to %1, port %2"_s.arg(address).arg(port));
     m_socket->connectToHost(address, quint16(port));
-    if (waitUntil([this] { return isConnected(); }, SocketFailure::Filtered))
+    if (waitUntil([this] { return isConnected(); }, SocketFailure::Filtered)) {
+        task.logResult(u"connected"_s);
         return true;
+    }
+    task.logResult(m_errorText.isEmpty() ? u"no response"_s : m_errorText);
     m_socket->abort();
     return false;
 }

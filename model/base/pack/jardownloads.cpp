@@ -1,6 +1,7 @@
 #include "base/pack/jardownloads.h"
 
 #include "base/pack/drivers.h"
+#include "base/pack/logging.h"
 #include "base/plan/databaseservers.h"
 #include "base/support/fileio.h"
 #include "base/support/process.h"
@@ -73,7 +74,7 @@ Result<bool> runMaven(const QList<JarDownloadInfo> &jars, const QTemporaryDir &f
     maven.setProcessEnvironment(environment);
     maven.setWorkingDirectory(folder.path());
     maven.setProcessChannelMode(QProcess::MergedChannels);
-    maven.start(mavenExecutable, {u"-B"_s, u"dependency:copy"_s});
+    startLoggedProcess(lcPack(), maven, mavenExecutable, {u"-B"_s, u"dependency:copy"_s});
     QByteArray output;
     bool isCancelled = false;
     waitForExitOrCancel(maven, [&] {

@@ -1,6 +1,7 @@
 #include "base/pack/keytool.h"
 
 #include "base/pack/keystore.h"
+#include "base/pack/logging.h"
 #include "base/support/fileio.h"
 #include "base/support/text.h"
 
@@ -55,8 +56,9 @@ Result<KeytoolOutcome> runKeytool(const QStringList &arguments, const QString &p
     keytool.setProcessChannelMode(QProcess::MergedChannels);
     keytool.setStandardInputFile(QProcess::nullDevice());
     // keytool ends before Java's optimizing compiler can pay off, so that compiler is turned off.
-    keytool.start(*program, QStringList{u"-J-Duser.language=en"_s, u"-J-XX:TieredStopAtLevel=1"_s} +
-                                arguments);
+    startLoggedProcess(lcPack(), keytool, *program,
+                       QStringList{u"-J-Duser.language=en"_s, u"-J-XX:TieredStopAtLevel=1"_s} +
+                           arguments);
     if (!keytool.waitForFinished(kKeytoolTimeoutMs))
         return fail(Text::tr("%1 did not finish: %2").arg(*program, keytool.errorString()));
     return KeytoolOutcome{keytool.exitStatus() == QProcess::NormalExit && keytool.exitCode() == 0,

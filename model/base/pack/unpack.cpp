@@ -1,5 +1,6 @@
 #include "base/pack/unpack.h"
 
+#include "base/pack/logging.h"
 #include "base/pack/ziparchive.h"
 #include "base/support/text.h"
 
@@ -82,13 +83,15 @@ Result<> unpackPack(const QString &zip, const QString &folder, const CancelCheck
     if (!stagingFolder.isValid())
         return fail(stagingFolder.errorString(), parent);
     const QString temporaryPackPath = stagingFolder.filePath(u"pack"_s);
-    return unpackEntries(archive->get(), zip, index->root, temporaryPackPath, isCancelled)
-        .and_then([&]() -> Result<> {
-            if (std::rename(QFile::encodeName(temporaryPackPath).constData(),
-                            QFile::encodeName(folder).constData()) != 0)
-                return fail(qt_error_string(errno), folder);
-            return {};
-        });
+    const LoggedTask task(lcPack(), u"unpack %1 into %2"_s.arg(zip, folder));
+    return task.logged(
+        unpackEntries(archive->get(), zip, index->root, temporaryPackPath, isCancelled)
+            .and_then([&]() -> Result<> {
+                if (std::rename(QFile::encodeName(temporaryPackPath).constData(),
+                                QFile::encodeName(folder).constData()) != 0)
+                    return fail(qt_error_string(errno), folder);
+                return {};
+            }));
 }
 
 } // namespace das

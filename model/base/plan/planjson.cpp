@@ -4,6 +4,7 @@
 #include "base/plan/jsontree.h"
 #include "base/plan/pooloptions.h"
 #include "base/plan/settings.h"
+#include "base/support/log.h"
 #include "base/support/text.h"
 
 #include <QRegularExpression>
@@ -14,6 +15,8 @@
 #include <utility>
 
 namespace das {
+
+DAS_LOGGING_CATEGORY(lcPlan, "plan")
 
 namespace {
 
@@ -481,6 +484,8 @@ Result<ClusterPlan> planFromJson(const QByteArray &json, const QString &file)
     plan.unknownKeys = root.unknownKeys();
     if (errorRecorder.error())
         return tl::unexpected(*errorRecorder.error());
+    qCDebug(lcPlan) << "read" << file << "for" << plan.product << "with" << plan.nodes.size()
+                    << "nodes";
     return plan;
 }
 

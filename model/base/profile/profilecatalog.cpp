@@ -2,6 +2,7 @@
 
 #include "base/profile/profilereader.h"
 #include "base/support/fileio.h"
+#include "base/support/log.h"
 
 #include <QDir>
 #include <QSet>
@@ -15,6 +16,8 @@ static void initProfileResources()
 }
 
 namespace das {
+
+DAS_LOGGING_CATEGORY(lcProfile, "profile")
 
 namespace {
 
@@ -40,6 +43,7 @@ Result<QByteArray> readIncludedFile(const QString &name)
 
 Result<ProductProfile> loadProfile(const QString &id)
 {
+    qCDebug(lcProfile) << "load" << id;
     const QString name = id + u".xml"_s;
     const Result<QByteArray> bytes = readFile(kProfileFolder + name);
     if (!bytes)

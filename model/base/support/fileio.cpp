@@ -1,5 +1,6 @@
 #include "base/support/fileio.h"
 
+#include "base/support/log.h"
 #include "base/support/text.h"
 
 #include <QFile>
@@ -14,6 +15,8 @@
 #include <cstring>
 
 namespace das {
+
+DAS_LOGGING_CATEGORY(lcSupport, "support")
 
 namespace {
 
@@ -58,6 +61,34 @@ Result<> appendToSpecialFile(const QString &path, const QByteArray &bytes)
     return {};
 }
 
+Result<> replaceFile(const QString &path, const QByteArray &bytes,
+                     QFileDevice::Permissions permissions)
+{
+    const QString target = resolveSymlinks(path);
+    struct stat existingFileStatus {};
+    const bool exists = ::stat(QFile::encodeName(target).constData(), &existingFileStatus) == 0;
+    if (isDevOrProcPath(target) || (exists && !S_ISREG(existingFileStatus.st_mode)))
+        return appendToSpecialFile(target, bytes);
+    // QTemporaryFile creates the file with mode 0600, so other users cannot read the content before
+    // the final permissions are set.
+    QTemporaryFile file(target + u".XXXXXX"_s);
+    const bool keepsExistingPermissions = exists && permissions != kPrivateFileMode;
+    if (!file.open() || file.write(bytes) != bytes.size() ||
+        !file.setPermissions(keepsExistingPermissions ? QFileInfo(target).permissions()
+                                                      : permissions) ||
+        !file.flush())
+        return fail(Text::tr("cannot be written: %1").arg(file.errorString()), path);
+    if (exists && ::geteuid() == 0 &&
+        ::fchown(file.handle(), existingFileStatus.st_uid, existingFileStatus.st_gid) != 0)
+        return writeError(path);
+    file.close();
+    if (std::rename(QFile::encodeName(file.fileName()).constData(),
+                    QFile::encodeName(target).constData()) != 0)
+        return writeError(path);
+    file.setAutoRemove(false);
+    return {};
+}
+
 } // namespace
 
 Result<QByteArray> readFile(const QString &path)
@@ -91,29 +122,8 @@ Result<QByteArray> readRegularFile(const QString &path)
 Result<> writeFile(const QString &path, const QByteArray &bytes,
                    QFileDevice::Permissions permissions)
 {
-    const QString target = resolveSymlinks(path);
-    struct stat existingFileStatus {};
-    const bool exists = ::stat(QFile::encodeName(target).constData(), &existingFileStatus) == 0;
-    if (isDevOrProcPath(target) || (exists && !S_ISREG(existingFileStatus.st_mode)))
-        return appendToSpecialFile(target, bytes);
-    // QTemporaryFile creates the file with mode 0600, so other users cannot read the content before
-    // the final permissions are set.
-    QTemporaryFile file(target + u".XXXXXX"_s);
-    const bool keepsExistingPermissions = exists && permissions != kPrivateFileMode;
-    if (!file.open() || file.write(bytes) != bytes.size() ||
-        !file.setPermissions(keepsExistingPermissions ? QFileInfo(target).permissions()
-                                                      : permissions) ||
-        !file.flush())
-        return fail(Text::tr("cannot be written: %1").arg(file.errorString()), path);
-    if (exists && ::geteuid() == 0 &&
-        ::fchown(file.handle(), existingFileStatus.st_uid, existingFileStatus.st_gid) != 0)
-        return writeError(path);
-    file.close();
-    if (std::rename(QFile::encodeName(file.fileName()).constData(),
-                    QFile::encodeName(target).constData()) != 0)
-        return writeError(path);
-    file.setAutoRemove(false);
-    return {};
+    const LoggedTask task(lcSupport(), u"write "_s + path);
+    return task.logged(replaceFile(path, bytes, permissions));
 }
 
 Result<bool> writeFileWithBackupCopy(const QString &path, const QByteArray &bytes)

@@ -4,6 +4,7 @@
 #include "base/pack/partialhome.h"
 #include "base/plan/storedplan.h"
 #include "base/profile/profilecatalog.h"
+#include "base/support/log.h"
 #include "base/support/text.h"
 #include "operate/import/importedhome.h"
 #include "operate/logs/clusterremedy.h"
@@ -15,6 +16,8 @@
 #include <algorithm>
 
 namespace das {
+
+DAS_LOGGING_CATEGORY(lcImport, "import")
 
 namespace {
 
@@ -307,6 +310,8 @@ Result<ImportedCluster> importHomes(const OpenedInstallations &opened)
         reportPartialHomes(state);
     }
     std::ranges::stable_sort(state.issues, std::ranges::greater{}, &Issue::severity);
+    qCInfo(lcImport) << "imported" << state.plan.nodes.size() << "nodes with" << state.issues.size()
+                     << "issues";
     return static_cast<ImportedCluster>(state);
 }
 

@@ -1,5 +1,6 @@
 #include "operate/logs/nodelog.h"
 
+#include "base/support/log.h"
 #include "base/support/text.h"
 
 #include <QDir>
@@ -8,6 +9,8 @@
 #include <QRegularExpression>
 
 namespace das {
+
+DAS_LOGGING_CATEGORY(lcLogs, "logs")
 
 void NodeLog::beginFile(const QString &file)
 {
@@ -74,6 +77,7 @@ QStringList findLogFiles(const QString &current)
 
 Result<LogFacts> readLog(const QStringList &files)
 {
+    qCDebug(lcLogs) << "read" << files;
     const qsizetype newestFileIndex = files.size() - 1;
     qsizetype first = newestFileIndex;
     for (; first > 0; --first) {

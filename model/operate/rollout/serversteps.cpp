@@ -1,8 +1,11 @@
 #include "operate/rollout/serversteps.h"
 
+#include "base/support/log.h"
 #include "base/support/text.h"
 
 namespace das {
+
+DAS_LOGGING_CATEGORY(lcRollout, "rollout")
 
 namespace {
 
@@ -130,6 +133,8 @@ QList<NodeOutput> runStepsInParallel(Rollout &run, const StepBatch &batch)
     for (const NodeStep &step : batch)
         steps.append(commandOfStep(run, step));
     run.showActivity(nodesOfBatch(batch), steps.first().activity);
+    qCInfo(lcRollout).noquote() << steps.first().arguments.first()
+                                << nodesOfBatch(batch).join(u", "_s);
     QStringList partners;
     for (const QString &node : failoverNodesOf(batch.first()))
         partners.append(run.hosts.node(node).endpoint());

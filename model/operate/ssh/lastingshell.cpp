@@ -1,5 +1,7 @@
 #include "operate/ssh/lastingshell.h"
 
+#include "operate/ssh/logging.h"
+
 namespace das {
 
 LastingShell::LastingShell(const QStringList &commandLine)
@@ -7,7 +9,7 @@ LastingShell::LastingShell(const QStringList &commandLine)
     if (commandLine.isEmpty())
         return;
     m_process.setStandardErrorFile(QProcess::nullDevice());
-    m_process.start(commandLine.first(), commandLine.sliced(1));
+    startLoggedProcess(lcSsh(), m_process, commandLine.first(), commandLine.sliced(1));
     m_process.waitForStarted();
 }
 

@@ -1,6 +1,7 @@
 #include "operate/ssh/runfolder.h"
 
 #include "base/support/fileio.h"
+#include "operate/ssh/logging.h"
 
 #include <QDir>
 
@@ -56,7 +57,8 @@ void RunFolder::startWatchdog()
     if (!m_folder.isValid())
         return;
     m_watchdog.setChildProcessModifier([] { ::setsid(); });
-    m_watchdog.start(u"/bin/sh"_s, {u"-c"_s, uR"(read x; rm -rf -- "$0")"_s, path()});
+    startLoggedProcess(lcSsh(), m_watchdog, u"/bin/sh"_s,
+                       {u"-c"_s, uR"(read x; rm -rf -- "$0")"_s, path()});
     m_watchdog.waitForStarted(-1);
 }
 

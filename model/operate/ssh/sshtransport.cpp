@@ -4,6 +4,7 @@
 #include "base/support/fileio.h"
 #include "base/support/text.h"
 #include "operate/ssh/hostshell.h"
+#include "operate/ssh/logging.h"
 #include "operate/ssh/sshconfig.h"
 #include "operate/ssh/ssherrors.h"
 
@@ -544,8 +545,12 @@ void SshTransport::runPendingJobs(QList<Job> &jobs, const CancelCheck &isCancell
         started.append(&job);
     }
     QList<ProcessCallResult> processResults = runProcessCalls(calls, isCancelled);
-    for (qsizetype i = 0; i < processResults.size(); ++i)
-        handleSshResult(*started[i], calls[i], std::move(processResults[i]));
+    for (qsizetype i = 0; i < processResults.size(); ++i) {
+        Job &job = *started[i];
+        handleSshResult(job, calls[i], std::move(processResults[i]));
+        if (!job.result)
+            qCInfo(lcSsh).noquote() << job.command.host + u':' << job.result.error().cause;
+    }
 }
 
 void SshTransport::handleSshResult(Job &job, const ProcessCall &call, ProcessCallResult exit)

@@ -6,6 +6,7 @@
 #include "operate/status/clusterverdict.h"
 #include "operate/status/hostchecks.h"
 #include "operate/status/indexgap.h"
+#include "operate/status/logging.h"
 #include "operate/status/servicechecks.h"
 #include "operate/status/timezonechecks.h"
 #include "operate/status/verdicts.h"
@@ -408,6 +409,8 @@ ClusterDiagnosis diagnose(const ProductProfile &profile, const ClusterPlan &plan
     }
     groupIssuesByCause(diagnosis, plan);
     diagnosis.verdicts = judgeFunctions(diagnosis, plan, state);
+    for (const NodeDiagnosis &node : std::as_const(diagnosis.nodes))
+        qCDebug(lcStatus) << node.node << "is" << serverStateName(node.state);
     return diagnosis;
 }
 

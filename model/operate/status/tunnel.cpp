@@ -3,6 +3,7 @@
 #include "base/support/oneline.h"
 #include "base/support/shellquote.h"
 #include "base/support/text.h"
+#include "operate/status/logging.h"
 
 #include <QProcess>
 #include <QTcpSocket>
@@ -125,7 +126,8 @@ Tunnel::Tunnel(const QStringList &bashCommandLine, const QString &host, int port
               state == Status::Failed || state == Status::Unavailable)
               return client->abort();
           auto *connection = new Connection(*this, client);
-          connection->start(bashCommandLine.first(), bashCommandLine.sliced(1));
+          startLoggedProcess(lcStatus(), *connection, bashCommandLine.first(),
+                             bashCommandLine.sliced(1));
           connection->write(tunnelScript(host, port));
       })
 {

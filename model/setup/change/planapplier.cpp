@@ -7,6 +7,7 @@
 #include "base/plan/databases.h"
 #include "base/profile/startline.h"
 #include "base/support/fileio.h"
+#include "base/support/log.h"
 #include "base/support/remedy.h"
 #include "base/support/text.h"
 #include "setup/change/adminpassword.h"
@@ -16,6 +17,8 @@
 #include <algorithm>
 
 namespace das {
+
+DAS_LOGGING_CATEGORY(lcChange, "change")
 
 namespace {
 
@@ -250,6 +253,7 @@ Result<QStringList> PlanApplier::neededPasswordNames(const NodePlan &node)
 
 Result<ChangeSet> PlanApplier::apply(const NodePlan &node, const Passwords &passwords)
 {
+    qCDebug(lcChange) << "compute the files of" << node.id;
     return readInstalledSettings()
         .and_then([&] { return setPasswords(passwords); })
         .and_then([&] { return applyEdits(node); })

@@ -1,6 +1,7 @@
 #include "setup/drawing/topologylayout.h"
 
 #include "base/plan/hostnames.h"
+#include "base/support/log.h"
 #include "base/support/text.h"
 #include "setup/drawing/groupgrid.h"
 
@@ -8,6 +9,8 @@
 #include <cmath>
 
 namespace das {
+
+DAS_LOGGING_CATEGORY(lcDrawing, "drawing")
 
 namespace {
 
@@ -284,6 +287,7 @@ QString describeGroups(const ClusterGroups &groups)
 TopologyDiagram layoutTopology(const ClusterPlan &plan, const ProductProfile *profile,
                                const TopologyState &state, const LayoutOptions &options)
 {
+    qCDebug(lcDrawing) << "lay out" << plan.nodes.size() << "nodes";
     const ClusterGroups groups = clusterGroups(plan, profile, state, options.unfoldedIds);
     TopologyDiagram diagram = TopologyLayout(plan, groups, state, options).layOut();
     diagram.description = describeGroups(groups);

@@ -2,6 +2,7 @@
 
 #include "base/pack/keytool.h"
 #include "base/support/fileio.h"
+#include "base/support/log.h"
 #include "base/support/remedy.h"
 #include "base/support/shellquote.h"
 #include "base/support/text.h"
@@ -12,6 +13,8 @@
 #include <QRegularExpression>
 
 namespace das {
+
+DAS_LOGGING_CATEGORY(lcKeys, "keys")
 
 namespace {
 
@@ -145,9 +148,11 @@ Result<KeyPair> ensureKeyPairExists(const ClusterPlan &plan, const QString &plan
     const auto saveKeystoreNextToPlan = [&planFile](const QByteArray &keystore) {
         return saveKeyPair(unusedKeystorePath(planFile), keystore);
     };
-    if (!hasKeystoreFile(plan))
-        return generateKeystore(validCertificateNames(plan), password)
-            .and_then(saveKeystoreNextToPlan);
+    if (!hasKeystoreFile(plan)) {
+        const LoggedTask task(lcKeys(), u"create a key pair"_s);
+        return task.logged(generateKeystore(validCertificateNames(plan), password)
+                               .and_then(saveKeystoreNextToPlan));
+    }
     const Result<ClusterKey> key = readClusterKey(plan, password);
     if (!key)
         return tl::unexpected(key.error());

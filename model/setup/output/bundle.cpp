@@ -3,6 +3,7 @@
 #include "base/plan/planjson.h"
 #include "base/plan/storedplan.h"
 #include "base/support/fileio.h"
+#include "base/support/log.h"
 #include "base/support/text.h"
 #include "setup/change/changecalculator.h"
 #include "setup/output/stagedfolder.h"
@@ -14,6 +15,8 @@
 #include <optional>
 
 namespace das {
+
+DAS_LOGGING_CATEGORY(lcOutput, "output")
 
 namespace {
 
@@ -62,10 +65,12 @@ PackInspectionResults packsBehindBundles(const ClusterPlan &plan, PackInspection
     return packs;
 }
 
-Result<QStringList> writeBundles(const DeploymentInput &input, const QString &folder,
-                                 const ProgressCallback &progress,
-                                 ForeignExportPolicy foreignExportPolicy,
-                                 const RunbookDetails &details)
+namespace {
+
+Result<QStringList> stageAndPlaceBundles(const DeploymentInput &input, const QString &folder,
+                                         const ProgressCallback &progress,
+                                         ForeignExportPolicy foreignExportPolicy,
+                                         const RunbookDetails &details)
 {
     StagedFolder stage(folder, input, foreignExportPolicy);
     if (const Result<> ready = stage.check(); !ready)
@@ -96,6 +101,18 @@ Result<QStringList> writeBundles(const DeploymentInput &input, const QString &fo
     stage.markFilesAsOutdated(kClusterFolderName + u'/', kCreationSqlFilePattern);
     noteEarlierHandover(stage, details.earlier);
     return stage.place();
+}
+
+} // namespace
+
+Result<QStringList> writeBundles(const DeploymentInput &input, const QString &folder,
+                                 const ProgressCallback &progress,
+                                 ForeignExportPolicy foreignExportPolicy,
+                                 const RunbookDetails &details)
+{
+    const LoggedTask task(lcOutput(), u"create the bundles in "_s + folder);
+    task.logStart();
+    return task.logged(stageAndPlaceBundles(input, folder, progress, foreignExportPolicy, details));
 }
 
 std::optional<EarlierHandover> readEarlierHandover(const QString &folder)

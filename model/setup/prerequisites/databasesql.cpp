@@ -2,6 +2,7 @@
 
 #include "base/plan/databaseservers.h"
 #include "base/support/languages.h"
+#include "base/support/log.h"
 #include "base/support/oneline.h"
 
 #include <QRegularExpression>
@@ -10,6 +11,8 @@
 #include <utility>
 
 namespace das {
+
+DAS_LOGGING_CATEGORY(lcPrerequisites, "prerequisites")
 
 namespace {
 
@@ -233,6 +236,8 @@ int connectionPoolCount(const ProductProfile *profile, const ClusterPlan &plan)
 
 QString createDatabasesSql(const ProductProfile &profile, const ClusterPlan &plan)
 {
+    qCDebug(lcPrerequisites) << "generate the SQL for" << plannedDatabases(plan).size()
+                             << "databases";
     const EnglishTextScope englishTextScope;
     const ClusterPlan planWithUrlConnections = withConnectionsAddedFromJdbcUrls(plan);
     QStringList parts;

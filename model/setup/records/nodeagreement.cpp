@@ -1,6 +1,7 @@
 #include "setup/records/nodeagreement.h"
 
 #include "base/plan/storedplan.h"
+#include "base/support/log.h"
 #include "base/support/oneline.h"
 #include "base/support/text.h"
 
@@ -10,6 +11,8 @@
 #include <algorithm>
 
 namespace das {
+
+DAS_LOGGING_CATEGORY(lcRecords, "records")
 
 namespace {
 
@@ -255,6 +258,9 @@ NodeAgreement compareNodeHistories(const ClusterPlan &plan, const Histories &his
         else if (history.isDeployed())
             agreement.referenceNodes.append(node);
     }
+    qCDebug(lcRecords) << "up to date:" << agreement.referenceNodes
+                       << "behind:" << agreement.missedDeployments.keys()
+                       << "of another cluster:" << agreement.foreignNodes;
     return agreement;
 }
 

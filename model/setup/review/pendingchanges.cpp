@@ -2,11 +2,14 @@
 
 #include "base/plan/timezones.h"
 #include "base/profile/startline.h"
+#include "base/support/log.h"
 #include "base/support/oneline.h"
 
 #include <algorithm>
 
 namespace das {
+
+DAS_LOGGING_CATEGORY(lcReview, "review")
 
 namespace {
 
@@ -168,6 +171,7 @@ Result<Comparison> compareWithPlan(DeploymentInput input, const QList<Baseline> 
     ChangeCalculator calculator(input, known);
     Comparison comparison;
     const auto addNode = [&](int index, const ChangeSet &changes) {
+        qCDebug(lcReview) << changes.nodeId << "has" << changes.files.size() << "files to change";
         comparison.passwords += changes.passwords;
         comparison.pending.insert(changes.nodeId, pendingChangesOf(input, baselines[index], changes,
                                                                    *state.find(changes.nodeId)));

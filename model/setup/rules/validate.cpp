@@ -2,6 +2,7 @@
 
 #include "base/pack/jardownloads.h"
 #include "base/plan/planvalues.h"
+#include "base/support/log.h"
 #include "setup/rules/rules.h"
 
 #include <QDir>
@@ -13,6 +14,8 @@
 #include <vector>
 
 namespace das {
+
+DAS_LOGGING_CATEGORY(lcRules, "rules")
 
 namespace {
 
@@ -172,6 +175,8 @@ QList<Issue> validate(const ClusterPlan &plan, const ProductProfile *profile,
     if (hasOnlySampleNodes(plan))
         issues.m_issues.removeIf(concernsOnlyStartedServers);
     std::ranges::stable_sort(issues.m_issues, isIssueOrderedBefore);
+    for (const Issue &issue : std::as_const(issues.m_issues))
+        qCDebug(lcRules) << issue.id << "at" << issue.where;
     return issues.m_issues;
 }
 

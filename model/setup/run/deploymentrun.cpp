@@ -1,5 +1,6 @@
 #include "setup/run/deploymentrun.h"
 
+#include "setup/run/logging.h"
 #include "setup/run/resumption.h"
 
 #include <algorithm>
@@ -38,6 +39,23 @@ bool DeploymentRun::canContinue()
         stopRequest() >= (hasMadeAllChanges ? StopRequest::Now : StopRequest::AfterStep))
         result.status = DeploymentResult::Status::Stopped;
     return result.status == DeploymentResult::Status::Done;
+}
+
+QString DeploymentRun::statusName() const
+{
+    switch (result.status) {
+    case DeploymentResult::Status::Done:
+        return u"done"_s;
+    case DeploymentResult::Status::NotWorking:
+        return u"not working"_s;
+    case DeploymentResult::Status::Failed:
+        return u"failed"_s;
+    case DeploymentResult::Status::Stopped:
+        return u"stopped"_s;
+    case DeploymentResult::Status::Declined:
+        break;
+    }
+    return u"declined"_s;
 }
 
 StopRequest DeploymentRun::stopRequest() const
@@ -104,6 +122,7 @@ void DeploymentRun::fail(const QString &node, const NodeFailure &failure)
 {
     if (lockedNodes.isEmpty() && stopRequest() != StopRequest::None)
         return; // The command failed only because the stop request has cancelled it.
+    qCInfo(lcRun).noquote() << node << "has failed:" << failure.cause;
     if (failure.isUnreachable)
         unreachableNodes.append(node);
     NodeProgress &progress = progressForNode(node);

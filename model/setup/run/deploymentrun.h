@@ -3,6 +3,7 @@
 #include "base/support/text.h"
 #include "setup/output/bundle.h"
 #include "setup/run/deployment.h"
+#include "setup/run/logging.h"
 #include "setup/run/runidentity.h"
 #include "setup/run/scheduleoutline.h"
 #include "setup/script/nodeclient.h"
@@ -62,6 +63,8 @@ struct DeploymentRun {
     /// Returns true if no node has failed, and the user has neither declined nor stopped the run.
     /// A request to stop after the current step has no effect once the last step is done.
     bool canContinue();
+    /// Returns the untranslated name of the run's status, for the log.
+    QString statusName() const;
     StopRequest stopRequest() const;
     /// Returns true if a command that is under way must end. Before the first node is locked,
     /// nothing has been changed, so any stop request has that effect. Later, only StopRequest::Now
@@ -119,8 +122,10 @@ Result<> runPhases(Run &run, const QList<Phase<Run>> &phases)
             break;
         if (run.callbacks.reportPhase)
             run.callbacks.reportPhase(Text::tr(phase.title));
+        const LoggedTask task(lcRun(), u"phase \"%1\""_s.arg(QString::fromUtf8(phase.title)));
         if (Result<> finished = phase.perform(run); !finished)
-            return finished;
+            return task.logged(finished);
+        task.logResult(run.statusName());
     }
     return {};
 }

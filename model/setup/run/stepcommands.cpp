@@ -1,6 +1,7 @@
 #include "setup/run/stepcommands.h"
 
 #include "base/pack/packarchive.h"
+#include "setup/run/logging.h"
 
 namespace das {
 
@@ -122,6 +123,9 @@ bool recordStep(DeploymentRun &run, const StepCommand &step, const NodeOutput &o
     }
     if (step.installs) {
         progress.hasChangedFiles |= hasChangedFiles(output);
+        for (const FileChange &file : run.comparison.pending.constFind(step.node)->changes.files)
+            qCInfo(lcRun).noquote()
+                << step.node << (file.isDeleted() ? "has removed" : "has written") << file.path;
         NodeInstallation node = *run.installed.find(step.node);
         node.isInstalled = true;
         run.installed.update(node);

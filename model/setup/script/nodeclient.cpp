@@ -3,6 +3,7 @@
 #include "base/support/oneline.h"
 #include "base/support/text.h"
 #include "setup/script/folderscript.h"
+#include "setup/script/logging.h"
 
 #include <QScopedValueRollback>
 
@@ -15,6 +16,16 @@ namespace {
 constexpr int kCommandTimeoutMultiplier = 4;
 constexpr std::chrono::seconds kExtraTimeForConnecting{120};
 constexpr qsizetype kMaxFailureCauseLength = 600;
+
+QString describeOutputForLog(const NodeOutput &output)
+{
+    const QString cause = output.failure.value_or(NodeFailure()).cause;
+    if (output.exitCode < 0)
+        return cause;
+    const QString code = u"exit code %1"_s.arg(output.exitCode);
+    // The exit code 1 is an answer, and no failure. DeploymentRun::fail() logs it if it is one.
+    return output.exitCode > kExitCodeHasChanges ? code + u": "_s + cause : code;
+}
 
 SentFiles toSentFiles(const NodeOutput &result, const QString &node)
 {
@@ -62,7 +73,7 @@ QList<SentFiles> NodeClient::readFiles(const QStringList &nodes, const FileSelec
         command.arguments = {command.arguments.last()};
     }
     QList<SentFiles> files;
-    for (const NodeOutput &result : runScripts(commands))
+    for (const NodeOutput &result : runScripts(commands, QStringList(nodes.size(), u"read"_s)))
         files.append(toSentFiles(result, nodes[files.size()]));
     return files;
 }
@@ -70,7 +81,10 @@ QList<SentFiles> NodeClient::readFiles(const QStringList &nodes, const FileSelec
 QList<NodeOutput> NodeClient::run(const QList<NodeCommandLine> &commands)
 {
     QList<ScriptCall> calls;
+    QStringList names;
     for (const NodeCommandLine &command : commands) {
+        const bool isCheck = command.arguments.contains("--check"_L1);
+        names.append(command.arguments.first() + (isCheck ? u" --check"_s : QString()));
         ScriptCall &call = calls.emplaceBack(scriptOf(command.node));
         call.arguments = command.arguments + call.arguments;
         if (!command.bundle.isEmpty()) {
@@ -84,7 +98,7 @@ QList<NodeOutput> NodeClient::run(const QList<NodeCommandLine> &commands)
             call.arguments += {u"--pack"_s, u"-"_s};
         }
     }
-    return runScripts(calls);
+    return runScripts(calls, names);
 }
 
 QList<NodeOutput> NodeClient::runUncancellable(const QList<NodeCommandLine> &commands)
@@ -101,13 +115,19 @@ ScriptCall NodeClient::scriptOf(const QString &name) const
             .arguments = {node(name).folderOnThisComputer()}};
 }
 
-QList<NodeOutput> NodeClient::runScripts(QList<ScriptCall> commands)
+QList<NodeOutput> NodeClient::runScripts(QList<ScriptCall> commands, const QStringList &names)
 {
     for (ScriptCall &command : commands)
         command.timeout =
             std::chrono::seconds(m_input.plan.ssh.timeoutSeconds) * kCommandTimeoutMultiplier +
             kExtraTimeForConnecting;
-    return execute(commands, m_isCancelled);
+    QList<LoggedTask> tasks;
+    for (qsizetype i = 0; i < commands.size(); ++i)
+        tasks.emplaceBack(lcScript(), u"%1 on %2"_s.arg(names[i], commands[i].node)).logStart();
+    QList<NodeOutput> outputs = execute(commands, m_isCancelled);
+    for (qsizetype i = 0; i < outputs.size(); ++i)
+        tasks[i].logResult(describeOutputForLog(outputs[i]));
+    return outputs;
 }
 
 QList<NodeOutput> NodeClient::execute(const QList<ScriptCall> &calls,

@@ -78,7 +78,8 @@ protected:
     QHash<QString, NodePlan> m_nodes;
 
 private:
-    QList<NodeOutput> runScripts(QList<ScriptCall> commands);
+    /// `names` has the name of each command, such as "install", for the log.
+    QList<NodeOutput> runScripts(QList<ScriptCall> commands, const QStringList &names);
 
     CancelCheck m_isCancelled;
 };

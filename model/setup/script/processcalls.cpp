@@ -1,6 +1,7 @@
 #include "setup/script/processcalls.h"
 
 #include "base/support/fileio.h"
+#include "setup/script/logging.h"
 
 #include <QDeadlineTimer>
 #include <QProcess>
@@ -31,7 +32,7 @@ public:
     {
         m_process.setProcessEnvironment(m_call.environment);
         m_process.setChildProcessModifier([] { ::setsid(); });
-        m_process.start(m_call.program, m_call.arguments);
+        startLoggedProcess(lcScript(), m_process, m_call.program, m_call.arguments);
         if (!m_process.waitForStarted(-1))
             return {.reason = ProcessCallResult::Reason::NotStarted,
                     .errors = m_process.errorString().toUtf8()};

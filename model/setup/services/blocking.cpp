@@ -1,6 +1,7 @@
 #include "setup/services/blocking.h"
 
 #include "base/support/text.h"
+#include "setup/services/logging.h"
 
 #include <QDir>
 #include <QProcess>
@@ -23,7 +24,7 @@ Result<> runHelperProgram(const ProbeRun &run, const ProgramInvocation &call,
 {
     QProcess process;
     process.setProcessEnvironment(call.environment);
-    process.start(call.program, call.arguments);
+    startLoggedProcess(lcServices(), process, call.program, call.arguments);
     process.write(call.input);
     const bool hasProcessExited = run.waitUntil([&](int timeoutMs) {
         process.waitForReadyRead(timeoutMs);

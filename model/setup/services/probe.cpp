@@ -2,6 +2,7 @@
 
 #include "base/plan/hostnames.h"
 #include "base/support/text.h"
+#include "setup/services/logging.h"
 
 #include <QLocale>
 
@@ -72,10 +73,13 @@ void ProbeRun::report(CheckId check, const CheckResult &result)
     const std::chrono::milliseconds duration(elapsedMs - m_elapsedMsAtLastReport);
     m_elapsedMsAtLastReport = elapsedMs;
     m_reportedChecks.append(check);
-    if (m_onReport)
-        m_onReport({m_task.probe, check, checkTitle(check), m_task.target, m_task.where,
-                    result.status, result.summary, result.hint, result.details, result.facts,
-                    duration});
+    if (!m_onReport)
+        return;
+    qCInfo(lcServices).noquote() << u"test %1 %2, %3: %4: %5 (%6 ms)"_s.arg(
+        m_task.probe, m_task.target, checkName(check), probeStatusName(result.status),
+        result.summary, QString::number(duration.count()));
+    m_onReport({m_task.probe, check, checkTitle(check), m_task.target, m_task.where, result.status,
+                result.summary, result.hint, result.details, result.facts, duration});
 }
 
 void ProbeRun::report(CheckId check, ProbeStatus status, const QString &summary,

@@ -93,9 +93,13 @@ class TestRemoteLeaks : public QObject {
         for (const auto name : {"HOME"_L1, "TMPDIR"_L1, "XDG_DATA_HOME"_L1, "XDG_CONFIG_HOME"_L1,
                                 "XDG_CACHE_HOME"_L1, "XDG_STATE_HOME"_L1})
             environment.insert(name, m_desk.path());
-        const test::TracedRun run = test::runTraced(QStringLiteral(DAS_SETUP_PROGRAM), arguments,
-                                                    environment, m_desk.path());
+        environment.insert(u"QT_LOGGING_RULES"_s,
+                           u"das.*=true"_s); // The whole log is searched too.
+        const test::TracedRun run =
+            test::runTraced(QStringLiteral(DAS_SETUP_PROGRAM),
+                            arguments + QStringList{u"--verbose"_s}, environment, m_desk.path());
         m_output = run.out + run.err;
+        QVERIFY(run.err.contains("das.script: "));
         QVERIFY2(run.exitCode == ExitDone || run.exitCode == ExitIssuesFound, m_output.constData());
         QVERIFY2(!test::containsPassword(m_output, m_secrets), m_output.constData());
         for (const QByteArray &call : run.execCalls)

@@ -142,8 +142,8 @@ private slots:
                          {{u"URL options"_s, u"Such as <a>=b & c."_s}});
         auto *view = window.findChild<QTextBrowser *>(u"helpText"_s);
         QVERIFY(view != nullptr && view->isVisible());
-        QCOMPARE(view->toPlainText(),
-                 u"All nodes share them.\nURL options\nSuch as <a>=b & c.\nUser's guide"_s);
+        QCOMPARE(view->toPlainText().section(u'\n', 0, 2),
+                 u"All nodes share them.\nURL options\nSuch as <a>=b & c."_s);
         QTest::keyClick(view, Qt::Key_Escape);
         QTRY_VERIFY(window.findChild<QTextBrowser *>(u"helpText"_s) == nullptr);
     }

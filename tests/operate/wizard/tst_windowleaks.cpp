@@ -187,7 +187,7 @@ void TestWindowLeaks::initTestCase()
     goTo(u"review"_s);
     QTRY_COMPARE_WITH_TIMEOUT(changes.state(), PlannedChanges::State::Ready,
                               kBackgroundWorkTimeoutMs);
-    QVERIFY(logOutput.size() > 0);
+    QVERIFY(logOutput.contains("das.change: "));
 }
 
 void TestWindowLeaks::goTo(const QString &step)

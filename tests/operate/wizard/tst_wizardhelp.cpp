@@ -1,10 +1,16 @@
+#include "base/support/fileio.h"
+#include "frame/page/dialogs.h"
 #include "frame/session/plansession.h"
+#include "frame/session/windowlog.h"
 #include "support/programdocs.h"
+#include "support/resultmacros.h"
 #include "support/testedwindow.h"
 #include "support/testmain.h"
 
 #include <QApplication>
+#include <QDesktopServices>
 #include <QProcess>
+#include <QTextBrowser>
 
 using namespace Qt::StringLiterals;
 
@@ -56,9 +62,15 @@ private slots:
     void usage_error_is_explained();
     void man_page_lists_all_options_and_pages();
     void bash_completes_all_options_and_pages();
+    void logs_of_the_last_starts_are_kept_and_printed_only_on_request();
+    void help_opens_the_folder_of_the_logs();
+
+public slots:
+    void recordUrl(const QUrl &url) { m_openedUrl = url; }
 
 private:
     QSet<QString> m_options;
+    QUrl m_openedUrl;
 };
 
 void TestWizardHelp::initTestCase()
@@ -111,6 +123,39 @@ void TestWizardHelp::bash_completes_all_options_and_pages()
     QCOMPARE(bashCompletions({kProgram, u"--page"_s, {}}), pageIds());
     QCOMPARE(bashCompletions({kProgram, u"--page"_s, u"="_s, u"d"_s}),
              (QStringList{u"databases"_s, u"deployment-synchronizer"_s}));
+}
+
+void TestWizardHelp::logs_of_the_last_starts_are_kept_and_printed_only_on_request()
+{
+    QDir folder(QDir::homePath() + u"/.local/state/das-setup"_s);
+    QVERIFY(folder.removeRecursively() && folder.mkpath(u"."_s));
+    for (int i = 0; i < 12; ++i)
+        QVERIFY_OK(writeFile(folder.filePath(u"das-setup-%1.log"_s.arg(i)), {}, kPublicFileMode));
+    QVERIFY_OK(writeFile(folder.filePath(u"notes.txt"_s), {}, kPublicFileMode));
+
+    // The program ends at once, because it cannot open the plan.
+    QVERIFY(!runWizard({u"missing.dasplan"_s}).err.contains("das.window"_L1));
+    QCOMPARE(folder.entryList(QDir::Files).size(), 11);
+    QVERIFY(folder.exists(u"notes.txt"_s));
+    const QString log = folder.entryInfoList({u"das-setup-*-*.log"_s}).value(0).filePath();
+    QVERIFY(readFile(log).value_or("").contains("das.window: das-setup-wizard "));
+    QVERIFY(!QFile::permissions(log).testAnyFlags(QFile::ReadGroup | QFile::ReadOther));
+    QVERIFY(runWizard({u"--verbose"_s, u"missing.dasplan"_s}).err.contains("das.window"_L1));
+}
+
+void TestWizardHelp::help_opens_the_folder_of_the_logs()
+{
+    QWidget window;
+    window.resize(1180, 800);
+    window.show();
+    Dialogs(&window).showHelp(u"Title"_s, u"Text"_s, {});
+    auto *browser = window.findChild<QTextBrowser *>();
+    QDesktopServices::setUrlHandler(u"file"_s, this, "recordUrl");
+    QTest::keyClick(browser, Qt::Key_Tab);
+    QTest::keyClick(browser, Qt::Key_Return);
+    QDesktopServices::unsetUrlHandler(u"file"_s);
+    QCOMPARE(m_openedUrl, QUrl::fromLocalFile(windowLogFolder()));
+    QVERIFY(browser->toPlainText().startsWith("Text"_L1));
 }
 
 const test::Registration<TestWizardHelp, QApplication> registration;

@@ -2,6 +2,7 @@
 
 #include "frame/look/appstyle.h"
 #include "frame/look/grid.h"
+#include "frame/session/windowlog.h"
 #include "frame/widgets/helppanel.h"
 
 #include <QDesktopServices>
@@ -220,6 +221,11 @@ void Dialogs::showHelp(const QString &title, const QString &text, const QList<Fi
     for (const FieldHelp &field : fields)
         html += u"<p><b>%1</b><br>%2</p>"_s.arg(field.label.toHtmlEscaped(),
                                                 field.text.toHtmlEscaped());
+    const QString logs = windowLogFolder();
+    html += u"<p>%1<br><a href=\"%2\">%3</a></p>"_s.arg(
+        tr("If something has failed, send the newest log in this folder:").toHtmlEscaped(),
+        QUrl::fromLocalFile(logs).toString(QUrl::FullyEncoded).toHtmlEscaped(),
+        logs.toHtmlEscaped());
     initGuideResource();
     html += u"<p><a href=\"qrc:/das/guide/README.md\">%1</a></p>"_s.arg(
         tr("User's guide").toHtmlEscaped());
@@ -242,6 +248,7 @@ void Dialogs::showGuide()
 
 void Dialogs::showError(const QString &text, const Error &error)
 {
+    qCInfo(lcWindow).noquote() << text + u':' << error.text();
     showText(text, error.text());
 }
 

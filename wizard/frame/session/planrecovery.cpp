@@ -3,6 +3,7 @@
 #include "base/plan/planjson.h"
 #include "base/support/fileio.h"
 #include "frame/session/plansession.h"
+#include "frame/session/windowlog.h"
 
 #include <QCoreApplication>
 #include <QDir>
@@ -97,7 +98,7 @@ void PlanRecovery::autosaveNow()
     const Result<> writeResult = writeFile(
         recoveryFilePath(), QJsonDocument(object).toJson(QJsonDocument::Compact), kPrivateFileMode);
     if (!writeResult)
-        qWarning("%s", qUtf8Printable(writeResult.error().text()));
+        qCWarning(lcWindow).noquote() << writeResult.error().text();
 }
 
 void PlanRecovery::scheduleAutosave()

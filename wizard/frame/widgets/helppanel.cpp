@@ -5,6 +5,7 @@
 #include "frame/widgets/controls.h"
 
 #include <QBoxLayout>
+#include <QDesktopServices>
 #include <QKeyEvent>
 #include <QLabel>
 #include <QPainter>
@@ -57,6 +58,10 @@ public:
 protected:
     void doSetSource(const QUrl &name, QTextDocument::ResourceType type) override
     {
+        if (name.isLocalFile()) { // QTextBrowser would try to show a folder itself.
+            QDesktopServices::openUrl(name);
+            return;
+        }
         // The panel becomes wider first, because the images are scaled while they are loaded.
         auto *panel = static_cast<HelpPanel *>(parentWidget());
         panel->m_showsGuide = true;

@@ -2,6 +2,7 @@
 
 #include "base/support/text.h"
 #include "setup/services/hostaddress.h"
+#include "setup/services/logging.h"
 
 #include <zookeeper/zookeeper.h>
 
@@ -80,6 +81,7 @@ Result<> ZooKeeperSession::open(const QString &address, int port)
     const int tunnelPort = m_run.task().tunnelPort;
     const QString endpoint =
         tunnelPort == 0 ? server : formatHostAndPort(u"127.0.0.1"_s, tunnelPort);
+    const LoggedTask task(lcServices(), u"open a session of ZooKeeper at "_s + server);
     m_handle =
         zookeeper_init2(endpoint.toUtf8().constData(), onSessionStateChanged, kSessionTimeoutMs,
                         nullptr, m_connectedSemaphore.get(), 0, discardLogMessage);
@@ -87,6 +89,7 @@ Result<> ZooKeeperSession::open(const QString &address, int port)
         return fail(Text::tr("%1 is not a valid ZooKeeper address").arg(server));
     m_isServerUnresponsive = !m_run.waitUntil(
         [this](int timeoutMs) { return m_connectedSemaphore->tryAcquire(1, timeoutMs); });
+    task.logResult(m_isServerUnresponsive ? u"no response"_s : u"opened"_s);
     if (m_isServerUnresponsive)
         return fail(Text::tr("%1 does not open a session within %2")
                         .arg(server, formatSeconds(m_run.budget())));

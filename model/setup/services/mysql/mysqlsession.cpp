@@ -1,6 +1,7 @@
 #include "setup/services/mysql/mysqlsession.h"
 
 #include "base/support/text.h"
+#include "setup/services/logging.h"
 #include "setup/services/mysql/mysqlgreeting.h"
 
 #include <QCryptographicHash>
@@ -111,6 +112,9 @@ bool MySqlSession::open(const MySqlCredentials &credentials)
     const QByteArray address = credentials.address.toUtf8();
     const QByteArray user = credentials.user.toUtf8();
     const QByteArray password = credentials.password.toUtf8();
+    const LoggedTask task(lcServices(), u"sign in to MySQL at %1, port %2, as \"%3\""_s.arg(
+                                            credentials.address, QString::number(credentials.port),
+                                            credentials.user));
     MYSQL *establishedConnection = nullptr;
     int awaitedSocketEvents = mysql_real_connect_start(
         &establishedConnection, m_mysql, address.constData(), user.constData(),
@@ -131,6 +135,8 @@ bool MySqlSession::open(const MySqlCredentials &credentials)
             ::shutdown(int(mysql_get_socket(m_mysql)), SHUT_RDWR);
         awaitedSocketEvents = mysql_real_connect_cont(&establishedConnection, m_mysql, readyEvents);
     }
+    task.logResult(establishedConnection != nullptr ? u"signed in"_s
+                                                    : u"error %1"_s.arg(errorCode()));
     return establishedConnection != nullptr;
 }
 

@@ -1,5 +1,6 @@
 #include "setup/services/svn/svnsession.h"
 
+#include "setup/services/logging.h"
 #include "setup/services/svn/svntunnel.h"
 
 #include <apr_general.h>
@@ -254,11 +255,16 @@ bool SvnSession::open(const QString &address, bool forbidsBasicAuth)
     const QByteArray url = ((isHttp ? m_target.url : m_tunnel.url()) + folderSuffix).toUtf8();
     const char *canonicalUrl = nullptr;
     const char *redirectUrl = nullptr;
-    if (!checkSvnResult(
-            svn_uri_canonicalize_safe(&canonicalUrl, nullptr, url.constData(), m_pool, m_pool)) ||
-        !checkSvnResult(svn_ra_open5(&m_session, &redirectUrl, nullptr, canonicalUrl, nullptr,
-                                     callbacks(), this, createConfiguration(forbidsBasicAuth),
-                                     m_pool)))
+    const LoggedTask task(
+        lcServices(),
+        u"open a session of Subversion at %1, port %2"_s.arg(address).arg(m_target.port));
+    const bool isOpen = checkSvnResult(svn_uri_canonicalize_safe(
+                            &canonicalUrl, nullptr, url.constData(), m_pool, m_pool)) &&
+                        checkSvnResult(svn_ra_open5(&m_session, &redirectUrl, nullptr, canonicalUrl,
+                                                    nullptr, callbacks(), this,
+                                                    createConfiguration(forbidsBasicAuth), m_pool));
+    task.logResult(isOpen ? u"opened"_s : m_run.redacted(m_errorText));
+    if (!isOpen)
         return false;
     if (redirectUrl == nullptr)
         return true;
